@@ -136,6 +136,9 @@ export default defineConfig({
   ],
   resolve: {
     alias: [
+      // Preact runs the same components, and is a tenth of React's size.
+      { find: /^react(-dom)?$/, replacement: 'preact/compat' },
+      { find: /^react(?:-dom)?\/(client|jsx-runtime|jsx-dev-runtime)$/, replacement: 'preact/compat/$1' },
       { find: 'node:crypto', replacement: here('src/node/crypto.ts') },
       { find: 'node:zlib', replacement: here('src/node/zlib.ts') },
       { find: /^fflate$/, replacement: here('src/node/fflate.ts') },

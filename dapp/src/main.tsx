@@ -4,7 +4,6 @@ import { createRoot } from 'react-dom/client'
 import { config } from 'zod'
 import { App } from './app.tsx'
 import './style.css'
-import { blockCame } from './ui/read.ts'
 import { WordsProvider } from './words/words.tsx'
 
 config({ jitless: true }) // the content policy forbids code made at run time
@@ -14,7 +13,6 @@ window.addEventListener('vite:preloadError', () => {
   const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
   if (navigation?.type !== 'reload') window.location.reload()
 })
-document.addEventListener('visibilitychange', blockCame)
 
 const root = document.getElementById('app')
 if (!root) throw new Error('index.html has no #app')
