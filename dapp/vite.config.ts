@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { defineConfig, type Rolldown } from 'vite'
+import { maps } from './maps.ts'
 
 const { browserslist } = JSON.parse(readFileSync(new URL('package.json', import.meta.url), 'utf8')) as {
   browserslist: string[]
@@ -132,6 +133,7 @@ export default defineConfig({
     oneCopyOfHashes,
     namesOfPacks,
     hashesOfCode,
+    maps,
     whileChanging,
   ],
   resolve: {
@@ -148,6 +150,7 @@ export default defineConfig({
     target: browserslist.map(browser => browser.replace(' ', '')),
     modulePreload: { polyfill: false },
     assetsInlineLimit: 0,
+    cssCodeSplit: false, // all styles together are smaller than the requests for their parts
     copyPublicDir: false, // it holds a nexus.json of whoever changes the pages
     reportCompressedSize: false,
     license: { fileName: 'licences.json' },

@@ -9,6 +9,7 @@ import { type Language, languages, useWords } from './words/words.tsx'
 
 export function App() {
   const { say, language, choose } = useWords()
+  const { screen } = useRoute()
   return (
     <>
       <header>
@@ -28,7 +29,7 @@ export function App() {
         </select>
       </header>
       <SuiteProvider>
-        <main>
+        <main className={screen === 'home' ? 'wide' : ''}>
           <Screen />
         </main>
         <footer>

@@ -4,6 +4,8 @@ import { createRoot } from 'react-dom/client'
 import { config } from 'zod'
 import { App } from './app.tsx'
 import './style.css'
+import './home/home.css'
+import './pictures/pictures.css'
 import { WordsProvider } from './words/words.tsx'
 
 config({ jitless: true }) // the content policy forbids code made at run time

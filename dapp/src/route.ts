@@ -5,6 +5,7 @@ export type Route =
   | {
       screen: 'home' | 'passkey' | 'operators' | 'stop' | 'payments' | 'pools' | 'supervision' | 'openRound'
     }
+  | { screen: 'decisions' | 'rounds' }
   | { screen: 'payout'; tx: string }
   /** Of pools and covers of earlier versions. */
   | { screen: 'cover'; id: string }
@@ -38,6 +39,7 @@ export function routeOf(hash: string): Route {
   if ((screen === 'agent' || screen === 'propose') && id) return { screen, code: id }
   if (screen === 'r') return { screen: 'receipt', code: id } // short, for text messages
   if ((screen === 'complaint' || screen === 'decision') && id) return { screen, id, query }
+  if (screen === 'decisions' || screen === 'rounds') return { screen }
   if (screen === 'payments' || screen === 'pools' || screen === 'supervision') return { screen }
   return { screen: screen === 'passkey' || screen === 'operators' || screen === 'stop' ? screen : 'home' }
 }

@@ -131,9 +131,10 @@ describe('the page of a decision', () => {
     wallet.privateKey = accounts.sponsor.privateKey
   })
 
-  it('is listed on the first page, and takes votes on a desktop too', async () => {
+  it('is listed among the open decisions, and takes votes on a desktop too', async () => {
     await page.setViewportSize(desktop.viewport)
     await page.goto(`${session.run.url}/#/`)
+    await page.getByRole('link', { name: 'Open decisions' }).click()
     await page.getByRole('link', { name: 'Pay a grant NVM' }).click()
     wallet.privateKey = accounts.seats[3]?.privateKey ?? '0x'
     await voteYes()

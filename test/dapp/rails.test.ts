@@ -29,7 +29,7 @@ describe('the page of a rail, and the emergency stop', () => {
     const context = await browser.newContext({ viewport: { width: 360, height: 740 }, locale: 'en-KE' })
     wallet = await installWallet(context, run.rpcUrl, member.privateKey)
     page = await context.newPage()
-    await page.goto(`${run.url}/#/`)
+    await page.goto(`${run.url}/#/decisions`)
     await page.getByRole('link', { name: 'Rail “Pacific Northwest Rail”' }).click()
   })
   after(() => page?.context().close())

@@ -5,6 +5,7 @@ import { datasetTitle } from '../index/catalogue.ts'
 import { indexName, indexValue, triggerText } from '../index/phrases.ts'
 import { Scale } from '../index/scale.tsx'
 import { triggerOf } from '../index/trigger.ts'
+import { Picture } from '../pictures/picture.tsx'
 import * as formats from '../words/formats.ts'
 import { useWords, type Words } from '../words/words.tsx'
 import type { Reading } from './read.ts'
@@ -38,6 +39,7 @@ export function PartView({ part: { terms, formula, feed, reading } }: { part: Pa
         <strong>{reading ? indexValue(words, feed, reading.value) : say('cover.not-measured')}</strong>
       </h2>
       {reading && !reading.isWhole && <p>{progressText(words, terms, reading)}</p>}
+      <Picture feed={feed} season={terms} formula={formula} aepId={reading?.aepId} />
       <Scale feed={feed} formula={formula} value={reading?.value ?? null} isResult={reading?.isWhole ?? false} />
       <p>{triggerText(words, feed, triggerOf(formula))}</p>
       <dl>

@@ -2,6 +2,7 @@ import { useEffect } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { datasetTitle } from '../index/catalogue.ts'
 import { indexName, indexValue } from '../index/phrases.ts'
+import { Picture } from '../pictures/picture.tsx'
 import { Loading } from '../ui/loading.tsx'
 import { Problem } from '../ui/problem.tsx'
 import { useRead } from '../ui/read.ts'
@@ -48,6 +49,7 @@ function EvidenceView({ evidence, changed }: { evidence: Evidence; changed: () =
         })}{' '}
         {(anchor.flags & PROVISIONAL) !== 0 && say('provisional')}
       </p>
+      <Picture feed={feed} season={anchor} formula={null} aepId={evidence.aepId} />
       <dl>
         <dt>{say('measured.when')}</dt>
         <dd>{formats.period(locale, anchor.from, anchor.to)}</dd>

@@ -10,6 +10,7 @@ import { type ChainFacts, chainFactsOf } from '@nexus/payout/reconstruct/chain-f
 import { signersOf } from '@nexus/payout/reconstruct/committee'
 import { type Address, type Hex, isHash } from 'viem'
 import type { Suite } from '../chain/open.ts'
+import { loadPlaces } from '../index/places.ts'
 
 export type { AnchorState as EvidenceState }
 
@@ -63,6 +64,7 @@ export async function readEvidence(suite: Suite, id: string): Promise<Evidence> 
     } as const),
     readDisputes(suite, aepId),
   ])
+  await loadPlaces(spec)
   const committee = configurations.find(({ configVersion }) => configVersion === anchor.configVersion)
   return {
     ...{ aepId, facts, feed: spec, anchor, state },

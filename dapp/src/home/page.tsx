@@ -1,79 +1,86 @@
-import { lazy, type ReactNode, Suspense, useEffect } from 'react'
+import type { ReactNode } from 'react'
 import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
-import { indexTitle } from '../index/phrases.ts'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
+import { indexTitle, indexValue } from '../index/phrases.ts'
+import { Pending } from '../ui/pending.tsx'
 import { type Read, useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
 import { useWords } from '../words/words.tsx'
-import { MoneyLinks } from './money.tsx'
-import { coverItems, type Item, payoutItems } from './recent.ts'
+import { Doors } from './doors.tsx'
+import { recentMeasurements } from './measurements.ts'
+import { coverItems, payoutItems } from './recent.ts'
 import { Search } from './search.tsx'
-
-/** Apart, because it needs the ABI of every contract that a decision can call. */
-const OpenDecisions = lazy(() =>
-  import('../decision/open-list.tsx').then(({ OpenDecisions }) => ({ default: OpenDecisions })),
-)
-
-const GovernanceLinks = lazy(() =>
-  import('../rail/links.tsx').then(({ GovernanceLinks }) => ({ default: GovernanceLinks })),
-)
-const Rounds = lazy(() => import('../round/list.tsx').then(({ Rounds }) => ({ default: Rounds })))
+import { World } from './world.tsx'
 
 const READ_EVERY_MS = 60_000
+const MAX_LISTED = 5
 
 export function HomePage() {
   const words = useWords()
   const { say, locale } = words
   const suite = useSuite()
   const payouts = useRead('recent payouts', () => payoutItems(suite), READ_EVERY_MS)
-  const covers = useRead('recent covers', () => coverItems(suite), READ_EVERY_MS)
-  useEffect(() => {
-    document.title = 'Nexus'
-  }, [])
+  const measurements = useRead('recent measurements', () => recentMeasurements(suite), READ_EVERY_MS)
+  const last = payouts.data?.[0]
   return (
-    <>
-      <h1>{say('home.title')}</h1>
-      <Search />
-      <MoneyLinks />
-      <h2>{say('home.payouts')}</h2>
-      <List read={payouts} none={say('home.no-payouts')}>
-        {({ href, assets, asset, feed, at }) => (
-          <li key={href}>
-            <a href={href}>
-              <strong>{formats.amount(locale, assets, asset)}</strong> <span>{formats.day(locale, at)}</span>
-              <span className="about">{indexTitle(words, feed)}</span>
-            </a>
-          </li>
-        )}
-      </List>
-      <h2>{say('home.covers')}</h2>
-      <Covers read={covers} none={say('home.no-covers')} />
-      {suite.manifest.funding && (
-        <Suspense>
-          <Rounds />
-        </Suspense>
-      )}
-      {(suite.manifest.governance || suite.manifest.rails) && (
-        <>
-          <h2>{say('home.decisions')}</h2>
-          <Suspense fallback={<Loading />}>
-            <OpenDecisions />
-            <GovernanceLinks />
-          </Suspense>
-        </>
-      )}
-      <p className="actions">
-        <a href="#/operators">{say('home.operators')}</a>
-        <a href="#/supervision">{say('home.supervision')}</a>
-      </p>
-    </>
+    <div className="first">
+      <div className="hero">
+        <div>
+          <h1>{say('home.title')}</h1>
+          <p className="last">
+            {last && (
+              <a href={last.href}>
+                {say('home.last', {
+                  amount: formats.amount(locale, last.assets, last.asset),
+                  day: formats.day(locale, last.at),
+                })}
+              </a>
+            )}
+          </p>
+        </div>
+        <World payouts={payouts.data ?? []} measurements={measurements.data ?? []} />
+        <Search />
+      </div>
+      <ol className="how">
+        <li>{say('home.buy')}</li>
+        <li>{say('home.measure')}</li>
+        <li>{say('home.pay')}</li>
+      </ol>
+      <Doors />
+      <div className="columns">
+        <section>
+          <h2>{say('home.payouts')}</h2>
+          <List read={payouts} none={say('home.no-payouts')}>
+            {({ href, assets, asset, feed, at }) => (
+              <Row key={href} href={href} main={formats.amount(locale, assets, asset)} side={formats.day(locale, at)}>
+                {indexTitle(words, feed)}
+              </Row>
+            )}
+          </List>
+        </section>
+        <section>
+          <h2>{say('home.measurements')}</h2>
+          <List read={measurements} none={say('home.no-measurements')} max={MAX_LISTED}>
+            {({ aepId, feed, value, to }) => (
+              <Row
+                key={aepId}
+                href={`#/evidence/${aepId}`}
+                main={indexValue(words, feed, value)}
+                side={formats.utcDay(locale, to - 1)}
+              >
+                {indexTitle(words, feed)}
+              </Row>
+            )}
+          </List>
+        </section>
+      </div>
+    </div>
   )
 }
 
 export function AccountPage({ address }: { address: Address }) {
-  const { say } = useWords()
+  const words = useWords()
+  const { say, locale } = words
   const suite = useSuite()
   const covers = useRead(`covers of ${address}`, () => coverItems(suite, address), READ_EVERY_MS)
   return (
@@ -82,32 +89,38 @@ export function AccountPage({ address }: { address: Address }) {
       <p>
         <code>{address}</code>
       </p>
-      <Covers read={covers} none={say('account.none')} />
+      <List read={covers} none={say('account.none')}>
+        {({ href, assets, asset, feed, at }) => (
+          <Row
+            key={`${href} ${at}`}
+            href={href}
+            main={indexTitle(words, feed)}
+            side={say('home.up-to', { amount: formats.amount(locale, assets, asset) })}
+          >
+            {say('home.sold', { day: formats.day(locale, at) })}
+          </Row>
+        )}
+      </List>
     </>
   )
 }
 
-function Covers({ read, none }: { read: Read<Item[]>; none: string }) {
-  const words = useWords()
-  const { say, locale } = words
-  return (
-    <List read={read} none={none}>
-      {({ href, assets, asset, feed, at }) => (
-        <li key={`${href} ${at}`}>
-          <a href={href}>
-            <strong>{indexTitle(words, feed)}</strong>{' '}
-            <span>{say('home.up-to', { amount: formats.amount(locale, assets, asset) })}</span>
-            <span className="about">{say('home.sold', { day: formats.day(locale, at) })}</span>
-          </a>
-        </li>
-      )}
-    </List>
-  )
+const Row = ({ href, main, side, children }: { href: string; main: string; side: string; children: string }) => (
+  <li>
+    <a href={href}>
+      <strong>{main}</strong> <span>{side}</span> <span className="about">{children}</span>
+    </a>
+  </li>
+)
+
+interface ListProps<T> {
+  read: Read<T[]>
+  none: string
+  max?: number
+  children: (item: T) => ReactNode
 }
 
-function List<T>({ read, none, children }: { read: Read<T[]>; none: string; children: (item: T) => ReactNode }) {
-  const { data, error, again } = read
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
-  return data.length === 0 ? <p>{none}</p> : <ul className="list">{data.map(children)}</ul>
+function List<T>({ read: { data, error, again }, none, max, children }: ListProps<T>) {
+  if (!data) return <Pending error={error} retry={again} />
+  return data.length === 0 ? <p>{none}</p> : <ul className="list">{data.slice(0, max).map(children)}</ul>
 }

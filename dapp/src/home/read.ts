@@ -3,8 +3,10 @@ import { unlessUnreadable } from '@nexus/cover/onchain/feed'
 import { findSold, salesIn, settlementsIn } from '@nexus/cover/onchain/sold'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Address, Hex } from 'viem'
+import { atLeast } from '../chain/newest.ts'
 import type { Suite } from '../chain/open.ts'
 import { feedOf } from '../cover/read.ts'
+import { keepOnce } from '../ui/read.ts'
 import { coversOfSubgraph, payoutsOfSubgraph } from './subgraph.ts'
 
 const MOST_LISTED = 5
@@ -42,22 +44,25 @@ export async function sinceWhen({ chain, client }: Suite): Promise<bigint> {
 }
 
 /** The subject of a policy, and when something happened to it. */
-async function described(suite: Suite, policyId: bigint, blockNumber: bigint): Promise<Described> {
-  const [sold, { timestamp }] = await Promise.all([findSold(suite, policyId), suite.client.getBlock({ blockNumber })])
-  const terms = sold?.parts[0]?.terms
-  if (!terms) throw new Error(`policy ${policyId} has no terms`)
-  const [feed, asset] = await Promise.all([
-    feedOf(suite, terms.feedId).catch(unlessUnreadable),
-    assetAt(suite, terms.asset),
-  ])
-  return { feed, asset, at: Number(timestamp) }
-}
+const described = (suite: Suite, policyId: bigint, blockNumber: bigint): Promise<Described> =>
+  keepOnce(`policy ${policyId} in ${blockNumber}`, async () => {
+    const [sold, { timestamp }] = await Promise.all([findSold(suite, policyId), suite.client.getBlock({ blockNumber })])
+    const terms = sold?.parts[0]?.terms
+    if (!terms) throw new Error(`policy ${policyId} has no terms`)
+    const [feed, asset] = await Promise.all([
+      feedOf(suite, terms.feedId).catch(unlessUnreadable),
+      assetAt(suite, terms.asset),
+    ])
+    return { feed, asset, at: Number(timestamp) }
+  })
 
 export async function recentPayouts(suite: Suite): Promise<PayoutItem[]> {
   const fromBlock = await sinceWhen(suite)
   const indexed = await payoutsOfSubgraph(suite, fromBlock, MOST_LISTED)
   if (indexed) return indexed
-  const paid = (await settlementsIn(suite, { fromBlock })).filter(({ args }) => args.paidAssets > 0n).sort(newestFirst)
+  const paid = await atLeast(suite, { since: fromBlock, count: MOST_LISTED }, async from =>
+    (await settlementsIn(suite, { fromBlock: from })).filter(({ args }) => args.paidAssets > 0n).sort(newestFirst),
+  )
   return Promise.all(
     paid.slice(0, MOST_LISTED).map(async ({ args: { policyId, paidAssets }, blockNumber, transactionHash }) => {
       return { tx: transactionHash, paidAssets, ...(await described(suite, policyId, blockNumber)) }
@@ -74,7 +79,9 @@ export async function findCovers(suite: Suite, holder?: Address, count = MOST_LI
   const fromBlock = holder ? suite.chain.firstBlock : await sinceWhen(suite)
   const indexed = holder ? null : await coversOfSubgraph(suite, fromBlock, count)
   if (indexed) return indexed
-  const found = (await salesIn(suite, { fromBlock, ...(holder ? { holder } : {}) })).sort(newestFirst)
+  const found = await atLeast(suite, { since: fromBlock, count: holder ? undefined : count }, async from =>
+    (await salesIn(suite, { fromBlock: from, ...(holder ? { holder } : {}) })).sort(newestFirst),
+  )
   return Promise.all(
     found.slice(0, holder ? undefined : count).map(async ({ args: { policyId, mostAssets }, blockNumber }) => {
       return { policyId, mostAssets, ...(await described(suite, policyId, blockNumber)) }

@@ -33,16 +33,14 @@ export async function payoutItems(suite: Suite): Promise<Item[]> {
   return newest([...ofPools.map(ofPool), ...items], MOST_LISTED)
 }
 
-/** @param holder all that were sold to this account */
-export async function coverItems(suite: Suite, holder?: Address): Promise<Item[]> {
-  const count = holder ? undefined : MOST_LISTED
-  const fromBlock = holder ? suite.chain.firstBlock : await sinceWhen(suite)
+/** All that were sold to an account. */
+export async function coverItems(suite: Suite, holder: Address): Promise<Item[]> {
   const [ofPools, earlier] = await Promise.all([
-    boughtCovers(suite, { fromBlock, ...(holder ? { holder } : { count: MOST_LISTED }) }),
+    boughtCovers(suite, { fromBlock: suite.chain.firstBlock, holder }),
     findCovers(suite, holder),
   ])
   const items = earlier.map(({ policyId, mostAssets, ...item }) => {
     return { ...item, href: `#/cover/${policyId}`, assets: mostAssets }
   })
-  return newest([...ofPools.map(ofPool), ...items], count)
+  return newest([...ofPools.map(ofPool), ...items])
 }

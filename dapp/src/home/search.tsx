@@ -52,7 +52,9 @@ export function Search() {
     <form className="search" onSubmit={find}>
       <label htmlFor="code">{say('search.label')}</label>
       <input id="code" name="code" required autoComplete="off" autoCapitalize="off" spellCheck={false} />
-      <button type="submit">{say('search.button')}</button>
+      <button type="submit" className="main">
+        {say('search.button')}
+      </button>
       <div role="status">
         {found === 'looking' && <Loading />}
         {found?.length === 0 && <p>{say('search.unknown')}</p>}

@@ -1,36 +1,57 @@
+/// <reference path="../pictures/maps.d.ts" />
 import type { FeedSpec } from '@nexus/kit/feed'
+import { kmFrom, type Point, tilesAround } from '../pictures/projection.ts'
 
-interface City {
+interface City extends Point {
   name: string
   country: string
-  lat: number
-  lon: number
 }
 
 /** Beyond this distance, a city says nothing about a place. */
 const MOST_KM = 250
-const KM_PER_DEGREE = 111
 
-let cities: readonly City[] = []
+const cities = new Map<string, City>()
 
 /** The point that a feed measures around; null where it has none. */
-function pointOf({ params, source }: FeedSpec): { lat: number; lon: number } | null {
+export function pointOf({ params, source }: FeedSpec): Point | null {
   const { lat, lon } = { ...source.options, ...params }
   const point = { lat: Number(lat ?? Number.NaN), lon: Number(lon ?? Number.NaN) }
-  return Number.isFinite(point.lat) && Number.isFinite(point.lon) ? point : null
+  return Math.abs(point.lat) <= 90 && Math.abs(point.lon) <= 360 ? point : null
 }
 
-/** Loads the names of cities, once a feed needs them. Without them a place is shown by its numbers. */
-export async function loadPlaces(feed: FeedSpec): Promise<void> {
-  if (cities.length > 0 || !pointOf(feed)) return
-  const table = await import('./cities.ts').catch(() => null)
-  cities = (table?.cities ?? '').split('\n').flatMap(line => {
-    const [country = '', ...all] = line.split(';')
-    return all.map(city => {
+/** Makes cities known. @param table lines as in `dapp/cities.ts` */
+export function addCities(table: string): void {
+  for (const [country = '', ...all] of table.split('\n').map(line => line.split(';')))
+    for (const city of all) {
       const [name = '', lat, lon] = city.split(',')
-      return { name, country, lat: Number(lat), lon: Number(lon) }
-    })
+      cities.set(city, { name, country, lat: Number(lat), lon: Number(lon) })
+    }
+}
+
+/** Loads the names of the cities around a feed. Without them its place is shown by its numbers. */
+export async function loadPlaces(feed: FeedSpec): Promise<void> {
+  const point = pointOf(feed)
+  if (!point) return
+  try {
+    const { tiles } = await import('map:cities')
+    await Promise.all(
+      tilesAround(point, MOST_KM).map(({ name }) => tiles[name]?.().then(({ text }) => addCities(text))),
+    )
+  } catch {
+    // the page can do without
+  }
+}
+
+/** The nearest first. */
+export function citiesNear(point: Point, maxKm: number): City[] {
+  const all = [...cities.values()].map(city => {
+    const { east, north } = kmFrom(point, city)
+    return { city, km: Math.hypot(east, north) }
   })
+  return all
+    .filter(({ km }) => km <= maxKm)
+    .sort((a, b) => a.km - b.km)
+    .map(({ city }) => city)
 }
 
 /** The nearest large city and its country, in the reader's language; else the latitude and longitude. Null for feeds without a place. */
@@ -38,12 +59,7 @@ export function placeOf(locale: string, feed: FeedSpec): string | null {
   const point = pointOf(feed)
   if (!point) return null
   const { lat, lon } = point
-  const kmTo = (city: City) => {
-    const east = (((city.lon - lon + 540) % 360) - 180) * Math.cos((lat * Math.PI) / 180)
-    return Math.hypot(city.lat - lat, east) * KM_PER_DEGREE
-  }
-  const near = cities.map(city => ({ ...city, km: kmTo(city) })).filter(({ km }) => km <= MOST_KM)
-  const [first] = near.sort((a, b) => a.km - b.km)
+  const [first] = citiesNear(point, MOST_KM)
   if (!first) return `\u2066${lat}°, ${lon}°\u2069`
   return `${first.name} (${new Intl.DisplayNames(locale, { type: 'region' }).of(first.country)})`
 }

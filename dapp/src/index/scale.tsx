@@ -8,10 +8,8 @@ import { triggerOf } from './trigger.ts'
 const HEIGHT = 40
 
 /** A label stands centred on its place, unless it would leave the drawing. */
-const labelAt = (percent: number) => {
-  const shift = percent < 15 ? 0 : percent > 85 ? 100 : 50
-  return { left: `${percent}%`, translate: `-${shift}% 0` }
-}
+const labelAt = (percent: number) =>
+  ({ x: `${percent}%`, textAnchor: percent < 15 ? 'start' : percent > 85 ? 'end' : 'middle' }) as const
 
 interface ScaleProps {
   feed: FeedSpec
@@ -44,24 +42,23 @@ export function Scale({ feed, formula, value, isResult = true }: ScaleProps) {
   const at = value === null ? null : place(Number(value))
   return (
     <figure className="scale">
-      <div className="plot" dir="ltr" aria-hidden="true">
-        {value !== null && at !== null && (
-          <p className="mark" style={labelAt(at)}>
-            <bdi>{indexValue(words, feed, value)}</bdi>
-          </p>
-        )}
+      <svg aria-hidden="true">
         <svg viewBox={`0 0 100 ${HEIGHT}`} preserveAspectRatio="none" aria-hidden="true">
-          <polygon points={`0,${HEIGHT} ${outline.join(' ')} 100,${HEIGHT}`} />
-          {at !== null && <line x1={at} x2={at} y1="0" y2={HEIGHT} />}
+          <polygon className="pays" points={`0,${HEIGHT} ${outline.join(' ')} 100,${HEIGHT}`} />
+          <polyline className="limit" points={outline.join(' ')} />
+          {at !== null && <line className="now" x1={at} x2={at} y1="0" y2={HEIGHT} />}
         </svg>
-        <p className="ticks">
-          {trigger.kind !== 'other' && (
-            <span style={labelAt(place(Number(trigger.x)))}>
-              <bdi>{indexValue(words, feed, trigger.x)}</bdi>
-            </span>
-          )}
-        </p>
-      </div>
+        {value !== null && at !== null && (
+          <text className="label" {...labelAt(at)} dy="-0.5em">
+            {indexValue(words, feed, value)}
+          </text>
+        )}
+        {trigger.kind !== 'other' && (
+          <text className="warm" {...labelAt(place(Number(trigger.x)))} y="100%" dy="1.4em">
+            {indexValue(words, feed, trigger.x)}
+          </text>
+        )}
+      </svg>
       <figcaption>
         {words.say('scale.caption')}{' '}
         {paid !== null && words.say('scale.paid', { percent: formats.percent(words.locale, paid) })}

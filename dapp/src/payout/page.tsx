@@ -6,6 +6,8 @@ import { datasetTitle } from '../index/catalogue.ts'
 import { indexName, indexValue, triggerText } from '../index/phrases.ts'
 import { Scale } from '../index/scale.tsx'
 import { triggerOf } from '../index/trigger.ts'
+import { Flow } from '../pictures/flow.tsx'
+import { Picture } from '../pictures/picture.tsx'
 import { Loading } from '../ui/loading.tsx'
 import { Problem } from '../ui/problem.tsx'
 import { useRead } from '../ui/read.ts'
@@ -79,6 +81,7 @@ function PayoutView({ payout }: { payout: Payout }) {
       {payout.measured.map(measured => (
         <MeasuredView key={measured.anchor.tx} measured={measured} />
       ))}
+      <FromPool payout={payout} />
       <div className="actions">
         <a className="button" href={complaintAbout(payout)}>
           {say(payout.paidAssets > 0n ? 'complaint.not-received' : 'complaint.wrong')}
@@ -92,6 +95,23 @@ function PayoutView({ payout }: { payout: Payout }) {
   )
 }
 
+/** A cover of several parts has limits of its own, and can pay several times: one payout says nothing of the rest. */
+function FromPool({ payout: { source, measured, paidAssets, asset } }: { payout: Payout }) {
+  const { say, locale } = useWords()
+  const coverAssets = measured[0]?.terms.coverAssets
+  if (source.kind !== 'policy' || coverAssets === undefined || paidAssets === 0n) return null
+  return (
+    <Flow
+      title={say('flow.cover', { amount: formats.amount(locale, coverAssets, asset) })}
+      asset={asset}
+      streams={[
+        { kind: 'paid', name: say('flow.people'), assets: paidAssets },
+        { kind: 'free', name: say('flow.stays'), assets: coverAssets - paidAssets },
+      ]}
+    />
+  )
+}
+
 function MeasuredView({ measured }: { measured: Measured }) {
   const words = useWords()
   const { say, locale } = words
@@ -101,6 +121,7 @@ function MeasuredView({ measured }: { measured: Measured }) {
       <h2>
         {indexName(words, feed)} <strong>{indexValue(words, feed, anchor.value)}</strong>
       </h2>
+      <Picture feed={feed} season={terms} formula={formula} aepId={measured.facts.aepId} />
       <Scale feed={feed} formula={formula} value={anchor.value} />
       <p>{triggerText(words, feed, triggerOf(formula))}</p>
       <dl>

@@ -13,6 +13,7 @@ import { isOfCover, type SettlementTransaction, settlementsOf } from '@nexus/pay
 import { type Hex, isAddressEqual, isHash, parseEventLogs } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { isList } from '../cover/is-list.ts'
+import { loadPlaces } from '../index/places.ts'
 
 /** A reading that a payout rests on. */
 export interface Measured {
@@ -93,6 +94,7 @@ async function readMeasured(facts: ChainFacts): Promise<Measured> {
     facts.anchor(),
     facts.configurations(),
   ])
+  await loadPlaces(spec)
   const committee = configurations.find(({ configVersion }) => configVersion === anchor.configVersion)
   return {
     ...{ facts, terms, formula, feed: spec, anchor },

@@ -1,7 +1,9 @@
 import { capitalIdsOf, type OfferPool } from '@nexus/cover/onchain/pools/read'
+import { payoutOf } from '@nexus/cover/onchain/pools/shares'
 import { type ReactNode, useEffect } from 'react'
 import type { Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
+import { Flow } from '../pictures/flow.tsx'
 import { Amounts } from '../ui/amounts.tsx'
 import { Loading } from '../ui/loading.tsx'
 import { Problem } from '../ui/problem.tsx'
@@ -13,7 +15,7 @@ import { BeyondBonds } from './beyond-bonds.tsx'
 import { CoverItem } from './cover-item.tsx'
 import { Deposit } from './deposit.tsx'
 import { Mine } from './mine.tsx'
-import { capitalOf, type PoolWithCovers, readPoolWithCovers } from './read.ts'
+import { capitalOf, type PoolCover, type PoolWithCovers, readPoolWithCovers } from './read.ts'
 import { UnknownToken } from './unknown-token.tsx'
 import { usePoolsWords } from './words.ts'
 import '../money.css'
@@ -42,12 +44,15 @@ function PoolView({ pool, covers, changed }: PoolWithCovers & { changed: () => v
     document.title = `${title} ${say('pool.in')} · Nexus`
   }, [title, say])
   const name = config.names[manager.toLowerCase()]
-  const locked = covers.reduce((sum, { status, soldAssets }) => sum + (status === 'open' ? soldAssets : 0n), 0n)
+  const paidOf = ({ soldAssets, payoutWad }: PoolCover) => payoutOf(soldAssets, payoutWad ?? 0n)
+  const paid = covers.reduce((sum, cover) => sum + paidOf(cover), 0n)
+  const locked = covers.reduce(
+    (sum, cover) => sum + (cover.status === 'open' ? cover.soldAssets - paidOf(cover) : 0n),
+    0n,
+  )
   const rows: [string, ReactNode][] = [
     ...(seniorAssets > 0n ? [[money.say('pool.senior'), amount(seniorAssets)] as [string, ReactNode]] : []),
     [money.say('pool.junior'), amount(juniorAssets)],
-    [money.say('pool.locked'), amount(locked)],
-    [money.say('pool.free'), amount(freeAssets)],
     [say('pool.manager'), name ?? <code key="manager">{manager}</code>],
   ]
   const { junior, senior } = capitalIdsOf(pool.poolId)
@@ -61,6 +66,15 @@ function PoolView({ pool, covers, changed }: PoolWithCovers & { changed: () => v
       </p>
       <UnknownToken pool={pool} />
       <BeyondBonds />
+      <Flow
+        title={say('flow.pool')}
+        asset={asset}
+        streams={[
+          { kind: 'paid', name: say('flow.people'), assets: paid },
+          { kind: 'kept', name: money.say('pool.locked'), assets: locked },
+          { kind: 'free', name: pool.now < endsAt ? money.say('pool.free') : say('flow.stays'), assets: freeAssets },
+        ]}
+      />
       <h2>{say('pool.covers')}</h2>
       <ul className="list">
         {covers.map(cover => (

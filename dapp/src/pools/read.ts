@@ -14,6 +14,7 @@ import {
 import { payoutOf } from '@nexus/cover/onchain/pools/shares'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Address, Hex } from 'viem'
+import { atLeast } from '../chain/newest.ts'
 import type { Suite } from '../chain/open.ts'
 import { feedOf, type Reading, readSoFar } from '../cover/read.ts'
 import { keepOnce } from '../ui/read.ts'
@@ -104,10 +105,12 @@ export async function boughtCovers(
   { fromBlock, count, holder }: { fromBlock: bigint; count?: number; holder?: Address },
 ): Promise<PoolItem[]> {
   if (!suite.manifest.contracts?.['CoverPools']) return []
-  const bought = await suite.client.getContractEvents({
-    ...{ ...coverPoolsOf(suite.manifest), eventName: 'CoverBought', strict: true, fromBlock },
-    args: holder ? { holder } : {},
-  } as const)
+  const bought = await atLeast(suite, { since: fromBlock, count }, from =>
+    suite.client.getContractEvents({
+      ...{ ...coverPoolsOf(suite.manifest), eventName: 'CoverBought', strict: true, fromBlock: from },
+      args: holder ? { holder } : {},
+    } as const),
+  )
   const newest = bought.reverse().slice(0, count)
   return Promise.all(
     newest.map(async ({ args, blockNumber }) => ({
@@ -121,13 +124,17 @@ export async function boughtCovers(
 export async function paidCovers(suite: Suite, fromBlock: bigint, count: number): Promise<PoolItem[]> {
   if (!suite.manifest.contracts?.['CoverPools']) return []
   const pools = coverPoolsOf(suite.manifest)
-  const counted = await suite.client.getContractEvents({
-    ...{ ...pools, eventName: 'ReadingCounted', strict: true, fromBlock },
-  } as const)
-  const paying = new Map(
-    counted.filter(({ args }) => args.payoutWad > 0n).map(({ args, blockNumber }) => [args.coverId, blockNumber]),
-  )
-  const newest = [...paying].reverse().slice(0, count)
+  const paying = await atLeast(suite, { since: fromBlock, count }, async from => {
+    const counted = await suite.client.getContractEvents({
+      ...pools,
+      eventName: 'ReadingCounted',
+      strict: true,
+      fromBlock: from,
+    })
+    const paid = counted.filter(({ args }) => args.payoutWad > 0n)
+    return [...new Map(paid.map(({ args, blockNumber }) => [args.coverId, blockNumber]))]
+  })
+  const newest = paying.reverse().slice(0, count)
   const items = await Promise.all(
     newest.map(async ([id, blockNumber]) => {
       const { soldAssets, payoutWad } = await suite.client.readContract({

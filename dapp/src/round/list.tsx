@@ -1,5 +1,6 @@
 import { dataText } from '@nexus/governance/published-text'
 import { useSuite } from '../chain/suite.tsx'
+import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import { newestRounds } from './newest.ts'
 import { phaseText } from './phase.ts'
@@ -7,15 +8,16 @@ import { useRoundWords } from './words.ts'
 
 const READ_EVERY_MS = 60_000
 
-/** Nothing where there are no rounds. */
-export function Rounds() {
+export function RoundsPage() {
   const words = useRoundWords()
   const suite = useSuite()
-  const { data } = useRead('rounds', () => newestRounds(suite), READ_EVERY_MS)
-  if (!data?.length) return null
+  const read = async () => (suite.manifest.funding ? newestRounds(suite) : [])
+  const { data, error, again } = useRead('rounds', read, READ_EVERY_MS)
+  if (!data) return <Pending error={error} retry={again} />
   return (
     <>
-      <h2>{words.say('rounds.title')}</h2>
+      <h1>{words.say('rounds.title')}</h1>
+      {data.length === 0 && <p>{words.say('home.no-rounds')}</p>}
       <ul className="list">
         {data.map(round => (
           <li key={round.address}>

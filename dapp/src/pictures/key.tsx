@@ -1,0 +1,12 @@
+type Sign = 'now' | 'other' | 'pays' | 'paid' | 'measured'
+
+/** What the signs of a picture stand for. */
+export const Key = ({ signs }: { signs: readonly (readonly [Sign, string])[] }) => (
+  <ul className="key">
+    {signs.map(([sign, text]) => (
+      <li key={sign} className={sign}>
+        {text}
+      </li>
+    ))}
+  </ul>
+)
