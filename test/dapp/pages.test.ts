@@ -135,7 +135,7 @@ describe('the web pages', () => {
       await page.getByRole('textbox').fill('séattle RAIN')
       await page.getByRole('button', { name: 'Show' }).click()
       await page.locator('.search li').first().waitFor()
-      const links = await page.locator('.search a').evaluateAll(all => all.map(one => one.getAttribute('href')))
+      const links = await Promise.all((await page.locator('.search a').all()).map(one => one.getAttribute('href')))
       expect(links).to.include.members(
         ['Seattle wettest day', 'Seattle driest 90 days'].map(name => `#/cover/${policy(name).policyId}`),
       )
