@@ -18,6 +18,7 @@ import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {IOracleCommittee} from "../evidence/IOracleCommittee.sol";
 import {Pack} from "../evidence/IWindowHistory.sol";
 import {IEvidenceBacking} from "../interfaces/ICompensableCovers.sol";
+import {IDisputeBacking} from "../interfaces/IDisputeBacking.sol";
 import {ISharedCovers} from "../interfaces/ISharedCovers.sol";
 import {CoverState, CoverStatus, ICoverPools, Offer, PoolState, PoolTerms} from "./ICoverPools.sol";
 import {Answer, ICoverProducts, ProductId} from "./ICoverProducts.sol";
@@ -44,11 +45,12 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         uint96 juniorAssets;
         uint96 seniorAssets;
         uint40 pausedSeconds; // of the registry, when the pool was opened
-        // slots 2 to 5
+        // slots 2 to 6
         IERC20 asset;
         address manager;
         uint128 earnedAssets;
         IEvidenceBacking bonds;
+        IDisputeBacking book; // set once the pool is listed, if it names bonds
     }
 
     struct Cover {
@@ -127,6 +129,12 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         if (now_ < pool.startsAt) pool.startsAt = now_;
         pool.endsAt = now_;
         emit PoolEnded(poolId, now_);
+    }
+
+    /// @inheritdoc ICoverPools
+    function setBook(uint256 poolId) external {
+        Pool storage pool = _pools[poolId];
+        if (pool.maxBondPercent != 0 && pool.bonds.isBook(_msgSender())) pool.book = IDisputeBacking(_msgSender());
     }
 
     // ———————————————————————————————————————— capital ————————————————————————————————————————
@@ -210,6 +218,8 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
             _pools[coverId & ~INDEX_MASK].pausedSeconds,
             packs
         );
+        if (!answer.isOver && !products.productOf(cover.productId).paysAnyReading)
+            _backDisputed(coverId, cover, answer);
         if (answer.hasReading) {
             // the highest payout counts, so the order of readings has no effect
             if (answer.payoutWad > cover.payoutWad) cover.payoutWad = answer.payoutWad;
@@ -395,6 +405,22 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         uint256 taken = Math.saturatingSub(uint256(pool.juniorAssets) + pool.seniorAssets + pool.earnedAssets, left);
         uint256 max = (pool.bonds.backingAssets() * percent) / 100;
         return Math.min(left, Math.saturatingSub(max, taken));
+    }
+
+    /// @dev INV-POOL-10: reverts unless bonds cover what this disputed reading adds. The holders keep it also if no evidence ever counts, and then
+    /// get no premium back: so it must be more than the premium.
+    function _backDisputed(uint256 coverId, Cover storage cover, Answer memory answer) private {
+        uint256 poolId = coverId & ~INDEX_MASK;
+        Pool storage pool = _pools[poolId];
+        uint256 due = PoolShares.payoutOf(cover.soldAssets, answer.payoutWad);
+        uint256 assets = Math.saturatingSub(due, PoolShares.payoutOf(cover.soldAssets, cover.payoutWad));
+        if (
+            address(pool.book) == address(0) ||
+            assets == 0 ||
+            due <= cover.premiumAssets ||
+            !pool.book.backDisputed(poolId, cover.to, pool.bonds, assets)
+        ) revert ICoverProducts.Products_TooEarly(cover.productId, cover.from, cover.to);
+        emit PaidDuringDispute(coverId, answer.aepId, assets);
     }
 
     function _closedCover(uint256 coverId) private view returns (Cover storage cover) {

@@ -68,9 +68,23 @@ contract CoverProducts is ICoverProducts {
             terms.evidence = product.acceptsProvisional ? EvidenceGrade.Provisional : EvidenceGrade.Final;
             Reading memory reading = CountedEvidence.read(registry, _challengeSeconds, terms, deadline, packs);
             answer.isOver = reading.verdict == Verdict.Counts || reading.verdict == Verdict.None;
-            if (!answer.isOver) revert Products_TooEarly(productId, from, to);
+            if (!answer.isOver) {
+                // bonds cannot pay a pool back once another product counts
+                if (ProductId.unwrap(product.insteadId) == 0) reading = _readDisputed(terms, deadline, packs);
+                if (reading.verdict != Verdict.Counts) revert Products_TooEarly(productId, from, to);
+            }
             if (reading.verdict == Verdict.Counts) _take(answer, product, reading.aepId, reading.value);
         }
+    }
+
+    /// @dev The reading that would count now if nobody had opened a brief dispute.
+    function _readDisputed(
+        Terms memory terms,
+        uint256 deadline,
+        Pack[] calldata packs
+    ) private view returns (Reading memory) {
+        uint256 upheldBefore = registry.runningTime() - _challengeSeconds + 1;
+        return CountedEvidence.readAssuming(registry, _challengeSeconds, terms, deadline, packs, upheldBefore);
     }
 
     function _readHighest(

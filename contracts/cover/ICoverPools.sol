@@ -52,7 +52,7 @@ struct PoolState {
 struct CoverState {
     Offer offer; // with the product that counts now
     CoverStatus status;
-    bool hasReading; // of a product that pays any reading
+    bool hasReading; // while it is open: of a product that pays any reading, or in a brief dispute
     uint64 payoutWad; // part of the sum insured that is paid, so far
     uint96 soldAssets; // sum insured of all holders
     uint96 premiumAssets; // paid for it
@@ -88,6 +88,8 @@ interface ICoverPools is ISharedCovers {
     event CoverCancelled(uint256 indexed coverId, address indexed holder, uint256 coverAssets, uint256 refundAssets);
     /// @param payoutWad part of the sum insured that all readings so far pay
     event ReadingCounted(uint256 indexed coverId, AepId indexed aepId, int64 value, uint64 payoutWad);
+    /// @notice The reading that is counted next is in a brief dispute. Operators' bonds cover the `assets` that it adds to the payout.
+    event PaidDuringDispute(uint256 indexed coverId, AepId indexed aepId, uint256 assets);
     /// @notice There was no evidence, and another product counts from now on.
     event ProductReplaced(uint256 indexed coverId, ProductId indexed productId);
     /// @param freedAssets what went back to the pool, with the premium that it earned
@@ -119,6 +121,7 @@ interface ICoverPools is ISharedCovers {
 
     /// @notice Opens a pool whose covers can pay at most `maxBondPercent` per cent of what operators lose if they sign false evidence. So
     /// nobody who buys or backs its covers depends on disputes alone. Sales stop while they would exceed that.
+    /// Once the pool is listed, a brief dispute does not delay payouts that the bonds cover.
     /// @dev Counts the covers of this pool only. If others could fill the limit with pools of their own, they could stop its sales.
     /// @param bonds the contract that announces committees, with bonds in the token of the pool
     function openWithin(
@@ -147,6 +150,10 @@ interface ICoverPools is ISharedCovers {
 
     /// @notice Gives back what a pool paid too much for a closed cover. It goes to those who hold the pool's capital. Anyone can call.
     function refund(uint256 coverId, uint256 assets) external;
+
+    /// @notice Records that the pool's bonds compensate it through the caller, which is then asked before each payout on disputed evidence. Has no
+    /// effect unless those bonds know the caller as a book.
+    function setBook(uint256 poolId) external;
 
     /// @notice Ends a pool now: no more deposits or purchases. Only for its manager.
     function end(uint256 poolId) external;

@@ -54,7 +54,8 @@ interface ICoverProducts {
     /// @dev Reverts with Products_Unknown.
     function productOf(ProductId productId) external view returns (Product memory);
 
-    /// @notice Reads the evidence of a window.
+    /// @notice Reads the evidence of a window. If only brief disputes hold up the answer for a whole window, and the product names no other one,
+    /// it has the reading that would count without them, and is not over.
     /// @param pausedSeconds of the registry, that passed before the cover was offered: later pauses extend its deadline
     /// @param packs of a whole window: all its packs, in order. Of any reading: one or more, until it is over
     function answerOf(

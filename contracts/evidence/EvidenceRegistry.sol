@@ -94,12 +94,12 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, OracleCommittee,
 
     /// @inheritdoc IEvidenceRegistry
     function dispute(AepId aepId, bytes32 reasonHash) external restricted {
-        _dispute(aepId, reasonHash, DISPUTE_SECONDS);
+        _dispute(aepId, reasonHash, DISPUTE_SECONDS, AnchorFlags.DISPUTED);
     }
 
     /// @inheritdoc IBriefDisputes
     function disputeBriefly(AepId aepId, bytes32 reasonHash) external restricted {
-        _dispute(aepId, reasonHash, briefSeconds);
+        _dispute(aepId, reasonHash, briefSeconds, AnchorFlags.DISPUTED | AnchorFlags.BRIEF);
     }
 
     /// @inheritdoc IEvidenceRegistry
@@ -275,13 +275,13 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, OracleCommittee,
         if (state != AnchorState.Disputed) revert Evidence_NotDisputed(aepId, state);
     }
 
-    function _dispute(AepId aepId, bytes32 reasonHash, uint40 disputeSeconds) private {
+    function _dispute(AepId aepId, bytes32 reasonHash, uint40 disputeSeconds, uint8 flags) private {
         (AnchorWord word, AnchorState state) = _known(aepId);
         // of the flags that only the registry sets, every anchor that was ever disputed keeps this one
         if (word.has(AnchorFlags.DISPUTED)) revert Evidence_AlreadyDisputed(aepId);
         if (state != AnchorState.Anchored) revert Evidence_NotDisputable(aepId, state);
         uint40 upheldAt = uint40(block.timestamp) + disputeSeconds;
-        _replace(aepId, word, word.with(AnchorFlags.DISPUTED).withFinalAt(upheldAt));
+        _replace(aepId, word, word.with(flags).withFinalAt(upheldAt));
         emit AepDisputed(aepId, _msgSender(), reasonHash, upheldAt);
     }
 

@@ -156,4 +156,5 @@ library AnchorFlags {
     uint8 internal constant UPHELD = 8;
     uint8 internal constant VOID = 16;
     uint8 internal constant EXTENDED = 32;
+    uint8 internal constant BRIEF = 64; // the dispute was opened as a brief one
 }

@@ -18,6 +18,9 @@ interface IEvidenceBacking {
 
     /// @notice Returns the token of the bonds. Only covers in this token are compensated.
     function asset() external view returns (IERC20);
+
+    /// @notice Returns whether the bonds compensate the covers of this book. The answer never changes.
+    function isBook(address book) external view returns (bool);
 }
 
 /// @title Covers whose holders are compensated when their evidence was false

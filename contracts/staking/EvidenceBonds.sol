@@ -43,7 +43,7 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
     /// @inheritdoc IEvidenceBonds
     uint40 public immutable liabilitySeconds;
 
-    /// @inheritdoc IEvidenceBonds
+    /// @inheritdoc IEvidenceBacking
     mapping(address book => bool) public isBook;
     /// @inheritdoc IEvidenceBonds
     mapping(uint32 configVersion => CommitteeId) public committeeOf;

@@ -193,9 +193,6 @@ interface IEvidenceBonds is IEvidenceBacking {
 
     function isCulpable(AepId aepId) external view returns (bool);
 
-    /// @notice Returns whether covers of this book are compensated. The books are fixed at deployment.
-    function isBook(address book) external view returns (bool);
-
     /// @notice Returns until when a committee can be accused, exclusive: its bonds are free then. type(uint40).max while it has no end.
     function freeAt(uint32 configVersion) external view returns (uint256);
 

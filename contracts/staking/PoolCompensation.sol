@@ -5,6 +5,8 @@ import {AccessManaged} from "@openzeppelin/contracts/access/manager/AccessManage
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
+import {RateLimiter} from "@openzeppelin/contracts/utils/RateLimiter.sol";
 
 import {EvidenceGrade, ITermsStore, Terms} from "../capital/ITermsStore.sol";
 import {PayoutFormula} from "../capital/PayoutFormula.sol";
@@ -13,6 +15,7 @@ import {ICoverProducts, Product} from "../cover/ICoverProducts.sol";
 import {AepId, Anchor} from "../evidence/IEvidenceRegistry.sol";
 import {IWindowHistory, Pack} from "../evidence/IWindowHistory.sol";
 import {ICompensableCovers, IEvidenceBacking} from "../interfaces/ICompensableCovers.sol";
+import {IDisputeBacking} from "../interfaces/IDisputeBacking.sol";
 import {ISharedCovers} from "../interfaces/ISharedCovers.sol";
 import {CorrectedEvidence} from "./CorrectedEvidence.sol";
 
@@ -24,8 +27,14 @@ import {CorrectedEvidence} from "./CorrectedEvidence.sol";
 /// once nobody can add capital, and it counts only for evidence of later days.
 /// @dev Holds nothing between calls. `evidence` is abi.encode(Pack[]): all packs of the cover's window. For a product that pays any reading,
 /// they are the packs of the false reading's window.
-contract PoolCompensation is ICompensableCovers, ISharedCovers, AccessManaged {
+contract PoolCompensation is ICompensableCovers, ISharedCovers, IDisputeBacking, AccessManaged {
+    using RateLimiter for RateLimiter.SlidingWindow;
     using SafeERC20 for IERC20;
+
+    /// @dev A brief dispute can last 18 days. The rest is time to take the bonds, after which they back nothing.
+    uint48 private constant BACKING_SECONDS = 30 days;
+    /// @dev Rewards take at most a fifth of a lost bond.
+    uint256 private constant BACKING_PERCENT = 80;
 
     ICoverPools public immutable pools;
     ICoverProducts public immutable products;
@@ -33,6 +42,8 @@ contract PoolCompensation is ICompensableCovers, ISharedCovers, AccessManaged {
 
     /// @notice Returns since when the covers of a pool are compensated, or 0.
     mapping(uint256 poolId => uint256) public listedAt;
+    /// @dev Payouts on disputed evidence of all pools, by the contract that holds the bonds.
+    RateLimiter.SlidingWindow private _backed;
 
     event PoolListed(uint256 indexed poolId);
 
@@ -42,6 +53,7 @@ contract PoolCompensation is ICompensableCovers, ISharedCovers, AccessManaged {
     error Pools_NotStarted(uint256 poolId, uint256 startsAt);
     /// @notice The pool was not listed before the end of the window that the false evidence is about.
     error Pools_NotListed(uint256 coverId, uint256 listedAt);
+    error Pools_NotThePools(address caller);
 
     constructor(address authority, ICoverPools pools_) AccessManaged(authority) {
         pools = pools_;
@@ -57,6 +69,18 @@ contract PoolCompensation is ICompensableCovers, ISharedCovers, AccessManaged {
         if (listedAt[poolId] != 0) return;
         listedAt[poolId] = block.timestamp;
         emit PoolListed(poolId);
+        pools.setBook(poolId);
+    }
+
+    /// @inheritdoc IDisputeBacking
+    /// @dev INV-POOL-10: all pools share one limit, because one lie can reach them all.
+    function backDisputed(uint256 poolId, uint40 to, IEvidenceBacking bonds, uint256 assets) external returns (bool) {
+        if (msg.sender != address(pools)) revert Pools_NotThePools(msg.sender);
+        // an earlier committee can have fewer bonds than the one that `backingAssets` counts
+        (, , uint256 activeFrom, ) = registry.configuration(registry.currentConfigVersion());
+        if (listedAt[poolId] > to || activeFrom > to) return false;
+        _backed.updateSettings(BACKING_SECONDS, SafeCast.toUint208((bonds.backingAssets() * BACKING_PERCENT) / 100));
+        return _backed.tryConsume(bytes32(uint256(uint160(address(bonds)))), assets);
     }
 
     /// @inheritdoc ICompensableCovers

@@ -203,6 +203,7 @@ const EVENT = {
   listed: topic('PackListed(bytes32,uint40,uint40,bytes32,uint40)'),
   poolOpened: topic('PoolOpened(uint256,address,address,bytes)'),
   product: topic('ProductPublished(bytes32,bytes32,bytes)'),
+  backed: topic('PaidDuringDispute(uint256,bytes32,uint256)'),
   reading: topic('ReadingCounted(uint256,bytes32,int64,uint64)'),
   replaced: topic('ProductReplaced(uint256,bytes32)'),
   poolClosed: topic('CoverClosed(uint256,uint8,uint256,uint256)'),
@@ -949,6 +950,7 @@ async function lifeOf({ logsOf, registry, settled }, aepId, { finalAt }) {
     isUpheld: upheld.length > 0,
     // the dispute, or its extension
     finalAt: disputed.length ? number(wordAt(disputed.at(-1).data, 1)) : finalAt,
+    disputedIn: disputed.length === 1 ? disputed[0].block : undefined, // unless it was extended
   }
 }
 
@@ -1243,7 +1245,7 @@ async function pausesUpTo({ chain, registry, logsOf }) {
 }
 
 /** Which pack of the terms' window counted at the settlement. @param since when the terms were published, or offered */
-async function historyOf(known, terms, paused, since) {
+async function historyOf(known, terms, paused, since, isBacked) {
   const { chain, registry, settled, now } = known
   const address = await registry()
   // Old states may be gone: all packs up to now are checked, and those up to the settlement taken.
@@ -1252,16 +1254,19 @@ async function historyOf(known, terms, paused, since) {
   const kept = await chain.call(address, concat(selector('historyOf(bytes32,uint40,uint40)'), ...window), newest)
   const logs = await chain.logs(address, [EVENT.listed, ...window.map(hex)], newest)
   const listed = logs.reduce((hash, { data }) => keccak256(concat(hash, data)), word(0))
+  const challenge = number(await chain.call(address, selector('challengeSeconds()')))
+  const running = (await now()) - paused(await now())
   const packs = []
   for (const log of logs.filter(one => before(one, settled))) {
     const aepId = hex(wordAt(log.data, 0))
     const anchor = await known.anchorOf(aepId)
-    const { isVoid, isUpheld, finalAt } = await lifeOf(known, aepId, anchor)
-    const isSure = isUpheld || (await now()) >= finalAt
-    packs.push({ ...anchor, aepId, listedAt: number(wordAt(log.data, 1)), isVoid, isSure })
+    const { isVoid, isUpheld, finalAt, disputedIn } = await lifeOf(known, aepId, anchor)
+    const listedAt = number(wordAt(log.data, 1))
+    // a brief dispute does not hold up a payout that operators' bonds cover
+    const isBrief = isBacked && disputedIn !== undefined && finalAt - (await chain.timeOf(disputedIn)) <= BRIEF_SECONDS
+    const isSure = isUpheld || (await now()) >= finalAt || (isBrief && running >= listedAt + challenge)
+    packs.push({ ...anchor, aepId, listedAt, isVoid, isSure })
   }
-  const challenge = number(await chain.call(address, selector('challengeSeconds()')))
-  const running = (await now()) - paused(await now())
   return { kept, listed, ...counting(packs, terms, terms.reportingDeadline - paused(since), challenge, running) }
 }
 
@@ -1439,6 +1444,7 @@ async function coverSteps(f, logs) {
 
 /** Payments per unit are counted in parts of this. */
 const PARTS = WAD << 40n
+const BRIEF_SECONDS = 4n * 86_400n
 const SETTLING_SECONDS = 42n * 86_400n
 const OF_POOL_COVER = [EVENT.reading, EVENT.replaced, EVENT.poolClosed, EVENT.collected]
 const isOfPoolCover = ({ topics }) =>
@@ -1493,20 +1499,22 @@ function poolCoverOf({ chain, chainId, store, pinnedBook }, mine) {
   /** The events that rest on evidence, or on there being none, each with the product that counted then. */
   const decisions = once(async () => {
     const found = []
-    let [{ productId }, earlier] = [await pool(), 0n]
+    let [{ productId }, earlier, isBacked] = [await pool(), 0n, false]
     for (const log of await all()) {
       if (log.topics[1] !== topics[1]) continue
-      if (log.topics[0] === EVENT.reading) {
+      if (log.topics[0] === EVENT.backed) {
+        isBacked = true
+      } else if (log.topics[0] === EVENT.reading) {
         const payoutWad = number(wordAt(log.data, 1))
         const value = BigInt.asIntN(64, number(wordAt(log.data, 0)))
-        found.push({ log, productId, aepId: log.topics[2], value, payoutWad, earlier })
-        earlier = payoutWad
+        found.push({ log, productId, aepId: log.topics[2], value, payoutWad, earlier, isBacked })
+        ;[earlier, isBacked] = [payoutWad, false]
       } else if (log.topics[0] === EVENT.replaced) {
         found.push({ log, productId })
         productId = log.topics[2]
       } else if (log.topics[0] === EVENT.poolClosed) {
         const isAny = (await product(productId)).readings === 1n
-        if (isAny || found.every(({ aepId }) => !aepId)) found.push({ log, productId })
+        if (isAny || found.every(one => !one.aepId || one.isBacked)) found.push({ log, productId })
       }
     }
     return found
@@ -1599,7 +1607,7 @@ const POOL_STEPS = {
       const [now, end] = [await known.now(), terms.reportingDeadline - paused(at) + challenge + SETTLING_SECONDS]
       return [{ isOver: true }, { isOver: now - paused(now) >= end }]
     }
-    const { kept, listed, verdict, pack, why } = await historyOf(known, terms, paused, at)
+    const { kept, listed, verdict, pack, why } = await historyOf(known, terms, paused, at, decision.isBacked)
     return [
       { history: hex(kept), counted: aepId ? [aepId] : [], isOver: true },
       { history: hex(listed), counted: verdict === 'counts' ? [pack.aepId] : [], isOver: verdict !== 'open' },

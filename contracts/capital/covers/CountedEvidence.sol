@@ -39,6 +39,19 @@ library CountedEvidence {
         Pack[] calldata packs
     ) internal view returns (Reading memory reading) {
         _requireAll(registry, terms, packs);
+        return readAssuming(registry, challengeSeconds, terms, deadline, packs, 0);
+    }
+
+    /// @notice As `read`, for packs that it has checked. Assumes that brief disputes uphold the packs listed before `upheldBefore`, unless
+    /// somebody extended them.
+    function readAssuming(
+        IWindowHistory registry,
+        uint256 challengeSeconds,
+        Terms memory terms,
+        uint256 deadline,
+        Pack[] calldata packs,
+        uint256 upheldBefore
+    ) internal view returns (Reading memory reading) {
         uint256 first = type(uint256).max;
         uint256 end = deadline; // no pack can count from here on
         uint256 last;
@@ -49,7 +62,10 @@ library CountedEvidence {
             if (state == AnchorState.Void || !_isAccepted(terms, anchor)) continue;
             (last, reading.aepId, reading.value) = (packs[i].listedAt, packs[i].aepId, anchor.value);
             if (first == type(uint256).max) first = last;
-            isLastFinal = state == AnchorState.Final || state == AnchorState.Upheld;
+            isLastFinal =
+                state == AnchorState.Final ||
+                state == AnchorState.Upheld ||
+                (last < upheldBefore && _isBrief(anchor));
             if (isLastFinal && !isAnyFinal) {
                 isAnyFinal = true;
                 if (last + challengeSeconds < end) end = last + challengeSeconds;
@@ -71,6 +87,10 @@ library CountedEvidence {
         }
         bytes32 expected = registry.historyOf(terms.feedId, terms.from, terms.to);
         if (given != expected) revert Covers_WrongHistory(given, expected);
+    }
+
+    function _isBrief(Anchor memory anchor) private pure returns (bool) {
+        return anchor.flags & (AnchorFlags.BRIEF | AnchorFlags.EXTENDED) == AnchorFlags.BRIEF;
     }
 
     function _isAccepted(Terms memory terms, Anchor memory anchor) private pure returns (bool) {

@@ -33,6 +33,8 @@ export interface Life {
   isUpheld: boolean
   /** A dispute without a ruling upholds the anchor when its own time is over. */
   finalAt: number
+  /** The block of its dispute, unless somebody extended that. */
+  disputedIn?: bigint | undefined
 }
 
 type LifeEvent = 'AepDisputed' | 'DisputeExtended' | 'AepUpheld' | 'AepVoided'
@@ -52,7 +54,8 @@ export async function lifeOf(
   ]
   const dispute = disputed.length > 0 ? ((await eventsOf('DisputeExtended'))[0] ?? disputed[0]) : undefined
   const finalAt = dispute ? Number((dispute.args as { upheldAt: number }).upheldAt) : undisputedAt
-  return { isVoid: voided.length > 0, isUpheld: upheld.length > 0, finalAt }
+  const disputedIn = dispute === disputed[0] ? dispute?.blockNumber : undefined
+  return { isVoid: voided.length > 0, isUpheld: upheld.length > 0, finalAt, disputedIn }
 
   async function eventsOf(eventName: LifeEvent) {
     const logs = await chain.ask(eventName, () =>

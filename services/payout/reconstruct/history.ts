@@ -53,10 +53,15 @@ export interface HistoryDeps {
   pauses: readonly Pause[]
   /** Pauses that there had been when the cover was published: its deadline moves only by later ones. */
   pausedBefore: number
+  /** Operators' bonds covered the payout, so brief disputes did not hold it up. */
+  isBacked?: boolean | undefined
 }
 
+/** A dispute that lasts no longer than this is a brief one. */
+const BRIEF_SECONDS = 4 * 86_400
+
 export async function historyOf(
-  { known, settlement, pauses, pausedBefore }: HistoryDeps,
+  { known, settlement, pauses, pausedBefore, isBacked }: HistoryDeps,
   terms: Terms,
 ): Promise<WindowHistory> {
   const { chain, registry, settledAt, anchorOf } = known
@@ -81,28 +86,32 @@ export async function historyOf(
       }),
     ),
   )
+  const challengeSeconds = await ask('challenge window', () =>
+    client.readContract({ address, abi: windowRegistryAbi, functionName: 'challengeSeconds' }),
+  )
   const now = await settledAt()
+  const runningTime = now - pausedSecondsAt(pauses, now)
   const packs = await Promise.all(
     all
       .filter(log => isBefore(log, settlement))
       .map(async ({ args: { aepId, listedAt } }): Promise<ListedPack> => {
         const { value, eql, flags, finalAt: undisputedAt } = await anchorOf(aepId)
-        const { isVoid, isUpheld, finalAt } = await lifeOf(known, settlement, aepId, undisputedAt)
-        const state = isVoid ? 'void' : isUpheld ? 'upheld' : now < finalAt ? 'anchored' : 'final'
+        const { isVoid, isUpheld, finalAt, disputedIn } = await lifeOf(known, settlement, aepId, undisputedAt)
+        const isBrief =
+          isBacked && disputedIn !== undefined && finalAt - (await known.timeOf(disputedIn)) <= BRIEF_SECONDS
+        const isOver = now >= finalAt || (isBrief && runningTime >= listedAt + challengeSeconds)
+        const state = isVoid ? 'void' : isUpheld ? 'upheld' : isOver ? 'final' : 'anchored'
         return { aepId, listedAt, value, eql, flags, state }
       }),
   )
-  const challengeSeconds = await ask('challenge window', () =>
-    client.readContract({ address, abi: windowRegistryAbi, functionName: 'challengeSeconds' }),
-  )
   const window = { accepts: terms, deadline: terms.reportingDeadline - pausedBefore, challengeSeconds }
-  const reading = readWindow(window, packs, now - pausedSecondsAt(pauses, now))
+  const reading = readWindow(window, packs, runningTime)
   return {
     kept,
     listed: historyHash(all.map(({ args }) => args)),
     packs,
     reading,
-    why: explain(window, packs, reading),
+    why: `${explain(window, packs, reading)}${isBacked ? "; operators' bonds covered the payout during a dispute" : ''}`,
   }
 }
 

@@ -31,6 +31,8 @@ const SETTLING_SECONDS = 42 * 86_400
 export interface Decision extends Position {
   /** Whose evidence counted then. */
   productId: Hex
+  /** The reading was in a brief dispute, and operators' bonds covered its payout. */
+  isBacked?: boolean
   reading?: { aepId: Hex; value: bigint; payoutWad: bigint; earlierWad: bigint }
 }
 
@@ -123,18 +125,22 @@ export function poolChainFactsOf<F extends ChainFacts>(
     const found: Decision[] = []
     let { productId } = await offer()
     let earlierWad = 0n
+    let isBacked = false
     for (const log of await eventsUpTo(last)) {
       if (!('coverId' in log.args) || log.args.coverId !== coverId) continue
       const decision = { productId, blockNumber: log.blockNumber, logIndex: log.logIndex }
-      if (log.eventName === 'ReadingCounted') {
-        found.push({ ...decision, reading: { ...log.args, earlierWad } })
+      if (log.eventName === 'PaidDuringDispute') {
+        isBacked = true
+      } else if (log.eventName === 'ReadingCounted') {
+        found.push({ ...decision, isBacked, reading: { ...log.args, earlierWad } })
+        isBacked = false
         earlierWad = log.args.payoutWad
       } else if (log.eventName === 'ProductReplaced') {
         found.push(decision)
         productId = log.args.productId
       } else if (log.eventName === 'CoverClosed') {
         const isWhole = !(await product(productId)).paysAnyReading
-        if (!isWhole || !found.some(({ reading }) => reading)) found.push(decision)
+        if (!isWhole || !found.some(one => one.reading && !one.isBacked)) found.push(decision)
       }
     }
     return found
@@ -167,7 +173,8 @@ export function poolChainFactsOf<F extends ChainFacts>(
     timeOf: async block => (await knownAt(block)).timeOf(block),
     async history(decision) {
       const known = await knownAt(decision.blockNumber)
-      return historyOf({ known, settlement: decision, ...(await pausesAt(known)) }, await termsOf(decision.productId))
+      const deps = { known, settlement: decision, isBacked: decision.isBacked, ...(await pausesAt(known)) }
+      return historyOf(deps, await termsOf(decision.productId))
     },
     async isOver({ blockNumber, productId }) {
       const known = await knownAt(blockNumber)

@@ -60,7 +60,7 @@ describe('Nobody gains at the cost of others', () => {
     expect(changing.sort()).to.deep.equal(
       [
         ...['buy', 'cancel', 'collect', 'compensate', 'deposit', 'end', 'multicall', 'open', 'openWithin'],
-        ...['permit', 'refund', 'safeBatchTransferFrom', 'safeTransferFrom', 'setApprovalForAll', 'settle'],
+        ...['permit', 'refund', 'safeBatchTransferFrom', 'safeTransferFrom', 'setApprovalForAll', 'setBook', 'settle'],
       ].sort(),
     )
     await w.pools.connect(who.buyer).buy(cover, whole(100_000), who.holder.address)

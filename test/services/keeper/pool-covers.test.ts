@@ -12,12 +12,12 @@ import { parseConfig } from '@nexus/runtime/config'
 import { openStore } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
 import type { PolicyBook } from '../../../types/ethers-contracts/index.ts'
+import { type Bonded, deploy } from '../../contracts/cover/bonded.ts'
 import {
   anchorPack,
   CHALLENGE,
   collect,
   DAY,
-  deploy,
   ethers,
   goTo,
   networkHelpers,
@@ -26,10 +26,11 @@ import {
   people,
   productIdOf,
   REPORT,
+  roles,
   running,
   Status,
+  termsOf,
   UNIT,
-  type World,
 } from '../../contracts/cover/world.ts'
 import { connection } from '../../contracts/evidence/world.ts'
 import { eventually, getJson } from '../../support/process.ts'
@@ -47,7 +48,7 @@ describe('a keeper of pools with fixed offers', () => {
   let endpoint: FaultyEndpoint
   let folder: string
   let keeper: RunningKeeper | undefined
-  let w: World
+  let w: Bonded
   let policyBook: PolicyBook
   let databases = 0
 
@@ -129,6 +130,30 @@ describe('a keeper of pools with fixed offers', () => {
       expect(await collect(w, cover, holder)).to.equal(payout * UNIT)
       await eventually('the keeper to forget the cover', async () => ((await seen())?.covers === 0 ? true : undefined))
     })
+
+  it('pays during a brief dispute what bonds cover, and closes the cover after it', async () => {
+    const { admin, alice, buyer, holder } = await people()
+    const within = [await termsOf(w), w.bonds, 100] as const
+    const poolId = await w.pools.poolIdWithin(...within)
+    const cover = poolId + 2n
+    await w.pools.openWithin(...within)
+    await w.pools.connect(alice).deposit(poolId, 1_000n * UNIT, alice.address)
+    await goTo(w.startsAt)
+    await w.compensation.connect(admin).listPool(poolId)
+    await w.pools.connect(buyer).buy(cover, 1_000n * UNIT, holder.address)
+    await start()
+    const [window = { from: 0, to: 0 }] = within[0].offers
+    await goTo(window.to)
+    const aepId = await anchorPack(w, 640n, window)
+    await w.registry.connect((await roles()).disputer).disputeBriefly(aepId, aepId)
+    await seen()
+    await time.increase(CHALLENGE)
+    await eventually('the payout', async () => (await w.pools.coverOf(cover)).hasReading || undefined)
+    expect((await w.pools.coverOf(cover)).status).to.equal(Status.open)
+    expect(await collect(w, cover, holder)).to.equal(640n * UNIT)
+    await time.increase(2 * DAY)
+    await closedAs(cover, 'paid')
+  })
 
   it('gives the premium back once there can be no evidence any more', async () => {
     const { cover, holder, window } = await sold()

@@ -69,7 +69,7 @@ export interface BoundPolicy {
   policyId: bigint
 }
 
-async function deploySuite(module: DeployOptions['module'], rpcUrl: string, deploymentDir: string) {
+async function deploySuite(module: DeployOptions['module'], rpcUrl: string, deploymentDir: string, bondAssets: bigint) {
   const rpc = localRpc(rpcUrl)
   return deployModule({
     module,
@@ -80,7 +80,7 @@ async function deploySuite(module: DeployOptions['module'], rpcUrl: string, depl
         underwriter: accounts.underwriter.address,
         reportingLagSeconds: 28 * DAY,
         seasons: localSeasons((await chainClock(rpc.request).nowSeconds()) + 30 * DAY),
-        operatorBondAssets: 0n,
+        operatorBondAssets: bondAssets,
       },
     },
     rpcUrl,
@@ -90,13 +90,18 @@ async function deploySuite(module: DeployOptions['module'], rpcUrl: string, depl
 }
 
 /** The suite on a chain of its own, with operators who sign what they are given: everything a settlement rests on. */
-export async function startChain(module: DeployOptions['module'] = releasedLocalModule, rain: Rain = ofStation) {
+export async function startChain(
+  module: DeployOptions['module'] = releasedLocalModule,
+  rain: Rain = ofStation,
+  bondAssets = 0n,
+) {
   const folder = await mkdtemp(path.join(tmpdir(), 'nexus-reconstruct-'))
   const { chain, deployed } = await startDeployedChain({
     name: `reconstruction: ${[...module.futures].map(({ id }) => id).join(' ')}`,
+    parameters: bondAssets,
     journal: path.join(folder, 'chain.jsonl'),
     start: '2011-12-01T00:00:00Z',
-    deploy: ({ url }) => deploySuite(module, url, path.join(folder, 'deployment')),
+    deploy: ({ url }) => deploySuite(module, url, path.join(folder, 'deployment'), bondAssets),
   })
   const stop = async () => {
     await chain.stop()
@@ -217,9 +222,16 @@ function world({ rpc, clock, folder, rain, access, registry, termsStore, book, p
     /** The store of one operator. */
     store: path.join(folder, 'packs'),
 
-    async open(): Promise<void> {
+    async open(bondAssets = 0n): Promise<void> {
       const pqKeyHashes = signers.map(({ mlDsaPublicKey }) => pqKeyHashOf(mlDsaPublicKey))
       const addresses = operators.map(({ address }) => address)
+      if (bonds && bondAssets > 0n) {
+        const args = [addresses, pqKeyHashes, QUORUM, 1n]
+        const committeeId = await rpc.client.readContract({ ...bonds, functionName: 'committeeIdOf', args })
+        await call(accounts.sponsor, asset, 'mint', accounts.sponsor.address, 4n * bondAssets)
+        await call(accounts.sponsor, asset, 'approve', bonds.address, 4n * bondAssets)
+        for (const operator of addresses) await call(accounts.sponsor, bonds, 'post', committeeId, operator)
+      }
       if (bonds) await call(accounts.governor, bonds, 'announce', addresses, pqKeyHashes, QUORUM, 1n, 0)
       else await call(accounts.governor, registry, 'announceConfiguration', addresses, pqKeyHashes, QUORUM, 0)
       const [depositor] = accounts.depositors

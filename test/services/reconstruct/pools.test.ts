@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
+import { poolCompensationAbi } from '@nexus/chain/abi/PoolCompensation'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { productIdOf, productOf } from '@nexus/cover/onchain/pools/product'
@@ -16,7 +17,7 @@ import { packSource } from '@nexus/payout/reconstruct/store'
 import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { id } from 'ethers'
-import { type Abi, erc20Abi, type Hex } from 'viem'
+import { type Abi, erc20Abi, type Hex, zeroHash } from 'viem'
 import { auditJson } from './auditor.ts'
 import { startChain, WINDOW, type World } from './fixture.ts'
 import { settlingModule } from './module.ts'
@@ -37,6 +38,19 @@ const compared = ({ payoutTx, ok, steps }: Reconstruction) => ({
 })
 const failing = ({ steps }: Reconstruction) => steps.filter(({ ok }) => !ok).map(({ step }) => step)
 const actualOf = ({ steps }: Reconstruction, name: string) => steps.findLast(({ step }) => step === name)?.actual
+
+/** Publishes the product of these terms. @returns its offer, at a premium of 5 % */
+async function offerOf({ rpc, termsStore, deployed }: World, document: TermsDocument): Promise<object> {
+  const publish = (address: Hex, abi: Abi, functionName: string, ...args: unknown[]) =>
+    rpc.send(underwriter, { address, abi, functionName, args })
+  const { header, words } = encodeFormula(document.formula)
+  if (document.feed) await publish(termsStore, termsStoreAbi, 'publishFeed', toHex(feedSpecBytes(document.feed)))
+  await publish(termsStore, termsStoreAbi, 'publishFormula', header, words)
+  await publish(deployed['Local#CoverProducts'] ?? '0x', coverProductsAbi, 'publish', productOf(document))
+  const { from, to, waitingSeconds } = document.terms
+  const price = { premiumPpm: 50_000, cancelFeeBps: 1_000, maxBps: 10_000 }
+  return { productId: productIdOf(productOf(document)), from, to, waitingSeconds, ...price }
+}
 
 describe('a cover from a pool with fixed offers', () => {
   let world: World
@@ -63,28 +77,17 @@ describe('a cover from a pool with fixed offers', () => {
     empty = await mkdtemp(path.join(tmpdir(), 'nexus-no-packs-'))
     world = await startChain(settlingModule)
     await world.open()
-    const { rpc, clock, asset, termsStore, registry, deployed } = world
-    const [products = '0x', address = '0x'] = [deployed['Local#CoverProducts'], deployed['Local#CoverPools']]
-    pools = address
+    const { rpc, clock, asset, registry, deployed } = world
+    pools = deployed['Local#CoverPools'] ?? '0x'
     const call = (from: typeof holder, to: Hex, abi: Abi, functionName: string, ...args: unknown[]) =>
       rpc.send(from, { address: to, abi, functionName, args })
     const onPools = (from: typeof holder, functionName: string, ...args: unknown[]) =>
       call(from, pools, coverPoolsAbi, functionName, ...args)
 
-    async function offerOf(document: TermsDocument): Promise<object> {
-      const { header, words } = encodeFormula(document.formula)
-      if (document.feed)
-        await call(underwriter, termsStore, termsStoreAbi, 'publishFeed', toHex(feedSpecBytes(document.feed)))
-      await call(underwriter, termsStore, termsStoreAbi, 'publishFormula', header, words)
-      await call(underwriter, products, coverProductsAbi, 'publish', productOf(document))
-      const { from, to, waitingSeconds } = document.terms
-      const price = { premiumPpm: 50_000, cancelFeeBps: 1_000, maxBps: 10_000 }
-      return { productId: productIdOf(productOf(document)), from, to, waitingSeconds, ...price }
-    }
     const offers = [
-      await offerOf(world.terms('0', '60')),
-      await offerOf(world.terms('0', '100', 'any')),
-      await offerOf(world.terms('0', '60', 'whole', NEVER)),
+      await offerOf(world, world.terms('0', '60')),
+      await offerOf(world, world.terms('0', '100', 'any')),
+      await offerOf(world, world.terms('0', '60', 'whole', NEVER)),
     ]
     const startsAt = (await clock.nowSeconds()) + DAY
     const manager = underwriter.address
@@ -221,4 +224,98 @@ describe('a cover from a pool with fixed offers', () => {
     )
     return { ...receipt, logs }
   }
+})
+
+describe('a cover that was paid during a brief dispute', () => {
+  const BOND = 10n ** 10n
+  let world: World
+  let pools: Hex
+  let collected: Hex
+  let closed: Hex
+
+  async function failingSteps(tx: Hex, rpcUrl = world.url) {
+    const [ours, theirs] = await Promise.all([
+      reconstruct({ tx, rpcUrl, packs: packSource(world.store), book: [pools] }),
+      auditJson(tx, rpcUrl, world.store),
+    ])
+    expect(compared(theirs)).to.deep.equal(compared(ours))
+    return { failing: failing(ours), histories: ours.steps.filter(({ step }) => step === 'history').length }
+  }
+
+  before(async () => {
+    world = await startChain(undefined, undefined, BOND)
+    await world.open(BOND)
+    const { rpc, clock, asset, registry, deployed } = world
+    const at = (name: string) => deployed[`Local#${name}`] ?? '0x'
+    pools = at('CoverPools')
+    const call = (from: typeof holder, address: Hex, abi: Abi, functionName: string, ...args: unknown[]) =>
+      rpc.send(from, { address, abi, functionName, args })
+    const onPools = (from: typeof holder, functionName: string, ...args: unknown[]) =>
+      call(from, pools, coverPoolsAbi, functionName, ...args)
+    const startsAt = (await clock.nowSeconds()) + DAY
+    const terms = {
+      asset,
+      manager: underwriter.address,
+      isManagerSeller: false,
+      startsAt,
+      seniorPerJunior: 0,
+      juniorPremiumPercent: 100,
+      offers: [await offerOf(world, world.terms('0', '60'))],
+    }
+    const within = [terms as never, at('OperatorBonds'), 100] as const
+    const contract = { address: pools, abi: coverPoolsAbi } as const
+    const poolId = await rpc.client.readContract({ ...contract, functionName: 'poolIdWithin', args: within })
+    await onPools(underwriter, 'openWithin', ...within)
+    await world.mint(sponsor.address, 2n * BOND)
+    await call(sponsor, asset, erc20Abi, 'approve', pools, 2n * BOND)
+    await onPools(sponsor, 'deposit', poolId, BOND, sponsor.address)
+    await clock.moveTo(startsAt)
+    await call(accounts.governor, at('PoolCompensation'), poolCompensationAbi, 'listPool', poolId)
+    await onPools(sponsor, 'buy', poolId + 2n, 400_000_000n, holder.address)
+
+    const { aepId } = await world.anchor({ untilFinal: false })
+    const [listed] = await rpc.client.getContractEvents({
+      address: registry,
+      abi: windowRegistryAbi,
+      eventName: 'PackListed',
+      strict: true,
+      fromBlock: 0n,
+    })
+    const packs = [{ aepId, listedAt: listed?.args.listedAt }]
+    await call(accounts.governor, registry, windowRegistryAbi, 'disputeBriefly', aepId, zeroHash)
+    await clock.moveTo((await clock.nowSeconds()) + world.challengeSeconds)
+    await onPools(keeper, 'settle', poolId + 2n, packs)
+    collected = await onPools(keeper, 'collect', poolId + 2n, holder.address, holder.address)
+    await call(accounts.governor, registry, windowRegistryAbi, 'rule', aepId, false, zeroHash)
+    await clock.moveTo((world.terms('0', '60').terms.reportingDeadline ?? 0) + DAY)
+    closed = await onPools(keeper, 'settle', poolId + 2n, packs)
+  })
+  after(() => world?.stop())
+
+  it('is re-derived by both programs, also after its evidence became void (long)', async () => {
+    expect(await failingSteps(collected)).to.deep.equal({ failing: [], histories: 1 })
+    expect(await failingSteps(closed)).to.deep.equal({ failing: [], histories: 2 })
+  })
+
+  it('is found out if the pool did not say that bonds cover it, or the dispute was a long one (long)', async () => {
+    type Logs = { topics: string[]; data: string }[]
+    const backed = id('PaidDuringDispute(uint256,bytes32,uint256)')
+    const disputed = id('AepDisputed(bytes32,address,bytes32,uint40)')
+    const tenDaysLonger = (data: string) =>
+      `0x${word(BigInt(data.slice(0, 66)))}${word(BigInt(`0x${data.slice(66)}`) + 864_000n)}`
+    const lies: ((logs: Logs) => Logs)[] = [
+      logs => logs.filter(({ topics }) => topics[0] !== backed),
+      logs => logs.map(log => (log.topics[0] === disputed ? { ...log, data: tenDaysLonger(log.data) } : log)),
+    ]
+    for (const lie of lies) {
+      const node = await lyingNode(world.url, ({ method, result }) =>
+        method === 'eth_getLogs' ? lie(result as Logs) : result,
+      )
+      try {
+        expect((await failingSteps(collected, node.url)).failing).to.deep.equal(['history'])
+      } finally {
+        await node.close()
+      }
+    }
+  })
 })
