@@ -1,7 +1,7 @@
 /** Texts of the page of a measurement. The other languages have the same keys. */
 export const en = {
   'state.open': 'Anybody can dispute this until {time}. Then it is final.',
-  'state.disputed': 'Somebody disputes this. Nothing is paid on it before {time}.',
+  'state.disputed': 'Somebody disputes this. Payouts wait until {time}, unless operators’ bonds cover them.',
   'state.final': 'Final since {time}: nobody can change it any more.',
   'state.upheld': 'It was disputed, and confirmed. Final since {time}.',
   'state.void': 'This is void: it was disputed and found wrong. Nothing is ever paid on it.',
@@ -40,7 +40,8 @@ export const en = {
   'dispute.upheld': 'It was confirmed',
   'dispute.voided': 'It was found wrong',
   'object.title': 'Dispute this measurement',
-  'object.text': 'Nothing is paid on it until those who decide have answered, or until their time is over.',
+  'object.text':
+    'Payouts wait until those who decide have answered, or until their time is over, unless operators’ bonds cover them.',
   'object.cost':
     'You pay a bond of {amount}. You get it back if the measurement is found wrong. Otherwise you lose it.',
   'object.reason': 'Why is it wrong?',

@@ -2,7 +2,8 @@ import type { EvidenceMessages } from './en.ts'
 
 export const es: EvidenceMessages = {
   'state.open': 'Cualquiera puede impugnar esta medición hasta esta fecha: {time}. Después es definitiva.',
-  'state.disputed': 'Alguien impugna esta medición. No se paga nada con ella antes de esta fecha: {time}.',
+  'state.disputed':
+    'Alguien impugna esta medición. Los pagos que no cubren las fianzas de los operadores esperan hasta esta fecha: {time}.',
   'state.final': 'Definitiva desde esta fecha: {time}. Ya nadie puede cambiarla.',
   'state.upheld': 'Fue impugnada y confirmada. Definitiva desde esta fecha: {time}.',
   'state.void': 'Esta medición es nula: fue impugnada y resultó errónea. Nunca se paga nada con ella.',
@@ -42,7 +43,8 @@ export const es: EvidenceMessages = {
   'dispute.upheld': 'Fue confirmada',
   'dispute.voided': 'Resultó errónea',
   'object.title': 'Impugnar esta medición',
-  'object.text': 'No se paga nada con ella hasta que respondan quienes deciden, o hasta que acabe su plazo.',
+  'object.text':
+    'Los pagos que no cubren las fianzas de los operadores esperan hasta que respondan quienes deciden, o hasta que acabe su plazo.',
   'object.cost': 'Usted paga una fianza de {amount}. La recupera si la medición resulta errónea. Si no, la pierde.',
   'object.reason': '¿Por qué es errónea?',
   'object.no-reason': 'Escriba por qué es errónea.',

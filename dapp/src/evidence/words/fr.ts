@@ -2,7 +2,8 @@ import type { EvidenceMessages } from './en.ts'
 
 export const fr: EvidenceMessages = {
   'state.open': 'N’importe qui peut contester cette mesure jusqu’au {time}. Ensuite, elle est définitive.',
-  'state.disputed': 'Quelqu’un conteste cette mesure. Rien n’est payé sur elle avant le {time}.',
+  'state.disputed':
+    'Quelqu’un conteste cette mesure. Les paiements que les cautions des opérateurs ne couvrent pas attendent jusqu’au {time}.',
   'state.final': 'Définitive depuis le {time} : plus personne ne peut la changer.',
   'state.upheld': 'Contestée, puis confirmée. Définitive depuis le {time}.',
   'state.void': 'Cette mesure est nulle : elle a été contestée et jugée fausse. Rien n’est jamais payé sur elle.',
@@ -43,7 +44,8 @@ export const fr: EvidenceMessages = {
   'dispute.upheld': 'Elle a été confirmée',
   'dispute.voided': 'Elle a été jugée fausse',
   'object.title': 'Contester cette mesure',
-  'object.text': 'Rien n’est payé sur elle avant la réponse de ceux qui décident, ou avant la fin de leur délai.',
+  'object.text':
+    'Les paiements que les cautions des opérateurs ne couvrent pas attendent la réponse de ceux qui décident, ou la fin de leur délai.',
   'object.cost':
     'Vous versez une caution de {amount}. Elle vous est rendue si la mesure est jugée fausse. Sinon, vous la perdez.',
   'object.reason': 'Pourquoi est-elle fausse ?',

@@ -2,7 +2,7 @@ import type { EvidenceMessages } from './en.ts'
 
 export const sw: EvidenceMessages = {
   'state.open': 'Mtu yeyote anaweza kupinga kipimo hiki hadi {time}. Baada ya hapo ni cha mwisho.',
-  'state.disputed': 'Mtu anapinga kipimo hiki. Hakuna kinacholipwa kwa kukitegemea kabla ya {time}.',
+  'state.disputed': 'Mtu anapinga kipimo hiki. Malipo yasiyolindwa na dhamana za waendeshaji yanasubiri hadi {time}.',
   'state.final': 'Ni cha mwisho tangu {time}: hakuna anayeweza kukibadilisha tena.',
   'state.upheld': 'Kilipingwa, kisha kikathibitishwa. Ni cha mwisho tangu {time}.',
   'state.void':
@@ -42,7 +42,8 @@ export const sw: EvidenceMessages = {
   'dispute.upheld': 'Kilithibitishwa',
   'dispute.voided': 'Kilionekana si sahihi',
   'object.title': 'Pinga kipimo hiki',
-  'object.text': 'Hakuna kinacholipwa kwa kukitegemea hadi wanaoamua wajibu, au hadi muda wao uishe.',
+  'object.text':
+    'Malipo yasiyolindwa na dhamana za waendeshaji yanasubiri hadi wanaoamua wajibu, au hadi muda wao uishe.',
   'object.cost': 'Unalipa dhamana ya {amount}. Unarudishiwa kipimo kikionekana si sahihi. Vinginevyo unaipoteza.',
   'object.reason': 'Kwa nini si sahihi?',
   'object.no-reason': 'Andika kwa nini si sahihi.',

@@ -27,7 +27,7 @@ const { actAsAnyone } = acting({ abi: speechAbi, verdict: asVerdict })
 
 export function command(): Command {
   const dispute = new Command('dispute').description(
-    'Dispute false evidence before it is final. Nothing is paid on it until a ruling, or until the time for one is over.',
+    'Dispute false evidence before it is final. Payouts wait for a ruling, or until the time for one is over, unless bonds cover them.',
   )
   withExample(withLook(dispute.command('show')), `dispute show ${AEP}`)
     .description('Show what an evidence pack says, whether it can be disputed, until when, and what that costs')

@@ -31,7 +31,7 @@ export async function planOpen(deps: Deps, aepId: Hex, reasonHash: Hex): Promise
     ['value', `${value}, scaled by the decimals of the feed`],
     ['window', `${from} to ${to}`],
     ['bond', costText(found)],
-    ['effect', 'nothing is paid on this evidence before a ruling, or before the time for one is over'],
+    ['effect', 'payouts wait for a ruling, or until the time for one is over, unless bonds cover them'],
     ['possible', `until ${finalAt}`],
     ['reason', `${reasonHash} (hash): publish the text, so that those who rule can read it`],
   ])

@@ -106,7 +106,7 @@ function afterwards(status: (typeof coverStatuses)[number], isReplaced: boolean)
   if (status !== 'open') return 'the cover is closed, and its holders can collect'
   return isReplaced
     ? 'the cover stays open: there was no evidence, and another product counts from now on'
-    : 'the cover stays open: a later reading can still pay more'
+    : 'the cover stays open: other evidence can still pay more'
 }
 
 /** The holder gives a cover back, or a part of it, as long as it is sold. */
