@@ -16,8 +16,7 @@ import {ICommonsInflow, InflowSource} from "../funding/commons/ICommonsInflow.so
 import {ICompensableCovers, IEvidenceBacking} from "../interfaces/ICompensableCovers.sol";
 import {ISharedCovers} from "../interfaces/ISharedCovers.sol";
 import {Account, Harm, IEvidenceBonds} from "./IEvidenceBonds.sol";
-import {Bond, BondState, CommitteeId, IndexClaim, SignedReport} from "./IOperatorBonds.sol";
-import {BondSettings} from "./OperatorBonds.sol";
+import {Bond, BondSettings, BondState, CommitteeId, IndexClaim, SignedReport} from "./IOperatorBonds.sol";
 
 /// @title Bonds behind evidence
 /// @dev Everything hangs on the configuration that a report names: its bonds, its losses and its times. Nothing refers to another one.

@@ -1,12 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.35;
 
+import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
+
 import {AepId, FeedId} from "../evidence/IEvidenceRegistry.sol";
 import {ICompensation, PotId} from "./ICompensation.sol";
 
 /// @notice Identifies a committee before it is announced: keccak256 of its operators, post-quantum key hashes, quorum
 /// and a number.
 type CommitteeId is bytes32;
+
+/// @notice Amounts in base units of the token.
+struct BondSettings {
+    IERC20 asset;
+    uint256 bondAssets; // 0 turns bonds off: for test networks
+    uint256 rewardAssets; // at most a tenth of a bond
+    uint40 accuseSeconds;
+}
 
 /// @notice A report as operators sign it (IEvidenceRegistry).
 struct SignedReport {

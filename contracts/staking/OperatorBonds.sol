@@ -14,6 +14,7 @@ import {PotId} from "./ICompensation.sol";
 import {ICoverLosses} from "./ICoverLosses.sol";
 import {
     Bond,
+    BondSettings,
     BondState,
     Committee,
     CommitteeId,
@@ -22,14 +23,6 @@ import {
     Offence,
     SignedReport
 } from "./IOperatorBonds.sol";
-
-/// @notice Amounts in base units of the token.
-struct BondSettings {
-    IERC20 asset;
-    uint256 bondAssets; // 0 turns bonds off: for test networks
-    uint256 rewardAssets; // at most a tenth of a bond
-    uint40 accuseSeconds;
-}
 
 /// @title Bonds of operators
 contract OperatorBonds is IOperatorBonds, Compensation, AccessManaged {

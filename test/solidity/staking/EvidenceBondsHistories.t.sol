@@ -9,7 +9,7 @@ import {EvidenceRegistry} from "../../../contracts/evidence/EvidenceRegistry.sol
 import {AepId, FeedId} from "../../../contracts/evidence/IEvidenceRegistry.sol";
 import {EvidenceBonds} from "../../../contracts/staking/EvidenceBonds.sol";
 import {CommitteeId, IndexClaim, SignedReport} from "../../../contracts/staking/IOperatorBonds.sol";
-import {BondSettings} from "../../../contracts/staking/OperatorBonds.sol";
+import {BondSettings} from "../../../contracts/staking/IOperatorBonds.sol";
 import {TestCommonsInflow} from "../../mocks/TestCommonsInflow.sol";
 import {TestHarmedCovers} from "../../mocks/TestHarmedCovers.sol";
 import {TestStablecoin} from "../../mocks/TestStablecoin.sol";
