@@ -63,6 +63,7 @@ export const intents: Readonly<Record<string, Readonly<Record<string, string>>>>
     safeBatchTransferFrom: 'Give covers or pool money to another account',
     safeTransferFrom: 'Give a cover or pool money to another account',
     setApprovalForAll: 'Let an account take all your covers and pool money',
+    setBook: 'Tell a pool who pays its losses from bonds',
     settle: 'Pay what a cover owes',
   },
   PolicyBook: {
