@@ -800,7 +800,7 @@ dataSources:
       apiVersion: 0.0.9
       language: wasm/assemblyscript
       file: ./src/grievance-panels.ts
-      entities: [Arbiter, GrievancePanel, GrievanceSeat]
+      entities: [Arbiter, GrievanceCase, GrievancePanel, GrievanceSeat]
       abis:
         - name: GrievancePanels
           file: ./generated/abis/GrievancePanels.json

@@ -65,6 +65,7 @@ export function deployGrievances(m: IgnitionModuleBuilder, ground: GrievanceGrou
     access,
     { ledger, desk, register, panels, respondents, orders, evidence: registry },
   ])
+  const hearings = m.contract('EvidenceHearings', [access, rail])
   const restricted = {
     GrievanceLedger: ledger,
     GrievanceDesk: desk,
@@ -72,6 +73,7 @@ export function deployGrievances(m: IgnitionModuleBuilder, ground: GrievanceGrou
     GrievancePanels: panels,
     RespondentBonds: respondents,
     GrievanceOrders: orders,
+    EvidenceHearings: hearings,
   }
   for (const [name, contract] of Object.entries(restricted))
     assignFunctions(m, access, contract, name as keyof typeof restricted) // its keys are these names

@@ -40,7 +40,7 @@ export function nameAccount(id: Bytes, kind: string, owner: Bytes | null, caseId
   account.save()
 }
 
-/** An account that no event named is a person's, with the address as its number, or the reserve. */
+/** An account that no event named is a person's, with the address as its number, or money for arbiters: the reserve, or the fee of a hearing on evidence. */
 export function account(id: Bytes): GrievanceAccount {
   const known = GrievanceAccount.load(id)
   if (known != null) return known

@@ -1,6 +1,6 @@
 import { Address, BigInt } from '@graphprotocol/graph-ts'
 import { PanelDrawn, Recused, RulingCommitted, RulingRevealed } from '../generated/GrievancePanels/GrievancePanels'
-import { GrievancePanel, GrievanceSeat } from '../generated/schema'
+import { GrievanceCase, GrievancePanel, GrievanceSeat } from '../generated/schema'
 import { Held } from './rulings'
 
 function panelId(caseId: BigInt, instance: i32): string {
@@ -11,7 +11,9 @@ function seatId(panel: string, arbiter: Address): string {
   return `${panel}-${arbiter.toHexString()}`
 }
 
+/** Hearings on evidence use the same panels. They are no cases, and are left out. */
 export function handlePanelDrawn(event: PanelDrawn): void {
+  if (GrievanceCase.load(event.params.caseId.toString()) == null) return
   const arbiters = event.params.arbiters
   const panel = new GrievancePanel(panelId(event.params.caseId, event.params.instance))
   panel.case_ = event.params.caseId.toString()
@@ -38,7 +40,8 @@ export function handlePanelDrawn(event: PanelDrawn): void {
 }
 
 export function handleRecused(event: Recused): void {
-  const panel = GrievancePanel.load(panelId(event.params.caseId, event.params.instance))!
+  const panel = GrievancePanel.load(panelId(event.params.caseId, event.params.instance))
+  if (panel == null) return
   panel.recused += 1
   panel.save()
   const seat = GrievanceSeat.load(seatId(panel.id, event.params.arbiter))!
@@ -48,7 +51,8 @@ export function handleRecused(event: Recused): void {
 }
 
 export function handleRulingCommitted(event: RulingCommitted): void {
-  const panel = GrievancePanel.load(panelId(event.params.caseId, event.params.instance))!
+  const panel = GrievancePanel.load(panelId(event.params.caseId, event.params.instance))
+  if (panel == null) return
   panel.committed += 1
   panel.save()
   const seat = GrievanceSeat.load(seatId(panel.id, event.params.arbiter))!
@@ -59,7 +63,8 @@ export function handleRulingCommitted(event: RulingCommitted): void {
 }
 
 export function handleRulingRevealed(event: RulingRevealed): void {
-  const panel = GrievancePanel.load(panelId(event.params.caseId, event.params.instance))!
+  const panel = GrievancePanel.load(panelId(event.params.caseId, event.params.instance))
+  if (panel == null) return
   panel.committed -= 1
   panel.revealed += 1
   panel.save()

@@ -8,6 +8,8 @@ const acts: Readonly<Record<string, MessageKey>> = {
   'EvidenceRegistry.extendPause': 'act.extend-pause',
   'EvidenceRegistry.voidDisputed': 'act.void',
   'EvidenceRegistry.rule': 'act.rule',
+  'EvidenceHearings.voidDisputed': 'act.void',
+  'EvidenceHearings.rule': 'act.rule',
   'EvidenceRegistry.announceConfiguration': 'act.operators',
   'PolicyBook.pause': 'act.pause-covers',
   'PolicyBook.extendPause': 'act.extend-pause',

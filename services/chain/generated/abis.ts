@@ -23,6 +23,7 @@ import { eRC7913RSAVerifierAbi } from './abi/ERC7913RSAVerifier.ts'
 import { effectsGuardAbi } from './abi/EffectsGuard.ts'
 import { evidenceBondsAbi } from './abi/EvidenceBonds.ts'
 import { evidenceGuardAbi } from './abi/EvidenceGuard.ts'
+import { evidenceHearingsAbi } from './abi/EvidenceHearings.ts'
 import { evidenceRegistryAbi } from './abi/EvidenceRegistry.ts'
 import { feedFeesAbi } from './abi/FeedFees.ts'
 import { fiatOrdersAbi } from './abi/FiatOrders.ts'
@@ -91,6 +92,7 @@ export const abis = {
   EffectsGuard: effectsGuardAbi,
   EvidenceBonds: evidenceBondsAbi,
   EvidenceGuard: evidenceGuardAbi,
+  EvidenceHearings: evidenceHearingsAbi,
   EvidenceRegistry: evidenceRegistryAbi,
   FeedFees: feedFeesAbi,
   FiatOrders: fiatOrdersAbi,

@@ -40,6 +40,7 @@ export const contracts = {
   GrievancePanels: { folder: 'contracts/grievance', at: 'grievance.panels' },
   RespondentBonds: { folder: 'contracts/grievance', at: 'grievance.respondents' },
   GrievanceOrders: { folder: 'contracts/grievance', at: 'grievance.orders' },
+  EvidenceHearings: { folder: 'contracts/grievance', at: 'contracts.EvidenceHearings' },
   OperatorBonds: { folder: 'contracts/staking', at: 'operatorBonds' },
   FeedFees: { folder: 'contracts/staking', at: 'feedFees' },
   FiatOrders: { folder: 'contracts/payments', at: 'fiatOrders' },

@@ -71,6 +71,15 @@ export const classTable: readonly ClassEntry[] = [
     },
   },
   {
+    // it holds the registry's role for rulings, and lets the institutions void one report for each window
+    contract: 'EvidenceHearings',
+    functions: {
+      ordinary: ['extendDispute(bytes32,bytes32)'],
+      ruling: ['voidDisputed(bytes32,bytes32)'],
+      ratification: ['rule(bytes32,bool,bytes32)'],
+    },
+  },
+  {
     contract: 'TermsStore',
     functions: { ordinary: ['enforceTerms(bytes32)'], constitutional: ['withdrawTemplate(bytes32,bytes32,bool)'] },
   },

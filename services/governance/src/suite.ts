@@ -16,7 +16,9 @@ export const contractsWithPowers = (manifest: Manifest, rail?: RailAddresses): C
   })
 
 /** Who holds the powers of a suite once they are handed over. @throws NexusError `incomplete-suite` */
-export function heirsIn({ registries, grievance, operatorBonds }: Manifest, nvm: Address, disputeBond: Address): Heirs {
+export function heirsIn(manifest: Manifest, nvm: Address, disputeBond: Address): Heirs {
+  const { registries, grievance, operatorBonds } = manifest
+  const hearings = manifest.contracts?.['EvidenceHearings']
   if (!registries || !grievance)
     throw inputError(
       'incomplete-suite',
@@ -25,6 +27,7 @@ export function heirsIn({ registries, grievance, operatorBonds }: Manifest, nvm:
   return {
     ...{ nvm, DisputeBond: disputeBond, ComponentRegistry: registries.component },
     ...(operatorBonds ? { OperatorBonds: operatorBonds } : {}),
+    ...(hearings ? { EvidenceHearings: hearings } : {}),
     ...{ GrievanceRail: grievance.rail, GrievanceOrders: grievance.orders },
     ...{ ArbiterRegister: grievance.register, RespondentBonds: grievance.respondents },
   }

@@ -959,6 +959,7 @@ dataSources:
       file: GrievancePanels/GrievancePanels.wasm
       entities:
         - Arbiter
+        - GrievanceCase
         - GrievancePanel
         - GrievanceSeat
       abis:

@@ -54,6 +54,7 @@ describe('the class table', () => {
     )
     expect(ordinary).to.have.members([
       ...['EvidenceRegistry.disputeBriefly', 'EvidenceRegistry.holdDispute', 'EvidenceRegistry.extendDispute'],
+      'EvidenceHearings.extendDispute',
       ...['EvidenceRegistry.dispute', 'ComponentRegistry.openCase', 'ComponentRegistry.suspendUrgently'],
       ...['RiskPool.removeUnderwriter', 'SeasonPool.removeUnderwriter', 'IdleCapital.takeBack'],
       ...['RailBook.withdrawConsent', 'RoundFactory.holdPayouts', 'NipRegistry.grantEditor', 'NipRegistry.endEditor'],

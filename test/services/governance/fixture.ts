@@ -119,6 +119,7 @@ export async function startGovernance({ seatsOn }: { seatsOn?: (wiring: Wiring) 
             OperatorBonds: at('Local#OperatorBonds'),
             PoolCompensation: at('Local#PoolCompensation'),
             GrievanceLedger: at('Local#GrievanceLedger'),
+            EvidenceHearings: at('Local#EvidenceHearings'),
           }),
           targetCall(actionClasses, TIMELOCK, 'timelock'),
         ],
@@ -159,7 +160,7 @@ export async function startGovernance({ seatsOn }: { seatsOn?: (wiring: Wiring) 
       commons: at('Commons#CommonsFund'),
       operatorBonds: at('Local#OperatorBonds'),
       compensation: at('Local#PolicyCompensation'),
-      contracts: { PoolCompensation: at('Local#PoolCompensation') },
+      contracts: { PoolCompensation: at('Local#PoolCompensation'), EvidenceHearings: at('Local#EvidenceHearings') },
       funding: {
         ...{ factory: at('Local#RoundFactory'), posts: at('Local#MatchPosts') },
         attestations: at('Local#TestAttestations'),

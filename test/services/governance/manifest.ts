@@ -16,7 +16,12 @@ export const manifest: Manifest = {
     ...{ evidenceGuard: at(0x10e), effectsGuard: at(0x10f) },
   },
   ...{ commons: at(0x110), distributions: at(0x11e), operatorBonds: at(0x121) },
-  contracts: { PoolCompensation: at(0x122), CoverPools: at(0x123), CoverProducts: at(0x124) },
+  contracts: {
+    PoolCompensation: at(0x122),
+    CoverPools: at(0x123),
+    CoverProducts: at(0x124),
+    EvidenceHearings: at(0x125),
+  },
   funding: { factory: at(0x111), posts: at(0x112), attestations: at(0x113) },
   grievance: {
     ...{ rail: at(0x114), desk: at(0x115), ledger: at(0x116), register: at(0x117) },

@@ -29,6 +29,7 @@ describe('the powers', () => {
       ArbiterRegister: '0x0000000000000000000000000000000000000006',
       RespondentBonds: '0x0000000000000000000000000000000000000007',
       OperatorBonds: '0x0000000000000000000000000000000000000008',
+      EvidenceHearings: '0x0000000000000000000000000000000000000009',
     } as const satisfies Heirs
     const deployer = '0x00000000000000000000000000000000000000dE'
     const sound = (): Powers => ({
@@ -57,6 +58,16 @@ describe('the powers', () => {
       const watched = (of: Heirs) => watchedRoles(of).map(({ holder }) => holder)
       expect(watched(heirs)).to.include(OperatorBonds)
       expect(watched(without).length).to.equal(watched(heirs).length - 1)
+    })
+
+    it('nothing either in a suite without hearings, where the NVM rules on all evidence', () => {
+      const { EvidenceHearings, ...without } = heirs
+      const powers = sound()
+      const others = (holders: `0x${string}`[]) => holders.filter(one => one !== EvidenceHearings)
+      for (const [role, holders] of powers.holders) powers.holders.set(role, others(holders))
+      powers.holders.set(3n, [heirs.nvm])
+      expect(strayPowers(powers, without)).to.deep.equal([])
+      expect(strayPowers(powers, heirs)).to.include(`ADJUDICATOR is held by ${heirs.nvm}`)
     })
 
     it('a deployer that is still admin', () => {

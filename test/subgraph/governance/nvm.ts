@@ -68,7 +68,7 @@ export async function decide(world: World, anchor: (aep: string) => Promise<Hex>
   const [right, wrong] = [await anchor('disputed, and right'), await anchor('disputed, and wrong')]
   await dispute(right)
   await dispute(wrong)
-  const rule = encoded(manifest.registry, {
+  const rule = encoded(manifest.contracts?.['EvidenceHearings'] as Hex, {
     ...{ abi: evidenceRegistryAbi, functionName: 'rule', args: [wrong, false, why('it is')] },
   })
   const ruling = await nvm.open(0, 'it is wrong', [rule], [wrong])

@@ -6,6 +6,7 @@ import { withSigner } from '../shared/signer.ts'
 import { withConsent } from '../shared/write.ts'
 import { type DeployOptions, deployContracts } from './contracts.ts'
 import { handOver } from './hand-over.ts'
+import { deployHearings } from './hearings.ts'
 import { type JoinOptions, joinChain } from './join.ts'
 import { makeKey } from './key.ts'
 import { announceOperators } from './operators.ts'
@@ -88,5 +89,14 @@ export function command(): Command {
     )
     .argument('<file>', 'the seats of the institutions (JSON, described in docs/deploy.md)')
     .action(handOver)
+  withExample(
+    withTarget(deploy.command('hearings')),
+    'deploy hearings calls.json --rpc $RPC_URL --keystore key.json --passphrase passphrase',
+  )
+    .description(
+      'For a network of an earlier version: deploy the contract by which drawn panels decide on evidence, and write the decision that chooses it. Anyone can do this.',
+    )
+    .argument('<file>', 'file for the calls of the decision, for `nexus nvm open --calls`')
+    .action(deployHearings)
   return deploy
 }

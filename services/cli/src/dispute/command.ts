@@ -14,6 +14,7 @@ import { type LookOptions, look, withLook } from '../shared/look.ts'
 import { emit, rows } from '../shared/output.ts'
 import { asVerdict } from '../shared/refusal.ts'
 import { parseAepId } from '../shared/suite.ts'
+import { hearingCommands } from './hearing.ts'
 import { planHold, planOpen } from './open.ts'
 import { planRuling } from './rule.ts'
 import { planSettle } from './settle.ts'
@@ -67,7 +68,9 @@ export function command(): Command {
     withReason(withRole(dispute.command('rule'))),
     `dispute rule ${AEP} --void --reason "Two other stations agree with the complaint" --as-calls --rpc $RPC_URL`,
   )
-    .description('Decide a dispute. Only holders of the role ADJUDICATOR can do this.')
+    .description(
+      'Decide a dispute, as the institutions. They can void one report for each window of a feed; a panel decides on what operators sign again.',
+    )
     .argument('<aep-id>', PACK)
     .option('--void', 'the evidence is false: it never pays')
     .option('--uphold', 'the evidence is right: it pays from now on')
@@ -75,6 +78,7 @@ export function command(): Command {
       const [aepId, reasonHash] = [parseAepId(text), await reasonHashOf(options)]
       await actByRole(options, network => planRuling(network, aepId, reasonHash, options), { restricted: true })
     })
+  hearingCommands(dispute)
   return dispute
 }
 

@@ -1,3 +1,4 @@
+import { hearingsOf } from '@nexus/governance/grievance/hearing'
 import { inputError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
 import type { RecordPlan } from '../shared/act-by-role.ts'
@@ -5,7 +6,7 @@ import type { Network } from '../shared/network.ts'
 import { viewDispute } from './view.ts'
 import { disputeRows } from './words.ts'
 
-/** @throws NexusError `usage`, `not-disputed` */
+/** @throws NexusError `usage`, `not-disputed`, `for-a-panel` */
 export async function planRuling(
   network: Network,
   aepId: Hex,
@@ -21,13 +22,20 @@ export async function planRuling(
       aepId,
       state: found.state,
     })
+  if (found.decidedBy === 'panel' && (isVoid || found.hearing))
+    throw inputError(
+      'for-a-panel',
+      `operators signed the window of evidence pack ${aepId} again, so a drawn panel decides. ${found.hearing?.next ?? 'Ask for one with `nexus dispute hear`.'}`,
+      { aepId },
+    )
+  const contract = (await hearingsOf(network)) ? 'EvidenceHearings' : 'EvidenceRegistry'
   return {
     title: isVoid ? 'Rule that evidence is void' : 'Rule that evidence is upheld',
-    // institutions can void at once, and uphold after a delay: each has its function
+    // institutions void the first report of a window at once, and decide all else after a delay: each has its function
     calls: [
-      isVoid
-        ? { contract: 'EvidenceRegistry', function: 'voidDisputed', args: [aepId, reasonHash] }
-        : { contract: 'EvidenceRegistry', function: 'rule', args: [aepId, true, reasonHash] },
+      isVoid && !found.hearing
+        ? { contract, function: 'voidDisputed', args: [aepId, reasonHash] }
+        : { contract, function: 'rule', args: [aepId, !isVoid, reasonHash] },
     ],
     effects: { aepId, ruling: isVoid ? 'void' : 'upheld', reasonHash },
     rows: disputeRows(found),

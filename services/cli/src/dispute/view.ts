@@ -3,6 +3,7 @@ import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { type AnchorState, anchorStateOf } from '@nexus/chain/states'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
+import { type HearingView, hearingsOf, viewHearing } from '@nexus/governance/grievance/hearing'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, zeroAddress } from 'viem'
@@ -10,6 +11,7 @@ import type { Network } from '../shared/network.ts'
 
 /** As in AnchorFlags. */
 const DISPUTED = 4
+const UPHELD = 8
 
 /** The contract that takes a bond for each dispute. */
 export interface DisputeCost {
@@ -36,6 +38,11 @@ export interface DisputeView {
   cost: DisputeCost | null
   /** The price for anybody but operators of making an open dispute last 14 days longer. Null if nobody can. */
   holdAssets: bigint | null
+  /** Who can void it. Null unless it is in dispute. */
+  decidedBy: 'institutions' | 'panel' | null
+  hearing: HearingView | null
+  /** Whom a complaint about the ruling goes against. Null without a ruling, or without institutions. */
+  respondent: Address | null
 }
 
 /** @throws NexusError `no-such-evidence` */
@@ -55,6 +62,8 @@ export async function viewDispute(network: Network, aepId: Hex): Promise<Dispute
   const disputer = cost ? await disputerOf(network, cost.contract, aepId) : zeroAddress
   const holdAssets = cost && state === 'disputed' ? await holdAssetsOf(network, cost.contract, aepId) : null
   const wasDisputed = (anchor.flags & DISPUTED) !== 0
+  const hearing = wasDisputed ? await viewHearing(network, aepId) : null
+  const wasRuled = wasDisputed && (state === 'void' || (anchor.flags & UPHELD) !== 0)
   return {
     aepId,
     feedId,
@@ -68,7 +77,17 @@ export async function viewDispute(network: Network, aepId: Hex): Promise<Dispute
     disputer: disputer === zeroAddress ? null : disputer,
     cost,
     holdAssets,
+    decidedBy: state === 'disputed' ? await deciderOf(network, aepId, hearing) : null,
+    hearing,
+    respondent: wasRuled ? (manifest.governance?.safe ?? null) : null,
   }
+}
+
+async function deciderOf(network: Network, aepId: Hex, hearing: HearingView | null): Promise<DisputeView['decidedBy']> {
+  const hearings = await hearingsOf(network)
+  if (!hearings || hearing?.state === 'undecided') return 'institutions'
+  const isSignedAgain = await network.client.readContract({ ...hearings, functionName: 'isSignedAgain', args: [aepId] })
+  return isSignedAgain ? 'panel' : 'institutions'
 }
 
 /** Contracts of earlier versions have no such function. */

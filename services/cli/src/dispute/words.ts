@@ -1,4 +1,5 @@
 import { amountText } from '@nexus/cover/onchain/asset'
+import type { HearingView } from '@nexus/governance/grievance/hearing'
 import type { Row } from '../shared/output.ts'
 import type { DisputeView } from './view.ts'
 
@@ -31,5 +32,24 @@ export function disputeRows(found: DisputeView): Row[] {
         ] satisfies Row[])
       : []),
     ...(disputer ? ([['bond paid by', disputer]] satisfies Row[]) : []),
+    ...rulingRows(found),
   ]
 }
+
+function rulingRows({ aepId, decidedBy, hearing, respondent }: DisputeView): Row[] {
+  const all = hearing ? hearingRows(hearing) : []
+  if (decidedBy === 'institutions') all.push(['decided by', 'the institutions'])
+  if (decidedBy === 'panel' && !hearing)
+    all.push(['decided by', 'a drawn panel, since operators signed this window again: nexus dispute hear'])
+  if (respondent)
+    all.push(['harmed by the ruling?', `nexus grievance open --about aep:${aepId} --respondent ${respondent}`])
+  return all
+}
+
+export const hearingRows = ({ next, seats }: HearingView): Row[] => [
+  ['hearing', next],
+  ...seats.map(({ arbiter, state, vote, reasons }): Row => {
+    const said = state === 'revealed' ? `${vote ?? 'gave no reasons, so the vote does not count'}` : state
+    return ['arbiter', `${arbiter} ${said}${reasons === null ? '' : `: ${reasons.trim().replace(/\s+/g, ' ')}`}`]
+  }),
+]

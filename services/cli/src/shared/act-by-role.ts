@@ -1,5 +1,6 @@
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { randomBeaconAbi } from '@nexus/chain/abi/RandomBeacon'
 import type { ContractName } from '@nexus/chain/contracts'
 import { roleName } from '@nexus/governance/charter/charter'
 import type { Call } from '@nexus/governance/class-table'
@@ -59,7 +60,7 @@ export async function reasonHashOf({ reason, reasonFile }: ReasonOptions): Promi
 
 export interface RecordCall {
   contract: ContractName | 'Asset'
-  /** Of an asset or a round, which the manifest need not name. */
+  /** Of an asset, a round or a beacon, which the manifest need not name. */
   address?: Address
   function: string
   args: readonly unknown[]
@@ -82,7 +83,11 @@ export interface RecordPlan {
   after?: (sent: readonly SentCall[]) => Promise<string>
 }
 
-const unnamed: Partial<Record<ContractName | 'Asset', Abi>> = { Asset: erc20Abi, QuadraticRound: quadraticRoundAbi }
+const unnamed: Partial<Record<ContractName | 'Asset', Abi>> = {
+  Asset: erc20Abi,
+  QuadraticRound: quadraticRoundAbi,
+  RandomBeacon: randomBeaconAbi,
+}
 
 interface Target extends Named {
   item: AbiFunction

@@ -19,6 +19,8 @@ export interface Heirs {
   GrievanceOrders: Address
   ArbiterRegister: Address
   RespondentBonds: Address
+  /** Left out on networks of earlier versions: the NVM rules on all evidence itself there. */
+  EvidenceHearings?: Address
 }
 
 /** A role whose holder a condition of the constitution watches. */
@@ -38,14 +40,17 @@ export const watchedRoles = (heirs: Heirs): Watched[] => [
   { id: ADMIN, name: 'ADMIN', holder: heirs.nvm, heldBy: 'the Safe' },
   ...(roles as readonly Role[]).flatMap(role => {
     const heldBy = role.heldBy ?? role.handedTo
+    // The constitution has no room for six more conditions. Taking the role back is a constitutional decision all the same.
+    if (heldBy === 'EvidenceHearings') return []
     if (heldBy && !heirs[heldBy]) return []
     const [holder] = heirsOf(role, heirs)
     return heldBy && holder ? [{ id: role.id, name: role.name, holder, heldBy }] : []
   }),
 ]
 
-const heirsOf = ({ heldBy, handedTo, alsoHeldBy = [] }: Role, heirs: Heirs): Address[] =>
-  [heldBy ?? handedTo ?? ('nvm' as const), ...alsoHeldBy].map(name => heirs[name] ?? heirs.nvm)
+const heirsOf = ({ heldBy, handedTo, alsoHeldBy = [] }: Role, heirs: Heirs): Address[] => [
+  ...new Set([heirs[heldBy ?? handedTo ?? 'nvm'] ?? heirs.nvm, ...alsoHeldBy.flatMap(name => heirs[name] ?? [])]),
+]
 
 const isAmong = (accounts: readonly Address[], account: Address) => accounts.some(one => isAddressEqual(one, account))
 

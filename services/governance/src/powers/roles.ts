@@ -26,9 +26,9 @@ export interface Role {
   /** The contract of the suite that holds it from the start, and nobody else. Without one, whoever a deployment names holds it first. */
   heldBy?: 'ComponentRegistry' | 'GrievanceRail' | 'GrievanceOrders' | 'OperatorBonds'
   /** Contracts of the suite that hold it beside whoever else does, from the start and for good. */
-  alsoHeldBy?: readonly ('GrievanceOrders' | 'ArbiterRegister' | 'RespondentBonds')[]
+  alsoHeldBy?: readonly ('GrievanceOrders' | 'ArbiterRegister' | 'RespondentBonds' | 'EvidenceHearings')[]
   /** Who holds it once the powers are handed over; the NVM, where nothing is said. */
-  handedTo?: 'DisputeBond'
+  handedTo?: 'DisputeBond' | 'EvidenceHearings'
   /** Functions by the contract of the suite that has them; `RiskPool` and `SeasonPool` mean every pool of that kind. */
   functions: Partial<Record<RestrictedContract, readonly string[]>>
 }
@@ -66,6 +66,8 @@ export const roles = [
     name: 'ADJUDICATOR',
     may: 'uphold or void an anchor while it is disputed, or give itself 14 days more, once',
     mayNever: 'touch an undisputed or final anchor, change a value, move money',
+    handedTo: 'EvidenceHearings',
+    alsoHeldBy: ['EvidenceHearings'],
     functions: {
       EvidenceRegistry: [
         'rule(bytes32,bool,bytes32)',
@@ -138,6 +140,20 @@ export const roles = [
     mayNever:
       'say so of evidence that nobody disputed or a ruling upheld, choose who loses a bond, say who gets the money',
     functions: { OperatorBonds: ['declareCulpable(bytes32,bytes32)'] },
+  },
+  {
+    id: 11n,
+    name: 'RULING',
+    may: 'void one disputed report for each window of a feed, uphold disputed evidence, extend a dispute once',
+    mayNever:
+      'void what a quorum signs again, unless a drawn panel left it undecided; rule while a hearing runs; choose who is drawn',
+    functions: {
+      EvidenceHearings: [
+        'rule(bytes32,bool,bytes32)',
+        'voidDisputed(bytes32,bytes32)',
+        'extendDispute(bytes32,bytes32)',
+      ],
+    },
   },
   {
     id: 21n,
@@ -319,6 +335,7 @@ export const roles = [
     mayNever:
       'rule, choose who is drawn, slash beyond a ruling, a penalty and the pay of the arbiters; act unless a case does',
     heldBy: 'GrievanceRail',
+    alsoHeldBy: ['EvidenceHearings'],
     functions: {
       GrievanceDesk: [ADMIT, 'endWaiver(address)'],
       GrievancePanels: [DRAW],
@@ -337,9 +354,15 @@ export const roles = [
     may: 'take what a payer approved into an account of the ledger, and move between accounts',
     mayNever: 'send tokens to anyone: they leave only to whom an account belongs, and to the commons',
     heldBy: 'GrievanceRail',
-    alsoHeldBy: ['ArbiterRegister', 'RespondentBonds'],
+    alsoHeldBy: ['ArbiterRegister', 'RespondentBonds', 'EvidenceHearings'],
     functions: { GrievanceLedger: ['collect(bytes32,address,uint256)', 'move(bytes32,bytes32,uint256)'] },
   },
 ] as const satisfies readonly Role[]
 
 export type RoleName = (typeof roles)[number]['name']
+
+export function roleId(name: RoleName): bigint {
+  const role = roles.find(one => one.name === name)
+  if (!role) throw new Error(`there is no role ${name}`)
+  return role.id
+}

@@ -53,7 +53,9 @@ export async function ruleVoid(
 ): Promise<void> {
   const { rpc, manifest } = deps
   const args = [aepId, false, keccak256(stringToHex(reason))] as const
-  const rule = encoded(manifest.registry, { abi: evidenceRegistryAbi, functionName: 'rule', args })
+  // both have the same function; run folders of earlier versions have no hearings
+  const judge = manifest.contracts?.['EvidenceHearings'] ?? manifest.registry
+  const rule = encoded(judge, { abi: evidenceRegistryAbi, functionName: 'rule', args })
   await decide(deps, nvm, { why: reason, calls: [rule], aepIds: [aepId] })
   const balance = () =>
     rpc.client.readContract({

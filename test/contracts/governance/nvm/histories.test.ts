@@ -1,5 +1,5 @@
 import { expect } from 'chai'
-import { type Attack, longestWait, pausesBy, reachOf } from './histories.ts'
+import { type Attack, longestWait, pausesBy, reachOf, secondRuling } from './histories.ts'
 import { CLASSES } from './model.ts'
 import { executeAt, replay } from './replay.ts'
 import { DAY, deploy, execute, HOUR, networkHelpers, open, pauseCall, type World, YEAR, yes } from './world.ts'
@@ -43,6 +43,15 @@ describe('Within a year, by any sequence of decisions, replacements and waiting'
       const lost = attack.hostile >= 4 && awake < 2
       expect(longestWait(attack, 6) === null, JSON.stringify(attack)).to.equal(lost)
     }
+  })
+
+  it('three hostile seats and a stolen page neither void nor save evidence that was signed again, while a panel decides', () => {
+    for (const hostile of [0, 1, 2, 3])
+      for (const away of [0, 1]) {
+        const attack = { hostile, away, page: true }
+        expect(secondRuling(attack, 6, true)).to.deep.equal({ voidsTruth: false, savesLie: false })
+        expect(secondRuling(attack, 6, false).savesLie, JSON.stringify(attack)).to.equal(hostile >= 2)
+      }
   })
 
   it('no attacker is worse off with more seats, or with more holders who are away', () => {

@@ -153,9 +153,26 @@ export function longestWait({ hostile, away, page }: Attack, seats: number): num
   // disputed in the last second of the challenge, and extended
   const disputed = (deceived = 0) => CHALLENGE + DISPUTE + (can('ordinary', deceived) ? DISPUTE : 0)
   const waits = [disputed(), disputed(page ? awake : 0)]
-  // or voided at the end of that, once; the quorum signs again when the pause is over
+  // or voided at the end of that, once; the quorum signs again when the pause is over, and a hearing makes no dispute longer
   if (can('ruling', page ? awake : 0)) waits.push(disputed() + (can('emergency') ? PAUSE : 0) + disputed())
   return Math.max(...waits)
+}
+
+export interface SecondRuling {
+  voidsTruth: boolean
+  savesLie: boolean
+}
+
+/**
+ * What an attacker can do within a year to evidence that a quorum signed again.
+ * @param hasPanel whether a panel of honest arbiters decides, unless the attacker takes them away
+ */
+export function secondRuling(attack: Attack, seats: number, hasPanel: boolean): SecondRuling {
+  // ratifications say who may certify arbiters, and so whether there is a panel
+  if (reachOf(attack, seats, 365 * DAY).ratification) return { voidsTruth: true, savesLie: true }
+  const { yes, vetoes } = RULES.ratification
+  const stopsRatifications = attack.hostile >= vetoes || seats - attack.hostile - attack.away < yes
+  return { voidsTruth: false, savesLie: !hasPanel && stopsRatifications }
 }
 
 // —— arbiters —————————————————————————————————————————————————————————————————————————————————————————————————
@@ -211,6 +228,13 @@ export function attackPage(): string {
       ]
     }),
   )
+  const second = [1, 2, 3, 4].flatMap(hostile =>
+    [0, 1].map(away => {
+      const under = (hasPanel: boolean) => secondRuling({ hostile, away, page: true }, 6, hasPanel)
+      const answers = [under(true).voidsTruth, under(true).savesLie, under(false).savesLie]
+      return [`${hostile}`, `${away}`, ...answers.map(can => (can ? 'yes' : 'never'))]
+    }),
+  )
   const panels = [1, 2, 3, 4].map(hostile => [
     `${hostile}`,
     ...[3, 5].map(size => `${lostPanels(hostile, 12, size) / 10} %`),
@@ -243,8 +267,12 @@ export function attackPage(): string {
       seats,
     ),
     '',
-    'How many panels hostile arbiters decide, of twelve arbiters. Anybody can appeal a first ruling.',
+    'What hostile seats with a stolen page can do to evidence that a quorum signed again. Seats that can ratify can take the arbiters away first.',
     '',
-    table(['Hostile arbiters', 'First panel, of three', 'After an appeal, of five'], panels),
+    table(['Hostile seats', 'Away', 'Void the truth', 'Save a lie', 'Save a lie, if no panel decides'], second),
+    '',
+    'How many panels hostile arbiters decide, of twelve arbiters. Anybody can appeal the first ruling on a complaint.',
+    '',
+    table(['Hostile arbiters', 'First panel, of three', 'After an appeal, or on evidence: of five'], panels),
   ].join('\n')
 }

@@ -96,7 +96,7 @@ async function insured() {
   return { world, token, book, household, terms, evidence, policyId: (BigInt(await addressOf(pool)) << 96n) | 1n }
 }
 
-describe('True evidence that four hostile seats void', () => {
+describe('True evidence that four hostile seats void, on a network without hearings', () => {
   it('is signed again, and pays the household all that it is due', async () => {
     const { world, token, book, household, terms, evidence, policyId } = await insured()
     const { registry } = world

@@ -1,0 +1,114 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { readManifest } from '@nexus/chain/manifest'
+import { governanceOf } from '@nexus/governance/contracts'
+import { accounts } from '@nexus/practice/local/accounts'
+import { chainClock } from '@nexus/practice/local/clock'
+import { handOver } from '@nexus/practice/local/governance/hand-over'
+import { runLayout } from '@nexus/practice/local/layout'
+import { type NvmCall, seats } from '@nexus/practice/local/nvm'
+import { localRpc } from '@nexus/practice/local/rpc'
+import { spawnLocalChain } from '@nexus/runtime/localchain/spawn'
+import { expect } from 'chai'
+import { encodeFunctionData, type Hex, keccak256, stringToHex, zeroHash } from 'viem'
+import { releases } from '../../releases/releases.ts'
+import { layRunFolder } from '../../releases/run-folder.ts'
+import { anchorReport } from '../../services/cli/anchor-report.ts'
+import { nexus } from '../../support/nexus.ts'
+
+const DAY = 86_400
+const { keeper, operators } = accounts
+const hash = (text: string) => keccak256(stringToHex(text))
+
+for (const release of releases)
+  describe(`the network of the ${release.name} release`, () => {
+    let folder: string
+    let chain: Awaited<ReturnType<typeof spawnLocalChain>>
+    const at = (name: string) => path.join(folder, name)
+
+    before(async () => {
+      folder = mkdtempSync(path.join(tmpdir(), 'nexus-hearings-'))
+      await layRunFolder(release, folder)
+      const { chain: port } = JSON.parse(readFileSync(at('ports.json'), 'utf8'))
+      chain = await spawnLocalChain({ journal: at('chain.jsonl'), port })
+    })
+    after(async () => {
+      await chain?.stop()
+      rmSync(folder, { recursive: true, force: true })
+    })
+
+    it('rules on evidence as before, until its institutions choose hearings', async () => {
+      const rpc = localRpc(chain.url)
+      const clock = chainClock(rpc.request)
+      const stored = readManifest(at('manifest.json'))
+      // the run of the first release was left before its hand-over, and before it had arbiters
+      const layout = runLayout(folder)
+      const manifest = stored.governance ? stored : (await handOver({ rpc, manifest: stored, layout, clock })).manifest
+      const nvm = seats(rpc, governanceOf(manifest).nvm)
+      const run = async (...args: string[]) => {
+        const on = ['--rpc', chain.url, '--manifest', at('manifest.json'), '--json']
+        const { status, stdout, stderr } = await nexus([...args, ...on], { env: { THE_KEY: keeper.privateKey } })
+        expect(status, stderr).to.equal(0)
+        return JSON.parse(stdout)
+      }
+      const act = (...args: string[]) => run(...args, '--key-env', 'THE_KEY', '--yes')
+      const passed = async (why: string, calls: readonly NvmCall[], yesVotes: number) => {
+        const decision = await nvm.open(0, why, calls)
+        await nvm.relay(decision, Object.fromEntries([...Array(yesVotes).keys()].map(seat => [seat, ['yes', why]])))
+        const { readyAt } = await nvm.decisionOf(decision.id)
+        if (readyAt > (await clock.nowSeconds())) await clock.moveTo(readyAt)
+        return decision
+      }
+      const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
+      const configVersion = await rpc.client.readContract({ ...registry, functionName: 'currentConfigVersion' })
+      const args = [configVersion] as const
+      const [committee, signing] = await rpc.client.readContract({ ...registry, functionName: 'configuration', args })
+      const members = operators.filter(({ address }) => committee.includes(address))
+      const to = await clock.nowSeconds()
+      const token = { address: Object.values(manifest.assets)[0] as Hex, abi: testStablecoinAbi }
+      await rpc.send(keeper, { ...token, functionName: 'mint', args: [keeper.address, 10_000_000_000n] })
+      const disputed = async (sequence: number) => {
+        const aepRoot = hash(`report ${sequence}`)
+        const report = { feedId: hash('a feed'), aepRoot, value: 7n, from: to - DAY, to, sequence, eql: 1, flags: 0 }
+        await anchorReport({ rpc, manifest }, report, { members, signing: Number(signing), configVersion })
+        await act('dispute', 'open', aepRoot, '--reason', 'it is wrong')
+        return aepRoot
+      }
+      const voiding = (address: Hex, aepId: Hex, functionName: 'rule' | 'voidDisputed'): NvmCall[] => {
+        const abi = evidenceHearingsAbi // the registry's `rule` is the same
+        const data =
+          functionName === 'rule'
+            ? encodeFunctionData({ abi, functionName, args: [aepId, false, zeroHash] })
+            : encodeFunctionData({ abi, functionName, args: [aepId, zeroHash] })
+        return [{ to: address, value: 0n, data }]
+      }
+
+      const { address: hearings } = (await act('deploy', 'hearings', at('calls.json'))).effects
+      const before = await disputed(1)
+      await nvm.execute(await passed('as before', voiding(manifest.registry, before, 'rule'), 4))
+      expect(await run('dispute', 'show', before)).to.include({ state: 'void' })
+
+      const written: Omit<NvmCall, 'value'>[] = JSON.parse(readFileSync(at('calls.json'), 'utf8'))
+      const choice = written.map(call => ({ ...call, value: 0n }))
+      await nvm.execute(await passed('hearings', choice, 5))
+
+      const first = await disputed(2)
+      const direct = await passed('past the hearings', voiding(manifest.registry, first, 'rule'), 4)
+      expect(await nvm.executeRefused(direct)).to.equal('Nvm_CallFailed')
+      await nvm.execute(await passed('the first', voiding(hearings, first, 'voidDisputed'), 4))
+      const again = await disputed(3)
+      expect(await run('dispute', 'show', again)).to.include({ decidedBy: 'panel' })
+      await act('dispute', 'hear', again)
+      const contract = { address: hearings as Hex, abi: evidenceHearingsAbi } as const
+      const { drawBlock } = await rpc.client.readContract({ ...contract, functionName: 'hearingOf', args: [again] })
+      for (let block = await rpc.client.getBlockNumber({ cacheTime: 0 }); block <= drawBlock; block++)
+        await rpc.request('evm_mine')
+      await act('dispute', 'advance', again)
+      const { hearing } = await run('dispute', 'show', again)
+      expect([hearing.state, hearing.seats.length]).to.deep.equal(stored.governance ? ['sitting', 5] : ['undecided', 0])
+    })
+  })

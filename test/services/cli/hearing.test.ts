@@ -1,0 +1,264 @@
+import { writeFile } from 'node:fs/promises'
+import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
+import { arbiterRegisterAbi } from '@nexus/chain/abi/ArbiterRegister'
+import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
+import { competenceCredentialsAbi } from '@nexus/chain/abi/CompetenceCredentials'
+import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { writeManifest } from '@nexus/chain/manifest'
+import { grievanceTerms } from '@nexus/deploy/modules/grievance'
+import { grievanceAt } from '@nexus/governance/grievance/contracts'
+import { roleId } from '@nexus/governance/powers/roles'
+import { DRAW } from '@nexus/governance/powers/signatures'
+import { type Account, accounts } from '@nexus/practice/local/accounts'
+import { handOver } from '@nexus/practice/local/governance/hand-over'
+import { runLayout } from '@nexus/practice/local/layout'
+import { type NvmCall, type Seats, seats } from '@nexus/practice/local/nvm'
+import { suite } from '@nexus/practice/local/suite'
+import { ownArtifact } from '@nexus/runtime/create2'
+import { expect } from 'chai'
+import {
+  type Abi,
+  encodeFunctionData,
+  getAddress,
+  type Hex,
+  keccak256,
+  stringToHex,
+  toFunctionSelector,
+  zeroHash,
+} from 'viem'
+import { OWN_KEY, signed, unpacked } from '../../contracts/grievance/beacon.ts'
+import { JANUARY, samplePack } from '../aep/fixtures.ts'
+import { anchorReport } from './anchor-report.ts'
+import { type RecordsWorld, startRecords } from './records.ts'
+
+const DAY = 86_400
+const UNIT = 1_000_000n
+const COMPENSATION_LIMIT = 1
+const { governor, keeper: stranger, underwriter: household, holders: arbiters, operators } = accounts
+const hash = (text: string) => keccak256(stringToHex(text))
+const WHY = ['--reason', 'the station reported 3.5 mm']
+
+describe('evidence that four seats void, on a network whose powers were handed over (long)', () => {
+  let w: RecordsWorld
+  let nvm: Seats
+  let safe: Hex
+  let token: { address: Hex; abi: typeof testStablecoinAbi }
+  const { report } = samplePack()
+  const [truth, again, third] = [hash('the truth'), hash('signed again'), hash('signed a third time')]
+
+  before(async () => {
+    const small = { panelSize: 1, appealPanelSize: 3, drawBlocks: 32, appealDrawBlocks: 32 }
+    const parameters = { Local: { grievanceTerms: { ...grievanceTerms, ...small } } }
+    w = await startRecords({ start: '2011-12-01T00:00:00Z', parameters })
+    const { rpc, manifest, clock } = w
+    token = { address: Object.values(manifest.assets)[0] as Hex, abi: testStablecoinAbi }
+    await suite(rpc, manifest).announceCommittee(operators.map(({ address }) => keccak256(address)))
+    for (const { address } of [...arbiters, household, stranger])
+      await rpc.send(governor, { ...token, functionName: 'mint', args: [address, 10_000n * UNIT] })
+    const credentials = { address: manifest.rails?.competence as Hex, abi: competenceCredentialsAbi }
+    const register = { address: grievanceAt(manifest).register, abi: arbiterRegisterAbi }
+    const [field, until] = [hash('arbitration'), (await clock.nowSeconds()) + 900 * DAY]
+    await rpc.send(governor, { ...credentials, functionName: 'setIssuer', args: [governor.address, field, true] })
+    for (const one of arbiters) {
+      await rpc.send(governor, {
+        ...credentials,
+        functionName: 'issue',
+        args: [one.address, field, 3, until, zeroHash],
+      })
+      await rpc.send(one, { ...token, functionName: 'approve', args: [grievanceAt(manifest).ledger, 500n * UNIT] })
+      await rpc.send(one, { ...register, functionName: 'join', args: [] })
+    }
+    const commons = { address: manifest.commons as Hex, abi: commonsFundAbi }
+    await rpc.send(stranger, { ...token, functionName: 'approve', args: [commons.address, 5_000n * UNIT] })
+    await rpc.send(stranger, { ...commons, functionName: 'deposit', args: [token.address, 5_000n * UNIT, 3, zeroHash] })
+    const limit = [token.address, COMPENSATION_LIMIT, 5_000n * UNIT, hash('a budget')]
+    await rpc.send(governor, { ...commons, functionName: 'announce', args: limit })
+    await clock.moveTo(JANUARY.to + DAY)
+    for (const { address } of arbiters) await rpc.send(stranger, { ...register, functionName: 'list', args: [address] })
+    const { established } = await handOver({ rpc, manifest, clock, layout: runLayout(w.file('.')) })
+    nvm = seats(rpc, established.nvm)
+    safe = established.safe
+  })
+  after(() => w?.stop())
+
+  const show = async (aepId: Hex) => (await w.look('dispute', 'show', aepId)).json()
+  const balanceOf = ({ address }: Account) =>
+    w.rpc.client.readContract({ ...token, functionName: 'balanceOf', args: [address] })
+  const failing = async (who: Account, ...args: string[]) =>
+    (await w.nexus(who, ...args, ...w.on, '--key-env', 'THE_KEY', '--yes', '--json')).error().code
+  const write = (name: string, text: string) => writeFile(w.file(name), text).then(() => w.file(name))
+  const mine = async () => {
+    for (let i = 0; i < 33; i++) await w.rpc.request('evm_mine')
+  }
+  async function disputed(aepRoot: Hex, sequence: number) {
+    await anchorReport(w, { ...report, aepRoot, sequence }, { signing: 5 })
+    await w.act(stranger, 'dispute', 'open', aepRoot, ...WHY)
+  }
+  const callOf = (to: Hex, abi: Abi, functionName: string, args: readonly unknown[]): NvmCall => ({
+    to,
+    value: 0n,
+    data: encodeFunctionData({ abi, functionName, args }),
+  })
+  const onHearings = (functionName: string, args: readonly unknown[]) =>
+    callOf(w.manifest.contracts?.['EvidenceHearings'] as Hex, evidenceHearingsAbi, functionName, args)
+  /** Four seats agree, and the two others say nothing. */
+  async function passed(call: NvmCall) {
+    const decision = await nvm.open(0, 'a lie', [call])
+    const yes: ['yes', string] = ['yes', 'a lie']
+    await nvm.relay(decision, { 0: yes, 1: yes, 2: yes, 3: yes })
+    const { readyAt } = await nvm.decisionOf(decision.id)
+    if (readyAt > (await w.clock.nowSeconds())) await w.clock.moveTo(readyAt)
+    return decision
+  }
+  /** The call that the command makes for the seats. */
+  async function voiding(aepId: Hex) {
+    const printed = await w.nexus(governor, 'dispute', 'rule', aepId, '--void', ...WHY, '--as-calls', ...w.on)
+    expect(printed.status, printed.stderr).to.equal(0)
+    const [call] = printed.json()
+    expect(call.contract).to.equal('EvidenceHearings')
+    return { call: onHearings(call.function, call.args), said: printed.stderr }
+  }
+  const panelOf = async (aepId: Hex) =>
+    (await show(aepId)).hearing.seats.flatMap(({ arbiter }: { arbiter: Hex }) =>
+      arbiters.filter(({ address }) => address === arbiter),
+    ) as [Account, Account, Account]
+
+  it('is void at once, the first time', async () => {
+    await disputed(truth, 1)
+    expect(await failing(household, 'dispute', 'hear', truth)).to.equal('cannot-hear')
+    const { call, said } = await voiding(truth)
+    expect(said).to.match(/NVM class +ruling/)
+    await nvm.execute(await passed(call))
+    expect(await show(truth)).to.include({ state: 'void', respondent: safe })
+    expect(await failing(stranger, 'deploy', 'hearings', w.file('calls.json'))).to.equal('has-hearings')
+  })
+
+  it('is not theirs to void once it is signed again, even if nobody vetoes', async () => {
+    await disputed(again, 2)
+    expect(await show(again)).to.include({ decidedBy: 'panel', hearing: null })
+    expect(await failing(governor, 'dispute', 'rule', again, '--void', ...WHY)).to.equal('for-a-panel')
+    // a stranger's dispute is too short for a hearing
+    expect(await failing(household, 'dispute', 'hear', again)).to.equal('cannot-hear')
+    await nvm.execute(await passed(onHearings('extendDispute', [again, zeroHash])))
+    for (const call of [
+      callOf(w.manifest.registry, evidenceRegistryAbi, 'rule', [again, false, zeroHash]),
+      onHearings('rule', [again, false, zeroHash]),
+      onHearings('voidDisputed', [again, zeroHash]),
+    ])
+      expect(await nvm.executeRefused(await passed(call))).to.equal('Nvm_CallFailed')
+    expect(await show(again)).to.include({ state: 'disputed' })
+  })
+
+  it('is upheld by a drawn panel, whose reasons everybody can read', async () => {
+    await w.act(household, 'dispute', 'hear', again)
+    await mine()
+    await w.act(stranger, 'dispute', 'advance', again)
+    const [one, two, conflicted] = await panelOf(again)
+    expect(await w.read('grievance', 'list', '--account', one.address)).to.include(again)
+    expect((await w.look('grievance', 'list', '--account', stranger.address)).json().hearings).to.deep.equal([])
+    await w.act(conflicted, 'dispute', 'recuse', again)
+    const voting = async ({ address }: Account, reasons: string) => [
+      ...['dispute', 'commit', again, '--uphold', '--file', w.file(address)],
+      ...['--reasons-file', await write('reasons.md', reasons)],
+    ]
+    expect(await failing(one, ...(await voting(one, ' \n')))).to.equal('bad-reasons')
+    for (const arbiter of [one, two]) await w.act(arbiter, ...(await voting(arbiter, 'I computed\nthe same value.\n')))
+    expect(await failing(one, 'dispute', 'reveal', truth, '--file', w.file(one.address))).to.equal('bad-vote-file')
+    for (const arbiter of [one, two])
+      await w.act(arbiter, 'dispute', 'reveal', again, '--file', w.file(arbiter.address))
+    await w.act(stranger, 'dispute', 'advance', again)
+    expect(await w.read('dispute', 'show', again))
+      .to.match(/state +disputed and upheld/)
+      .and.to.include(`${one.address} uphold: I computed the same value.`)
+    const before = await balanceOf(one)
+    await w.act(stranger, 'grievance', 'collect', one.address)
+    expect((await balanceOf(one)) - before).to.equal(grievanceTerms.rewardAssets)
+  })
+
+  it('is theirs to void by a ratification if no panel decides', async () => {
+    await disputed(third, 3)
+    await nvm.execute(await passed(onHearings('extendDispute', [third, zeroHash])))
+    await w.act(stranger, 'dispute', 'hear', third)
+    await w.clock.moveBy(2 * DAY)
+    await w.act(stranger, 'dispute', 'advance', third)
+    const { call, said } = await voiding(third)
+    expect(said).to.match(/NVM class +ratification/)
+    await nvm.execute(await passed(call))
+    expect(await show(third)).to.include({ state: 'void' })
+  })
+
+  it('costs a household nothing that a complaint cannot get back: the commons pay what the ruling cost it', async () => {
+    const [, offered = ''] = /harmed by the ruling\? +nexus (.*)/.exec(await w.read('dispute', 'show', truth)) ?? []
+    const claim = await write('claim.txt', 'My cover ended before the evidence was signed again.')
+    await w.act(household, 'grievance', 'collect', household.address) // what its hearing did not spend
+    const before = await balanceOf(household)
+    await w.act(household, ...offered.split(' '), '--compensation', '900 nxUSD', '--claim-file', claim)
+    const advance = () => w.act(stranger, 'grievance', 'advance', '1')
+    await w.clock.moveBy(14 * DAY)
+    await advance()
+    await mine()
+    await advance()
+    const [seat] = (await w.look('grievance', 'show', '1')).json().seats
+    const arbiter = arbiters.find(({ address }) => address === seat.arbiter) as Account
+    const file = ['--file', w.file('ruling.json')]
+    await w.act(arbiter, 'grievance', 'commit', '1', '--uphold', '4', '--reasons-file', claim, ...file)
+    await w.act(arbiter, 'grievance', 'reveal', '1', ...file)
+    await advance()
+    await w.clock.moveBy(14 * DAY)
+    await advance()
+    await w.act(stranger, 'grievance', 'collect', household.address)
+    expect((await balanceOf(household)) - before).to.equal(900n * UNIT)
+  })
+})
+
+describe('a hearing where panels are drawn by time (long)', () => {
+  let w: RecordsWorld
+  before(async () => {
+    w = await startRecords({ start: '2011-12-01T00:00:00Z' })
+  })
+  after(() => w?.stop())
+
+  it('names the round of drand that it waits for, and takes its signature', async () => {
+    const { rpc, manifest, clock } = w
+    const { deployer } = accounts
+    const deploy = async (name: string, ...args: unknown[]) => {
+      const tx = await rpc.walletOf(deployer).deployContract({ ...ownArtifact(name), args })
+      return getAddress(`${(await rpc.client.waitForTransactionReceipt({ hash: tx })).contractAddress}`)
+    }
+    const access = { address: manifest.accessManager, abi: accessManagerAbi }
+    const beacon = await deploy('RandomBeacon', await clock.nowSeconds(), 3, unpacked(OWN_KEY))
+    const panels = await deploy('TimedPanels', access.address, grievanceAt(manifest).register, beacon)
+    const grievance = { ...grievanceAt(manifest), panels }
+    const rail = await deploy('GrievanceRail', access.address, { ...grievance, evidence: manifest.registry })
+    const hearings = await deploy('EvidenceHearings', access.address, rail)
+    const drawing = [panels, [toFunctionSelector(DRAW)], roleId('GRIEVANCE_CASES')]
+    await rpc.send(deployer, { ...access, functionName: 'setTargetFunctionRole', args: drawing })
+    for (const role of ['ADJUDICATOR', 'GRIEVANCE_CASES', 'GRIEVANCE_LEDGER'] as const)
+      await rpc.send(deployer, { ...access, functionName: 'grantRole', args: [roleId(role), hearings, 0] })
+    writeManifest(w.manifestFile, { ...manifest, grievance, contracts: { EvidenceHearings: hearings } })
+    await suite(rpc, manifest).announceCommittee(operators.map(({ address }) => keccak256(address)))
+    await clock.moveTo(JANUARY.to + DAY)
+    const [first, again] = [hash('first'), hash('again')]
+    for (const [n, aepRoot] of [first, again].entries()) {
+      await anchorReport(w, { ...samplePack().report, aepRoot, sequence: n + 1 }, { signing: 5 })
+      await w.act(governor, 'dispute', 'open', aepRoot, ...WHY)
+    }
+    await w.act(deployer, 'dispute', 'rule', first, '--void', ...WHY)
+    const token = { address: Object.values(manifest.assets)[0] as Hex, abi: testStablecoinAbi }
+    await rpc.send(stranger, { ...token, functionName: 'mint', args: [stranger.address, 250n * UNIT] })
+    await w.act(stranger, 'dispute', 'hear', again)
+    await clock.moveBy(3600)
+
+    const advance = ['dispute', 'advance', again]
+    const { code, details } = (await w.nexus(stranger, ...advance, ...w.on, '--dry-run', '--json')).error()
+    expect(code).to.equal('no-signature')
+    const round = BigInt(details.round)
+    expect(await w.read('dispute', 'show', again)).to.include(`drand has signed round ${round}`)
+    expect(await w.refused(stranger, ...advance, '--signature', signed(round + 1n))).to.equal('Beacon_WrongSignature')
+    await w.act(stranger, ...advance, '--signature', signed(round).slice(2))
+    // this chain has no arbiters
+    expect((await w.look('dispute', 'show', again)).json().hearing.state).to.equal('undecided')
+  })
+})
