@@ -64,7 +64,7 @@ interface IRoundFactory is IPostedRounds {
     /// @notice Cancels a round, until the result stands. Restricted. Everybody gets back what they gave.
     function cancelRound(address round, bytes32 reasonHash) external;
 
-    /// @notice Holds a project's payouts, once, for at most 180 days. Restricted. The money remains the project's.
+    /// @notice Holds a project's payouts, once, for at most 30 days. Restricted. The money remains the project's.
     function holdPayouts(address round, uint32 projectId, uint40 until, bytes32 reasonHash) external;
 
     /// @notice Ends a hold early. Restricted.

@@ -34,6 +34,8 @@ export interface HearingView {
   state: Exclude<(typeof hearingStates)[number], 'none'>
   opener: Address
   seats: HearingSeat[]
+  /** The panel is done, and waits for somebody to have its votes counted. */
+  isCountDue: boolean
   /** The random number that a draw by time waits for. Null otherwise. */
   awaited: { beacon: Address; round: bigint } | null
   /** What happens next, by when, and who can do it: for people. */
@@ -106,7 +108,28 @@ export async function viewHearing(chain: SmallChainReader, aepId: Hex): Promise<
     'found-true': 'The panel found the evidence true.',
     undecided: 'No panel decided. The institutions can rule while the dispute lasts.',
   }[state]
-  return { aepId, caseId, state, opener: hearing.opener, seats: seats.map(seatOf), awaited, next }
+  return {
+    aepId,
+    caseId,
+    state,
+    opener: hearing.opener,
+    seats: seats.map(seatOf),
+    isCountDue: state === 'sitting' && isOver,
+    awaited,
+    next,
+  }
+}
+
+/** Who can void evidence that is in dispute. */
+export async function deciderOf(
+  chain: SmallChainReader,
+  aepId: Hex,
+  hearing: HearingView | null,
+): Promise<'institutions' | 'panel'> {
+  const hearings = await hearingsOf(chain)
+  if (!hearings || hearing?.state === 'undecided') return 'institutions'
+  const isSignedAgain = await chain.client.readContract({ ...hearings, functionName: 'isSignedAgain', args: [aepId] })
+  return isSignedAgain ? 'panel' : 'institutions'
 }
 
 async function awaitedRound(chain: SmallChainReader, drawAt: bigint): Promise<HearingView['awaited']> {

@@ -35,7 +35,7 @@ export function moneyOf(calls: readonly DecodedCall[]): Moved[] {
   })
 }
 
-const ETHER: Unit = { symbol: 'ETH', decimals: 18 }
+export const ETHER: Unit = { symbol: 'ETH', decimals: 18 }
 
 export const readMoney = (chain: Parameters<typeof assetAt>[0], calls: readonly DecodedCall[]): Promise<Transfer[]> =>
   Promise.all(

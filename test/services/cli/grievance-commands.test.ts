@@ -66,9 +66,7 @@ describe('the page of commands for grievances', () => {
   it('has a command for everything that somebody may change: only what the contracts do among themselves has none', () => {
     const amongThemselves = new Set(
       (roles as readonly Role[])
-        .filter(
-          ({ heldBy, alsoHeldBy = [] }) => heldBy !== undefined && [heldBy, ...alsoHeldBy].every(one => one in abis),
-        )
+        .filter(({ heldBy }) => heldBy !== undefined && heldBy in abis)
         .flatMap(({ functions }) =>
           Object.entries(functions).flatMap(([contract, signatures]) =>
             signatures.map(signature => `${contract}.${signature.slice(0, signature.indexOf('('))}`),

@@ -11,6 +11,8 @@ import { grievanceTerms } from '@nexus/deploy/modules/grievance'
 import { grievanceAt } from '@nexus/governance/grievance/contracts'
 import { roleId } from '@nexus/governance/powers/roles'
 import { DRAW } from '@nexus/governance/powers/signatures'
+import { noticesOf } from '@nexus/governance/watch/notices'
+import { readWatched } from '@nexus/governance/watch/read'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { handOver } from '@nexus/practice/local/governance/hand-over'
 import { runLayout } from '@nexus/practice/local/layout'
@@ -28,6 +30,7 @@ import {
   toFunctionSelector,
   zeroHash,
 } from 'viem'
+import { openNetwork } from '../../../services/cli/src/shared/network.ts'
 import { OWN_KEY, signed, unpacked } from '../../contracts/grievance/beacon.ts'
 import { JANUARY, samplePack } from '../aep/fixtures.ts'
 import { anchorReport } from './anchor-report.ts'
@@ -104,10 +107,15 @@ describe('evidence that four seats void, on a network whose powers were handed o
   const onHearings = (functionName: string, args: readonly unknown[]) =>
     callOf(w.manifest.contracts?.['EvidenceHearings'] as Hex, evidenceHearingsAbi, functionName, args)
   /** Four seats agree, and the two others say nothing. */
-  async function passed(call: NvmCall) {
+  async function agreed(call: NvmCall) {
     const decision = await nvm.open(0, 'a lie', [call])
     const yes: ['yes', string] = ['yes', 'a lie']
     await nvm.relay(decision, { 0: yes, 1: yes, 2: yes, 3: yes })
+    return decision
+  }
+  /** And its delay is over. */
+  async function passed(call: NvmCall) {
+    const decision = await agreed(call)
     const { readyAt } = await nvm.decisionOf(decision.id)
     if (readyAt > (await w.clock.nowSeconds())) await w.clock.moveTo(readyAt)
     return decision
@@ -125,9 +133,17 @@ describe('evidence that four seats void, on a network whose powers were handed o
       arbiters.filter(({ address }) => address === arbiter),
     ) as [Account, Account, Account]
 
+  /** The notices that institutions would get about disputes now. */
+  async function told() {
+    const watched = await readWatched(await openNetwork({ rpc: w.chain.url, manifest: w.manifestFile }))
+    return noticesOf(watched, {}).filter(({ kind }) => kind.startsWith('dispute'))
+  }
+  const toldSteps = async () => (await told()).map(({ kind, subject }) => `${kind} ${subject}`)
+
   it('is void at once, the first time', async () => {
     await disputed(truth, 1)
     expect(await failing(household, 'dispute', 'hear', truth)).to.equal('cannot-hear')
+    expect((await told())[0]?.message).to.include(`nexus dispute rule ${truth} --void`)
     const { call, said } = await voiding(truth)
     expect(said).to.match(/NVM class +ruling/)
     await nvm.execute(await passed(call))
@@ -139,15 +155,19 @@ describe('evidence that four seats void, on a network whose powers were handed o
     await disputed(again, 2)
     expect(await show(again)).to.include({ decidedBy: 'panel', hearing: null })
     expect(await failing(governor, 'dispute', 'rule', again, '--void', ...WHY)).to.equal('for-a-panel')
+    expect(await toldSteps()).to.deep.equal([`dispute ${again} panel`])
+    expect((await told())[0]?.message).to.include(`nexus dispute hear ${again}`)
+    await w.clock.moveBy(3 * DAY + 60)
+    expect(await toldSteps()).to.deep.equal([`dispute-soon ${again} panel`])
     // a stranger's dispute is too short for a hearing
     expect(await failing(household, 'dispute', 'hear', again)).to.equal('cannot-hear')
     await nvm.execute(await passed(onHearings('extendDispute', [again, zeroHash])))
-    for (const call of [
-      callOf(w.manifest.registry, evidenceRegistryAbi, 'rule', [again, false, zeroHash]),
-      onHearings('rule', [again, false, zeroHash]),
-      onHearings('voidDisputed', [again, zeroHash]),
-    ])
-      expect(await nvm.executeRefused(await passed(call))).to.equal('Nvm_CallFailed')
+    const attempts = [
+      await agreed(callOf(w.manifest.registry, evidenceRegistryAbi, 'rule', [again, false, zeroHash])),
+      await agreed(onHearings('voidDisputed', [again, zeroHash])),
+      await passed(onHearings('rule', [again, false, zeroHash])),
+    ]
+    for (const decision of attempts) expect(await nvm.executeRefused(decision)).to.equal('Nvm_CallFailed')
     expect(await show(again)).to.include({ state: 'disputed' })
   })
 
@@ -168,7 +188,9 @@ describe('evidence that four seats void, on a network whose powers were handed o
     expect(await failing(one, 'dispute', 'reveal', truth, '--file', w.file(one.address))).to.equal('bad-vote-file')
     for (const arbiter of [one, two])
       await w.act(arbiter, 'dispute', 'reveal', again, '--file', w.file(arbiter.address))
+    expect(await toldSteps()).to.deep.equal([`dispute ${again} count`])
     await w.act(stranger, 'dispute', 'advance', again)
+    expect(await told()).to.deep.equal([])
     expect(await w.read('dispute', 'show', again))
       .to.match(/state +disputed and upheld/)
       .and.to.include(`${one.address} uphold: I computed the same value.`)

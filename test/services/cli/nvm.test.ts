@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
+import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import { writeManifest } from '@nexus/chain/manifest'
 import { shortId } from '@nexus/governance/decision'
 import { batchOf, safeAbi } from '@nexus/governance/safe'
@@ -634,6 +635,36 @@ describe('nexus nvm', () => {
       expect((await news(decision)).map(({ message }) => message.slice(0, 22))).to.deep.equal([
         'Seat 1 answered "veto"',
       ])
+    })
+  })
+
+  describe('a simulation', () => {
+    it('says before any vote whose money changes and who gets a role, or which call would be refused', async () => {
+      const { safe } = world.established
+      const asset = world.manifest.assets['nxUSD'] as Address
+      const mint = { address: asset, abi: testStablecoinAbi, functionName: 'mint', args: [safe, 900_000_000n] }
+      await world.rpc.send(keeper, mint)
+      const pay = (assets: string) => ({ contract: 'Asset', function: 'transfer', args: [holder(4).address, assets] })
+      const grant = { contract: 'AccessManager', function: 'grantRole', args: ['4', holder(4).address, 0] }
+      const decision: Hex = (await opens(0, [pay('500000000'), grant, pay('250000000')])).effects.decisionId
+      const before = await head()
+      const { stdout, stderr } = await nexus(keeper, 'simulate', '--decision', decision, ...chain())
+      expect(stdout, stderr)
+        .to.include('Safe loses 750 nxUSD')
+        .and.to.include(`${holder(4).address} gets 750 nxUSD`)
+        .and.to.match(/AccessManager: RoleGranted/)
+      expect(await head()).to.equal(before)
+
+      const simulate = async (content: unknown) =>
+        refusal(nexus(keeper, 'simulate', '--calls', await calls('tried.json', content), ...chain(), '--json'))
+      const tooMuch = await simulate([pay('500000000'), pay('500000000')])
+      expect([tooMuch.code, tooMuch.details.index, tooMuch.details.reason]).to.deep.equal([
+        'refused',
+        1,
+        'ERC20InsufficientBalance',
+      ])
+      const ether = await simulate([{ to: keeper.address, value: `${10n ** 30n}`, data: '0x' }])
+      expect(ether.details.reason).to.equal('InsufficientBalance')
     })
   })
 

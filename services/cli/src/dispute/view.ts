@@ -3,7 +3,7 @@ import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { type AnchorState, anchorStateOf } from '@nexus/chain/states'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
-import { type HearingView, hearingsOf, viewHearing } from '@nexus/governance/grievance/hearing'
+import { deciderOf, type HearingView, viewHearing } from '@nexus/governance/grievance/hearing'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, zeroAddress } from 'viem'
@@ -81,13 +81,6 @@ export async function viewDispute(network: Network, aepId: Hex): Promise<Dispute
     hearing,
     respondent: wasRuled ? (manifest.governance?.safe ?? null) : null,
   }
-}
-
-async function deciderOf(network: Network, aepId: Hex, hearing: HearingView | null): Promise<DisputeView['decidedBy']> {
-  const hearings = await hearingsOf(network)
-  if (!hearings || hearing?.state === 'undecided') return 'institutions'
-  const isSignedAgain = await network.client.readContract({ ...hearings, functionName: 'isSignedAgain', args: [aepId] })
-  return isSignedAgain ? 'panel' : 'institutions'
 }
 
 /** Contracts of earlier versions have no such function. */

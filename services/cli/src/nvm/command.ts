@@ -195,6 +195,14 @@ export function command(): Command {
       'Text or ballot files. Where the hash of a text is on chain, the text is shown next to it',
     )
     .action(show)
+  withExample(withLook(nvm.command('simulate')), `nvm simulate --decision ${DECISION} --rpc $RPC_URL`)
+    .description(
+      'Run the calls of a decision on a fork of the chain, and show whose money and which roles change. Nothing is sent.',
+    )
+    .option('--decision <id>', 'ID of the decision')
+    .option('--calls <file>', 'Instead of --decision: calls in the format of `nexus nvm open --calls`')
+    // the simulator is large, and nothing else here needs it
+    .action(async options => (await import('./simulate.ts')).simulateDecision(options))
   watchCommand(nvm)
   withExample(withLook(nvm.command('seats')), 'nvm seats')
     .description('List the seats: who holds each one, with which key, until when, and who is the stand-in')

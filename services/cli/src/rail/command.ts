@@ -15,7 +15,7 @@ import { createdProposals, type ProposalView, type Rail, readProposal, readRail 
 import { hashOfDeclared, simulateCalls } from '@nexus/governance/rail/simulate'
 import { openRailCall } from '@nexus/governance/rail/terms'
 import { sha256Hex } from '@nexus/kit/canonical'
-import { ExitCode, inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
+import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { openFork } from '@nexus/runtime/localchain/fork'
 import { Argument, Command } from 'commander'
 import { decodeFunctionData, encodeFunctionData, type Hex, keccak256, stringToHex } from 'viem'
@@ -29,6 +29,7 @@ import { emit, listed, rows } from '../shared/output.ts'
 import { asVerdict } from '../shared/refusal.ts'
 import { namesKey } from '../shared/signer.ts'
 import { parseAddress, parseAepId } from '../shared/suite.ts'
+import { unforkable } from '../shared/unforkable.ts'
 import { type Deps, simulate as simulateCall } from '../shared/write.ts'
 import { object } from './object.ts'
 import { proposalIn, type RailOptions, railIn, textOf, withRail } from './options.ts'
@@ -342,16 +343,6 @@ async function simulate(proposal: string | undefined, options: SimulateOptions):
       await fork.close()
     }
   })
-}
-
-/** The endpoint may go away meanwhile, or not serve the state that a fork needs. */
-function unforkable(cause: unknown): never {
-  throw tryAgainError(
-    'cannot-fork',
-    `cannot fork the chain: ${cause instanceof Error ? cause.message : String(cause)}. Try again, or use an endpoint that serves its latest state`,
-    {},
-    cause,
-  )
 }
 
 async function simulated(network: Network, options: SimulateOptions, proposal: string | undefined, wanted: unknown) {

@@ -113,7 +113,7 @@ export function railText({ settings, page, members, ...rail }: RailView, proposa
   return [head, ...proposals.map(proposalText)].join('\n\n')
 }
 
-const argsText = (args: unknown): string =>
+export const argsText = (args: unknown): string =>
   JSON.stringify(args, (_, v) => (typeof v === 'bigint' ? v.toString() : v)) ?? ''
 
 export function simulationText(

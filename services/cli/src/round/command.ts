@@ -419,7 +419,7 @@ function addPowers(round: Command): void {
   withExample(
     withReason(withRole(round.command('hold')))
       .description(
-        'Suspend the payouts of a project for up to 180 days. Possible once per project. Needs the role FUNDING_COMPLIANCE, which the governance Safe holds.',
+        'Suspend the payouts of a project for up to 30 days (180 in rounds of earlier versions). Possible once per project. Needs the role FUNDING_COMPLIANCE, which the governance Safe holds.',
       )
       .argument('<round>', ROUND)
       .argument('<project>', PROJECT)

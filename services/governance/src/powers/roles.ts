@@ -272,7 +272,7 @@ export const roles = [
   {
     id: 42n,
     name: 'FUNDING_COMPLIANCE',
-    may: 'hold the payouts of a project for at most 180 days, once, and end that',
+    may: 'hold the payouts of a project for at most 30 days, once, and end that',
     mayNever: 'send them elsewhere, keep them, hold a project twice, touch a contribution or a match',
     functions: {
       RoundFactory: ['holdPayouts(address,uint32,uint40,bytes32)', 'endHold(address,uint32,bytes32)'],

@@ -153,6 +153,45 @@ export async function simulateCalls(
   }
 }
 
+export interface Outcome {
+  /** If a call is refused, nothing else is reported: all calls revert together. */
+  refused: Refusal | null
+  balances: BalanceChange[]
+  roles: SaidEvent[]
+}
+
+/** Sends calls in the name of an account, such as the Safe, one after the other. @param at unix seconds */
+export async function simulateAs(
+  request: Request,
+  from: Address,
+  calls: readonly Call[],
+  at: number,
+): Promise<Outcome> {
+  await request('hardhat_impersonateAccount', from)
+  const start = (await request('evm_snapshot')) as string
+  const touched = new Map<string, BalanceRef>()
+  const roles: SaidEvent[] = []
+  for (const [index, call] of calls.entries()) {
+    // a node refuses such a transaction before it runs
+    if (call.value > hexToBigInt((await request('eth_getBalance', from, 'latest')) as Hex))
+      return { refused: { index, reason: 'InsufficientBalance', args: [], data: '0x' }, balances: [], roles: [] }
+    const ran = await run(request, { from, call, notes: [] }, at)
+    if (ran.refused) return { refused: { ...ran.refused, index }, balances: [], roles: [] }
+    const coins = call.value > 0n ? [from, call.to].map(account => ({ token: zeroAddress, account })) : []
+    for (const ref of [...coins, ...ran.touched.balances]) touched.set(`${ref.token}${ref.account}`.toLowerCase(), ref)
+    roles.push(...ran.events.filter(({ event }) => ROLE_EVENTS.has(event)))
+  }
+  const refs = { balances: [...touched.values()], slots: [] }
+  const after = await stateOf(request, refs)
+  await request('evm_revert', start)
+  const before = await stateOf(request, refs)
+  const balances = refs.balances.map((ref, n) => ({
+    ...ref,
+    change: (after.balances[n] ?? 0n) - (before.balances[n] ?? 0n),
+  }))
+  return { refused: null, balances: balances.filter(({ change }) => change !== 0n), roles }
+}
+
 /** The hash that the guard would compute, of exactly what a proposal has declared. */
 export async function hashOfDeclared(
   request: Request,

@@ -2,6 +2,7 @@ import { amountText } from '@nexus/cover/onchain/asset'
 import { printable } from '@nexus/kit/printable'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Finding } from '@nexus/runtime/alerts/journal'
+import type { HearingView } from '../../grievance/hearing.ts'
 import { assessmentIn } from '../assessment.ts'
 import { type ChoiceName, choiceNames, shortId } from '../decision.ts'
 import { type AnnouncementView, canBeVetoed, type DecisionView } from '../decisions.ts'
@@ -25,12 +26,22 @@ export interface CostlyRuling {
   appealBy: number
 }
 
-/** Decisions, announcements and rulings that institutions should know of, read from the chain. */
+/** Disputed evidence that nobody has ruled on. */
+export interface OpenDispute {
+  aepId: string
+  /** Without a ruling, it pays from then on. Unix seconds. */
+  upheldAt: number
+  decidedBy: 'institutions' | 'panel'
+  hearing: HearingView | null
+}
+
+/** Decisions, announcements, disputes and rulings that institutions should know of, read from the chain. */
 export interface Watched {
   decisions: readonly WatchedDecision[]
   announcements: readonly AnnouncementView[]
   replacement: ReplacementView | null
   rulings: readonly CostlyRuling[]
+  disputes: readonly OpenDispute[]
   /** Unix seconds, of the newest block. */
   now: number
 }
@@ -44,18 +55,22 @@ export interface Reader {
 
 /** The last part of a time in which people are reminded. */
 const LAST_PART = 1 / 4
+/** Of a dispute, whose length varies. */
+const LAST_SECONDS = 86_400
 const MAX_LINES = 40
 const MAX_LINE = 300
 
 const short = (text: string): string => (text.length > MAX_LINE ? `${text.slice(0, MAX_LINE)}…` : text)
 
 /** All that there is to tell now. Each notice is sent once, by its kind and subject. */
-export function noticesOf({ decisions, announcements, replacement, rulings, now }: Watched, reader: Reader): Finding[] {
+export function noticesOf(watched: Watched, reader: Reader): Finding[] {
+  const { decisions, announcements, replacement, rulings, disputes, now } = watched
   return [
     ...decisions.flatMap(one => [...openNotices(one, now, reader), ...answerNotice(one, reader)]),
     ...announcements.filter(({ state }) => state === 'waiting' || state === 'usable').map(announcementNotice),
     ...(replacement ? [replacementNotice(replacement)] : []),
     ...rulings.map(ruling => rulingNotice(ruling, rulings.length)),
+    ...disputes.map(dispute => disputeNotice(dispute, now)),
   ]
 }
 
@@ -142,3 +157,21 @@ const rulingNotice = ({ caseId, claimed, ruling, bonded, appealBy }: CostlyRulin
       : []),
   ].join('\n'),
 })
+
+/** A lie pays if nobody acts. So each step that somebody has to take is a notice of its own. */
+function disputeNotice({ aepId, upheldAt, decidedBy, hearing }: OpenDispute, now: number): Finding {
+  const isLate = upheldAt - now < LAST_SECONDS
+  const unheard =
+    decidedBy === 'panel'
+      ? `Operators signed its window again, so only a drawn panel can void it. If it is false, ask for one now: nexus dispute hear ${aepId}`
+      : `If it is false, four seats can void it: nexus dispute rule ${aepId} --void. Three can make the dispute longer, once.`
+  const step = hearing?.isCountDue ? 'count' : (hearing?.state ?? decidedBy)
+  return {
+    kind: isLate ? 'dispute-soon' : 'dispute',
+    subject: `${aepId} ${step}`,
+    message: [
+      `${isLate ? 'Last reminder: ' : ''}Evidence pack ${aepId} is disputed. Without a ruling, it pays from ${formatUtcSeconds(upheldAt)}.`,
+      `    ${hearing?.next ?? unheard}`,
+    ].join('\n'),
+  }
+}

@@ -1,12 +1,15 @@
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { anchorStateOf } from '@nexus/chain/states'
 import { amountText, assetAt } from '@nexus/cover/onchain/asset'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { grievanceAssets, viewBond } from '../../grievance/accounts.ts'
 import { casesOf } from '../../grievance/case-list.ts'
+import { deciderOf, viewHearing } from '../../grievance/hearing.ts'
 import type { Network } from '../contracts.ts'
 import { readAnnouncements, readDecisions } from '../decisions.ts'
 import { readReplacement } from '../lost-seats.ts'
 import { readMoney } from '../money.ts'
-import type { CostlyRuling, Watched } from './notices.ts'
+import type { CostlyRuling, OpenDispute, Watched } from './notices.ts'
 
 type Chain = Network & SmallChainReader
 
@@ -19,7 +22,28 @@ export async function readWatched(chain: Chain): Promise<Watched> {
     chain.client.getBlock(),
     Promise.all(open.map(async one => ({ ...one, money: await readMoney(chain, one.calls) }))),
   ])
-  return { decisions, announcements, replacement, rulings, now: Number(timestamp) }
+  const now = Number(timestamp)
+  return { decisions, announcements, replacement, rulings, disputes: await readDisputes(chain, now), now }
+}
+
+/** A dispute can be extended by this, once. */
+const EXTENSION_SECONDS = 14 * 86_400
+
+async function readDisputes(chain: Chain, now: number): Promise<OpenDispute[]> {
+  const { client, manifest } = chain
+  const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
+  const fromBlock = BigInt(manifest.deployedAtBlock)
+  const all = await client.getContractEvents({ ...registry, eventName: 'AepDisputed', fromBlock, strict: true })
+  const recent = all.filter(({ args }) => now < args.upheldAt + EXTENSION_SECONDS)
+  const found = await Promise.all(
+    recent.map(async ({ args: { aepId } }) => {
+      const [anchor, state] = await client.readContract({ ...registry, functionName: 'anchorOf', args: [aepId] })
+      if (anchorStateOf(state) !== 'disputed') return []
+      const hearing = await viewHearing(chain, aepId)
+      return [{ aepId, upheldAt: anchor.finalAt, decidedBy: await deciderOf(chain, aepId, hearing), hearing }]
+    }),
+  )
+  return found.flat()
 }
 
 /** First rulings that cost the commons money unless somebody appeals. */
