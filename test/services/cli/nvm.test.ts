@@ -646,7 +646,21 @@ describe('nexus nvm', () => {
       await world.rpc.send(keeper, mint)
       const pay = (assets: string) => ({ contract: 'Asset', function: 'transfer', args: [holder(4).address, assets] })
       const grant = { contract: 'AccessManager', function: 'grantRole', args: ['4', holder(4).address, 0] }
-      const decision: Hex = (await opens(0, [pay('500000000'), grant, pay('250000000')])).effects.decisionId
+      const content = await calls('paying.json', [pay('500000000'), grant, pay('250000000')])
+      const opening = [
+        'open',
+        '--seat',
+        '0',
+        '--calls',
+        content,
+        '--rationale',
+        'because',
+        '--key-env',
+        'THE_KEY',
+        '--yes',
+      ]
+      // people copy the number from what the command prints for them
+      const [, decision = ''] = /^decision: (\w+)$/m.exec((await nexus(holder(0), ...opening, ...chain())).stdout) ?? []
       const before = await head()
       const { stdout, stderr } = await nexus(keeper, 'simulate', '--decision', decision, ...chain())
       expect(stdout, stderr)
