@@ -42,6 +42,7 @@ import { nexusGuardAbi } from './abi/NexusGuard.ts'
 import { nexusValidationModuleAbi } from './abi/NexusValidationModule.ts'
 import { nipRegistryAbi } from './abi/NipRegistry.ts'
 import { operatorBondsAbi } from './abi/OperatorBonds.ts'
+import { passkeyAccountsAbi } from './abi/PasskeyAccounts.ts'
 import { passportAttestationsAbi } from './abi/PassportAttestations.ts'
 import { policyBookAbi } from './abi/PolicyBook.ts'
 import { policyCompensationAbi } from './abi/PolicyCompensation.ts'
@@ -111,6 +112,7 @@ export const abis = {
   NexusValidationModule: nexusValidationModuleAbi,
   NipRegistry: nipRegistryAbi,
   OperatorBonds: operatorBondsAbi,
+  PasskeyAccounts: passkeyAccountsAbi,
   PassportAttestations: passportAttestationsAbi,
   PolicyBook: policyBookAbi,
   PolicyCompensation: policyCompensationAbi,

@@ -54,6 +54,7 @@ export const contracts = {
   PoolCompensation: { folder: 'contracts/staking', at: 'contracts.PoolCompensation' },
   // one for each rail, pool, round, list or seat; or not called by name
   WindowRegistry: { folder: 'contracts/evidence' },
+  PasskeyAccounts: { folder: 'contracts/passkeys' },
   IndexFeed: { folder: 'contracts/evidence' },
   IndexRounds: { folder: 'contracts/evidence' },
   RailGovernor: { folder: 'contracts/governance/rail' },
