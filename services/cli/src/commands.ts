@@ -154,6 +154,10 @@ export const commands: Record<string, Entry> = {
     summary: 'Run a keeper, which settles covers as soon as their evidence is final',
     load: () => import('./keeper/command.ts'),
   },
+  'gas-payer': {
+    summary: 'Pay the gas of people who sign with a passkey, within daily limits',
+    load: () => import('./gas-payer/command.ts'),
+  },
   observatory: {
     summary: 'Run an observatory, which turns measurements into evidence packs',
     load: () => import('./observatory/command.ts'),

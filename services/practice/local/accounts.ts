@@ -43,6 +43,8 @@ export const accounts = {
   manager: account(51),
   /** Pay people by bank and by phone. */
   providers: { bank: account(52), phones: account(53) },
+  /** Pays the gas of people who sign with a passkey. */
+  gasPayer: account(60),
   /** In ascending order of address, as a committee lists them. */
   operators: [11, 12, 13, 14, 15, 16, 17].map(account).sort((a, b) => (BigInt(a.address) < BigInt(b.address) ? -1 : 1)),
 } as const

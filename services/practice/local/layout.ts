@@ -53,6 +53,7 @@ export function runLayout(root: string) {
     /** The web pages, built. */
     web: at('web'),
     indexer: at('indexer'),
+    gasPayer: at('gas-payer', 'gas-payer.db'),
   }
 }
 export type RunLayout = ReturnType<typeof runLayout>

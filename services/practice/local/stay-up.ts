@@ -5,6 +5,7 @@ import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { createLog } from '@nexus/runtime/log'
 import { type StartOutcome, startIndexer } from '../indexer/start.ts'
 import { writeAccountsFile } from './accounts-file.ts'
+import { startLocalGasPayer } from './gas-payer.ts'
 import { type RunLayout, runLayout } from './layout.ts'
 import { lockFolder } from './lock.ts'
 import type { Outcome } from './outcome.ts'
@@ -17,7 +18,7 @@ import { localRpc } from './rpc.ts'
 import { scenario as makeScenario } from './scenario.ts'
 import { type Endpoints, servingText } from './serving-text.ts'
 import { chainProcess, configureStack, type Stack } from './stack.ts'
-import { buildWebApplication, serveWebApplication } from './web-application.ts'
+import { buildWebApplication, serveWebApplication, type WebConfig } from './web-application.ts'
 
 export type { Endpoints }
 
@@ -43,7 +44,7 @@ async function indexerOf(stack: Stack, layout: RunLayout): Promise<StartOutcome>
 }
 
 /** As with the index: what keeps the pages from being built is said, and everything else goes on. */
-async function webPagesOf(stack: Stack, layout: RunLayout, indexer: StartOutcome) {
+async function webPagesOf(stack: Stack, layout: RunLayout, indexer: StartOutcome, more: Pick<WebConfig, 'passkeys'>) {
   try {
     return await serveWebApplication({
       log: createLog('web pages', 'warn'),
@@ -53,6 +54,7 @@ async function webPagesOf(stack: Stack, layout: RunLayout, indexer: StartOutcome
         manifest: readManifest(layout.manifest),
         relayers: stack.relayerUrls,
         names: payerNames,
+        ...more,
         ...(indexer.kind === 'started' && { subgraph: indexer.graphqlUrl }),
       },
       listen: { host: '127.0.0.1', port: await webPort(layout) },
@@ -83,8 +85,9 @@ export async function serve(folder: string, stack: Stack, progress: Progress): P
     folder: layout.railDocuments,
     listen: { host: '127.0.0.1', port: Number(new URL(stack.railsUrl).port) },
   })
+  const gasPayer = await startLocalGasPayer(stack.rpcUrl, readManifest(layout.manifest), layout.gasPayer)
   const web = await progress.step('build the web pages', async say => {
-    const served = await webPagesOf(stack, layout, indexer)
+    const served = await webPagesOf(stack, layout, indexer, { passkeys: gasPayer.passkeys })
     if (served instanceof NexusError) say(`not available here: ${served.message}`)
     return served
   })
@@ -113,6 +116,7 @@ export async function serve(folder: string, stack: Stack, progress: Progress): P
     text,
     async stop() {
       if (!(web instanceof NexusError)) await web.stop()
+      await gasPayer.stop()
       await rails.stop()
       if (indexer.kind === 'started') await indexer.stop()
     },

@@ -16,6 +16,7 @@ export interface WebConfig {
   relayers: readonly string[]
   names?: Readonly<Record<string, string>>
   subgraph?: string
+  passkeys?: { contract: string; gasPayers: readonly string[] }
 }
 
 const TYPES: Readonly<Record<string, string>> = {

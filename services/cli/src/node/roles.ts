@@ -27,6 +27,7 @@ export const roles: Readonly<Record<string, Role>> = {
     create: ['station', 'init'],
     doctor: ['station', 'doctor'],
   },
+  'gas-payer': { run: ['gas-payer', 'run'], file: 'gas-payer.json', create: ['gas-payer', 'init'] },
   observatory: { run: ['observatory'], file: 'observatory.json' },
   watcher: { run: ['nvm', 'watch'], file: 'watch.json' },
   payments: { run: ['fiat', 'bridge'], file: 'bridge.json' },

@@ -1,0 +1,94 @@
+import { readFileSync } from 'node:fs'
+import { passkeyAccountsAbi } from '@nexus/chain/abi/PasskeyAccounts'
+import { inputError } from '@nexus/kit/errors'
+import { type Chain, readChain } from '@nexus/runtime/chain'
+import { explainFailure, revertDataOf } from '@nexus/runtime/failures'
+import { describeRevert, type Sender } from '@nexus/runtime/sender'
+import type { Store } from '@nexus/runtime/sqlite'
+import { type Address, type Hex, isAddressEqual, zeroHash } from 'viem'
+import type { Budget, BudgetName } from './budget.ts'
+import type { Settings } from './config.ts'
+import { accountsCallOf, decodeOrder, encodeOrder, nextBlockTime, type Order } from './order.ts'
+import { requireInScope } from './scope.ts'
+
+export interface AcceptDeps {
+  settings: Settings
+  chain: Chain
+  store: Store
+  budget: Budget
+  sender: Sender
+  /** The account that pays. */
+  payer: Address
+}
+
+/** Orders that wait for cheaper gas must expire, or they would pile up over days. */
+const MAX_LIFE_SECONDS = 86_400n
+
+/**
+ * Takes a signed order if it would succeed and the limits allow it. It is on the disk when this returns. Safe to repeat.
+ * @returns the budget that pays; null if the order was taken before
+ * @throws NexusError that says why it is not taken
+ */
+export async function acceptOrder(deps: AcceptDeps, text: string): Promise<BudgetName | null> {
+  const { settings, chain, store, budget, sender } = deps
+  const signed = decodeOrder(text)
+  const { order } = signed
+  // The chain gets exactly what was checked, whatever else the text had.
+  const call = { key: `${order.account}:${order.nonce}`, to: settings.chain.accounts, data: encodeOrder(signed) }
+
+  function isTaken(): boolean {
+    const known = sender.get(call.key)
+    if (!known || known.state === 'dropped' || (known.state === 'confirmed' && !known.success)) return false
+    if (known.data === call.data) return true
+    throw inputError('other-order', `another order of ${order.account} has the nonce ${order.nonce}`)
+  }
+  if (isTaken()) return null
+
+  await requireInScope(chain.client, settings.chain, order)
+  if (order.deadline > (await readChain(() => nextBlockTime(chain.client))) + MAX_LIFE_SECONDS)
+    throw inputError('late-deadline', 'the deadline of an order must be within a day')
+  const estimate = await estimateOf(deps, call.data)
+  const booking = {
+    account: order.account,
+    data: call.data,
+    gas: Number(estimate + estimate / 4n), // the margin of the sender
+    budgets: await budgetsOf(deps, order),
+  }
+  return store.atomically(() => {
+    if (isTaken()) return null // by another request meanwhile
+    const paying = budget.book(booking)
+    sender.submit(call)
+    return paying
+  })
+}
+
+async function estimateOf({ chain, settings, payer }: AcceptDeps, data: Hex): Promise<bigint> {
+  try {
+    return await chain.client.estimateGas({ account: payer, to: settings.chain.accounts, data })
+  } catch (error) {
+    const revert = revertDataOf(error)
+    if (revert === undefined) throw explainFailure(error)
+    throw inputError('would-revert', `the chain refuses the order: ${describeRevert(revert, passkeyAccountsAbi)}`)
+  }
+}
+
+/** A trusted person who helps a member counts as that member. */
+async function budgetsOf({ chain, settings }: AcceptDeps, { account, calls }: Order): Promise<BudgetName[]> {
+  const { accounts } = settings.chain
+  const [first] = calls
+  const only = first && calls.length === 1 && isAddressEqual(first.to, accounts) ? accountsCallOf(first.data) : null
+  const members = settings.membersFile ? readFileSync(settings.membersFile, 'utf8').toLowerCase() : ''
+  const concerned = only?.functionName === 'support' ? [account, only.args[0]] : [account]
+  const isMember = concerned.some(one => members.includes(one.toLowerCase()))
+  const budgets: BudgetName[] = isMember ? ['members', 'strangers'] : ['strangers']
+  if (only?.functionName !== 'stopRecovery') return budgets
+  const { newKeyHash } = await readChain(() =>
+    chain.client.readContract({
+      address: accounts,
+      abi: passkeyAccountsAbi,
+      functionName: 'accountOf',
+      args: [account],
+    }),
+  )
+  return newKeyHash === zeroHash ? budgets : [...budgets, 'stops']
+}

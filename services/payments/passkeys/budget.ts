@@ -1,0 +1,61 @@
+import { inputError } from '@nexus/kit/errors'
+import type { Clock } from '@nexus/runtime/clock'
+import type { Store } from '@nexus/runtime/sqlite'
+import { type Address, type Hex, keccak256 } from 'viem'
+import type { Limits } from './config.ts'
+
+export const budgetMigration = `
+  CREATE TABLE bookings (
+    day INTEGER NOT NULL, budget TEXT NOT NULL, account TEXT NOT NULL, data_hash TEXT NOT NULL, gas INTEGER NOT NULL
+  ) STRICT;
+  CREATE INDEX bookings_budget ON bookings (day, budget, gas);
+  CREATE INDEX bookings_account ON bookings (day, account);
+  CREATE INDEX bookings_data ON bookings (data_hash);
+`
+
+export const budgetNames = ['members', 'strangers', 'stops'] as const
+export type BudgetName = (typeof budgetNames)[number]
+
+const DAY_MS = 86_400_000
+
+export interface Booking {
+  account: Address
+  data: Hex
+  /** The gas limit of its transaction. What the transaction does not use is not given back. */
+  gas: number
+  /** The first one that has enough left pays. */
+  budgets: readonly BudgetName[]
+}
+
+/** The gas that was promised, by day. INV-KEY-5. */
+export function openBudget(store: Store, clock: Clock, limits: Limits) {
+  const today = () => Math.floor(clock.nowMs() / DAY_MS)
+  const booked = (column: 'budget' | 'account', value: string) =>
+    store.get<{ gas: number }>(`SELECT total(gas) AS gas FROM bookings WHERE day = ? AND ${column} = ?`, today(), value)
+      ?.gas ?? 0
+  const left = (budget: BudgetName) => limits[`${budget}PerDay`] - booked('budget', budget)
+
+  return {
+    left,
+
+    /** @throws NexusError `order-too-large`, `account-limit`, `budget-used` */
+    book({ account, data, gas, budgets }: Booking): BudgetName {
+      if (gas > limits.order)
+        throw inputError('order-too-large', `the order needs ${gas} gas, and ${limits.order} are paid at most`)
+      const hasRoom = booked('account', account) + gas <= limits.accountPerDay
+      const budget = budgets.find(one => (hasRoom || one === 'stops') && gas <= left(one))
+      if (!budget)
+        throw hasRoom
+          ? inputError('budget-used', "today's gas is used up: try again tomorrow, or send the order with a wallet")
+          : inputError('account-limit', `${account} has used its gas for today: send the order with a wallet`)
+      store.run('INSERT INTO bookings VALUES (?, ?, ?, ?, ?)', today(), budget, account, keccak256(data), gas)
+      return budget
+    },
+
+    /** Of the newest booking of an order. */
+    gasOf: (data: Hex): number | undefined =>
+      store.get<{ gas: number }>('SELECT gas FROM bookings WHERE data_hash = ? ORDER BY rowid DESC', keccak256(data))
+        ?.gas,
+  }
+}
+export type Budget = ReturnType<typeof openBudget>

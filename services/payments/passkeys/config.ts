@@ -1,0 +1,66 @@
+import type { Manifest } from '@nexus/chain/manifest'
+import { channelsSchema, resolveAlerts } from '@nexus/runtime/alerts/config'
+import { address, chainSchema, payingServiceSchema, readPayingConfig, resolveFrom } from '@nexus/runtime/config'
+import type { Address } from 'viem'
+import { z } from 'zod'
+
+const gas = z.int().min(0)
+
+/** In gas. A day begins at midnight UTC. */
+export const limitsSchema = z.strictObject({
+  order: gas.default(3_000_000),
+  accountPerDay: gas.default(5_000_000),
+  /** For all accounts in `membersFile` together. */
+  membersPerDay: gas.default(100_000_000),
+  /** For all other accounts together. */
+  strangersPerDay: gas.default(50_000_000),
+  /** For owners who stop a recovery when no other budget is left. */
+  stopsPerDay: gas.default(10_000_000),
+})
+export type Limits = z.infer<typeof limitsSchema>
+
+/** What a gas payer does, wherever its key is. */
+export const settingsSchema = payingServiceSchema.omit({ account: true, tls: true, retryMs: true }).extend({
+  chain: chainSchema.extend({
+    /** The PasskeyAccounts contract. */
+    accounts: address,
+    /** It pays for calls of these contracts. */
+    contracts: z.array(address),
+    /** It also pays for calls of the rounds and the distributions that these factories open. */
+    roundFactory: address.optional(),
+    distributionFactory: address.optional(),
+  }),
+  limits: limitsSchema.prefault({}),
+  /** Text with the accounts of your own people. It is read for each order. */
+  membersFile: z.string().optional(),
+  alerts: channelsSchema.optional(),
+})
+export type Settings = z.infer<typeof settingsSchema>
+
+const configSchema = settingsSchema.extend(payingServiceSchema.pick({ account: true, retryMs: true }).shape)
+
+/** @throws NexusError `bad-config` */
+export function readGasPayerConfig(file: string): z.infer<typeof configSchema> {
+  const config = readPayingConfig(file, configSchema)
+  const at = resolveFrom(file)
+  return { ...config, ...resolveAlerts(config, at), membersFile: config.membersFile && at(config.membersFile) }
+}
+
+/** The setting `chain` for a deployment: its tokens, and what households do with them. */
+export function chainOf(manifest: Manifest, rpcUrls: readonly string[], accounts: Address) {
+  const { chainId, assets, contracts, policyBook, covers, pools, grievance, funding, distributions } = manifest
+  const paid = [
+    ...Object.values(assets),
+    ...[contracts?.['CoverPools'], policyBook, covers?.book],
+    ...Object.values(pools),
+    ...[grievance?.rail, grievance?.ledger, distributions],
+  ]
+  return {
+    chainId,
+    rpcUrls,
+    accounts,
+    contracts: paid.filter(one => one !== undefined),
+    roundFactory: funding?.factory,
+    distributionFactory: distributions,
+  }
+}

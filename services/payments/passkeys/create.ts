@@ -1,0 +1,56 @@
+import { randomBytes } from 'node:crypto'
+import { writeFileSync } from 'node:fs'
+import path from 'node:path'
+import type { Manifest } from '@nexus/chain/manifest'
+import { newFolder } from '@nexus/evidence/relayer/operator/new-folder'
+import { toWei } from '@nexus/runtime/fees'
+import { encryptKey } from '@nexus/runtime/keystore'
+import { type Address, formatEther } from 'viem'
+import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts'
+import { chainOf, limitsSchema } from './config.ts'
+import { accountsAddress } from './deploy.ts'
+
+export interface NewGasPayer {
+  /** Must not exist, or be empty. */
+  folder: string
+  rpcUrls: readonly string[]
+  manifest: Manifest
+  port: number
+  maxGweiPerGas: number
+  /** The PasskeyAccounts that people have already; else that of this version. */
+  accounts?: Address | undefined
+}
+
+/** Makes the account and the configuration of a gas payer: all of it, or nothing. @throws NexusError `folder-not-empty` */
+export async function createGasPayer(options: NewGasPayer) {
+  const { rpcUrls, manifest, port, maxGweiPerGas, accounts = accountsAddress() } = options
+  const privateKey = generatePrivateKey()
+  const passphrase = randomBytes(32).toString('hex')
+  const keystore = await encryptKey(privateKey, passphrase)
+  const limits = limitsSchema.parse({})
+  const config = {
+    account: { keystoreFile: 'keystore.json', passphraseFile: 'passphrase' },
+    chain: chainOf(manifest, rpcUrls, accounts),
+    limits,
+    transactions: { mostGweiPerGas: maxGweiPerGas },
+    membersFile: 'members.txt',
+    listen: { port },
+    databaseFile: 'gas-payer.db',
+  }
+  const [folder] = await newFolder(options.folder, temporary => {
+    const write = (name: string, text: string, mode: number) =>
+      writeFileSync(path.join(temporary, name), text, { mode, flag: 'wx' })
+    write('keystore.json', keystore, 0o600)
+    write('passphrase', `${passphrase}\n`, 0o600)
+    write('members.txt', '', 0o644)
+    write('gas-payer.json', `${JSON.stringify(config, null, 2)}\n`, 0o644)
+  })
+  const gasPerDay = limits.membersPerDay + limits.strangersPerDay + limits.stopsPerDay
+  return {
+    folder,
+    address: privateKeyToAddress(privateKey),
+    config: path.join(folder, 'gas-payer.json'),
+    accounts,
+    maxEtherPerDay: formatEther(BigInt(gasPerDay) * toWei(maxGweiPerGas)),
+  }
+}

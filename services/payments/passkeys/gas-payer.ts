@@ -1,0 +1,147 @@
+import { passkeyAccountsAbi } from '@nexus/chain/abi/PasskeyAccounts'
+import { inputError } from '@nexus/kit/errors'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
+import { startAlarmTeller } from '@nexus/runtime/alerts/alarms'
+import { alertsMigration } from '@nexus/runtime/alerts/journal'
+import { callsMigration, openCalls } from '@nexus/runtime/calls'
+import { type Chain, connectChain, readChain, requireChainId } from '@nexus/runtime/chain'
+import { type Clock, systemClock } from '@nexus/runtime/clock'
+import { isDeployed } from '@nexus/runtime/create2'
+import type { Account } from '@nexus/runtime/keystore'
+import { createLifecycle } from '@nexus/runtime/lifecycle'
+import { createLog } from '@nexus/runtime/log'
+import { startLoop } from '@nexus/runtime/loop'
+import { createMetrics } from '@nexus/runtime/metrics'
+import { createSender } from '@nexus/runtime/sender'
+import { admission, createServer, listen } from '@nexus/runtime/server'
+import { openStore } from '@nexus/runtime/sqlite'
+import { type Address, createWalletClient, custom, isAddressEqual, type PublicClient } from 'viem'
+import { acceptOrder } from './accept.ts'
+import { type Budget, budgetMigration, budgetNames, openBudget } from './budget.ts'
+import type { Settings } from './config.ts'
+import { accountsAddress, deployAccounts } from './deploy.ts'
+
+export interface GasPayerDeps {
+  /** Pays. It has no rights, and no other process may use it. */
+  account: Account
+  clock?: Clock
+  chain?: Chain
+}
+
+export interface RunningGasPayer {
+  url: string
+  address: Address
+  stop(): Promise<void>
+}
+
+/** Applied in order; never edit one that was released. */
+const migrations = [callsMigration, alertsMigration, budgetMigration]
+
+const IDLE_MS = 60_000
+
+/**
+ * Sends the orders of passkey accounts, and pays their gas. The first gas payer of a chain deploys PasskeyAccounts.
+ * @throws NexusError for a configuration, chain or store that cannot be used
+ */
+export async function startGasPayer(settings: Settings, deps: GasPayerDeps): Promise<RunningGasPayer> {
+  const { account, clock = systemClock } = deps
+  const log = createLog('gas payer', settings.logLevel)
+  const life = createLifecycle(log)
+  try {
+    const store = openStore(settings.databaseFile, migrations)
+    life.add('database', () => store.close())
+    const chain = deps.chain ?? connectChain(settings.chain, undefined, { log })
+    await requireChainId(chain)
+    await requireAccounts(chain, account, settings.chain.accounts)
+
+    const budget = openBudget(store, clock, settings.limits)
+    const sender = createSender({
+      chain: { ...chain, client: withinBookings(chain.client, budget) },
+      account,
+      calls: openCalls(store),
+      clock,
+      log,
+      config: settings.transactions,
+      errors: passkeyAccountsAbi,
+    })
+    const gasLeft = () => Object.fromEntries(budgetNames.map(name => [name, budget.left(name)]))
+    const sending = startLoop(
+      { clock, random: Math.random, log },
+      {
+        name: 'send',
+        idleMs: settings.chain.pollMs,
+        async step() {
+          tellOfBudgets(budget, settings)
+          return (await sender.step()) ?? IDLE_MS
+        },
+      },
+    )
+    life.add('send loop', () => sending.stop())
+
+    const metrics = createMetrics('nexus_gas_payer')
+    const orders = metrics.counter('orders_total', 'Orders that were taken.', ['budget'], budgetNames)
+    const server = createServer(log, metrics, {
+      mostBodyBytes: 32_768,
+      requestTimeoutMs: 10_000,
+      mostConnections: 256,
+      readiness: () => ({ ready: true, account: account.address, gasLeft: gasLeft() }),
+    })
+    const admit = admission(8)
+    const accepting = { settings, chain, store, budget, sender, payer: account.address }
+    server.post('/orders', async (request, reply) => {
+      reply.header('access-control-allow-origin', '*')
+      const paying = await admit(() => acceptOrder(accepting, typeof request.body === 'string' ? request.body : ''))
+      if (paying) {
+        orders.inc({ budget: paying })
+        sending.wake()
+      }
+      return reply.code(202).send({ taken: true })
+    })
+    const url = await listen(server, settings.listen)
+    life.add('server', () => server.close())
+    if (settings.alerts) {
+      const options = { store, config: settings.alerts, about: 'Gas payer', sender: `gas-payer-${account.address}` }
+      life.add('alerts', await startAlarmTeller({ ...options, clock, random: Math.random, log }))
+    }
+    log.info({ url, account: account.address }, 'gas payer serves')
+    return { url, address: account.address, stop: () => life.stop() }
+  } catch (error) {
+    await life.stop()
+    throw error
+  }
+}
+
+/** @throws NexusError `no-contract`, `no-ether` */
+async function requireAccounts({ client }: Chain, account: Account, address: Address): Promise<void> {
+  if (await readChain(() => isDeployed({ client }, address))) return
+  if (!isAddressEqual(address, accountsAddress()))
+    throw inputError('no-contract', `chain.accounts names ${address}, where this chain has no contract`, { address })
+  if ((await readChain(() => client.getBalance(account))) === 0n)
+    throw inputError('no-ether', `send some ether to ${account.address}: it has to deploy PasskeyAccounts`)
+  await deployAccounts({ client, wallet: createWalletClient({ account, transport: custom(client) }) })
+}
+
+/** The sender estimates again before it signs. INV-KEY-5: an order that became dearer meanwhile gets no more gas than was booked. */
+const withinBookings = (client: PublicClient, budget: Budget): PublicClient => ({
+  ...client,
+  async estimateGas(call) {
+    const estimate = await client.estimateGas(call)
+    const booked = call.data && budget.gasOf(call.data)
+    const max = booked ? (BigInt(booked) * 4n) / 5n : estimate // the sender adds a quarter
+    return estimate < max ? estimate : max
+  },
+})
+
+/** People need a wallet for the rest of the day once their budget cannot pay a large order. */
+function tellOfBudgets(budget: Budget, { limits }: Settings): void {
+  for (const name of budgetNames) {
+    const left = budget.left(name)
+    if (left >= Math.min(limits.order, limits[`${name}PerDay`] / 10)) clearAlarm('gas-budget-low', name)
+    else
+      raiseAlarm({
+        code: 'gas-budget-low',
+        subject: name,
+        message: `today's gas for ${name} is nearly used up: raise limits.${name}PerDay if that happens often`,
+      })
+  }
+}

@@ -1,0 +1,52 @@
+import { distributionFactoryAbi } from '@nexus/chain/abi/DistributionFactory'
+import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import { inputError } from '@nexus/kit/errors'
+import { readChain } from '@nexus/runtime/chain'
+import { type Address, decodeFunctionData, getContractAddress, type Hex, isAddressEqual, type PublicClient } from 'viem'
+import type { Settings } from './config.ts'
+import { accountsCallOf, type Order } from './order.ts'
+
+/** Each call can cost requests to the endpoint. */
+const MAX_CALLS = 8
+
+/** Not `execute`: an order inside an order could call anything. */
+const accountFunctions: readonly unknown[] = ['trust', 'support', 'stopRecovery']
+
+/** A gas payer pays only for calls of Nexus. @throws NexusError `not-paid-for` */
+export async function requireInScope(client: PublicClient, chain: Settings['chain'], { calls }: Order): Promise<void> {
+  if (calls.length > MAX_CALLS) throw inputError('not-paid-for', `an order may have ${MAX_CALLS} calls at most`)
+  const { accounts, contracts, roundFactory, distributionFactory } = chain
+
+  const isRound = async (to: Address) =>
+    roundFactory !== undefined &&
+    client.readContract({ address: roundFactory, abi: roundFactoryAbi, functionName: 'isRound', args: [to] })
+
+  /** A distribution is a clone (EIP-1167) of the first contract that its factory created. The same order may open it. */
+  async function isDistribution(to: Address): Promise<boolean> {
+    if (!distributionFactory) return false
+    const original = getContractAddress({ from: distributionFactory, nonce: 1n }).slice(2).toLowerCase()
+    const code = await client.getCode({ address: to })
+    if (code) return code.startsWith(`0x363d3d373d3d3d363d73${original}5af43d82803e903d91602b57fd5bf3`)
+    const terms = termsOpenedBy(calls.find(call => isAddressEqual(call.to, distributionFactory))?.data)
+    if (!terms) return false
+    const factory = { address: distributionFactory, abi: distributionFactoryAbi } as const
+    return isAddressEqual(to, await client.readContract({ ...factory, functionName: 'addressOf', args: [terms] }))
+  }
+
+  for (const { to, data } of calls) {
+    const isPaid = isAddressEqual(to, accounts)
+      ? accountFunctions.includes(accountsCallOf(data)?.functionName)
+      : contracts.some(one => isAddressEqual(one, to)) ||
+        (await readChain(async () => (await isRound(to)) || isDistribution(to)))
+    if (!isPaid) throw inputError('not-paid-for', `this gas payer does not pay for this call of ${to}`, { to })
+  }
+}
+
+function termsOpenedBy(data: Hex = '0x') {
+  try {
+    const call = decodeFunctionData({ abi: distributionFactoryAbi, data })
+    return call.functionName === 'open' ? call.args[0] : null
+  } catch {
+    return null
+  }
+}
