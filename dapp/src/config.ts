@@ -19,6 +19,8 @@ export interface Config {
   chain: { name: string; currency: string }
   /** Of programmes and providers on receipts, by their accounts in small letters. */
   names: Readonly<Record<string, string>>
+  /** The PasskeyAccounts contract, and the services that pay the gas of its accounts. */
+  passkeys: { contract: `0x${string}`; gasPayers: readonly string[] } | null
 }
 
 export class ConfigError extends Error {}
@@ -38,6 +40,7 @@ export function readConfig(json: unknown): Config {
     explorerUrl = null,
     chain,
     names = {},
+    passkeys = null,
   } = (json ?? {}) as Partial<Config>
   if (!isList(rpcUrls) || rpcUrls.length === 0) throw new ConfigError('"rpcUrls" must be a list of URLs')
   if (!isList(relayers)) throw new ConfigError('"relayers" must be a list of URLs')
@@ -49,9 +52,12 @@ export function readConfig(json: unknown): Config {
     throw new ConfigError('"names" must have a name for each account')
   if (Object.values(Object(chain)).some(text => typeof text !== 'string'))
     throw new ConfigError('"chain" must have a "name" and a "currency"')
+  if (passkeys && !(/^0x[\da-f]{40}$/i.test(passkeys.contract) && isList(passkeys.gasPayers)))
+    throw new ConfigError('"passkeys" must have a "contract" and "gasPayers"')
   const known = Object.fromEntries(Object.entries(names).map(([account, name]) => [account.toLowerCase(), name]))
   return {
     ...{ rpcUrls, manifest, relayers, offers, subgraph, helpEmail, explorerUrl, names: known },
+    passkeys,
     chain: { name: `Chain ${manifest.chainId}`, currency: 'ETH', ...chain },
   }
 }

@@ -32,6 +32,7 @@ export const pages: { readonly [Screen in Route['screen']]: LazyExoticComponent<
   rail: page(async () => (await import('./rail/page.tsx')).RailPage),
   stop: page(async () => (await import('./stop/page.tsx')).StopPage),
   passkey: page(async () => (await import('./wallet/passkey-page.tsx')).PasskeyPage),
+  me: page(async () => (await import('./passkeys/page.tsx')).PasskeyAccountPage),
   complaint: page(async () => (await import('./complaint/page.tsx')).ComplaintPage),
   pool: page(async () => (await import('./pool/page.tsx')).PoolPage),
   round: page(async () => (await import('./round/page.tsx')).RoundPage),

@@ -20,6 +20,8 @@ export type Route =
   | { screen: 'agent' | 'propose'; code: string }
   /** The code of a payment; empty for the page that asks for it. */
   | { screen: 'receipt'; code: string }
+  /** The reader's passkey account. `task` is empty for the account itself. */
+  | { screen: 'me'; task: string; code: string }
   /** The query stays in the browser, as all of the address after the `#` does. */
   | { screen: 'complaint' | 'decision'; id: string; query: string }
 
@@ -37,6 +39,7 @@ export function routeOf(hash: string): Route {
     return { screen, address: getAddress(id) }
   if (screen === 'offers' || screen === 'claim') return { screen, code: id }
   if ((screen === 'agent' || screen === 'propose') && id) return { screen, code: id }
+  if (screen === 'me') return { screen, task: id, code: rest }
   if (screen === 'r') return { screen: 'receipt', code: id } // short, for text messages
   if ((screen === 'complaint' || screen === 'decision') && id) return { screen, id, query }
   if (screen === 'decisions' || screen === 'rounds') return { screen }

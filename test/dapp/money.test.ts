@@ -89,7 +89,7 @@ describe('the pages about money', () => {
       await open('/offers', phone, accounts.pretenders[0].privateKey)
       await choose('quote.json', await place.quote(holder))
       await press('Continue with Test Wallet')
-      await says('Nothing was sent. Choose another account in your wallet.')
+      await says(/and the price is .* Nothing was sent/)
       wallet.chainId = 1
       wallet.knowsChain = false
       await press('Continue with Test Wallet')

@@ -19,6 +19,11 @@ import { en as enOperators } from '../../dapp/src/operators/words/en.ts'
 import { es as esOperators } from '../../dapp/src/operators/words/es.ts'
 import { fr as frOperators } from '../../dapp/src/operators/words/fr.ts'
 import { sw as swOperators } from '../../dapp/src/operators/words/sw.ts'
+import { ar as arPasskeys } from '../../dapp/src/passkeys/words/ar.ts'
+import { en as enPasskeys } from '../../dapp/src/passkeys/words/en.ts'
+import { es as esPasskeys } from '../../dapp/src/passkeys/words/es.ts'
+import { fr as frPasskeys } from '../../dapp/src/passkeys/words/fr.ts'
+import { sw as swPasskeys } from '../../dapp/src/passkeys/words/sw.ts'
 import { ar as arPayments } from '../../dapp/src/payments/words/ar.ts'
 import { en as enPayments } from '../../dapp/src/payments/words/en.ts'
 import { es as esPayments } from '../../dapp/src/payments/words/es.ts'
@@ -65,6 +70,7 @@ const placesOf = (messages: Record<string, string>) =>
   Object.fromEntries(Object.entries(messages).map(([key, text]) => [key, placesIn(text)]))
 
 const translated = {
+  passkeys: [enPasskeys, { ar: arPasskeys, es: esPasskeys, fr: frPasskeys, sw: swPasskeys }],
   agent: [enAgent, { ar: arAgent, es: esAgent, fr: frAgent, sw: swAgent }],
   shared: [en, { ar, es, fr, sw }],
   complaint: [enComplaint, { ar: arComplaint, es: esComplaint, fr: frComplaint, sw: swComplaint }],

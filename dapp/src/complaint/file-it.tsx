@@ -1,6 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { type Address, getAddress, isAddress, isAddressEqual } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
+import { useKept } from '../passkeys/kept.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
 import type { Draft } from './draft.ts'
@@ -19,7 +20,8 @@ interface FileItProps {
 export function FileIt({ draft, desk, parties, filed }: FileItProps) {
   const { say, locale } = useComplaintWords()
   const suite = useSuite()
-  const [other, setOther] = useState<string | null>(null)
+  const own = useKept(suite)?.account ?? null
+  const [other, setOther] = useState<string | null>(parties.holder ? null : own)
   const { holder, isShared, seller } = parties
   if (!seller) return <p>{say('draft.no-seller')}</p>
   const typed = other === null ? '' : other.trim()

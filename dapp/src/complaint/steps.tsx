@@ -5,7 +5,7 @@ import { useSuite } from '../chain/suite.tsx'
 import { Dialog } from '../ui/dialog.tsx'
 import type { Call } from '../wallet/send.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
-import { useWallets } from '../wallet/wallets.ts'
+import { useCanSend } from '../wallet/wallets.ts'
 import * as formats from '../words/formats.ts'
 import { Arbiters } from './arbiters.tsx'
 import { complaintLink } from './draft.ts'
@@ -23,7 +23,7 @@ interface StepsProps {
 /** The steps that each side can take now. */
 export function Steps({ complaint, given, changed }: StepsProps) {
   const { say, locale } = useComplaintWords()
-  const wallets = useWallets()
+  const canSend = useCanSend()
   const { view, progress, appealAssets, asset } = complaint
   const { state, deadline } = view
   if (state === 'closed' || state === 'none') return null
@@ -46,7 +46,7 @@ export function Steps({ complaint, given, changed }: StepsProps) {
     <section>
       <h2>{say('yours.title')}</h2>
       <p>{yours}</p>
-      {state === 'appealable' && wallets.length > 0 && (
+      {state === 'appealable' && canSend && (
         <Dialog button={say('appeal.open')} title={say('appeal.open')}>
           <p>{say('appeal.text', { amount })}</p>
           <Send complaint={complaint} changed={changed} name="appeal" />

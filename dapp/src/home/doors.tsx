@@ -4,7 +4,8 @@ import { useMoneyWords } from '../words/money/texts.ts'
 /** The ways in, for three kinds of readers. A link is left out where the deployment lacks its contracts. */
 export function Doors() {
   const { say } = useMoneyWords()
-  const { fiatOrders, governance, rails, funding } = useSuite().manifest
+  const { config, manifest } = useSuite()
+  const { fiatOrders, governance, rails, funding } = manifest
   const doors = [
     [
       'home.households',
@@ -12,6 +13,7 @@ export function Doors() {
         ['#/offers', 'offers.title', true],
         ['#/r/', 'receipt.link', fiatOrders],
         ['#/claim', 'claim.title', true],
+        ['#/me', 'me.link', config.passkeys],
       ],
     ],
     [

@@ -4,7 +4,7 @@ import type { Sent, SentCall } from './sent.ts'
 
 export type Outcome =
   | { kind: 'mined'; receipt: TransactionReceipt }
-  /** Another transaction has its number, so it can never be mined. */
+  /** It can never be mined: another one has its number, or it was an order and has expired. */
   | { kind: 'replaced' }
   | { kind: 'waiting'; sent: Sent /** Whether the chain knows it, so that it can still be mined. */; isKnown: boolean }
 
@@ -13,6 +13,7 @@ const MOST_READ = 20
 
 /** The state of a transaction so far, under whatever hash. */
 export async function outcomeOf(suite: Suite, sent: Sent): Promise<Outcome> {
+  if (sent.order) return (await import('../passkeys/outcome.ts')).outcomeOfOrder(suite, sent, sent.order)
   const { client } = suite
   const receiptOf = (hash: Hex) => client.getTransactionReceipt({ hash }).catch(() => null)
   const receipt = sent.hash && (await receiptOf(sent.hash))

@@ -3,13 +3,16 @@ import type { Abi, Address, EIP1193Provider, Hex, TransactionReceipt } from 'vie
 import { encodeFunctionData, numberToHex } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { failureOf, isUnknownChain, WalletChainError } from './failure.ts'
+import type { SentOrder } from './sent.ts'
 
 export { WalletChainError } from './failure.ts'
 
 /** A wallet as it announces itself (EIP-6963). */
 export interface Wallet {
   info: { uuid: string; name: string }
-  provider: EIP1193Provider
+  provider: Pick<EIP1193Provider, 'request'>
+  /** Only a passkey account: it signs all calls as one order, and somebody else sends that. */
+  order?(calls: readonly Call[]): Promise<SentOrder>
 }
 
 /** The account that the person chooses in the wallet. */

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from 'react'
 import { type Address, type Hex, keccak256, type Log, type TransactionReceipt } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
@@ -6,9 +6,12 @@ import { messageOf } from '../ui/message.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { failureOf, failureText, WalletChainError } from './failure.ts'
 import { outcomeOf } from './follow.ts'
+import { hasPasskeys, PasskeyChoice } from './passkey-choice.tsx'
 import { type Call, connect, dataOf, isAccepted, send, switchTo } from './send.ts'
-import { forget, remember, type Sent, type SentCall, sentBefore } from './sent.ts'
+import { forget, remember, type Sent, type SentCall, type SentOrder, sentBefore } from './sent.ts'
 import { useWallets, type Wallet } from './wallets.ts'
+
+const Ordered = lazy(async () => ({ default: (await import('../passkeys/ordered.tsx')).Ordered }))
 
 /** Why nothing can be sent, in the reader's language. */
 export class Impossible extends Error {}
@@ -28,6 +31,10 @@ interface SendingProps {
   done?(): void
   /** The way to do it without a wallet. */
   without?: ReactNode
+  /** Offers only the reader's passkey account, or only the wallets of the browser. */
+  only?: 'passkey' | 'wallets'
+  /** Of the passkey's button, where "Continue" could be misread. */
+  label?: string
 }
 
 type Stage =
@@ -38,15 +45,22 @@ type Stage =
   | { kind: 'unknown' }
   /** `isKnown`: the chain has it, so it can still be mined. */
   | { kind: 'sent'; hash: Hex; isLast: boolean; isKnown: boolean }
+  /** `order` is null once it can no longer be executed. */
+  | { kind: 'ordered'; order: SentOrder | null }
   | { kind: 'done' }
+
+const stageOf = ({ hash, isLast, order }: Sent, isKnown: boolean): Stage =>
+  order ? { kind: 'ordered', order } : hash ? { kind: 'sent', hash, isLast, isKnown } : { kind: 'unknown' }
 
 const POLL_MS = 2_000
 
 /** Buttons of the reader's wallets, and then what became of the transactions: each is sent once, and found again after a reload. */
-export function Sending({ name, plan, warning, result, changed, done, without }: SendingProps) {
+export function Sending({ name, plan, warning, result, changed, done, without, only, label }: SendingProps) {
   const { say } = useMoneyWords()
   const suite = useSuite()
-  const wallets = useWallets()
+  const wallets = useWallets().filter(() => only !== 'passkey')
+  const isPasskeyOffered = only !== 'wallets' && hasPasskeys(suite)
+  const [asked, setAsked] = useState<Wallet>()
   const [stage, setStage] = useState<Stage>({ kind: 'ready' })
   const [problem, setProblem] = useState('')
   const isRunning = useRef(false)
@@ -65,15 +79,14 @@ export function Sending({ name, plan, warning, result, changed, done, without }:
       if (outcome?.kind === 'mined') return outcome.receipt
       if (outcome?.kind === 'replaced') {
         forget(suite, name)
-        setProblem(say('send.replaced'))
-        setStage({ kind: 'ready' })
+        setProblem(sent.order ? '' : say('send.replaced'))
+        setStage(sent.order ? { kind: 'ordered', order: null } : { kind: 'ready' })
         return null
       }
       if (outcome) {
         sent = outcome.sent
         remember(suite, name, sent)
-        const { hash, isLast } = sent
-        setStage(hash ? { kind: 'sent', hash, isLast, isKnown: outcome.isKnown } : { kind: 'unknown' })
+        setStage(stageOf(sent, outcome.isKnown))
       }
       await new Promise(resolve => setTimeout(resolve, POLL_MS))
       if (turn !== turns.current) return null
@@ -82,8 +95,8 @@ export function Sending({ name, plan, warning, result, changed, done, without }:
 
   /** Whether it succeeded; the result of the last step is shown. */
   async function follow(sent: Sent): Promise<boolean> {
-    const { hash, isLast } = sent
-    setStage(hash ? { kind: 'sent', hash, isLast, isKnown: true } : { kind: 'unknown' })
+    const { isLast } = sent
+    setStage(stageOf(sent, true))
     const receipt = await receiptOf(sent)
     if (!receipt) return false
     const isGood = receipt.status === 'success'
@@ -135,6 +148,12 @@ export function Sending({ name, plan, warning, result, changed, done, without }:
     await switchTo(suite, wallet)
     const calls = await plan(account, wallet)
     if (!(await isAgreed(account))) return
+    if (wallet.order) {
+      const sent = { hash: null, isLast: true, order: await wallet.order(calls) }
+      if (resume()) return // another window was faster
+      remember(suite, name, sent)
+      return void (await follow(sent))
+    }
     for (const [n, call] of calls.entries()) {
       setStage({ kind: 'asking', step: n + 1, steps: calls.length })
       if (!(await isAccepted(suite, account, call, seen.current))) return setProblem(say('send.not-accepted'))
@@ -150,6 +169,7 @@ export function Sending({ name, plan, warning, result, changed, done, without }:
     setProblem('')
     if (isRunning.current || resume()) return
     isRunning.current = true
+    setAsked(wallet)
     setStage({ kind: 'asking', step: 0, steps: 0 })
     try {
       await run(wallet)
@@ -180,12 +200,10 @@ export function Sending({ name, plan, warning, result, changed, done, without }:
     changed?.()
   }
 
+  const isChoosing = stage.kind === 'ready' || stage.kind === 'asking'
   return (
     <div className="sending">
-      {stage.kind === 'ready' &&
-        wallets.length === 0 &&
-        (without === undefined ? <p>{say('send.no-wallet')}</p> : without)}
-      {(stage.kind === 'ready' || stage.kind === 'asking') && wallets.length > 0 && (
+      {isChoosing && wallets.length > 0 && (
         <div className="actions">
           {wallets.map(wallet => (
             <button
@@ -200,6 +218,18 @@ export function Sending({ name, plan, warning, result, changed, done, without }:
           ))}
         </div>
       )}
+      {isChoosing && isPasskeyOffered && (
+        <PasskeyChoice
+          purpose={only === 'passkey' ? 'own' : 'send'}
+          label={label}
+          isMain={wallets.length === 0}
+          disabled={stage.kind === 'asking'}
+          chosen={start}
+        />
+      )}
+      {stage.kind === 'ready' &&
+        wallets.length === 0 &&
+        (without === undefined ? !isPasskeyOffered && <p>{say('send.no-wallet')}</p> : without)}
       {stage.kind === 'warned' && (
         <div role="alert" className="warning">
           <p>{stage.text}</p>
@@ -214,10 +244,15 @@ export function Sending({ name, plan, warning, result, changed, done, without }:
         </div>
       )}
       <div role="status">
-        {stage.kind === 'asking' && (
+        {stage.kind === 'asking' && !asked?.order && (
           <p>{stage.steps > 1 ? say('send.step', { step: stage.step, steps: stage.steps }) : say('send.look')}</p>
         )}
         {stage.kind === 'sent' && <Waiting suite={suite} {...stage} />}
+        {stage.kind === 'ordered' && (
+          <Suspense>
+            <Ordered order={stage.order} again={again} />
+          </Suspense>
+        )}
         {stage.kind === 'done' && result(logs.current)}
       </div>
       {problem && <p role="alert">{problem}</p>}

@@ -12,6 +12,15 @@ export interface Sent {
   isLast: boolean
   /** Finds it under another hash. Earlier versions of the page did not keep it. */
   call?: SentCall
+  order?: SentOrder
+}
+
+/** What a passkey signed. Anyone can send it until its deadline, so only the chain can say what became of it. */
+export interface SentOrder {
+  /** Of the call that executes it. */
+  data: Hex
+  /** No block up to this one has it. */
+  notUntil: number
 }
 
 /** A wallet can send the same call again for a higher fee, or another one in its place: then the hash that it gave leads nowhere. */

@@ -1,4 +1,6 @@
 import { useEffect, useState } from 'react'
+import { useSuite } from '../chain/suite.tsx'
+import { hasPasskeys } from './passkey-choice.tsx'
 import type { Wallet } from './send.ts'
 
 export type { Wallet }
@@ -16,4 +18,10 @@ export function useWallets(): readonly Wallet[] {
     return () => window.removeEventListener('eip6963:announceProvider', add)
   }, [])
   return wallets
+}
+
+/** Whether this browser has a wallet, or can have a passkey account. */
+export function useCanSend(): boolean {
+  const suite = useSuite()
+  return useWallets().length > 0 || hasPasskeys(suite)
 }

@@ -34,7 +34,7 @@ export function city({ rpcUrl, manifest }: RecordedRun) {
   const asset = manifest.assets['nxUSD'] ?? '0x'
   const { factory, attestations = '0x' as const } = manifest.funding ?? { factory: '0x' }
   const on = (round: Hex) => ({ address: round, abi: quadraticRoundAbi }) as const
-  const mint = (to: Account, assets: bigint) =>
+  const mint = (to: Pick<Account, 'address'>, assets: bigint) =>
     rpc.send(sponsor, { address: asset, abi: testStablecoinAbi, functionName: 'mint', args: [to.address, assets] })
 
   async function deployGate(): Promise<Hex> {
@@ -111,7 +111,7 @@ export function city({ rpcUrl, manifest }: RecordedRun) {
     },
 
     /** Somebody who can pay gas, has money, and is confirmed as a person. */
-    async resident(person: Account, assets: bigint): Promise<Hex> {
+    async resident(person: Pick<Account, 'address'>, assets: bigint): Promise<Hex> {
       const gas = { to: person.address, value: parseEther('1') }
       await rpc.client.waitForTransactionReceipt({ hash: await rpc.walletOf(sponsor).sendTransaction(gas) })
       await mint(person, assets)

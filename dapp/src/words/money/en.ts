@@ -1,4 +1,5 @@
 export const en = {
+  'me.link': 'My account',
   'send.with': 'Continue with {wallet}',
   'send.no-wallet':
     'This browser has no wallet. Open this page in the browser of a wallet app, or send it to somebody who has one.',
@@ -55,8 +56,7 @@ export const en = {
   'buy.for-other': 'You pay, and somebody else gets the payouts: {holder}. This money does not come back to you.',
   'buy.no-wallet':
     'This browser has no wallet. Anybody who has one can pay for this cover: send them this page. The payouts still go to the account above.',
-  'buy.too-little':
-    'This account has {balance}, and the price is {price}. Nothing was sent. Choose another account in your wallet.',
+  'buy.too-little': 'This account has {balance}, and the price is {price}. Nothing was sent.',
   'buy.no-capital': 'The pool has too little free money for this cover now. Nothing was paid.',
   'buy.not-now': 'The pool does not sell this cover now. Nothing was paid. Ask the insurer for a new offer.',
   'buy.done': 'You paid {price}, and the cover is bought.',

@@ -1,6 +1,7 @@
 import type { MoneyMessages } from './en.ts'
 
 export const es: MoneyMessages = {
+  'me.link': 'Mi cuenta',
   'send.with': 'Continuar con {wallet}',
   'send.no-wallet':
     'Este navegador no tiene billetera. Abra esta página en el navegador de una aplicación de billetera, o envíela a alguien que tenga una.',
@@ -55,8 +56,7 @@ export const es: MoneyMessages = {
   'buy.for-other': 'Usted paga, y otra persona recibe los pagos: {holder}. Este dinero no vuelve a usted.',
   'buy.no-wallet':
     'Este navegador no tiene billetera. Cualquiera que tenga una puede pagar este seguro: envíele esta página. Los pagos van igualmente a la cuenta de arriba.',
-  'buy.too-little':
-    'Esta cuenta tiene {balance} y el precio es {price}. No se envió nada. Elija otra cuenta en su billetera.',
+  'buy.too-little': 'Esta cuenta tiene {balance} y el precio es {price}. No se envió nada.',
   'buy.no-capital': 'El fondo tiene muy poco dinero libre para este seguro. No se pagó nada.',
   'buy.not-now': 'El fondo no vende este seguro ahora. No se pagó nada. Pida una nueva oferta a la aseguradora.',
   'buy.done': 'Usted pagó {price} y el seguro está comprado.',

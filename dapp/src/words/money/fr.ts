@@ -1,6 +1,7 @@
 import type { MoneyMessages } from './en.ts'
 
 export const fr: MoneyMessages = {
+  'me.link': 'Mon compte',
   'send.with': 'Continuer avec {wallet}',
   'send.no-wallet':
     'Ce navigateur n’a pas de portefeuille. Ouvrez cette page dans le navigateur d’une application de portefeuille, ou envoyez-la à quelqu’un qui en a un.',
@@ -57,8 +58,7 @@ export const fr: MoneyMessages = {
   'buy.for-other': 'Vous payez, et quelqu’un d’autre reçoit les versements : {holder}. Cet argent ne vous revient pas.',
   'buy.no-wallet':
     'Ce navigateur n’a pas de portefeuille. Toute personne qui en a un peut payer cette assurance : envoyez-lui cette page. Les versements vont quand même au compte ci-dessus.',
-  'buy.too-little':
-    'Ce compte a {balance}, et le prix est de {price}. Rien n’a été envoyé. Choisissez un autre compte dans votre portefeuille.',
+  'buy.too-little': 'Ce compte a {balance}, et le prix est de {price}. Rien n’a été envoyé.',
   'buy.no-capital': 'Le fonds n’a pas assez d’argent libre pour cette assurance. Rien n’a été payé.',
   'buy.not-now':
     'Le fonds ne vend pas cette assurance pour le moment. Rien n’a été payé. Demandez une nouvelle offre à l’assureur.',

@@ -1,6 +1,7 @@
 import type { MoneyMessages } from './en.ts'
 
 export const sw: MoneyMessages = {
+  'me.link': 'Akaunti yangu',
   'send.with': 'Endelea kwa {wallet}',
   'send.no-wallet':
     'Kivinjari hiki hakina pochi. Fungua ukurasa huu katika kivinjari cha programu ya pochi, au umtumie mtu aliye na pochi.',
@@ -56,8 +57,7 @@ export const sw: MoneyMessages = {
   'buy.for-other': 'Wewe unalipa, na mtu mwingine anapokea malipo: {holder}. Pesa hizi hazirudi kwako.',
   'buy.no-wallet':
     'Kivinjari hiki hakina pochi. Mtu yeyote aliye nayo anaweza kulipia bima hii: mtumie ukurasa huu. Malipo bado yanakwenda kwa akaunti iliyo juu.',
-  'buy.too-little':
-    'Akaunti hii ina {balance}, na bei ni {price}. Hakuna kilichotumwa. Chagua akaunti nyingine kwenye pochi yako.',
+  'buy.too-little': 'Akaunti hii ina {balance}, na bei ni {price}. Hakuna kilichotumwa.',
   'buy.no-capital': 'Mfuko hauna pesa huru za kutosha kwa bima hii sasa. Hakuna kilicholipwa.',
   'buy.not-now': 'Mfuko hauuzi bima hii sasa. Hakuna kilicholipwa. Omba ofa mpya kutoka kwa kampuni ya bima.',
   'buy.done': 'Umelipa {price}, na bima imenunuliwa.',

@@ -1,0 +1,59 @@
+import { decodeOrder } from '@nexus/payments/passkeys/order'
+import { type Hex, hexToBytes } from 'viem'
+import { useSuite } from '../chain/suite.tsx'
+import { Buffer } from '../node/buffer.ts'
+import { useRead } from '../ui/read.ts'
+import { Share } from '../ui/share.tsx'
+import type { SentOrder } from '../wallet/sent.ts'
+import * as formats from '../words/formats.ts'
+import { linkTo } from './state.ts'
+import { usePasskeyWords } from './words.ts'
+
+const OFFER_EVERY_MS = 15_000
+const TIMEOUT_MS = 15_000
+
+/** Whether a gas payer says that it sends the order. Safe to repeat: the chain executes an order once. */
+async function offer(gasPayers: readonly string[], data: Hex): Promise<boolean> {
+  for (const url of gasPayers) {
+    const asked = { method: 'POST', body: data, signal: AbortSignal.timeout(TIMEOUT_MS) }
+    const response = await fetch(`${url.replace(/\/+$/, '')}/orders`, asked).catch(() => null)
+    if (response?.status === 202) return true
+  }
+  return false
+}
+
+/** An order that is signed and not executed. @param order null once it can no longer be */
+export function Ordered({ order, again }: { order: SentOrder | null; again(): void }) {
+  const { say } = usePasskeyWords()
+  if (order) return <Waiting data={order.data} />
+  return (
+    <>
+      <p>{say('order.over')}</p>
+      <button type="button" onClick={again}>
+        {say('order.again')}
+      </button>
+    </>
+  )
+}
+
+/** Offers the order to the gas payers. Its link lets any wallet do the same. */
+function Waiting({ data }: { data: Hex }) {
+  const { say, locale } = usePasskeyWords()
+  const gasPayers = useSuite().config.passkeys?.gasPayers ?? []
+  const { data: isTaken } = useRead(`order ${data}`, () => offer(gasPayers, data), OFFER_EVERY_MS)
+  const link = linkTo(`send/${Buffer.from(hexToBytes(data)).toString('base64url')}`)
+  const time = formats.moment(locale, Number(decodeOrder(data).order.deadline))
+  return (
+    <>
+      <p>{say(isTaken === false ? 'order.no-payer' : 'order.waits')}</p>
+      <details open={isTaken === false}>
+        <summary>{say('order.other-way')}</summary>
+        <p>{say('order.link', { time })}</p>
+        <div className="actions">
+          <Share title={say('carry.title')} url={link} />
+          <a href={link}>{say('order.own-wallet')}</a>
+        </div>
+      </details>
+    </>
+  )
+}

@@ -1,0 +1,147 @@
+import { useId, useState } from 'react'
+import { type Address, getAddress, isAddress, isAddressEqual, zeroAddress } from 'viem'
+import { useSuite } from '../chain/suite.tsx'
+import { Dialog } from '../ui/dialog.tsx'
+import { Share } from '../ui/share.tsx'
+import type { Call } from '../wallet/send.ts'
+import { Impossible, Sending } from '../wallet/sending.tsx'
+import * as formats from '../words/formats.ts'
+import { type AccountState, contractOf, isRecovering, linkTo } from './state.ts'
+import { usePasskeyWords } from './words.ts'
+
+interface Props {
+  account: Address
+  state: AccountState
+  changed(): void
+}
+
+const DAY = 86_400
+const MAX_PEOPLE = 7
+
+/** The people who can give the account a new passkey. */
+export function Trusted(props: Props) {
+  const { say, locale } = usePasskeyWords()
+  const { trusted, threshold, delaySeconds } = props.state
+  const rule = { threshold, count: trusted.length, delay: formats.duration(locale, delaySeconds) }
+  return (
+    <section>
+      <h2>{say('trust.title')}</h2>
+      <p>{trusted.length === 0 ? say('trust.nobody') : say('trust.rule', rule)}</p>
+      {trusted.length > 0 && (
+        <>
+          <ol>
+            {trusted.map(({ person }) => (
+              <li key={person}>
+                <code>{person}</code>
+              </li>
+            ))}
+          </ol>
+          <p>{say('trust.link')}</p>
+        </>
+      )}
+      <div className="actions">
+        {trusted.length > 0 && <Share title={say('lost.title')} url={linkTo(`lost/${props.account}`)} />}
+        <Dialog button={say('trust.choose')} title={say('trust.choose')}>
+          <Choose {...props} />
+        </Dialog>
+      </div>
+    </section>
+  )
+}
+
+function Choose({ account, state, changed }: Props) {
+  const { say, locale } = usePasskeyWords()
+  const suite = useSuite()
+  const id = useId()
+  const [text, setText] = useState(state.trusted.map(({ person }) => person).join('\n'))
+  const [wanted, setWanted] = useState(state.threshold)
+  const [delaySeconds, setDelay] = useState(state.delaySeconds || 7 * DAY)
+  const typed = text.split(/[\s,;]+/).filter(Boolean)
+  const count = typed.length
+  const majorities = typed.map((_, n) => n + 1).filter(n => n > count / 2)
+  const threshold = majorities.includes(wanted) ? wanted : (majorities[0] ?? 0)
+  const delays = [...new Set([3 * DAY, 7 * DAY, 14 * DAY, 30 * DAY, delaySeconds])]
+  const rule = { threshold, count, delay: formats.duration(locale, delaySeconds) }
+
+  async function plan(): Promise<Call[]> {
+    const people = typed.map(one => {
+      if (isAddress(one) && one !== zeroAddress && !isAddressEqual(one, account)) return getAddress(one)
+      throw new Impossible(say('trust.bad-account', { text: one }))
+    })
+    if (count > MAX_PEOPLE || new Set(people).size < count) throw new Impossible(say('trust.too-many'))
+    people.sort((a, b) => (BigInt(a) < BigInt(b) ? -1 : 1))
+    return [{ ...contractOf(suite), functionName: 'trust', args: [people, threshold, delaySeconds] }]
+  }
+
+  return (
+    <>
+      <p>
+        <label htmlFor={id}>{say('trust.accounts')}</label>
+        <textarea
+          id={id}
+          dir="ltr"
+          rows={5}
+          spellCheck={false}
+          value={text}
+          onChange={({ target }) => setText(target.value)}
+        />
+      </p>
+      {count > 0 && (
+        <>
+          <p>
+            <label htmlFor={`${id}-threshold`}>{say('trust.threshold')}</label>
+            <select id={`${id}-threshold`} value={threshold} onChange={({ target }) => setWanted(Number(target.value))}>
+              {majorities.map(n => (
+                <option key={n}>{n}</option>
+              ))}
+            </select>
+          </p>
+          <p>
+            <label htmlFor={`${id}-delay`}>{say('trust.delay')}</label>
+            <select id={`${id}-delay`} value={delaySeconds} onChange={({ target }) => setDelay(Number(target.value))}>
+              {delays.map(seconds => (
+                <option key={seconds} value={seconds}>
+                  {formats.duration(locale, seconds)}
+                </option>
+              ))}
+            </select>
+          </p>
+        </>
+      )}
+      <Sending
+        only="passkey"
+        name={`trust.${account}`}
+        plan={plan}
+        warning={() => (count === 0 ? say('trust.nobody') : say('trust.check', rule))}
+        changed={changed}
+        result={() => <p>{say('trust.done')}</p>}
+      />
+    </>
+  )
+}
+
+/** Tells the owner of a recovery, and stops it. */
+export function Stop({ account, state, changed }: Props) {
+  const { say, locale } = usePasskeyWords()
+  const suite = useSuite()
+  // The answer stays when the recovery is gone, whichever the page learns first.
+  const [hasAsked, setAsked] = useState(false)
+  if (!isRecovering(state)) return hasAsked ? <p role="status">{say('stop.done')}</p> : null
+  return (
+    <section className="danger">
+      <h2>{say('stop.title')}</h2>
+      <p>{say('stop.text', { time: formats.moment(locale, state.readyAt) })}</p>
+      <Sending
+        only="passkey"
+        label={say('stop.look')}
+        name={`stop.${account}.${state.readyAt}`}
+        plan={async () => {
+          setAsked(true)
+          return [{ ...contractOf(suite), functionName: 'stopRecovery', args: [] }]
+        }}
+        changed={changed}
+        result={() => null}
+      />
+    </section>
+  )
+}
