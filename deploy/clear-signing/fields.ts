@@ -52,6 +52,20 @@ export const labels: Readonly<Record<string, string>> = {
 
 /** Parameters that mean something else in one contract. */
 export const ownLabels: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  FiatOrders: {
+    amount: 'The person gets, in the smallest unit',
+    answerBy: 'Last day to confirm',
+    approver: 'Approved by',
+    currency: 'Currency',
+    id: 'Person',
+    initiator: 'Signed by',
+    payee: 'Hash of name and number',
+    provider: 'Paid by',
+    rail: 'Way of payment',
+    recipientId: 'Account of the person',
+    replaces: 'Instead of the payment',
+    sendBy: 'Last day to send',
+  },
   CoverPools: { id: 'Cover or pool money', waitingSeconds: 'Sold until so long before' },
 }
 
@@ -118,10 +132,13 @@ function formatOf(name: string, type: string, place: Place & { isList: boolean }
   if (type === 'uint40') return { format: 'date', params: { encoding: 'timestamp' } }
   if (/^bps$|Bps$/.test(name)) return { format: 'unit', params: { base: '%', decimals: 2 } }
   if (name === 'premiumPpm') return { format: 'unit', params: { base: '%', decimals: 4 } }
+  // each payment names its own token
+  if (isMoney && contract === 'FiatOrders') return { format: 'tokenAmount', params: { tokenPath: `${path}asset` } }
   if (isMoney && asset) return { format: 'tokenAmount', params: { token: asset } }
   // calls inside of a call: the contract stands beside them
   if (name === 'calldatas') return { format: 'calldata', params: { calleePath: 'targets.[]' } }
   if (name === 'data' && path) return { format: 'calldata', params: { calleePath: `${path}to` } }
+  if (name === 'data' && place.isList) return { format: 'calldata', params: { calleePath: '@.to' } }
   if (name === 'values' || (name === 'value' && path)) return { format: 'amount' }
   // the contract that is called is the token of its shares, and of its covers
   if (isCall && (name === 'shares' || name === 'value')) return { format: 'tokenAmount', params: { tokenPath: '@.to' } }

@@ -1,6 +1,19 @@
 /** Functions that only other contracts call, or that are called once when a contract is made: nobody signs them. */
 export const unsigned: Readonly<Record<string, readonly string[]>> = {
   CoverPools: ['multicall'],
+  // programs of providers and programmes send these
+  FiatOrders: [
+    'answer',
+    'collect',
+    'deposit',
+    'forward',
+    'giveBack',
+    'markSent',
+    'releaseBond',
+    'reportPaid',
+    'takeBond',
+    'withdraw',
+  ],
   PolicyBook: ['setAuthority'],
   CoverBook: ['setAuthority'],
   SeasonPool: [
@@ -49,6 +62,7 @@ const pool = {
 
 /** The effect of each function, as wallets show it before people sign. By contract and function. */
 export const intents: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  FiatOrders: { multicall: 'Do several things with payments', open: 'Approve a payment to a person' },
   CoverPools: {
     buy: 'Buy a cover',
     cancel: 'Cancel a cover and get a part of its price back',

@@ -48,13 +48,14 @@ describe('the page of a proposal to a rail', () => {
     await says('Half the fee until the harvest')
   })
 
-  it('sends the vote of a member, and of nobody else', async () => {
+  it('sends the vote of a member, and of nobody else, and finds it after the wallet sped it up', async () => {
     await page.getByRole('button', { name: 'Yes', exact: true }).click()
     const send = page.getByRole('button', { name: 'Send with Test Wallet' })
     await send.click()
     await says('This account could not vote when the vote began.')
     expect(wallet.asked).not.to.include('eth_sendTransaction')
     wallet.privateKey = member.privateKey
+    wallet.speedsUp = true
     await send.click()
     await says('Your vote is on the chain and counts.')
     expect(await votesFor()).to.not.equal(0n)

@@ -49,6 +49,34 @@ describe('a transaction that a wallet was asked for', () => {
     await says('Your 1,500 nxUSD arrived in the pool.')
   })
 
+  it('is sent once, on the right chain, by a wallet that is locked, refuses, has no ether, and loses its answers', async () => {
+    const before = await place.balanceOf(depositor.address)
+    wallet.isLocked = true
+    await deposit('700')
+    await says('You said no in your wallet')
+    wallet.isLocked = false
+    for (const [code, message, text] of [
+      [-32000, 'insufficient funds for gas * price + value', 'too little money for the network fee'],
+      [-32603, 'User denied transaction signature.', 'You said no in your wallet'],
+    ] as const) {
+      wallet.failsWith = { code, message }
+      await press('Continue with Test Wallet')
+      await says(text)
+    }
+    wallet.failsWith = null
+    wallet.leavesChain = true
+    await press('Continue with Test Wallet')
+    await says('Your 700 nxUSD arrived in the pool.')
+
+    const approve = { address: place.asset, abi: erc20Abi, functionName: 'approve', args: [place.pool, 300n * USD] }
+    await place.rpc.send(depositor, approve)
+    wallet.losesAnswer = true
+    await press('Back')
+    await deposit('300')
+    await says('Your 300 nxUSD arrived in the pool.')
+    expect(before - (await place.balanceOf(depositor.address))).to.equal(1_000n * USD)
+  })
+
   it('is over once another one took its place in the wallet, and cannot be sent twice before', async () => {
     const approve = { address: place.asset, abi: erc20Abi, functionName: 'approve', args: [place.pool, 1_000n * USD] }
     await place.rpc.send(depositor, approve) // so that the deposit is the only step

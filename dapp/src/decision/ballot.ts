@@ -11,8 +11,9 @@ import type { SeatView } from '@nexus/governance/seats'
 import { type Address, type Hex, isAddressEqual, parseAbi, toFunctionSelector } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { inLink } from '../ui/link.ts'
+import { sendAndFollow } from '../wallet/follow.ts'
 import { signWithPasskey } from '../wallet/passkey.ts'
-import { connect, isAccepted, mined, send, signTyped, switchTo } from '../wallet/send.ts'
+import { connect, isAccepted, signTyped, switchTo } from '../wallet/send.ts'
 import type { Wallet } from '../wallet/wallets.ts'
 
 export interface Answer {
@@ -87,7 +88,7 @@ export async function castAsOwner(
   await switchTo(suite, wallet)
   const args = [decisionId, seat.seatId, choiceNames.indexOf(choice), rationaleHashOf(reason)]
   const call = { address: moduleOf(suite), abi: nexusValidationModuleAbi, functionName: 'cast', args }
-  return (await isAccepted(suite, account, call)) && mined(suite, await send(wallet, account, call))
+  return (await isAccepted(suite, account, call)) && sendAndFollow(suite, wallet, account, call)
 }
 
 /** Has a wallet carry a signed ballot: anyone's can. Nothing is sent that the chain would refuse. @returns whether it counts */
@@ -102,7 +103,7 @@ export async function carry(suite: Suite, wallet: Wallet, ballot: BallotFile): P
     functionName: 'relay',
     args: [decisionId, [{ seatId, choice: choiceNames.indexOf(choice), rationaleHash, signature }]],
   }
-  return (await isAccepted(suite, account, call)) && mined(suite, await send(wallet, account, call))
+  return (await isAccepted(suite, account, call)) && sendAndFollow(suite, wallet, account, call)
 }
 
 /** Carries a signed ballot to the browser that has a wallet. */

@@ -3,7 +3,8 @@ import { useState } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { Dialog } from '../ui/dialog.tsx'
 import { failureText } from '../wallet/failure.ts'
-import { connect, isAccepted, mined, send, switchTo } from '../wallet/send.ts'
+import { sendAndFollow } from '../wallet/follow.ts'
+import { connect, isAccepted, switchTo } from '../wallet/send.ts'
 import { useWallets, type Wallet } from '../wallet/wallets.ts'
 import { useWords } from '../words/words.tsx'
 import type { Proposal } from './proposal-read.ts'
@@ -35,7 +36,7 @@ export function ProposalVote({ proposal, choice, voted }: ProposalVoteProps) {
     await switchTo(suite, wallet)
     const cast = { ...governor, functionName: 'castVote', args: [proposal.id, supports[choice]] }
     if (!(await isAccepted(suite, account, cast))) return say('vote.not-accepted')
-    if (!(await mined(suite, await send(wallet, account, cast)))) return say('vote.not-accepted')
+    if (!(await sendAndFollow(suite, wallet, account, cast))) return say('vote.not-accepted')
     voted()
     return say('vote.counted')
   }

@@ -112,19 +112,17 @@ function Orders({ file, nameOf, changed }: ApproveProps & { file: OrderFile }) {
         <dt>{say('approve.by')}</dt>
         <dd>{who(first.recipient.approver)}</dd>
       </dl>
-      {nameOf && (
-        <ul className="list">
-          {orders.slice(0, MAX_SHOWN).map(one => (
-            <li key={one.orderId}>
-              {sumsOf([one]).map(({ decimal, currency }) => (
-                <strong key={currency}>{formats.money(locale, decimal, currency)}</strong>
-              ))}{' '}
-              <bdi>{nameOf(one) ?? one.orderId}</bdi>
-            </li>
-          ))}
-        </ul>
-      )}
-      {nameOf && orders.length > MAX_SHOWN && <p>{say('payments.more', { shown: MAX_SHOWN })}</p>}
+      <ul className="list">
+        {orders.slice(0, MAX_SHOWN).map(one => (
+          <li key={one.orderId}>
+            {sumsOf([one]).map(({ decimal, currency }) => (
+              <strong key={currency}>{formats.money(locale, decimal, currency)}</strong>
+            ))}{' '}
+            <bdi>{nameOf?.(one) ?? formats.short(one.recipient.id)}</bdi>
+          </li>
+        ))}
+      </ul>
+      {orders.length > MAX_SHOWN && <p>{say('payments.more', { shown: MAX_SHOWN })}</p>}
       {unknown > 0 && <p role="alert">{say('approve.unknown', { count: unknown })}</p>}
       <Sending
         name={`approve.${first.orderId.slice(2, 34)}`}

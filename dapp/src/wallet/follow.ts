@@ -1,5 +1,6 @@
-import { type Hex, isAddressEqual, keccak256, type TransactionReceipt } from 'viem'
+import { type Address, type Hex, isAddressEqual, keccak256, type TransactionReceipt } from 'viem'
 import type { Suite } from '../chain/open.ts'
+import { type Call, dataOf, send, type Wallet } from './send.ts'
 import type { Sent, SentCall } from './sent.ts'
 
 export type Outcome =
@@ -7,6 +8,26 @@ export type Outcome =
   /** It can never be mined: another one has its number, or it was an order and has expired. */
   | { kind: 'replaced' }
   | { kind: 'waiting'; sent: Sent /** Whether the chain knows it, so that it can still be mined. */; isKnown: boolean }
+
+export const POLL_MS = 2_000
+
+/** The data by which a call is found later. @param seen a block that it builds on; the endpoint can be behind that */
+export async function traceOf({ client }: Suite, from: Address, call: Call, seen = 0): Promise<SentCall> {
+  const notUntil = Math.max(Number(await client.getBlockNumber()), seen)
+  return { from, to: call.address, dataHash: keccak256(dataOf(call)), notUntil }
+}
+
+/** Sends a call that does no harm twice, such as a vote, and waits for it under whatever hash. @returns whether it succeeded */
+export async function sendAndFollow(suite: Suite, wallet: Wallet, from: Address, call: Call): Promise<boolean> {
+  const trace = await traceOf(suite, from, call)
+  let sent: Sent = { call: trace, hash: await send(wallet, from, call), isLast: true }
+  for (;;) {
+    const outcome = await outcomeOf(suite, sent).catch(() => null)
+    if (outcome && outcome.kind !== 'waiting') return outcome.kind === 'mined' && outcome.receipt.status === 'success'
+    sent = outcome?.sent ?? sent
+    await new Promise(resolve => setTimeout(resolve, POLL_MS))
+  }
+}
 
 /** An account that sends more than this at once is a machine. */
 const MOST_READ = 20

@@ -1,14 +1,14 @@
 import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from 'react'
-import { type Address, type Hex, keccak256, type Log, type TransactionReceipt } from 'viem'
+import type { Address, Hex, Log, TransactionReceipt } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
 import { messageOf } from '../ui/message.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { failureOf, failureText, WalletChainError } from './failure.ts'
-import { outcomeOf } from './follow.ts'
+import { outcomeOf, POLL_MS, traceOf } from './follow.ts'
 import { hasPasskeys, PasskeyChoice } from './passkey-choice.tsx'
-import { type Call, connect, dataOf, isAccepted, send, switchTo } from './send.ts'
-import { forget, remember, type Sent, type SentCall, type SentOrder, sentBefore } from './sent.ts'
+import { type Call, connect, isAccepted, send, switchTo } from './send.ts'
+import { forget, remember, type Sent, type SentOrder, sentBefore } from './sent.ts'
 import { useWallets, type Wallet } from './wallets.ts'
 
 const Ordered = lazy(async () => ({ default: (await import('../passkeys/ordered.tsx')).Ordered }))
@@ -51,8 +51,6 @@ type Stage =
 
 const stageOf = ({ hash, isLast, order }: Sent, isKnown: boolean): Stage =>
   order ? { kind: 'ordered', order } : hash ? { kind: 'sent', hash, isLast, isKnown } : { kind: 'unknown' }
-
-const POLL_MS = 2_000
 
 /** Buttons of the reader's wallets, and then what became of the transactions: each is sent once, and found again after a reload. */
 export function Sending({ name, plan, warning, result, changed, done, without, only, label }: SendingProps) {
@@ -131,17 +129,6 @@ export function Sending({ name, plan, warning, result, changed, done, without, o
     return goesOn
   }
 
-  /** The data by which it is found later. The endpoint can be a block behind the last step. */
-  async function traceOf(from: Address, call: Call): Promise<SentCall> {
-    const newest = Number(await suite.client.getBlockNumber())
-    return {
-      from,
-      to: call.address,
-      dataHash: keccak256(dataOf(call)),
-      notUntil: Math.max(newest, seen.current),
-    }
-  }
-
   async function run(wallet: Wallet): Promise<void> {
     const account = await connect(wallet)
     if (!account) return setProblem(say('send.refused'))
@@ -156,8 +143,9 @@ export function Sending({ name, plan, warning, result, changed, done, without, o
     }
     for (const [n, call] of calls.entries()) {
       setStage({ kind: 'asking', step: n + 1, steps: calls.length })
+      if (n > 0) await switchTo(suite, wallet) // another page can have moved the wallet to its own chain
       if (!(await isAccepted(suite, account, call, seen.current))) return setProblem(say('send.not-accepted'))
-      const sent = { isLast: n === calls.length - 1, call: await traceOf(account, call) }
+      const sent = { isLast: n === calls.length - 1, call: await traceOf(suite, account, call, seen.current) }
       remember(suite, name, { ...sent, hash: null })
       const hash = await send(wallet, account, call)
       remember(suite, name, { ...sent, hash })

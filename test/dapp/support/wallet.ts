@@ -19,6 +19,14 @@ export interface TestWallet {
   /** Its transactions stay where no block takes them. `held`: the last one. */
   holds: boolean
   held: { hash: Hex; nonce: number } | null
+  /** Gives no account. */
+  isLocked: boolean
+  /** Sends nothing, and answers with this error. */
+  failsWith: { code: number; message: string } | null
+  /** Sends, and then answers with a time-out, as wallets on another device do. */
+  losesAnswer: boolean
+  /** Shows chain 1 after each transaction, because another page asked for that. */
+  leavesChain: boolean
   /** Methods that were asked for, in order. */
   asked: string[]
 }
@@ -34,6 +42,10 @@ export async function installWallet(context: BrowserContext, rpcUrl: string, pri
     speedsUp: false,
     holds: false,
     held: null,
+    isLocked: false,
+    failsWith: null,
+    losesAnswer: false,
+    leavesChain: false,
     asked: [],
   }
 
@@ -41,7 +53,7 @@ export async function installWallet(context: BrowserContext, rpcUrl: string, pri
     const account = privateKeyToAccount(wallet.privateKey)
     switch (method) {
       case 'eth_requestAccounts':
-        return [account.address]
+        return wallet.isLocked ? [] : [account.address]
       case 'eth_chainId':
         return numberToHex(wallet.chainId)
       case 'wallet_switchEthereumChain': {
@@ -60,6 +72,8 @@ export async function installWallet(context: BrowserContext, rpcUrl: string, pri
       case 'personal_sign':
         return account.signMessage({ message: { raw: params[0] as Hex } })
       case 'eth_sendTransaction': {
+        if (wallet.chainId !== 31_337) return keccak256('0x') // it went to the other chain
+        if (wallet.leavesChain) wallet.chainId = 1
         const { to, data } = params[0] as { to: Hex; data: Hex }
         const client = createWalletClient({ account, transport: withGasMargin(http(rpcUrl)) })
         if (!wallet.speedsUp && !wallet.holds) return client.sendTransaction({ to, data, chain: null })
@@ -77,8 +91,11 @@ export async function installWallet(context: BrowserContext, rpcUrl: string, pri
   await context.exposeFunction('askWallet', async (method: string, params: readonly unknown[] = []) => {
     wallet.asked.push(method)
     if (wallet.refuses) return { error: { code: 4001, message: 'User rejected the request.' } }
+    const isSending = method === 'eth_sendTransaction'
+    if (isSending && wallet.failsWith) return { error: wallet.failsWith }
     return answer(method, params).then(
-      result => ({ result }),
+      result =>
+        isSending && wallet.losesAnswer ? { error: { code: -32603, message: 'Request timed out' } } : { result },
       error => ({ error: { code: error.code ?? -32000, message: `${error}` } }),
     )
   })

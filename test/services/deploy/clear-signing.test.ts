@@ -45,7 +45,7 @@ const abiOf = async (contract: string): Promise<Abi> =>
   Object.values(await import(`@nexus/chain/abi/${contract}`))[0] as Abi // each such module has its ABI only
 
 describe('what wallets say in words (ERC-7730)', () => {
-  const files = clearSigningFiles({ ...manifest, governance })
+  const files = clearSigningFiles({ ...manifest, governance, fiatOrders: nvm })
   const formats = [...files].flatMap(([name, { metadata, display }]) =>
     Object.entries(display.formats).map(([signature, format]) => ({ name, ...metadata, signature, ...format })),
   )
@@ -110,6 +110,16 @@ describe('what wallets say in words (ERC-7730)', () => {
       ['Cover', 'enum'],
       ['Sum insured', 'tokenAmount'],
       ['Payouts go to', 'addressName'],
+    ])
+  })
+
+  it('shows who approves payments each person and amount, also where one call has many', () => {
+    const { display } = clearSigningFiles({ ...manifest, fiatOrders: nvm }).get('calldata-FiatOrders.json') ?? {}
+    const fields = Object.values(display?.formats ?? {}).flatMap(one => one.fields)
+    expect(fields).to.deep.include.members([
+      { path: 'data.[]', label: 'Call', format: 'calldata', params: { calleePath: '@.to' } },
+      { path: 'recipient.id', label: 'Person', format: 'raw' },
+      { path: 'order.assets', label: 'Amount', format: 'tokenAmount', params: { tokenPath: 'order.asset' } },
     ])
   })
 
