@@ -74,6 +74,8 @@ function receiptOf({ outcome }: RunLayout): string | undefined {
 /** Adds the subgraph to a running stack, where it can run, and says where everything is. */
 export async function serve(folder: string, stack: Stack, progress: Progress): Promise<Serving> {
   const layout = runLayout(folder)
+  // First, because its first start adds blocks to the chain.
+  const gasPayer = await startLocalGasPayer(stack.rpcUrl, readManifest(layout.manifest), layout.gasPayer)
   const indexer = await progress.step('start the subgraph', async say => {
     const started = await indexerOf(stack, layout)
     say(started.kind === 'started' ? started.graphqlUrl : `not available here: ${started.reason}`)
@@ -85,7 +87,6 @@ export async function serve(folder: string, stack: Stack, progress: Progress): P
     folder: layout.railDocuments,
     listen: { host: '127.0.0.1', port: Number(new URL(stack.railsUrl).port) },
   })
-  const gasPayer = await startLocalGasPayer(stack.rpcUrl, readManifest(layout.manifest), layout.gasPayer)
   const web = await progress.step('build the web pages', async say => {
     const served = await webPagesOf(stack, layout, indexer, { passkeys: gasPayer.passkeys })
     if (served instanceof NexusError) say(`not available here: ${served.message}`)

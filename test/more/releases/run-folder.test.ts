@@ -92,6 +92,12 @@ for (const release of releases)
       expect(pack.headers.get('access-control-allow-origin')).to.equal('*')
     })
 
+    it('gets passkey accounts, and a gas payer for them', async () => {
+      const { passkeys } = JSON.parse(await (await fetch(`${up.document.web}/nexus.json`)).text())
+      expect(await localRpc(up.document.chain).client.getCode({ address: passkeys.contract })).to.match(/^0x\w{1000}/)
+      expect((await fetch(`${passkeys.gasPayers[0]}/ready`)).status).to.equal(200)
+    })
+
     it('settles on evidence that was anchored then', async () => {
       const before = (await events.settlements()).length
       await clock.moveTo(Math.max(...(await events.anchors()).map(({ finalAt }) => finalAt)))
