@@ -2,17 +2,18 @@
  * The checks that each change must pass: `npm test`, and `npm run test:more` (`--more`) for what takes long and seldom fails alone. `npm run test:deep`
  * (`--deep`) runs both, with long fuzz and invariant runs. `--only WORD` runs the steps whose name contains the word; `--changed [COMMIT]`
  * runs the tests that a change since the commit (default: where this branch left origin/main) can reach; `--no-skips` fails when a test was
- * skipped. Steps run side by side; tests of contracts wait until the contracts are compiled.
+ * skipped. Steps run side by side; tests that deploy compiled contracts wait for the build.
  * Each step's output is kept in `.nexus/check/`; it is shown when the step fails. Ends with `N passed, N failed`, and
  * how many were skipped, whose reasons it prints. On Linux, the slowest steps are listed with their processor time.
  */
 import { spawn } from 'node:child_process'
 import { createWriteStream, existsSync, globSync, mkdirSync, readFileSync } from 'node:fs'
-import { availableParallelism } from 'node:os'
+import { availableParallelism, getPriority, setPriority } from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { affectedTests, changedSince } from './affected.ts'
+import { NOT_INSTRUMENTED } from './not-instrumented.ts'
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..')
 const logs = path.join(root, '.nexus', 'check')
@@ -93,13 +94,15 @@ const compiled: Step[] = [
     'test/contracts/**/*.test.ts',
   ),
   ...(values.changed ? [invariants] : []),
+  // Apart from the other services: tests of the keeper load Hardhat's matchers, which let chai compare whole numbers only.
+  quick('test: keeper, seats', 'test/services/keeper/**/*.test.ts', 'test/services/cli/seats.test.ts'),
   { name: 'types', run: tsc('.'), reads: /\.(ts|sol)$/ },
 ]
 /** Need nothing compiled; the longest come first. */
 const loose: Step[] = [
   ...(values.changed ? [pages] : []),
   quick('test: main job', 'test/e2e/main-job.test.ts'),
-  quick('test: command line', 'test/services/cli/**/*.test.ts'),
+  quick('test: command line', 'test/services/cli/**/!(seats).test.ts'),
   quick(
     'test: services',
     'test/services/!(cli|commons|governance|grievance|keeper|nvm|relayer)/**/*.test.ts',
@@ -107,8 +110,7 @@ const loose: Step[] = [
   ),
   quick('test: oracles', 'test/oracles/**/*.test.ts', 'test/services/relayer/**/*.test.ts'),
   quick('test: promises of releases', 'test/releases/**/*.test.ts'),
-  // Apart from the other services: tests of the keeper load Hardhat's matchers, which let chai compare whole numbers only.
-  quick('test: governance off chain, keeper', 'test/services/{commons,governance,grievance,keeper,nvm}/**/*.test.ts'),
+  quick('test: governance off chain', 'test/services/{commons,governance,grievance,nvm}/**/*.test.ts'),
   {
     name: 'lint: Solidity',
     run: [bin('solhint/solhint.js'), '--max-warnings', '0', '--noPoster', 'contracts/**/*.sol'],
@@ -122,18 +124,25 @@ const loose: Step[] = [
   { name: 'types: web application', run: tsc('dapp') },
   { name: 'lint: TypeScript', run: [bin('@biomejs/biome/bin/biome'), 'check', '--error-on-warnings', '.'] },
 ]
-const long = mocha('test: long tests of services', 'test/{oracles,services}/**/*.test.ts')
+/** The long tests of these files. */
+function long(name: string, ...globs: string[]): Step {
+  const { run, tests = [], ...step } = mocha(name, ...globs)
+  const hasLong = (file: string) => readFileSync(path.join(root, file), 'utf8').includes(LONG)
+  return { ...step, run: [...run, '--fgrep', LONG], tests: tests.filter(hasLong) }
+}
 const more: Step[] = [
   ...(values.changed ? [] : [invariants, pages]),
-  // also runs the long tests of contracts
   { name: 'coverage of contracts', run: ['scripts/coverage.ts'] },
-  {
-    ...long,
-    run: [...long.run, '--fgrep', LONG],
-    tests: long.tests?.filter(file => readFileSync(path.join(root, file), 'utf8').includes(LONG)) ?? [],
-  },
+  long('test: long tests of services', 'test/oracles/**/*.test.ts', 'test/services/!(keeper)/**/*.test.ts'),
   mocha('test: main job with kill -9', 'test/more/**/*.test.ts'),
   mocha('test: end to end', 'test/e2e/!(main-job).test.ts'),
+  long('test: long tests of the keeper', 'test/services/keeper/**/*.test.ts'),
+  // coverage runs the other long ones
+  testsWith(
+    hardhat('test', 'mocha', '--no-compile', '--grep', `^(?=.*\\(long\\)).*(${NOT_INSTRUMENTED})`),
+    'test: long tests of contracts',
+    'test/contracts/**/*.test.ts',
+  ),
   mocha('proofs', 'test/proofs/**/*.test.ts'),
   mocha('test: npm package', 'test/package/**/*.test.ts'),
 ]
@@ -166,6 +175,8 @@ async function runStep(step: Step): Promise<void> {
       ...(values.deep ? { NEXUS_DEEP: '1' } : {}),
     },
   })
+  // The build and the steps that wait for it are the longest chain, so the others give way to it.
+  if (loose.some(({ name }) => name === step.name) && child.pid) setPriority(child.pid, Math.min(getPriority() + 5, 19))
   child.stdout.pipe(file, { end: false })
   child.stderr.pipe(file, { end: false })
   child.once('exit', () => {
@@ -211,11 +222,9 @@ if (!values.more) {
   const steps = wanted(loose)
   const afterBuild = wanted(compiled)
   const first = afterBuild.length > 0 ? [build] : wanted([build])
-  const building = runLane(first).then(() => {
-    steps.unshift(...afterBuild)
-    return runLane(steps)
-  })
-  await Promise.all([building, ...Array.from({ length: lanes - 1 }, () => runLane(steps))])
+  const building = runLane(first).then(() => steps.unshift(...afterBuild))
+  const beforeBuild = [building, ...Array.from({ length: lanes - 1 }, () => runLane(steps))]
+  await Promise.all(beforeBuild.map(lane => Promise.all([lane, building]).then(() => runLane(steps))))
 }
 if (values.more || values.deep) {
   const steps = wanted(more)

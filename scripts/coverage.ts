@@ -1,18 +1,12 @@
 /**
  * Runs the contract tests instrumented, and fails unless every line and statement of `contracts/` was executed.
- * Left out: gas tests, since instrumentation costs gas, and the long comparisons and searches, which run without it.
  */
 import { spawnSync } from 'node:child_process'
 import { readFileSync, rmSync } from 'node:fs'
+import { NOT_INSTRUMENTED } from './not-instrumented.ts'
 
 rmSync('coverage', { recursive: true, force: true })
-const args = [
-  'node_modules/hardhat/dist/src/cli.js',
-  '--coverage',
-  'test',
-  '--grep-exclude',
-  '[Gg]as of|costs? at most|below the size limit|limits of gas|10,000 random|in whatever pieces|for every count of ballots|INV-POST-[24]|five hundred|invariant_',
-]
+const args = ['node_modules/hardhat/dist/src/cli.js', '--coverage', 'test', '--grep-exclude', NOT_INSTRUMENTED]
 const run = spawnSync(process.execPath, args, { encoding: 'utf8', maxBuffer: 1 << 26 })
 process.stdout.write(run.stdout)
 process.stderr.write(run.stderr)

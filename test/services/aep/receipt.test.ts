@@ -128,7 +128,7 @@ describe("an operator's receipt", () => {
     expect(again.signatures[1]?.signature).to.not.equal(jws().signatures[1]?.signature)
   })
 
-  it('fails with any one byte changed, and so does the pack it lies in', () => {
+  it('fails with any one byte changed, and so does the pack it lies in (long)', () => {
     for (let at = 0; at < bytes.length; at++) {
       const changed = bytes.slice()
       changed[at] = (changed[at] ?? 0) ^ 0x01

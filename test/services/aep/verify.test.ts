@@ -61,7 +61,7 @@ describe('verifying a pack', () => {
     }
   })
 
-  it('fails a small pack with any one byte of any of its files changed', () => {
+  it('fails a small pack with any one byte of any of its files changed (long)', () => {
     const { files } = samplePack()
     for (const [name, bytes] of files)
       for (let at = 0; at < bytes.length; at++) {

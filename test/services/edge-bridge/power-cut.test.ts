@@ -78,7 +78,7 @@ describe('The edge bridge', () => {
     }
   }
 
-  it('loses no reading, counts none twice and invents none if gauges, gateway and receiver lose power', async () => {
+  it('loses no reading, counts none twice and invents none if gauges, gateway and receiver lose power (long)', async () => {
     const [gatewayPort = 0, receiverPort = 0, mqttPort = 0] = await freePorts(3)
     const [gaugeDisk, gatewayDisk, receiverDisk] = [
       disks.create('gauges'),

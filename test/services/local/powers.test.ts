@@ -8,7 +8,7 @@ import { powersOfFreshChain } from '@nexus/practice/local/powers'
 import { expect } from 'chai'
 
 describe('the powers', () => {
-  it('are, on a chain that was deployed and handed over, where docs/powers.md says', async () => {
+  it('are, on a chain that was deployed and handed over, where docs/powers.md says (long)', async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'nexus-powers-'))
     try {
       const page = await powersOfFreshChain(folder)

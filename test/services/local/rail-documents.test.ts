@@ -66,7 +66,7 @@ const shapes = {
   }),
 }
 
-describe('documents of a rail', () => {
+describe('documents of a rail (long)', () => {
   let world: World
   let folder: string
   let served: Awaited<ReturnType<typeof serveRailDocuments>>

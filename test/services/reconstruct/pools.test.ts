@@ -184,7 +184,7 @@ describe('a cover from a pool with fixed offers', () => {
     expect(actualOf(ofHolder, 'amount')).to.deep.equal({ account: holder.address, assets: '5000000' })
   })
 
-  it('is found out when it paid too much, to somebody else, or on other evidence', async () => {
+  it('is found out when it paid too much, to somebody else, or on other evidence (long)', async () => {
     const listed = id('PackListed(bytes32,uint40,uint40,bytes32,uint40)')
     const replacing = (pairs: readonly (readonly [string, string])[]) => (exchange: Exchange) =>
       JSON.parse(pairs.reduce((text, [from, to]) => text.replaceAll(from, to), JSON.stringify(exchange.result)))

@@ -22,7 +22,7 @@ import {
 } from './world.ts'
 
 describe('A cover over several windows or feeds', () => {
-  it('pays what an independent calculation says, and never less when a part pays more (INV-CAP-27)', async () => {
+  it('pays what an independent calculation says, and never less when a part pays more (INV-CAP-27) (long)', async () => {
     const formula = await ethers.deployContract('CoverFormulaHarness')
     const random = randomOf(7)
     for (let i = 0; i < 1_000; i++) {

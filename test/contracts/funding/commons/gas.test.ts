@@ -50,7 +50,7 @@ describe('Gas of the commons', () => {
     )
   })
 
-  it('awards after five hundred awards: the look-up grows with their logarithm', async () => {
+  it('awards after five hundred awards: the look-up grows with their logarithm (long)', async () => {
     const w = await fixture()
     for (let part = 100; part < 600; ++part) await grant(w, { part, assets: 1n })
     await networkHelpers.time.increase(DAY)

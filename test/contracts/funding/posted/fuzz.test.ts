@@ -91,7 +91,7 @@ const sameWord = (a: PostedResult, b: PostedResult) =>
   sameTotals(a.posting.totals, b.posting.totals)
 
 describe('Whatever is posted, and whatever is doubted', () => {
-  it('INV-POST-2: a lie in any place is found, with the leaves known or kept back, however it is defended', async () => {
+  it('INV-POST-2: a lie in any place is found, with the leaves known or kept back, however it is defended (long)', async () => {
     let [lies, capped] = [0, 0]
     const ways = new Set<string>()
     for (let seed = 1; seed <= ROUNDS; seed++) {
@@ -148,7 +148,7 @@ describe('Whatever is posted, and whatever is doubted', () => {
     ])
   })
 
-  it('INV-POST-4: what is right is never slashed, whatever a challenger believes', async () => {
+  it('INV-POST-4: what is right is never slashed, whatever a challenger believes (long)', async () => {
     let doubts = 0
     for (let seed = 101; seed < 101 + ROUNDS; seed++) {
       const w = await networkHelpers.loadFixture(deploy)

@@ -134,7 +134,7 @@ describe('Gas of a round', () => {
     recordGas('funding: refund what is not matched', await gasOf(r.round.refundPool(r.funder)), 110_000n)
   })
 
-  it('matches 1,000 projects in batches of 250, capped ones named', async () => {
+  it('matches 1,000 projects in batches of 250, capped ones named (long)', async () => {
     const r = await crowded(1_000, {
       variant: Variant.capital,
       capBps: 40,

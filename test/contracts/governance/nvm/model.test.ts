@@ -194,7 +194,7 @@ describe('The contracts', () => {
     )
   })
 
-  it('are in the state of the model for every count of ballots of six seats', async () => {
+  it('are in the state of the model for every count of ballots of six seats (long)', async () => {
     let cases = 0
     for (const name of CLASSES) {
       const rule = RULES[name]

@@ -56,7 +56,7 @@ describe('A warning whose machine is killed', () => {
       return status === 303
     })
 
-  it('goes from gauges to siren, alert and all-clear, once each, whenever it is killed', async () => {
+  it('goes from gauges to siren, alert and all-clear, once each, whenever it is killed (long)', async () => {
     river = await openRiver({ validSeconds: 86_400, answerSeconds: 80_000 })
     await Promise.all([river.startVillage(), river.startSms()])
     const surviving = survive()
