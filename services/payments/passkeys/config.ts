@@ -53,7 +53,7 @@ export function chainOf(manifest: Manifest, rpcUrls: readonly string[], accounts
     ...Object.values(assets),
     ...[contracts?.['CoverPools'], policyBook, covers?.book],
     ...Object.values(pools),
-    ...[grievance?.rail, grievance?.ledger, distributions],
+    ...[grievance?.rail, grievance?.ledger, grievance?.orders, manifest.commons, distributions],
   ]
   return {
     chainId,
