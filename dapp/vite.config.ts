@@ -3,10 +3,13 @@ import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { defineConfig, type Rolldown } from 'vite'
 import { maps } from './maps.ts'
+import { ownScripts } from './scripts.ts'
 
 const { browserslist } = JSON.parse(readFileSync(new URL('package.json', import.meta.url), 'utf8')) as {
   browserslist: string[]
 }
+
+const target = browserslist.map(browser => browser.replace(' ', ''))
 
 const here = (file: string) => fileURLToPath(new URL(file, import.meta.url))
 
@@ -134,6 +137,7 @@ export default defineConfig({
     namesOfPacks,
     hashesOfCode,
     maps,
+    ownScripts(target),
     whileChanging,
   ],
   resolve: {
@@ -147,7 +151,7 @@ export default defineConfig({
     ],
   },
   build: {
-    target: browserslist.map(browser => browser.replace(' ', '')),
+    target,
     modulePreload: { polyfill: false },
     assetsInlineLimit: 0,
     cssCodeSplit: false, // all styles together are smaller than the requests for their parts

@@ -1,15 +1,16 @@
 import { type ComponentType, Suspense } from 'react'
 import { SuiteProvider } from './chain/suite.tsx'
 import { pages } from './pages.ts'
-import { useRoute } from './route.ts'
+import { type Route, useRoute } from './route.ts'
 import { Boundary } from './ui/boundary.tsx'
+import { Frame } from './ui/frame.tsx'
 import { Freshness } from './ui/freshness.tsx'
 import { Loading } from './ui/loading.tsx'
 import { type Language, languages, useWords } from './words/words.tsx'
 
 export function App() {
   const { say, language, choose } = useWords()
-  const { screen } = useRoute()
+  const route = useRoute()
   return (
     <>
       <header>
@@ -28,20 +29,21 @@ export function App() {
           ))}
         </select>
       </header>
-      <SuiteProvider>
-        <main className={screen === 'home' ? 'wide' : ''}>
-          <Screen />
-        </main>
-        <footer>
+      <Frame route={route}>
+        <SuiteProvider>
+          <Screen {...route} />
+        </SuiteProvider>
+      </Frame>
+      <footer>
+        <SuiteProvider isQuiet>
           <Freshness />
-        </footer>
-      </SuiteProvider>
+        </SuiteProvider>
+      </footer>
     </>
   )
 }
 
-function Screen() {
-  const { screen, ...named } = useRoute()
+function Screen({ screen, ...named }: Route) {
   const Page = pages[screen] as ComponentType<object>
   // Another thing of the same kind is another page; a query only changes what is shown of it.
   const { query: _, ...identity } = { query: '', ...named }

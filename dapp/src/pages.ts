@@ -8,11 +8,17 @@ type Props<Screen, One = Route> = One extends { screen: infer Screens }
     : never
   : never
 
-const page = <P>(load: () => Promise<ComponentType<P>>): LazyExoticComponent<ComponentType<P>> =>
-  lazy(async () => ({ default: await load() }))
+/** `load` fetches its files before it is shown. */
+type Page<P> = LazyExoticComponent<ComponentType<P>> & { load(): Promise<unknown> }
+
+const page = <P>(load: () => Promise<ComponentType<P>>): Page<P> =>
+  Object.assign(
+    lazy(async () => ({ default: await load() })),
+    { load },
+  )
 
 /** The page of each address. `route.ts` reads the addresses; a page gets what its address names as its properties. */
-export const pages: { readonly [Screen in Route['screen']]: LazyExoticComponent<ComponentType<Props<Screen>>> } = {
+export const pages: { readonly [Screen in Route['screen']]: Page<Props<Screen>> } = {
   home: page(async () => (await import('./home/page.tsx')).HomePage),
   payout: page(async () => (await import('./payout/page.tsx')).PayoutPage),
   receipt: page(async () => (await import('./receipt/page.tsx')).ReceiptPage),

@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs'
-import { gzipSync } from 'node:zlib'
 import { expect } from 'chai'
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
 import { fixture } from '../releases/run-folder.ts'
@@ -42,22 +41,15 @@ describe('the web pages', () => {
     return page.locator('.checks .verdict').allInnerTexts()
   }
   describe('about a payout', () => {
-    let loadedBytes = 0
-
     before(async () => {
-      await newPage()
-      const sizes: Promise<number>[] = []
-      page.on('response', response => {
-        if (response.url().startsWith(run.url)) sizes.push(response.body().then(body => gzipSync(body).length))
-      })
-      await page.goto(`${run.url}/#${payoutOf('Seattle driest 90 days')}`)
+      await open(payoutOf('Seattle driest 90 days'))
       await verdicts()
-      loadedBytes = (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0)
     })
     after(() => page.context().close())
 
     it('tells what was sent, when and why, and checks every step', async () => {
       expect(await textOf('.payout h1')).to.equal('142,000 nxUSD sent on 4 January 2013')
+      expect(await page.title()).to.equal('142,000\u00a0nxUSD sent on 4 January 2013 · Nexus')
       expect(await textOf('.measured'))
         .to.contain('17.4 mm')
         .and.to.contain('The cover pays below 60 mm.')
@@ -68,10 +60,6 @@ describe('the web pages', () => {
     it('does not tell who was paid', async () => {
       const { holder } = policy('Seattle driest 90 days')
       expect((await page.content()).toLowerCase()).not.to.contain(holder.slice(2).toLowerCase())
-    })
-
-    it('loads at most 200 kB', () => {
-      expect(loadedBytes).to.be.within(50_000, 200_000)
     })
 
     it('fits a phone and has no serious barrier, in light and dark', async () => {

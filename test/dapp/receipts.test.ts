@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { railHex } from '@nexus/payments/fiat-bridge/order'
 import { orderFileText } from '@nexus/payments/fiat-bridge/order-file'
 import { accounts } from '@nexus/practice/local/accounts'
@@ -118,6 +119,33 @@ describe('the receipt of a payment to a phone', () => {
     expect(await barriers(page)).to.deep.equal([])
     expect(asked.length).to.be.above(5)
     expect(asked.filter(request => request.includes('Household'))).to.deep.equal([])
+  })
+
+  it('is shared as a picture, which is saved where the browser cannot share', async () => {
+    const code = await programme.approve(await programme.sign('H-6'))
+    await show(code)
+    await page.evaluate(`{
+      const { fillText } = CanvasRenderingContext2D.prototype
+      window.drawn = new Set()
+      CanvasRenderingContext2D.prototype.fillText = function (text, ...place) {
+        drawn.add(text)
+        fillText.call(this, text, ...place)
+      }
+    }`)
+    const share = page.getByRole('button', { name: 'Share as a picture' })
+    const [download] = await Promise.all([page.waitForEvent('download'), share.click()])
+    const png = readFileSync(await download.path())
+    expect([png.toString('latin1', 1, 4), png.readUInt32BE(16)]).to.deep.equal(['PNG', 720])
+    expect(png.readUInt32BE(20), 'its height').to.be.above(720)
+    const drawn = await page.evaluate<string>(`[...drawn].join('')`)
+    for (const text of ['64,500.50\u00a0KES', 'is kept for you', 'Relief <b>Fund</b>', `/#/r/${code}`])
+      expect(drawn).to.contain(text)
+
+    await page.evaluate(
+      `navigator.canShare = () => true; navigator.share = async ({ files }) => { window.shared = files[0] }; 0`,
+    )
+    await share.click()
+    expect(await (await page.waitForFunction('window.shared?.name')).jsonValue()).to.equal(`nexus-${code}.png`)
   })
 
   it('can be read by everybody', async () => {

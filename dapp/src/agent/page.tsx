@@ -1,11 +1,9 @@
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { type AgentLink, parseLink } from '@nexus/governance/agents/link'
-import { useEffect } from 'react'
 import { bytesToHex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { Buffer } from '../node/buffer.ts'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
+import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import { Purchase } from './purchase.tsx'
 import { readAgent } from './read.ts'
@@ -26,8 +24,7 @@ export function AgentPage({ code }: { code: string }) {
     },
     READ_EVERY_MS,
   )
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
+  if (!data) return <Pending error={error} retry={again} />
   return <AgentView {...data} changed={again} />
 }
 
@@ -40,9 +37,6 @@ interface AgentViewProps {
 function AgentView({ link, state, changed }: AgentViewProps) {
   const { say } = useAgentWords()
   const title = say('agent.title')
-  useEffect(() => {
-    document.title = `${title} · Nexus`
-  }, [title])
   return (
     <article>
       {link.asked && state.asked ? (

@@ -8,8 +8,7 @@ import { useSuite } from '../chain/suite.tsx'
 import { Changes, Exact } from '../decision/changes.tsx'
 import { decisionIn, proposeCalls } from '../decision/propose.ts'
 import { fromLink } from '../ui/link.ts'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
+import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import { useAgentWords } from './words.ts'
@@ -28,8 +27,7 @@ export function ProposePage({ code }: { code: string }) {
   const id = useId()
   const reason = useRef<HTMLTextAreaElement>(null)
   const { data, error, again } = useRead(`prepared ${code}`, () => readPrepared(suite, code))
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
+  if (!data) return <Pending error={error} retry={again} />
   const { calls, decoded, money } = data
   async function plan(account: Address) {
     if (!reason.current?.reportValidity()) throw new Impossible()

@@ -1,8 +1,7 @@
 import { createContext, type ReactNode, useContext } from 'react'
 import { loadConfig } from '../config.ts'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
-import { useRead } from '../ui/read.ts'
+import { Pending } from '../ui/pending.tsx'
+import { keepOnce, useRead } from '../ui/read.ts'
 import { openSuite, type Suite } from './open.ts'
 
 const Context = createContext<Suite | null>(null)
@@ -13,10 +12,14 @@ export function useSuite(): Suite {
   return suite
 }
 
-/** Opens the chain that `nexus.json` names before anything is shown of it. */
-export function SuiteProvider({ children }: { children: ReactNode }) {
-  const { data, error, again } = useRead('suite', async () => openSuite(await loadConfig()))
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
+const open = async () => openSuite(await loadConfig())
+
+/** Begins to open the chain while the texts and the page still load. */
+export const openEarly = (): void => void keepOnce('suite', open).catch(() => {}) // `SuiteProvider` tells what failed
+
+/** Opens the chain that `nexus.json` names before anything is shown of it. `isQuiet`: shows nothing until then. */
+export function SuiteProvider({ isQuiet = false, children }: { isQuiet?: boolean; children: ReactNode }) {
+  const { data, error, again } = useRead('suite', open)
+  if (!data) return isQuiet ? null : <Pending error={error} retry={again} />
   return <Context value={data}>{children}</Context>
 }

@@ -1,12 +1,11 @@
 import { claimText, readClaim } from '@nexus/cover/terms/distribution/list'
-import { type FormEvent, useEffect, useState } from 'react'
+import { type FormEvent, useState } from 'react'
 import { isAddress } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { fromLink, inLink } from '../ui/link.ts'
-import { Loading } from '../ui/loading.tsx'
 import { messageOf } from '../ui/message.ts'
 import { OpenFile } from '../ui/open-file.tsx'
-import { Problem } from '../ui/problem.tsx'
+import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import { Share as ShareLink } from '../ui/share.tsx'
 import { sentBefore } from '../wallet/sent.ts'
@@ -27,9 +26,6 @@ function OpenList() {
   const [file, setFile] = useState<ClaimFile>()
   const [problem, setProblem] = useState('')
   const title = say('claim.title')
-  useEffect(() => {
-    document.title = `${title} · Nexus`
-  }, [title])
 
   function open(text: string) {
     setProblem('')
@@ -88,8 +84,7 @@ function SharePage({ code }: { code: string }) {
     return { claim, ...(await readShare(suite, claim)) }
   }
   const { data, error, again } = useRead(`claim ${code}`, read, READ_EVERY_MS)
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
+  if (!data) return <Pending error={error} retry={again} />
   const { claim, account, asset, dueAssets, paidAssets, isOver } = data
   const [title, lead] =
     dueAssets > 0n

@@ -1,10 +1,10 @@
 import { tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { NexusError } from '@nexus/kit/errors'
-import { lazy, Suspense, useEffect } from 'react'
+import { lazy, Suspense } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { indexValue } from '../index/phrases.ts'
 import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
+import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import { Share } from '../ui/share.tsx'
 import * as formats from '../words/formats.ts'
@@ -33,8 +33,7 @@ export function CoverPage({ id }: { id: string }) {
         <PoolCoverPage id={tokenIdText(BigInt(id))} query="" />
       </Suspense>
     )
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
+  if (!data) return <Pending error={error} retry={again} />
   return <CoverView cover={data} changed={again} />
 }
 
@@ -60,9 +59,6 @@ function CoverView({ cover, changed }: { cover: Cover; changed: () => void }) {
   const { say, locale } = words
   const { parts, now, payouts } = cover
   const [title, lead] = headline(words, cover)
-  useEffect(() => {
-    document.title = `${title} ${lead} · Nexus`
-  }, [title, lead])
   const next = nextOf(cover)
   return (
     <article className="payout">

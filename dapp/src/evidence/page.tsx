@@ -1,10 +1,8 @@
-import { useEffect } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { datasetTitle } from '../index/catalogue.ts'
 import { indexName, indexValue } from '../index/phrases.ts'
 import { Picture } from '../pictures/picture.tsx'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
+import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import { Share } from '../ui/share.tsx'
 import * as formats from '../words/formats.ts'
@@ -22,8 +20,7 @@ const PROVISIONAL = 1
 export function EvidencePage({ id }: { id: string }) {
   const suite = useSuite()
   const { data, error, again } = useRead(`evidence ${id}`, () => readEvidence(suite, id), READ_EVERY_MS)
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
+  if (!data) return <Pending error={error} retry={again} />
   return <EvidenceView evidence={data} changed={again} />
 }
 
@@ -33,9 +30,6 @@ function EvidenceView({ evidence, changed }: { evidence: Evidence; changed: () =
   const { feed, anchor, state, finalAt } = evidence
   const value = indexValue(words, feed, anchor.value)
   const name = indexName(words, feed)
-  useEffect(() => {
-    document.title = `${name}: ${value} · Nexus`
-  }, [name, value])
   const { uncertainty } = feed
   const quality = `eql.${anchor.eql}` as keyof EvidenceMessages // 0 to 4, as the contract has it
   return (

@@ -1,5 +1,4 @@
 import { NexusError } from '@nexus/kit/errors'
-import { useEffect } from 'react'
 import { isHash } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
@@ -44,9 +43,6 @@ function AllOffers() {
   const suite = useSuite()
   const { data, error, again } = useRead('offers', () => readAll(suite), READ_EVERY_MS)
   const title = say('offers.title')
-  useEffect(() => {
-    document.title = `${title} · Nexus`
-  }, [title])
   return (
     <>
       <h1>{title}</h1>

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect } from 'react'
+import type { ReactNode } from 'react'
 import { datasetTitle } from '../index/catalogue.ts'
 import { indexName, triggerText } from '../index/phrases.ts'
 import { Scale } from '../index/scale.tsx'
@@ -19,9 +19,6 @@ export function OfferView({ offer }: { offer: Offer | Quoted }) {
   const { parts, asset, mostAssets, buyBy } = offer
   const title = formats.amount(locale, mostAssets, asset)
   const lead = say('offer.most')
-  useEffect(() => {
-    document.title = `${title} ${lead} · Nexus`
-  }, [title, lead])
   const rows: [string, ReactNode][] = [
     ...(isQuoted(offer)
       ? ([

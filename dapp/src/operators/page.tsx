@@ -1,13 +1,11 @@
 import { assetAt } from '@nexus/cover/onchain/asset'
 import { bondSize, type CommitteeView, currentCommittees } from '@nexus/payout/reconstruct/committees'
 import { type OperatorRecord, operatorRecords } from '@nexus/payout/reconstruct/operator-records'
-import { useEffect } from 'react'
 import type { Address } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
 import { BeyondBonds } from '../pools/beyond-bonds.tsx'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
+import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
 import './operators.css'
@@ -37,11 +35,7 @@ export function OperatorsPage() {
   const suite = useSuite()
   const { data, error, again } = useRead('operators', () => readOperators(suite), READ_EVERY_MS)
   const title = say('operators.title')
-  useEffect(() => {
-    document.title = `${title} · Nexus`
-  }, [title])
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
+  if (!data) return <Pending error={error} retry={again} />
   const { committees, records } = data
   const isMember = (operator: Address) =>
     committees.some(({ members }) => members.some(member => member.operator === operator))

@@ -1,10 +1,9 @@
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import type { FiatOrder } from '../receipt/orders.ts'
 import { moneyOf } from '../receipt/read.ts'
-import { Loading } from '../ui/loading.tsx'
 import { OpenFile } from '../ui/open-file.tsx'
-import { Problem } from '../ui/problem.tsx'
+import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
 import { Approve } from './approve.tsx'
@@ -25,11 +24,7 @@ export function PaymentsPage() {
   const [nameOf, setNameOf] = useState<NameOf | null>(null)
   const [isBad, setBad] = useState(false)
   const title = say('payments.title')
-  useEffect(() => {
-    document.title = `${title} · Nexus`
-  }, [title])
-  if (error) return <Problem error={error} retry={again} />
-  if (data === undefined) return <Loading />
+  if (data === undefined) return <Pending error={error} retry={again} />
 
   function open(text: string) {
     try {

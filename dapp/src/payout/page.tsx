@@ -1,5 +1,5 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import { lazy, Suspense, useEffect } from 'react'
+import { lazy, Suspense } from 'react'
 import type { Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { datasetTitle } from '../index/catalogue.ts'
@@ -8,12 +8,14 @@ import { Scale } from '../index/scale.tsx'
 import { triggerOf } from '../index/trigger.ts'
 import { Flow } from '../pictures/flow.tsx'
 import { Picture } from '../pictures/picture.tsx'
+import { SummaryCheck } from '../summary/shown.tsx'
+import { headlineOf, summaryOf } from '../summary/summary.ts'
 import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
+import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import { Share } from '../ui/share.tsx'
 import * as formats from '../words/formats.ts'
-import { useWords, type Words } from '../words/words.tsx'
+import { useWords } from '../words/words.tsx'
 import { type Measured, type Payout, poolCoversIn, readPayouts } from './read.ts'
 
 const PoolCoverPage = lazy(() =>
@@ -24,18 +26,23 @@ const Checks = lazy(() => import('./checks.tsx').then(({ Checks }) => ({ default
 export function PayoutPage({ tx }: { tx: string }) {
   const suite = useSuite()
   const { data, error, again } = useRead(`payout ${tx}`, () => readPayouts(suite, tx))
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
-  if (data.length === 0) return <OfPools tx={tx as Hex} /> // it was found by its hash
-  return data.map(payout => <PayoutView key={`${payout.policyId}`} payout={payout} />)
+  if (!data) return <Pending error={error} retry={again} />
+  return (
+    <>
+      <SummaryCheck tx={tx} />
+      {data.length === 0 && <OfPools tx={tx as Hex} /* it was found by its hash */ />}
+      {data.map(payout => (
+        <PayoutView key={`${payout.policyId}`} payout={payout} />
+      ))}
+    </>
+  )
 }
 
 /** The page of a cover says what all its holders are paid. */
 function OfPools({ tx }: { tx: Hex }) {
   const suite = useSuite()
   const { data, error, again } = useRead(`covers paid in ${tx}`, () => poolCoversIn(suite, tx))
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
+  if (!data) return <Pending error={error} retry={again} />
   return (
     <Suspense fallback={<Loading />}>
       {data.map(id => (
@@ -43,14 +50,6 @@ function OfPools({ tx }: { tx: Hex }) {
       ))}
     </Suspense>
   )
-}
-
-/** The state of the payout, in words that are true at this moment: "sent" only once the tokens moved. */
-function headline({ say, locale }: Words, { paidAssets, asset, sentAt, isOwed }: Payout): [string, string] {
-  const day = formats.day(locale, sentAt)
-  if (paidAssets === 0n) return [say('payout.nothing'), say('payout.nothing-why', { day })]
-  const amount = formats.amount(locale, paidAssets, asset)
-  return [amount, say(isOwed ? 'payout.owed' : 'payout.sent', { day })]
 }
 
 /** Where somebody complains who did not get this payout, or none. */
@@ -64,10 +63,7 @@ function complaintAbout({ policyId, paidAssets, asset, isShared, source }: Payou
 function PayoutView({ payout }: { payout: Payout }) {
   const words = useWords()
   const { say } = words
-  const [title, lead] = headline(words, payout)
-  useEffect(() => {
-    document.title = `${title} ${lead} · Nexus`
-  }, [title, lead])
+  const [title, lead] = headlineOf(say, words.locale, summaryOf(payout))
   return (
     <article className="payout">
       <h1>

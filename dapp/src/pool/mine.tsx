@@ -4,8 +4,7 @@ import { useState } from 'react'
 import type { Address } from 'viem'
 import { sumOf, transfersIn } from '../chain/moved.ts'
 import { useSuite } from '../chain/suite.tsx'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
+import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import { ChooseAccount } from '../wallet/choose-account.tsx'
 import { Impossible, Sending } from '../wallet/sending.tsx'
@@ -34,8 +33,7 @@ function Holdings({ pool, changed, account }: MineProps & { account: Address }) 
   const { asset } = pool
   const name = `holdings ${pool.address} ${account}`
   const { data, error, again } = useRead(name, () => holdingsOf(suite, pool, account), READ_EVERY_MS)
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
+  if (!data) return <Pending error={error} retry={again} />
   const amount = (assets: bigint) => formats.amount(locale, assets, asset)
   const moved = () => {
     again()

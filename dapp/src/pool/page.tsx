@@ -1,10 +1,9 @@
 import { type PoolView, viewPool } from '@nexus/cover/onchain/pool/read'
-import { type ReactNode, useEffect } from 'react'
+import type { ReactNode } from 'react'
 import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { Amounts } from '../ui/amounts.tsx'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
+import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import { Share } from '../ui/share.tsx'
 import * as formats from '../words/formats.ts'
@@ -19,8 +18,7 @@ const READ_EVERY_MS = 60_000
 export function PoolPage({ address }: { address: Address }) {
   const suite = useSuite()
   const { data, error, again } = useRead(`pool ${address}`, () => viewPool(suite, address), READ_EVERY_MS)
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
+  if (!data) return <Pending error={error} retry={again} />
   return <PoolScreen pool={data} changed={again} />
 }
 
@@ -28,9 +26,6 @@ function PoolScreen({ pool, changed }: { pool: PoolView; changed: () => void }) 
   const { say, locale } = useMoneyWords()
   const amount = (assets: bigint) => formats.amount(locale, assets, pool.asset)
   const capital = pool.kind === 'queue' ? pool.totalAssets : pool.layers.senior.assets + pool.layers.junior.assets
-  useEffect(() => {
-    document.title = `${pool.name} · Nexus`
-  }, [pool.name])
   const rows: [string, ReactNode][] = [
     ...(pool.kind === 'seasons'
       ? ([
@@ -62,7 +57,7 @@ function PoolScreen({ pool, changed }: { pool: PoolView; changed: () => void }) 
       <h2>{say('pool.mine')}</h2>
       <Mine pool={pool} changed={changed} />
       <p className="actions">
-        <Share title={document.title} />
+        <Share />
       </p>
     </article>
   )

@@ -115,7 +115,7 @@ export function Buy({ cover, proposed, changed }: BuyProps) {
         without={
           <>
             <p>{say('buy.send')}</p>
-            <Share title={document.title} url={linkFor(coverId, text, holder)} />
+            <Share url={linkFor(coverId, text, holder)} />
           </>
         }
       />

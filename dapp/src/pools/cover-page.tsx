@@ -1,13 +1,11 @@
 import type { PoolHolding } from '@nexus/cover/onchain/pools/read'
-import { useEffect } from 'react'
 import type { Address, Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { nextOf } from '../cover/next.ts'
 import { PartView, progressText } from '../cover/part.tsx'
 import { indexName, indexValue, triggerText } from '../index/phrases.ts'
 import { triggerOf } from '../index/trigger.ts'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
+import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import { Share } from '../ui/share.tsx'
 import * as formats from '../words/formats.ts'
@@ -26,8 +24,7 @@ const ALL_BPS = 10_000
 export function PoolCoverPage({ id, query }: { id: Hex; query: string }) {
   const suite = useSuite()
   const { data, error, again } = useRead(`pool cover ${id}`, () => readMeasuredCover(suite, id), READ_EVERY_MS)
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
+  if (!data) return <Pending error={error} retry={again} />
   const given = new URLSearchParams(query)
   const proposed = { amount: given.get('amount') ?? '', holder: given.get('for') ?? '' }
   return <CoverView cover={data} proposed={proposed} changed={again} />
@@ -59,9 +56,6 @@ function CoverView({ cover, proposed, changed }: ViewProps) {
   const { say, locale } = words
   const { coverId, pool, terms, formula, feed, reading, status, reportingDeadline } = cover
   const [title, lead] = headline(words, cover)
-  useEffect(() => {
-    document.title = `${title} ${lead} · Nexus`
-  }, [title, lead])
   const part = { terms: { ...terms, reportingDeadline }, formula, reading }
   const next = nextOf({ status: status === 'open' ? 'active' : status, now: pool.now, parts: [part] })
   const isSold = isOnSale(cover)

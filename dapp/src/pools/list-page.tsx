@@ -1,4 +1,3 @@
-import { useEffect } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { Loading } from '../ui/loading.tsx'
 import { Problem } from '../ui/problem.tsx'
@@ -17,9 +16,6 @@ export function PoolsPage() {
   const suite = useSuite()
   const { data, error, again } = useRead('pools', () => listPools(suite), READ_EVERY_MS)
   const title = say('pools.title')
-  useEffect(() => {
-    document.title = `${title} · Nexus`
-  }, [title])
   const earlier = Object.entries(suite.manifest.pools)
   return (
     <>

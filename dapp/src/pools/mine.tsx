@@ -2,8 +2,7 @@ import { type OfferPool, type PoolHolding, poolHoldings } from '@nexus/cover/onc
 import { type ReactNode, useState } from 'react'
 import type { Address, Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
+import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import { ChooseAccount } from '../wallet/choose-account.tsx'
 import { sentBefore } from '../wallet/sent.ts'
@@ -33,8 +32,7 @@ function Holdings({ pool, ids, account, changed, children }: MineProps & { accou
   const suite = useSuite()
   const key = `holdings ${ids.join()} ${account}`
   const { data, error, again } = useRead(key, () => poolHoldings(suite, account, ids), READ_EVERY_MS)
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
+  if (!data) return <Pending error={error} retry={again} />
   const moved = () => {
     again()
     changed()

@@ -1,12 +1,11 @@
 import { capitalIdsOf, type OfferPool } from '@nexus/cover/onchain/pools/read'
 import { payoutOf } from '@nexus/cover/onchain/pools/shares'
-import { type ReactNode, useEffect } from 'react'
+import type { ReactNode } from 'react'
 import type { Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { Flow } from '../pictures/flow.tsx'
 import { Amounts } from '../ui/amounts.tsx'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
+import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import { Share } from '../ui/share.tsx'
 import * as formats from '../words/formats.ts'
@@ -25,8 +24,7 @@ const READ_EVERY_MS = 60_000
 export function OfferPoolPage({ id }: { id: Hex }) {
   const suite = useSuite()
   const { data, error, again } = useRead(`pool ${id}`, () => readPoolWithCovers(suite, id), READ_EVERY_MS)
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
+  if (!data) return <Pending error={error} retry={again} />
   return <PoolView {...data} changed={again} />
 }
 
@@ -40,9 +38,6 @@ function PoolView({ pool, covers, changed }: PoolWithCovers & { changed: () => v
   const { asset, startsAt, endsAt, manager, juniorAssets, seniorAssets, freeAssets } = pool
   const amount = (assets: bigint) => formats.amount(locale, assets, asset)
   const title = amount(capitalOf(pool))
-  useEffect(() => {
-    document.title = `${title} ${say('pool.in')} · Nexus`
-  }, [title, say])
   const name = config.names[manager.toLowerCase()]
   const paidOf = ({ soldAssets, payoutWad }: PoolCover) => payoutOf(soldAssets, payoutWad ?? 0n)
   const paid = covers.reduce((sum, cover) => sum + paidOf(cover), 0n)
@@ -93,7 +88,7 @@ function PoolView({ pool, covers, changed }: PoolWithCovers & { changed: () => v
         {({ id, units }) => <p>{say(id === junior ? 'mine.junior' : 'mine.senior', { amount: amount(units) })}</p>}
       </Mine>
       <p className="actions">
-        <Share title={document.title} />
+        <Share />
       </p>
     </article>
   )

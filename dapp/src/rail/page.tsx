@@ -1,11 +1,9 @@
 import type { ProposalView } from '@nexus/governance/rail/read'
-import { useEffect } from 'react'
 import { zeroAddress } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { summaryOf } from '../decision/summary.ts'
 import { Amounts } from '../ui/amounts.tsx'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
+import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import { Share } from '../ui/share.tsx'
 import * as formats from '../words/formats.ts'
@@ -19,8 +17,7 @@ const READ_EVERY_MS = 60_000
 export function RailPage({ id }: { id: string }) {
   const suite = useSuite()
   const { data, error, again } = useRead(`rail ${id}`, () => readRailState(suite, id), READ_EVERY_MS)
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
+  if (!data) return <Pending error={error} retry={again} />
   return <RailScreen state={data} changed={again} />
 }
 
@@ -28,9 +25,6 @@ function RailScreen({ state, changed }: { state: RailState; changed: () => void 
   const { say, locale } = useRailWords()
   const { rail, proposals, treasury, charters } = state
   const { settings, page, name } = rail
-  useEffect(() => {
-    document.title = `${name} · Nexus`
-  }, [name])
   const rows = [
     [say('rail.vote-takes'), formats.duration(locale, settings.votingPeriodSeconds)],
     [say('rail.then-waits'), formats.duration(locale, settings.timelockDelaySeconds)],

@@ -1,5 +1,5 @@
 import { readReceiptCode } from '@nexus/payments/fiat-bridge/receipt-code'
-import { type FormEvent, useEffect, useState } from 'react'
+import { type FormEvent, useState } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { useReceiptWords } from './words.ts'
 
@@ -9,9 +9,6 @@ export function EnterCode({ wrong = '' }: { wrong?: string }) {
   const { manifest } = useSuite()
   const [isWrong, setWrong] = useState(wrong !== '')
   const title = say('receipt.title')
-  useEffect(() => {
-    document.title = `${title} · Nexus`
-  }, [title])
 
   function show(event: FormEvent<HTMLFormElement>) {
     event.preventDefault()

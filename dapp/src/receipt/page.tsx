@@ -1,13 +1,13 @@
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
-import { useEffect } from 'react'
+import { Fragment } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { linkOf } from '../complaint/draft.ts'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
+import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
 import type { Words } from '../words/words.tsx'
 import { EnterCode } from './enter-code.tsx'
+import { pictureOf, sharePicture } from './picture.ts'
 import { moneyOf, type Receipt, rateOf, readReceipt } from './read.ts'
 import { payoutBehind } from './reason.ts'
 import { Why } from './why.tsx'
@@ -20,10 +20,9 @@ export const ReceiptPage = ({ code }: { code: string }) => (code ? <OneReceipt c
 
 function OneReceipt({ code }: { code: string }) {
   const suite = useSuite()
-  const { data, error, again } = useRead(`receipt ${code}`, () => readReceipt(suite, code), READ_EVERY_MS)
-  if (error) return <Problem error={error} retry={again} />
-  if (data === undefined) return <Loading />
-  return data ? <ReceiptView receipt={data} /> : <EnterCode wrong={code} />
+  const { data, error, readAt, again } = useRead(`receipt ${code}`, () => readReceipt(suite, code), READ_EVERY_MS)
+  if (data === undefined) return <Pending error={error} retry={again} />
+  return data ? <ReceiptView receipt={data} readAt={readAt} /> : <EnterCode wrong={code} />
 }
 
 /** Where the payment stands, and what the person can do. */
@@ -44,7 +43,7 @@ function standing({ say, locale }: Words<ReceiptKey>, receipt: Receipt): { lead:
     : { lead: say('receipt.returned'), next: say('receipt.returned.next') }
 }
 
-function ReceiptView({ receipt }: { receipt: Receipt }) {
+function ReceiptView({ receipt, readAt }: { receipt: Receipt; readAt: number }) {
   const words = useReceiptWords()
   const { say, locale } = words
   const suite = useSuite()
@@ -54,15 +53,25 @@ function ReceiptView({ receipt }: { receipt: Receipt }) {
   const money = formats.money(locale, decimal, currency)
   const { lead, next } = standing(words, receipt)
   const rate = formats.number(locale, trimDecimal(rateOf(receipt, asset)))
-  useEffect(() => {
-    document.title = `${money} ${lead} · Nexus`
-  }, [money, lead])
   const complaint = linkOf({
     cover: reason.data ? `${reason.data.policyId}` : '',
     reason: 'not-arrived',
     amount: trimDecimal(unscaleDecimal(order.assets, asset.decimals)),
     payout: reason.data?.tx ?? null,
   })
+  const rows = [
+    ...(from ? [[say('receipt.from'), from] as const] : []),
+    [say('receipt.by'), provider.startsWith('0x') ? formats.short(provider) : provider],
+    [say('receipt.for'), formats.amount(locale, order.assets, asset)],
+    [say('receipt.rate'), say('receipt.rate.value', { symbol: asset.symbol, rate, currency })],
+    [say('receipt.code'), code],
+  ] as const
+  async function share(): Promise<void> {
+    const note = say('receipt.as-of', { time: formats.moment(locale, readAt / 1000) })
+    await sharePicture(
+      await pictureOf({ amount: money, lead, rows, note, url: window.location.href }, `nexus-${code}.png`),
+    )
+  }
   return (
     <article className="payout receipt">
       <h1>
@@ -76,36 +85,25 @@ function ReceiptView({ receipt }: { receipt: Receipt }) {
       )}
       <Why reason={reason} />
       <dl>
-        {from && (
-          <>
-            <dt>{say('receipt.from')}</dt>
+        {rows.map(([name, value]) => (
+          <Fragment key={name}>
+            <dt>{name}</dt>
             <dd>
-              <bdi>{from}</bdi>
+              <bdi>{value}</bdi>
             </dd>
-          </>
-        )}
-        <dt>{say('receipt.by')}</dt>
-        <dd>
-          <bdi>{provider.startsWith('0x') ? formats.short(provider) : provider}</bdi>
-        </dd>
-        <dt>{say('receipt.for')}</dt>
-        <dd>{formats.amount(locale, order.assets, asset)}</dd>
-        <dt>{say('receipt.rate')}</dt>
-        <dd>
-          <bdi dir="ltr">{say('receipt.rate.value', { symbol: asset.symbol, rate, currency })}</bdi>
-        </dd>
-        <dt>{say('receipt.code')}</dt>
-        <dd>
-          <code>{code}</code>
-        </dd>
+          </Fragment>
+        ))}
       </dl>
-      {(state === 'paid' || (state === 'sent' && isLate)) && (
-        <div className="actions">
+      <div className="actions">
+        <button type="button" className="main" onClick={share}>
+          {say('receipt.share')}
+        </button>
+        {(state === 'paid' || (state === 'sent' && isLate)) && (
           <a className="button" href={complaint}>
             {say('complaint.not-received')}
           </a>
-        </div>
-      )}
+        )}
+      </div>
       <h2>{say('receipt.steps')}</h2>
       <ol className="steps">
         {steps.map(({ kind, tx, at }) => (

@@ -2,7 +2,7 @@ import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { attestationSchema } from '@nexus/funding/chain/gate'
-import { type FormEvent, useEffect, useRef } from 'react'
+import { type FormEvent, useRef } from 'react'
 import {
   type Address,
   concat,
@@ -70,9 +70,6 @@ export function OpenRoundPage() {
   const { say } = useRoundWords()
   const suite = useSuite()
   const form = useRef<HTMLFormElement>(null)
-  useEffect(() => {
-    document.title = `${say('new.title')} · Nexus`
-  }, [say])
 
   async function plan(account: Address): Promise<Call[]> {
     const { factory, attestations } = suite.manifest.funding ?? {}

@@ -2,13 +2,12 @@ import { withGifts } from '@nexus/funding/chain/estimate'
 import { forecast } from '@nexus/funding/chain/forecast'
 import { unitsOf } from '@nexus/funding/chain/ledger'
 import { dataText } from '@nexus/governance/published-text'
-import { useDeferredValue, useEffect, useMemo, useState } from 'react'
+import { useDeferredValue, useMemo, useState } from 'react'
 import { type Address, zeroAddress } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { assetsIn } from '../pool/amount.tsx'
 import { Amounts } from '../ui/amounts.tsx'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
+import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import { Share } from '../ui/share.tsx'
 import * as formats from '../words/formats.ts'
@@ -29,8 +28,7 @@ const READ_EVERY_MS = 60_000
 export function RoundPage({ address }: { address: Address }) {
   const suite = useSuite()
   const { data, error, again } = useRead(`round ${address}`, () => readRoundState(suite, address), READ_EVERY_MS)
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
+  if (!data) return <Pending error={error} retry={again} />
   return <RoundScreen state={data} changed={again} />
 }
 
@@ -53,9 +51,6 @@ function RoundScreen({ state, changed }: { state: RoundState; changed: () => voi
     return forecast(withGifts(round, account ?? zeroAddress, new Map(units)))
   }, [counted, token, account, round, said])
   const title = formats.amount(locale, poolAssets, asset)
-  useEffect(() => {
-    document.title = `${title} ${say('round.pool')} · Nexus`
-  }, [title, say])
   const name = dataText(terms.metadataURI)
   const isOpen = phase === 'contribution'
   return (

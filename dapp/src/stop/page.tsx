@@ -1,8 +1,6 @@
-import { useEffect } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { useRailWords } from '../rail/words.ts'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
+import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
 import { type Part, readStops } from './read.ts'
@@ -17,11 +15,7 @@ export function StopPage() {
   const suite = useSuite()
   const { data, error, again } = useRead('stops', () => readStops(suite), READ_EVERY_MS)
   const title = say('stop.title')
-  useEffect(() => {
-    document.title = `${title} · Nexus`
-  }, [title])
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
+  if (!data) return <Pending error={error} retry={again} />
   const { parts, past } = data
   const nameOf = (target: string) => parts.find(({ address }) => address === target)?.name
   return (

@@ -1,10 +1,9 @@
 import type { Figure } from '@nexus/payout/report/figures'
 import { makeReport, type Report } from '@nexus/payout/report/report'
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { AmountField } from '../pool/amount.tsx'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
+import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import { storage } from '../ui/storage.ts'
 import * as formats from '../words/formats.ts'
@@ -39,11 +38,7 @@ export function SupervisionPage() {
     READ_EVERY_MS,
   )
   const title = say('supervision.title')
-  useEffect(() => {
-    document.title = `${title} · Nexus`
-  }, [title])
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
+  if (!data) return <Pending error={error} retry={again} />
   const limit = (figure: Figure, value: string) => {
     const next = { ...limits, [keyOf(figure)]: value }
     setLimits(next)

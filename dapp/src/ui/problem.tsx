@@ -42,7 +42,7 @@ export function Problem({ error, says, retry }: ProblemProps) {
         ? 'problem.config'
         : 'problem.unreachable')
   return (
-    <section className="problem" role="alert">
+    <section className={key === 'problem.unreachable' ? 'problem unreachable' : 'problem'} role="alert">
       <h1>{say(foreseen ? 'problem.not-found' : 'problem.title')}</h1>
       <p>{say(key)}</p>
       {!foreseen && (

@@ -1,12 +1,12 @@
 import { useWords } from '../words/words.tsx'
 import { Copy } from './copy.tsx'
 
-/** The phone's own way to share, or the address to paste. `url`: else of this page. */
-export function Share({ title, url = window.location.href }: { title: string; url?: string }) {
+/** The phone's own way to share, or the address to paste. Without `title` and `url`: those of this page. */
+export function Share({ title, url = window.location.href }: { title?: string; url?: string }) {
   const { say } = useWords()
   if (!navigator.share) return <Copy text={url} label={say('share.copy')} />
   return (
-    <button type="button" onClick={() => navigator.share({ title, url }).catch(() => {})}>
+    <button type="button" onClick={() => navigator.share({ title: title ?? document.title, url }).catch(() => {})}>
       {say('share')}
     </button>
   )

@@ -9,6 +9,9 @@ export const ar: Messages = {
   share: 'مشاركة',
   'share.copy': 'نسخ الرابط',
   freshness: 'أحدث كتلة: {block}. وقت القراءة: {read}.',
+  offline: 'تعذر الوصول إلى البلوكشين. هذه هي الصفحة كما قُرئت في {time}.',
+  'summary.unchecked': 'هذا ما يقوله هذا الموقع. لم يتحقق متصفحك منه على البلوكشين بعد.',
+  'summary.false': 'ما عرضه هذا الموقع أولًا لا يطابق البلوكشين. ما يلي من البلوكشين.',
 
   'index.dry-spell': 'أمطار أكثر {days} يومًا جفافًا',
   'index.rain-sum-extreme': 'أمطار أكثر {days} يومًا مطرًا',

@@ -8,6 +8,9 @@ export const en = {
   share: 'Share',
   'share.copy': 'Copy link',
   freshness: 'Newest block: {block}. Read at {read}.',
+  offline: 'The blockchain cannot be reached. This is the page as it was read on {time}.',
+  'summary.unchecked': 'This website says so. Your browser has not checked it against the blockchain yet.',
+  'summary.false': 'What this website showed first does not match the blockchain. What follows is from the blockchain.',
 
   'index.dry-spell': 'Rain in the driest {days} days',
   'index.rain-sum-extreme': 'Rain in the wettest {days} days',

@@ -9,6 +9,10 @@ export const es: Messages = {
   share: 'Compartir',
   'share.copy': 'Copiar enlace',
   freshness: 'Último bloque: {block}. Leído: {read}.',
+  offline: 'No se puede conectar con la blockchain. Esta es la página tal como se leyó el {time}.',
+  'summary.unchecked': 'Lo dice este sitio. Su navegador aún no lo ha comprobado en la blockchain.',
+  'summary.false':
+    'Lo que este sitio mostró primero no coincide con la blockchain. Lo que sigue viene de la blockchain.',
 
   'index.dry-spell': 'Lluvia de los {days} días más secos',
   'index.rain-sum-extreme': 'Lluvia de los {days} días más lluviosos',

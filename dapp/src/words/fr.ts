@@ -9,6 +9,10 @@ export const fr: Messages = {
   share: 'Partager',
   'share.copy': 'Copier le lien',
   freshness: 'Dernier bloc : {block}. Lu le {read}.',
+  offline: 'La blockchain est injoignable. Voici la page telle qu’elle a été lue le {time}.',
+  'summary.unchecked': 'C’est ce que dit ce site. Votre navigateur ne l’a pas encore vérifié sur la blockchain.',
+  'summary.false':
+    'Ce que ce site a montré d’abord ne correspond pas à la blockchain. Ce qui suit vient de la blockchain.',
 
   'index.dry-spell': 'Pluie des {days} jours les plus secs',
   'index.rain-sum-extreme': 'Pluie des {days} jours les plus pluvieux',

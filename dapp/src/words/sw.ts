@@ -9,6 +9,10 @@ export const sw: Messages = {
   share: 'Shiriki',
   'share.copy': 'Nakili kiungo',
   freshness: 'Bloku ya mwisho: {block}. Imesomwa: {read}.',
+  offline: 'Blockchain haipatikani. Huu ni ukurasa kama ulivyosomwa tarehe {time}.',
+  'summary.unchecked': 'Tovuti hii inasema hivyo. Kivinjari chako bado hakijalinganisha na blockchain.',
+  'summary.false':
+    'Kilichoonyeshwa kwanza na tovuti hii hakilingani na blockchain. Kinachofuata kinatoka kwenye blockchain.',
 
   'index.dry-spell': 'Mvua ya siku {days} zenye ukame zaidi',
   'index.rain-sum-extreme': 'Mvua ya siku {days} zenye mvua nyingi zaidi',

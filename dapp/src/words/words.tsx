@@ -1,8 +1,10 @@
-import { createContext, type ReactNode, useContext, useEffect, useState } from 'react'
+import { createContext, type ReactNode, useContext, useEffect, useLayoutEffect, useState } from 'react'
 import { storage } from '../ui/storage.ts'
+import { fill, type Language, languages, localeOf, preferredLanguage, STORED_LANGUAGE, showIn } from './language.ts'
 import type { MessageKey, Messages, Say, Values } from './messages.ts'
 
-export type { MessageKey, Values }
+export type { Language, MessageKey, Values }
+export { fill, languages }
 
 const files = {
   en: () => import('./en.ts').then(({ en }) => en),
@@ -10,31 +12,7 @@ const files = {
   es: () => import('./es.ts').then(({ es }) => es),
   sw: () => import('./sw.ts').then(({ sw }) => sw),
   ar: () => import('./ar.ts').then(({ ar }) => ar),
-} satisfies Record<string, () => Promise<Messages>>
-export type Language = keyof typeof files
-
-export const languages: readonly { language: Language; name: string }[] = [
-  { language: 'en', name: 'English' },
-  { language: 'fr', name: 'Français' },
-  { language: 'es', name: 'Español' },
-  { language: 'sw', name: 'Kiswahili' },
-  { language: 'ar', name: 'العربية' },
-]
-const rightToLeft: readonly string[] = ['ar']
-
-const STORED = 'nexus.language'
-const isLanguage = (text: string | null | undefined): text is Language => text != null && Object.hasOwn(files, text)
-
-/** The reader's choice, else the first language of the browser that there is. */
-function preferred(): Language {
-  const chosen = storage.get(STORED)
-  const spoken = navigator.languages.map(tag => tag.split('-')[0])
-  return [chosen, ...spoken].find(isLanguage) ?? 'en'
-}
-
-/** Puts values into the `{places}` of a text. */
-export const fill = (text: string, values: Values = {}): string =>
-  text.replace(/\{(\w+)\}/g, (place, name) => `${values[name] ?? place}`)
+} satisfies Record<Language, () => Promise<Messages>>
 
 export interface Words<Key extends string = MessageKey> {
   language: Language
@@ -61,7 +39,7 @@ const Reload = () => (
 )
 
 export function WordsProvider({ children }: { children: ReactNode }) {
-  const [language, setLanguage] = useState(preferred)
+  const [language, setLanguage] = useState(preferredLanguage)
   const [loaded, setLoaded] = useState<{ language: Language; messages: Messages }>()
   const [isLost, setLost] = useState(false)
   useEffect(() => {
@@ -74,18 +52,18 @@ export function WordsProvider({ children }: { children: ReactNode }) {
       isCurrent = false
     }
   }, [language])
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (!loaded) return
-    document.documentElement.lang = loaded.language
-    document.documentElement.dir = rightToLeft.includes(loaded.language) ? 'rtl' : 'ltr'
+    showIn(loaded.language)
+    document.getElementById('shell')?.remove() // what index.html shows until there are words
   }, [loaded])
   if (!loaded) return isLost ? <Reload /> : null
   const { messages } = loaded
   const words: Words = {
     language: loaded.language,
-    locale: navigator.languages.find(tag => tag.split('-')[0] === loaded.language) ?? loaded.language,
+    locale: localeOf(loaded.language),
     choose(next) {
-      storage.set(STORED, next)
+      storage.set(STORED_LANGUAGE, next)
       setLanguage(next)
     },
     say: (key, values) => fill(messages[key], values),

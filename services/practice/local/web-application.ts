@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs'
 import { readdir, readFile } from 'node:fs/promises'
 import path from 'node:path'
 import { promisify } from 'node:util'
+import { gzipSync } from 'node:zlib'
 import type { Manifest } from '@nexus/chain/manifest'
 import { tryAgainError } from '@nexus/kit/errors'
 import type { Log } from '@nexus/runtime/log'
@@ -17,11 +18,13 @@ export interface WebConfig {
   names?: Readonly<Record<string, string>>
   subgraph?: string
   passkeys?: { contract: string; gasPayers: readonly string[] }
+  summaryKey?: string
 }
 
 const TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
+  '.json': 'application/json',
   '.css': 'text/css; charset=utf-8',
 }
 
@@ -64,6 +67,7 @@ export async function serveWebApplication(deps: WebApplicationDeps): Promise<{ u
   const names = (await readdir(folder, { recursive: true })).filter(name => TYPES[path.extname(name)])
   const files = new Map<string, Buffer>()
   for (const name of names) files.set(`/${name}`, await readFile(path.join(folder, name)))
+  const zipped = new Map<string, Buffer>()
   const server = createServer(deps.log, createMetrics('nexus_web_application'), {
     ...{ mostBodyBytes: 1_024, requestTimeoutMs: 10_000, mostConnections: 64 },
     readiness: () => ({ ready: true }),
@@ -74,14 +78,18 @@ export async function serveWebApplication(deps: WebApplicationDeps): Promise<{ u
     const name = pathname === '/' ? '/index.html' : pathname
     const file = files.get(name)
     if (!file) return reply.callNotFound()
+    const isZipped = /\bgzip\b/.test(`${request.headers['accept-encoding']}`)
+    if (isZipped && !zipped.has(name)) zipped.set(name, gzipSync(file))
     return reply
       .headers({
+        ...(isZipped && { 'content-encoding': 'gzip' }),
+        vary: 'accept-encoding',
         'cache-control': name.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache',
         'content-security-policy': "frame-ancestors 'none'", // the rest is in the page, for other servers too
         'x-content-type-options': 'nosniff',
       })
       .type(TYPES[path.extname(name)] ?? '')
-      .send(file)
+      .send(isZipped ? zipped.get(name) : file)
   })
   return { url: await listen(server, deps.listen), stop: async () => server.close() }
 }

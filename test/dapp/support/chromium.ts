@@ -18,7 +18,7 @@ export async function launchChromium(): Promise<Browser | null> {
   const browser = await chromium.launch({ executablePath: stdout.trim(), args })
   const newContext = browser.newContext.bind(browser)
   browser.newContext = async options => {
-    const context = await newContext(options)
+    const context = await newContext({ serviceWorkers: 'block', ...options }) // a worker's requests pass by `page.route`
     context.setDefaultTimeout(WITHIN_MS) // its own limit, 30 s, fails on a busy machine
     return context
   }

@@ -14,6 +14,7 @@ export interface RecordedRun {
   /** Address of the pages. */
   url: string
   rpcUrl: string
+  relayerUrl: string
   manifest: Manifest
   outcome: Outcome
   /** The operator's answers for packs: change it to make it lie. */
@@ -24,7 +25,7 @@ export interface RecordedRun {
 let built: Promise<string> | undefined
 
 /** The pages are the same for every chain: they are built once. */
-function builtPages(): Promise<string> {
+export function builtPages(): Promise<string> {
   if (built) return built
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-pages-'))
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
@@ -50,17 +51,19 @@ export async function startRecordedRun(): Promise<RecordedRun> {
   })
   await new Promise<void>(resolve => operator.listen(0, '127.0.0.1', resolve))
   const { port } = operator.address() as { port: number } // a TCP server's address is never a path
+  const relayerUrl = `http://127.0.0.1:${port}`
 
   const [chain, pages] = await Promise.all([spawnLocalChain({ journal }), builtPages()])
   const web = await serveWebApplication({
     log: createLog('web pages', 'silent'),
     folder: pages,
-    config: { rpcUrls: [chain.url], manifest, relayers: [`http://127.0.0.1:${port}`] },
+    config: { rpcUrls: [chain.url], manifest, relayers: [relayerUrl] },
     listen: { host: '127.0.0.1', port: 0 },
   })
   return {
     url: web.url.replace('127.0.0.1', 'localhost'),
     rpcUrl: chain.url,
+    relayerUrl,
     manifest,
     outcome: json('outcome.json') as Outcome,
     packs,

@@ -27,6 +27,8 @@ export const ar: ReceiptMessages = {
   'receipt.rate': 'سعر الصرف',
   'receipt.rate.value': '1 {symbol} = {rate} {currency}',
   'receipt.steps': 'ما حدث',
+  'receipt.share': 'مشاركة كصورة',
+  'receipt.as-of': 'الحالة في {time}. الصورة لا تثبت شيئًا: تحقق على هذا العنوان.',
   'receipt.step.opened': 'أمر البرنامج بالدفع ووضع المال جانبًا',
   'receipt.step.sent': 'أخذ مقدم الخدمة الأمر ليدفع لك',
   'receipt.step.reported': 'يقول مقدم الخدمة إنه دفع. ويتحقق آخرون من ذلك',

@@ -27,6 +27,8 @@ export const en = {
   'receipt.rate': 'Exchange rate',
   'receipt.rate.value': '1 {symbol} = {rate} {currency}',
   'receipt.steps': 'What happened',
+  'receipt.share': 'Share as a picture',
+  'receipt.as-of': 'As of {time}. A picture proves nothing: check it at this address.',
   'receipt.step.opened': 'The programme ordered the payment and set the money aside',
   'receipt.step.sent': 'The provider took the order, to pay you',
   'receipt.step.reported': 'The provider says that it paid. Others check this',

@@ -28,6 +28,8 @@ export const es: ReceiptMessages = {
   'receipt.rate': 'Tipo de cambio',
   'receipt.rate.value': '1 {symbol} = {rate} {currency}',
   'receipt.steps': 'Qué pasó',
+  'receipt.share': 'Compartir como imagen',
+  'receipt.as-of': 'Estado a {time}. Una imagen no prueba nada: compruébelo en esta dirección.',
   'receipt.step.opened': 'El programa ordenó el pago y apartó el dinero',
   'receipt.step.sent': 'El proveedor tomó la orden, para pagarle',
   'receipt.step.reported': 'El proveedor dice que pagó. Otros lo comprueban',

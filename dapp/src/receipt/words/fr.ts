@@ -28,6 +28,8 @@ export const fr: ReceiptMessages = {
   'receipt.rate': 'Taux de change',
   'receipt.rate.value': '1 {symbol} = {rate} {currency}',
   'receipt.steps': 'Ce qui s’est passé',
+  'receipt.share': 'Partager en image',
+  'receipt.as-of': 'État au {time}. Une image ne prouve rien : vérifiez à cette adresse.',
   'receipt.step.opened': 'Le programme a ordonné le paiement et mis l’argent de côté',
   'receipt.step.sent': 'Le prestataire a pris l’ordre, pour vous payer',
   'receipt.step.reported': 'Le prestataire dit qu’il a payé. D’autres le vérifient',

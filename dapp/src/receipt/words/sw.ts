@@ -27,6 +27,8 @@ export const sw: ReceiptMessages = {
   'receipt.rate': 'Kiwango cha kubadilisha',
   'receipt.rate.value': '1 {symbol} = {rate} {currency}',
   'receipt.steps': 'Kilichotokea',
+  'receipt.share': 'Shiriki kama picha',
+  'receipt.as-of': 'Hali ya {time}. Picha haithibitishi chochote: hakikisha kwenye anwani hii.',
   'receipt.step.opened': 'Programu iliagiza malipo na kuweka pesa kando',
   'receipt.step.sent': 'Mtoa huduma alichukua agizo, ili akulipe',
   'receipt.step.reported': 'Mtoa huduma anasema amelipa. Wengine wanakagua',

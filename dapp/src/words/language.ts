@@ -1,0 +1,33 @@
+import { storage } from '../ui/storage.ts'
+import type { Values } from './messages.ts'
+
+export const languages = [
+  { language: 'en', name: 'English' },
+  { language: 'fr', name: 'Français' },
+  { language: 'es', name: 'Español' },
+  { language: 'sw', name: 'Kiswahili' },
+  { language: 'ar', name: 'العربية' },
+] as const
+export type Language = (typeof languages)[number]['language']
+
+export const STORED_LANGUAGE = 'nexus.language'
+
+const isLanguage = (text: string | null | undefined): text is Language =>
+  languages.some(({ language }) => language === text)
+
+/** The reader's choice, else the first language of the browser that there is. */
+export const preferredLanguage = (): Language =>
+  [storage.get(STORED_LANGUAGE), ...navigator.languages.map(tag => tag.split('-')[0])].find(isLanguage) ?? 'en'
+
+/** For dates and numbers: the language as it is written where the reader lives. */
+export const localeOf = (language: Language): string =>
+  navigator.languages.find(tag => tag.split('-')[0] === language) ?? language
+
+export function showIn(language: Language): void {
+  document.documentElement.lang = language
+  document.documentElement.dir = language === 'ar' ? 'rtl' : 'ltr'
+}
+
+/** Puts values into the `{places}` of a text. */
+export const fill = (text: string, values: Values = {}): string =>
+  text.replace(/\{(\w+)\}/g, (place, name) => `${values[name] ?? place}`)

@@ -1,0 +1,88 @@
+/** Writes a signed summary of each payout beside the pages: `node dapp/summaries.ts FOLDER KEY`. See README.md. */
+import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject, sign } from 'node:crypto'
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
+import { settlementsIn } from '@nexus/cover/onchain/sold'
+import { inputError, NexusError } from '@nexus/kit/errors'
+import type { Hex } from 'viem'
+import { openSuite, type Suite } from './src/chain/open.ts'
+import { readConfig } from './src/config.ts'
+import { readSummary } from './src/summary/read.ts'
+import { type SummaryFile, signedText } from './src/summary/summary.ts'
+
+/** The web server never reads half a file. */
+function write(file: string, json: unknown, indent?: number): void {
+  writeFileSync(`${file}.new`, JSON.stringify(json, null, indent))
+  renameSync(`${file}.new`, file)
+}
+
+function keyIn(file: string, folder: string): KeyObject {
+  if (path.resolve(file).startsWith(`${path.resolve(folder)}${path.sep}`))
+    throw inputError('public-key-file', `${file} would be published with the pages: keep the key outside of ${folder}`)
+  if (!existsSync(file)) {
+    const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
+    writeFileSync(file, privateKey.export({ type: 'pkcs8', format: 'pem' }), { mode: 0o600 })
+  }
+  const key = createPrivateKey(readFileSync(file))
+  if (key.asymmetricKeyDetails?.namedCurve === 'prime256v1') return key
+  throw inputError('bad-key', `${file} is not a P-256 key: name a file that does not exist yet, and one is made`)
+}
+
+async function payoutsOn(suite: Suite): Promise<Set<Hex>> {
+  const { client, manifest, chain } = suite
+  const ofPools = manifest.contracts?.['CoverPools']
+    ? await client.getContractEvents({
+        ...coverPoolsOf(manifest),
+        eventName: 'ReadingCounted',
+        fromBlock: chain.firstBlock,
+      })
+    : []
+  return new Set([...(await settlementsIn(suite)), ...ofPools].map(({ transactionHash }) => transactionHash))
+}
+
+/** Leaves those that are there. @throws NexusError `public-key-file`, `bad-key`, `another-key` */
+export async function writeSummaries(folder: string, keyFile: string): Promise<{ written: number; unreadable: Hex[] }> {
+  const configFile = path.join(folder, 'nexus.json')
+  const config = JSON.parse(readFileSync(configFile, 'utf8'))
+  const key = keyIn(keyFile, folder)
+  const summaryKey = createPublicKey(key).export({ type: 'spki', format: 'der' }).toString('base64')
+  if (config.summaryKey === undefined) write(configFile, { ...config, summaryKey }, 2)
+  else if (config.summaryKey !== summaryKey)
+    throw inputError(
+      'another-key',
+      `${configFile} names another key: use that one, or delete "summaryKey" and the folder payouts`,
+    )
+
+  const suite = await openSuite(readConfig(config))
+  const done = { written: 0, unreadable: [] as Hex[] }
+  mkdirSync(path.join(folder, 'payouts'), { recursive: true })
+  for (const tx of await payoutsOn(suite)) {
+    const file = path.join(folder, 'payouts', `${tx}.json`)
+    if (existsSync(file)) continue
+    const summary = await readSummary(suite, tx).catch(error => {
+      if (!(error instanceof NexusError)) throw error
+      done.unreadable.push(tx) // anybody can publish terms that nobody can read: they must not stop the others
+      return null
+    })
+    if (!summary) continue
+    const text = Buffer.from(signedText(suite.manifest.genesis, tx, summary))
+    const signature = sign('sha256', text, { key, dsaEncoding: 'ieee-p1363' }).toString('base64')
+    write(file, { summary, signature } satisfies SummaryFile)
+    done.written++
+  }
+  return done
+}
+
+if (process.argv[1] === import.meta.filename) {
+  const [folder, keyFile] = process.argv.slice(2)
+  try {
+    if (!folder || !keyFile) throw inputError('usage', 'usage: node dapp/summaries.ts FOLDER KEY')
+    const { written, unreadable } = await writeSummaries(folder, keyFile)
+    console.log(`New summaries: ${written}`)
+    for (const tx of unreadable) console.error(`The payout ${tx} could not be read, and has no summary.`)
+  } catch (error) {
+    console.error(error instanceof Error ? error.message : error)
+    process.exitCode = 1
+  }
+}
