@@ -2,16 +2,59 @@
 import { accounts } from '@nexus/practice/local/accounts'
 import { suite } from '@nexus/practice/local/released/suite'
 import { localRpc } from '@nexus/practice/local/rpc'
-import type { BrowserContextOptions } from 'playwright-core'
+import type { Browser, BrowserContextOptions } from 'playwright-core'
 import { launchChromium } from '../test/dapp/support/chromium.ts'
-import { startRecordedRun } from '../test/dapp/support/recorded-run.ts'
+import { type RecordedRun, startRecordedRun } from '../test/dapp/support/recorded-run.ts'
+import { loadedBytes, noteWhenShown, publishSite, slowDown } from '../test/dapp/support/site.ts'
 
 const RUNS = 9
+const SLOW_RUNS = 3
 const phone: BrowserContextOptions = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true }
 
 const median = (times: number[]): string => {
   const middle = times.sort((a, b) => a - b)[Math.floor(times.length / 2)] ?? 0
   return `${(middle / 1_000).toFixed(1)} s`
+}
+
+const [SUMMARY, PAYOUT, FIRST_PAGE] = ['.summary h1', '.payout h1', '.hero h1']
+
+/** Each time with an empty cache. */
+async function onSlowPhone(browser: Browser, run: RecordedRun): Promise<[string, string][]> {
+  const site = await publishSite(run)
+  const visit = async (place: string, shown: string, complete: string) => {
+    const page = await browser.newPage({ locale: 'en-KE', ...phone })
+    await page.addInitScript(noteWhenShown([SUMMARY, PAYOUT, FIRST_PAGE]))
+    await slowDown(page)
+    await page.goto(`${site.url}/#${place}`)
+    await page.locator(complete).waitFor()
+    const times = await page.evaluate<Record<string, number>>('shownAt')
+    const [bytes, allBytes] = [await loadedBytes(page, shown), await loadedBytes(page)]
+    await page.close()
+    return { times, bytes, allBytes }
+  }
+  const payouts: Awaited<ReturnType<typeof visit>>[] = []
+  const firstPages: typeof payouts = []
+  for (let turn = 0; turn < SLOW_RUNS; turn++) {
+    const checked = '.payout:has(.chart) .checks ol:not(:has(.checking))'
+    payouts.push(await visit(`/payout/${run.outcome.policies[0]?.settleTx}`, PAYOUT, checked))
+    firstPages.push(await visit('/', FIRST_PAGE, '.columns:not(:has(.loading))'))
+  }
+  await site.stop()
+  const until = (visits: typeof payouts, selector: string) =>
+    median(visits.map(({ times }) => times[selector] ?? Number.NaN))
+  const kB = (bytes = Number.NaN) => `${Math.round(bytes / 1_000)} kB`
+  const [payout, first] = [payouts[0], firstPages[0]]
+  return [
+    [
+      'on a slow phone (400 kbit/s, 400 ms, a quarter of the processor): the headline of a payout, from its summary',
+      until(payouts, SUMMARY),
+    ],
+    [
+      'there, the payout from the chain',
+      `${until(payouts, PAYOUT)} and ${kB(payout?.bytes)}; ${kB(payout?.allBytes)} with its picture and checks`,
+    ],
+    ['there, the first page', `${until(firstPages, FIRST_PAGE)}; ${kB(first?.allBytes)} with its lists`],
+  ]
 }
 
 /** Empty where there is no Chromium. */
@@ -44,9 +87,11 @@ export async function pageRates(): Promise<[what: string, figure: string][]> {
       while ((await capital.textContent()) === before) await page.waitForTimeout(20)
       shown.push(performance.now() - began)
     }
+    await page.close()
     return [
       ['a payout opened from its link, until the page reacts', median(opened)],
       ['from a new block to its effect on an open page', median(shown)],
+      ...(await onSlowPhone(browser, run)),
     ]
   } finally {
     await browser.close()

@@ -24,6 +24,14 @@ const missing: readonly [object, Record<string, unknown>][] = [
       },
     },
   ],
+  [
+    String.prototype,
+    {
+      isWellFormed(this: string) {
+        return !/\p{Surrogate}/u.test(this)
+      },
+    },
+  ],
   [Map, { groupBy: groups }],
   [
     Object,

@@ -1,12 +1,6 @@
-import { pageTexts, usePageWords } from '../words/page-words.ts'
+import { textsIn, usePageWords } from '../words/page-words.ts'
 import type { AgentMessages } from './words/en.ts'
 
-const load = pageTexts<keyof AgentMessages>({
-  en: () => import('./words/en.ts').then(({ en }) => en),
-  fr: () => import('./words/fr.ts').then(({ fr }) => fr),
-  es: () => import('./words/es.ts').then(({ es }) => es),
-  sw: () => import('./words/sw.ts').then(({ sw }) => sw),
-  ar: () => import('./words/ar.ts').then(({ ar }) => ar),
-})
+const load = textsIn<keyof AgentMessages>(language => import(`./words/${language}.ts`))
 
 export const useAgentWords = () => usePageWords(load)

@@ -1,13 +1,7 @@
-import { pageTexts, usePageWords } from '../words/page-words.ts'
+import { textsIn, usePageWords } from '../words/page-words.ts'
 import type { PoolsMessages } from './words/en.ts'
 
-const load = pageTexts<keyof PoolsMessages>({
-  en: () => import('./words/en.ts').then(({ en }) => en),
-  fr: () => import('./words/fr.ts').then(({ fr }) => fr),
-  es: () => import('./words/es.ts').then(({ es }) => es),
-  sw: () => import('./words/sw.ts').then(({ sw }) => sw),
-  ar: () => import('./words/ar.ts').then(({ ar }) => ar),
-})
+const load = textsIn<keyof PoolsMessages>(language => import(`./words/${language}.ts`))
 
 /** Of pools that sell covers at fixed prices. */
 export const usePoolsWords = () => usePageWords(load)

@@ -1,6 +1,8 @@
 /** Runs inside index.html, long before the rest has come over a slow network: shows the headline of a payout from its signed summary. */
+
+import { fill } from '../words/fill.ts'
 import { percent } from '../words/formats.ts'
-import { fill, type Language, localeOf, preferredLanguage, showIn } from '../words/language.ts'
+import { type Language, localeOf, preferredLanguage, showIn } from '../words/language.ts'
 import { type headlineKeys, headlineOf, type Summary, type SummaryFile, signedText } from './summary.ts'
 
 /** From the files of texts, by `dapp/scripts.ts`. */

@@ -1,5 +1,4 @@
 import { storage } from '../ui/storage.ts'
-import type { Values } from './messages.ts'
 
 export const languages = [
   { language: 'en', name: 'English' },
@@ -27,7 +26,3 @@ export function showIn(language: Language): void {
   document.documentElement.lang = language
   document.documentElement.dir = language === 'ar' ? 'rtl' : 'ltr'
 }
-
-/** Puts values into the `{places}` of a text. */
-export const fill = (text: string, values: Values = {}): string =>
-  text.replace(/\{(\w+)\}/g, (place, name) => `${values[name] ?? place}`)

@@ -1,5 +1,5 @@
 import { use } from 'react'
-import { fill, type Language, type MessageKey, useWords, type Words } from './words.tsx'
+import { fill, type Language, languages, type MessageKey, useWords, type Words } from './words.tsx'
 
 type Texts<Key extends string> = Readonly<Record<Key, string>>
 type Load<Key extends string> = (language: Language) => Promise<Texts<Key>>
@@ -12,6 +12,14 @@ export function pageTexts<Key extends string>(files: Record<Language, () => Prom
     loaded.set(language, known)
     return known
   }
+}
+
+/** The same for a folder with a file for each language, which exports its texts under the name of that language. */
+export function textsIn<Key extends string>(
+  file: (language: Language) => Promise<Record<Language, Texts<Key>>>,
+): Load<Key> {
+  const loaders = languages.map(({ language }) => [language, async () => (await file(language))[language]])
+  return pageTexts(Object.fromEntries(loaders))
 }
 
 /** Words with the texts that only one page needs: they are loaded with that page. `say` knows the shared texts too. */

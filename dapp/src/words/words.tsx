@@ -1,6 +1,7 @@
 import { createContext, type ReactNode, useContext, useEffect, useLayoutEffect, useState } from 'react'
 import { storage } from '../ui/storage.ts'
-import { fill, type Language, languages, localeOf, preferredLanguage, STORED_LANGUAGE, showIn } from './language.ts'
+import { fill } from './fill.ts'
+import { type Language, languages, localeOf, preferredLanguage, STORED_LANGUAGE, showIn } from './language.ts'
 import type { MessageKey, Messages, Say, Values } from './messages.ts'
 
 export type { Language, MessageKey, Values }

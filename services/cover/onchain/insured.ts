@@ -3,12 +3,10 @@ import { isAddressEqual } from 'viem'
 import type { Asset } from './asset.ts'
 import { assetAt } from './asset.ts'
 import { quorumOfBonds } from './bonds.ts'
-import { coverPoolsOf } from './pools/read.ts'
+import { coverAt, coverIdsOf, openedPools, viewOfferPool } from './pools/read.ts'
 import { coverStatuses } from './pools/settle.ts'
 import { payoutOf } from './pools/shares.ts'
 import { type Readable, reading } from './reading.ts'
-
-const INDEX_MASK = 0xffffn
 
 export interface Resting {
   asset: Asset
@@ -45,20 +43,13 @@ const lockedAssets = ({ client, manifest }: Readable, asset: Asset): Promise<big
     }),
   )
 
-/** Of the covers that pools with fixed offers have sold. */
-async function openCoverAssets({ client, manifest }: Readable, asset: Asset): Promise<bigint[]> {
-  if (!manifest.contracts?.['CoverPools']) return []
-  const pools = coverPoolsOf(manifest)
-  const fromBlock = BigInt(manifest.deployedAtBlock)
-  const sales = await client.getContractEvents({ ...pools, eventName: 'CoverBought', fromBlock, strict: true })
-  return Promise.all(
-    [...new Set(sales.map(({ args }) => args.coverId))].map(async coverId => {
-      const [cover, pool] = await Promise.all([
-        client.readContract({ ...pools, functionName: 'coverOf', args: [coverId] }),
-        client.readContract({ ...pools, functionName: 'poolOf', args: [coverId & ~INDEX_MASK] }),
-      ])
-      const isOpen = coverStatuses[cover.status] === 'open' && isAddressEqual(pool.asset, asset.address)
-      return isOpen ? cover.soldAssets - payoutOf(cover.soldAssets, cover.payoutWad) : 0n
-    }),
-  )
+/** Of the covers that pools with fixed offers have sold. It goes by offers, as there can be far more purchases. */
+async function openCoverAssets(network: Readable, asset: Asset): Promise<bigint[]> {
+  const opened = await openedPools(network, [asset.address])
+  const pools = await Promise.all(opened.map(poolId => viewOfferPool(network, poolId)))
+  const funded = pools.filter(({ juniorAssets, seniorAssets }) => juniorAssets + seniorAssets > 0n)
+  const covers = await Promise.all(funded.flatMap(coverIdsOf).map(coverId => coverAt(network, coverId)))
+  return covers
+    .filter(({ status }) => coverStatuses[status] === 'open')
+    .map(({ soldAssets, payoutWad }) => soldAssets - payoutOf(soldAssets, payoutWad))
 }

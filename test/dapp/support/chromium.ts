@@ -1,5 +1,7 @@
-import { spawnSync } from 'node:child_process'
-import { type Browser, chromium } from 'playwright-core'
+import { spawn, spawnSync } from 'node:child_process'
+import { createInterface } from 'node:readline'
+import { freePorts } from '@nexus/runtime/ports'
+import { type Browser, chromium, type Page } from 'playwright-core'
 import { WITHIN_MS } from '../../support/process.ts'
 
 /** First the one without windows: a new page takes it a fifth of the work. */
@@ -23,4 +25,47 @@ export async function launchChromium(): Promise<Browser | null> {
     return context
   }
   return browser
+}
+
+/** Debian's own Python, which has its packages. */
+const PYTHON = '/usr/bin/python3'
+const ONE_WINDOW = `
+from PyQt6.QtCore import QUrl
+from PyQt6.QtWidgets import QApplication
+from PyQt6.QtWebEngineWidgets import QWebEngineView
+application = QApplication(['nexus-tests'])
+view = QWebEngineView()
+view.resize(360, 740)
+view.load(QUrl('about:blank'))
+view.show()
+application.exec()`
+
+/**
+ * The Chromium inside Qt WebEngine, which is version 102 in Debian 12. It has one page, and Playwright's locators do not work in it.
+ * Null where the Debian package python3-pyqt6.qtwebengine is not installed.
+ */
+export async function launchOldChromium(): Promise<{ page: Page; stop(): Promise<void> } | null> {
+  if (spawnSync(PYTHON, ['-c', 'import PyQt6.QtWebEngineWidgets'], { stdio: 'ignore' }).status !== 0) return null
+  const [port] = await freePorts(1)
+  const env = {
+    ...process.env,
+    QT_QPA_PLATFORM: 'offscreen',
+    QTWEBENGINE_REMOTE_DEBUGGING: `127.0.0.1:${port}`,
+    QTWEBENGINE_CHROMIUM_FLAGS: '--no-sandbox --disable-gpu',
+  }
+  const child = spawn(PYTHON, ['-c', ONE_WINDOW], { env, stdio: ['ignore', 'ignore', 'pipe'] })
+  process.once('exit', () => child.kill())
+  for await (const line of createInterface(child.stderr)) if (line.startsWith('DevTools listening')) break
+  child.stderr.resume()
+  const browser = await chromium.connectOverCDP(`http://127.0.0.1:${port}`, { noDefaults: true, timeout: WITHIN_MS })
+  const [context] = browser.contexts()
+  if (!context) throw new Error('Qt WebEngine has no window')
+  context.setDefaultTimeout(WITHIN_MS)
+  return {
+    page: context.pages()[0] ?? (await context.waitForEvent('page')),
+    async stop() {
+      await browser.close()
+      child.kill()
+    },
+  }
 }

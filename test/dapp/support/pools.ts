@@ -1,6 +1,8 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import type { Manifest } from '@nexus/chain/manifest'
+import { readHistory } from '@nexus/cover/onchain/cover/read'
+import { settleCall } from '@nexus/cover/onchain/pools/settle'
 import { parseTerms, type Terms } from '@nexus/cover/terms/terms'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { type FeedSpec, feedIdOf } from '@nexus/kit/feed'
@@ -12,7 +14,7 @@ import { localRpc } from '@nexus/practice/local/rpc'
 import { type Cover, DAY, scenario, seconds } from '@nexus/practice/local/scenario'
 import { ownArtifact } from '@nexus/runtime/create2'
 import type { BrowserContext } from 'playwright-core'
-import { erc20Abi, type Hex, toHex, zeroAddress, zeroHash } from 'viem'
+import { encodeFunctionData, erc20Abi, type Hex, toHex, zeroAddress, zeroHash } from 'viem'
 import { anchorReport } from '../../services/cli/anchor-report.ts'
 import type { RecordedRun } from './recorded-run.ts'
 
@@ -60,6 +62,7 @@ export async function deployCoverPools({ rpcUrl, manifest: recorded }: RecordedR
      */
     async open(
       feed?: FeedSpec,
+      offerCount = 1,
     ): Promise<{ poolId: Hex; coverId: Hex; startsAt: number; window: { from: number; to: number } }> {
       const startsAt = (await clock.nowSeconds()) + DAY
       const from = seconds(day(startsAt + 31 * DAY))
@@ -70,7 +73,11 @@ export async function deployCoverPools({ rpcUrl, manifest: recorded }: RecordedR
       const price = { waitingSeconds: 7 * DAY, premiumPpm: 50_000, cancelFeeBps: 1_000, maxBps: 5_000 }
       const terms = {
         ...{ asset, manager: accounts.underwriter.address, isManagerSeller: false, startsAt },
-        ...{ seniorPerJunior: 4, juniorPremiumPercent: 300, offers: [{ productId, ...window, ...price }] },
+        ...{
+          seniorPerJunior: 4,
+          juniorPremiumPercent: 300,
+          offers: Array(offerCount).fill({ productId, ...window, ...price }),
+        },
       }
       await rpc.send(accounts.underwriter, { ...pools, functionName: 'open', args: [terms] })
       const id = await rpc.client.readContract({ ...pools, functionName: 'poolIdOf', args: [terms] })
@@ -91,6 +98,14 @@ export async function deployCoverPools({ rpcUrl, manifest: recorded }: RecordedR
         { feedId, aepRoot, value, ...window, sequence, eql: 3, flags: 0 },
         { signing: leastQuorum(accounts.operators.length) },
       )
+    },
+
+    /** Counts the evidence of a time for covers, in one transaction. */
+    async settle(coverIds: readonly bigint[], window: { from: number; to: number }): Promise<Hex> {
+      const { feedId } = scenario(loadCatalogue()).covers.hualien
+      const packs = await readHistory({ client: rpc.client, manifest }, { feedId, ...window })
+      const calls = coverIds.map(id => encodeFunctionData(settleCall(address, id, packs)))
+      return rpc.send(accounts.keeper, { ...pools, functionName: 'multicall', args: [calls] })
     },
 
     /** Gives browsers a `nexus.json` with the pools in it. */

@@ -1,0 +1,118 @@
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { accounts } from '@nexus/practice/local/accounts'
+import { DAY, USD } from '@nexus/practice/local/scenario'
+import { expect } from 'chai'
+import { encodeFunctionData, erc20Abi, getAddress, type Hex, maxUint256, toHex } from 'viem'
+import { atLeast } from '../../dapp/src/chain/newest.ts'
+import type { Suite } from '../../dapp/src/chain/open.ts'
+import { changeAnswers } from './support/endpoint.ts'
+import { market } from './support/market.ts'
+import { deployCoverPools } from './support/pools.ts'
+import { startRecordedRun } from './support/recorded-run.ts'
+import { startSession } from './support/session.ts'
+
+const isDeep = process.env['NEXUS_DEEP'] === '1'
+
+describe('lists of what happened last', () => {
+  const suite = { client: { getBlockNumber: async () => 200_000n } } as unknown as Suite
+  /** @returns the first blocks that were asked for, on a chain with one event in so many blocks */
+  async function askedWith(blocksApart: number): Promise<number[]> {
+    const asked: number[] = []
+    await atLeast(suite, { since: 1_000n, count: 5 }, async from => {
+      asked.push(Number(from))
+      return Array(Math.floor((200_000 - Number(from)) / blocksApart))
+    })
+    return asked
+  }
+
+  it('read back only until they have enough, and never before their first block', async () => {
+    expect(await askedWith(1)).to.deep.equal([199_900])
+    expect(await askedWith(100)).to.deep.equal([199_900, 198_400])
+    expect(await askedWith(100_000)).to.deep.equal([199_900, 198_400, 174_400, 1_000])
+  })
+})
+
+const OFFERS = 100
+const [buyer, depositor] = accounts.holders
+
+if (isDeep)
+  describe('the pages with 10,000 covers and 500 payouts', () => {
+    it('read no more from the chain than with 100 covers and 10 payouts', async function () {
+      const { browser } = await startSession(this)
+      const run = await startRecordedRun()
+      const pools = await deployCoverPools(run)
+      const { rpc, clock, address } = pools
+      const place = market(run)
+      for (const one of [buyer, depositor]) await place.mint(one.address, 1_000_000n * USD)
+      await rpc.send(buyer, {
+        address: place.asset,
+        abi: erc20Abi,
+        functionName: 'approve',
+        args: [address, maxUint256],
+      })
+      const passBlocks = () => rpc.client.request({ method: 'hardhat_mine', params: ['0x64'] } as never)
+      let holders = 0
+
+      /** A pool sells each of its offers to some people, and offers pay, ten in a transaction. */
+      async function season(each: number, paying: number): Promise<{ poolId: Hex; tx: Hex }> {
+        const { poolId, coverId, startsAt, window } = await pools.open(undefined, OFFERS)
+        const ids = Array.from({ length: OFFERS }, (_, n) => BigInt(coverId) + BigInt(n))
+        await pools.deposit(depositor, poolId, 100_000n * USD)
+        await clock.moveTo(startsAt)
+        for (let turn = 0; turn < each; turn++) {
+          const calls = ids.map(id => {
+            const holder = getAddress(toHex(0x10000 + holders++, { size: 20 }))
+            return encodeFunctionData({ abi: coverPoolsAbi, functionName: 'buy', args: [id, 10n * USD, holder] })
+          })
+          await rpc.send(buyer, { address, abi: coverPoolsAbi, functionName: 'multicall', args: [calls] })
+        }
+        await clock.moveTo(window.to)
+        await pools.measure(window, 640n, 1_000 + holders)
+        await clock.moveBy(30 * DAY)
+        let tx: Hex = '0x'
+        for (let first = 0; first < paying; first += 10) {
+          await passBlocks()
+          tx = await pools.settle(ids.slice(first, first + 10), window)
+        }
+        return { poolId, tx }
+      }
+
+      /** Of the chain's answers, until a page is complete. */
+      async function read(where: string, complete: string): Promise<{ bytes: number; maxEvents: number }> {
+        const context = await browser.newContext({ locale: 'en-KE' })
+        await pools.showIn(context)
+        const page = await context.newPage()
+        const seen = { bytes: 0, maxEvents: 0 }
+        await changeAnswers(page, run.rpcUrl, ({ method }, result) => {
+          seen.bytes += JSON.stringify(result).length
+          if (method === 'eth_getLogs') seen.maxEvents = Math.max(seen.maxEvents, (result as unknown[]).length)
+          return result
+        })
+        await page.goto(`${run.url}/#${where}`)
+        await page.locator(complete).first().waitFor()
+        await page.unrouteAll({ behavior: 'ignoreErrors' })
+        await context.close()
+        return seen
+      }
+      const measure = async ({ tx }: { tx: Hex }) => ({
+        first: await read('/', '.columns:not(:has(.loading))'),
+        payout: await read(`/payout/${tx}`, 'main:not(:has(.loading)) .payout'),
+      })
+
+      try {
+        const small = await season(1, 10)
+        const few = await measure(small)
+        let last = small
+        for (let pool = 0; pool < 5; pool++) last = await season(20, OFFERS)
+        const many = await measure(last)
+        const pool = await read(`/pool/${small.poolId}`, '[role=note]') // adds up all open covers
+        console.log(JSON.stringify({ few, many, pool }))
+        expect(holders).to.equal(10_100)
+        expect(many.first.bytes).to.be.below(few.first.bytes * 1.25)
+        expect(many.payout.bytes).to.be.below(few.payout.bytes * 1.25)
+        expect(pool.maxEvents, 'no page reads all purchases').to.be.below(100)
+      } finally {
+        await run.stop()
+      }
+    })
+  })

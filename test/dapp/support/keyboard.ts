@@ -1,0 +1,88 @@
+import { expect } from 'chai'
+import type { Page } from 'playwright-core'
+import { fill } from '../../../dapp/src/words/fill.ts'
+import { barriers, isTooWide } from './barriers.ts'
+
+const FOLDERS = [
+  'words',
+  'words/money',
+  'pools/words',
+  'receipt/words',
+  'complaint/words',
+  'round/words',
+  'operators/words',
+]
+/** No page has so many things to press. */
+const MAX_TABS = 100
+const TO_PRESS = 'a[href], button:enabled, summary'
+const TO_WRITE = 'input:not([type=radio]), textarea'
+
+/** Somebody who reads a page in one language, and has only a keyboard. Before each key that does something, axe looks at the page. */
+export async function readerOf(page: Page, language: string) {
+  const files = await Promise.all(FOLDERS.map(folder => import(`../../../dapp/src/${folder}/${language}.ts`)))
+
+  /** The longest part of a text that has no open place. Any other string stands for itself. */
+  function textOf(key: string): string {
+    const text: string = files.map(file => file[language][key]).find(Boolean) ?? key
+    const parts = fill(text, { wallet: 'Test Wallet' }).split(/\{\w+\}/)
+    return JSON.stringify(parts.sort((a, b) => b.length - a.length)[0]?.trim())
+  }
+  /** Runs in the page. A text that begins with `#/` is where a link leads. */
+  const isNamed = (key: string) =>
+    key.startsWith('#/')
+      ? `(one => one.getAttribute('href') === ${JSON.stringify(key)})`
+      : `(one => (one.labels?.[0] ?? one).textContent.includes(${textOf(key)}))`
+
+  /** Not by Playwright's own waiting, which the content policy of the pages stops in old browsers. */
+  async function until(condition: string, what: string): Promise<void> {
+    const problem = await page.evaluate<string | null>(`new Promise(resolve => {
+      const look = () => {
+        const problem = document.querySelector('.problem, .sending > p[role=alert]')
+        if (${condition}) resolve(null)
+        else if (problem) resolve(problem.textContent)
+        else setTimeout(look, 100)
+      }
+      look()
+    })`)
+    expect(problem, `while waiting for ${what}`).to.equal(null)
+  }
+  const isUsable = async (what: string) =>
+    expect({ isTooWide: await isTooWide(page), barriers: await barriers(page) }, what).to.deep.equal({
+      isTooWide: false,
+      barriers: [],
+    })
+
+  async function reach(key: string, controls: string): Promise<void> {
+    await until(`[...document.querySelectorAll('${controls}')].some(${isNamed(key)})`, key)
+    for (let tabs = 0; tabs < MAX_TABS; tabs++) {
+      if (
+        await page.evaluate(`document.activeElement.matches('${controls}') && ${isNamed(key)}(document.activeElement)`)
+      )
+        return
+      await page.keyboard.press('Tab')
+    }
+    expect.fail(`the keyboard does not reach ${key}`)
+  }
+
+  return {
+    async press(key: string): Promise<void> {
+      await reach(key, TO_PRESS)
+      await isUsable(`before ${key}`)
+      await page.keyboard.press('Enter')
+    },
+    async write(key: string, text: string): Promise<void> {
+      await reach(key, TO_WRITE)
+      await page.keyboard.type(text)
+    },
+    async reads(key: string): Promise<void> {
+      await until(`document.querySelector('main')?.innerText.includes(${textOf(key)})`, key)
+      await isUsable(`at ${key}`)
+    },
+    /** Waits for the checks of a page. @returns how each of them ended */
+    async verdicts(): Promise<string[]> {
+      await until(`document.querySelector('.checks li') && !document.querySelector('.checking')`, 'the checks')
+      return page.evaluate(`[...document.querySelectorAll('.checks ol > li')].map(one => one.className)`)
+    },
+  }
+}
+export type Reader = Awaited<ReturnType<typeof readerOf>>
