@@ -6,6 +6,9 @@ import { feature } from 'topojson-client'
 import { cities } from './cities.ts'
 import { TILE_DEGREES, tilesAround, UNITS_PER_DEGREE, WORLD } from './src/pictures/projection.ts'
 
+/** Shorter steps cannot be seen. */
+const MIN_STEP = 2.5
+
 type Polygon = GeoJSON.Polygon
 
 function landAt(scale: '110m' | '50m'): Polygon[] {
@@ -29,7 +32,8 @@ function pathOf(polygons: readonly Polygon[], projection: GeoProjection): string
     },
     lineTo(toX, toY) {
       const [dx, dy] = [Math.round(toX) - x, Math.round(toY) - y]
-      if (dx !== 0 || dy !== 0) path += ` ${dx} ${dy}`
+      if (Math.hypot(dx, dy) < MIN_STEP) return
+      path += ` ${dx} ${dy}`
       x += dx
       y += dy
     },

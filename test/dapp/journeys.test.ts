@@ -110,14 +110,14 @@ const reading = {
 
 const acting: Record<string, (visit: PreparedVisit) => Promise<void>> = {
   async 'a household opens the receipt of its message'({ reader, world }) {
-    await reader.press('receipt.link')
+    await reader.press('home.receipt')
     await reader.write('receipt.enter', `${world.code}\n`)
     await reader.reads('receipt.step.opened')
     await reader.reads('receipt.why.more')
   },
   async 'a treasurer puts money into a pool'({ reader, world, wallet }) {
     wallet.privateKey = depositor.privateKey
-    await reader.press('pool.give')
+    await reader.press('home.deposit')
     await reader.press(`#/pool/${world.taking.poolId}`)
     await reader.write('pool.amount', '500')
     await reader.press('send.with')
@@ -126,7 +126,7 @@ const acting: Record<string, (visit: PreparedVisit) => Promise<void>> = {
   },
   async 'a farmer buys a cover'({ reader, world, wallet }) {
     wallet.privateKey = farmer.privateKey
-    await reader.press('offers.title')
+    await reader.press('home.buy-cover')
     await reader.press(`#/cover/${world.selling.coverId}`)
     await reader.write('buy.sum', '1000')
     await reader.press('send.with')

@@ -1,18 +1,18 @@
 import { useSuite } from '../chain/suite.tsx'
-import { useMoneyWords } from '../words/money/texts.ts'
+import { useWords } from '../words/words.tsx'
 
 /** The ways in, for three kinds of readers. A link is left out where the deployment lacks its contracts. */
 export function Doors() {
-  const { say } = useMoneyWords()
+  const { say } = useWords()
   const { config, manifest } = useSuite()
   const { fiatOrders, governance, rails, funding } = manifest
   const doors = [
     [
       'home.households',
       [
-        ['#/offers', 'offers.title', true],
-        ['#/r/', 'receipt.link', fiatOrders],
-        ['#/claim', 'claim.title', true],
+        ['#/offers', 'home.buy-cover', true],
+        ['#/r/', 'home.receipt', fiatOrders],
+        ['#/claim', 'home.claim', true],
         ['#/me', 'me.link', config.passkeys],
       ],
     ],
@@ -27,7 +27,7 @@ export function Doors() {
     [
       'home.funders',
       [
-        ['#/pools', 'pool.give', true],
+        ['#/pools', 'home.deposit', true],
         ['#/rounds', 'home.rounds', funding],
       ],
     ],

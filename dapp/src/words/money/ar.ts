@@ -1,7 +1,6 @@
 import type { MoneyMessages } from './en.ts'
 
 export const ar: MoneyMessages = {
-  'me.link': 'حسابي',
   'send.with': 'المتابعة باستخدام {wallet}',
   'send.no-wallet': 'لا توجد محفظة في هذا المتصفح. افتح هذه الصفحة في متصفح تطبيق محفظة، أو أرسلها إلى شخص لديه محفظة.',
   'send.look': 'انظر إلى محفظتك: تطلب منك التأكيد.',
@@ -85,7 +84,6 @@ export const ar: MoneyMessages = {
   'claim.all-paid': 'أُرسل كل شيء من قبل.',
   'claim.done': 'وصل: {amount}. عدد الأسر: {households}.',
 
-  'receipt.link': 'انظر دفعة إلى هاتفك أو حسابك المصرفي',
   'beyond-bonds':
     'تعتمد تأمينات بقيمة {covers} على المشغلين الذين يقيسون، وهم يخسرون ضمانات قدرها {bonds} إذا وقّعوا نتيجة كاذبة. لذلك لا تحميك ضماناتهم وحدها: يجب أن يلاحظ أحدهم النتيجة الكاذبة ويعترض عليها في الوقت المناسب.',
   'pool.link': 'الصندوق «{pool}»',

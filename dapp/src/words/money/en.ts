@@ -1,5 +1,4 @@
 export const en = {
-  'me.link': 'My account',
   'send.with': 'Continue with {wallet}',
   'send.no-wallet':
     'This browser has no wallet. Open this page in the browser of a wallet app, or send it to somebody who has one.',
@@ -93,7 +92,6 @@ export const en = {
   'claim.all-paid': 'Everything was sent already.',
   'claim.done': 'Arrived: {amount}. Households: {households}.',
 
-  'receipt.link': 'See a payment to your phone or bank account',
   'beyond-bonds':
     'Covers of {covers} depend on the operators who measure, and these would lose bonds of {bonds} for a false result. So their bonds alone do not protect you: somebody must notice a false result and dispute it in time.',
   'pool.link': 'Pool “{pool}”',

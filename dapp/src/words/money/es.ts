@@ -1,7 +1,6 @@
 import type { MoneyMessages } from './en.ts'
 
 export const es: MoneyMessages = {
-  'me.link': 'Mi cuenta',
   'send.with': 'Continuar con {wallet}',
   'send.no-wallet':
     'Este navegador no tiene billetera. Abra esta página en el navegador de una aplicación de billetera, o envíela a alguien que tenga una.',
@@ -93,7 +92,6 @@ export const es: MoneyMessages = {
   'claim.all-paid': 'Ya se envió todo.',
   'claim.done': 'Llegó: {amount}. Hogares: {households}.',
 
-  'receipt.link': 'Ver un pago a su teléfono o cuenta bancaria',
   'beyond-bonds':
     'Seguros por {covers} dependen de los operadores que miden, y estos perderían fianzas de {bonds} por un resultado falso. Por eso sus fianzas solas no le protegen: alguien debe notar un resultado falso e impugnarlo a tiempo.',
   'pool.link': 'Fondo «{pool}»',

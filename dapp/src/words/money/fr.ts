@@ -1,7 +1,6 @@
 import type { MoneyMessages } from './en.ts'
 
 export const fr: MoneyMessages = {
-  'me.link': 'Mon compte',
   'send.with': 'Continuer avec {wallet}',
   'send.no-wallet':
     'Ce navigateur n’a pas de portefeuille. Ouvrez cette page dans le navigateur d’une application de portefeuille, ou envoyez-la à quelqu’un qui en a un.',
@@ -96,7 +95,6 @@ export const fr: MoneyMessages = {
   'claim.all-paid': 'Tout a déjà été envoyé.',
   'claim.done': 'Arrivé : {amount}. Ménages : {households}.',
 
-  'receipt.link': 'Voir un paiement sur votre téléphone ou compte bancaire',
   'beyond-bonds':
     'Des assurances de {covers} dépendent des opérateurs qui mesurent, et ceux-ci perdraient des cautions de {bonds} pour un résultat faux. Leurs cautions seules ne vous protègent donc pas : quelqu’un doit remarquer un résultat faux et le contester à temps.',
   'pool.link': 'Fonds « {pool} »',

@@ -1,7 +1,6 @@
 import type { MoneyMessages } from './en.ts'
 
 export const sw: MoneyMessages = {
-  'me.link': 'Akaunti yangu',
   'send.with': 'Endelea kwa {wallet}',
   'send.no-wallet':
     'Kivinjari hiki hakina pochi. Fungua ukurasa huu katika kivinjari cha programu ya pochi, au umtumie mtu aliye na pochi.',
@@ -94,7 +93,6 @@ export const sw: MoneyMessages = {
   'claim.all-paid': 'Kila kitu kimeshatumwa.',
   'claim.done': 'Zimefika: {amount}. Kaya: {households}.',
 
-  'receipt.link': 'Ona malipo kwa simu yako au akaunti ya benki',
   'beyond-bonds':
     'Bima za {covers} zinategemea waendeshaji wanaopima, nao wangepoteza dhamana za {bonds} kwa matokeo ya uongo. Kwa hiyo dhamana zao pekee hazikulindi: lazima mtu atambue matokeo ya uongo na ayapinge kwa wakati.',
   'pool.link': 'Mfuko “{pool}”',
