@@ -52,6 +52,8 @@ export const noteWhenShown = (selectors: readonly string[]): string => `
 
 /** The compressed bytes of the site's own files that had come when a selector of `noteWhenShown` matched; without one, until now. */
 export const loadedBytes = (page: Page, selector?: string): Promise<number> =>
-  page.evaluate(`performance.getEntries()
-    .filter(({ name, responseEnd }) => name.startsWith(location.origin) && responseEnd <= (shownAt[${JSON.stringify(selector)}] ?? Infinity))
-    .reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0)`)
+  page.evaluate(`{
+    const until = shownAt[${JSON.stringify(selector)}] ?? Infinity
+    const own = performance.getEntries().filter(({ name, responseEnd }) => name.startsWith(location.origin) && responseEnd <= until)
+    own.filter(({ transferSize }) => transferSize > 0).reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0) // not from the cache
+  }`)
