@@ -1,5 +1,6 @@
 import { type ComponentType, type LazyExoticComponent, lazy } from 'react'
 import type { Route } from './route.ts'
+import { loadPageTexts, preferredLanguage } from './words/language.ts'
 
 /** The fields of a route, without its screen. */
 type Props<Screen, One = Route> = One extends { screen: infer Screens }
@@ -11,11 +12,14 @@ type Props<Screen, One = Route> = One extends { screen: infer Screens }
 /** `load` fetches its files before it is shown. */
 type Page<P> = LazyExoticComponent<ComponentType<P>> & { load(): Promise<unknown> }
 
-const page = <P>(load: () => Promise<ComponentType<P>>): Page<P> =>
-  Object.assign(
-    lazy(async () => ({ default: await load() })),
-    { load },
-  )
+function page<P>(code: () => Promise<ComponentType<P>>): Page<P> {
+  async function load() {
+    const Page = await code()
+    await loadPageTexts(preferredLanguage())
+    return { default: Page }
+  }
+  return Object.assign(lazy(load), { load })
+}
 
 /** The page of each address. `route.ts` reads the addresses; a page gets what its address names as its properties. */
 export const pages: { readonly [Screen in Route['screen']]: Page<Props<Screen>> } = {

@@ -93,6 +93,7 @@ describe('the receipt of a payment to a phone', () => {
   it('is listed for staff, with names only from a file that stays in the browser', async () => {
     const asked: string[] = []
     page.on('request', request => asked.push(`${request.url()} ${request.postData()}`))
+    await page.goto('about:blank') // so that no other page has loaded texts for this one
     await page.goto(`${session.run.url}/#/payments`)
     await page.getByRole('heading', { name: 'Waiting for the provider' }).waitFor()
     const signed = await programme.sign('H-4')

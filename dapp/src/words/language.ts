@@ -26,3 +26,10 @@ export function showIn(language: Language): void {
   document.documentElement.lang = language
   document.documentElement.dir = language === 'ar' ? 'rtl' : 'ltr'
 }
+
+/** Of the texts of each page whose code has been loaded. */
+export const textLoaders = new Set<(language: Language) => Promise<unknown>>()
+
+/** Before a page or another language is shown: a part that waits for its texts later would take the page away while people use it. */
+export const loadPageTexts = (language: Language): Promise<unknown> =>
+  Promise.all([...textLoaders].map(load => load(language)))

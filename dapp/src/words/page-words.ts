@@ -1,17 +1,29 @@
 import { use } from 'react'
+import { textLoaders } from './language.ts'
 import { fill, type Language, languages, type MessageKey, useWords, type Words } from './words.tsx'
 
 type Texts<Key extends string> = Readonly<Record<Key, string>>
 type Load<Key extends string> = (language: Language) => Promise<Texts<Key>>
 
+/** `use` waits once even for a promise that is settled. */
+const ready = new WeakMap<Promise<unknown>, unknown>()
+
 /** Loads each language of a page's texts once. */
 export function pageTexts<Key extends string>(files: Record<Language, () => Promise<Texts<Key>>>): Load<Key> {
   const loaded = new Map<Language, Promise<Texts<Key>>>()
-  return language => {
-    const known = loaded.get(language) ?? files[language]()
-    loaded.set(language, known)
-    return known
+  const load: Load<Key> = language => {
+    const known = loaded.get(language)
+    if (known) return known
+    const loading = files[language]()
+    loaded.set(language, loading)
+    loading.then(
+      texts => ready.set(loading, texts),
+      () => {},
+    ) // who waits for them is told
+    return loading
   }
+  textLoaders.add(load)
+  return load
 }
 
 /** The same for a folder with a file for each language, which exports its texts under the name of that language. */
@@ -25,7 +37,8 @@ export function textsIn<Key extends string>(
 /** Words with the texts that only one page needs: they are loaded with that page. `say` knows the shared texts too. */
 export function usePageWords<Key extends string>(load: Load<Key>): Words<Key | MessageKey> {
   const words = useWords()
-  const texts = use(load(words.language))
+  const loading = load(words.language)
+  const texts = (ready.get(loading) as Texts<Key> | undefined) ?? use(loading) // what this promise gave
   const isOwn = (key: string): key is Key => Object.hasOwn(texts, key)
   return { ...words, say: (key, values) => (isOwn(key) ? fill(texts[key], values) : words.say(key, values)) }
 }

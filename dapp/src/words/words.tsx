@@ -1,7 +1,15 @@
 import { createContext, type ReactNode, useContext, useEffect, useLayoutEffect, useState } from 'react'
 import { storage } from '../ui/storage.ts'
 import { fill } from './fill.ts'
-import { type Language, languages, localeOf, preferredLanguage, STORED_LANGUAGE, showIn } from './language.ts'
+import {
+  type Language,
+  languages,
+  loadPageTexts,
+  localeOf,
+  preferredLanguage,
+  STORED_LANGUAGE,
+  showIn,
+} from './language.ts'
 import type { MessageKey, Messages, Say, Values } from './messages.ts'
 
 export type { Language, MessageKey, Values }
@@ -45,8 +53,8 @@ export function WordsProvider({ children }: { children: ReactNode }) {
   const [isLost, setLost] = useState(false)
   useEffect(() => {
     let isCurrent = true
-    files[language]().then(
-      messages => isCurrent && setLoaded({ language, messages }),
+    Promise.all([files[language](), loadPageTexts(language)]).then(
+      ([messages]) => isCurrent && setLoaded({ language, messages }),
       () => isCurrent && setLost(true),
     )
     return () => {
