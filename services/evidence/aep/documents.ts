@@ -163,7 +163,9 @@ let validators: Ajv2020 | undefined
 function validatorOf(kind: DocumentKind): ValidateFunction {
   if (validators === undefined) {
     // Formats stay annotations, as the standard has it: what depends on a time parses it itself.
-    validators = new Ajv2020({ strict: true, allowUnionTypes: true, validateFormats: false })
+    // A process compiles these once and uses them seldom, so compiling is what costs. `documents.test.ts` checks the schemas themselves.
+    const quickly = { validateSchema: false, meta: false, inlineRefs: false, code: { optimize: false } }
+    validators = new Ajv2020({ strict: true, allowUnionTypes: true, validateFormats: false, ...quickly })
     for (const name of SCHEMAS) validators.addSchema(JSON.parse(readFileSync(schemaUrl(name), 'utf8')))
   }
   const validate = validators.getSchema(`https://nexus.invalid/standards/${kind}.schema.json`)

@@ -1,14 +1,12 @@
 import { crc32 } from 'node:zlib'
 import { inputError, verificationError } from '@nexus/kit/errors'
-import { zipSync } from 'fflate'
-import { compareNames, equalBytes } from './bytes.ts'
+import { compareNames, concat, equalBytes } from './bytes.ts'
 import { clashOf, isName } from './names.ts'
 
 /** More than any pack of ours by far; less than what hurts a relayer that is sent one. */
 export const LIMITS = { files: 4096, fileBytes: 128 * 2 ** 20, totalBytes: 256 * 2 ** 20 } as const
 
-// Local time on purpose: a zip has no time zone, and fflate writes the parts of the local date.
-const FIXED_DATE = new Date(1980, 0, 1)
+const SIGNATURE = { local: 0x04034b50, central: 0x02014b50, end: 0x06054b50 } as const
 
 /** @throws NexusError `bad-name`, `name-clash`, `pack-too-large` */
 function checkFiles(files: ReadonlyMap<string, Uint8Array>): void {
@@ -29,16 +27,33 @@ const tooLarge = (what: string, actual: number, limit: number) =>
 
 /**
  * The one zip form of a pack: entries in order of name, stored, dated 1980-01-01 00:00, no extra fields, no comments, no
- * attributes. The same files give the same bytes in every time zone.
+ * attributes. The same files give the same bytes in every time zone. Libraries compute the checksum in JavaScript, which took 4 % of
+ * a relayer's processor time.
  */
 export function zipPack(files: ReadonlyMap<string, Uint8Array>): Uint8Array {
   checkFiles(files)
-  const entries = [...files].sort(([a], [b]) => compareNames(a, b))
-  // An object keeps this order because no name is an integer: names begin with a letter.
-  return zipSync(Object.fromEntries(entries), { level: 0, mtime: FIXED_DATE, os: 0, attrs: 0 })
+  const [bodies, directory]: [Uint8Array[], Uint8Array[]] = [[], []]
+  let offset = 0
+  for (const [name, bytes] of [...files].sort(([a], [b]) => compareNames(a, b))) {
+    const [path, size] = [encoder.encode(name), [bytes.length, 4] as const]
+    // version, no flags, stored, midnight; the date; the checksum, both sizes, the length of the name, no extra field
+    const entry = fields([20, 2], [0, 6], [0x21, 2], [crc32(bytes), 4], size, size, [path.length, 2], [0, 2])
+    const header = concat(fields([SIGNATURE.local, 4]), entry, path)
+    bodies.push(header, bytes)
+    directory.push(concat(fields([SIGNATURE.central, 4], [20, 2]), entry, fields([0, 10], [offset, 4]), path))
+    offset += header.length + bytes.length
+  }
+  const index = concat(...directory)
+  const count = [files.size, 2] as const
+  const end = fields([SIGNATURE.end, 4], [0, 4], count, count, [index.length, 4], [offset, 4], [0, 2])
+  return concat(...bodies, index, end)
 }
 
-const SIGNATURE = { local: 0x04034b50, central: 0x02014b50, end: 0x06054b50 } as const
+const encoder = new TextEncoder()
+
+/** Numbers with their widths in bytes, little-endian. A field of more than four bytes is zero. */
+const fields = (...all: readonly (readonly [value: number, width: number])[]): Uint8Array =>
+  Uint8Array.from(all.flatMap(([value, width]) => Array.from({ length: width }, (_, n) => (value >>> (8 * n)) & 0xff)))
 
 /** Reads fixed-width little-endian fields and never leaves the buffer. */
 class Reader {

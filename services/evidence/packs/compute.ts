@@ -16,7 +16,11 @@ export interface ComputeInput {
   feed: FeedSpec
   window: Window
   inputs: readonly NamedInput[]
+  /** Instead of `parseInputs`. */
+  parse?: ParseInputs | undefined
 }
+
+export type ParseInputs = typeof parseInputs
 
 export interface Computed {
   dataset: Dataset
@@ -35,13 +39,13 @@ export interface InputReading {
  * The index of a feed over a window, from raw bytes. Inputs are taken in the order of their names.
  * @throws NexusError `code-differs` (exit 3) if the code here is not the feed's; what the parser or the model refuses, with exit 2.
  */
-export async function computeIndex({ catalogue, feed, window, inputs }: ComputeInput): Promise<Computed> {
+export async function computeIndex({ catalogue, feed, window, inputs, parse }: ComputeInput): Promise<Computed> {
   const model = catalogue.model(feed.model, feed.modelVersion)
   const source = catalogue.source(feed.source.adapter, feed.source.codeHash)
   sameCode(`model ${model.id} ${model.version}`, feed.modelCodeHash, model.codeHash)
   sameCode(`source ${source.adapter}`, feed.source.codeHash, source.codeHash)
   const { options } = feed.source
-  const computed = await runCode({ source, options, model, params: feed.params, window, inputs })
+  const computed = await runCode({ source, options, model, params: feed.params, window, inputs, parse })
   const { decimals } = computed.result.index
   if (decimals !== feed.decimals)
     throw inputError(
@@ -59,12 +63,13 @@ interface RunInput {
   params: Params
   window: Window
   inputs: readonly NamedInput[]
+  parse?: ParseInputs | undefined
 }
 
 /** Runs one version of a parser and one of a model. What they refuse is an input error. */
-export async function runCode({ source, options, model, params, window, inputs }: RunInput): Promise<Computed> {
+export async function runCode({ source, options, model, params, window, inputs, parse }: RunInput): Promise<Computed> {
   const runner = await model.load()
-  const { dataset, read } = await parseInputs({ source, options, inputs })
+  const { dataset, read } = await (parse ?? parseInputs)({ source, options, inputs })
   const result = refusing({}, () => runner.run(dataset, params, window))
   return { dataset, result, read }
 }

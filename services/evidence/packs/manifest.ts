@@ -105,6 +105,9 @@ const validatorOf = (coerce: boolean): Ajv2020 => {
     allowUnionTypes: true,
     // A tenth of a second for each command; `catalogue.test.ts` checks the schemas instead.
     validateSchema: false,
+    // Compiling costs more than checking.
+    meta: false,
+    code: { optimize: false },
   })
   addFormats(ajv)
   return ajv

@@ -6,7 +6,7 @@ import type { Registry } from '@nexus/runtime/registry'
 import { codeOfFeed } from '../aep/catalogued.ts'
 import type { Claims, InputsDocument } from '../aep/documents.ts'
 import { eqlOf } from '../aep/eql.ts'
-import { openPack } from '../aep/pack.ts'
+import { readDocument } from '../aep/pack.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
 import { isProvisional } from '../packs/provisional.ts'
 import type { Compute, OwnReading, OwnReadings } from './own-reading.ts'
@@ -50,8 +50,8 @@ export async function evaluate(
   { report }: Pick<PackRecord, 'report'>,
   files: ReadonlyMap<string, Uint8Array>,
 ): Promise<Verdict> {
-  const { documents } = openPack(files)
-  const claims = documents['claims.json']
+  const claims = readDocument(files, 'claims.json')
+  const { inputs } = readDocument(files, 'inputs.json')
   const { feed } = claims
   const window: Window = { from: report.from, to: report.to }
 
@@ -63,15 +63,7 @@ export async function evaluate(
     const compared = await withRecordsOf(files, { own: obtained, compute: deps.compute, feed, window })
     return {
       ...compared,
-      ofSource: [
-        ...compared.doubts,
-        ...sourceDifferences(
-          deps.catalogue,
-          feed,
-          { ...claims, inputs: documents['inputs.json'].inputs },
-          compared.own,
-        ),
-      ],
+      ofSource: [...compared.doubts, ...sourceDifferences(deps.catalogue, feed, { ...claims, inputs }, compared.own)],
     }
   }
   let found: Awaited<ReturnType<typeof compareWithOwn>>

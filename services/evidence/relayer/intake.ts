@@ -7,7 +7,7 @@ import type { Log } from '@nexus/runtime/log'
 import type { Registry } from '@nexus/runtime/registry'
 import type { PackReport } from '../aep/build.ts'
 import type { Claims } from '../aep/documents.ts'
-import { openPack } from '../aep/pack.ts'
+import { readDocument } from '../aep/pack.ts'
 import { verifyPack } from '../aep/verify.ts'
 import { unzipPack } from '../aep/zip.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
@@ -39,12 +39,11 @@ export interface IntakeDeps {
 export async function receivePack(deps: IntakeDeps, zip: Uint8Array): Promise<PackRecord> {
   const { clock, log, state, store, mostPending } = deps
   const files = new Map([...unzipPack(zip)].filter(([name]) => !name.startsWith('signatures/')))
-  const report = requireSound(files)
-  const { aepRoot: aepId } = report
+  const { aepId, claims } = requireSound(files)
+  const report = reportOf(aepId, claims)
   const known = state.pack(aepId)
   if (known) return known
-  const { feed } = openPack(files).documents['claims.json']
-  requireOurs(deps, report, feed)
+  requireOurs(deps, report, claims.feed)
   await requireOver(deps, report)
   if (state.received().length >= mostPending && !dropDoubted(deps))
     throw tryAgainError('busy', `${mostPending} packs are waiting to be checked`, { mostPending })
@@ -75,13 +74,13 @@ function dropDoubted({ state, store, log }: IntakeDeps): boolean {
 }
 
 /** Form, hashes, claims and root. */
-function requireSound(files: ReadonlyMap<string, Uint8Array>): PackReport {
+function requireSound(files: ReadonlyMap<string, Uint8Array>): { aepId: Hex; claims: Claims } {
   const { aepId, ok, checks } = verifyPack(files)
   if (!ok || aepId === null)
     throw verificationError('bad-pack', 'the pack does not verify', {
       checks: checks.filter(check => !check.ok).slice(0, 5),
     })
-  return reportOf(aepId, openPack(files).documents['claims.json'])
+  return { aepId, claims: readDocument(files, 'claims.json') }
 }
 
 const reportOf = (aepRoot: Hex, claims: Claims): PackReport => ({

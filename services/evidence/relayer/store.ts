@@ -58,7 +58,7 @@ export function openPackStore(folder: string, minFreeBytes?: number): CheckedPac
     const stamp = stampOf(aepId)
     const zip = read(kept(aepId))
     if (!stamp || !zip) return undefined
-    if (whole.get(aepId) !== stamp && !hasRoot(zip, aepId)) return undefined
+    if (whole.get(aepId) !== stamp && !filesWithRoot(zip, aepId)) return undefined
     whole.set(aepId, stamp)
     return zip
   }
@@ -69,7 +69,7 @@ export function openPackStore(folder: string, minFreeBytes?: number): CheckedPac
     },
     files(aepId) {
       const bytes = read(arrived(aepId)) ?? read(kept(aepId))
-      return bytes && hasRoot(bytes, aepId) ? unzipPack(bytes) : undefined
+      return bytes && filesWithRoot(bytes, aepId)
     },
     discard(aepId) {
       rmSync(arrived(aepId), { force: true })
@@ -84,7 +84,9 @@ export function openPackStore(folder: string, minFreeBytes?: number): CheckedPac
       if (!bytes) throw new Error(`the bytes of pack ${aepId} are gone`)
       const files = new Map([...unzipPack(bytes)].filter(([name]) => !isSignature(name)))
       for (const receipt of receipts) files.set(receiptName(receipt.operator), receipt.bytes)
+      const wasWhole = !existsSync(arrived(aepId)) && whole.get(aepId) === stampOf(aepId)
       await writeFileDurably(kept(aepId), zipPack(files))
+      if (wasWhole) whole.set(aepId, stampOf(aepId) ?? '') // receipts are not under the root
       rmSync(arrived(aepId), { force: true })
     },
     zip: wholeZip,
@@ -95,10 +97,12 @@ export function openPackStore(folder: string, minFreeBytes?: number): CheckedPac
   }
 }
 
-function hasRoot(zip: Uint8Array, aepId: Hex): boolean {
+/** The files of a pack, if they have this root. */
+function filesWithRoot(zip: Uint8Array, aepId: Hex): Map<string, Uint8Array> | undefined {
   try {
-    return openPack(unzipPack(zip)).aepId === aepId
+    const files = unzipPack(zip)
+    return openPack(files).aepId === aepId ? files : undefined
   } catch {
-    return false
+    return undefined
   }
 }

@@ -89,9 +89,11 @@ export function openStore(file: string, migrations: readonly string[]): Store {
     },
   }
   const { user_version: done } = store.get<{ user_version: number }>('PRAGMA user_version') ?? { user_version: 0 }
-  migrations.slice(done).forEach((sql, index) => {
-    store.atomically(() => saying(() => db.exec(`${sql}; PRAGMA user_version = ${done + index + 1}`)))
-  })
+  if (done < migrations.length)
+    store.atomically(() => {
+      for (const sql of migrations.slice(done)) saying(() => db.exec(sql))
+      saying(() => db.exec(`PRAGMA user_version = ${migrations.length}`))
+    })
   return store
 }
 

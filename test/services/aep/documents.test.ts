@@ -1,7 +1,8 @@
-import { readFileSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { schemaError } from '@nexus/evidence/aep/documents'
 import { CRATE_NAME } from '@nexus/evidence/aep/rocrate'
 import { feedSpecSchema } from '@nexus/kit/feed'
+import { Ajv2020 } from 'ajv/dist/2020.js'
 import { expect } from 'chai'
 import { buildInput, receiptOf, samplePack, signedReceipt } from './fixtures.ts'
 
@@ -47,6 +48,13 @@ describe('the documents of a pack', () => {
       }
       expect(tried).to.be.greaterThan(4)
     })
+
+  it('schemas are valid JSON Schema', () => {
+    const files = globSync('standards/*.schema.json')
+    expect(files).to.have.length.above(8)
+    const ajv = new Ajv2020()
+    for (const file of files) expect(ajv.validateSchema(JSON.parse(readFileSync(file, 'utf8'))), file).to.equal(true)
+  })
 
   it('receipts follow their schema, and no longer with a field more or less', () => {
     const receipt = receiptOf(pack, signedReceipt(pack, 1).operator)

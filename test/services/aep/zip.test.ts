@@ -3,6 +3,7 @@ import { LIMITS, unzipPack, zipPack } from '@nexus/evidence/aep/zip'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { expect } from 'chai'
 import fc from 'fast-check'
+import { zipSync } from 'fflate'
 import { text } from './fixtures.ts'
 import { type RawEnd, type RawEntry, rawZip } from './raw-zip.ts'
 
@@ -133,6 +134,9 @@ describe('the zip form of a pack', () => {
           fc.pre(clashOf(files.map(([key]) => key)) === null)
           const zip = zipPack(new Map(files))
           expect(Buffer.from(zipPack(new Map(files.toReversed()))).equals(zip)).to.equal(true)
+          const sorted = Object.fromEntries(files.toSorted(([a], [b]) => (a < b ? -1 : 1)))
+          const other = zipSync(sorted, { level: 0, mtime: new Date(1980, 0, 1), os: 0, attrs: 0 })
+          expect(zip, 'as fflate writes it').to.deep.equal(other)
           expect(new Map(unzipPack(zip))).to.deep.equal(new Map(files))
         },
       ),
