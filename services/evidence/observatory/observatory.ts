@@ -2,18 +2,22 @@ import { type Chain, connectChain, requireChainId } from '@nexus/runtime/chain'
 import { type Clock, type Random, systemClock } from '@nexus/runtime/clock'
 import { createLifecycle, type Lifecycle } from '@nexus/runtime/lifecycle'
 import { createLog, errorFields, type Log } from '@nexus/runtime/log'
-import { idleMsOf } from '@nexus/runtime/looks'
+import { createLooks, idleMsOf, type Looks } from '@nexus/runtime/looks'
 import { startLoop } from '@nexus/runtime/loop'
 import { createMetrics } from '@nexus/runtime/metrics'
+import { watchChain } from '@nexus/runtime/problems'
 import { createRegistry, type Registry } from '@nexus/runtime/registry'
 import { createServer, listen } from '@nexus/runtime/server'
 import { openStore } from '@nexus/runtime/sqlite'
 import { httpTransport, type Transport } from '@nexus/runtime/transport'
 import { loadCatalogue } from '../packs/catalogue.ts'
+import { computeIndex } from '../packs/compute.ts'
 import { fallbackOf } from '../packs/fetch.ts'
+import { parseOnce } from '../packs/parse-once.ts'
 import { stationReader } from '../stations/records/reader.ts'
 import { type ChainWork, createUptime, oneAtATime, otherChains } from './chains.ts'
 import type { Job, ObservatoryConfig } from './config.ts'
+import { createLines } from './lines.ts'
 import type { JobReport } from './outcome.ts'
 import { renderJobs } from './page.ts'
 import { createPause } from './pause.ts'
@@ -48,6 +52,7 @@ interface ChainParts {
   jobs: readonly Job[]
   deps: WorkDeps
   uptime: ReturnType<typeof createUptime>
+  looks: Looks
 }
 
 interface Parts {
@@ -78,6 +83,7 @@ function assemble(config: ObservatoryConfig, deps: ObservatoryDeps, onStep: Work
         log.warn({ relayer, ...errorFields(error) }, 'signed records of a relayer refused'),
     },
   })
+  const parse = parseOnce()
   const produce: WorkDeps['produce'] = ({ feed, window }, sequence, revises) =>
     produceAep({
       catalogue,
@@ -91,7 +97,7 @@ function assemble(config: ObservatoryConfig, deps: ObservatoryDeps, onStep: Work
       clock: { nowSeconds: () => Math.floor(clock.nowMs() / 1000) },
       readStations,
       obtain: deps.obtain,
-      compute: deps.compute,
+      compute: deps.compute ?? ((_, __, inputs) => computeIndex({ catalogue, feed, window, inputs, parse })),
     })
   const alone = oneAtATime()
   const shared = { clock, transport, produce, onStep }
@@ -114,6 +120,7 @@ function assemble(config: ObservatoryConfig, deps: ObservatoryDeps, onStep: Work
         : undefined
     return {
       ...{ chain, registry, uptime },
+      looks: createLooks(settings, clock),
       jobs: config.jobs.filter(job => job.chains?.includes(chainId) ?? true),
       deps: {
         ...shared,
@@ -144,10 +151,11 @@ async function pass({ registry, deps, jobs, uptime }: ChainParts): Promise<JobRe
   await registry.sync()
   uptime.saw(registry.head()?.timestamp ?? 0)
   const outcomes = new Map<Job, JobOutcome>()
+  const passDeps = { ...deps, inLine: createLines(deps.clock, deps.config.delivery.timeoutMs) }
   const series = Map.groupBy(jobs, job => job.feedId).values()
   await Promise.all(
     [...series].map(async ofOneFeed => {
-      for (const job of ofOneFeed) outcomes.set(job, await work(deps, job))
+      for (const job of ofOneFeed) outcomes.set(job, await work(passDeps, job))
     }),
   )
   return jobs.map(job => {
@@ -195,20 +203,25 @@ export async function startObservatory(
     deps.onStep?.(step, subject)
   })
   const { life, log, clock } = parts
-  const passedAtMs = new Map<ChainParts, number>()
   const last = new Map<ChainParts, JobReport[]>()
   const reports = () => parts.chains.flatMap(chain => last.get(chain) ?? [])
+  const watched = parts.chains.map(({ chain, looks, registry }) => ({
+    registry,
+    problemsOf: watchChain(chain, looks, clock),
+  }))
   try {
     const server = createServer(log, metrics, {
       tls: config.tls,
       mostBodyBytes: 1_024,
       requestTimeoutMs: 10_000,
       mostConnections: 64,
+      problems: () => watched.flatMap(({ problemsOf, registry }) => problemsOf(registry.missing())),
       readiness() {
-        const isFresh = (at: number) =>
-          clock.nowMs() - at < idleMsOf(config.chain) + 60_000 + 5 * config.delivery.retryMs
+        const isFresh = ({ looks }: ChainParts) =>
+          looks.lastAtMs() > 0 &&
+          clock.nowMs() - looks.lastAtMs() < idleMsOf(config.chain) + 60_000 + 5 * config.delivery.retryMs
         // a chain that is down holds up no other
-        return { ready: [...passedAtMs.values()].some(isFresh), jobs: config.jobs.length }
+        return { ready: parts.chains.some(isFresh), jobs: config.jobs.length }
       },
     })
     server.get('/jobs', async () => ({ jobs: reports() }))
@@ -225,11 +238,12 @@ export async function startObservatory(
           name,
           idleMs: Math.min(config.delivery.retryMs, config.chain.pollMs),
           async step() {
-            if (!isChecked) await requireChainId(chain.chain)
-            isChecked = true
-            const done = await pass(chain)
+            const done = await chain.looks.look(async () => {
+              if (!isChecked) await requireChainId(chain.chain)
+              isChecked = true
+              return pass(chain)
+            })
             last.set(chain, withChain(config, chain, done))
-            passedAtMs.set(chain, clock.nowMs())
             passedAt.set(clock.nowMs() / 1000)
             jobs.reset()
             for (const { outcome } of reports()) jobs.inc({ state: outcome.kind })

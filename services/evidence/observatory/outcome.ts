@@ -6,6 +6,7 @@ import type { Registry } from '@nexus/runtime/registry'
 import type { Transport } from '@nexus/runtime/transport'
 import type { OtherChains } from './chains.ts'
 import type { Job, ObservatoryConfig } from './config.ts'
+import type { InLine } from './lines.ts'
 import type { Produced } from './produce.ts'
 import type { Delivery, State } from './state.ts'
 
@@ -13,6 +14,8 @@ import type { Delivery, State } from './state.ts'
 export type ObservatoryStep = 'pack-stored' | 'pack-sealed' | 'pack-delivered' | 'job-anchored'
 
 export interface WorkDeps {
+  /** Left out, all packs are offered at once. */
+  inLine?: InLine
   clock: Clock
   log: Log
   state: State

@@ -7,7 +7,7 @@ import type { AnchorRecord } from '@nexus/runtime/registry'
 import type { Claims } from '../aep/documents.ts'
 import { writeFileDurably } from '../aep/durable.ts'
 import { SIGNED_SOURCE } from '../aep/eql.ts'
-import { openPack } from '../aep/pack.ts'
+import { readDocument } from '../aep/pack.ts'
 import { unzipPack } from '../aep/zip.ts'
 import { retryAfterMs } from '../packs/fetch.ts'
 import { isInReach } from '../relayer/sequences.ts'
@@ -71,8 +71,9 @@ async function newsOfSource(
     throw error
   })
   if (produced?.kind !== 'aep') return null
-  const { documents } = openPack(unzipPack(new Uint8Array(await readFile(zipFile(config, record.aepId)))))
-  const [claims, newClaims] = [documents['claims.json'], produced.pack.claims]
+  if (produced.pack.aepId === record.aepId) return null
+  const files = unzipPack(new Uint8Array(await readFile(zipFile(config, record.aepId))))
+  const [claims, newClaims] = [readDocument(files, 'claims.json'), produced.pack.claims]
   const [before, now] = [statementOf(claims), statementOf(newClaims)]
   if (before !== now) return `the source now says ${now}, the pack ${before}`
   return readingsOf(claims) === readingsOf(newClaims) ? null : 'operators know other signed readings than the pack has'

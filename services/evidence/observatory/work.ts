@@ -58,28 +58,28 @@ async function stands({ state, registry, log, onStep }: WorkDeps, job: Job, reco
 
 /** Offers a pack to every relayer that has not answered for good. */
 async function deliver(deps: WorkDeps, aepId: Hex): Promise<void> {
-  const { state, config } = deps
+  const { state, config, onStep, inLine = (_, work) => work() } = deps
   const pending = state.deliveries(aepId).filter(delivery => delivery.state === 'pending')
   if (pending.length === 0) return
-  const zip = new Uint8Array(await readFile(zipFile(config, aepId)))
-  await Promise.all(pending.map(({ relayer }) => deliverTo(deps, aepId, zip, relayer)))
+  let zip: Promise<Uint8Array> | undefined
+  async function deliverTo(relayer: string): Promise<boolean> {
+    zip ??= readFile(zipFile(config, aepId)).then(bytes => new Uint8Array(bytes))
+    const answer = await offer(deps, aepId, await zip, relayer)
+    if (typeof answer === 'string') return answer === 'not-this-pack'
+    state.setDelivery(aepId, answer)
+    onStep('pack-delivered', aepId)
+    return true
+  }
+  await Promise.all(pending.map(({ relayer }) => inLine(relayer, () => deliverTo(relayer))))
 }
 
-async function deliverTo(deps: WorkDeps, aepId: Hex, zip: Uint8Array, relayer: string): Promise<void> {
-  const { state, onStep } = deps
-  const delivery = await offer(deps, aepId, zip, relayer)
-  if (!delivery) return
-  state.setDelivery(aepId, delivery)
-  onStep('pack-delivered', aepId)
-}
-
-/** The relayer's final answer, or undefined if we should retry. */
+/** The relayer's final answer, or what it does not take now. */
 async function offer(
   { transport, config, log }: WorkDeps,
   aepId: Hex,
   zip: Uint8Array,
   relayer: string,
-): Promise<Delivery | undefined> {
+): Promise<Delivery | 'not-this-pack' | 'no-pack'> {
   try {
     const answer = await transport.request({
       method: 'POST',
@@ -101,10 +101,11 @@ async function offer(
       return { relayer, state: 'refused', detail: `${code}: ${message}`.slice(0, 500) }
     }
     log.info({ relayer, aepId, status: answer.status, code }, 'relayer did not take the pack, will offer again')
+    return code === 'busy' ? 'no-pack' : 'not-this-pack'
   } catch (error) {
     log.info({ relayer, aepId, ...errorFields(error) }, 'relayer not reached, will offer again')
+    return 'no-pack'
   }
-  return undefined
 }
 
 /** Answers that another attempt will not change. */

@@ -17,6 +17,10 @@ import { repairPacks } from './repair.ts'
 /** It changes when the relayer pays, and is read then too. */
 const BALANCE_EVERY_MS = 600_000
 const REPAIR_EVERY_MS = 3_600_000
+/** A repair reads every stored pack. After a start, the packs that wait for a signature come first. */
+const FIRST_REPAIR_MS = 10_000
+/** Between two passes while peers have more packs that were missed. */
+const CATCH_UP_MS = 1_000
 
 /** Starts what the relayer does by itself, until the lifecycle ends. */
 export function startLoops(parts: Parts): void {
@@ -48,7 +52,11 @@ export function startLoops(parts: Parts): void {
     return lacking > 0 ? Math.min(config.packs.pullMs, config.attestation.roundMs * 2) : undefined
   })
   let repairedUpTo = 0
+  let isStarting = true
   add('repair', REPAIR_EVERY_MS, async () => {
+    const wasStarting = isStarting
+    isStarting = false
+    if (wasStarting) return FIRST_REPAIR_MS
     const { keepDays } = config.packs
     const now = registry.head()?.timestamp
     const keepFrom = keepDays === undefined || now === undefined ? undefined : now - keepDays * 86_400
@@ -58,8 +66,8 @@ export function startLoops(parts: Parts): void {
   const { disputes } = config
   if (disputes) add('dispute', disputes.checkMs, createDisputes(disputeDeps(parts, disputes)))
   add('pull', config.packs.pullMs, async () => {
-    await pullPacks({ log, state, peers, receive: zip => tryReceivePack(intake, zip) })
-    return undefined
+    const isMore = await pullPacks({ clock, log, state, peers, receive: zip => tryReceivePack(intake, zip) })
+    return isMore ? Math.min(config.packs.pullMs, CATCH_UP_MS) : undefined
   })
 }
 
@@ -131,6 +139,7 @@ async function decideNext(parts: Parts): Promise<number | undefined> {
     next.pack,
   )
   done()
+  parts.verdicts.tell(next.pack.aepId)
   for (const name of ['anchor', 'chain'] as const) loops[name]?.wake()
   return 0
 }
@@ -159,6 +168,7 @@ function leaderOf(parts: Parts): ReturnType<typeof createLeader> {
       offered.set(key, clock.nowMs())
       peer
         .offerPack(zip)
+        .then(() => parts.loops.anchor?.wake())
         .catch(error => log.info({ peer: peer.operator, aepId, error: String(error) }, 'pack not taken by peer'))
     },
   }

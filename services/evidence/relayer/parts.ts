@@ -18,6 +18,7 @@ import { httpTransport, type Transport } from '@nexus/runtime/transport'
 import type { ReceiptSigner } from '../aep/receipt.ts'
 import { loadCatalogue } from '../packs/catalogue.ts'
 import { computeIndex } from '../packs/compute.ts'
+import { parseOnce } from '../packs/parse-once.ts'
 import { stationReader } from '../stations/records/reader.ts'
 import type { RelayerConfig } from './config.ts'
 import { contradictions } from './contradictions.ts'
@@ -33,6 +34,7 @@ import { makeReceipt } from './receipts.ts'
 import { openRecovery, requireFirst } from './recovery.ts'
 import { migrations, openState, type PackRecord, type StoredReceipt } from './state.ts'
 import { openPackStore } from './store.ts'
+import { createVerdicts } from './verdicts.ts'
 
 export type RelayerStep = 'pack-received' | 'anchor-gathered' | 'pack-complete' | DecideStep | SenderStep
 
@@ -108,7 +110,9 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
     mostPackBytes: config.packs.mostBytes,
   })
   const catalogue = loadCatalogue(config.packsDir)
-  const compute: Compute = deps.compute ?? ((feed, window, inputs) => computeIndex({ catalogue, feed, window, inputs }))
+  const parse = parseOnce()
+  const compute: Compute =
+    deps.compute ?? ((feed, window, inputs) => computeIndex({ catalogue, feed, window, inputs, parse }))
   const { fromBlock } = config.chain
   const heldRecords = openHeldRecords(path.join(config.storeDir, 'records'))
   const readStations = stationReader({
@@ -177,6 +181,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
       freshMs: config.packs.freshMs,
       checkedElsewhere: config.ownRelayers && ownReceipts({ ...checked, relayers: config.ownRelayers }),
     },
+    verdicts: createVerdicts(clock),
     looks: createLooks(config.chain, clock),
     ownReceipt(pack: PackRecord, configuration: Configuration): StoredReceipt {
       const known = state.receiptOf(pack.aepId, configuration.version, operator)

@@ -1,4 +1,5 @@
 import { standsStill } from '@nexus/runtime/chain'
+import { watchChain } from '@nexus/runtime/problems'
 import { createProbes, createServer, listen } from '@nexus/runtime/server'
 import { attest } from './attest.ts'
 import { receivePack } from './intake.ts'
@@ -23,6 +24,18 @@ function readiness({ identity, chain, registry, state, looks }: Parts) {
   }
 }
 
+function watchProblems({ identity, chain, registry, looks, peers }: Parts): () => string[] {
+  const ofChain = watchChain(chain, looks, identity.clock)
+  const isOutside = () => looks.isCurrent() && !registry.configuration()?.operators.includes(identity.operator)
+  return () => [
+    ...ofChain(registry.missing()),
+    ...(isOutside() ? ['the committee does not name this operator'] : []),
+    ...[...peers.values()]
+      .filter(peer => peer.isDown?.())
+      .map(({ operator, url }) => `operator ${operator} does not answer at ${url}`),
+  ]
+}
+
 /** Answers other operators, observatories and whoever reads packs, until the lifecycle ends. @returns the URL */
 export async function serve(parts: Parts): Promise<string> {
   const { config, identity, instruments, state, store, registry, intake, domain, ownReceipt } = parts
@@ -33,6 +46,7 @@ export async function serve(parts: Parts): Promise<string> {
     requestTimeoutMs: 30_000,
     mostConnections: 256,
     readiness: () => readiness(parts),
+    problems: watchProblems(parts),
   })
   addRoutes(server, {
     log,
@@ -47,6 +61,7 @@ export async function serve(parts: Parts): Promise<string> {
       const configuration = registry.configuration()
       return configuration?.operators.includes(operator) ? ownReceipt(pack, configuration) : undefined
     },
+    awaitVerdict: parts.verdicts.of,
     attest: request => attest({ clock, state, registry, domain, operator, privateKey }, request),
     onAttestation(outcome) {
       instruments.attestations.inc({ outcome: outcome.kind === 'signed' ? 'signed' : outcome.code })

@@ -28,6 +28,8 @@ export interface RelayerApi {
   contradictions(): WireContradiction[]
   /** Under the configuration in force; undefined while we are in none. */
   ownReceipt(pack: PackRecord): StoredReceipt | undefined
+  /** Resolves when a pack that is being checked has its verdict, or after a few seconds. */
+  awaitVerdict?(pack: PackRecord): Promise<void>
   attest(request: AttestationRequest): Promise<AttestationOutcome>
   onAttestation(outcome: AttestationOutcome): void
 }
@@ -135,6 +137,9 @@ export function addRoutes(server: FastifyInstance, api: RelayerApi): void {
 
   server.get<{ Params: { aepId: string } }>('/receipts/:aepId', async (request, reply) => {
     const aepId = requireAepId(request.params.aepId)
+    const asked = state.pack(aepId)
+    // The leader has checked the pack a moment before us. Without our receipt, it would wait for its next round.
+    if (asked?.state === 'received') await api.awaitVerdict?.(asked)
     const pack = state.pack(aepId)
     if (!pack) return reply.code(404).send(unknownPack(aepId))
     const receipt = pack.state === 'accepted' ? api.ownReceipt(pack) : undefined

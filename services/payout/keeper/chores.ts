@@ -23,6 +23,8 @@ export interface Chores {
   run(head: Head): Promise<number>
   /** How many covers are not closed. */
   activeCovers(): number
+  /** For how long the contracts would have paid the cover that waits longest; 0 if none waits. */
+  unpaidSeconds(): number
   /** When to look at covers again, in unix seconds, if no event comes before; Infinity if none will be due. */
   nextDueAt(nowSeconds: number): number
   missing(): readonly string[]
@@ -37,17 +39,28 @@ export interface ChoresDeps {
   log: Log
   /** To relayers. */
   transport: Transport
+  /** Whether the endpoint has lost events of the registry. */
+  lacksAnchors?(): boolean
 }
 
 /** Before what could not be settled is tried again. */
 const RETRY_SECONDS = 60
 
-export function createChores({ config, chain, store, calls, submit, log, transport }: ChoresDeps): Chores {
+export function createChores(deps: ChoresDeps): Chores {
+  const { config, chain, store, calls, submit, log, transport } = deps
   const { registry, fromBlock, covers: addresses, coverPools: pools, seasonPools = [], indexRounds = [] } = config.chain
   const packs = createPacks(chain, store, { registry, fromBlock, log })
   const covers = addresses && createCovers(chain, store, { ...addresses, registry, fromBlock, packs, log })
-  const poolCovers = pools && createPoolCovers(chain, store, { pools, registry, fromBlock, packs, log })
-  const settling = { chain, submit, waitingCalls: () => calls.inState('queued').length, registry }
+  const isDoubted = () => packs.missing().length > 0 || deps.lacksAnchors?.() === true
+  const poolCovers = pools && createPoolCovers(chain, store, { pools, registry, fromBlock, packs, isDoubted, log })
+  const unpaid = new Map<string, number>()
+  const settling = {
+    chain,
+    submit,
+    registry,
+    waitingCalls: () => calls.inState('queued').length,
+    onUnpaid: (contract: string, seconds: number) => void unpaid.set(contract, seconds),
+  }
   const atEachPass = [
     ...(addresses && covers ? [createCoverWork({ ...settling, ...addresses, covers })] : []),
     ...(pools && poolCovers ? [createPoolsWork({ ...settling, pools, covers: poolCovers })] : []),
@@ -79,6 +92,7 @@ export function createChores({ config, chain, store, calls, submit, log, transpo
       return queued
     },
     activeCovers: () => (covers?.active() ?? 0) + (poolCovers?.active() ?? 0),
+    unpaidSeconds: () => Math.max(0, ...unpaid.values()),
     nextDueAt(nowSeconds) {
       const times = [covers, poolCovers].flatMap(each => {
         const due = each?.due(nowSeconds, MAX_SIMULATED + 1).length ?? 0

@@ -17,6 +17,7 @@ import { openKey } from '@nexus/runtime/keystore'
 import { createLifecycle } from '@nexus/runtime/lifecycle'
 import { createLog, type Log } from '@nexus/runtime/log'
 import { type Loop, startLoop } from '@nexus/runtime/loop'
+import { watchChain } from '@nexus/runtime/problems'
 import { createRegistry, registryMigration } from '@nexus/runtime/registry'
 import { createRetries } from '@nexus/runtime/retries'
 import { createSender, type SenderStep } from '@nexus/runtime/sender'
@@ -87,7 +88,7 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
   const { clock = systemClock, random = Math.random } = deps
   const log = deps.log ?? createLog('keeper', config.logLevel)
   const { account } = await openKey(config.account)
-  const { metrics, steps, failures, policies, covers, headAt, balance } = createInstruments()
+  const { metrics, steps, failures, policies, covers, unpaid, headAt, balance } = createInstruments()
   const life = createLifecycle(log)
   try {
     const database = openStore(config.databaseFile, migrations)
@@ -120,6 +121,7 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       store: database,
       calls,
       submit: createSubmit(sender, retries),
+      lacksAnchors: () => registry.missing().length > 0,
       log,
     })
     const workDeps = {
@@ -155,11 +157,13 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       isMissing: () => missing().length > 0,
       onHead: seconds => headAt.set(seconds),
     })
+    const problemsOf = watchChain(chain, passes.looks, clock)
     const server = createServer(log, metrics, {
       tls: config.tls,
       mostBodyBytes: 1_024,
       requestTimeoutMs: 10_000,
       mostConnections: 64,
+      problems: () => problemsOf(missing()),
       readiness() {
         return {
           ready: passes.isCurrent() && !standsStill(chain),
@@ -167,6 +171,7 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
           block: Number(registry.head()?.number ?? 0n),
           policies: book.active().length,
           covers: chores.activeCovers(),
+          oldestUnpaidSeconds: chores.unpaidSeconds(),
           missing: missing(),
           endpoints: chain.endpoints?.status() ?? [],
         }
@@ -186,6 +191,7 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       if (head && (await chores.run(head)) > 0) send?.wake()
       policies.set(book.active().length)
       covers.set(chores.activeCovers())
+      unpaid.set(chores.unpaidSeconds())
       headAt.set(registry.head()?.timestamp ?? 0)
       await lookAtBalance()
     }

@@ -42,6 +42,7 @@ export function createPasses(deps: PassesDeps) {
   return {
     idleMs: () => looks.pauseMs(),
     isCurrent: looks.isCurrent,
+    looks,
     /** A transaction was sent or mined. */
     tellNews() {
       hasNews = true

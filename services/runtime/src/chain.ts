@@ -42,9 +42,12 @@ export function connectChain(config: ChainConfig, transport?: Transport, options
 const DEVELOPMENT_CHAINS = new Set([31_337, 1_337])
 const STILL_MS = 300_000
 
+export const maxStillMsOf = ({ maxStillMs, chainId }: ChainConfig): number =>
+  maxStillMs ?? (DEVELOPMENT_CHAINS.has(chainId) ? Number.POSITIVE_INFINITY : STILL_MS)
+
 /** Whether the head has not moved for longer than the configuration allows, at any endpoint that works. */
 export function standsStill({ endpoints, config }: Chain): boolean {
-  const most = config.maxStillMs ?? (DEVELOPMENT_CHAINS.has(config.chainId) ? Number.POSITIVE_INFINITY : STILL_MS)
+  const most = maxStillMsOf(config)
   const good = endpoints?.status().filter(({ state, block }) => state === 'good' && block !== null) ?? []
   return good.length > 0 && good.every(({ stillMs }) => stillMs > most)
 }

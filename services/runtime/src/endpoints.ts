@@ -46,8 +46,8 @@ export interface Endpoints {
   distrust(why: string): boolean
 }
 
-/** viem is told the host alone, so that no error of it can hold more. */
-function sender(url: string, timeoutMs: number): Endpoint['send'] {
+/** `fetch` refuses a URL with a user and a password: they go into a header. */
+export function withoutLogin(url: string): { target: URL; authorization: Record<string, string> } {
   const target = new URL(url)
   const { username, password } = target
   const authorization: Record<string, string> = username
@@ -55,6 +55,12 @@ function sender(url: string, timeoutMs: number): Endpoint['send'] {
     : {}
   target.username = ''
   target.password = ''
+  return { target, authorization }
+}
+
+/** viem is told the host alone, so that no error of it can hold more. */
+function sender(url: string, timeoutMs: number): Endpoint['send'] {
+  const { target, authorization } = withoutLogin(url)
   const fetchFn = (_: unknown, init?: RequestInit) =>
     fetch(target, { ...init, headers: { ...(init?.headers as Record<string, string>), ...authorization } })
   const { request } = http(target.origin, { timeout: timeoutMs, retryCount: 0, fetchFn })({})

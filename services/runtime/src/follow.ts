@@ -23,6 +23,11 @@ export interface Followed<L> {
    * @throws NexusError retryable, when the contracts cannot be read: nothing is known then
    */
   missing?(head: Head): Promise<readonly string[]>
+  /**
+   * For events that no contract state can confirm: whether the endpoint has lost other events. Then nothing that it gives is taken for
+   * complete, and those blocks are read again afterwards.
+   */
+  isDoubted?(): boolean
 }
 
 /** For the service's own database. */
@@ -112,6 +117,7 @@ export function createFollower<L>(
   let missing: readonly string[] = []
   /** Up to here, contract state has agreed with the events in this process. */
   let agreedAt = fromBlock
+  let isDoubted = false
   let lookedAtMs = 0
   let searchAtMs = 0
   let waitMs = FIRST_WAIT_MS
@@ -120,7 +126,7 @@ export function createFollower<L>(
   async function readAgain(head: Head, unchangedTo: number): Promise<void> {
     const last = Number(head.number)
     const cursor = cursorOf(store, followed)
-    const permanentTo = Math.min(Number(await permanentBlock(chain, head)), last - LATE_BLOCKS)
+    const permanentTo = isDoubted ? cursor : Math.min(Number(await permanentBlock(chain, head)), last - LATE_BLOCKS)
     // After a start, what was permanent is looked at once more: it may have been read through an endpoint that was late.
     if (!seen) await add(Math.max(fromBlock, cursor + 1 - 2 * LATE_BLOCKS), Math.min(cursor, last))
     const lateFrom = unchangedTo < 0 ? 0 : Math.min(rereadAt, agreedAt) - LATE_BLOCKS
@@ -196,8 +202,11 @@ export function createFollower<L>(
   return {
     missing: () => (unchecked ? [...missing, `a check of its events: ${unchecked.reason}`] : missing),
     async sync(head) {
+      const isDoubtOver = isDoubted && !followed.isDoubted?.()
+      if (isDoubtOver) await add(cursorOf(store, followed) + 1, Number(head.number))
+      isDoubted = !isDoubtOver && (followed.isDoubted?.() ?? false)
       const isWaiting = (missing.length === 0 && !unchecked) || clock.nowMs() < lookedAtMs + 5 * config.pollMs
-      if (seen?.hash === head.hash && isWaiting) return false
+      if (seen?.hash === head.hash && isWaiting) return isDoubtOver
       lookedAtMs = clock.nowMs()
       const last = Number(head.number)
       const unchangedTo = await unchanged(head)

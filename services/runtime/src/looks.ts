@@ -1,5 +1,6 @@
 import type { Clock } from './clock.ts'
 import type { ChainConfig } from './config.ts'
+import { errorFields } from './log.ts'
 
 /** When a service looks at the chain. Each look costs requests at a provider, so it looks often only while something is under way. */
 export interface Looks {
@@ -7,6 +8,8 @@ export interface Looks {
   look<T>(work: () => Promise<T>): Promise<T>
   /** When one succeeded last, in unix milliseconds; 0 before. */
   lastAtMs(): number
+  /** Why the last one failed; undefined if it did not. */
+  failure(): string | undefined
   /** Whether the service knows the chain as it is, as far as it needs to. */
   isCurrent(): boolean
   /**
@@ -28,22 +31,23 @@ export function createLooks(config: Pick<ChainConfig, 'pollMs' | 'idleMs'>, cloc
   const { pollMs } = config
   const idleMs = idleMsOf(config)
   let lastAtMs = 0
-  let hasFailed = false
+  let failure: string | undefined
   return {
     async look(work) {
       try {
         const result = await work()
         lastAtMs = clock.nowMs()
-        hasFailed = false
+        failure = undefined
         return result
       } catch (error) {
-        hasFailed = true
+        failure = errorFields(error).error
         throw error
       }
     },
     lastAtMs: () => lastAtMs,
+    failure: () => failure,
     isCurrent() {
-      const mostMs = Math.max(10_000, pollMs * 5) + (hasFailed ? 0 : idleMs)
+      const mostMs = Math.max(10_000, pollMs * 5) + (failure === undefined ? idleMs : 0)
       return lastAtMs > 0 && clock.nowMs() - lastAtMs < mostMs
     },
     pauseMs: sinceMs =>

@@ -9,6 +9,7 @@ import type { TlsFiles } from './config.ts'
 import { fullestDisk, isFull } from './disk.ts'
 import { errorFields, type Log } from './log.ts'
 import type { Metrics } from './metrics.ts'
+import { watchReadiness } from './problems.ts'
 import { version } from './version.ts'
 
 export type { FastifyInstance } from 'fastify'
@@ -20,8 +21,11 @@ export interface ServerOptions {
   /** From the first byte of a request to its last: a slow sender is cut off. */
   requestTimeoutMs: number
   mostConnections: number
-  /** Why the service is not ready, if it is not. */
   readiness(): { ready: boolean; [fact: string]: unknown }
+  /** What is wrong now, one sentence each. A service can be ready all the same. */
+  problems?(): readonly string[]
+  /** False for a server that shows the readiness of others, which raise the alarm `not-ready` themselves. */
+  watchesReadiness?: boolean
 }
 
 /** An HTTP server that bounds what a caller can take, with `/health`, `/ready` and `/metrics`. */
@@ -68,11 +72,12 @@ export function createServer(log: Log, metrics: Metrics, options: ServerOptions)
   )
   server.get('/health', async () => ({ ok: true }))
   server.get('/ready', async (_, reply) => {
-    const state = withNeeds(readiness())
+    const state = withNeeds({ ...readiness(), ...(options.problems ? { problems: options.problems() } : {}) })
     return reply.code(state.ready ? 200 : 503).send(state)
   })
   metrics.gauge('build_info', 'The version that runs.', ['version']).set({ version }, 1)
   watchCertificates(server, metrics, tls)
+  if (options.watchesReadiness ?? true) watchOwnReadiness(server, options)
   const alarms = metrics.gauge('alarms', 'What waits for help, as /ready says it.', ['code'])
   const free = metrics.gauge('disk_free_bytes', 'Room on the fullest disk that the service writes to.')
   server.get('/metrics', async (_, reply) => {
@@ -82,6 +87,26 @@ export function createServer(log: Log, metrics: Metrics, options: ServerOptions)
     return reply.type('text/plain; version=0.0.4').send(await metrics.text())
   })
   return server
+}
+
+const READINESS_EVERY_MS = 30_000
+
+/** Blocking alarms do not count here: people are told of these anyway. */
+function watchOwnReadiness(server: FastifyInstance, { readiness, problems }: ServerOptions): void {
+  const look = watchReadiness(() => performance.now())
+  const step = () => {
+    try {
+      const state = readiness()
+      look(withDisk({ ...state, problems: (!state.ready && problems?.()) || [] })) // asking for problems costs a request
+    } catch (error) {
+      look({ ready: false, problems: [errorFields(error).error] })
+    }
+  }
+  const timer = setInterval(step, READINESS_EVERY_MS).unref()
+  server.addHook('onClose', async () => {
+    clearInterval(timer)
+    look({ ready: true })
+  })
 }
 
 const DAY_MS = 86_400_000
@@ -125,15 +150,27 @@ function discardRest(body: IncomingMessage): Promise<void> {
   })
 }
 
-/** The needs of the process itself, beside what the service says of itself. With a full disk, or a blocking alarm, it is not ready. */
-function withNeeds(state: ReturnType<ServerOptions['readiness']>): ReturnType<ServerOptions['readiness']> {
+type Readiness = ReturnType<ServerOptions['readiness']> & { problems?: readonly string[] }
+
+/** With a full disk, a service is not ready. */
+function withDisk(state: Readiness): Readiness {
   const disk = fullestDisk()
+  if (!disk) return state
+  const { freeBytes, minFreeBytes } = disk
+  const told = { ...state, disk: { freeBytes, minFreeBytes } }
+  if (!isFull(disk)) return told
+  const problem = `the disk has ${Math.floor(freeBytes / 1e6)} MB left: free some space`
+  return { ...told, ready: false, problems: [problem, ...(state.problems ?? [])] }
+}
+
+/** The needs of the process itself, beside what the service says of itself. With a blocking alarm, it is not ready. */
+function withNeeds(own: Readiness): Readiness {
+  const state = withDisk(own)
   const alarms = listAlarms()
   return {
     ...state,
     version,
-    ready: state.ready && !(disk && isFull(disk)) && !alarms.some(({ isBlocking }) => isBlocking),
-    ...(disk ? { disk: { freeBytes: disk.freeBytes, minFreeBytes: disk.minFreeBytes } } : {}),
+    ready: state.ready && !alarms.some(({ isBlocking }) => isBlocking),
     ...(alarms.length > 0 ? { alarms } : {}),
   }
 }

@@ -49,6 +49,7 @@ describe('a pass over tens of thousands of covers', () => {
         functionName in answers ? { status: 'success', result: answers[functionName] } : { status: 'failure' },
       )
     }
+    const unpaid: number[] = []
     const deps: CoverWorkDeps = {
       chain: { client: { multicall, getCode: async () => '0x' } } as unknown as Chain, // all that a pass uses of it
       covers: {
@@ -66,11 +67,12 @@ describe('a pass over tens of thousands of covers', () => {
       },
       submit: call => calls.push(call) > 0,
       waitingCalls: () => calls.length,
+      onUnpaid: (_, seconds) => void unpaid.push(seconds),
       ...{ book: BOOK, store: STORE, registry: REGISTRY },
     }
     const simulated = () => asked.flat().filter(({ functionName }) => functionName === 'settle').length
     const head = { number: 1n, hash: '0x', timestamp: NOW, baseFeePerGas: 0n } satisfies Head
-    return { pass: createCoverWork(deps), head, lookAt, simulated, answers, calls }
+    return { pass: createCoverWork(deps), head, lookAt, simulated, answers, calls, unpaid }
   }
 
   it('simulates none that has no evidence before its deadline', async () => {
@@ -93,19 +95,29 @@ describe('a pass over tens of thousands of covers', () => {
 
   it('tells of covers that the contracts would pay and that stay open, until they are closed', async () => {
     const parts = [{ deadline: NOW + 90 * DAY, packs: [pack(NOW - 2 * DAY, NOW)] }]
-    const { pass, head, answers, lookAt } = world(3, parts)
+    const { pass, head, answers, lookAt, unpaid } = world(3, parts)
     const alarm = () => listAlarms().find(({ code }) => code === 'covers-not-paid')
     const later = (hours: number) => pass({ ...head, timestamp: NOW + hours * 3_600 })
-    await later(0)
-    await later(5)
-    expect(alarm(), 'nothing is due').to.equal(undefined)
     answers['settle'] = 0n
-    for (const hours of [30, 30.9]) await later(hours)
-    expect(alarm(), 'they may be under way').to.equal(undefined)
-    await later(33)
+    for (const hours of [0, 0.9]) await later(hours)
+    expect([alarm(), unpaid.at(-1)], 'they may be under way').to.deep.equal([undefined, 3_240])
+    await later(3)
     expect(alarm()?.details).to.deep.equal({ policyId: '0', hours: 3 })
     lookAt.clear()
-    await later(34)
-    expect(alarm()).to.equal(undefined)
+    await later(4)
+    expect([alarm(), unpaid.at(-1)]).to.deep.equal([undefined, 0])
+  })
+
+  it('counts how long a cover waits from when its evidence became final, also after three weeks offline', async () => {
+    const parts = [{ deadline: NOW + 90 * DAY, packs: [pack(NOW - 23 * DAY, NOW - 21 * DAY)] }]
+    const refused = world(3, parts)
+    for (let n = 0; n < 2; n++) await refused.pass(refused.head)
+    expect(refused.unpaid, 'the contract says that nothing is due').to.deep.equal([0, 0])
+    const { pass, head, answers, lookAt, unpaid } = world(3, parts)
+    answers['settle'] = 0n
+    for (let n = 0; n < 2; n++) await pass(head)
+    expect(unpaid.at(-1)).to.equal(21 * DAY)
+    lookAt.clear()
+    await pass(head) // ends the alarm
   })
 })

@@ -17,7 +17,7 @@ const main = fileURLToPath(import.meta.resolve('../../../services/cli/src/main.t
 interface Ready {
   ready: boolean
   alarms?: { message: string }[]
-  services: { name: string; pid?: number; isReady?: boolean; restarts: number }[]
+  services: { name: string; pid?: number; isReady?: boolean; restarts: number; problems: string[] }[]
 }
 
 describe('a service of a node', () => {
@@ -31,7 +31,7 @@ describe('a service of a node', () => {
     const service = keepService({ name: 'ahero', args: [entry], cwd: folder, configFile }, transport, () => now)
     service.process.start()
     try {
-      expect(await service.look()).to.deep.include({ isReady: false, alarms: [] })
+      expect(await service.look()).to.deep.include({ isReady: false, alarms: [], problems: ['it does not answer'] })
       now = 300_000
       const { isReady, alarms } = await service.look()
       expect([isReady, alarms.map(({ code }) => code)]).to.deep.equal([false, ['service-silent']])
@@ -88,7 +88,16 @@ describe('a node, which runs several services', () => {
     const [relayer, keeper, gateway, own] = await freePorts(4)
     port = own ?? 0
     const network = ['--rpc', suite.chain.url, '--manifest', layout.manifest]
-    await run('node', 'add', 'relayer', '--url', `http://127.0.0.1:${relayer}`, ...network)
+    await run(
+      'node',
+      'add',
+      'relayer',
+      '--url',
+      `https://localhost:${relayer}`,
+      '--listen',
+      `127.0.0.1:${relayer}`,
+      ...network,
+    )
     await run('node', 'add', 'keeper', ...network, '--port', `${keeper}`)
     await run('station', 'init', '--dir', 'gauges', '--device', 'ahero', '--listen', `127.0.0.1:${gateway}`)
     await run('node', 'add', 'gateway', '--name', 'ahero', '--config', 'gauges/bridge.json')
@@ -123,8 +132,12 @@ describe('a node, which runs several services', () => {
     await readyWhen('the keeper to come back', ({ services }) =>
       services.some(one => isBack(one) && one.pid !== pid && one.restarts === 1),
     )
+    await readyWhen('the relayer to read the chain', ({ services }) =>
+      services[0]?.problems.join().includes('committee'),
+    )
     const page = await (await fetch(`http://127.0.0.1:${port}/`)).text()
     expect(page).to.include('3 services, 2 to look after')
+    expect(page, 'a relayer with TLS').to.include('the committee does not name this operator')
   })
 
   it('is copied whole while it runs, without passphrases', async () => {

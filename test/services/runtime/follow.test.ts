@@ -150,6 +150,7 @@ describe('following events through an endpoint that loses some', () => {
     const endpoint = { gives: (_event: Event, _head: number) => true }
     const isCounted = { now: true }
     const contract = { answers: true }
+    const doubt = { isRaised: false }
     let head = 0
     let nowMs = 0
     const start = () =>
@@ -164,6 +165,7 @@ describe('following events through an endpoint that loses some', () => {
           forget: from => void store.run('DELETE FROM seen WHERE block >= ?', from),
           apply: event =>
             void store.run('INSERT INTO seen VALUES (?, ?) ON CONFLICT DO NOTHING', event.name, event.block),
+          isDoubted: () => doubt.isRaised,
           async missing() {
             if (!contract.answers) throw tryAgainError('chain-refused', 'no state here')
             const known = store.get<{ n: number }>('SELECT count(*) AS n FROM seen')?.n ?? 0
@@ -179,6 +181,7 @@ describe('following events through an endpoint that loses some', () => {
       endpoint,
       isCounted,
       contract,
+      doubt,
       store,
       restart() {
         follower = start()
@@ -223,6 +226,24 @@ describe('following events through an endpoint that loses some', () => {
     await to(20_000)
     expect([seen(), missing()]).to.deep.equal([['lost'], []])
     store.close()
+  })
+
+  it('reads events that no contract counts again, once the endpoint gives others that it had lost', async () => {
+    for (const isRestarted of [false, true]) {
+      const { events, endpoint, isCounted, doubt, to, seen, restart, store } = world()
+      isCounted.now = false
+      doubt.isRaised = true
+      endpoint.gives = () => false
+      events.push({ block: 7, name: 'lost' })
+      for (const head of [10, 500, 20_000]) await to(head)
+      expect(seen()).to.deep.equal([])
+      doubt.isRaised = false
+      endpoint.gives = () => true
+      if (isRestarted) restart()
+      await to(20_000)
+      expect(seen()).to.deep.equal(['lost'])
+      store.close()
+    }
   })
 
   it('keeps what it knows when an endpoint loses it, and gives up what a reorganisation took back', async () => {

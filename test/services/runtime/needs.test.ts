@@ -3,15 +3,20 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { json } from 'node:stream/consumers'
+import { tryAgainError } from '@nexus/kit/errors'
 import { clearAlarm, listAlarms, raiseAlarm } from '@nexus/runtime/alarms'
 import { startAlarmTeller } from '@nexus/runtime/alerts/alarms'
 import { alertsMigration } from '@nexus/runtime/alerts/journal'
 import type { CallRecord, CallState } from '@nexus/runtime/calls'
 import { certificatesOf, lookAtCertificates } from '@nexus/runtime/certificates'
+import type { Chain } from '@nexus/runtime/chain'
+import { chainSchema } from '@nexus/runtime/config'
 import { requireRoom, watchDisk } from '@nexus/runtime/disk'
+import type { EndpointStatus, Endpoints } from '@nexus/runtime/endpoints'
 import { watchLateCalls } from '@nexus/runtime/late-calls'
 import { silentLog } from '@nexus/runtime/log'
 import { createMetrics } from '@nexus/runtime/metrics'
+import { chainProblems, watchChain, watchReadiness } from '@nexus/runtime/problems'
 import { createServer, type FastifyInstance } from '@nexus/runtime/server'
 import { openStore } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
@@ -32,6 +37,7 @@ describe('what a service tells of what it lacks', () => {
     try {
       const full = await get('/ready')
       expect(full.statusCode).to.equal(503)
+      expect(full.json().problems[0]).to.match(/^the disk has \d+ MB left/)
       expect(full.json().disk.freeBytes).to.be.greaterThan(0).and.lessThan(Number.MAX_SAFE_INTEGER)
       expect((await get('/metrics')).body).to.match(/^test_disk_free_bytes \d+/m)
       expect(() => requireRoom(tmpdir(), Number.MAX_SAFE_INTEGER))
@@ -56,6 +62,70 @@ describe('what a service tells of what it lacks', () => {
     }
     expect((await get('/ready')).json()).not.to.have.property('alarms')
     expect((await get('/metrics')).body).not.to.contain('no-ether')
+  })
+
+  it('names what is wrong with its view of the chain', () => {
+    const good: EndpointStatus = { host: 'b.example', state: 'good', block: 7, stillMs: 0, problem: null }
+    const left: EndpointStatus = { ...good, host: 'a.example', state: 'resting', problem: 'it hung up' }
+    const NOW = 1_000_000
+    const named = (status: EndpointStatus[], { chainId = 1, agoMs = 0, failure = '', missing = [] as string[] } = {}) =>
+      chainProblems(
+        {
+          endpoints: { status: () => status } as Endpoints, // no more is looked at
+          config: chainSchema.parse({ chainId, rpcUrls: ['https://a.example'] }),
+        },
+        { failure: () => failure || undefined, lastAtMs: () => NOW - agoMs },
+        missing,
+        NOW,
+      )
+    expect(named([good, left]), 'an endpoint that is not needed').to.deep.equal([])
+    expect(named([left, good])).to.deep.equal(['the endpoint a.example is not used: it hung up'])
+    expect(named([left], { failure: 'no answer' })).to.deep.equal(['the chain cannot be read: no answer'])
+    const still = [{ ...good, stillMs: 60_000 }]
+    expect(named(still)).to.deep.equal(['the chain has made no block for 60 s, since block 7'])
+    expect(named(still, { agoMs: 59_000 }), 'it has not looked since').to.deep.equal([])
+    expect(named(still, { chainId: 31_337 }), 'a local chain').to.deep.equal([])
+    expect(named([good], { missing: ['anchor 1', 'anchor 2'] })).to.deep.equal([
+      'the endpoint has not given these events: anchor 1, and 1 more',
+    ])
+  })
+
+  it('asks for the newest block every 15 s between its looks, but only while somebody asks for its problems', async () => {
+    const time = manualClock()
+    let [asked, isDown, lookedAtMs] = [0, false, time.clock.nowMs()]
+    async function getBlockNumber() {
+      asked++
+      if (isDown) throw tryAgainError('chain-unavailable', 'no answer')
+    }
+    const config = chainSchema.parse({ chainId: 1, rpcUrls: ['https://a.example'] })
+    const chain = { config, client: { getBlockNumber } } as unknown as Chain // no more is looked at
+    const problems = watchChain(chain, { failure: () => undefined, lastAtMs: () => lookedAtMs }, time.clock)
+    const later = async (ms: number) => {
+      time.pass(ms)
+      problems()
+      await new Promise(resolve => setImmediate(resolve))
+      return [asked, ...problems()]
+    }
+    expect(await later(14_000)).to.deep.equal([0])
+    expect(await later(1_000)).to.deep.equal([1])
+    isDown = true
+    expect(await later(600_000)).to.deep.equal([2, 'the chain cannot be read: no answer'])
+    lookedAtMs = time.clock.nowMs() + 1_000
+    expect(await later(1_000), 'a later look has succeeded').to.deep.equal([2])
+  })
+
+  it('raises an alarm when it has not been ready for five minutes, and says why', () => {
+    let now = 0
+    const look = watchReadiness(() => now)
+    const told = () => listAlarms().find(({ code }) => code === 'not-ready')?.message
+    const later = (ms: number, ready: boolean) => {
+      now += ms
+      look({ ready, problems: ['the chain cannot be read'] })
+      return told()
+    }
+    expect([later(299_000, false), later(1_000, true), later(299_000, false)]).to.deep.equal(Array(3).fill(undefined))
+    expect(later(1_000, false)).to.equal('not ready for 5 minutes: the chain cannot be read')
+    expect(later(1_000, true)).to.equal(undefined)
   })
 
   it('says when transactions have waited for an hour, and why', () => {

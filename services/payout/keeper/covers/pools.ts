@@ -38,6 +38,8 @@ export interface PoolCoversOptions {
   registry: Hex
   fromBlock: number
   packs: Packs
+  /** Whether the endpoint has lost other events. The contract has no list of its covers, so only this can show that some were missed. */
+  isDoubted?: () => boolean
   log?: ServiceLog | undefined
 }
 
@@ -67,7 +69,7 @@ const idText = (coverId: bigint) => toHex(coverId, { size: 32 })
 
 /** The covers that pools with fixed offers have sold. One cover is that of all holders; its hash is its ID. */
 export function createPoolCovers(chain: Chain, database: Store, options: PoolCoversOptions): Covers {
-  const { pools, registry, fromBlock, packs, log } = options
+  const { pools, registry, fromBlock, packs, isDoubted = () => false, log } = options
   packs.watch(
     aepId =>
       void database.run(
@@ -82,6 +84,7 @@ export function createPoolCovers(chain: Chain, database: Store, options: PoolCov
   const followed: Followed<PoolLog> = {
     name: 'pool-covers',
     fromBlock,
+    isDoubted,
     read: (from, to) =>
       readChain(() => chain.client.getLogs({ address: pools, events, fromBlock: from, toBlock: to, strict: true })),
     forget(from) {

@@ -5,7 +5,7 @@ import type { Head } from '@nexus/runtime/chain'
 import type { Submit } from '@nexus/runtime/submit'
 import { encodeFunctionData } from 'viem'
 import type { Covers, OpenCover } from './book.ts'
-import { canBeCertain, nextChange, type Part, type RegistryTime } from './when.ts'
+import { canBeCertain, lastChange, nextChange, type Part, type RegistryTime } from './when.ts'
 
 /** The possible call for a cover now. */
 export interface Possible {
@@ -32,6 +32,8 @@ export interface SettlingDeps {
   submit: Submit
   /** How many calls wait to be sent. */
   waitingCalls(): number
+  /** Told at each pass for how many seconds a contract would have paid its oldest open cover; 0 if there is none. */
+  onUnpaid?(contract: Hex, seconds: number): void
 }
 
 /** Covers that one pass looks at, and those of them that it simulates. */
@@ -50,14 +52,16 @@ export function createSettling(deps: SettlingDeps, contract: CoverContract): (he
   const { covers, submit } = deps
   let isChecked = false
 
-  /** Since when the contracts would pay a cover, in unix seconds: who waits longest comes first. */
+  /** Since when the contracts would pay a cover, in unix seconds. It follows from their times, so a restart does not change it. */
   const payableSince = new Map<bigint, number>()
   /** Tells of covers that are still open long after their payment was possible. */
   function lookAtUnpaid(head: Head, due: readonly OpenCover[]): void {
     const open = new Set(due.map(({ policyId }) => policyId))
     for (const policyId of payableSince.keys()) if (!open.has(policyId)) payableSince.delete(policyId)
-    const [oldest] = payableSince
-    const hours = oldest ? Math.floor((head.timestamp - oldest[1]) / HOUR) : 0
+    const [oldest] = [...payableSince].sort(([, a], [, b]) => a - b)
+    const seconds = oldest ? head.timestamp - oldest[1] : 0
+    deps.onUnpaid?.(contract.address, seconds)
+    const hours = Math.floor(seconds / HOUR)
     if (!oldest || hours < 1) return void clearAlarm(UNPAID, contract.address)
     const message = `${payableSince.size} covers can be paid and are not, the first (${oldest[0]}) for ${hours} h: look at the other alarms, and at the log for calls that are not mined`
     raiseAlarm({
@@ -97,7 +101,7 @@ export function createSettling(deps: SettlingDeps, contract: CoverContract): (he
       const { policyId } = cover
       const { call, isPayable, isNothingDue } = found[n] ?? { isPayable: false, isNothingDue: false }
       if (!isPayable) payableSince.delete(policyId)
-      else if (!payableSince.has(policyId)) payableSince.set(policyId, head.timestamp)
+      else if (!payableSince.has(policyId)) payableSince.set(policyId, lastChange(partsOf(cover), time))
       if (call && submit({ key: call.key, to: contract.address, data: encodeFunctionData(call.planned) })) queued++
       const next = Math.min(nextChange(partsOf(cover), time) ?? tomorrow, tomorrow)
       // Without an answer it stays due, behind those that wait longer: a local chain may have no later block.

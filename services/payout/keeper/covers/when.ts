@@ -30,17 +30,27 @@ export interface RegistryTime {
 export const canBeCertain = (parts: readonly Part[], { nowSeconds, pausedSeconds }: RegistryTime): boolean =>
   parts.some(({ deadline, packs }) => packs.length > 0 || nowSeconds - pausedSeconds >= deadline)
 
-/**
- * When time alone can next change what is certain about a cover, in unix seconds: a pack becomes final, no later one can count any more,
- * or a deadline ends. A pause that begins later moves these times, so one may be named too early, never too late.
- */
-export function nextChange(parts: readonly Part[], time: RegistryTime): number | undefined {
+/** The times at which a pack becomes final, no later one can count any more, or a deadline ends; in unix seconds. */
+function changesOf(parts: readonly Part[], time: RegistryTime): number[] {
   const { nowSeconds, pausedSeconds, pausedUntil, challengeSeconds } = time
   const toUnix = (running: number) => running + pausedSeconds + Math.max(0, pausedUntil - nowSeconds)
-  const changes = parts.flatMap(({ deadline, packs }) => [
+  return parts.flatMap(({ deadline, packs }) => [
     toUnix(deadline),
     ...packs.flatMap(({ listedAt, finalAt }) => [toUnix(listedAt + challengeSeconds), ...finalAt]),
   ])
-  const coming = changes.filter(at => at > nowSeconds)
+}
+
+/**
+ * When time alone can next change what is certain about a cover, in unix seconds. A pause that begins later moves these times, so one may
+ * be named too early, never too late.
+ */
+export function nextChange(parts: readonly Part[], time: RegistryTime): number | undefined {
+  const coming = changesOf(parts, time).filter(at => at > time.nowSeconds)
   return coming.length === 0 ? undefined : Math.min(...coming)
+}
+
+/** When time last changed what is certain about a cover, in unix seconds; now if it never has. */
+export function lastChange(parts: readonly Part[], time: RegistryTime): number {
+  const past = changesOf(parts, time).filter(at => at <= time.nowSeconds)
+  return past.length === 0 ? time.nowSeconds : Math.max(...past)
 }

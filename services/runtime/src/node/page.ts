@@ -1,28 +1,31 @@
 import { escaped } from '@nexus/kit/markup'
 import type { ServiceState } from './service.ts'
 
-function stateOf({ isReady, alarms, restarts }: ServiceState): { word: string; isIll: boolean } {
+function stateOf({ isReady, alarms, problems, restarts }: ServiceState): { word: string; isIll: boolean } {
   if (alarms.length > 0) return { word: 'needs a person', isIll: true }
   if (isReady === false) return { word: restarts > 0 ? 'ended, and is started again' : 'not ready', isIll: true }
   if (isReady === undefined) return { word: restarts > 0 ? 'starts again' : 'runs', isIll: restarts > 0 }
-  return { word: 'good', isIll: false }
+  return { word: problems.length > 0 ? 'works, with faults' : 'good', isIll: false }
 }
 
 /** All services of a node at a glance: those that need somebody come first. */
 export function pageOf(states: readonly ServiceState[]): string {
   const known = states.map(state => ({ ...state, ...stateOf(state) }))
   const ill = known.filter(({ isIll }) => isIll)
-  const rows = [...ill, ...known.filter(({ isIll }) => !isIll)].map(({ name, url, word, isIll, alarms }) => {
-    const title = url ? `<a href="${escaped(url)}/ready">${escaped(name)}</a>` : escaped(name)
-    const problems = alarms.map(({ message }) => `<li>${escaped(message)}</li>`).join('')
+  const rows = [...ill, ...known.filter(({ isIll }) => !isIll)].map(({ name, url, word, isIll, alarms, problems }) => {
+    // browsers have no certificate for a service with TLS
+    const title = url?.startsWith('http:') ? `<a href="${escaped(url)}/ready">${escaped(name)}</a>` : escaped(name)
+    const items = [...alarms.map(({ message }) => message), ...problems]
+      .map(text => `<li>${escaped(text)}</li>`)
+      .join('')
     const state = isIll ? `<strong>${word}</strong>` : word
-    return `<tr><th scope="row">${title}</th><td>${state}${problems && `<ul>${problems}</ul>`}</td></tr>`
+    return `<tr><th scope="row">${title}</th><td>${state}${items && `<ul>${items}</ul>`}</td></tr>`
   })
   return `<!doctype html>
-<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><meta http-equiv="refresh" content="30">
+<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><meta http-equiv="refresh" content="10">
 <title>Nexus node</title><style>
 body{font:16px/1.5 system-ui;margin:1rem auto;max-width:56rem;padding:0 1rem}table{border-collapse:collapse;width:100%}
 th,td{text-align:left;vertical-align:top;padding:.4rem .6rem;border-bottom:1px solid #ccc}ul{margin:0;padding-left:1.2rem}strong{color:#a40000}
-</style></head><body><h1>${known.length === 1 ? '1 service' : `${known.length} services`}, ${ill.length === 0 ? 'all good' : `${ill.length} to look after`}</h1>
+</style></head><body><h1>${known.length === 1 ? '1 service' : `${known.length} services`}, ${ill.length === 0 ? 'all at work' : `${ill.length} to look after`}</h1>
 <table><tbody>${rows.join('\n')}</tbody></table></body></html>`
 }

@@ -14,7 +14,7 @@ import type { NodeConfig } from './config.ts'
 import { pageOf } from './page.ts'
 import { keepService, type ServiceSpec, type ServiceState } from './service.ts'
 
-const LOOK_MS = 10_000
+const LOOK_MS = 5_000
 const STARTING_MS = 1_000
 
 /** Runs the services of a node, each in a process of its own. @throws NexusError `cannot-listen`, `store-in-use` */
@@ -34,10 +34,11 @@ export async function startNode(
     const transport = httpTransport()
     life.add('transport', () => transport.close())
     let states: ServiceState[] = specs.map(({ name }) => ({
-      ...{ name, pid: undefined, isReady: false, alarms: [], restarts: 0, url: undefined },
+      ...{ name, pid: undefined, isReady: false, alarms: [], problems: [], restarts: 0, url: undefined },
     }))
     const server = createServer(log, metrics, {
       ...{ mostBodyBytes: 1_000, requestTimeoutMs: 10_000, mostConnections: 64 },
+      watchesReadiness: false,
       readiness: () => ({
         ready: states.every(({ isReady, restarts }) => isReady ?? restarts === 0),
         services: states.map(({ alarms: _, ...state }) => state),

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs'
 import type { Alarm } from '../alarms.ts'
+import { resolveFrom, resolveTls, type TlsFiles } from '../config.ts'
 import { type Kept, keepRunning } from '../keep-running.ts'
-import type { Transport } from '../transport.ts'
+import { httpTransport, type Transport } from '../transport.ts'
 
 export interface ServiceSpec {
   name: string
@@ -19,9 +20,11 @@ export interface ServiceState {
   /** Undefined where the service does not say. */
   isReady: boolean | undefined
   alarms: Alarm[]
+  /** What is wrong now, whether or not somebody has to help. */
+  problems: string[]
   /** It ended so often in a row by itself. */
   restarts: number
-  /** Where its page is; undefined if this machine cannot read it. */
+  /** Where it answers; undefined if its configuration does not say. */
   url: string | undefined
 }
 
@@ -48,29 +51,32 @@ export function keepService(
       const { pid, restarts } = process
       const isDown = pid === undefined
       if (isDown) answeredMs = nowMs() // it gets the same time for its next start
-      const url = configFile && urlOf(configFile)
-      const state = { name, pid, restarts, url, alarms: [] }
+      const { url, tls } = (configFile && addressOf(configFile)) || {}
+      const state = { name, pid, restarts, url, alarms: [], problems: [] }
       if (isDown || !url) return { ...state, isReady: isDown ? false : undefined }
       try {
-        const answer = await transport.request({
-          method: 'GET',
-          url: `${url}/ready`,
-          timeoutMs: 5_000,
-          mostBytes: 1e6,
-        })
-        // each service of ours answers like this
-        const { ready, alarms = [] } = JSON.parse(new TextDecoder().decode(answer.bytes)) as {
-          ready: boolean
-          alarms?: Alarm[]
-        }
+        const { ready, alarms = [], problems = [] } = await askReady(transport, url, tls)
         answeredMs = nowMs()
-        return { ...state, isReady: ready, alarms }
+        return { ...state, isReady: ready, alarms, problems }
       } catch {
-        if (nowMs() - answeredMs < MAX_SILENT_MS) return { ...state, isReady: false }
+        if (nowMs() - answeredMs < MAX_SILENT_MS) return { ...state, isReady: false, problems: ['it does not answer'] }
         const message = 'it has not answered for five minutes: look at its log, and restart the node'
         return { ...state, isReady: false, alarms: [{ code: 'service-silent', subject: name, message }] }
       }
     },
+  }
+}
+
+/** A service with TLS answers only to certificates that it trusts, so the node shows it its own. */
+async function askReady(plain: Pick<Transport, 'request'>, url: string, tls: TlsFiles | undefined) {
+  const secure = tls && httpTransport(tls, { acceptsMoved: true })
+  try {
+    const request = { method: 'GET', url: `${url}/ready`, timeoutMs: 5_000, mostBytes: 1e6 } as const
+    const { bytes } = await (secure ?? plain).request(request)
+    // each service of ours answers like this
+    return JSON.parse(new TextDecoder().decode(bytes)) as { ready: boolean; alarms?: Alarm[]; problems?: string[] }
+  } finally {
+    secure?.close()
   }
 }
 
@@ -82,20 +88,20 @@ interface Listening {
 interface Listens {
   listen?: Listening
   probes?: Listening
-  tls?: object
+  tls?: TlsFiles
 }
 
-/** With TLS, only the address for probes answers without a certificate. */
-function urlOf(configFile: string): string | undefined {
+function addressOf(configFile: string): { url: string; tls?: TlsFiles } | undefined {
   let config: Listens
   try {
     config = JSON.parse(readFileSync(configFile, 'utf8')) as Listens // the service has checked it
   } catch {
     return undefined // somebody is changing it: that must not hide the other services
   }
-  const { listen, probes, tls } = config
-  const at = probes ?? (tls ? undefined : listen)
-  if (!at?.port) return undefined
-  const host = at.host === undefined || at.host === '0.0.0.0' ? '127.0.0.1' : at.host
-  return `http://${host}:${at.port}`
+  const { host = '127.0.0.1', port } = config.probes ?? config.listen ?? {}
+  if (!port) return undefined
+  const near = host === '0.0.0.0' ? '127.0.0.1' : host === '::' ? '::1' : host
+  const at = `${near.includes(':') ? `[${near}]` : near}:${port}`
+  if (config.probes || !config.tls) return { url: `http://${at}` }
+  return { url: `https://${at}`, ...resolveTls(config, resolveFrom(configFile)) }
 }
