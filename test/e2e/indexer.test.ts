@@ -1,18 +1,32 @@
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { chmodSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync } from 'node:fs'
+import {
+  chmodSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
+import { post } from '@nexus/practice/indexer/json-rpc'
 import { findPrograms } from '@nexus/practice/indexer/platform'
 import { until } from '@nexus/practice/indexer/poll'
 import { type Indexer, type IndexerOptions, startIndexer } from '@nexus/practice/indexer/start'
 import { localRpc } from '@nexus/practice/local/rpc'
+import { NEXUS } from '@nexus/practice/local/stack'
+import { keepRunning } from '@nexus/runtime/keep-running'
 import { type LocalChain, spawnLocalChain } from '@nexus/runtime/localchain/spawn'
-import { WITHIN_MS } from '../support/process.ts'
+import { freePorts } from '@nexus/runtime/ports'
+import { nexus } from '../support/nexus.ts'
+import { eventually, getJson, WITHIN_MS } from '../support/process.ts'
 
 /** Followed, and silent: what is indexed is the matter of another test. */
 const manifest = {
@@ -136,6 +150,51 @@ describe('the indexer’s processes', () => {
       await assert.rejects(startIndexer({ ...options, ports: { [name]: port } }), { code: 'port-in-use', exitCode: 75 })
     other.close()
     await noneLeft()
+  })
+
+  it('are a service of a node: set up by one command, on its page, started again, and left out of its backup', async () => {
+    const dir = path.join(folder, 'node')
+    mkdirSync(dir, { mode: 0o711 })
+    const { hash: genesis } = await localRpc(chain.url).client.getBlock({ blockNumber: 0n })
+    const whole = { ...manifest, chainId: 31_337, genesis, accessManager: manifest.registry, pools: {}, assets: {} }
+    writeFileSync(path.join(folder, 'manifest.json'), JSON.stringify(whole))
+    const run = async (...args: string[]) => {
+      const { status, stderr } = await nexus(['node', ...args], { cwd: folder })
+      assert.deepEqual([status, stderr], [0, ''])
+    }
+    const change = (file: string, fields: object) =>
+      writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), ...fields }))
+    await run('add', 'indexer', '--rpc', chain.url, '--manifest', 'manifest.json')
+    const [page, port, graphql, index, admin, metrics, postgres] = await freePorts(7)
+    change(path.join(dir, 'node.json'), { listen: { port: page } })
+    const ports = { graphql, index, admin, metrics, postgres }
+    change(path.join(dir, 'indexer', 'indexer.json'), { listen: { port }, ports })
+
+    const node = keepRunning({
+      args: [NEXUS, 'node', 'run', '--dir', dir],
+      logFile: path.join(folder, 'node.log'),
+      pauseMs: () => undefined,
+    })
+    const readyAfter = (restarts: number) =>
+      eventually('the indexer to be ready', async () => {
+        const state = await getJson<{ services: { restarts: number }[] }>(`http://127.0.0.1:${page}/ready`)
+        return state?.services[0]?.restarts === restarts || undefined
+      })
+    const query = () => post(`http://127.0.0.1:${graphql}/subgraphs/name/nexus`, { query: '{pools{id}}' })
+    node.start()
+    try {
+      await readyAfter(0)
+      assert.deepEqual(await query(), { data: { pools: [] } })
+      await run('backup', '--out', 'copy')
+      assert.deepEqual(readdirSync(path.join(folder, 'copy', 'indexer')).sort(), ['indexer.json', 'manifest.json'])
+      const { gnd } = JSON.parse(readFileSync(path.join(dir, 'indexer', 'data', 'processes.json'), 'utf8'))
+      process.kill(gnd.pid, 'SIGKILL')
+      await readyAfter(1)
+      assert.deepEqual(await query(), { data: { pools: [] } })
+    } finally {
+      await node.stop()
+    }
+    await until('all processes to end', WITHIN_MS, async () => processesOf(dir).length === 0 || undefined)
   })
 
   it('start over on a chain that begins like the last one and goes on differently', async () => {

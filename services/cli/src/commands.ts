@@ -162,6 +162,10 @@ export const commands: Record<string, Entry> = {
     summary: 'Run an observatory, which turns measurements into evidence packs',
     load: () => import('./observatory/command.ts'),
   },
+  indexer: {
+    summary: 'Run an indexer, which answers GraphQL queries about everything on chain',
+    load: () => import('./indexer/command.ts'),
+  },
   station: {
     summary: 'See which rain gauges need a visit, and run the gateway that collects their readings',
     load: ([name] = []) =>

@@ -14,6 +14,8 @@ export interface GraphNodeOptions {
   /** Decimal. */
   chainId: string
   rpcUrl: string
+  /** Between two questions for the newest block. */
+  pollMs?: number | undefined
   ipfsUrl: string
   databaseUrl: string
   ports: Ports
@@ -33,7 +35,7 @@ const READY_WITHIN_MS = 900_000
 const ORDERLY_END_MS = 4_000
 
 /** Nothing of our own environment goes in: gnd reads connection strings from there. */
-const environment = ({ databaseUrl, chainId }: GraphNodeOptions): NodeJS.ProcessEnv => ({
+const environment = ({ databaseUrl, chainId, pollMs = 500 }: GraphNodeOptions): NodeJS.ProcessEnv => ({
   PATH: process.env['PATH'],
   HOME: process.env['HOME'],
   POSTGRES_URL: databaseUrl, // not an argument: everybody sees those
@@ -41,9 +43,9 @@ const environment = ({ databaseUrl, chainId }: GraphNodeOptions): NodeJS.Process
   GRAPH_SUBGRAPH_VERSION_SWITCHING_MODE: 'instant',
   // with gas, a call asks for more than a transaction may have (EIP-7825); some nodes refuse it, and it is tried for ever
   GRAPH_ETH_CALL_NO_GAS: chainId,
-  // seconds and milliseconds: a local chain makes a block when something happens
+  // seconds: a local chain makes a block when something happens
   GRAPH_STORE_WRITE_BATCH_DURATION: '1',
-  ETHEREUM_POLLING_INTERVAL: '500',
+  ETHEREUM_POLLING_INTERVAL: String(pollMs),
   ETHEREUM_REORG_THRESHOLD: '250',
 })
 

@@ -49,7 +49,8 @@ function fail(error: unknown): void {
   void end(1)
 }
 
-async function start({ rpcUrl, deployment, dataDir, gnd, ports: wanted }: StartRequest): Promise<void> {
+async function start(request: StartRequest): Promise<void> {
+  const { rpcUrl, otherRpcUrls, pollMs, deployment, dataDir, gnd, ports: wanted } = request
   const began = performance.now()
   mkdirSync(dataDir, { recursive: true })
   await awaitPredecessor(dataDir)
@@ -59,7 +60,9 @@ async function start({ rpcUrl, deployment, dataDir, gnd, ports: wanted }: StartR
   record(dataDir, 'parent', process.ppid)
   stops.push(() => forget(dataDir))
 
-  const chain = chainAt(rpcUrl)
+  const rpc = await startRpcAdapter(rpcUrl, ...otherRpcUrls)
+  stops.push(rpc.stop)
+  const chain = chainAt(rpc.url)
   const ports = await choosePorts(wanted)
   const database = await startDatabase(dataDir, ports.postgres, log)
   stops.push(database.stop)
@@ -68,14 +71,13 @@ async function start({ rpcUrl, deployment, dataDir, gnd, ports: wanted }: StartR
   const { manifest, id } = placeDeployment(dataDir, deployment)
   const ipfs = await startIpfsStub()
   stops.push(ipfs.stop)
-  const rpc = await startRpcAdapter(rpcUrl)
-  stops.push(rpc.stop)
   const node = await startGraphNode({
     gnd,
     folder: placeIdle(dataDir, await chain.head()),
     network: NETWORK,
     chainId: await chain.id(),
     rpcUrl: rpc.url,
+    pollMs,
     ipfsUrl: ipfs.url,
     databaseUrl: database.url(name),
     ports,

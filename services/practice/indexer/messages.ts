@@ -11,6 +11,8 @@ export interface Ports {
 
 export interface StartRequest {
   rpcUrl: string
+  otherRpcUrls: readonly string[]
+  pollMs: number | undefined
   deployment: Deployment
   dataDir: string
   gnd: string

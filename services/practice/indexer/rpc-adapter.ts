@@ -1,5 +1,6 @@
 import { once } from 'node:events'
 import { createServer, type IncomingMessage } from 'node:http'
+import { withoutLogin } from '@nexus/runtime/endpoints'
 
 export interface RpcAdapter {
   url: string
@@ -26,15 +27,40 @@ async function read(request: IncomingMessage): Promise<string> {
   return Buffer.concat(chunks).toString('utf8')
 }
 
-/** Stands between graph-node and the chain's endpoint, on the loopback interface. */
-export async function startRpcAdapter(rpcUrl: string): Promise<RpcAdapter> {
+const ANSWER_WITHIN_MS = 30_000
+
+/** Undefined if the endpoint gives no answer. */
+async function ask(rpcUrl: string, body: string): Promise<{ status: number; text: string } | undefined> {
+  const { target, authorization } = withoutLogin(rpcUrl)
+  const headers = { 'content-type': 'application/json', ...authorization }
+  try {
+    const answer = await fetch(target, { method: 'POST', headers, body, signal: AbortSignal.timeout(ANSWER_WITHIN_MS) })
+    return { status: answer.status, text: await answer.text() }
+  } catch {
+    return undefined
+  }
+}
+
+/** Stands between graph-node and the chain's endpoints, on the loopback interface. It uses one until that fails, and then the next. */
+export async function startRpcAdapter(rpcUrl: string, ...others: readonly string[]): Promise<RpcAdapter> {
+  const urls = [rpcUrl, ...others]
+  let inUse = 0
+  async function askEach(body: string) {
+    let answer: Awaited<ReturnType<typeof ask>>
+    for (let tried = 0, at = inUse; tried < urls.length; tried++, at = (at + 1) % urls.length) {
+      answer = await ask(urls[at] ?? rpcUrl, body)
+      if (answer?.status !== 200) continue
+      inUse = at
+      break
+    }
+    return answer
+  }
   const server = createServer(async (request, response) => {
     response.setHeader('content-type', 'application/json')
     try {
-      const body = withoutSecondName(await read(request))
-      const answer = await fetch(rpcUrl, { method: 'POST', headers: { 'content-type': 'application/json' }, body })
-      response.statusCode = answer.status
-      response.end(await answer.text())
+      const answer = await askEach(withoutSecondName(await read(request)))
+      response.statusCode = answer?.status ?? 502
+      response.end(answer?.text)
     } catch {
       response.statusCode = 502 // graph-node asks again
       response.end()

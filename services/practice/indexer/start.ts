@@ -6,13 +6,17 @@ import { fileURLToPath } from 'node:url'
 import { ExitCode, NexusError, verificationError } from '@nexus/kit/errors'
 import type { Deployment } from '@nexus/subgraph/addresses'
 import { post } from './json-rpc.ts'
-import type { FromKeeper, Ports, StartRequest } from './messages.ts'
+import type { Endpoints, FromKeeper, Ports, StartRequest } from './messages.ts'
 import { findPrograms, type Machine } from './platform.ts'
 import { until } from './poll.ts'
 import { endOrphans } from './processes.ts'
 
 export interface IndexerOptions {
   rpcUrl: string
+  /** Used in their order when it fails. */
+  otherRpcUrls?: readonly string[]
+  /** Between two questions for the newest block; 500 if left out. */
+  pollMs?: number
   /** The chain's deployment manifest, or the part of it that the subgraph follows. */
   manifest: Deployment
   /** Cluster, logs and deployments. One indexer at a time; the next one resumes where this one stopped. */
@@ -37,6 +41,8 @@ export interface Indexer {
    * cannot go on.
    */
   syncedTo(block: number, withinMs?: number): Promise<void>
+  /** How far the subgraph is, by graph-node's own account. */
+  progress(): Promise<Progress>
   /** Resolves when no process of it is left, for whatever reason. */
   stopped: Promise<void>
   stop(): Promise<void>
@@ -47,9 +53,32 @@ export type StartOutcome = Indexer | { kind: 'unavailable'; reason: string }
 const keeper = fileURLToPath(import.meta.resolve('./main.ts'))
 const SYNC_WITHIN_MS = 900_000
 
+export interface Progress {
+  /** Everything up to here can be queried; -1 before there is anything. */
+  block: number
+  /** Why a mapping cannot go on. */
+  failure: string | undefined
+}
+
 interface Status {
   health: string
   fatalError: { message: string } | null
+}
+
+async function progressAt({ graphqlUrl, statusUrl }: Endpoints): Promise<Progress> {
+  const name = graphqlUrl.slice(graphqlUrl.lastIndexOf('/') + 1)
+  // of a version that was replaced while it was busy it says that it failed: only the present one counts
+  const { data } = await post<{ data: { indexingStatusForCurrentVersion: Status | null } }>(statusUrl, {
+    query: `{indexingStatusForCurrentVersion(subgraphName:"${name}"){health fatalError{message}}}`,
+  })
+  const present = data.indexingStatusForCurrentVersion
+  const answer = await post<{ data?: { _meta: { block: { number: number } } } }>(graphqlUrl, {
+    query: '{_meta{block{number}}}',
+  })
+  return {
+    block: answer.data?._meta.block.number ?? -1,
+    failure: present?.health === 'failed' ? (present.fatalError?.message ?? 'graph-node gives no reason') : undefined,
+  }
 }
 
 /**
@@ -57,7 +86,7 @@ interface Status {
  * @throws NexusError (75) when it could run here, but did not start
  */
 export async function startIndexer(options: IndexerOptions): Promise<StartOutcome> {
-  const { rpcUrl, manifest, ports = {}, log = () => {} } = options
+  const { rpcUrl, otherRpcUrls = [], pollMs, manifest, ports = {}, log = () => {} } = options
   const machine = options.machine ?? { platform: process.platform, arch: process.arch, uid: process.getuid?.() }
   const dataDir = path.resolve(options.dataDir)
   mkdirSync(dataDir, { recursive: true, mode: machine.uid === 0 ? 0o711 : 0o700 })
@@ -85,7 +114,15 @@ export async function startIndexer(options: IndexerOptions): Promise<StartOutcom
     child.once('error', reject)
     void stopped.then(() => reject(new NexusError(ExitCode.tryAgain, 'indexer-killed', 'the indexer was killed')))
   })
-  const request: StartRequest = { rpcUrl, deployment: manifest, dataDir, gnd: programs.gnd, ports }
+  const request: StartRequest = {
+    rpcUrl,
+    otherRpcUrls,
+    pollMs,
+    deployment: manifest,
+    dataDir,
+    gnd: programs.gnd,
+    ports,
+  }
   child.send({ kind: 'start', request })
   const { endpoints, resumed, startedMs } = await started
 
@@ -96,23 +133,14 @@ export async function startIndexer(options: IndexerOptions): Promise<StartOutcom
     startedMs,
     pid: child.pid,
     stopped,
-    syncedTo: (block, withinMs = SYNC_WITHIN_MS) =>
-      until(`the subgraph to reach block ${block}`, withinMs, async () => {
-        const name = endpoints.graphqlUrl.slice(endpoints.graphqlUrl.lastIndexOf('/') + 1)
-        // of a version that was replaced while it was busy it says that it failed: only the present one counts
-        const { data } = await post<{ data: { indexingStatusForCurrentVersion: Status | null } }>(endpoints.statusUrl, {
-          query: `{indexingStatusForCurrentVersion(subgraphName:"${name}"){health fatalError{message}}}`,
-        })
-        const present = data.indexingStatusForCurrentVersion
-        if (present?.health === 'failed') return present
-        const answer = await post<{ data?: { _meta: { block: { number: number } } } }>(endpoints.graphqlUrl, {
-          query: '{_meta{block{number}}}',
-        })
-        return (answer.data?._meta.block.number ?? -1) >= block ? 'synced' : undefined
-      }).then(answer => {
-        if (answer !== 'synced')
-          throw verificationError('indexing-failed', `the subgraph cannot go on: ${answer.fatalError?.message}`)
-      }),
+    progress: () => progressAt(endpoints),
+    async syncedTo(block, withinMs = SYNC_WITHIN_MS) {
+      const { failure } = await until(`the subgraph to reach block ${block}`, withinMs, async () => {
+        const now = await progressAt(endpoints)
+        return now.failure !== undefined || now.block >= block ? now : undefined
+      })
+      if (failure !== undefined) throw verificationError('indexing-failed', `the subgraph cannot go on: ${failure}`)
+    },
     async stop() {
       if (child.connected) child.send({ kind: 'stop' })
       await stopped

@@ -9,6 +9,7 @@ import { findPrograms, reachableCopy } from '@nexus/practice/indexer/platform'
 import { choosePorts } from '@nexus/practice/indexer/ports'
 import { endOrphans, identify, isAlive, record } from '@nexus/practice/indexer/processes'
 import { startRpcAdapter } from '@nexus/practice/indexer/rpc-adapter'
+import { problemOf } from '@nexus/practice/indexer/service'
 import { startIndexer } from '@nexus/practice/indexer/start'
 
 const zero = `0x${'0'.repeat(40)}`
@@ -126,6 +127,16 @@ describe('processes that a killed indexer left', () => {
   })
 })
 
+describe('an indexer as a service', () => {
+  it('says why its answers are not current', () => {
+    const at = (block: number, failure?: string) => problemOf({ block, failure }, 100)
+    assert.equal(at(50), undefined)
+    assert.equal(at(49), 'the subgraph is at block 49 of 100')
+    assert.equal(problemOf({ block: -1, failure: undefined }, 3), 'the subgraph is at block 0 of 3')
+    assert.equal(at(100, 'a mapping failed'), 'the subgraph cannot go on: a mapping failed')
+  })
+})
+
 describe('the adapter between graph-node and a chain', () => {
   it('sends a call’s data once, and everything else as it came', async () => {
     const seen: unknown[] = []
@@ -150,6 +161,25 @@ describe('the adapter between graph-node and a chain', () => {
     }
     const once_ = { method: 'eth_call', params: [{ to: '0x01', data: '0xabcd' }, 'latest'] }
     assert.deepEqual(seen, [once_, [once_, logs], call('0x1234'), logs])
+  })
+
+  it('goes to the next endpoint when one fails, stays there, and logs in where its URL says so', async () => {
+    const asked: string[] = []
+    const chain = createServer((request, response) => {
+      asked.push(`${request.url} ${request.headers.authorization ?? ''}`.trim())
+      response.writeHead(request.url === '/busy' ? 429 : 200).end('{}')
+    }).listen(0, '127.0.0.1')
+    await once(chain, 'listening')
+    const at = `127.0.0.1:${(chain.address() as { port: number }).port}`
+    const adapter = await startRpcAdapter(`http://${at}/busy`, `http://ada:key@${at}/good`)
+    try {
+      for (let n = 0; n < 2; n++) assert.equal((await fetch(adapter.url, { method: 'POST', body: '{}' })).status, 200)
+    } finally {
+      adapter.stop()
+      chain.close()
+    }
+    const good = `/good Basic ${btoa('ada:key')}`
+    assert.deepEqual(asked, ['/busy', good, good])
   })
 
   it('answers 502 while the chain is away', async () => {

@@ -42,7 +42,7 @@ export async function backUpNode({ dir, out, json }: Options & { out: string }):
       const file = path.resolve(dir, known.configFile)
       const to = path.join(temporary, name)
       if (known.role === roles['relayer']) await backUp(file, to)
-      else copyFolder(path.dirname(file), to)
+      else copyFolder(path.dirname(file), to, known.role.cache)
       const ownWords = wordsFor(known.role, known.role.run, path.join(name, path.basename(file)))
       copied[name] = [...ownWords, ...words.slice(ownWords.length)]
     }
@@ -51,7 +51,7 @@ export async function backUpNode({ dir, out, json }: Options & { out: string }):
   })
   emit(json === true, { folder, left }, () =>
     [
-      `${folder} has everything but passphrases and packs. Keep the passphrases elsewhere.`,
+      `${folder} has everything but passphrases, packs and an indexer's database. Keep the passphrases elsewhere.`,
       ...left.map(name => `${name} is not in it: an old copy could pay people twice. Keep its data in PostgreSQL.`),
     ].join('\n'),
   )
@@ -68,10 +68,11 @@ function isDatabase(file: string): boolean {
 }
 
 /** Copies the folder of a service that may be running, without its passphrase. */
-function copyFolder(from: string, to: string): void {
+function copyFolder(from: string, to: string, leftOut?: string): void {
   mkdirSync(to, { recursive: true, mode: 0o700 })
   for (const entry of readdirSync(from, { withFileTypes: true })) {
     const [source, copy] = [path.join(from, entry.name), path.join(to, entry.name)]
+    if (entry.name === leftOut) continue
     if (entry.isDirectory()) copyFolder(source, copy)
     else if (!entry.isFile() || entry.name === 'passphrase' || entry.name.endsWith('-journal')) continue
     else if (isDatabase(source)) copyStore(source, copy)

@@ -9,6 +9,8 @@ export interface Role {
   /** The command that sets it up in a new folder. */
   create?: readonly string[]
   doctor?: readonly string[]
+  /** A folder beside its configuration that it can fill again, and that backups leave out. */
+  cache?: string
 }
 
 /** The services that a node can run. */
@@ -28,6 +30,7 @@ export const roles: Readonly<Record<string, Role>> = {
     doctor: ['station', 'doctor'],
   },
   'gas-payer': { run: ['gas-payer', 'run'], file: 'gas-payer.json', create: ['gas-payer', 'init'] },
+  indexer: { run: ['indexer'], file: 'indexer.json', create: ['indexer', 'init'], cache: 'data' },
   observatory: { run: ['observatory'], file: 'observatory.json' },
   watcher: { run: ['nvm', 'watch'], file: 'watch.json' },
   payments: { run: ['fiat', 'bridge'], file: 'bridge.json' },
