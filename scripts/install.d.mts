@@ -1,5 +1,6 @@
 export const NODES: Readonly<Record<string, readonly [name: string, version: string]>>
 export function say(text: string): void
 export function cacheFolder(): string
+export function packagesFolder(): string
 export function npm(folder: string, args: readonly string[], what: string, node?: string): void
 export function alone(folder: string, work: () => void): void

@@ -25,6 +25,9 @@ export const fail = (code, message, status) => {
 /** The folder for what the installed package fetches. It may be deleted. */
 export const cacheFolder = () => path.join(process.env.XDG_CACHE_HOME || path.join(homedir(), '.cache'), 'nexus')
 
+/** Where large packages are kept that few commands need. A folder from `nexus node prepare` brings its own. */
+export const packagesFolder = () => process.env.NEXUS_PACKAGES || path.join(cacheFolder(), 'packages')
+
 /** The environment in which npm, what it installs and Nexus itself find `node`. */
 function environment(node) {
   const env = { ...process.env, PATH: path.dirname(node) + path.delimiter + process.env.PATH }

@@ -7,6 +7,7 @@ import {
   mkdtempSync,
   readdirSync,
   readFileSync,
+  renameSync,
   rmSync,
   symlinkSync,
   writeFileSync,
@@ -15,11 +16,13 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
 import type { Outcome } from '@nexus/practice/local/outcome'
+import { freePorts } from '@nexus/runtime/ports'
 import { expect } from 'chai'
 import { NODES } from '../../scripts/install.mjs'
 import { fixture } from '../releases/run-folder.ts'
 import { document } from '../services/terms/fixture.ts'
 import { nexus } from '../support/nexus.ts'
+import { eventually, getJson } from '../support/process.ts'
 
 const deep = process.env['NEXUS_DEEP'] === '1'
 
@@ -156,6 +159,50 @@ describe('the npm package, installed into an empty folder', () => {
     const gone = once(chain, 'exit')
     chain.stdin.end()
     await gone
+  })
+
+  /** Runs a node with a gateway, with neither Node nor npm in reach. @param command what starts `nexus` */
+  async function runGateway(command: string): Promise<void> {
+    const cwd = mkdtempSync(path.join(root, 'field-'))
+    const tools = path.join(cwd, 'tools')
+    mkdirSync(tools)
+    for (const name of ['dirname', 'readlink']) symlinkSync(`/usr/bin/${name}`, path.join(tools, name))
+    const options = { cwd, env: { PATH: tools, HOME: cwd } }
+    const [page, gateway] = await freePorts(2)
+    execFileSync(command, ['node', 'add', 'gateway', '--device', 'ahero', '--listen', `127.0.0.1:${gateway}`], options)
+    const file = path.join(cwd, 'node', 'node.json')
+    writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), listen: { port: page } }))
+    const node = spawn(command, ['node', 'run'], { ...options, stdio: 'ignore' })
+    const gone = once(node, 'exit')
+    try {
+      const { services } = await eventually('the gateway to be ready', () =>
+        getJson<{ services: object[] }>(`http://127.0.0.1:${page}/ready`),
+      )
+      expect(services[0]).to.include({ name: 'gateway', isReady: true, restarts: 0 })
+    } finally {
+      node.kill()
+      await gone
+    }
+  }
+
+  it('prepares a folder from which a node runs without Node, npm or the registry', async function () {
+    if (process.platform !== 'linux') {
+      console.log('skipped: a prepared folder runs on Linux only')
+      this.skip()
+    }
+    // with the settings of this machine's npm, which fetches Node
+    execFileSync(path.join(installed, '.bin', 'nexus'), ['node', 'prepare', '--out', 'prepared'], {
+      cwd: elsewhere,
+      stdio: 'pipe',
+    })
+    const moved = path.join(root, 'on another machine')
+    renameSync(path.join(elsewhere, 'prepared'), moved)
+    symlinkSync(path.join(moved, 'nexus'), path.join(root, 'link'))
+    await runGateway(path.join(root, 'link'))
+    const softwareOf = (text: string) => JSON.parse(text).findings[0]
+    expect(
+      softwareOf(execFileSync(path.join(moved, 'nexus'), ['doctor', '--json'], { encoding: 'utf8' })),
+    ).to.deep.equal(softwareOf(run('doctor', '--json')))
   })
 
   if (deep) {

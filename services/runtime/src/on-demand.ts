@@ -3,7 +3,7 @@ import { createRequire } from 'node:module'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { tryAgainError } from '@nexus/kit/errors'
-import { alone, cacheFolder, npm } from '../../../scripts/install.mjs'
+import { alone, npm, packagesFolder } from '../../../scripts/install.mjs'
 
 /**
  * Large packages that few commands need. A checkout has them; the installed `nexus` fetches each when a command first needs it.
@@ -21,13 +21,20 @@ export const onDemand = Object.keys(PACKAGES) as Name[]
 /** Beside the sources it is the project's; in the package it has the versions to fetch. */
 const manifest = new URL('../../../package.json', import.meta.url)
 
-/** A folder whose modules find the package. @throws NexusError `not-fetched` */
+/** The versions to fetch, as the package's manifest has them. */
+export type Fetched = Record<Name, string>
+
+/** A file whose imports find the package. @throws NexusError `not-fetched` */
 function folderWith(name: Name): string | URL {
-  const { fetched } = JSON.parse(readFileSync(manifest, 'utf8')) as { fetched?: Record<Name, string> }
-  if (!fetched) return import.meta.url
+  const { fetched } = JSON.parse(readFileSync(manifest, 'utf8')) as { fetched?: Fetched }
+  return fetched ? fetchInto(packagesFolder(), name, fetched) : import.meta.url
+}
+
+/** Fetches a package into a folder of packages, unless it is there. @returns a file whose imports find it */
+export function fetchInto(packages: string, name: Name, fetched: Fetched): string {
   const { use, megabytes } = PACKAGES[name]
   const wanted = `${name}@${fetched[name]}`
-  const folder = path.join(cacheFolder(), 'packages', wanted.replace('/', '+'))
+  const folder = path.join(packages, wanted.replace('/', '+'))
   const stamp = path.join(folder, 'complete')
   const file = path.join(folder, 'package.json')
   if (existsSync(stamp)) return file

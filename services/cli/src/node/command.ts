@@ -5,6 +5,7 @@ import { emit } from '../shared/output.ts'
 import { add } from './add.ts'
 import { backUpNode, restoreNode } from './backup.ts'
 import { examineNode } from './doctor.ts'
+import { prepare } from './prepare.ts'
 import { roles } from './roles.ts'
 import { specsOf } from './specs.ts'
 
@@ -65,6 +66,18 @@ export function command(): Command {
       .argument('<backup>', 'Folder from `nexus node backup`')
       .action(restoreNode),
     'node restore /mnt/backup/2027-03-01 --dir node',
+  )
+  withExample(
+    withJson(node.command('prepare'))
+      .description('Make a folder with Nexus and Node in it, which runs on a machine without network')
+      .requiredOption('--out <folder>', 'New folder')
+      .option(
+        '--platform <name>',
+        'Of the other machine: linux-arm64 for a Raspberry Pi, or linux-x64 (default: this one)',
+      )
+      .option('--indexer', 'Add graph-node and PostgreSQL, which an indexer needs')
+      .action(prepare),
+    'node prepare --platform linux-arm64 --out nexus-for-pi',
   )
   return node
 }
