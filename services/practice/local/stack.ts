@@ -2,10 +2,16 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Manifest } from '@nexus/chain/manifest'
+import { readObservatoryConfig } from '@nexus/evidence/observatory/config'
+import { startObservatory } from '@nexus/evidence/observatory/observatory'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+import { readRelayerConfig } from '@nexus/evidence/relayer/config'
 import type { Hex } from '@nexus/kit/canonical'
 import { leastQuorum } from '@nexus/kit/report'
+import { createLog } from '@nexus/runtime/log'
 import { locate } from '@nexus/runtime/on-demand'
+import { collude } from '../sandbox/collusion.ts'
+import { forgeOnce, STRONGER_QUAKE } from '../sandbox/forging-observatory.ts'
 import { accounts } from './accounts.ts'
 import { isReady } from './http.ts'
 import { writeKeystore } from './keys.ts'
@@ -14,16 +20,12 @@ import { configureRelayers, localChain, localTransactions, ownCopies, prepareOpe
 import type { RunPorts } from './ports.ts'
 import { localRpc } from './rpc.ts'
 import type { Reading } from './scenario.ts'
-import { runToEnd, type Supervised, supervise } from './supervisor.ts'
+import { inThisProcess, type Supervised, supervise } from './supervisor.ts'
 
 /** Entry of the command `nexus`. */
 export const NEXUS = fileURLToPath(import.meta.resolve('../../cli/src/main.ts'))
 const CHAIN = fileURLToPath(import.meta.resolve('@nexus/runtime/localchain/main'))
-const SANDBOX = {
-  relayer: fileURLToPath(import.meta.resolve('@nexus/practice/sandbox/run-forging-relayer')),
-  observatory: fileURLToPath(import.meta.resolve('@nexus/practice/sandbox/run-forging-observatory')),
-  collusion: fileURLToPath(import.meta.resolve('@nexus/practice/sandbox/run-collusion')),
-}
+const FORGING_RELAYER = fileURLToPath(import.meta.resolve('@nexus/practice/sandbox/run-forging-relayer'))
 
 /** Everything that runs: the chain, a relayer for each operator, the observatory, the keeper. */
 export interface Stack {
@@ -98,7 +100,7 @@ export function configureStack(
 ): Stack {
   const url = (port: number) => `http://127.0.0.1:${port}`
   const relayerUrls = ports.relayers.map(url)
-  const [observatoryUrl, keeperUrl, lateUrl] = [url(ports.observatory), url(ports.keeper), url(ports.lateObservatory)]
+  const [observatoryUrl, keeperUrl] = [url(ports.observatory), url(ports.keeper)]
   const named = new Set(readings.map(({ feed }) => feed.source.dataset))
   const datasets = [...named].filter(dataset => !Object.hasOwn(sources, dataset))
   const common = {
@@ -153,36 +155,38 @@ export function configureStack(
     layout.observatory.config,
   ])
   const keeper = service('keeper', keeperUrl, [NEXUS, 'keeper', '--config', layout.keeper.config])
+  // Observatories for one reading need no process of their own: nobody kills them.
+  const observatoryOf = (reading: Reading, { config, folder }: RunLayout['observatory'], port?: number) => {
+    json(config, observatoryConfig([reading], folder, port))
+    return readObservatoryConfig(config)
+  }
+  const logOf = (name: string) => createLog(name, 'info', layout.log(name))
   const last = relayerUrls.length - 1
   const sandbox = {
     relayer: service('forging-relayer', relayerUrls[last] ?? '', [
-      SANDBOX.relayer,
+      FORGING_RELAYER,
       '--config',
       layout.operator(last).config,
     ]),
     async forge(reading: Reading) {
-      const { config, folder } = layout.forgingObservatory
-      json(config, observatoryConfig([reading], folder))
-      const name = 'forging-observatory'
-      await runToEnd({ name, args: [SANDBOX.observatory, '--config', config], logFile: layout.log(name) })
+      await forgeOnce(observatoryOf(reading, layout.forgingObservatory), STRONGER_QUAKE, logOf('forging-observatory'))
     },
     async collude(reading: Reading, by: string) {
-      const { config, folder } = layout.forgingObservatory
-      json(config, observatoryConfig([reading], folder))
-      const name = 'collusion'
       const liars = relayers.slice(0, leastQuorum(relayers.length))
-      const configs = liars.flatMap((_, index) => ['--config', layout.operator(index).config])
       await Promise.all(liars.map(relayer => relayer.stop()))
-      const args = [SANDBOX.collusion, '--observatory', config, `--by=${by}`, ...configs]
-      await runToEnd({ name, args, logFile: layout.log(name) })
+      await collude({
+        by,
+        observatory: observatoryOf(reading, layout.forgingObservatory),
+        operators: liars.map((_, index) => readRelayerConfig(layout.operator(index).config)),
+      })
       await Promise.all(liars.map(relayer => relayer.start()))
     },
   }
   const late: Supervised[] = []
   const lateObservatory = (reading: Reading) => {
-    const { config, folder } = layout.lateObservatory
-    json(config, observatoryConfig([reading], folder, ports.lateObservatory))
-    const started = service('late-observatory', lateUrl, [NEXUS, 'observatory', '--config', config])
+    const name = 'late-observatory'
+    const config = observatoryOf(reading, layout.lateObservatory, ports.lateObservatory)
+    const started = inThisProcess(name, () => startObservatory(config, { log: logOf(name) }))
     late.push(started)
     return started
   }

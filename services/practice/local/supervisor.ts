@@ -39,6 +39,24 @@ export async function runToEnd({ name, args, logFile }: Omit<ProcessSpec, 'isRea
 const endOf = (logFile: string) =>
   readFileSync(logFile, 'utf8').slice(-2_000).trimEnd().split('\n').slice(-8).join('\n')
 
+/** A service without a process of its own. It cannot be killed, only stopped. */
+export function inThisProcess(name: string, start: () => Promise<{ stop(): Promise<void> }>): Supervised {
+  let running: ReturnType<typeof start> | undefined
+  const ready = async () => void (await running)
+  async function stop(): Promise<void> {
+    const ending = running
+    running = undefined
+    await (await ending?.catch(() => undefined))?.stop() // `start` has thrown that error
+  }
+  return {
+    ...{ name, pid: undefined, ready, stop, kill9: stop },
+    start() {
+      running ??= start()
+      return ready()
+    },
+  }
+}
+
 /** Keeps one process running, and knows when it is ready. */
 export function supervise(spec: ProcessSpec): Supervised {
   let isWanted = false

@@ -1,4 +1,5 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
+import module from 'node:module'
 import path from 'node:path'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { reconstruct, trustedBooks } from '@nexus/payout/reconstruct/reconstruct'
@@ -77,7 +78,7 @@ export async function runMainJob({ folder, progress, sources = {}, onConfigured,
     const { rpcUrl, process: chain } = chainProcess(layout, ports.chain)
     stops.push(() => chain.stop())
     await progress.step('start the chain', async say => {
-      await chain.start()
+      await Promise.all([chain.start(), compileServices()])
       say(rpcUrl)
     })
     const rpc = localRpc(rpcUrl)
@@ -183,17 +184,22 @@ export async function runMainJob({ folder, progress, sources = {}, onConfigured,
         `compute ${payouts.length} payouts again from the chain and one operator's evidence packs`,
         async say => {
           const results: Outcome['reconstructions'] = []
-          for (const { tx, name } of payouts) {
-            say(name)
-            const { payoutTx, ok, steps } = await reconstruct({
-              tx,
-              rpcUrl,
-              packs: store,
-              book: trustedBooks(manifest),
-              firstBlock: BigInt(manifest.deployedAtBlock),
-            })
-            results.push({ payoutTx, ok, steps: steps.map(each => ({ step: each.step, ok: each.ok })) })
+          const waiting = payouts.entries()
+          const takeNext = async () => {
+            for (const [at, { tx, name }] of waiting) {
+              say(name)
+              const { payoutTx, ok, steps } = await reconstruct({
+                tx,
+                rpcUrl,
+                packs: store,
+                book: trustedBooks(manifest),
+                firstBlock: BigInt(manifest.deployedAtBlock),
+              })
+              results[at] = { payoutTx, ok, steps: steps.map(each => ({ step: each.step, ok: each.ok })) }
+            }
           }
+          // two at a time: each waits for a process that runs the code of its pack
+          await Promise.all([takeNext(), takeNext()])
           say(`${results.filter(({ ok }) => ok).length} of ${results.length} equal to the last unit`)
           return results
         },
@@ -229,6 +235,12 @@ export async function runMainJob({ folder, progress, sources = {}, onConfigured,
     await stop()
     throw error
   }
+}
+
+/** Loads the code of the services into Node's cache of compiled modules. Otherwise, on a fresh machine, nine processes compile it at once. */
+async function compileServices(): Promise<void> {
+  await Promise.all([import('@nexus/evidence/relayer/main'), import('@nexus/payout/keeper/main')])
+  module.flushCompileCache()
 }
 
 function writeTerms(file: string, terms: unknown): void {

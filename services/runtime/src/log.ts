@@ -10,8 +10,11 @@ export interface Log {
 
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error' | 'silent'
 
-/** JSON lines on stderr, written before the call returns, so that what a killed process said is not lost with it. */
-export const createLog = (service: string, level: LogLevel = 'info'): Log =>
+/**
+ * JSON lines on stderr, written before the call returns, so that what a killed process said is not lost with it.
+ * @param file to append to instead
+ */
+export const createLog = (service: string, level: LogLevel = 'info', file?: string): Log =>
   pino(
     {
       level,
@@ -27,7 +30,7 @@ export const createLog = (service: string, level: LogLevel = 'info'): Log =>
       },
       redact: { paths: ['passphrase', 'privateKey', 'secretKey', 'authorization'], censor: '…' },
     },
-    pino.destination({ dest: 2, sync: true }),
+    pino.destination({ dest: file ?? 2, sync: true }),
   )
 
 export const silentLog: Log = { debug() {}, info() {}, warn() {}, error() {} }
