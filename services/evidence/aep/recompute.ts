@@ -11,6 +11,7 @@ import { type Files, fileOf, readDocument } from './pack.ts'
 import type { SandboxJob } from './sandbox.ts'
 import { parseSeconds } from './time.ts'
 import { type Check, type Verification, type VerifyOptions, verifyPack } from './verify.ts'
+import { afterWorking } from './working-time.ts'
 import { unzipPack } from './zip.ts'
 
 const sandbox = fileURLToPath(import.meta.resolve('./sandbox.ts'))
@@ -24,7 +25,7 @@ export interface Recomputation extends IndexResult {
 }
 
 export interface RecomputeLimits {
-  /** Wall clock for parsing and computing. */
+  /** Processor time for parsing and computing; outside Linux, time by the clock. */
   timeoutMs: number
   /** Of the child's JavaScript heap. Buffers outside it are bounded by the pack's size and by time only. */
   heapMiB: number
@@ -101,10 +102,8 @@ function run(folder: string, { timeoutMs, heapMiB, answerBytes }: RecomputeLimit
       failure ??= error
       child.kill('SIGKILL')
     }
-    const timer = setTimeout(
-      () =>
-        stop(verificationError('recompute-timeout', `the pack's code ran longer than ${timeoutMs} ms`, { timeoutMs })),
-      timeoutMs,
+    const cancel = afterWorking(child.pid, timeoutMs, () =>
+      stop(verificationError('recompute-timeout', `the pack's code ran longer than ${timeoutMs} ms`, { timeoutMs })),
     )
     child.stdout.on('data', (part: Buffer) => {
       size += part.length
@@ -117,7 +116,7 @@ function run(folder: string, { timeoutMs, heapMiB, answerBytes }: RecomputeLimit
     })
     child.on('error', reject)
     child.on('close', (status, signal) => {
-      clearTimeout(timer)
+      cancel()
       if (failure) return reject(failure)
       if (status === 0) return resolve(Buffer.concat(parts).toString('utf8'))
       const details = { status, signal, stderr }
