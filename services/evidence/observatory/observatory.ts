@@ -153,11 +153,13 @@ async function pass({ registry, deps, jobs, uptime }: ChainParts): Promise<JobRe
   const outcomes = new Map<Job, JobOutcome>()
   const passDeps = { ...deps, inLine: createLines(deps.clock, deps.config.delivery.timeoutMs) }
   const series = Map.groupBy(jobs, job => job.feedId).values()
-  await Promise.all(
+  // A pass that fails ends only when all its work has: the next one must not run beside it.
+  const results = await Promise.allSettled(
     [...series].map(async ofOneFeed => {
       for (const job of ofOneFeed) outcomes.set(job, await work(passDeps, job))
     }),
   )
+  for (const result of results) if (result.status === 'rejected') throw result.reason
   return jobs.map(job => {
     const { name, feedId, window } = job
     const { waitingFor } = deps.state.job(job)

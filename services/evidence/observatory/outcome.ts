@@ -20,7 +20,7 @@ export interface WorkDeps {
   log: Log
   state: State
   registry: Pick<Registry, 'head' | 'anchorsOfWindow' | 'latestSequence' | 'stateOf' | 'capOf'> &
-    Partial<Pick<Registry, 'configuration'>>
+    Partial<Pick<Registry, 'configuration' | 'anchorsWithin'>>
   transport: Transport
   config: Pick<ObservatoryConfig, 'relayers' | 'delivery' | 'sourceRetryMs' | 'storeDir'>
   /** @param revises the anchored pack of the same window that this one corrects */

@@ -32,7 +32,9 @@ export async function isStillGood(deps: WorkDeps, job: Job, record: JobRecord, r
   const { registry, config, clock, log } = deps
   const { state, aepId, sequence, sealedAtMs } = record
   if (state !== 'sealed' || aepId === null || sequence === null || sealedAtMs === null) return false
-  const latest = await registry.latestSequence(job.feedId)
+  // From the events of this pass: with hundreds of packs under way, a request for each would be too many.
+  const known = registry.anchorsWithin?.(job.feedId, 0, Number.MAX_SAFE_INTEGER)
+  const latest = known ? (known.at(-1)?.sequence ?? 0) : await registry.latestSequence(job.feedId)
   // the pack itself may have been anchored since the last look
   const isOvertaken = latest >= sequence && (await registry.stateOf(aepId)) === 'none'
   const offeredAtMs = Math.max(sealedAtMs, deps.others?.upSinceMs() ?? 0)

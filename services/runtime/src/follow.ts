@@ -23,6 +23,8 @@ export interface Followed<L> {
    * @throws NexusError retryable, when the contracts cannot be read: nothing is known then
    */
   missing?(head: Head): Promise<readonly string[]>
+  /** The time between two calls of `missing` while nothing is. Left out, it is called at every head. */
+  checkEveryMs?(): number
   /**
    * For events that no contract state can confirm: whether the endpoint has lost other events. Then nothing that it gives is taken for
    * complete, and those blocks are read again afterwards.
@@ -119,6 +121,9 @@ export function createFollower<L>(
   let agreedAt = fromBlock
   let isDoubted = false
   let lookedAtMs = 0
+  let checkedAtMs = 0
+  /** Whether events were read since they were last compared with contract state. */
+  let isCheckOwed = false
   let searchAtMs = 0
   let waitMs = FIRST_WAIT_MS
 
@@ -206,7 +211,9 @@ export function createFollower<L>(
       if (isDoubtOver) await add(cursorOf(store, followed) + 1, Number(head.number))
       isDoubted = !isDoubtOver && (followed.isDoubted?.() ?? false)
       const isWaiting = (missing.length === 0 && !unchecked) || clock.nowMs() < lookedAtMs + 5 * config.pollMs
-      if (seen?.hash === head.hash && isWaiting) return isDoubtOver
+      const mayCheck =
+        !seen || missing.length > 0 || Math.abs(clock.nowMs() - checkedAtMs) >= (followed.checkEveryMs?.() ?? 0)
+      if (seen?.hash === head.hash && isWaiting && !(isCheckOwed && mayCheck)) return isDoubtOver
       lookedAtMs = clock.nowMs()
       const last = Number(head.number)
       const unchangedTo = await unchanged(head)
@@ -217,6 +224,12 @@ export function createFollower<L>(
         const from = Math.max(cursor, unchangedTo) + 1
         await replace(config, store, followed, { from, last, permanentTo: cursor })
       }
+      isCheckOwed = !mayCheck
+      if (!mayCheck) {
+        seen = head
+        return true
+      }
+      checkedAtMs = clock.nowMs()
       const wasMissing = missing.length > 0
       missing = await look(head)
       if (missing.length > 0 && !isDue) {

@@ -5,8 +5,19 @@ import type { Chain, Head } from './chain.ts'
 import type { Store } from './sqlite.ts'
 import { type Answer, readTogether, tryTogether } from './together.ts'
 
+export interface RegistryCheck {
+  (head: Head): Promise<string[]>
+  /** The time between two checks. Each asks for every feed, so with many feeds it is not made at every block. */
+  everyMs(): number
+}
+
+/** One request has room for these. */
+const FEW_FEEDS = 50
+const MS_A_FEED = 100
+const MAX_EVERY_MS = 30_000
+
 /** Compares the anchors and configurations that are known with the registry's own state: the latest anchor of every feed, and the version. */
-export function createRegistryCheck(chain: Chain, store: Store, address: Hex): (head: Head) => Promise<string[]> {
+export function createRegistryCheck(chain: Chain, store: Store, address: Hex): RegistryCheck {
   const registry = { address, abi: evidenceRegistryAbi } as const
   const feeds: Hex[] = []
 
@@ -42,7 +53,7 @@ export function createRegistryCheck(chain: Chain, store: Store, address: Hex): (
       ...feeds.map(feedId => ({ ...registry, functionName: 'latestOf', args: [feedId] })),
     ])
 
-  return async head => {
+  async function check(head: Head): Promise<string[]> {
     if (feeds.length === 0) await learnFeeds(head)
     let [current, next, ...latest] = await ask(head)
     if (BigInt(known(next?.ok ? (next.result as Hex) : undefined)) !== 0n) {
@@ -63,4 +74,6 @@ export function createRegistryCheck(chain: Chain, store: Store, address: Hex): (
     })
     return missing
   }
+  const everyMs = () => (feeds.length <= FEW_FEEDS ? 0 : Math.min(MAX_EVERY_MS, feeds.length * MS_A_FEED))
+  return Object.assign(check, { everyMs })
 }

@@ -180,6 +180,7 @@ export function createRegistry(
       }
     },
     missing: findMissing,
+    checkEveryMs: findMissing.everyMs,
   }
   const follower = createFollower(chain, store, followed, { log })
 

@@ -239,6 +239,8 @@ describe('an observatory at work on a job', () => {
     await pass() // the pack is anchored itself, and its event comes with the next look
     expect(made).to.deep.equal([1])
     registry.fake.states.set(outcome.kind === 'sealed' ? outcome.aepId : '0x', 'none')
+    const { report } = (await sealed({ sequence: 1 })).pack
+    registry.fake.anchors.push(anchorOf({ ...report, aepRoot: `0x${'44'.repeat(32)}`, from: report.from + 1 }))
     await pass()
     expect(made).to.deep.equal([1, 2])
   })

@@ -149,7 +149,7 @@ describe('following events through an endpoint that loses some', () => {
     const chain = { client, config: { confirmations: 1, logBlocks: 1_000, pollMs: 10 } } as unknown as Chain // no more is looked at
     const endpoint = { gives: (_event: Event, _head: number) => true }
     const isCounted = { now: true }
-    const contract = { answers: true }
+    const contract = { answers: true, everyMs: 0, asked: 0 }
     const doubt = { isRaised: false }
     let head = 0
     let nowMs = 0
@@ -166,7 +166,9 @@ describe('following events through an endpoint that loses some', () => {
           apply: event =>
             void store.run('INSERT INTO seen VALUES (?, ?) ON CONFLICT DO NOTHING', event.name, event.block),
           isDoubted: () => doubt.isRaised,
+          checkEveryMs: () => contract.everyMs,
           async missing() {
+            contract.asked++
             if (!contract.answers) throw tryAgainError('chain-refused', 'no state here')
             const known = store.get<{ n: number }>('SELECT count(*) AS n FROM seen')?.n ?? 0
             const there = events.filter(event => event.block <= head).length
@@ -244,6 +246,20 @@ describe('following events through an endpoint that loses some', () => {
       expect(seen()).to.deep.equal(['lost'])
       store.close()
     }
+  })
+
+  it('compares less often where that costs much, and still finds what was lost in between', async () => {
+    const { events, endpoint, contract, to, seen, store } = world()
+    contract.everyMs = 10_000
+    await to(1)
+    events.push({ block: 7, name: 'lost' })
+    endpoint.gives = () => false
+    for (const head of [10, 500, 5_000]) await to(head)
+    endpoint.gives = () => true
+    expect([contract.asked, seen()]).to.deep.equal([1, []])
+    for (let second = 0; second < 7; second++) await to(5_000)
+    expect(seen(), 'though no block was made since').to.deep.equal(['lost'])
+    store.close()
   })
 
   it('keeps what it knows when an endpoint loses it, and gives up what a reorganisation took back', async () => {

@@ -66,7 +66,9 @@ describe('many calls in few requests', () => {
     const knowsNothing = { get: () => undefined, all: () => [] } as unknown as Store
     for (const feeds of [1, 59, 300]) {
       await put(REGISTRY, registryWith(feeds))
-      const missing = await createRegistryCheck(network.chain, knowsNothing, REGISTRY)(await head())
+      const check = createRegistryCheck(network.chain, knowsNothing, REGISTRY)
+      const missing = await check(await head())
+      expect(check.everyMs()).to.equal(feeds === 1 ? 0 : feeds * 100)
       expect(missing, 'the configuration, and an anchor of each feed').to.have.length(1 + feeds)
     }
   })
