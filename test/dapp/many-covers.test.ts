@@ -50,7 +50,9 @@ if (isDeep)
         functionName: 'approve',
         args: [address, maxUint256],
       })
-      const passBlocks = () => rpc.client.request({ method: 'hardhat_mine', params: ['0x64'] } as never)
+      async function passBlocks(): Promise<void> {
+        for (let block = 0; block < 100; block++) await rpc.client.request({ method: 'evm_mine' } as never)
+      }
       let holders = 0
 
       /** A pool sells each of its offers to some people, and offers pay, ten in a transaction. */

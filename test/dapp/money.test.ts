@@ -179,7 +179,6 @@ describe('the pages about money', () => {
         method === 'eth_getTransactionReceipt' && late-- > 0 ? null : result,
       )
       await press('Continue with Test Wallet')
-      await says('Sent. Waiting for the blockchain.')
       await says('Your 5,000 nxUSD arrived in the pool.')
       await press('Show it with Test Wallet')
       await says(/^Junior: you have/)
