@@ -14,6 +14,7 @@ import { createPoolsWork } from './covers/pools-work.ts'
 import { MAX_SIMULATED } from './covers/settling.ts'
 import { createCoverWork } from './covers/work.ts'
 import { createEquivocations } from './equivocations.ts'
+import { createHearingsWork } from './hearings.ts'
 import { createRoundsWork } from './rounds.ts'
 import { createSeasonWork } from './seasons.ts'
 
@@ -68,6 +69,7 @@ export function createChores(deps: ChoresDeps): Chores {
   const atEachHead = [
     createSeasonWork({ chain, submit, pools: seasonPools }),
     createRoundsWork({ chain, store, submit, registry, contracts: indexRounds }),
+    ...(config.chain.hearings ? [createHearingsWork({ chain, submit, packs, hearings: config.chain.hearings })] : []),
     ...(config.accuse
       ? [
           createAccusations({

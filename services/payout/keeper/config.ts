@@ -13,6 +13,8 @@ export const keeperSchema = payingServiceSchema.extend({
     covers: z.strictObject({ store: address, book: address }).optional(),
     /** The CoverPools contract, whose covers are settled. Their evidence is that of `registry`. */
     coverPools: address.optional(),
+    /** The EvidenceHearings contract, whose panels are drawn and whose votes are counted. */
+    hearings: address.optional(),
     /** Pools with seasons, to pay out. */
     seasonPools: z.array(address).optional(),
     /** IndexRounds contracts, each of one feed, in which final evidence is recorded. */

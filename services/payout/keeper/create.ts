@@ -42,7 +42,7 @@ function configurationOf({ rpcUrls, manifest, port, relayers }: NewKeeper) {
     account: { keystoreFile: 'keystore.json', passphraseFile: 'passphrase' },
     chain: {
       ...{ chainId, rpcUrls, registry, policyBook, termsStore, fromBlock: deployedAtBlock },
-      ...{ covers, coverPools: contracts?.['CoverPools'], seasonPools },
+      ...{ covers, coverPools: contracts?.['CoverPools'], hearings: contracts?.['EvidenceHearings'], seasonPools },
     },
     ...(operatorBonds && relayers.length > 0 ? { accuse: { bonds: operatorBonds, packs: relayers } } : {}),
     listen: { port },

@@ -32,8 +32,15 @@ export async function examineKeeper(config: KeeperConfig): Promise<Finding[]> {
 }
 
 async function checkContracts(endpoint: Probe, chain: KeeperConfig['chain']): Promise<Finding> {
-  const { policyBook, termsStore, covers, coverPools, seasonPools = [], indexRounds = [] } = chain
-  const named = { policyBook, termsStore, 'covers.book': covers?.book, 'covers.store': covers?.store, coverPools }
+  const { policyBook, termsStore, covers, coverPools, hearings, seasonPools = [], indexRounds = [] } = chain
+  const named = {
+    policyBook,
+    termsStore,
+    'covers.book': covers?.book,
+    'covers.store': covers?.store,
+    coverPools,
+    hearings,
+  }
   const lists = [...seasonPools.map(at => ['seasonPools', at]), ...indexRounds.map(at => ['indexRounds', at])] as const
   const contracts = [...Object.entries(named), ...lists].filter(([, at]) => at !== undefined)
   for (const [name, at] of contracts)

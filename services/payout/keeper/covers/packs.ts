@@ -17,6 +17,8 @@ export interface Packs {
   ofWindow(feedId: Hex, from: number, to: number): Pack[]
   /** Of this window and of those inside it, in the same order. */
   within(feedId: Hex, from: number, to: number): Pack[]
+  /** Packs whose dispute is open at this time, in unix seconds. */
+  disputed(nowSeconds: number): Hex[]
   /** Calls back with each pack that is new, or that became final, disputed or void. */
   watch(changed: (aepId: Hex) => void): void
 }
@@ -96,6 +98,14 @@ export function createPacks(chain: Chain, database: Store, { registry, fromBlock
     },
     ofWindow: (feedId, from, to) => select('from_s = ? AND to_s = ?', feedId, from, to),
     within: (feedId, from, to) => select('from_s >= ? AND to_s <= ?', feedId, from, to),
+    // The anchoring writes a pack's first end, a dispute its second, and a ruling one without a time.
+    disputed: nowSeconds =>
+      database
+        .all<{ aep_id: Hex }>(
+          'SELECT aep_id FROM pack_ends GROUP BY aep_id HAVING count(*) > 1 AND count(final_at) = count(*) AND max(final_at) > ?',
+          nowSeconds,
+        )
+        .map(row => row.aep_id),
     watch: changed => void watchers.push(changed),
   }
 }
