@@ -84,7 +84,7 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
 
     mapping(uint256 poolId => Pool) private _pools;
     mapping(uint256 coverId => Cover) private _covers;
-    /// @dev What each unit had been given when the account was last credited, in parts of PoolShares.ONE.
+    /// @dev The amount per unit when the account was last credited, in parts of PoolShares.ONE.
     mapping(uint256 id => mapping(address account => uint256)) private _creditedPerUnit;
     /// @dev Credited when units moved, and not collected.
     mapping(uint256 id => mapping(address account => uint256)) private _credits;
@@ -284,7 +284,7 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
 
     // ———————————————————————————————————————— reading ————————————————————————————————————————
 
-    /// @notice What wallets show of a token, as a data URI of JSON.
+    /// @notice A token's name and decimals for wallets, as a data URI of JSON.
     function uri(uint256 id) public view override returns (string memory) {
         uint256 index = id & INDEX_MASK;
         string memory kind =
@@ -444,7 +444,7 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         return cover.from - cover.waitingSeconds;
     }
 
-    /// @dev What each unit of a token has been given so far. It never falls, and is 0 while units are made or destroyed.
+    /// @dev The amount given to each unit of a token so far. It never falls, and is 0 while units are made or destroyed.
     function _perUnitOf(uint256 id) private view returns (uint256) {
         uint256 index = id & INDEX_MASK;
         if (index >= FIRST_COVER) {

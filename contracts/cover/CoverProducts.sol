@@ -8,7 +8,7 @@ import {AepId, Anchor, AnchorFlags, AnchorState, FeedId} from "../evidence/IEvid
 import {IWindowHistory, Pack} from "../evidence/IWindowHistory.sol";
 import {Answer, ICoverProducts, Product, ProductId} from "./ICoverProducts.sol";
 
-/// @title What can be insured, and what its evidence pays
+/// @title Insurance products, and their payouts on evidence
 contract CoverProducts is ICoverProducts {
     uint256 private constant MIN_REPORT_SECONDS = 30 days;
     /// @dev The longest dispute, and two weeks to settle on what it upheld.

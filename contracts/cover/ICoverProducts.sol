@@ -8,7 +8,7 @@ import {IWindowHistory, Pack} from "../evidence/IWindowHistory.sol";
 /// @notice keccak256(abi.encode(product)).
 type ProductId is bytes32;
 
-/// @notice What is insured, published once for all pools and buyers.
+/// @notice An insured risk, published once for all pools and buyers.
 struct Product {
     FeedId feedId;
     FormulaId formulaId; // which part of the sum insured a value pays
@@ -19,7 +19,7 @@ struct Product {
     bool paysAnyReading; // the highest payout of all readings within the window; otherwise that of the whole window
 }
 
-/// @notice What the evidence of a window says now.
+/// @notice The result of a window's evidence so far.
 // solhint-disable-next-line gas-struct-packing
 struct Answer {
     bool isOver; // nothing can change it any more
@@ -29,7 +29,7 @@ struct Answer {
     uint64 payoutWad; // part of the sum insured, 1e18 at most
 }
 
-/// @title What can be insured, and what its evidence pays
+/// @title Insurance products, and their payouts on evidence
 /// @notice Holds no money, and nobody can change or withdraw a product.
 ///
 /// | Product | Counts | Is over |

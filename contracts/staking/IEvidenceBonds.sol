@@ -6,7 +6,7 @@ import {AepId} from "../evidence/IEvidenceRegistry.sol";
 import {IEvidenceBacking} from "../interfaces/ICompensableCovers.sol";
 import {Bond, CommitteeId, IndexClaim, SignedReport} from "./IOperatorBonds.sol";
 
-/// @notice What a committee has lost, and until when. All amounts are in base units of the bonds' token.
+/// @notice A committee's lost bonds, losses and deadlines. All amounts are in base units of the bonds' token.
 // solhint-disable-next-line gas-struct-packing
 struct Account {
     uint40 endsBy; // after notice, when anyone can close the committee; 0: nobody gave notice
@@ -21,7 +21,7 @@ struct Account {
     uint120 poolLosses;
 }
 
-/// @notice What false evidence cost one cover, or its pool.
+/// @notice The loss of one cover, or of its pool, from false evidence.
 struct Harm {
     address payee; // the holder, the book for covers that many hold together, or 0 for the pool
     uint96 assets;

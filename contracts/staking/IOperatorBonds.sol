@@ -63,7 +63,7 @@ struct Committee {
     uint16 slashedBonds; // in that pot
 }
 
-/// @notice What is known of an offence.
+/// @notice The record of an offence.
 struct Offence {
     PotId potId; // 0 until somebody is accused of it
     uint32 punished; // bit i: the operator of seat i + 1 has paid for it

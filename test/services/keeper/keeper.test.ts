@@ -162,7 +162,7 @@ describe('a keeper', () => {
   for (const [index, step] of (
     ['call-stored', 'transaction-stored', 'transaction-sent', 'transaction-mined', 'call-confirmed'] as const
   ).entries())
-    it(`killed -9 right after ${step} pays once when it comes back`, async () => {
+    it(`killed -9 right after ${step} pays once when it comes back${step === 'transaction-sent' ? '' : ' (long)'}`, async () => {
       const { policyId, cover } = await bound()
       const before = await balance()
       await keeper.start({ crashAfter: step })
@@ -218,7 +218,7 @@ describe('a keeper', () => {
     await closedAs(policyId, 'lapsed')
   })
 
-  it('pays covers whose events its endpoint gives late, or had lost when it was asked first', async () => {
+  it('pays covers whose events its endpoint gives late, or had lost when it was asked first (long)', async () => {
     const endpoint = await startFaultyEndpoint(passOnTo(cluster.chain.url))
     try {
       const { config: file } = cluster.layout.keeper

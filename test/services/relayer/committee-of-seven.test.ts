@@ -208,7 +208,7 @@ describe('seven relayers', () => {
     expect(await cluster.anchors(pack.aepId)).to.have.length(1)
   })
 
-  it('anchor although two never answer, and one that was cut off keeps the pack when it is back', async () => {
+  it('anchor although two never answer, and one that was cut off keeps the pack when it is back (long)', async () => {
     const pack = await nextPack([4, 5])
     const ranked = byRank(pack)
     const [cutOff, silent] = [ranked[5], ranked[6]]
@@ -235,7 +235,7 @@ describe('seven relayers', () => {
     await carriesAnchoredReceipts(cutOff, pack.aepId, root)
   })
 
-  it('live through the loss of the chain, say that they are not ready, and anchor when it is back', async () => {
+  it('live through the loss of the chain, say that they are not ready, and anchor when it is back (long)', async () => {
     await start()
     const { url, stop } = cluster.chain
     await stop()
