@@ -1,4 +1,4 @@
-import type { Hex } from '@nexus/kit/canonical'
+import { type Hex, sha256Hex } from '@nexus/kit/canonical'
 import { inputError, NexusError, tryAgainError, verificationError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { parseUtcSeconds } from '@nexus/kit/time'
@@ -27,6 +27,8 @@ export interface IntakeDeps {
   feeds: ReadonlySet<Hex> | undefined
   signedElsewhere: ReadonlySet<Hex>
   mostPending: number
+  /** Packs that are being taken, by their files. The observatory, the leader and other peers all send a pack to a relayer that has just started. */
+  arriving?: Map<string, Promise<PackRecord>>
   onReceived(aepId: Hex): void
 }
 
@@ -37,8 +39,15 @@ export interface IntakeDeps {
  * exit 75 `window-not-over`, `busy`, `chain-unavailable`
  */
 export async function receivePack(deps: IntakeDeps, zip: Uint8Array): Promise<PackRecord> {
-  const { clock, log, state, store, mostPending } = deps
   const files = new Map([...unzipPack(zip)].filter(([name]) => !name.startsWith('signatures/')))
+  const key = [...files].map(([name, bytes]) => `${name} ${sha256Hex(bytes)}`).join('\n')
+  const taking = deps.arriving?.get(key) ?? take(deps, files).finally(() => deps.arriving?.delete(key))
+  deps.arriving?.set(key, taking)
+  return taking
+}
+
+async function take(deps: IntakeDeps, files: ReadonlyMap<string, Uint8Array>): Promise<PackRecord> {
+  const { clock, log, state, store, mostPending } = deps
   const { aepId, claims } = requireSound(files)
   const report = reportOf(aepId, claims)
   const known = state.pack(aepId)

@@ -144,6 +144,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
     feeds: config.feeds && new Set(config.feeds),
     signedElsewhere,
     mostPending: config.packs.mostPending,
+    arriving: new Map(),
     onReceived(aepId) {
       onStep('pack-received', aepId)
       loops.decide?.wake()

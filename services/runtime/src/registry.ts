@@ -7,6 +7,7 @@ import { getAbiItem, type Log, toFunctionSelector } from 'viem'
 import { type Chain, type Head, headOf, readChain, revertDataOf } from './chain.ts'
 import { createFollower, type Followed } from './follow.ts'
 import type { Log as ServiceLog } from './log.ts'
+import { oneAtATime } from './one-at-a-time.ts'
 import { createRegistryCheck } from './registry-check.ts'
 import type { Store } from './sqlite.ts'
 
@@ -198,7 +199,8 @@ export function createRegistry(
   return {
     head: () => head,
     missing: follower.missing,
-    async sync() {
+    // Requests of peers ask for it too. Two at once would each add the registry's feeds to the check.
+    sync: oneAtATime(async () => {
       const next = await headOf(chain)
       if (!(await follower.sync(next))) return false
       version = await readChain(() =>
@@ -206,7 +208,7 @@ export function createRegistry(
       )
       head = next
       return true
-    },
+    }),
     configuration: () => (version === 0 ? undefined : configurationOf(version)),
     configurationOf,
     anchor(aepId) {

@@ -1,0 +1,44 @@
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { unzipPack, zipPack } from '@nexus/evidence/aep/zip'
+import { feedSpecOfDataset } from '@nexus/evidence/packs/feed-spec'
+import { type IntakeDeps, tryReceivePack } from '@nexus/evidence/relayer/intake'
+import { migrations, openState } from '@nexus/evidence/relayer/state'
+import { openPackStore } from '@nexus/evidence/relayer/store'
+import { systemClock } from '@nexus/runtime/clock'
+import { silentLog } from '@nexus/runtime/log'
+import { openStore } from '@nexus/runtime/sqlite'
+import { expect } from 'chai'
+import { catalogue, OVER, sealed } from './support/parts.ts'
+
+describe('a relayer that gets one pack from many at once', () => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'nexus-intake-'))
+  after(() => rmSync(folder, { recursive: true }))
+
+  it('takes it once, and refuses a changed copy that comes with it', async () => {
+    const feed = feedSpecOfDataset(catalogue, 'vega-seattle-weather', 'rain-sum-extreme', { days: 1 })
+    const window = { from: Date.UTC(2012, 0, 1) / 1_000, to: Date.UTC(2012, 0, 3) / 1_000 }
+    const { pack, zip } = await sealed({ feed, window })
+    const changed = unzipPack(zip)
+    for (const name of changed.keys()) if (name.startsWith('inputs/')) changed.set(name, new Uint8Array(1))
+    const received: string[] = []
+    const deps: IntakeDeps = {
+      ...{ clock: systemClock, log: silentLog, catalogue, store: openPackStore(folder) },
+      ...{ datasets: new Set(), feeds: undefined, signedElsewhere: new Set(), mostPending: 8, arriving: new Map() },
+      state: openState(openStore(':memory:', migrations)),
+      registry: {
+        head: () => ({ number: 1n, hash: '0x', timestamp: OVER, baseFeePerGas: 0n }),
+        sync: async () => false,
+      },
+      onReceived: aepId => void received.push(aepId),
+    }
+    const outcomes = await Promise.all([zip, zipPack(changed), zip].map(one => tryReceivePack(deps, one)))
+    expect(outcomes.map(one => ('code' in one ? one.code : one.aepId))).to.deep.equal([
+      pack.aepId,
+      'bad-pack',
+      pack.aepId,
+    ])
+    expect([received, deps.arriving?.size]).to.deep.equal([[pack.aepId], 0])
+  })
+})
