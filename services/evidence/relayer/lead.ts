@@ -27,6 +27,8 @@ export interface LeadDeps {
   isDown?(operator: Hex): boolean
   /** Whether it answers now. If not, its turn goes to the next one at once. */
   answers?(operator: Hex): Promise<boolean>
+  /** Whether an operator has given us its receipt for a pack. */
+  hasReceipt?(aepId: Hex, configVersion: number, operator: Hex): boolean
   gather(pack: PackRecord, configuration: Configuration): Promise<GatherOutcome>
   onGathered(aepId: Hex): void
 }
@@ -52,10 +54,29 @@ export function createLeader(deps: LeadDeps): Leader {
   /** Messages about packs that wait: said once for each cap. */
   const cappedAt = new Map<Hex, number>()
 
+  /** The last turn in which we led, and the operators whose receipts we lacked then. */
+  const ownTurns = new Map<Hex, { turn: number; without: readonly Hex[] }>()
+
   const isOurs = ({ aepId, report, decidedAtMs }: PackRecord, configuration: Configuration): boolean => {
     const call = sender.get(anchorKey(aepId))
     if (call !== undefined && ['queued', 'sent', 'mined'].includes(call.state)) return false
-    return inTurn({ report, decidedAtMs }, configuration).find(leader => !deps.isDown?.(leader)) === operator
+    const pack = { aepId, report, decidedAtMs }
+    return firstUp(pack, configuration) === operator || isKept(pack, configuration)
+  }
+
+  type Timed = Pick<PackRecord, 'aepId' | 'report' | 'decidedAtMs'>
+  const firstUp = (pack: Timed, configuration: Configuration) =>
+    inTurn(pack, configuration).find(leader => !deps.isDown?.(leader))
+  const turnOf = ({ decidedAtMs }: Timed) => Math.floor((clock.nowMs() - (decidedAtMs ?? 0)) / takeOverMs)
+
+  /**
+   * Each operator counts turns from when it accepted the pack. If the next one had not accepted it during our turn, it does not know that
+   * its own has come, so we lead for one more.
+   */
+  function isKept(pack: Timed, configuration: Configuration): boolean {
+    const own = ownTurns.get(pack.aepId)
+    const next = firstUp(pack, configuration)
+    return own !== undefined && turnOf(pack) === own.turn + 1 && next !== undefined && own.without.includes(next)
   }
 
   /** The operators from the one whose turn it is. */
@@ -91,8 +112,12 @@ export function createLeader(deps: LeadDeps): Leader {
     if ((await registry.latestSequence(report.feedId)) >= report.sequence)
       return void supersededAtMs.set(aepId, clock.nowMs())
     if (await isCapped(pack)) return
-    if (await isBack(pack, configuration)) return
+    const [turn, isLonger] = [turnOf(pack), isKept(pack, configuration)]
+    if (!isLonger && (await isBack(pack, configuration))) return
     const outcome = await deps.gather(pack, configuration)
+    const { operators, version } = configuration
+    const without = operators.filter(one => deps.hasReceipt?.(aepId, version, one) === false)
+    if (!isLonger) ownTurns.set(aepId, { turn, without })
     log.info({ aepId, ...outcome }, outcome.kind === 'waiting' ? 'no quorum yet' : 'quorum gathered')
     if (outcome.kind === 'submitted') deps.onGathered(aepId)
   }
@@ -103,7 +128,7 @@ export function createLeader(deps: LeadDeps): Leader {
       if (!configuration) return undefined
       const unanchored = state.unanchored()
       const known = new Set(unanchored.map(({ aepId }) => aepId))
-      for (const map of [triedAtMs, supersededAtMs, cappedAt])
+      for (const map of [triedAtMs, supersededAtMs, cappedAt, ownTurns])
         for (const aepId of map.keys()) if (!known.has(aepId)) map.delete(aepId)
       const ours = unanchored
         .filter(pack => isOurs(pack, configuration))

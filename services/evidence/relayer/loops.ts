@@ -182,6 +182,7 @@ function leaderOf(parts: Parts): ReturnType<typeof createLeader> {
     takeOverMs: config.attestation.takeOverMs,
     isDown: leader => peers.get(leader)?.isDown?.() ?? false,
     answers: async leader => (await peers.get(leader)?.answers?.()) ?? false,
+    hasReceipt: (aepId, version, one) => state.receiptOf(aepId, version, one) !== undefined,
     gather: (pack, configuration) => gather(gatherDeps, pack, configuration),
     onGathered: aepId => onStep('anchor-gathered', aepId),
   })

@@ -38,6 +38,7 @@ describe('an operator whose turn may come', () => {
     said: object[] = [],
     isDown = (_: Hex) => false,
     answers = async (_: Hex) => false,
+    hasReceipt = () => true,
   ) => {
     const time = manualClock(0)
     const gathered: Hex[] = []
@@ -53,6 +54,7 @@ describe('an operator whose turn may come', () => {
       takeOverMs: TAKE_OVER_MS,
       isDown,
       answers,
+      hasReceipt,
       async gather({ aepId }) {
         gathered.push(aepId)
         return { kind: 'waiting', for: 'receipts', have: 1, need: 3 }
@@ -72,6 +74,16 @@ describe('an operator whose turn may come', () => {
     time.pass(3 * TAKE_OVER_MS) // the others have had their turns
     await one.step()
     expect(gathered).to.have.length(2)
+  })
+
+  it('leads for one more turn if the next operator had not accepted the pack, and so counts turns from later', async () => {
+    const [isDown, answers, hasReceipt] = [() => false, async () => true, () => false]
+    const { one, time, gathered } = leader(packs(1), undefined, 0, [], isDown, answers, hasReceipt)
+    for (const expected of [1, 2, 2]) {
+      await one.step()
+      expect(gathered).to.have.length(expected)
+      time.pass(TAKE_OVER_MS)
+    }
   })
 
   it('takes over k times the pause later where it has rank k', async () => {
