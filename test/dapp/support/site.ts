@@ -53,7 +53,10 @@ export const noteWhenShown = (selectors: readonly string[]): string => `
 /** The compressed bytes of the site's own files that had come when a selector of `noteWhenShown` matched; without one, until now. */
 export const loadedBytes = (page: Page, selector?: string): Promise<number> =>
   page.evaluate(`{
-    const until = shownAt[${JSON.stringify(selector)}] ?? Infinity
+    const shown = shownAt[${JSON.stringify(selector)}]
+    // A payout asks for its checks while it is drawn. On a busy machine they arrive before the drawing ends, though it does not wait for them.
+    const checks = performance.getEntries().find(({ name }) => name.includes('/assets/checks-'))
+    const until = shown === undefined ? Infinity : Math.min(shown, checks?.startTime ?? Infinity)
     const own = performance.getEntries().filter(({ name, responseEnd }) => name.startsWith(location.origin) && responseEnd <= until)
     own.filter(({ transferSize }) => transferSize > 0).reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0) // not from the cache
   }`)
