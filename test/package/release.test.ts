@@ -50,7 +50,7 @@ describe('a release', () => {
     const required = components.flatMap((one: Record<string, string>) =>
       one['scope'] === 'required' ? one['name'] : [],
     )
-    expect(required).to.include.members(['viem', 'zod', 'react', 'vega-datasets'])
+    expect(required).to.include.members(['viem', 'zod', 'preact', 'vega-datasets'])
     expect(required).to.not.include.members(['typescript', 'mocha', 'hardhat'])
   })
 
