@@ -30,7 +30,7 @@ const [village, farm] = holders
 const MAX_PREMIUM = 50n * USD
 const TOTAL = 80n * USD
 
-describe('an agent with a purse', () => {
+describe('an agent with a purse (long)', () => {
   let world: RecordsWorld
   let poolId: Hex
   let asset: Address

@@ -15,7 +15,7 @@ const { deployer, governor, sponsor, keeper: stranger } = accounts
 const RAIN = 'No model is used under suspension.\nIts publisher is heard first.'
 const OPEN = 'Whoever is owed is paid, without asking anybody.'
 
-describe('nexus charter', () => {
+describe('nexus charter (long)', () => {
   let world: RecordsWorld
   /** A contract carries out what rulings order, for good. */
   const orders = () => ({ address: world.manifest.grievance?.orders, name: 'GrievanceOrders' })

@@ -13,7 +13,7 @@ const { governor, keeper, sponsor, holders, depositors } = accounts
 const [other, griefer] = holders
 const [honest] = depositors
 
-describe('nexus fund, of what is posted', () => {
+describe('nexus fund, of what is posted (long)', () => {
   let world: RoundsWorld
   let round: Hex
   let known: KnownRound

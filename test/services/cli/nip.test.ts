@@ -15,7 +15,7 @@ const SECOND = '# Reports\n\nA report says what was seen, and by whom.\n'
 const sha256 = (text: string) => `0x${createHash('sha256').update(text).digest('hex')}`
 const why = (text: string) => ['--reason', text]
 
-describe('nexus nip', () => {
+describe('nexus nip (long)', () => {
   let world: RecordsWorld
   before(async () => {
     world = await startRecords()

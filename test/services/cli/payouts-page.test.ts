@@ -24,7 +24,7 @@ const [officer, manager] = accounts.holders
 const provider = accounts.sponsor
 const members = accounts.operators.slice(0, 4)
 
-describe('payouts to bank accounts, as their page shows them', () => {
+describe('payouts to bank accounts, as their page shows them (long)', () => {
   let w: RecordsWorld
   const services: Running[] = []
   /** All that anybody could read but the people who pay. */

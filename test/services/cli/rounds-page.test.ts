@@ -23,7 +23,7 @@ const [bank] = pretenders
 /** As a shell would take it apart. */
 const words = (line: string) => [...line.matchAll(/(?:[^\s"]|"[^"]*")+/g)].map(([word]) => word.replaceAll('"', ''))
 
-describe('the page on rounds, on the chain that `nexus up` makes', () => {
+describe('the page on rounds, on the chain that `nexus up` makes (long)', () => {
   let world: RecordsWorld
   /** The variables of the shell: those of the accounts file, and values that commands printed. */
   let names: Record<string, string>

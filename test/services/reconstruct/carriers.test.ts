@@ -32,7 +32,7 @@ interface Verdict {
   notes: [string, string]
 }
 
-describe('a report that anyone may carry', () => {
+describe('a report that anyone may carry (long)', () => {
   let world: World
   let folder: string
   let policies: BoundPolicy[]
@@ -131,7 +131,7 @@ describe('a report that anyone may carry', () => {
     expect((await verdictOn(tx, await storeWith(pack, all))).failing).to.deep.equal(['signatures'])
   })
 
-  it('and shows no signatures is not re-derived from receipts other than those committed to (long)', async () => {
+  it('and shows no signatures is not re-derived from receipts other than those committed to', async () => {
     const { pack, tx } = await settled('unpacked')
     const signerOf = (n: number) => {
       const { privateKey, address } = operators[n] ?? { privateKey: '0x', address: '0x' }
@@ -191,7 +191,7 @@ describe('a report that anyone may carry', () => {
     expectNotes(partly, /not checked: 2 of 3 receipts in the store/)
   })
 
-  it('whose every signature is wrong, torn or gone holds by its receipts alone, and without them does not (long)', async () => {
+  it('whose every signature is wrong, torn or gone holds by its receipts alone, and without them does not', async () => {
     const { pack, tx } = await settled('plain')
     const bare = await storeWith(pack, all)
     const flipped = (input: string) => {

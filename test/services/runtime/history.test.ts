@@ -4,7 +4,7 @@ import { expect } from 'chai'
 import { nexus } from '../../support/nexus.ts'
 import { type RecordsWorld, startRecords } from '../cli/records.ts'
 
-describe('history that commands read', () => {
+describe('history that commands read (long)', () => {
   let world: RecordsWorld
   let endpoint: FaultyEndpoint
   const { sponsor } = accounts
