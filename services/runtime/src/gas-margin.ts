@@ -1,4 +1,4 @@
-import type { EIP1193RequestFn, Transport } from 'viem'
+import { type EIP1193RequestFn, MethodNotSupportedRpcError, type Transport } from 'viem'
 import { withMargin } from './fees.ts'
 
 /** Estimates with room: what a call costs may change until it is mined. */
@@ -6,6 +6,9 @@ export function withGasMargin(endpoint: Transport): Transport {
   return parameters => {
     const connection = endpoint(parameters)
     const request = async (args: { method: string; params?: unknown }) => {
+      // Geth and Anvil would fill in the bare estimate. Without this method, viem asks for the estimate itself.
+      if (args.method === 'eth_fillTransaction')
+        throw new MethodNotSupportedRpcError(new Error('the wallet fills in its own transactions'), args)
       const answer = await connection.request(args)
       if (args.method !== 'eth_estimateGas') return answer
       const latest = await connection.request({ method: 'eth_getBlockByNumber', params: ['latest', false] })

@@ -4,6 +4,7 @@ import { formatUtcSeconds } from '@nexus/kit/time'
 import { systemClock } from '@nexus/runtime/clock'
 import { address } from '@nexus/runtime/config'
 import { isAnswer, revertDataOf } from '@nexus/runtime/failures'
+import { withGasMargin } from '@nexus/runtime/gas-margin'
 import { type OpenKey, openKey } from '@nexus/runtime/keystore'
 import { type Blocks, newPace, readLogs } from '@nexus/runtime/logs'
 import { jsonOf } from '@nexus/runtime/transport'
@@ -188,7 +189,7 @@ export function tokenPayments(ask: Ask, settings: TokenSettings, clock: () => nu
   /** Sends what the chain does not have yet. One transaction that is lost holds up the others, so the next run takes its place. */
   async function payAll(rows: readonly Row[]): Promise<void> {
     const account = await payerKey()
-    const wallet = createWalletClient({ account, chain, transport })
+    const wallet = createWalletClient({ account, chain, transport: withGasMargin(transport) })
     const open: Row[] = []
     for (const row of rows) if (!(await isUsed(row.id))) open.push(row)
     for (let at = 0; at < open.length; at += MOST_AT_ONCE) {
