@@ -13,6 +13,7 @@ import {
   transactionsSchema,
   url,
 } from '@nexus/runtime/config'
+import { coverContractsSchema } from '@nexus/runtime/unpaid/config'
 import { z } from 'zod'
 import { resolveSources, type Sources, sourcesSchema } from '../packs/sources-config.ts'
 
@@ -27,6 +28,7 @@ export type PeerConfig = z.infer<typeof peerSchema>
 export const relayerSchema = z.strictObject({
   operator: z.strictObject({ keystoreFile: z.string(), passphraseFile: z.string(), pqKeyFile: z.string() }),
   chain: chainSchema.extend({
+    ...coverContractsSchema.shape,
     registry: address,
     /** The registry of components: with it a refusal names the one whose standing caps a feed. */
     components: address.optional(),

@@ -111,6 +111,7 @@ function followChain(parts: Parts): () => Promise<number> {
     const moved = await registry.sync()
     const head = registry.head()
     if (head) await recovery.look(head, () => permanentBlock(chain, head))
+    if (head) void parts.unpaid.look(head)
     const configuration = registry.configuration()
     tellMembership(identity.log, identity.operator, configuration)
     if (configuration?.version !== committee) state.retryAll(identity.clock.nowMs()) // some may wait for a committee with us

@@ -15,6 +15,7 @@ import { type Configuration, createRegistry } from '@nexus/runtime/registry'
 import { createSender, type Sender, type SenderStep } from '@nexus/runtime/sender'
 import { openStore } from '@nexus/runtime/sqlite'
 import { httpTransport, type Transport } from '@nexus/runtime/transport'
+import { watchUnpaid } from '@nexus/runtime/unpaid/watch'
 import type { ReceiptSigner } from '../aep/receipt.ts'
 import { loadCatalogue } from '../packs/catalogue.ts'
 import { computeIndex } from '../packs/compute.ts'
@@ -94,6 +95,10 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
     fromBlock: config.chain.fromBlock,
     log,
   })
+  const looks = createLooks(config.chain, clock)
+  const { metrics } = instruments
+  const unpaid = watchUnpaid({ chain, store: database, registry, looks, clock, log, metrics }, config.chain)
+  life.add('unpaid covers', unpaid.stop)
   const sender = createSender({
     chain,
     account,
@@ -183,7 +188,8 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
       checkedElsewhere: config.ownRelayers && ownReceipts({ ...checked, relayers: config.ownRelayers }),
     },
     verdicts: createVerdicts(clock),
-    looks: createLooks(config.chain, clock),
+    looks,
+    unpaid,
     ownReceipt(pack: PackRecord, configuration: Configuration): StoredReceipt {
       const known = state.receiptOf(pack.aepId, configuration.version, operator)
       if (known) return known

@@ -7,7 +7,7 @@ import type { Parts } from './parts.ts'
 import { addRoutes } from './server.ts'
 
 /** The answer at `/ready`. */
-function readiness({ identity, chain, registry, state, looks }: Parts) {
+function readiness({ identity, chain, registry, state, looks, unpaid }: Parts) {
   const inCommittee = registry.configuration()?.operators.includes(identity.operator) ?? false
   const isSynced = looks.isCurrent()
   return {
@@ -21,14 +21,16 @@ function readiness({ identity, chain, registry, state, looks }: Parts) {
       endpoints: chain.endpoints?.status() ?? [],
     },
     packsPending: state.received().length,
+    ...unpaid.status(),
   }
 }
 
-function watchProblems({ identity, chain, registry, looks, peers }: Parts): () => string[] {
+function watchProblems({ identity, chain, registry, looks, peers, unpaid }: Parts): () => string[] {
   const ofChain = watchChain(chain, looks, identity.clock)
   const isOutside = () => looks.isCurrent() && !registry.configuration()?.operators.includes(identity.operator)
   return () => [
     ...ofChain(registry.missing()),
+    ...unpaid.problems(),
     ...(isOutside() ? ['the committee does not name this operator'] : []),
     ...[...peers.values()]
       .filter(peer => peer.isDown?.())

@@ -4,6 +4,7 @@ import { callsMigration } from '@nexus/runtime/calls'
 import { followMigration } from '@nexus/runtime/follow'
 import { registryMigration } from '@nexus/runtime/registry'
 import type { Store } from '@nexus/runtime/sqlite'
+import { unpaidMigration } from '@nexus/runtime/unpaid/events'
 import type { PackReport } from '../aep/build.ts'
 import { recoveryHourMigration, recoveryMigration, recoverySlotMigration } from './recovery.ts'
 
@@ -84,6 +85,7 @@ export const migrations: readonly string[] = [
   recoveryHourMigration,
   alertsMigration,
   recoverySlotMigration,
+  unpaidMigration,
 ]
 
 interface PackRow {

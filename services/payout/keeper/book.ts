@@ -72,6 +72,8 @@ type BookLog = Log<bigint, number, false, undefined, true, typeof events>
 const poolListed = getAbiItem({ abi: policyBookAbi, name: 'PoolListed' })
 type PoolLog = Log<bigint, number, false, typeof poolListed, true>
 
+/** Pools are seldom listed, and only the check needs them. Each look costs requests. */
+const POOLS_EVERY_BLOCKS = 300n
 const PROVISIONAL = 1
 const ANY = 1
 
@@ -147,10 +149,14 @@ export function createBook(chain: Chain, store: Store, options: BookOptions): Bo
     )
   }
 
+  let poolsAt: bigint | undefined
   return {
     missing: follower.missing,
     async sync(head) {
-      await pools.sync(head)
+      if (poolsAt === undefined || head.number - poolsAt >= POOLS_EVERY_BLOCKS) {
+        await pools.sync(head)
+        poolsAt = head.number
+      }
       await follower.sync(head)
       const unknown = store.all<{ terms_hash: Hex }>(
         'SELECT DISTINCT terms_hash FROM bound WHERE terms_hash NOT IN (SELECT terms_hash FROM terms)',

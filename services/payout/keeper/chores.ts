@@ -24,8 +24,6 @@ export interface Chores {
   run(head: Head): Promise<number>
   /** How many covers are not closed. */
   activeCovers(): number
-  /** For how long the contracts would have paid the cover that waits longest; 0 if none waits. */
-  unpaidSeconds(): number
   /** When to look at covers again, in unix seconds, if no event comes before; Infinity if none will be due. */
   nextDueAt(nowSeconds: number): number
   missing(): readonly string[]
@@ -54,13 +52,11 @@ export function createChores(deps: ChoresDeps): Chores {
   const covers = addresses && createCovers(chain, store, { ...addresses, registry, fromBlock, packs, log })
   const isDoubted = () => packs.missing().length > 0 || deps.lacksAnchors?.() === true
   const poolCovers = pools && createPoolCovers(chain, store, { pools, registry, fromBlock, packs, isDoubted, log })
-  const unpaid = new Map<string, number>()
   const settling = {
     chain,
     submit,
     registry,
     waitingCalls: () => calls.inState('queued').length,
-    onUnpaid: (contract: string, seconds: number) => void unpaid.set(contract, seconds),
   }
   const atEachPass = [
     ...(addresses && covers ? [createCoverWork({ ...settling, ...addresses, covers })] : []),
@@ -94,7 +90,6 @@ export function createChores(deps: ChoresDeps): Chores {
       return queued
     },
     activeCovers: () => (covers?.active() ?? 0) + (poolCovers?.active() ?? 0),
-    unpaidSeconds: () => Math.max(0, ...unpaid.values()),
     nextDueAt(nowSeconds) {
       const times = [covers, poolCovers].flatMap(each => {
         const due = each?.due(nowSeconds, MAX_SIMULATED + 1).length ?? 0

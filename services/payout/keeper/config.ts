@@ -1,18 +1,16 @@
 import { channelsSchema, resolveAlerts } from '@nexus/runtime/alerts/config'
 import { address, chainSchema, payingServiceSchema, readPayingConfig, resolveFrom } from '@nexus/runtime/config'
+import { coverContractsSchema } from '@nexus/runtime/unpaid/config'
 import { z } from 'zod'
 
 export const keeperSchema = payingServiceSchema.extend({
   chain: chainSchema.extend({
+    ...coverContractsSchema.shape,
     registry: address,
     policyBook: address,
     termsStore: address,
     /** No event of the suite is older. */
     fromBlock: z.int().min(0).default(0),
-    /** Covers whose payout time decides. Their evidence is that of `registry`. */
-    covers: z.strictObject({ store: address, book: address }).optional(),
-    /** The CoverPools contract, whose covers are settled. Their evidence is that of `registry`. */
-    coverPools: address.optional(),
     /** The EvidenceHearings contract, whose panels are drawn and whose votes are counted. */
     hearings: address.optional(),
     /** Pools with seasons, to pay out. */

@@ -4,6 +4,7 @@ import path from 'node:path'
 import type { Manifest } from '@nexus/chain/manifest'
 import { newFolder } from '@nexus/evidence/relayer/operator/new-folder'
 import { encryptKey } from '@nexus/runtime/keystore'
+import { coverContractsOf } from '@nexus/runtime/unpaid/config'
 import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts'
 
 export interface NewKeeper {
@@ -35,14 +36,13 @@ export async function createKeeper(options: NewKeeper): Promise<{ folder: string
 }
 
 function configurationOf({ rpcUrls, manifest, port, relayers }: NewKeeper) {
-  const { chainId, registry, policyBook, termsStore, deployedAtBlock, covers, contracts, pools, operatorBonds } =
-    manifest
+  const { chainId, registry, termsStore, deployedAtBlock, contracts, pools, operatorBonds } = manifest
   const seasonPools = Object.keys(manifest.seasonPools ?? {}).flatMap(name => pools[name] ?? [])
   return {
     account: { keystoreFile: 'keystore.json', passphraseFile: 'passphrase' },
     chain: {
-      ...{ chainId, rpcUrls, registry, policyBook, termsStore, fromBlock: deployedAtBlock },
-      ...{ covers, coverPools: contracts?.['CoverPools'], hearings: contracts?.['EvidenceHearings'], seasonPools },
+      ...{ chainId, rpcUrls, registry, termsStore, fromBlock: deployedAtBlock, ...coverContractsOf(manifest) },
+      ...{ hearings: contracts?.['EvidenceHearings'], seasonPools },
     },
     ...(operatorBonds && relayers.length > 0 ? { accuse: { bonds: operatorBonds, packs: relayers } } : {}),
     listen: { port },

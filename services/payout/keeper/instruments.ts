@@ -17,7 +17,6 @@ export function createInstruments() {
     ),
     policies: metrics.gauge('policies_active', 'Policies that are not closed.'),
     covers: metrics.gauge('covers_active', 'Covers that are not closed.'),
-    unpaid: metrics.gauge('oldest_unpaid_seconds', 'For how long the contracts would have paid the oldest open cover.'),
     ...createChainMetrics(metrics),
   }
 }

@@ -25,13 +25,15 @@ import { createServer, listen } from '@nexus/runtime/server'
 import { openStore } from '@nexus/runtime/sqlite'
 import { createSubmit } from '@nexus/runtime/submit'
 import { httpTransport } from '@nexus/runtime/transport'
+import { unpaidMigration } from '@nexus/runtime/unpaid/events'
+import { watchUnpaid } from '@nexus/runtime/unpaid/watch'
 import { formatEther } from 'viem'
 import { accusationsMigration } from './accusations.ts'
 import { bookMigration, createBook, poolsMigration } from './book.ts'
 import { createChores } from './chores.ts'
 import type { KeeperConfig } from './config.ts'
 import { coversMigration } from './covers/book.ts'
-import { poolCoversMigration } from './covers/pools.ts'
+import { addPoolCovers, poolCoversMigration } from './covers/pools.ts'
 import { createInstruments } from './instruments.ts'
 import { createNextChange } from './next-change.ts'
 import { createPasses } from './passes.ts'
@@ -66,6 +68,7 @@ export const migrations = [
   accusationsMigration,
   poolCoversMigration,
   alertsMigration,
+  unpaidMigration,
 ]
 
 /** Names what contracts refuse with. */
@@ -88,7 +91,7 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
   const { clock = systemClock, random = Math.random } = deps
   const log = deps.log ?? createLog('keeper', config.logLevel)
   const { account } = await openKey(config.account)
-  const { metrics, steps, failures, policies, covers, unpaid, headAt, balance } = createInstruments()
+  const { metrics, steps, failures, policies, covers, headAt, balance } = createInstruments()
   const life = createLifecycle(log)
   try {
     const database = openStore(config.databaseFile, migrations)
@@ -151,19 +154,31 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       pass,
       async nextAt() {
         const now = registry.head()?.timestamp ?? 0
-        return Math.min(await nextChange(now), chores.nextDueAt(now))
+        const checkAt = unpaid.status().oldestUnpaidSeconds ? now + 60 : Number.POSITIVE_INFINITY
+        return Math.min(await nextChange(now), chores.nextDueAt(now), checkAt)
       },
       headSeconds: () => registry.head()?.timestamp ?? 0,
       isMissing: () => missing().length > 0,
       onHead: seconds => headAt.set(seconds),
     })
+    const unpaid = watchUnpaid(
+      {
+        ...{ chain, store: database, registry, looks: passes.looks, clock, log, metrics },
+        onOpen(open) {
+          const { coverPools } = config.chain
+          if (coverPools && addPoolCovers(database, open.get(coverPools) ?? []) > 0) passes.tellNews()
+        },
+      },
+      config.chain,
+    )
+    life.add('unpaid covers', unpaid.stop)
     const problemsOf = watchChain(chain, passes.looks, clock)
     const server = createServer(log, metrics, {
       tls: config.tls,
       mostBodyBytes: 1_024,
       requestTimeoutMs: 10_000,
       mostConnections: 64,
-      problems: () => problemsOf(missing()),
+      problems: () => [...problemsOf(missing()), ...unpaid.problems()],
       readiness() {
         return {
           ready: passes.isCurrent() && !standsStill(chain),
@@ -171,7 +186,7 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
           block: Number(registry.head()?.number ?? 0n),
           policies: book.active().length,
           covers: chores.activeCovers(),
-          oldestUnpaidSeconds: chores.unpaidSeconds(),
+          ...unpaid.status(),
           missing: missing(),
           endpoints: chain.endpoints?.status() ?? [],
         }
@@ -191,7 +206,7 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       if (head && (await chores.run(head)) > 0) send?.wake()
       policies.set(book.active().length)
       covers.set(chores.activeCovers())
-      unpaid.set(chores.unpaidSeconds())
+      if (head) void unpaid.look(head)
       headAt.set(registry.head()?.timestamp ?? 0)
       await lookAtBalance()
     }

@@ -5,6 +5,7 @@ import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { accessOf } from '@nexus/evidence/packs/fetch'
 import type { Hex } from '@nexus/kit/canonical'
 import { feedOf } from '@nexus/payments/fiat-bridge/order'
+import { coverContractsOf } from '@nexus/runtime/unpaid/config'
 import { accounts } from './accounts.ts'
 import { writeKeystore, writePqKey } from './keys.ts'
 import type { RunLayout } from './layout.ts'
@@ -78,6 +79,7 @@ export function configureRelayers(
         registry: manifest.registry,
         components: manifest.registries?.component,
         fromBlock: manifest.deployedAtBlock,
+        ...coverContractsOf(manifest),
       },
       listen: { port: ports[index] },
       peers,

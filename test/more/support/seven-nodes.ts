@@ -20,6 +20,7 @@ import { createLifecycle } from '@nexus/runtime/lifecycle'
 import { spawnLocalChain } from '@nexus/runtime/localchain/spawn'
 import { silentLog } from '@nexus/runtime/log'
 import { freePorts } from '@nexus/runtime/ports'
+import { coverContractsOf } from '@nexus/runtime/unpaid/config'
 import { expect } from 'chai'
 import { keepMining } from '../../e2e/support/reorganise.ts'
 import { nexus } from '../../support/nexus.ts'
@@ -135,7 +136,10 @@ export async function startNetwork(folder: string, feeds: number) {
       mkdirSync(node.dir)
       renameSync(layout.operator(index).folder, at('relayer'))
       const { attestation: _, packs: __, transactions: ___, ...relayer } = readJson(at('relayer', 'relayer.json'))
-      writeJson(at('relayer', 'relayer.json'), { ...relayer, chain: { ...onChain, registry } })
+      writeJson(at('relayer', 'relayer.json'), {
+        ...relayer,
+        chain: { ...onChain, registry, ...coverContractsOf(manifest) },
+      })
       await run('node', 'add', 'relayer', '--dir', node.dir, '--config', at('relayer', 'relayer.json'))
       if (WITH_KEEPER.includes(index)) {
         const network = ['--rpc', chain.url, '--manifest', layout.manifest]

@@ -2,7 +2,6 @@ import type { Hex } from '@nexus/kit/canonical'
 import type { OpenCover } from '@nexus/payout/keeper/covers/book'
 import { nextChange, type Part, type RegistryTime } from '@nexus/payout/keeper/covers/when'
 import { type CoverWorkDeps, createCoverWork } from '@nexus/payout/keeper/covers/work'
-import { listAlarms } from '@nexus/runtime/alarms'
 import type { Call } from '@nexus/runtime/calls'
 import type { Chain, Head } from '@nexus/runtime/chain'
 import { expect } from 'chai'
@@ -49,7 +48,6 @@ describe('a pass over tens of thousands of covers', () => {
         functionName in answers ? { status: 'success', result: answers[functionName] } : { status: 'failure' },
       )
     }
-    const unpaid: number[] = []
     const deps: CoverWorkDeps = {
       chain: { client: { multicall, getCode: async () => '0x' } } as unknown as Chain, // all that a pass uses of it
       covers: {
@@ -67,12 +65,11 @@ describe('a pass over tens of thousands of covers', () => {
       },
       submit: call => calls.push(call) > 0,
       waitingCalls: () => calls.length,
-      onUnpaid: (_, seconds) => void unpaid.push(seconds),
       ...{ book: BOOK, store: STORE, registry: REGISTRY },
     }
     const simulated = () => asked.flat().filter(({ functionName }) => functionName === 'settle').length
     const head = { number: 1n, hash: '0x', timestamp: NOW, baseFeePerGas: 0n } satisfies Head
-    return { pass: createCoverWork(deps), head, lookAt, simulated, answers, calls, unpaid }
+    return { pass: createCoverWork(deps), head, lookAt, simulated, answers, calls }
   }
 
   it('simulates none that has no evidence before its deadline', async () => {
@@ -91,33 +88,5 @@ describe('a pass over tens of thousands of covers', () => {
     for (let n = 0; n < 10; n++) await pass(head)
     expect(calls).to.have.length(200)
     expect(new Set(calls.map(({ key }) => key)).size, 'each cover once').to.equal(200)
-  })
-
-  it('tells of covers that the contracts would pay and that stay open, until they are closed', async () => {
-    const parts = [{ deadline: NOW + 90 * DAY, packs: [pack(NOW - 2 * DAY, NOW)] }]
-    const { pass, head, answers, lookAt, unpaid } = world(3, parts)
-    const alarm = () => listAlarms().find(({ code }) => code === 'covers-not-paid')
-    const later = (hours: number) => pass({ ...head, timestamp: NOW + hours * 3_600 })
-    answers['settle'] = 0n
-    for (const hours of [0, 0.9]) await later(hours)
-    expect([alarm(), unpaid.at(-1)], 'they may be under way').to.deep.equal([undefined, 3_240])
-    await later(3)
-    expect(alarm()?.details).to.deep.equal({ policyId: '0', hours: 3 })
-    lookAt.clear()
-    await later(4)
-    expect([alarm(), unpaid.at(-1)]).to.deep.equal([undefined, 0])
-  })
-
-  it('counts how long a cover waits from when its evidence became final, also after three weeks offline', async () => {
-    const parts = [{ deadline: NOW + 90 * DAY, packs: [pack(NOW - 23 * DAY, NOW - 21 * DAY)] }]
-    const refused = world(3, parts)
-    for (let n = 0; n < 2; n++) await refused.pass(refused.head)
-    expect(refused.unpaid, 'the contract says that nothing is due').to.deep.equal([0, 0])
-    const { pass, head, answers, lookAt, unpaid } = world(3, parts)
-    answers['settle'] = 0n
-    for (let n = 0; n < 2; n++) await pass(head)
-    expect(unpaid.at(-1)).to.equal(21 * DAY)
-    lookAt.clear()
-    await pass(head) // ends the alarm
   })
 })

@@ -51,9 +51,14 @@ describe('a keeper of pools with fixed offers', () => {
   let w: Bonded
   let policyBook: PolicyBook
   let databases = 0
+  let lostTopic: string | undefined
 
   before(async () => {
-    endpoint = await startFaultyEndpoint((method, params) => connection.provider.request({ method, params }))
+    endpoint = await startFaultyEndpoint(async (method, params) => {
+      const answer = await connection.provider.request({ method, params })
+      if (method !== 'eth_getLogs') return answer
+      return (answer as { topics: string[] }[]).filter(({ topics }) => topics[0] !== lostTopic)
+    })
     folder = mkdtempSync(path.join(tmpdir(), 'nexus-pool-covers-'))
     await writeKeystore(accounts.keeper, path.join(folder, 'key.json'), path.join(folder, 'passphrase'))
   })
@@ -68,6 +73,7 @@ describe('a keeper of pools with fixed offers', () => {
   afterEach(async () => {
     await keeper?.stop()
     keeper = undefined
+    lostTopic = undefined
   })
 
   async function start(): Promise<void> {
@@ -130,6 +136,16 @@ describe('a keeper of pools with fixed offers', () => {
       expect(await collect(w, cover, holder)).to.equal(payout * UNIT)
       await eventually('the keeper to forget the cover', async () => ((await seen())?.covers === 0 ? true : undefined))
     })
+
+  it('pays a cover whose purchase no event has told', async () => {
+    const { cover, window } = await sold()
+    await goTo(window.to)
+    await anchorPack(w, 640n, window)
+    await time.increase(CHALLENGE)
+    lostTopic = w.pools.interface.getEvent('CoverBought').topicHash
+    await start()
+    await closedAs(cover, 'paid')
+  })
 
   it('pays during a brief dispute what bonds cover, and closes the cover after it', async () => {
     const { admin, alice, buyer, holder } = await people()

@@ -5,6 +5,7 @@ import type { Manifest } from '@nexus/chain/manifest'
 import type { Hex } from '@nexus/kit/canonical'
 import { addressIn, encryptKey, type KeystoreFiles, openKey } from '@nexus/runtime/keystore'
 import { openStore } from '@nexus/runtime/sqlite'
+import { type CoversManifest, coverContractsOf } from '@nexus/runtime/unpaid/config'
 import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts'
 import { pqKeyHashOf } from '../../aep/receipt.ts'
 import { readRelayerConfig } from '../config.ts'
@@ -22,7 +23,7 @@ export interface NewOperator {
   url: string
   listen: { host: string; port: number }
   rpcUrls: readonly string[]
-  manifest: Pick<Manifest, 'chainId' | 'registry' | 'registries' | 'deployedAtBlock' | 'disputeBond'>
+  manifest: Pick<Manifest, 'chainId' | 'registry' | 'registries' | 'deployedAtBlock' | 'disputeBond'> & CoversManifest
   /** To attest; left out, every feed that can be recomputed here. */
   feeds?: readonly Hex[] | undefined
   /** Own copies of datasets, by name, as the configuration has them; left out, data come from where the catalogue says. */
@@ -129,6 +130,7 @@ const configurationOf = ({ listen, rpcUrls, manifest, feeds, sources }: NewOpera
     registry: manifest.registry,
     components: manifest.registries?.component,
     fromBlock: manifest.deployedAtBlock,
+    ...coverContractsOf(manifest),
   },
   listen,
   tls: isSecure

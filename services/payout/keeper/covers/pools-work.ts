@@ -85,10 +85,8 @@ export function createPoolsWork(deps: PoolsWorkDeps): (head: Head) => Promise<nu
       )
       return calls.map(({ coverId, planned }, n): Possible => {
         const answer = answers[n]
-        const isPayable = answer?.ok === true
         return {
-          call: isPayable ? { key: `settle-pool-cover:${coverId}`, planned } : undefined,
-          isPayable,
+          call: answer?.ok ? { key: `settle-pool-cover:${coverId}`, planned } : undefined,
           isNothingDue: answer?.ok === false && /^(Products_TooEarly|Pools_NotOpen)$/.test(answer.refusal ?? ''),
         }
       })

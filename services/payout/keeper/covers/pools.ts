@@ -8,6 +8,7 @@ import { createFollower, type Followed } from '@nexus/runtime/follow'
 import type { Log as ServiceLog } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
 import { readTogether } from '@nexus/runtime/together'
+import { SETTLING_SECONDS } from '@nexus/runtime/unpaid/pools'
 import { getAbiItem, type Log, toHex } from 'viem'
 import type { Covers } from './book.ts'
 import type { Packs } from './packs.ts'
@@ -52,8 +53,6 @@ type PoolLog = Log<bigint, number, false, undefined, true, typeof events>
 
 /** Covers whose terms are read in one pass. */
 const MAX_TERMS = 500
-/** A product that pays any reading is over so long after its deadline and a challenge window: SETTLING_SECONDS of CoverProducts. */
-const SETTLING_SECONDS = 42 * 86_400
 
 interface TermsRow {
   feed_id: Hex
@@ -66,6 +65,17 @@ interface TermsRow {
 }
 
 const idText = (coverId: bigint) => toHex(coverId, { size: 32 })
+
+/** Adds covers that the contract's state calls open, and that no event has named. @returns how many were new */
+export function addPoolCovers(database: Store, coverIds: readonly bigint[]): number {
+  const add = (coverId: bigint) =>
+    database.run(
+      `INSERT INTO pool_covers SELECT ?1, 0, 0 WHERE ?1 NOT IN (SELECT cover_id FROM pool_covers_closed)
+       ON CONFLICT DO NOTHING`,
+      idText(coverId),
+    ).changes
+  return database.atomically(() => coverIds.filter(add).length)
+}
 
 /** The covers that pools with fixed offers have sold. One cover is that of all holders; its hash is its ID. */
 export function createPoolCovers(chain: Chain, database: Store, options: PoolCoversOptions): Covers {

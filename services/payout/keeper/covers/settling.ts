@@ -1,18 +1,15 @@
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import type { Hex } from '@nexus/kit/canonical'
-import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
 import type { Head } from '@nexus/runtime/chain'
 import type { Submit } from '@nexus/runtime/submit'
 import { encodeFunctionData } from 'viem'
 import type { Covers, OpenCover } from './book.ts'
-import { canBeCertain, lastChange, nextChange, type Part, type RegistryTime } from './when.ts'
+import { canBeCertain, nextChange, type Part, type RegistryTime } from './when.ts'
 
 /** The possible call for a cover now. */
 export interface Possible {
   /** With the key of the call, which names the cover. */
   call?: { key: string; planned: PlannedCall } | undefined
-  /** The contract would settle the cover. */
-  isPayable: boolean
   /** The contract said that nothing is due. Otherwise it is asked again at the next pass. */
   isNothingDue: boolean
 }
@@ -32,8 +29,6 @@ export interface SettlingDeps {
   submit: Submit
   /** How many calls wait to be sent. */
   waitingCalls(): number
-  /** Told at each pass for how many seconds a contract would have paid its oldest open cover; 0 if there is none. */
-  onUnpaid?(contract: Hex, seconds: number): void
 }
 
 /** Covers that one pass looks at, and those of them that it simulates. */
@@ -43,41 +38,17 @@ export const MAX_SIMULATED = 100
 const MAX_WAITING_CALLS = 200
 /** A cover with evidence is looked at this often even if nothing seems to change: depositors may have asked to leave since. */
 const DAY = 86_400
-const HOUR = 3_600
-/** The alarm of covers that the contracts would pay, and that nobody pays. */
-const UNPAID = 'covers-not-paid'
 
 /** Settles the covers of a contract of which something is certain. @returns one pass, which says how many calls it queued */
 export function createSettling(deps: SettlingDeps, contract: CoverContract): (head: Head) => Promise<number> {
   const { covers, submit } = deps
   let isChecked = false
 
-  /** Since when the contracts would pay a cover, in unix seconds. It follows from their times, so a restart does not change it. */
-  const payableSince = new Map<bigint, number>()
-  /** Tells of covers that are still open long after their payment was possible. */
-  function lookAtUnpaid(head: Head, due: readonly OpenCover[]): void {
-    const open = new Set(due.map(({ policyId }) => policyId))
-    for (const policyId of payableSince.keys()) if (!open.has(policyId)) payableSince.delete(policyId)
-    const [oldest] = [...payableSince].sort(([, a], [, b]) => a - b)
-    const seconds = oldest ? head.timestamp - oldest[1] : 0
-    deps.onUnpaid?.(contract.address, seconds)
-    const hours = Math.floor(seconds / HOUR)
-    if (!oldest || hours < 1) return void clearAlarm(UNPAID, contract.address)
-    const message = `${payableSince.size} covers can be paid and are not, the first (${oldest[0]}) for ${hours} h: look at the other alarms, and at the log for calls that are not mined`
-    raiseAlarm({
-      code: UNPAID,
-      subject: contract.address,
-      message,
-      details: { policyId: `${oldest[0]}`, hours },
-    })
-  }
-
   return async head => {
     if (!isChecked) await contract.check(head)
     isChecked = true
     await covers.sync(head)
     const due = covers.due(head.timestamp, MAX_DUE)
-    lookAtUnpaid(head, due)
     if (due.length === 0 || deps.waitingCalls() >= MAX_WAITING_CALLS) return 0
     const time = await contract.readTime(head)
     const terms = new Map<Hex, Part[]>()
@@ -99,9 +70,7 @@ export function createSettling(deps: SettlingDeps, contract: CoverContract): (he
     let queued = 0
     for (const [n, cover] of tried.entries()) {
       const { policyId } = cover
-      const { call, isPayable, isNothingDue } = found[n] ?? { isPayable: false, isNothingDue: false }
-      if (!isPayable) payableSince.delete(policyId)
-      else if (!payableSince.has(policyId)) payableSince.set(policyId, lastChange(partsOf(cover), time))
+      const { call, isNothingDue } = found[n] ?? { isNothingDue: false }
       if (call && submit({ key: call.key, to: contract.address, data: encodeFunctionData(call.planned) })) queued++
       const next = Math.min(nextChange(partsOf(cover), time) ?? tomorrow, tomorrow)
       // Without an answer it stays due, behind those that wait longer: a local chain may have no later block.

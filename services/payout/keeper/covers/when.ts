@@ -48,9 +48,3 @@ export function nextChange(parts: readonly Part[], time: RegistryTime): number |
   const coming = changesOf(parts, time).filter(at => at > time.nowSeconds)
   return coming.length === 0 ? undefined : Math.min(...coming)
 }
-
-/** When time last changed what is certain about a cover, in unix seconds; now if it never has. */
-export function lastChange(parts: readonly Part[], time: RegistryTime): number {
-  const past = changesOf(parts, time).filter(at => at <= time.nowSeconds)
-  return past.length === 0 ? time.nowSeconds : Math.max(...past)
-}

@@ -73,7 +73,6 @@ export function createCoverWork(deps: CoverWorkDeps): (head: Head) => Promise<nu
         const planned = settled.ok ? settle : exposed.ok && queues.has(pool) ? expose : undefined
         return {
           call: planned && { key: `${planned.functionName}-cover:${policyId}`, planned },
-          isPayable: settled.ok,
           isNothingDue: !planned && !settled.ok && settled.refusal === 'Covers_NothingDue',
         }
       })

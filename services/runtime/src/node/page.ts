@@ -12,20 +12,22 @@ function stateOf({ isReady, alarms, problems, restarts }: ServiceState): { word:
 export function pageOf(states: readonly ServiceState[]): string {
   const known = states.map(state => ({ ...state, ...stateOf(state) }))
   const ill = known.filter(({ isIll }) => isIll)
-  const rows = [...ill, ...known.filter(({ isIll }) => !isIll)].map(({ name, url, word, isIll, alarms, problems }) => {
-    // browsers have no certificate for a service with TLS
-    const title = url?.startsWith('http:') ? `<a href="${escaped(url)}/ready">${escaped(name)}</a>` : escaped(name)
-    const items = [...alarms.map(({ message }) => message), ...problems]
-      .map(text => `<li>${escaped(text)}</li>`)
-      .join('')
-    const state = isIll ? `<strong>${word}</strong>` : word
-    return `<tr><th scope="row">${title}</th><td>${state}${items && `<ul>${items}</ul>`}</td></tr>`
-  })
+  const rows = [...ill, ...known.filter(({ isIll }) => !isIll)].map(
+    ({ name, url, word, isIll, alarms, problems, unpaid }) => {
+      // browsers have no certificate for a service with TLS
+      const title = url?.startsWith('http:') ? `<a href="${escaped(url)}/ready">${escaped(name)}</a>` : escaped(name)
+      const faults = [...alarms.map(({ message }) => message), ...problems]
+      const items = faults.map(text => `<li>${escaped(text)}</li>`).join('')
+      const note = unpaid && !faults.some(text => text.startsWith(unpaid)) ? `<br>${escaped(unpaid)}` : ''
+      const state = isIll ? `<strong>${word}</strong>` : word
+      return `<tr><th scope="row">${title}</th><td>${state}${note}${items && `<ul>${items}</ul>`}</td></tr>`
+    },
+  )
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><meta http-equiv="refresh" content="10">
 <title>Nexus node</title><style>
 body{font:16px/1.5 system-ui;margin:1rem auto;max-width:56rem;padding:0 1rem}table{border-collapse:collapse;width:100%}
-th,td{text-align:left;vertical-align:top;padding:.4rem .6rem;border-bottom:1px solid #ccc}ul{margin:0;padding-left:1.2rem}strong{color:#a40000}
+th,td{text-align:left;vertical-align:top;padding:.4rem .6rem;overflow-wrap:anywhere;border-bottom:1px solid #ccc}ul{margin:0;padding-left:1.2rem}strong{color:#a40000}
 </style></head><body><h1>${known.length === 1 ? '1 service' : `${known.length} services`}, ${ill.length === 0 ? 'all at work' : `${ill.length} to look after`}</h1>
 <table><tbody>${rows.join('\n')}</tbody></table></body></html>`
 }

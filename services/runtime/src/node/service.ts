@@ -20,8 +20,10 @@ export interface ServiceState {
   /** Undefined where the service does not say. */
   isReady: boolean | undefined
   alarms: Alarm[]
-  /** What is wrong now, whether or not somebody has to help. */
+  /** One sentence for each thing that is wrong now, whether or not somebody has to help. */
   problems: string[]
+  /** The oldest cover that is due and unpaid, as a sentence. Only relayers and keepers say it. */
+  unpaid?: string | undefined
   /** It ended so often in a row by itself. */
   restarts: number
   /** Where it answers; undefined if its configuration does not say. */
@@ -55,9 +57,9 @@ export function keepService(
       const state = { name, pid, restarts, url, alarms: [], problems: [] }
       if (isDown || !url) return { ...state, isReady: isDown ? false : undefined }
       try {
-        const { ready, alarms = [], problems = [] } = await askReady(transport, url, tls)
+        const { ready, alarms = [], problems = [], unpaid } = await askReady(transport, url, tls)
         answeredMs = nowMs()
-        return { ...state, isReady: ready, alarms, problems }
+        return { ...state, isReady: ready, alarms, problems, unpaid }
       } catch {
         if (nowMs() - answeredMs < MAX_SILENT_MS) return { ...state, isReady: false, problems: ['it does not answer'] }
         const message = 'it has not answered for five minutes: look at its log, and restart the node'
@@ -74,7 +76,7 @@ async function askReady(plain: Pick<Transport, 'request'>, url: string, tls: Tls
     const request = { method: 'GET', url: `${url}/ready`, timeoutMs: 5_000, mostBytes: 1e6 } as const
     const { bytes } = await (secure ?? plain).request(request)
     // each service of ours answers like this
-    return JSON.parse(new TextDecoder().decode(bytes)) as { ready: boolean; alarms?: Alarm[]; problems?: string[] }
+    return JSON.parse(new TextDecoder().decode(bytes)) as { ready: boolean } & Partial<ServiceState>
   } finally {
     secure?.close()
   }

@@ -1,0 +1,22 @@
+import type { Manifest } from '@nexus/chain/manifest'
+import { z } from 'zod'
+import { address } from '../config.ts'
+
+/** The fields of `chain` that name the contracts of covers. Their evidence is that of `chain.registry`. */
+export const coverContractsSchema = z.strictObject({
+  policyBook: address.optional(),
+  /** Covers whose payout time decides. */
+  covers: z.strictObject({ store: address, book: address }).optional(),
+  /** The CoverPools contract. */
+  coverPools: address.optional(),
+  /** Tokens whose balance shows whether a pool of `coverPools` was missed. Left out, those of all known pools. */
+  assets: z.array(address).optional(),
+})
+export type CoverContracts = z.infer<typeof coverContractsSchema>
+
+export type CoversManifest = Partial<Pick<Manifest, 'policyBook' | 'covers' | 'contracts' | 'assets'>>
+
+export function coverContractsOf({ policyBook, covers, contracts, assets }: CoversManifest) {
+  const coverPools = contracts?.['CoverPools']
+  return { policyBook, covers, coverPools, assets: coverPools && assets && Object.values(assets) }
+}

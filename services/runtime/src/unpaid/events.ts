@@ -1,0 +1,136 @@
+import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
+import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
+import type { Hex } from '@nexus/kit/canonical'
+import { erc20Abi, getAbiItem, type Log } from 'viem'
+import { type Chain, readChain } from '../chain.ts'
+import type { Store } from '../sqlite.ts'
+import type { CoverContracts } from './config.ts'
+
+/** For the service's own database, after `followMigration`. */
+export const unpaidMigration = `
+  CREATE TABLE cover_events (
+    block_number INTEGER NOT NULL, log_index INTEGER NOT NULL, contract TEXT NOT NULL, kind TEXT NOT NULL, id TEXT NOT NULL,
+    value TEXT NOT NULL, PRIMARY KEY (block_number, log_index)
+  ) STRICT;
+  CREATE INDEX cover_events_id ON cover_events (contract, kind, id);
+`
+
+const events = [
+  getAbiItem({ abi: policyBookAbi, name: 'PolicyBound' }),
+  getAbiItem({ abi: coverBookAbi, name: 'CoverBound' }),
+  getAbiItem({ abi: coverBookAbi, name: 'PoolListed' }), // the same in both books
+  getAbiItem({ abi: coverPoolsAbi, name: 'PoolOpened' }),
+  getAbiItem({ abi: coverPoolsAbi, name: 'CoverBought' }),
+  getAbiItem({ abi: coverPoolsAbi, name: 'Collected' }),
+  getAbiItem({ abi: windowRegistryAbi, name: 'PackListed' }),
+  getAbiItem({ abi: windowRegistryAbi, name: 'ConfigurationAnnounced' }),
+] as const
+
+type Kind = 'pool' | 'policy' | 'collected' | 'gift' | 'pack' | 'committee'
+
+/** The low 16 bits of a token of CoverPools are its place in its pool. */
+const poolIdOf = (id: bigint) => `${(id >> 16n) << 16n}`
+export const windowKey = ({ feedId, from, to }: { feedId: Hex; from: number; to: number }) => `${feedId} ${from} ${to}`
+
+function rowOf({
+  eventName,
+  args,
+}: Log<bigint, number, false, undefined, true, typeof events>): [Kind, string, string] {
+  switch (eventName) {
+    case 'PolicyBound':
+    case 'CoverBound':
+      return ['policy', `${args.policyId}`, '']
+    case 'PoolListed':
+      return ['pool', args.pool.toLowerCase(), '']
+    case 'PoolOpened':
+      return ['pool', `${args.poolId}`, '']
+    case 'CoverBought':
+      return ['pool', poolIdOf(args.coverId), '']
+    case 'Collected':
+      return ['collected', poolIdOf(args.id), `${args.assets}`]
+    case 'PackListed':
+      return ['pack', windowKey(args), `${args.aepId} ${args.listedAt}`]
+    case 'ConfigurationAnnounced':
+      return ['committee', `${args.configVersion}`, '']
+  }
+}
+
+export type EventsOptions = CoverContracts & { registry: Hex; fromBlock: number }
+export type CoverEvents = ReturnType<typeof openCoverEvents>
+
+const CURSOR = 'cover-events'
+
+/** The events that name pools, covers and packs. One request reads them for all contracts, and each block is read once. */
+export function openCoverEvents({ client, config }: Chain, store: Store, options: EventsOptions, signal: AbortSignal) {
+  const { registry, policyBook, covers, coverPools, fromBlock } = options
+  const address = [registry, policyBook, covers?.book, coverPools].flatMap(one => one ?? [])
+
+  const keep = (log: Pick<Log<bigint, number, false>, 'blockNumber' | 'logIndex' | 'address'>, row: string[]) =>
+    store.run(
+      'INSERT OR REPLACE INTO cover_events VALUES (?, ?, ?, ?, ?, ?)',
+      ...[log.blockNumber, log.logIndex, log.address.toLowerCase(), ...row],
+    )
+
+  function* ranges(first: number, last: number) {
+    for (let from = Math.max(first, fromBlock); from <= last; from += config.logBlocks) {
+      signal.throwIfAborted()
+      yield { fromBlock: BigInt(from), toBlock: BigInt(Math.min(last, from + config.logBlocks - 1)) }
+    }
+  }
+  const logsOf = (range: { fromBlock: bigint; toBlock: bigint }) =>
+    readChain(() => client.getLogs({ address, events, ...range, strict: true }))
+
+  return {
+    /** Reads up to a block. @param again so many blocks before it are read again, since a reorganisation may have changed them */
+    async sync(last: number, again = 0): Promise<void> {
+      const cursor = store.get<{ n: number }>('SELECT block_number AS n FROM followed WHERE name = ?', CURSOR)?.n ?? -1
+      for (const range of ranges(Math.min(cursor, last) + 1 - again, last)) {
+        const logs = await logsOf(range)
+        store.atomically(() => {
+          store.run('DELETE FROM cover_events WHERE block_number >= ?', range.fromBlock)
+          for (const log of logs) keep(log, rowOf(log))
+          store.run('INSERT OR REPLACE INTO followed VALUES (?, ?)', CURSOR, range.toBlock)
+        })
+      }
+    },
+    /** Adds events that were missed, and takes none away: the endpoint may have lost old ones. */
+    async add(first: number, last: number): Promise<void> {
+      for (const range of ranges(first, last)) {
+        const logs = await logsOf(range)
+        store.atomically(() => {
+          for (const log of logs) keep(log, rowOf(log))
+        })
+      }
+    },
+    /** Finds tokens that somebody sent to a contract without calling it. They belong to no pool. */
+    async addGifts(first: number, last: number, tokens: readonly Hex[], to: Hex): Promise<void> {
+      const event = getAbiItem({ abi: erc20Abi, name: 'Transfer' })
+      for (const range of ranges(first, last)) {
+        const sent = await readChain(() =>
+          client.getLogs({ address: [...tokens], event, args: { to }, ...range, strict: true }),
+        )
+        const own = sent.length === 0 ? [] : await readChain(() => client.getLogs({ address: to, ...range }))
+        const calls = new Set(own.map(({ transactionHash }) => transactionHash))
+        for (const log of sent.filter(({ transactionHash }) => !calls.has(transactionHash))) {
+          // The receipt decides: an endpoint may have left out events.
+          const { logs } = await readChain(() => client.getTransactionReceipt({ hash: log.transactionHash }))
+          if (!logs.some(one => one.address.toLowerCase() === to)) keep(log, ['gift', '', `${log.args.value}`])
+        }
+      }
+    },
+    ids: (contract: Hex, kind: Kind): string[] =>
+      store
+        .all<{ id: string }>('SELECT DISTINCT id FROM cover_events WHERE contract = ? AND kind = ?', contract, kind)
+        .map(({ id }) => id),
+    /** In the order of the chain. */
+    values: (contract: Hex, kind: Kind, id: string): string[] =>
+      store
+        .all<{ value: string }>(
+          'SELECT value FROM cover_events WHERE contract = ? AND kind = ? AND id = ? ORDER BY block_number, log_index',
+          ...[contract, kind, id],
+        )
+        .map(({ value }) => value),
+  }
+}

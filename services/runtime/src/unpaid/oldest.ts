@@ -1,0 +1,192 @@
+import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
+import { anchorStateOf, isFinal } from '@nexus/chain/states'
+import type { Hex } from '@nexus/kit/canonical'
+import { tryAgainError } from '@nexus/kit/errors'
+import { ReportFlag } from '@nexus/kit/report'
+import { type ContractFunctionReturnType, encodeAbiParameters, keccak256, parseAbiParameters, zeroHash } from 'viem'
+import type { Chain, Head } from '../chain.ts'
+import type { Registry } from '../registry.ts'
+import { readTogether, tryTogether } from '../together.ts'
+import { coverBookReader, policyBookReader } from './books.ts'
+import type { Holdings, ListedPack, OpenCover, Part, Question, ReadAll } from './cover.ts'
+import { type CoverEvents, type EventsOptions, windowKey } from './events.ts'
+import { poolsReader } from './pools.ts'
+
+export interface Found {
+  /** The cover that the contracts would pay, and that waits longest. `since` is in unix seconds. */
+  oldest: { contract: Hex; id: bigint; since: number } | undefined
+  /** Signs that events were missed, in words. */
+  doubts: string[]
+  /** Covers of which the contract does not say whether they are due, as in a pause. */
+  refusals: string[]
+  surplus: Hex[]
+  /** The IDs of the open covers, by contract. */
+  open: Map<Hex, bigint[]>
+}
+
+export interface OldestDeps {
+  chain: Chain
+  events: CoverEvents
+  anchors: Pick<Registry, 'anchorsWithin'>
+  contracts: EventsOptions
+}
+
+type Anchor = ContractFunctionReturnType<typeof windowRegistryAbi, 'view', 'anchorOf'>
+type Claim = NonNullable<Found['oldest']> & { key: string | undefined; question(): Question }
+interface Time {
+  now: number
+  pausedSeconds: number
+  challengeSeconds: number
+}
+
+/** Any other refusal leaves open whether the cover is due. */
+const NOTHING_DUE = /^(Policies_NothingDue|Covers_NothingDue|Products_TooEarly)$/
+/** A settlement takes up to 200,000 gas, and endpoints limit the gas of a request. */
+const ASKED_AT_ONCE = 25
+const HISTORY = parseAbiParameters('bytes32, bytes32, uint40')
+
+const historyHash = (packs: readonly ListedPack[]): Hex =>
+  packs.reduce<Hex>((hash, one) => keccak256(encodeAbiParameters(HISTORY, [hash, one.aepId, one.listedAt])), zeroHash)
+
+/**
+ * Finds the oldest cover that is due and unpaid: the contract would settle it now. It keeps what does not change between two looks, so
+ * make a new one after a doubt.
+ */
+export function createOldestFinder({ chain, events, anchors, contracts }: OldestDeps): (head: Head) => Promise<Found> {
+  const { policyBook, covers, coverPools, assets } = contracts
+  const registry = { address: contracts.registry, abi: windowRegistryAbi }
+  const readers = [
+    ...(policyBook ? [{ contract: policyBook, read: policyBookReader(policyBook, events) }] : []),
+    ...(covers ? [{ contract: covers.book, read: coverBookReader(covers.book, events) }] : []),
+    ...(coverPools ? [{ contract: coverPools, read: poolsReader(coverPools, events, assets) }] : []),
+  ]
+  const states = new Map<Hex, Anchor>()
+  const nothingDue = new Set<string>()
+
+  const stateOf = (aepId: Hex) => anchorStateOf(states.get(aepId)?.[1] ?? 0)
+  const finalAtOf = (aepId: Hex) => states.get(aepId)?.[0].finalAt ?? 0
+  const historyOf = (part: Part): ListedPack[] =>
+    events.values(registry.address, 'pack', windowKey(part)).map(text => {
+      const [aepId, listedAt] = text.split(' ')
+      return { aepId: aepId as Hex, listedAt: Number(listedAt) } // as events.ts wrote it
+    })
+  const readingsOf = ({ feedId, from, to, acceptsParts }: Part): Hex[] =>
+    anchors
+      .anchorsWithin(feedId, from, to)
+      .filter(one => acceptsParts || (one.from === from && one.to === to))
+      .map(({ aepId }) => aepId)
+
+  function isAccepted({ minEql, acceptsProvisional }: Part, aepId: Hex): boolean {
+    const { eql = 0, flags = 0 } = states.get(aepId)?.[0] ?? {}
+    return stateOf(aepId) !== 'void' && eql >= minEql && (acceptsProvisional || (flags & ReportFlag.provisional) === 0)
+  }
+
+  /** When the packs that can count last changed what a part pays. Later packs, and the deadline after them, change nothing. */
+  function certainAt(part: Part, packs: readonly ListedPack[], deadline: number, time: Time): number[] {
+    const { now, pausedSeconds, challengeSeconds } = time
+    const accepted = packs.filter(({ aepId }) => isAccepted(part, aepId))
+    const end = Math.min(deadline - pausedSeconds, (accepted[0]?.listedAt ?? 0) + challengeSeconds)
+    const times = accepted
+      .filter(({ listedAt }) => listedAt < end)
+      .flatMap(({ aepId, listedAt }) => [
+        Math.min(deadline, listedAt + challengeSeconds + pausedSeconds),
+        ...(isFinal(stateOf(aepId)) ? [Math.min(now, finalAtOf(aepId))] : []),
+      ])
+    return (times.length > 0 ? times : [deadline]).filter(at => at <= now)
+  }
+
+  function claimsOf(contract: Hex, cover: OpenCover, time: Time): Claim[] {
+    const { id, parts, onReading, onHistories } = cover
+    const claims: Claim[] = []
+    for (const part of parts)
+      for (const aepId of onReading ? readingsOf(part) : [])
+        if (onReading && isFinal(stateOf(aepId)) && isAccepted(part, aepId)) {
+          const [key, since] = [`${contract} ${id} ${aepId}`, Math.min(time.now, finalAtOf(aepId))]
+          claims.push({ contract, id, key, since, question: () => onReading(aepId) })
+        }
+    const histories = parts.map(part => (onReading ? [] : historyOf(part)))
+    const times = parts.flatMap((part, n) =>
+      certainAt(part, histories[n] ?? [], cover.deadlineOf(n, time.pausedSeconds), time),
+    )
+    if (!onHistories || times.length === 0) return claims
+    // The answer stays the same as long as the packs and the times do. Without packs, only the contract knows the deadline.
+    const packs = histories.flat().map(({ aepId }) => `${aepId} ${stateOf(aepId)}`)
+    const key = packs.length > 0 ? `${contract} ${id} ${times} ${packs}` : undefined
+    return [...claims, { contract, id, key, since: Math.max(...times), question: () => onHistories(histories) }]
+  }
+
+  /** Reads the state of the covers' evidence. @returns the windows of which the registry has other packs than the known ones */
+  async function readEvidence(readAll: ReadAll, all: readonly OpenCover[], now: number): Promise<string[]> {
+    const withHistory = all.flatMap(({ onReading, parts }) => (onReading ? [] : parts))
+    const windows = [...new Map(withHistory.map(part => [windowKey(part), part])).values()]
+      .map(part => ({ ...part, packs: historyOf(part) }))
+      .filter(({ to, packs }) => to <= now || packs.length > 0)
+    const aepIds = new Set([
+      ...windows.flatMap(({ packs }) => packs.map(({ aepId }) => aepId)),
+      ...all.flatMap(({ onReading, parts }) => (onReading ? parts.flatMap(readingsOf) : [])),
+    ])
+    const undecided = [...aepIds].filter(aepId => !isFinal(stateOf(aepId)) && stateOf(aepId) !== 'void')
+    const found = await readAll<Anchor>(undecided.map(id => ({ ...registry, functionName: 'anchorOf', args: [id] })))
+    for (const [n, anchor] of found.entries()) states.set(undecided[n] ?? '0x', anchor)
+    const hashes = await readAll<Hex>(
+      windows.map(({ feedId, from, to }) => ({ ...registry, functionName: 'historyOf', args: [feedId, from, to] })),
+    )
+    return windows
+      .filter(({ packs }, n) => historyHash(packs) !== hashes[n])
+      .map(({ feedId, from, to }) => `feed ${feedId} has other packs from ${from} to ${to} than events have named`)
+  }
+
+  /** Asks the contracts, the oldest claim first, until one would be paid. */
+  async function firstOwed(head: Head, all: readonly Claim[], refusals: string[]): Promise<Found['oldest']> {
+    const claims = all.filter(({ key }) => !key || !nothingDue.has(key)).sort((a, b) => a.since - b.since)
+    for (let first = 0; first < claims.length; first += ASKED_AT_ONCE) {
+      const asked = claims.slice(first, first + ASKED_AT_ONCE).map(claim => ({ claim, ...claim.question() }))
+      const answers = await tryTogether<unknown>(
+        chain,
+        head,
+        asked.flatMap(({ calls }) => calls),
+      )
+      for (const { claim, calls, isOwed = () => true } of asked) {
+        const { contract, id, since, key } = claim
+        const own = answers.splice(0, calls.length)
+        const refused = own.find(answer => !answer.ok)
+        if (!refused && isOwed(own.map(answer => answer.ok && answer.result))) return { contract, id, since }
+        if (refused && !NOTHING_DUE.test(refused.refusal ?? ''))
+          refusals.push(`${contract} refuses to settle cover ${id}: ${refused.refusal ?? 'it names no reason'}`)
+        else if (key) nothingDue.add(key)
+      }
+    }
+    return undefined
+  }
+
+  return async head => {
+    async function readAll<T>(calls: readonly object[]): Promise<T[]> {
+      const answers = await readTogether<T>(chain, head, calls)
+      return answers.map((answer, n) => {
+        if (answer !== undefined) return answer
+        const { address, functionName } = calls[n] as { address: Hex; functionName: string } // each call has these
+        throw tryAgainError('chain-unavailable', `${address} does not answer ${functionName}`)
+      })
+    }
+
+    const holdings: (Holdings & { contract: Hex })[] = []
+    for (const { contract, read } of readers) holdings.push({ contract, ...(await read(readAll)) })
+    const doubts = holdings.flatMap(one => one.doubts)
+    const all = holdings.flatMap(one => one.covers)
+    doubts.push(...(await readEvidence(readAll, all, head.timestamp)))
+    const times = all.length > 0 ? ['pausedSeconds', 'challengeSeconds'] : []
+    const [pausedSeconds = 0, challengeSeconds = 0] = await readAll<number>(
+      times.map(functionName => ({ ...registry, functionName })),
+    )
+    const time = { now: head.timestamp, pausedSeconds, challengeSeconds }
+    const claims = holdings.flatMap(one => one.covers.flatMap(cover => claimsOf(one.contract, cover, time)))
+    const refusals: string[] = []
+    return {
+      oldest: await firstOwed(head, claims, refusals),
+      doubts,
+      refusals,
+      surplus: holdings.flatMap(one => one.surplus ?? []),
+      open: new Map(holdings.map(one => [one.contract, one.covers.map(({ id }) => id)])),
+    }
+  }
+}

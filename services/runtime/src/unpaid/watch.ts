@@ -1,0 +1,187 @@
+import { clearAlarm, raiseAlarm } from '../alarms.ts'
+import type { Chain, Head } from '../chain.ts'
+import type { Clock } from '../clock.ts'
+import { errorFields, type Log } from '../log.ts'
+import { idleMsOf, type Looks } from '../looks.ts'
+import type { Metrics } from '../metrics.ts'
+import type { Registry } from '../registry.ts'
+import type { Store } from '../sqlite.ts'
+import { type EventsOptions, openCoverEvents } from './events.ts'
+import { createOldestFinder, type Found } from './oldest.ts'
+
+/** As `/ready` shows it. */
+export interface Unpaid {
+  /** For how long the contracts would have paid the cover that waits longest; 0 if none waits, and null if that is not known. */
+  oldestUnpaidSeconds: number | null
+  /** The same as a sentence, with the reason where it is not known. */
+  unpaid: string
+}
+
+export interface UnpaidDeps {
+  chain: Chain
+  store: Store
+  registry: Pick<Registry, 'anchorsWithin' | 'missing' | 'configuration'>
+  /** The service's own looks at the chain. */
+  looks: Pick<Looks, 'failure'>
+  clock: Clock
+  log: Log
+  metrics: Metrics
+  /** Told of the covers that the contracts' state calls open. */
+  onOpen?(open: Found['open']): void
+}
+
+export interface UnpaidWatch {
+  /** Checks at this head if it is time for that. It never fails, and nobody has to wait for it. */
+  look(head: Head): Promise<void>
+  status(): Unpaid
+  /** Says that covers could not be checked, where that is so. */
+  problems(): string[]
+  stop(): Promise<void>
+}
+
+const UNPAID = 'covers-not-paid'
+const UNCHECKED = 'covers-not-checked'
+const HOUR = 3_600
+const DAY_MS = 86_400_000
+/** Looks of a service at rest between two checks. */
+const LOOKS_A_CHECK = 4.5
+const MIN_PAUSE_MS = 5_000
+/** Late events and reorganisations are within so many blocks. */
+const RECENT_BLOCKS = 128
+
+const spanOf = (seconds: number) =>
+  seconds < 2 * HOUR ? `${Math.floor(seconds / 60)} min` : `${Math.floor(seconds / HOUR)} h`
+
+/** Shows the age of the oldest cover that is due and unpaid. It relies on nothing that the service has paid or planned. */
+export function watchUnpaid(deps: UnpaidDeps, contracts: EventsOptions): UnpaidWatch {
+  const { chain, store, registry, looks, clock, log, metrics } = deps
+  const isNamed = Boolean(contracts.policyBook ?? contracts.covers ?? contracts.coverPools)
+  const stopping = new AbortController()
+  const events = openCoverEvents(chain, store, contracts, stopping.signal)
+  const idleMs = idleMsOf(chain.config)
+  const restMs = Math.max(MIN_PAUSE_MS, LOOKS_A_CHECK * idleMs)
+  const newFinder = () => createOldestFinder({ chain, events, anchors: registry, contracts })
+  let finder = { find: newFinder(), madeAtMs: clock.nowMs() }
+  let last: { found: Found; head: Head; atMs: number } | undefined
+  let failure: string | undefined
+  let running: Promise<void> | undefined
+  let nextAtMs = 0
+  let sureAtMs = clock.nowMs()
+  let search = { atMs: 0, waitMs: idleMs }
+
+  async function find(head: Head, { isAfresh }: { isAfresh: boolean }): Promise<Found> {
+    stopping.signal.throwIfAborted()
+    if (isAfresh || clock.nowMs() - finder.madeAtMs > DAY_MS) finder = { find: newFinder(), madeAtMs: clock.nowMs() }
+    const found = await finder.find(head)
+    // An endpoint without old events would make a contract seem to have no pools. The first committee is older than any cover.
+    if (registry.configuration() && !events.ids(contracts.registry, 'committee').includes('1'))
+      found.doubts.push('the endpoint does not give the oldest events')
+    return found
+  }
+
+  /** Reads the last blocks again. Now and then it goes further and further back, until the events explain the contracts' state. */
+  async function searchEvents(head: Head): Promise<Found> {
+    const { coverPools, fromBlock } = contracts
+    const newest = Number(head.number)
+    const oldest = clock.nowMs() >= search.atMs ? fromBlock : newest
+    await events.sync(newest, RECENT_BLOCKS)
+    let found = await find(head, { isAfresh: true })
+    for (let to = newest, blocks = RECENT_BLOCKS; found.doubts.length > 0 && to >= oldest; blocks *= 8) {
+      const from = to - blocks + 1
+      if (to < newest) await events.add(from, to)
+      if (coverPools && found.surplus.length > 0) await events.addGifts(from, to, found.surplus, coverPools)
+      found = await find(head, { isAfresh: false })
+      to = from - 1
+    }
+    if (oldest < newest) search = { atMs: clock.nowMs() + search.waitMs, waitMs: Math.min(DAY_MS, 8 * search.waitMs) }
+    return found
+  }
+
+  async function check(head: Head): Promise<void> {
+    await events.sync(Number(head.number), last ? 0 : RECENT_BLOCKS)
+    let found = await find(head, { isAfresh: false })
+    if (found.doubts.length > 0) found = await searchEvents(head)
+    else if (found.refusals.length > 0) found = await find(head, { isAfresh: true }) // it may have kept a closed cover
+    if (found.doubts.length === 0) search = { atMs: 0, waitMs: idleMs }
+    last = { found, head, atMs: clock.nowMs() }
+    deps.onOpen?.(found.open)
+  }
+
+  /** Why a cover may wait that is not shown. */
+  function doubt(): string | undefined {
+    if (!isNamed) return 'the configuration names no contract of covers'
+    if (looks.failure() !== undefined) return 'the chain cannot be read'
+    if (failure !== undefined || !last) return failure ?? 'the first check has not ended'
+    const sinceMs = clock.nowMs() - last.atMs
+    if (sinceMs > 3 * restMs + 60_000) return `the last check was ${spanOf(sinceMs / 1_000)} ago`
+    const [missing] = registry.missing()
+    return last.found.doubts[0] ?? last.found.refusals[0] ?? (missing && `the endpoint has not given ${missing}`)
+  }
+
+  function status(): Unpaid {
+    const [why, oldest] = [doubt(), last?.found.oldest]
+    if (!last || !oldest)
+      return why === undefined
+        ? { oldestUnpaidSeconds: 0, unpaid: 'no cover is due and unpaid' }
+        : { oldestUnpaidSeconds: null, unpaid: `unpaid covers could not be checked: ${why}` }
+    const seconds = last.head.timestamp - oldest.since
+    const unpaid = `cover ${oldest.id} of ${oldest.contract} is due and unpaid for ${spanOf(seconds)}`
+    return { oldestUnpaidSeconds: seconds, unpaid }
+  }
+
+  function raiseAlarms(): void {
+    const [why, subject] = [doubt(), contracts.registry]
+    const { oldestUnpaidSeconds: seconds, unpaid } = status()
+    const hours = Math.floor((seconds ?? 0) / HOUR)
+    if (hours > 0) {
+      const message = `${unpaid}: make sure that a keeper runs, and look at its alarms`
+      const details = { policyId: `${last?.found.oldest?.id}`, hours }
+      if (raiseAlarm({ code: UNPAID, subject, message, details })) log.error(details, message)
+    } else if (seconds !== null) clearAlarm(UNPAID, subject)
+    if (why === undefined) sureAtMs = clock.nowMs()
+    const message = `unpaid covers could not be checked for an hour: ${why}. Name another endpoint in chain.rpcUrls`
+    if (clock.nowMs() - sureAtMs < HOUR * 1_000) clearAlarm(UNCHECKED, subject)
+    else if (raiseAlarm({ code: UNCHECKED, subject, message })) log.error({}, message)
+  }
+
+  async function look(head: Head): Promise<void> {
+    const beganMs = clock.nowMs()
+    try {
+      await check(head)
+      failure = undefined
+    } catch (error) {
+      if (stopping.signal.aborted) return
+      failure = errorFields(error).error
+      log.warn(errorFields(error), 'unpaid covers could not be checked')
+    }
+    const isUrgent = failure !== undefined || last?.found.oldest !== undefined
+    nextAtMs = beganMs + (isUrgent ? Math.max(MIN_PAUSE_MS, idleMs / 2) : restMs)
+    raiseAlarms()
+  }
+
+  metrics.gauge(
+    'oldest_unpaid_seconds',
+    'For how long the contracts would have paid the oldest open cover; NaN if that could not be checked.',
+    [],
+    () => status().oldestUnpaidSeconds ?? Number.NaN,
+  )
+  return {
+    status,
+    problems() {
+      const why = isNamed && (last || failure) && looks.failure() === undefined && doubt()
+      return why ? [`unpaid covers could not be checked: ${why}`] : []
+    },
+    async look(head) {
+      if (!isNamed || stopping.signal.aborted || clock.nowMs() < nextAtMs) return
+      running ??= look(head).finally(() => {
+        running = undefined
+      })
+      await running
+    },
+    async stop() {
+      stopping.abort()
+      await running
+      for (const code of [UNPAID, UNCHECKED]) clearAlarm(code, contracts.registry)
+    },
+  }
+}

@@ -1,0 +1,278 @@
+import type { Hex } from '@nexus/kit/canonical'
+import { type FaultyEndpoint, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
+import { listAlarms } from '@nexus/runtime/alarms'
+import { connectChain } from '@nexus/runtime/chain'
+import { chainSchema } from '@nexus/runtime/config'
+import { followMigration } from '@nexus/runtime/follow'
+import { silentLog } from '@nexus/runtime/log'
+import { createMetrics } from '@nexus/runtime/metrics'
+import { createRegistry, registryMigration } from '@nexus/runtime/registry'
+import { openStore } from '@nexus/runtime/sqlite'
+import type { CoverContracts } from '@nexus/runtime/unpaid/config'
+import { unpaidMigration } from '@nexus/runtime/unpaid/events'
+import { watchUnpaid } from '@nexus/runtime/unpaid/watch'
+import { expect } from 'chai'
+import type { Addressable } from 'ethers'
+import * as books from '../../contracts/capital/covers/world.ts'
+import * as pools from '../../contracts/cover/world.ts'
+import { CHALLENGE, connection, DAY, ethers, HOUR, networkHelpers } from '../../contracts/evidence/world.ts'
+import { manualClock } from './support.ts'
+
+const { time, loadFixture } = networkHelpers
+const { UNIT } = pools
+const quoteTypes = {
+  Quote: ['bytes32 termsHash', 'address holder', 'uint256 premium', 'address pool', 'uint96 nonce', 'uint40 expiry']
+    .map(field => field.split(' '))
+    .map(([type = '', name = '']) => ({ type, name })),
+}
+const at = async (contract: Addressable) => (await contract.getAddress()).toLowerCase() as Hex
+const alarms = () => listAlarms().flatMap(({ code }) => (code.startsWith('covers-') ? code : []))
+
+describe('the oldest cover that is due and unpaid', () => {
+  let endpoint: FaultyEndpoint
+  /** The endpoint leaves out these events, and does not say so. */
+  let lost: string[] = []
+  let stop = async () => {}
+
+  before(async () => {
+    endpoint = await startFaultyEndpoint(async (method, params) => {
+      const answer = await connection.provider.request({ method, params })
+      if (method !== 'eth_getLogs') return answer
+      return (answer as { topics: string[] }[]).filter(({ topics }) => !lost.includes(topics[0] ?? ''))
+    })
+  })
+  after(() => endpoint.close())
+  afterEach(async () => {
+    await stop()
+    lost = []
+    endpoint.fault = { kind: 'none' }
+  })
+
+  /** @returns one check, a quarter of an hour after the last one */
+  async function watch(contract: Addressable, contracts: CoverContracts) {
+    const chain = connectChain(chainSchema.parse({ chainId: 31_337, rpcUrls: [endpoint.url], confirmations: 1 }))
+    const store = openStore(':memory:', [followMigration, registryMigration, unpaidMigration])
+    const address = await at(contract)
+    const registry = createRegistry(chain, store, { address, fromBlock: 0 })
+    const { clock, pass } = manualClock()
+    const metrics = createMetrics('nexus')
+    const deps = { chain, store, registry, clock, metrics, log: silentLog, looks: { failure: () => undefined } }
+    const unpaid = watchUnpaid(deps, { ...contracts, registry: address, fromBlock: 0 })
+    stop = unpaid.stop
+    return async (afterSync = () => {}) => {
+      pass(900_000)
+      await registry.sync()
+      afterSync()
+      const head = registry.head()
+      if (head) await unpaid.look(head)
+      const [, metric] = /^nexus_oldest_unpaid_seconds (.*)$/m.exec(await metrics.text()) ?? []
+      const { oldestUnpaidSeconds: seconds, unpaid: text } = unpaid.status()
+      expect(metric).to.equal(`${seconds ?? 'Nan'}`)
+      return { seconds, text, problems: unpaid.problems() }
+    }
+  }
+  const NONE = { seconds: 0, text: 'no cover is due and unpaid', problems: [] }
+
+  describe('of pools', () => {
+    let w: pools.World
+    beforeEach(async () => {
+      w = await loadFixture(pools.deploy)
+    })
+    const watchPools = async () => watch(w.registry, { coverPools: await at(w.pools), assets: [await at(w.token)] })
+    const topicsOf = (...names: ('PoolOpened' | 'CoverBought' | 'Collected')[]) =>
+      names.map(name => w.pools.interface.getEvent(name).topicHash)
+
+    /** Sells the last of these offers. */
+    async function sold(offers: Partial<pools.Offer>[] = [{}]) {
+      const { buyer, holder } = await pools.people()
+      const cover = (await pools.running(w, offers)).covers.at(-1) ?? 0n
+      await w.pools.connect(buyer).buy(cover, 1_000n * UNIT, holder.address)
+      const { from, to } = pools.offerOf(w, offers.at(-1))
+      return { cover, holder, window: { from, to } }
+    }
+    /** @returns when the pack is final */
+    async function measured(window: { from: number; to: number }, value = 640n): Promise<number> {
+      await pools.goTo(window.to)
+      await pools.anchorPack(w, value, window)
+      return (await time.latest()) + CHALLENGE
+    }
+
+    it('waits from when its evidence became final until it is settled, also past its deadline', async () => {
+      const { cover, holder, window } = await sold(Array.from({ length: 9 }, () => ({})))
+      const check = await watchPools()
+      expect(await check()).to.deep.equal(NONE)
+      const finalAt = await measured(window)
+      await time.increaseTo(finalAt - 1)
+      expect(await check()).to.deep.equal(NONE)
+      await time.increaseTo(finalAt + HOUR - 1)
+      expect([(await check()).seconds, alarms()]).to.deep.equal([HOUR - 1, []])
+      await time.increaseTo(finalAt + 40 * DAY)
+      const text = `cover ${cover} of ${await at(w.pools)} is due and unpaid for 960 h`
+      expect([await check(), alarms()]).to.deep.equal([{ seconds: 40 * DAY, text, problems: [] }, ['covers-not-paid']])
+      await pools.settle(w, cover)
+      expect([await check(), alarms()]).to.deep.equal([NONE, []])
+      await pools.collect(w, cover, holder)
+      expect(await check()).to.deep.equal(NONE)
+    })
+
+    it('is the one that waits longest, also if only its premium is due', async () => {
+      const { buyer, holder } = await pools.people()
+      const early = { from: w.startsAt + 3 * DAY, to: w.startsAt + 4 * DAY }
+      const { cover, window } = await sold([early, { to: w.startsAt + 50 * DAY }])
+      await w.pools.connect(buyer).buy(cover - 1n, UNIT, holder.address)
+      const finalAt = await measured(window)
+      await time.increaseTo(finalAt + 5)
+      const check = await watchPools()
+      expect((await check()).seconds).to.equal(finalAt + 5 - (early.to + pools.REPORT))
+      await pools.settle(w, cover - 1n)
+      expect((await check()).seconds).to.equal((await time.latest()) - finalAt)
+    })
+
+    it('is due for a reading only if that pays more, where any reading pays', async () => {
+      const product = { ...w.product, paysAnyReading: true }
+      await w.products.publish(product)
+      const { cover, window } = await sold([{ productId: pools.productIdOf(product) }])
+      const hour = (n: number) => ({ from: window.from + n * HOUR, to: window.from + (n + 1) * HOUR })
+      await pools.goTo(window.to)
+      const aepId = await pools.anchorPack(w, 300n, hour(0))
+      await time.increase(CHALLENGE + 7)
+      const check = await watchPools()
+      expect((await check()).seconds).to.equal(7)
+      await w.pools.settle(cover, [{ aepId, listedAt: 0 }])
+      await pools.anchorPack(w, 200n, hour(1))
+      await time.increase(CHALLENGE)
+      expect(await check()).to.deep.equal(NONE)
+      await pools.anchorPack(w, 500n, hour(2))
+      await time.increase(CHALLENGE + 9)
+      expect((await check()).seconds).to.equal(9)
+    })
+
+    it('is found without the event of its purchase', async () => {
+      await time.increaseTo((await measured((await sold()).window)) + 60)
+      lost = topicsOf('CoverBought')
+      expect(await (await watchPools())()).to.deep.include({ seconds: 60, problems: [] })
+    })
+
+    it('is not known while events of a pool are lost, and is found when they are back', async () => {
+      const finalAt = await measured((await sold()).window)
+      await networkHelpers.mine(300)
+      await time.increaseTo(finalAt + 60)
+      lost = topicsOf('PoolOpened', 'CoverBought')
+      const check = await watchPools()
+      const { seconds, problems } = await check()
+      expect(seconds).to.equal(null)
+      expect(problems.join()).to.match(/could not be checked: .* holds 1000100000000 of token .* explain 0$/)
+      for (let n = 0; n < 3; n++) await check()
+      expect(alarms()).to.deep.equal(['covers-not-checked'])
+      lost = []
+      for (let n = 0; n < 3; n++) await check() // old blocks are read again less and less often
+      expect([(await check()).seconds, alarms()]).to.deep.equal([60, []])
+    })
+
+    it('is not known while the event of its pack is lost', async () => {
+      await time.increaseTo((await measured((await sold()).window)) + 60)
+      lost = [w.registry.interface.getEvent('PackListed').topicHash]
+      const check = await watchPools()
+      expect((await check()).text).to.match(/could not be checked: feed 0x\w+ has other packs/)
+      lost = []
+      expect((await check()).seconds).to.equal(60)
+    })
+
+    it('is not known through an endpoint that is down, or has no old events', async () => {
+      const check = await watchPools()
+      const pruned = { kind: 'events-pruned', before: await time.latestBlock() } as const
+      const { text } = await check(() => Object.assign(endpoint, { fault: pruned }))
+      expect(text).to.equal('unpaid covers could not be checked: the endpoint does not give the oldest events')
+      endpoint.fault = { kind: 'none' }
+      expect(await check()).to.deep.equal(NONE)
+      expect((await check(() => Object.assign(endpoint, { fault: { kind: 'down' } }))).seconds).to.equal(null)
+    })
+
+    it('is known after somebody sent tokens to the contract, and after a payment was taken back', async () => {
+      const { cover, holder, window } = await sold()
+      const check = await watchPools()
+      await w.token.connect((await pools.people()).stranger).transfer(w.pools, 5n)
+      expect(await check()).to.deep.equal(NONE)
+      const finalAt = await measured(window)
+      await time.increaseTo(finalAt)
+      const before = await networkHelpers.takeSnapshot()
+      await pools.settle(w, cover)
+      await pools.collect(w, cover, holder)
+      expect(await check()).to.deep.equal(NONE)
+      await before.restore()
+      await networkHelpers.mine(5)
+      expect(await check()).to.deep.equal({
+        ...(await check()),
+        seconds: (await time.latest()) - finalAt,
+        problems: [],
+      })
+    })
+  })
+
+  describe('of books', () => {
+    let w: books.World
+    beforeEach(async () => {
+      w = await loadFixture(books.deploy)
+    })
+
+    /** A policy of the released book, on the same terms. */
+    async function bindPolicy() {
+      const { admin, underwriter, investor, payer, holder } = await books.people()
+      const { authority } = w.evidence
+      const book = await ethers.deployContract('PolicyBook', [authority, w.registry, w.store])
+      const pool = await ethers.deployContract('RiskPool', [w.token, 'Pool', 'POOL', authority, book, 28 * DAY])
+      await book.connect(admin).listPool(pool)
+      await pool.connect(admin).setUnderwriter(underwriter.address, true)
+      for (const who of [investor, payer]) await w.token.connect(who).approve(pool, 10_000n * UNIT)
+      await pool.connect(investor).deposit(10_000n * UNIT, investor.address)
+      await w.store.publishTerms(w.terms)
+      const quote = {
+        ...{ termsHash: await w.store.hashTerms(w.terms), holder: holder.address, premium: UNIT },
+        ...{ pool: await pool.getAddress(), nonce: 1n, expiry: w.terms.from },
+      }
+      const domain = { ...w.domain, name: 'Nexus Policy', verifyingContract: await book.getAddress() }
+      const signature = await underwriter.signTypedData(domain, quoteTypes, quote)
+      await book.connect(payer).bind(quote, underwriter, signature)
+      const policyId = await book.policyIdOf(pool, 1n)
+      return {
+        contracts: { policyBook: await at(book) },
+        topic: book.interface.getEvent('PolicyBound').topicHash,
+        settle: (aepId: string) => book.settle(policyId, aepId),
+      }
+    }
+
+    async function bindCover() {
+      const { policyId } = await books.bind(w, await books.publish(w))
+      return {
+        contracts: { covers: { store: await at(w.covers), book: await at(w.book) } },
+        topic: w.book.interface.getEvent('CoverBound').topicHash,
+        settle: () => books.settle(w, policyId),
+      }
+    }
+
+    for (const [name, bind] of [
+      ['PolicyBook', bindPolicy],
+      ['CoverBook', bindCover],
+    ] as const)
+      it(`in ${name} is not known without its event, then waits until it is paid`, async () => {
+        const { contracts, topic, settle } = await bind()
+        const check = await watch(w.registry, contracts)
+        lost = [topic]
+        expect((await check()).text).to.match(/has locked 1000000000 of its assets, and its known covers explain 0$/)
+        lost = []
+        expect(await check()).to.deep.equal(NONE)
+        await time.increaseTo(w.terms.to)
+        const aepId = await books.anchorPack(w, 640n)
+        expect(await check()).to.deep.equal(NONE)
+        await time.increase(CHALLENGE + 21 * DAY)
+        expect(await check()).to.deep.include({ seconds: 21 * DAY, problems: [] })
+        await settle(aepId)
+        expect(await check()).to.deep.equal(NONE)
+      })
+
+    it('is not known where the configuration names no contract', async () => {
+      const text = 'unpaid covers could not be checked: the configuration names no contract of covers'
+      expect(await (await watch(w.registry, {}))()).to.deep.equal({ seconds: null, text, problems: [] })
+    })
+  })
+})
