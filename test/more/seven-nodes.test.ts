@@ -6,7 +6,7 @@ import type { Fault } from '@nexus/practice/sandbox/faulty-endpoint'
 import { expect } from 'chai'
 import { FAULTS, goThrough } from '../e2e/support/faults.ts'
 import { eventually, getJson } from '../support/process.ts'
-import { type Network, startNetwork } from './support/seven-nodes.ts'
+import { type Network, seldom, startNetwork } from './support/seven-nodes.ts'
 
 const deep = process.env['NEXUS_DEEP'] === '1'
 /** Each feed has two covers. */
@@ -40,7 +40,7 @@ if (deep)
     async function named(what: string, text: RegExp, nodes = others()): Promise<void> {
       const began = performance.now()
       for (const node of nodes)
-        await eventually(`${node.name} to name ${what}`, async () => text.test(await node.page()) || undefined)
+        await seldom(`${node.name} to name ${what}`, async () => text.test(await node.page()) || undefined)
       console.log(`      named ${what} after ${((performance.now() - began) / 1_000).toFixed(1)} s`)
     }
 
@@ -65,7 +65,7 @@ if (deep)
     it('name an operator that has gone offline', async () => {
       await allReady(network.nodes)
       for (const node of others())
-        await eventually(`${node.name} to name nothing`, async () => !(await node.page()).includes('<li>') || undefined)
+        await seldom(`${node.name} to name nothing`, async () => !(await node.page()).includes('<li>') || undefined)
       await network.nodes[RESTORED]?.backUp()
       await network.nodes[OFFLINE]?.stop()
       await named('the operator that is offline', /operator 0x\w+ does not answer/)
@@ -101,11 +101,17 @@ if (deep)
       network.goOn()
     })
 
-    it('pay everything once after three weeks offline, through endpoints with every fault', async () => {
+    it('name the oldest unpaid cover after three weeks offline, while no keeper runs', async () => {
       await Promise.all(network.nodes.map(node => node.stop()))
       await network.clock.moveBy(21 * DAY)
+      const relayers = network.nodes.filter(node => !node.hasKeeper)
+      for (const node of relayers) node.start()
+      await named('the unpaid covers', /<li>cover \d+ of 0x\w+ is due and unpaid for (4[89]|50)\d h/, relayers)
+    })
+
+    it('pay everything once, through endpoints with every fault', async () => {
       await withFaults(async () => {
-        for (const node of network.nodes) node.start()
+        for (const node of network.nodes) if (node.hasKeeper) node.start()
         await untilAll('covers to be settled', network.closings, 2 * FEEDS)
       })
       expect(await network.closings()).to.have.members(network.covers.map(({ coverId }) => coverId))
@@ -124,5 +130,9 @@ if (deep)
           WORK_MS,
         )
       await allReady(network.nodes)
+    })
+
+    it('say that no cover is unpaid any more', async () => {
+      await named('that all is paid', /^(?!.*is due and unpaid for).*no cover is due and unpaid/s, network.nodes)
     })
   })

@@ -52,8 +52,12 @@ export function zipPack(files: ReadonlyMap<string, Uint8Array>): Uint8Array {
 const encoder = new TextEncoder()
 
 /** Numbers with their widths in bytes, little-endian. A field of more than four bytes is zero. */
-const fields = (...all: readonly (readonly [value: number, width: number])[]): Uint8Array =>
-  Uint8Array.from(all.flatMap(([value, width]) => Array.from({ length: width }, (_, n) => (value >>> (8 * n)) & 0xff)))
+function fields(...all: readonly (readonly [value: number, width: number])[]): Uint8Array {
+  const bytes = new Uint8Array(all.reduce((length, [, width]) => length + width, 0))
+  let at = 0
+  for (const [value, width] of all) for (let n = 0; n < width; n++) bytes[at++] = value >>> (8 * n)
+  return bytes
+}
 
 /** Reads fixed-width little-endian fields and never leaves the buffer. */
 class Reader {

@@ -1,3 +1,4 @@
+import type { Hex } from '@nexus/kit/canonical'
 import { type Chain, connectChain, requireChainId } from '@nexus/runtime/chain'
 import { type Clock, type Random, systemClock } from '@nexus/runtime/clock'
 import { createLifecycle, type Lifecycle } from '@nexus/runtime/lifecycle'
@@ -6,7 +7,7 @@ import { createLooks, idleMsOf, type Looks } from '@nexus/runtime/looks'
 import { startLoop } from '@nexus/runtime/loop'
 import { createMetrics } from '@nexus/runtime/metrics'
 import { watchChain } from '@nexus/runtime/problems'
-import { createRegistry, type Registry } from '@nexus/runtime/registry'
+import { createRegistry, type Registry, readStates } from '@nexus/runtime/registry'
 import { createServer, listen } from '@nexus/runtime/server'
 import { openStore } from '@nexus/runtime/sqlite'
 import { httpTransport, type Transport } from '@nexus/runtime/transport'
@@ -49,6 +50,7 @@ export interface RunningObservatory {
 interface ChainParts {
   chain: Chain
   registry: Registry
+  registryAddress: Hex
   jobs: readonly Job[]
   deps: WorkDeps
   uptime: ReturnType<typeof createUptime>
@@ -120,6 +122,7 @@ function assemble(config: ObservatoryConfig, deps: ObservatoryDeps, onStep: Work
         : undefined
     return {
       ...{ chain, registry, uptime },
+      registryAddress: settings.registry,
       looks: createLooks(settings, clock),
       jobs: config.jobs.filter(job => job.chains?.includes(chainId) ?? true),
       deps: {
@@ -147,11 +150,16 @@ const workOf = ({ jobs, registry, deps }: ChainParts): ChainWork => ({
  * Moves every job as far as it goes. Windows of one feed go one after the other, since their sequences do; feeds do not wait for each
  * other, nor for a relayer that one of them cannot reach.
  */
-async function pass({ registry, deps, jobs, uptime }: ChainParts): Promise<JobReport[]> {
+async function pass(parts: ChainParts): Promise<JobReport[]> {
+  const { registry, deps, jobs, uptime } = parts
   await registry.sync()
   uptime.saw(registry.head()?.timestamp ?? 0)
   const outcomes = new Map<Job, JobOutcome>()
-  const passDeps = { ...deps, inLine: createLines(deps.clock, deps.config.delivery.timeoutMs) }
+  const passDeps = {
+    ...deps,
+    registry: await withStates(parts),
+    inLine: createLines(deps.clock, deps.config.delivery.timeoutMs),
+  }
   const series = Map.groupBy(jobs, job => job.feedId).values()
   // A pass that fails ends only when all its work has: the next one must not run beside it.
   const results = await Promise.allSettled(
@@ -166,6 +174,17 @@ async function pass({ registry, deps, jobs, uptime }: ChainParts): Promise<JobRe
     const outcome = outcomes.get(job) ?? { kind: 'postponed' }
     return { name, feedId, ...window, outcome, ...(waitingFor.length === 0 ? {} : { waitingFor }) }
   })
+}
+
+/** Each job asks for the state of its anchor until that is final. With hundreds of jobs, they are read together. */
+async function withStates({ chain, registry, registryAddress, jobs, deps }: ChainParts): Promise<Registry> {
+  const aepIds = jobs
+    .filter(job => deps.state.job(job).state !== 'final')
+    .flatMap(({ feedId, window }) => registry.anchorsOfWindow(feedId, window.from, window.to).at(-1)?.aepId ?? [])
+  const head = registry.head()
+  if (!head || aepIds.length < 2) return registry
+  const states = await readStates(chain, head, registryAddress, aepIds)
+  return { ...registry, stateOf: async aepId => states.get(aepId) ?? registry.stateOf(aepId) }
 }
 
 /** With several chains, each job is listed once for each. */

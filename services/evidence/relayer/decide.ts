@@ -49,10 +49,15 @@ export async function decide(deps: DecideDeps, pack: PackRecord): Promise<void> 
   }
   const verdict = await evaluate(deps.evaluation, pack, files)
   if (verdict.kind === 'agrees') await accept(deps, pack, verdict.own)
+  else if (verdict.kind === 'differs' && (await hasOwnSequence(deps, aepId, verdict))) await archive(deps, aepId)
   else if (verdict.kind === 'differs') refuse(deps, pack, verdict.differences)
   else if (verdict.kind === 'in-doubt') doubt(deps, pack, verdict.differences)
   else postpone(deps, pack, [whyNot(verdict.error)], errorFields(verdict.error), retryAfterMs(verdict.error) ?? 0)
 }
+
+/** The anchor that has used up a pack's sequence may be its own: an endpoint can give the event later than the state. */
+const hasOwnSequence = async ({ registry }: DecideDeps, aepId: Hex, verdict: { differences: Difference[] }) =>
+  verdict.differences.some(({ check }) => check === 'sequence') && (await registry.stateOf(aepId)) !== 'none'
 
 /** The reason that callers read at `/packs/:aepId/outcome` while a pack waits. */
 const whyNot = ({ code, message }: { code: string; message: string }): Difference => ({

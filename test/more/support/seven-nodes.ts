@@ -9,6 +9,7 @@ import { deployLocally } from '@nexus/practice/local/deployment'
 import { chainEvents } from '@nexus/practice/local/events'
 import { runLayout } from '@nexus/practice/local/layout'
 import { configureRelayers, ownCopies, prepareOperators } from '@nexus/practice/local/operators'
+import { until } from '@nexus/practice/local/poll'
 import { coverPools } from '@nexus/practice/local/pools'
 import { localRpc } from '@nexus/practice/local/rpc'
 import { type Cover, scenario, seconds, USD } from '@nexus/practice/local/scenario'
@@ -24,7 +25,7 @@ import { coverContractsOf } from '@nexus/runtime/unpaid/config'
 import { expect } from 'chai'
 import { keepMining } from '../../e2e/support/reorganise.ts'
 import { nexus } from '../../support/nexus.ts'
-import { eventually, getJson } from '../../support/process.ts'
+import { getJson, WITHIN_MS } from '../../support/process.ts'
 
 const DATASET = 'vega-seattle-weather'
 const WAD = '1000000000000000000'
@@ -34,6 +35,10 @@ const BLOCK_MS = 2_000
 /** Two keepers compete for each cover. */
 const WITH_KEEPER = [0, 3]
 const WITH_OBSERVATORY = 1
+
+/** Asks twice a second, which leaves the processors to the nodes. */
+export const seldom = <T>(what: string, ask: () => Promise<T | undefined>) =>
+  until(ask, { what, withinMs: WITHIN_MS, everyMs: 500 })
 
 const readJson = (file: string) => JSON.parse(readFileSync(file, 'utf8'))
 const writeJson = (file: string, value: unknown) => writeFileSync(file, JSON.stringify(value))
@@ -76,8 +81,9 @@ export async function startNetwork(folder: string, feeds: number) {
     const [backup, passphrase] = [`${dir}-backup`, path.join(dir, 'relayer', 'passphrase')]
     return {
       ...{ name, dir, relayerUrl, start: kept.start, stop: kept.stop },
+      hasKeeper: WITH_KEEPER.includes(index),
       page: async () => (await fetch(url)).text(),
-      ready: () => eventually(`${name} to be ready`, () => getJson(`${url}/ready`)),
+      ready: () => seldom(`${name} to be ready`, () => getJson(`${url}/ready`)),
       backUp: () => run('node', 'backup', '--dir', dir, '--out', backup),
       /** The disk is lost. */
       async restore() {
