@@ -6,13 +6,13 @@ import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import { inputError } from '@nexus/kit/errors'
 import { type Clock, systemClock } from '@nexus/runtime/clock'
 import { requireRoom, watchDisk } from '@nexus/runtime/disk'
+import { startService } from '@nexus/runtime/frame'
 import { createGroupCommit } from '@nexus/runtime/group-commit'
-import { createLifecycle } from '@nexus/runtime/lifecycle'
 import { createLog, type Log } from '@nexus/runtime/log'
 import { type LoopOptions, startLoop } from '@nexus/runtime/loop'
 import { createMetrics } from '@nexus/runtime/metrics'
 import { requirePrivate } from '@nexus/runtime/private-file'
-import { createServer, listen } from '@nexus/runtime/server'
+import { createServer } from '@nexus/runtime/server'
 import { openStore } from '@nexus/runtime/sqlite'
 import { httpTransport } from '@nexus/runtime/transport'
 import { createAccess } from './access.ts'
@@ -82,12 +82,10 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
   // a test that passes only a wall clock has no other one
   const monotonic = deps.monotonic ?? (deps.clock ? { boot: 'virtual', nowMs: clock.nowMs } : systemMonotonic())
   const log = deps.log ?? createLog('edge-bridge', config.logLevel)
-  const life = createLifecycle(log)
-  try {
+  return startService({ log }, async ({ life, keep, serve }) => {
     const key = readKey(config.keyFile)
     const ownKey = publicKeyOf(key)
-    const store = openStore(config.databaseFile, schema)
-    life.add('database', () => store.close())
+    const store = keep('database', openStore(config.databaseFile, schema))
     const spool = openSpool(store)
     const commit = createGroupCommit(store)
     const { devices, receiver } = config
@@ -167,9 +165,8 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
       const watch = createWatch({ store, spool, devices, transport, sender: ownKey.slice(2, 12) }, config.alerts)
       repeat('alerts', config.alerts.checkMs, async () => void (await watch(Math.floor(clock.nowMs() / 1_000))))
     }
-    life.add('server', () => server.close())
-    const url = await listen(server, config.listen)
-    if (!config.mqtt && !config.lorawan?.broker) return { url, stop: () => life.stop() }
+    const url = await serve(server, config.listen)
+    if (!config.mqtt && !config.lorawan?.broker) return { url }
     const held = openHeld(store)
     const takeMessage = (name: string, json: unknown, topic: string) => {
       if (isUplink(json)) {
@@ -184,9 +181,6 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
     const deps = { takeMessage, held, commit, clock, log, onStored }
     const mqttUrl = await startMqtt(config, deps, life, ownKey.slice(2, 22))
     repeat('held', config.sendMs, async () => void retryHeld(deps))
-    return { url, ...(mqttUrl ? { mqttUrl } : {}), stop: () => life.stop() }
-  } catch (error) {
-    await life.stop()
-    throw error
-  }
+    return { url, ...(mqttUrl ? { mqttUrl } : {}) }
+  })
 }

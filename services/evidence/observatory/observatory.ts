@@ -1,14 +1,13 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { type Chain, connectChain, requireChainId } from '@nexus/runtime/chain'
 import { type Clock, type Random, systemClock } from '@nexus/runtime/clock'
-import { createLifecycle, type Lifecycle } from '@nexus/runtime/lifecycle'
+import { type Frame, startService } from '@nexus/runtime/frame'
 import { createLog, errorFields, type Log } from '@nexus/runtime/log'
 import { createLooks, idleMsOf, type Looks } from '@nexus/runtime/looks'
-import { startLoop } from '@nexus/runtime/loop'
 import { createMetrics } from '@nexus/runtime/metrics'
 import { watchChain } from '@nexus/runtime/problems'
 import { createRegistry, type Registry, readStates } from '@nexus/runtime/registry'
-import { createServer, listen } from '@nexus/runtime/server'
+import { createServer } from '@nexus/runtime/server'
 import { openStore } from '@nexus/runtime/sqlite'
 import { httpTransport, type Transport } from '@nexus/runtime/transport'
 import { loadCatalogue } from '../packs/catalogue.ts'
@@ -57,20 +56,10 @@ interface ChainParts {
   looks: Looks
 }
 
-interface Parts {
-  life: Lifecycle
-  log: Log
-  clock: Clock
-  /** The first one is `chain` of the configuration. */
-  chains: readonly ChainParts[]
-}
-
-function assemble(config: ObservatoryConfig, deps: ObservatoryDeps, onStep: WorkDeps['onStep']): Parts {
-  const { clock = systemClock } = deps
-  const log = deps.log ?? createLog('observatory', config.logLevel)
-  const life = createLifecycle(log)
-  const transport = deps.transport ?? httpTransport(config.tls, { acceptsMoved: true })
-  life.add('transport', () => transport.close())
+/** @returns the work for each chain; the first one is `chain` of the configuration */
+function assemble(config: ObservatoryConfig, deps: ObservatoryDeps, log: Log, keep: Frame['keep']): ChainParts[] {
+  const { clock = systemClock, onStep = () => {} } = deps
+  const transport = keep('transport', deps.transport ?? httpTransport(config.tls, { acceptsMoved: true }))
   const firstChain = deps.chain ?? connectChain(config.chain)
   const catalogue = loadCatalogue(config.packsDir)
   const { fromBlock } = config.chain
@@ -108,8 +97,8 @@ function assemble(config: ObservatoryConfig, deps: ObservatoryDeps, onStep: Work
     const isFirst = place === 0
     const { chainId } = settings
     // what is known of a chain is kept apart, so that none waits for another
-    const database = openStore(isFirst ? config.databaseFile : `${config.databaseFile}.${chainId}`, migrations)
-    life.add('database', () => database.close())
+    const file = isFirst ? config.databaseFile : `${config.databaseFile}.${chainId}`
+    const database = keep('database', openStore(file, migrations))
     const chain = isFirst ? firstChain : connectChain(settings)
     const registry = createRegistry(chain, database, { address: settings.registry, fromBlock: settings.fromBlock })
     const uptime = createUptime(() => clock.nowMs())
@@ -135,7 +124,7 @@ function assemble(config: ObservatoryConfig, deps: ObservatoryDeps, onStep: Work
   }
   const all = [config, ...config.alsoOn]
   const chains: ChainParts[] = all.map(open)
-  return { life, log, clock, chains }
+  return chains
 }
 
 type ChainConfig = Pick<ObservatoryConfig, 'chain' | 'relayers'>
@@ -193,20 +182,20 @@ const withChain = ({ alsoOn }: ObservatoryConfig, { chain }: ChainParts, reports
 
 /** One pass over all jobs: what is due is sealed and offered to the relayers once. */
 export async function observeOnce(config: ObservatoryConfig, deps: ObservatoryDeps = {}): Promise<JobReport[]> {
-  const parts = assemble(config, deps, deps.onStep ?? (() => {}))
-  try {
-    const reports = await Promise.allSettled(
-      parts.chains.map(async chain => {
+  const log = deps.log ?? createLog('observatory', config.logLevel)
+  const { reports, stop } = await startService({ log }, async ({ keep }) => ({
+    reports: await Promise.allSettled(
+      assemble(config, deps, log, keep).map(async chain => {
         await requireChainId(chain.chain)
         return withChain(config, chain, await pass(chain))
       }),
-    )
-    const failed = reports.find(({ status }) => status === 'rejected')
-    if (failed?.status === 'rejected') throw failed.reason
-    return reports.flatMap(report => (report.status === 'fulfilled' ? report.value : []))
-  } finally {
-    await parts.life.stop()
-  }
+    ),
+  }))
+  await stop()
+  return reports.flatMap(report => {
+    if (report.status === 'rejected') throw report.reason
+    return report.value
+  })
 }
 
 /** Runs until stopped. @throws NexusError for a configuration or store that cannot be used */
@@ -219,18 +208,19 @@ export async function startObservatory(
   const failures = metrics.counter('loop_failures_total', 'Passes that failed and were tried again.', ['loop'])
   const jobs = metrics.gauge('jobs', 'Jobs by where they stand.', ['state'])
   const passedAt = metrics.gauge('pass_timestamp_seconds', 'When the last pass ended.')
-  const parts = assemble(config, deps, (step, subject) => {
+  const { clock = systemClock, log = createLog('observatory', config.logLevel) } = deps
+  const onStep: WorkDeps['onStep'] = (step, subject) => {
     steps.inc({ step })
     deps.onStep?.(step, subject)
-  })
-  const { life, log, clock } = parts
-  const last = new Map<ChainParts, JobReport[]>()
-  const reports = () => parts.chains.flatMap(chain => last.get(chain) ?? [])
-  const watched = parts.chains.map(({ chain, looks, registry }) => ({
-    registry,
-    problemsOf: watchChain(chain, looks, clock),
-  }))
-  try {
+  }
+  return startService({ log, clock, random: deps.random, failures }, async ({ keep, serve, repeat }) => {
+    const chains = assemble(config, { ...deps, onStep }, log, keep)
+    const last = new Map<ChainParts, JobReport[]>()
+    const reports = () => chains.flatMap(chain => last.get(chain) ?? [])
+    const watched = chains.map(({ chain, looks, registry }) => ({
+      registry,
+      problemsOf: watchChain(chain, looks, clock),
+    }))
     const server = createServer(log, metrics, {
       tls: config.tls,
       mostBodyBytes: 1_024,
@@ -242,43 +232,30 @@ export async function startObservatory(
           looks.lastAtMs() > 0 &&
           clock.nowMs() - looks.lastAtMs() < idleMsOf(config.chain) + 60_000 + 5 * config.delivery.retryMs
         // a chain that is down holds up no other
-        return { ready: parts.chains.some(isFresh), jobs: config.jobs.length }
+        return { ready: chains.some(isFresh), jobs: config.jobs.length }
       },
     })
     server.get('/jobs', async () => ({ jobs: reports() }))
     server.get('/', async (_, reply) => reply.type('text/html; charset=utf-8').send(renderJobs(reports())))
-    const url = await listen(server, config.listen)
-    life.add('server', () => server.close())
-    const loopOf = (chain: ChainParts) => {
+    const url = await serve(server, config.listen)
+    for (const chain of chains) {
       const pauseAfter = createPause(config, { clock, registry: chain.registry })
       const name = config.alsoOn.length === 0 ? 'jobs' : `jobs on chain ${chain.chain.config.chainId}`
       let isChecked = false
-      const loop = startLoop(
-        { clock, random: deps.random ?? Math.random, log, onError: failed => failures.inc({ loop: failed }) },
-        {
-          name,
-          idleMs: Math.min(config.delivery.retryMs, config.chain.pollMs),
-          async step() {
-            const done = await chain.looks.look(async () => {
-              if (!isChecked) await requireChainId(chain.chain)
-              isChecked = true
-              return pass(chain)
-            })
-            last.set(chain, withChain(config, chain, done))
-            passedAt.set(clock.nowMs() / 1000)
-            jobs.reset()
-            for (const { outcome } of reports()) jobs.inc({ state: outcome.kind })
-            return pauseAfter(done)
-          },
-        },
-      )
-      life.add(`${name} loop`, () => loop.stop())
+      repeat(name, Math.min(config.delivery.retryMs, config.chain.pollMs), async () => {
+        const done = await chain.looks.look(async () => {
+          if (!isChecked) await requireChainId(chain.chain)
+          isChecked = true
+          return pass(chain)
+        })
+        last.set(chain, withChain(config, chain, done))
+        passedAt.set(clock.nowMs() / 1000)
+        jobs.reset()
+        for (const { outcome } of reports()) jobs.inc({ state: outcome.kind })
+        return pauseAfter(done)
+      })
     }
-    parts.chains.forEach(loopOf)
     log.info({ url, jobs: config.jobs.length, relayers: config.relayers.length }, 'observatory serves')
-    return { url, stop: () => life.stop() }
-  } catch (error) {
-    await life.stop()
-    throw error
-  }
+    return { url }
+  })
 }

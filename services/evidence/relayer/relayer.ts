@@ -1,8 +1,7 @@
 import { fromHex, type Hex, sha256Hex } from '@nexus/kit/canonical'
-import { startAlarmTeller } from '@nexus/runtime/alerts/alarms'
 import { systemClock } from '@nexus/runtime/clock'
+import { startService } from '@nexus/runtime/frame'
 import { openKey, readPqSeed } from '@nexus/runtime/keystore'
-import { createLifecycle } from '@nexus/runtime/lifecycle'
 import { createLog } from '@nexus/runtime/log'
 import { mlDsaSigner, type ReceiptSigner } from '../aep/receipt.ts'
 import type { RelayerConfig } from './config.ts'
@@ -29,8 +28,7 @@ export async function startRelayer(config: RelayerConfig, deps: RelayerDeps = {}
   }
   const operator = account.address.toLowerCase() as Hex // lower-casing keeps it hex
   const log = deps.log ?? createLog(`relayer ${operator.slice(0, 10)}`, config.logLevel)
-  const life = createLifecycle(log)
-  try {
+  return startService({ log, clock, random }, async ({ life, tell }) => {
     const parts = openParts(config, deps, {
       clock,
       random,
@@ -43,15 +41,9 @@ export async function startRelayer(config: RelayerConfig, deps: RelayerDeps = {}
     })
     const url = await serve(parts)
     startLoops(parts)
-    if (config.alerts) {
-      const about = `Relayer ${operator.slice(0, 10)}`
-      const options = { store: parts.database, config: config.alerts, about, sender: `relayer-${operator}` }
-      life.add('alerts', await startAlarmTeller({ ...options, clock, random, log }))
-    }
+    const about = `Relayer ${operator.slice(0, 10)}`
+    await tell(config.alerts, { store: parts.database, about, sender: `relayer-${operator}` })
     log.info({ url, operator, peers: parts.peers.size, chainId: config.chain.chainId }, 'relayer serves')
-    return { url, operator, stop: () => life.stop() }
-  } catch (error) {
-    await life.stop()
-    throw error
-  }
+    return { url, operator }
+  })
 }

@@ -5,15 +5,14 @@ import { type Call, callsMigration, openCalls } from '@nexus/runtime/calls'
 import { connectChain, headOf, requireChainId, standsStill } from '@nexus/runtime/chain'
 import { type Clock, systemClock } from '@nexus/runtime/clock'
 import { followMigration } from '@nexus/runtime/follow'
+import { startService } from '@nexus/runtime/frame'
 import { openKey } from '@nexus/runtime/keystore'
-import { createLifecycle } from '@nexus/runtime/lifecycle'
 import { createLog, type Log } from '@nexus/runtime/log'
-import { startLoop } from '@nexus/runtime/loop'
 import { createMetrics } from '@nexus/runtime/metrics'
 import { createRegistry, registryMigration } from '@nexus/runtime/registry'
 import { createRetries } from '@nexus/runtime/retries'
 import { createSender } from '@nexus/runtime/sender'
-import { createServer, listen } from '@nexus/runtime/server'
+import { createServer } from '@nexus/runtime/server'
 import { createSubmit } from '@nexus/runtime/submit'
 import { httpTransport } from '@nexus/runtime/transport'
 import { encodeFunctionData, isHash } from 'viem'
@@ -57,10 +56,11 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
   const vault = openVault(config.vault.folder, config.vault.keyFile)
   const metrics = createMetrics('nexus_fiat_bridge')
   const failures = metrics.counter('loop_failures_total', 'Passes that failed and were tried again.', ['loop'])
-  const life = createLifecycle(log)
-  try {
-    const store = openDatabase(config, `bridge_${account.address.toLowerCase()}`, bridgeMigrations, log)
-    life.add('database', () => store.close())
+  return startService({ log, clock, failures }, async ({ life, keep, serve, repeat }) => {
+    const store = keep(
+      'database',
+      openDatabase(config, `bridge_${account.address.toLowerCase()}`, bridgeMigrations, log),
+    )
     const chain = connectChain(config.chain, undefined, { log })
     const provider = account.address.toLowerCase() as `0x${string}` // still hex
     const registry = createRegistry(chain, store, { address: registryAddress, fromBlock, log })
@@ -74,8 +74,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
     const rail = fileRail(store, { template, purpose: config.purpose, folder, accountOf })
     const screening = template.screening === undefined ? undefined : openScreening(template.screening)
     life.add('screening', () => screening?.close())
-    const delivery = openDelivery(config.payments, log)
-    life.add('delivery', () => delivery.close())
+    const delivery = keep('delivery', openDelivery(config.payments, log))
     const calls = openCalls(store)
     const errors = [...fiatOrdersAbi, ...evidenceRegistryAbi]
     const sender = createSender({ chain, account, calls, clock, log, config: config.transactions, errors })
@@ -90,8 +89,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
     }
     const isUnderWay = (key: string) => ['queued', 'sent', 'mined'].includes(sender.get(key)?.state ?? '')
     const batches = createBatches({ store, sender, submitAlone: submit, to: fiatOrders })
-    const transport = httpTransport(config.tls)
-    life.add('transport', () => transport.close())
+    const transport = keep('transport', httpTransport(config.tls))
     const ask = (answers: Answers) => askMembers(transport, config.members, answers, config.chain.timeoutMs)
 
     let passedAtMs = 0
@@ -116,80 +114,63 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       return found ?? reply.code(404).send({ code: 'not-found', message: 'no such answers', details: {} })
     })
     server.get('/reconciliation', async () => reconcileOrders(store, clock.nowMs()))
-    const url = await listen(server, config.listen)
-    life.add('server', () => server.close())
+    const url = await serve(server, config.listen)
 
-    const loopDeps = { clock, random: Math.random, log, onError: (loop: string) => failures.inc({ loop }) }
     const at = { chainId, registry: registryAddress, fiatOrders }
     const feedId = feedOf(chainId, fiatOrders, account.address)
     let isChecked = false
-    const paying = startLoop(loopDeps, {
-      name: 'pay',
-      idleMs: config.chain.pollMs,
-      async step() {
-        if (!isChecked) await requireChainId(chain)
-        isChecked = true
-        const head = await headOf(chain)
-        await registry.sync()
-        await book.sync(head)
-        const refusedFiles = await delivery.exchange()
-        const fresh = await book.fresh(head)
-        const unread = await payOrders({
-          fresh,
-          store,
-          vault,
-          rail,
-          accepts: config.accepts,
-          screen: screening?.check,
-          log,
-          nowSeconds: () => head.timestamp,
-          call(functionName, { orderId, order }) {
-            const dataOf = () => encodeFunctionData({ abi: fiatOrdersAbi, functionName, args: [order] })
-            batches.add(`${functionName}:${orderId}`, dataOf)
-          },
-          isCalled: (functionName, { orderId }) => batches.has(`${functionName}:${orderId}`),
-        })
-        unclear = unread + refusedFiles
-        batches.send()
-        const lateCount = countLate(store, clock.nowMs())
-        late.set(lateCount)
-        if (lateCount === 0) clearAlarm('late-payments', account.address)
-        else {
-          const message = `the provider has not answered on ${lateCount} payments for more than ${LATE_DAYS} days: ask it`
-          if (raiseAlarm({ code: 'late-payments', subject: account.address, message }))
-            log.error({ late: lateCount }, message)
-        }
-        states.reset()
-        for (const { state, count } of countsOf(store)) states.set({ state }, count)
-        passedAtMs = clock.nowMs()
-        return undefined
-      },
+    repeat('pay', config.chain.pollMs, async () => {
+      if (!isChecked) await requireChainId(chain)
+      isChecked = true
+      const head = await headOf(chain)
+      await registry.sync()
+      await book.sync(head)
+      const refusedFiles = await delivery.exchange()
+      const fresh = await book.fresh(head)
+      const unread = await payOrders({
+        fresh,
+        store,
+        vault,
+        rail,
+        accepts: config.accepts,
+        screen: screening?.check,
+        log,
+        nowSeconds: () => head.timestamp,
+        call(functionName, { orderId, order }) {
+          const dataOf = () => encodeFunctionData({ abi: fiatOrdersAbi, functionName, args: [order] })
+          batches.add(`${functionName}:${orderId}`, dataOf)
+        },
+        isCalled: (functionName, { orderId }) => batches.has(`${functionName}:${orderId}`),
+      })
+      unclear = unread + refusedFiles
+      batches.send()
+      const lateCount = countLate(store, clock.nowMs())
+      late.set(lateCount)
+      if (lateCount === 0) clearAlarm('late-payments', account.address)
+      else {
+        const message = `the provider has not answered on ${lateCount} payments for more than ${LATE_DAYS} days: ask it`
+        if (raiseAlarm({ code: 'late-payments', subject: account.address, message }))
+          log.error({ late: lateCount }, message)
+      }
+      states.reset()
+      for (const { state, count } of countsOf(store)) states.set({ state }, count)
+      passedAtMs = clock.nowMs()
+      return undefined
     })
-    life.add('pay loop', () => paying.stop())
     /** Beside the payments: members of the committee can take their time. */
-    const answering = startLoop(loopDeps, {
-      name: 'answer',
-      idleMs: config.chain.pollMs,
-      async step() {
-        if (passedAtMs === 0) return undefined // nothing is known yet
-        await answerOrders({ store, registry, at, feedId, rail, ask, submit, isUnderWay, call: batches.add, log })
-        batches.send()
-        return undefined
-      },
+    repeat('answer', config.chain.pollMs, async () => {
+      if (passedAtMs === 0) return undefined // nothing is known yet
+      await answerOrders({ store, registry, at, feedId, rail, ask, submit, isUnderWay, call: batches.add, log })
+      batches.send()
+      return undefined
     })
-    life.add('answer loop', () => answering.stop())
-    const sending = startLoop(loopDeps, { name: 'send', idleMs: config.chain.pollMs, step: () => sender.step() })
-    life.add('send loop', () => sending.stop())
+    repeat('send', config.chain.pollMs, () => sender.step())
     if (config.notices) {
       const tell = createNotices(store, `${provider.slice(2, 12)}-payments`, config.notices, delivery.balance)
       const step = async () => void (await tell(Math.floor(clock.nowMs() / 1_000)))
-      const telling = startLoop(loopDeps, { name: 'notices', idleMs: Math.max(1_000, config.chain.pollMs), step })
-      life.add('notices', () => telling.stop())
+      repeat('notices', Math.max(1_000, config.chain.pollMs), step)
     }
     log.info({ url, account: account.address, fiatOrders }, 'bridge serves')
-    return { url, address: account.address, stop: () => life.stop() }
-  } catch (error) {
-    await life.stop()
-    throw error
-  }
+    return { url, address: account.address }
+  })
 }

@@ -1,4 +1,4 @@
-import { terminationSignal } from '@nexus/runtime/lifecycle'
+import { runUntilStopped } from '@nexus/runtime/lifecycle'
 import { isPostgresUrl } from '@nexus/runtime/postgres'
 import { type Running, startBridge } from './bridge.ts'
 import { readBridgeConfig, readMemberConfig } from './config.ts'
@@ -12,18 +12,10 @@ const withDatabase = <T extends { databaseUrl?: string | undefined }>(config: T)
   return url !== undefined && isPostgresUrl(url) ? { ...config, databaseUrl: url } : config
 }
 
-async function untilStopped(start: () => Promise<Running>, onServing: OnServing): Promise<void> {
-  const stopped = terminationSignal()
-  const running = await start()
-  onServing({ url: running.url, address: running.address })
-  await stopped
-  await running.stop()
-}
-
 /** Runs a bridge until it is told to stop. `onServing` learns where it listens. */
 export const runBridge = (configFile: string, onServing: OnServing): Promise<void> =>
-  untilStopped(() => startBridge(withDatabase(readBridgeConfig(configFile))), onServing)
+  runUntilStopped(() => startBridge(withDatabase(readBridgeConfig(configFile))), onServing)
 
 /** Runs a member of the payment committee until it is told to stop. */
 export const runMember = (configFile: string, onServing: OnServing): Promise<void> =>
-  untilStopped(() => startMember(withDatabase(readMemberConfig(configFile))), onServing)
+  runUntilStopped(() => startMember(withDatabase(readMemberConfig(configFile))), onServing)

@@ -6,12 +6,12 @@ import { inputError } from '@nexus/kit/errors'
 import { connectChain, headOf, requireChainId } from '@nexus/runtime/chain'
 import { parseConfig } from '@nexus/runtime/config'
 import { followMigration } from '@nexus/runtime/follow'
+import { startService } from '@nexus/runtime/frame'
 import { openKey } from '@nexus/runtime/keystore'
-import { createLifecycle } from '@nexus/runtime/lifecycle'
 import { createLog, errorFields, type Log } from '@nexus/runtime/log'
 import { createMetrics } from '@nexus/runtime/metrics'
 import { createRegistry, registryMigration } from '@nexus/runtime/registry'
-import { createServer, listen } from '@nexus/runtime/server'
+import { createServer } from '@nexus/runtime/server'
 import type { Store } from '@nexus/runtime/sqlite'
 import { currencyDecimals } from '../src/currency.ts'
 import { heardDetailsMigration, heardMigration } from '../src/heard.ts'
@@ -85,10 +85,11 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
   const { log = createLog('fiat-member', config.logLevel) } = deps
   const { chainId, fiatOrders, registry: registryAddress, fromBlock } = config.chain
   const { account, signDigest } = await openKey(config.account)
-  const life = createLifecycle(log)
-  try {
-    const store = openDatabase(config, `member_${account.address.toLowerCase()}`, memberMigrations, log)
-    life.add('database', () => store.close())
+  return startService({ log }, async ({ life, keep, serve }) => {
+    const store = keep(
+      'database',
+      openDatabase(config, `member_${account.address.toLowerCase()}`, memberMigrations, log),
+    )
     const chain = connectChain(config.chain, undefined, { log })
     await requireChainId(chain)
     const registry = createRegistry(chain, store, { address: registryAddress, fromBlock, log })
@@ -153,12 +154,8 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
       last = work.catch(() => {})
       return work
     })
-    const url = await listen(server, config.listen)
-    life.add('server', () => server.close())
+    const url = await serve(server, config.listen)
     log.info({ url, account: account.address, feeds: [...seen.keys()] }, 'member serves')
-    return { url, address: account.address, stop: () => life.stop() }
-  } catch (error) {
-    await life.stop()
-    throw error
-  }
+    return { url, address: account.address }
+  })
 }

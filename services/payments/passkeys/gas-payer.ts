@@ -1,24 +1,25 @@
 import { passkeyAccountsAbi } from '@nexus/chain/abi/PasskeyAccounts'
 import { inputError } from '@nexus/kit/errors'
 import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
-import { startAlarmTeller } from '@nexus/runtime/alerts/alarms'
 import { alertsMigration } from '@nexus/runtime/alerts/journal'
 import { callsMigration, openCalls } from '@nexus/runtime/calls'
 import { type Chain, connectChain, readChain, requireChainId } from '@nexus/runtime/chain'
 import { type Clock, systemClock } from '@nexus/runtime/clock'
 import { isDeployed } from '@nexus/runtime/create2'
+import { startService } from '@nexus/runtime/frame'
 import type { Account } from '@nexus/runtime/keystore'
-import { createLifecycle } from '@nexus/runtime/lifecycle'
+import { openKey } from '@nexus/runtime/keystore'
+import { runUntilStopped } from '@nexus/runtime/lifecycle'
 import { createLog } from '@nexus/runtime/log'
-import { startLoop } from '@nexus/runtime/loop'
 import { createMetrics } from '@nexus/runtime/metrics'
 import { createSender } from '@nexus/runtime/sender'
-import { admission, createServer, listen } from '@nexus/runtime/server'
+import { admission, createServer } from '@nexus/runtime/server'
 import { openStore } from '@nexus/runtime/sqlite'
 import { type Address, createWalletClient, custom, isAddressEqual, type PublicClient } from 'viem'
 import { acceptOrder } from './accept.ts'
 import { type Budget, budgetMigration, budgetNames, openBudget } from './budget.ts'
 import type { Settings } from './config.ts'
+import { readGasPayerConfig } from './config.ts'
 import { accountsAddress, deployAccounts } from './deploy.ts'
 
 export interface GasPayerDeps {
@@ -46,10 +47,8 @@ const IDLE_MS = 60_000
 export async function startGasPayer(settings: Settings, deps: GasPayerDeps): Promise<RunningGasPayer> {
   const { account, clock = systemClock } = deps
   const log = createLog('gas payer', settings.logLevel)
-  const life = createLifecycle(log)
-  try {
-    const store = openStore(settings.databaseFile, migrations)
-    life.add('database', () => store.close())
+  return startService({ log, clock }, async ({ keep, serve, repeat, tell }) => {
+    const store = keep('database', openStore(settings.databaseFile, migrations))
     const chain = deps.chain ?? connectChain(settings.chain, undefined, { log })
     await requireChainId(chain)
     await requireAccounts(chain, account, settings.chain.accounts)
@@ -65,18 +64,10 @@ export async function startGasPayer(settings: Settings, deps: GasPayerDeps): Pro
       errors: passkeyAccountsAbi,
     })
     const gasLeft = () => Object.fromEntries(budgetNames.map(name => [name, budget.left(name)]))
-    const sending = startLoop(
-      { clock, random: Math.random, log },
-      {
-        name: 'send',
-        idleMs: settings.chain.pollMs,
-        async step() {
-          tellOfBudgets(budget, settings)
-          return (await sender.step()) ?? IDLE_MS
-        },
-      },
-    )
-    life.add('send loop', () => sending.stop())
+    const sending = repeat('send', settings.chain.pollMs, async () => {
+      tellOfBudgets(budget, settings)
+      return (await sender.step()) ?? IDLE_MS
+    })
 
     const metrics = createMetrics('nexus_gas_payer')
     const orders = metrics.counter('orders_total', 'Orders that were taken.', ['budget'], budgetNames)
@@ -97,19 +88,19 @@ export async function startGasPayer(settings: Settings, deps: GasPayerDeps): Pro
       }
       return reply.code(202).send({ taken: true })
     })
-    const url = await listen(server, settings.listen)
-    life.add('server', () => server.close())
-    if (settings.alerts) {
-      const options = { store, config: settings.alerts, about: 'Gas payer', sender: `gas-payer-${account.address}` }
-      life.add('alerts', await startAlarmTeller({ ...options, clock, random: Math.random, log }))
-    }
+    const url = await serve(server, settings.listen)
+    await tell(settings.alerts, { store, about: 'Gas payer', sender: `gas-payer-${account.address}` })
     log.info({ url, account: account.address }, 'gas payer serves')
-    return { url, address: account.address, stop: () => life.stop() }
-  } catch (error) {
-    await life.stop()
-    throw error
-  }
+    return { url, address: account.address }
+  })
 }
+
+/** Runs a gas payer until it is told to stop. `onServing` learns where it listens. */
+export const runGasPayer = (configFile: string, onServing: (payer: Omit<RunningGasPayer, 'stop'>) => void) =>
+  runUntilStopped(async () => {
+    const settings = readGasPayerConfig(configFile)
+    return startGasPayer(settings, await openKey(settings.account))
+  }, onServing)
 
 /** @throws NexusError `no-contract`, `no-ether` */
 async function requireAccounts({ client }: Chain, account: Account, address: Address): Promise<void> {

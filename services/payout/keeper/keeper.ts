@@ -7,21 +7,20 @@ import { indexRoundsAbi } from '@nexus/chain/abi/IndexRounds'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
-import { startAlarmTeller } from '@nexus/runtime/alerts/alarms'
 import { alertsMigration } from '@nexus/runtime/alerts/journal'
 import { callsMigration, openCalls } from '@nexus/runtime/calls'
 import { type Chain, connectChain, readChain, requireChainId, standsStill } from '@nexus/runtime/chain'
 import { type Clock, type Random, systemClock } from '@nexus/runtime/clock'
 import { followMigration } from '@nexus/runtime/follow'
+import { startService } from '@nexus/runtime/frame'
 import { openKey } from '@nexus/runtime/keystore'
-import { createLifecycle } from '@nexus/runtime/lifecycle'
 import { createLog, type Log } from '@nexus/runtime/log'
-import { type Loop, startLoop } from '@nexus/runtime/loop'
+import type { Loop } from '@nexus/runtime/loop'
 import { watchChain } from '@nexus/runtime/problems'
 import { createRegistry, registryMigration } from '@nexus/runtime/registry'
 import { createRetries } from '@nexus/runtime/retries'
 import { createSender, type SenderStep } from '@nexus/runtime/sender'
-import { createServer, listen } from '@nexus/runtime/server'
+import { createServer } from '@nexus/runtime/server'
 import { openStore } from '@nexus/runtime/sqlite'
 import { createSubmit } from '@nexus/runtime/submit'
 import { httpTransport } from '@nexus/runtime/transport'
@@ -88,14 +87,12 @@ const BALANCE_EVERY_MS = 600_000
 
 /** Starts a keeper. @throws NexusError for a configuration, key or store that cannot be used */
 export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): Promise<RunningKeeper> {
-  const { clock = systemClock, random = Math.random } = deps
+  const { clock = systemClock } = deps
   const log = deps.log ?? createLog('keeper', config.logLevel)
   const { account } = await openKey(config.account)
   const { metrics, steps, failures, policies, covers, headAt, balance } = createInstruments()
-  const life = createLifecycle(log)
-  try {
-    const database = openStore(config.databaseFile, migrations)
-    life.add('database', () => database.close())
+  return startService({ log, clock, random: deps.random, failures }, async ({ life, keep, serve, repeat, tell }) => {
+    const database = keep('database', openStore(config.databaseFile, migrations))
     const chain = deps.chain ?? connectChain(config.chain, undefined, { log })
     const { registry: registryAddress, policyBook, termsStore, fromBlock } = config.chain
     const registry = createRegistry(chain, database, { address: registryAddress, fromBlock, log })
@@ -115,8 +112,7 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       },
     })
     const retries = createRetries(clock, config.retryMs, isFinalAnswer)
-    const transport = httpTransport()
-    life.add('transport', () => transport.close())
+    const transport = keep('transport', httpTransport())
     const chores = createChores({
       transport,
       config,
@@ -192,10 +188,8 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
         }
       },
     })
-    const url = await listen(server, config.listen)
-    life.add('server', () => server.close())
+    const url = await serve(server, config.listen)
 
-    const loopDeps = { clock, random, log, onError: (loop: string) => failures.inc({ loop }) }
     let send: Loop | undefined
     let isChecked = false
     async function pass(): Promise<void> {
@@ -217,33 +211,16 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       balance.set(Number(formatEther(wei)))
       balanceAtMs = clock.nowMs()
     }
-    const watch = startLoop(loopDeps, {
-      name: 'watch',
-      idleMs: config.chain.pollMs,
-      step: passes.look,
+    const watch = repeat('watch', config.chain.pollMs, passes.look)
+    send = repeat('send', config.chain.pollMs, async () => {
+      const pauseMs = await sender.step()
+      if (pauseMs === undefined) return passes.idleMs()
+      passes.tellNews()
+      watch.wake()
+      return pauseMs
     })
-    life.add('watch loop', () => watch.stop())
-    const sending = startLoop(loopDeps, {
-      name: 'send',
-      idleMs: config.chain.pollMs,
-      async step() {
-        const pauseMs = await sender.step()
-        if (pauseMs === undefined) return passes.idleMs()
-        passes.tellNews()
-        watch.wake()
-        return pauseMs
-      },
-    })
-    send = sending
-    life.add('send loop', () => sending.stop())
-    if (config.alerts) {
-      const options = { store: database, config: config.alerts, about: 'Keeper', sender: `keeper-${account.address}` }
-      life.add('alerts', await startAlarmTeller({ ...options, clock, random, log }))
-    }
+    await tell(config.alerts, { store: database, about: 'Keeper', sender: `keeper-${account.address}` })
     log.info({ url, account: account.address, policyBook }, 'keeper serves')
-    return { url, address: account.address, stop: () => life.stop() }
-  } catch (error) {
-    await life.stop()
-    throw error
-  }
+    return { url, address: account.address }
+  })
 }

@@ -3,13 +3,13 @@ import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { connectChain, headOf, requireChainId, standsStill } from '@nexus/runtime/chain'
 import { systemClock } from '@nexus/runtime/clock'
 import { watchDisk } from '@nexus/runtime/disk'
-import { createLifecycle, terminationSignal } from '@nexus/runtime/lifecycle'
+import { startService } from '@nexus/runtime/frame'
+import { runUntilStopped } from '@nexus/runtime/lifecycle'
 import { createLog, errorFields } from '@nexus/runtime/log'
 import { createLooks } from '@nexus/runtime/looks'
-import { startLoop } from '@nexus/runtime/loop'
 import { createMetrics } from '@nexus/runtime/metrics'
 import { watchChain } from '@nexus/runtime/problems'
-import { createServer, listen } from '@nexus/runtime/server'
+import { createServer } from '@nexus/runtime/server'
 import { readIndexerConfig } from './config.ts'
 import { type Progress, startIndexer } from './start.ts'
 
@@ -28,17 +28,15 @@ export function problemOf({ block, failure }: Progress, head: number): string | 
  * Runs an indexer until it is told to stop. `onServing` learns where it listens.
  * @throws NexusError `no-indexer` on a machine where it cannot run, `indexer-ended` (75) when graph-node ends by itself
  */
-export async function runIndexer(
-  configFile: string,
-  onServing: (indexer: { url: string; graphqlUrl: string }) => void,
-): Promise<void> {
-  const stopped = terminationSignal()
+export const runIndexer = (configFile: string, onServing: (indexer: { url: string; graphqlUrl: string }) => void) =>
+  runUntilStopped(() => serveIndexer(configFile), onServing)
+
+function serveIndexer(configFile: string) {
   const config = readIndexerConfig(configFile)
   const { dataDir, ports } = config
   const clock = systemClock
   const log = createLog('indexer', config.logLevel)
-  const life = createLifecycle(log)
-  try {
+  return startService({ log }, async ({ life, serve, repeat }) => {
     const chain = connectChain(config.chain, undefined, { log })
     await requireChainId(chain)
     const [rpcUrl = '', ...otherRpcUrls] = config.chain.rpcUrls
@@ -66,8 +64,7 @@ export async function runIndexer(
         graphqlUrl,
       }),
     })
-    const url = await listen(server, config.listen)
-    life.add('server', () => server.close())
+    const url = await serve(server, config.listen)
     const step = async () => {
       const head = Number((await looks.look(() => headOf(chain))).number)
       try {
@@ -79,12 +76,10 @@ export async function runIndexer(
       }
       return problem === undefined ? pollMs * LOOK_POLLS : pollMs
     }
-    const loop = startLoop({ clock, random: Math.random, log }, { name: 'progress', idleMs: pollMs, step })
-    life.add('progress loop', () => loop.stop())
-    onServing({ url, graphqlUrl })
-    if (await Promise.race([stopped.then(() => false), indexer.stopped.then(() => true)]))
+    repeat('progress', pollMs, step)
+    const failed = indexer.stopped.then(() => {
       throw tryAgainError('indexer-ended', `graph-node or its database has ended: see graph-node.log in ${dataDir}`)
-  } finally {
-    await life.stop()
-  }
+    })
+    return { url, graphqlUrl, failed }
+  })
 }

@@ -31,3 +31,24 @@ export const terminationSignal = (): Promise<NodeJS.Signals> =>
     process.once('SIGINT', resolve)
     process.once('SIGTERM', resolve)
   })
+
+export interface Running {
+  stop(): Promise<void>
+  /** Rejects if the service cannot go on. */
+  failed?: Promise<never>
+}
+
+/** Runs a service until the process is told to stop. `onServing` learns where it listens. */
+export async function runUntilStopped<T extends Running>(
+  start: () => Promise<T>,
+  onServing: (serving: Omit<T, keyof Running>) => void,
+): Promise<void> {
+  const stopped = terminationSignal()
+  const { stop, failed, ...serving } = await start()
+  try {
+    onServing(serving)
+    await Promise.race([stopped, failed ?? stopped])
+  } finally {
+    await stop()
+  }
+}

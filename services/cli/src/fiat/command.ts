@@ -1,3 +1,4 @@
+import { paymentMember, payments } from '@nexus/payments/fiat-bridge/role'
 import { Command } from 'commander'
 import { withWrite } from '../shared/act.ts'
 import { sending, withExample } from '../shared/example.ts'
@@ -203,8 +204,7 @@ export function command(): Command {
         .requiredOption('--config <file>', 'Configuration (JSON), described in services/payments/fiat-bridge/README.md')
         .option('--json', 'Once it is ready, print its address and URL as one JSON document')
         .action(async ({ config, json }: { config: string; json?: true }) => {
-          const { runBridge, runMember } = await import('@nexus/payments/fiat-bridge/main')
-          await (name === 'bridge' ? runBridge : runMember)(config, started =>
+          await (name === 'bridge' ? payments : paymentMember).run(config, started =>
             emit(json === true, started, () => `${name} ${started.address} is listening at ${started.url}`),
           )
         }),

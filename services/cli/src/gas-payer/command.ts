@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
-import { terminationSignal } from '@nexus/runtime/lifecycle'
+import { gasPayer } from '@nexus/payments/passkeys/role'
 import { Command } from 'commander'
 import { isAddress } from 'viem'
 import { withExample } from '../shared/example.ts'
@@ -45,17 +45,10 @@ async function init(options: InitOptions): Promise<void> {
   )
 }
 
-async function run({ config, json }: { config: string; json?: true }): Promise<void> {
-  const stopped = terminationSignal()
-  const { readGasPayerConfig } = await import('@nexus/payments/passkeys/config')
-  const { startGasPayer } = await import('@nexus/payments/passkeys/gas-payer')
-  const { openKey } = await import('@nexus/runtime/keystore')
-  const settings = readGasPayerConfig(config)
-  const { url, address, stop } = await startGasPayer(settings, await openKey(settings.account))
-  emit(json === true, { url, address }, () => `gas payer ${address} is listening at ${url}`)
-  await stopped
-  await stop()
-}
+const run = ({ config, json }: { config: string; json?: true }) =>
+  gasPayer.run(config, started =>
+    emit(json === true, started, () => `gas payer ${started.address} is listening at ${started.url}`),
+  )
 
 export function command(): Command {
   const payer = new Command('gas-payer').description(

@@ -1,6 +1,7 @@
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
 import { createIndexer, readIndexerConfig } from '@nexus/practice/indexer/config'
+import { indexer as role } from '@nexus/practice/indexer/role'
 import { Command } from 'commander'
 import { withExample } from '../shared/example.ts'
 import { manifestOf, type NetworkOptions, requireRpc, withNetwork } from '../shared/network.ts'
@@ -54,8 +55,7 @@ export function command(): Command {
     .action(async ({ config, json }: { config?: string; json?: true }) => {
       // its subcommand does without, so the parser cannot ask for it
       if (config === undefined) throw inputError('usage', "required option '--config <file>' not specified")
-      const { runIndexer } = await import('@nexus/practice/indexer/service')
-      await runIndexer(config, started =>
+      await role.run(config, started =>
         emit(json === true, started, () => `the indexer answers at ${started.graphqlUrl}`),
       )
     })

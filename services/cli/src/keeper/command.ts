@@ -1,4 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
+import { keeper as role } from '@nexus/payout/keeper/role'
 import { Command } from 'commander'
 import { withExample } from '../shared/example.ts'
 import { emit } from '../shared/output.ts'
@@ -22,8 +23,7 @@ export function command(): Command {
     .action(async ({ config, json }: Options) => {
       // its subcommands do without, so the parser cannot ask for it
       if (config === undefined) throw inputError('usage', "required option '--config <file>' not specified")
-      const { runKeeper } = await import('@nexus/payout/keeper/main')
-      await runKeeper(config, started =>
+      await role.run(config, started =>
         emit(json === true, started, () => `keeper ${started.address} is listening at ${started.url}`),
       )
     })

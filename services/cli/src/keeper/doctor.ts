@@ -1,5 +1,4 @@
-import { readKeeperConfig } from '@nexus/payout/keeper/config'
-import { examineKeeper } from '@nexus/payout/keeper/doctor'
+import { keeper } from '@nexus/payout/keeper/role'
 import { Command } from 'commander'
 import { withExample } from '../shared/example.ts'
 import { emitFindings } from '../shared/findings.ts'
@@ -16,7 +15,7 @@ export const doctor = (): Command =>
       .option('--json', 'Print the result as one JSON document')
       .action(async (_: object, command: Command) => {
         const { config = CONFIG, json } = command.optsWithGlobals<{ config?: string; json?: true }>()
-        emitFindings(json === true, await examineKeeper(readKeeperConfig(config)))
+        emitFindings(json === true, await keeper.doctor(config))
       }),
     'keeper doctor --config keeper/keeper.json',
   )

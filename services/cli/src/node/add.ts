@@ -3,8 +3,9 @@ import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
 import { NODE_FILE, parseConfig } from '@nexus/runtime/config'
 import { type NodeConfig, nodeSchema, readNodeConfig } from '@nexus/runtime/node/config'
+import type { Role } from '@nexus/runtime/node/role'
 import { run } from '../run.ts'
-import { type Role, roles, wordsFor } from './roles.ts'
+import { roles, wordsFor } from './roles.ts'
 
 interface Options {
   dir: string
@@ -36,11 +37,11 @@ async function setUp(role: Role, { dir, name, given }: { dir: string; name: stri
   const existing = given[at + 1]
   if (at >= 0 && existing !== undefined) {
     if (!existsSync(existing)) throw inputError('no-file', `there is no file ${existing}`, { file: existing })
-    return [...wordsFor(role, role.run, path.resolve(existing)), ...given.toSpliced(at, 2)]
+    return [...wordsFor(role, path.resolve(existing)), ...given.toSpliced(at, 2)]
   }
   if (!role.create)
     throw inputError('usage', `"${name}" needs a configuration: write ${role.file} and add --config ${role.file}`)
   await run([...role.create, '--dir', path.join(dir, name), ...given])
   if (process.exitCode) throw inputError('not-added', `${name} could not be set up, for the reason above`)
-  return wordsFor(role, role.run, path.join(name, role.file))
+  return wordsFor(role, path.join(name, role.file))
 }

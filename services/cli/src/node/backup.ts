@@ -12,47 +12,42 @@ import {
   writeFileSync,
 } from 'node:fs'
 import path from 'node:path'
-import { backUp, restore } from '@nexus/evidence/relayer/operator/backup'
 import { newFolder } from '@nexus/evidence/relayer/operator/new-folder'
 import { copyStore } from '@nexus/evidence/relayer/operator/snapshot'
 import { NODE_FILE } from '@nexus/runtime/config'
 import { type NodeConfig, readNodeConfig } from '@nexus/runtime/node/config'
 import { emit } from '../shared/output.ts'
-import { type KnownRole, roleOf, roles, wordsFor } from './roles.ts'
+import { servicesOf, wordsFor } from './roles.ts'
 
 interface Options {
   dir: string
   json?: true
 }
 
-/** An old copy of a ledger of payments could pay people twice, so it is never made here. */
-const isCopied = ({ role }: KnownRole): boolean => role !== roles['payments'] && role !== roles['payment-member']
-
 export async function backUpNode({ dir, out, json }: Options & { out: string }): Promise<void> {
   const config = readNodeConfig(dir)
-  const left: string[] = []
+  const left = new Map<string, string>()
   const [folder] = await newFolder(out, async temporary => {
     const copied: NodeConfig['roles'] = {}
-    for (const [name, words] of Object.entries(config.roles)) {
-      const known = roleOf(words)
-      if (!known || !isCopied(known)) {
-        left.push(name)
+    for (const { name, words, role, configFile } of servicesOf(dir, config)) {
+      const backup = role?.backup
+      if (!role || backup?.kind === 'never') {
+        left.set(name, backup?.kind === 'never' ? backup.reason : 'the node does not know its files')
         continue
       }
-      const file = path.resolve(dir, known.configFile)
       const to = path.join(temporary, name)
-      if (known.role === roles['relayer']) await backUp(file, to)
-      else copyFolder(path.dirname(file), to, known.role.cache)
-      const ownWords = wordsFor(known.role, known.role.run, path.join(name, path.basename(file)))
+      if (backup?.kind === 'own') await backup.copy(configFile, to)
+      else copyFolder(path.dirname(configFile), to, backup?.folder)
+      const ownWords = wordsFor(role, path.join(name, path.basename(configFile)))
       copied[name] = [...ownWords, ...words.slice(ownWords.length)]
     }
     const written = JSON.parse(readFileSync(path.join(dir, NODE_FILE), 'utf8')) as object // its schema has passed
     writeFileSync(path.join(temporary, NODE_FILE), `${JSON.stringify({ ...written, roles: copied }, null, 2)}\n`)
   })
-  emit(json === true, { folder, left }, () =>
+  emit(json === true, { folder, left: [...left.keys()] }, () =>
     [
       `${folder} has everything but passphrases, packs and an indexer's database. Keep the passphrases elsewhere.`,
-      ...left.map(name => `${name} is not in it: an old copy could pay people twice. Keep its data in PostgreSQL.`),
+      ...[...left].map(([name, reason]) => `${name} is not in it: ${reason}.`),
     ].join('\n'),
   )
 }
@@ -83,9 +78,9 @@ function copyFolder(from: string, to: string, leftOut?: string): void {
 export async function restoreNode(backup: string, { dir, json }: Options): Promise<void> {
   const config = readNodeConfig(backup)
   const [folder] = await newFolder(dir, async temporary => {
-    for (const [name, words] of Object.entries(config.roles)) {
+    for (const { name, role } of servicesOf(backup, config)) {
       const [from, to] = [path.join(backup, name), path.join(temporary, name)]
-      if (roleOf(words)?.role === roles['relayer']) await restore(from, undefined, to)
+      if (role?.backup?.kind === 'own') await role.backup.restore(from, to)
       else cpSync(from, to, { recursive: true })
       chmodSync(to, 0o700)
     }

@@ -1,3 +1,6 @@
+import path from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { runUntilStopped } from '@nexus/runtime/lifecycle'
 import { readNodeConfig } from '@nexus/runtime/node/config'
 import { Command } from 'commander'
 import { withExample } from '../shared/example.ts'
@@ -6,8 +9,7 @@ import { add } from './add.ts'
 import { backUpNode, restoreNode } from './backup.ts'
 import { examineNode } from './doctor.ts'
 import { prepare } from './prepare.ts'
-import { roles } from './roles.ts'
-import { specsOf } from './specs.ts'
+import { roles, servicesOf } from './roles.ts'
 
 interface Options {
   dir: string
@@ -16,6 +18,18 @@ interface Options {
 
 const withDir = (command: Command): Command => command.option('--dir <folder>', 'Folder of the node', 'node')
 const withJson = (command: Command): Command => command.option('--json', 'Print the result as one JSON document')
+
+/** Each service is a command of this program, run from the node's folder. */
+async function run({ dir, json }: Options): Promise<void> {
+  const { startNode } = await import('@nexus/runtime/node/run')
+  const config = readNodeConfig(dir)
+  const [main, cwd] = [fileURLToPath(import.meta.resolve('../main.ts')), path.resolve(dir)]
+  const specs = servicesOf(dir, config).map(service => ({ ...service, cwd, args: [main, ...service.words] }))
+  await runUntilStopped(
+    () => startNode(dir, config, specs),
+    serving => emit(json === true, serving, () => `the node is listening at ${serving.url}`),
+  )
+}
 
 export function command(): Command {
   const node = new Command('node').description(
@@ -36,13 +50,7 @@ export function command(): Command {
   withExample(
     withJson(withDir(node.command('run')))
       .description('Run all services of a node until it is stopped. A service that ends by itself is started again')
-      .action(async ({ dir, json }: Options) => {
-        const { runNode } = await import('@nexus/runtime/node/run')
-        const config = readNodeConfig(dir)
-        await runNode(dir, config, specsOf(dir, config), url =>
-          emit(json === true, { url }, () => `the node is listening at ${url}`),
-        )
-      }),
+      .action(run),
     'node run --dir node',
   )
   withExample(

@@ -1,60 +1,42 @@
 import path from 'node:path'
-
-export interface Role {
-  /** The command that runs it, followed by its configuration. */
-  run: readonly string[]
-  /** Its configuration is named by the folder, not by the file. */
-  isFolder?: true
-  file: string
-  /** The command that sets it up in a new folder. */
-  create?: readonly string[]
-  doctor?: readonly string[]
-  /** A folder beside its configuration that it can fill again, and that backups leave out. */
-  cache?: string
-}
+import { gateway } from '@nexus/edge-bridge/role'
+import { observatory } from '@nexus/evidence/observatory/role'
+import { relayer } from '@nexus/evidence/relayer/role'
+import { watcher } from '@nexus/governance/watch/role'
+import { paymentMember, payments } from '@nexus/payments/fiat-bridge/role'
+import { gasPayer } from '@nexus/payments/passkeys/role'
+import { keeper } from '@nexus/payout/keeper/role'
+import { indexer } from '@nexus/practice/indexer/role'
+import type { NodeConfig } from '@nexus/runtime/node/config'
+import type { Role } from '@nexus/runtime/node/role'
 
 /** The services that a node can run. */
 export const roles: Readonly<Record<string, Role>> = {
-  relayer: {
-    run: ['relayer'],
-    file: 'relayer.json',
-    create: ['operator', 'init'],
-    doctor: ['operator', 'doctor'],
-  },
-  keeper: { run: ['keeper'], file: 'keeper.json', create: ['keeper', 'init'], doctor: ['keeper', 'doctor'] },
-  gateway: {
-    run: ['station', 'run'],
-    isFolder: true,
-    file: 'bridge.json',
-    create: ['station', 'init'],
-    doctor: ['station', 'doctor'],
-  },
-  'gas-payer': { run: ['gas-payer', 'run'], file: 'gas-payer.json', create: ['gas-payer', 'init'] },
-  indexer: { run: ['indexer'], file: 'indexer.json', create: ['indexer', 'init'], cache: 'data' },
-  observatory: { run: ['observatory'], file: 'observatory.json' },
-  watcher: { run: ['nvm', 'watch'], file: 'watch.json' },
-  payments: { run: ['fiat', 'bridge'], file: 'bridge.json' },
-  'payment-member': { run: ['fiat', 'member'], file: 'member.json' },
+  relayer,
+  keeper,
+  gateway,
+  'gas-payer': gasPayer,
+  indexer,
+  observatory,
+  watcher,
+  payments,
+  'payment-member': paymentMember,
 }
 
 const optionOf = ({ isFolder }: Role) => (isFolder ? '--dir' : '--config')
 
-/** The words of a command on a configuration file, run from the node's folder. */
-export const wordsFor = (role: Role, command: readonly string[], configFile: string): string[] => [
-  ...command,
+/** The words of the command that runs a role on a configuration file. */
+export const wordsFor = (role: Role, configFile: string): string[] => [
+  ...role.command,
   optionOf(role),
   role.isFolder ? path.dirname(configFile) : configFile,
 ]
 
-export interface KnownRole {
-  role: Role
-  /** As the node's configuration has it: relative to the node's folder, or absolute. */
-  configFile: string
-}
-
-/** Recognises what a node runs by the words of its command. */
-export function roleOf(words: readonly string[]): KnownRole | undefined {
-  const role = Object.values(roles).find(({ run }) => run.every((word, i) => words[i] === word))
-  const at = role && words[words.indexOf(optionOf(role)) + 1]
-  return role && at !== undefined ? { role, configFile: role.isFolder ? path.join(at, role.file) : at } : undefined
-}
+/** The services of a node. Their roles are known by the words of their commands; any other command has none. */
+export const servicesOf = (dir: string, config: NodeConfig) =>
+  Object.entries(config.roles).map(([name, words]) => {
+    const role = Object.values(roles).find(({ command }) => command.every((word, i) => words[i] === word))
+    const at = role && words[words.indexOf(optionOf(role)) + 1]
+    if (!role || at === undefined) return { name, words }
+    return { name, words, role, configFile: path.resolve(dir, at, role.isFolder ? role.file : '') }
+  })

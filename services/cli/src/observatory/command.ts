@@ -1,3 +1,4 @@
+import { observatory as role } from '@nexus/evidence/observatory/role'
 import { ExitCode } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { Command } from 'commander'
@@ -19,13 +20,13 @@ export function command(): Command {
     .option('--once', 'Run each job once and stop; exit status 75 if a job that was due could not be done')
     .option('--json', 'Print one JSON document: the jobs with --once, otherwise the URL once it is ready')
     .action(async ({ config, once, json }: Options) => {
-      const { runObservatory, runObservatoryOnce } = await import('@nexus/evidence/observatory/main')
       if (!once) {
-        await runObservatory(config, serving =>
+        await role.run(config, serving =>
           emit(json === true, serving, () => `observatory is listening at ${serving.url}`),
         )
         return
       }
+      const { runObservatoryOnce } = await import('@nexus/evidence/observatory/main')
       const jobs = await runObservatoryOnce(config)
       emit(json === true, { jobs }, () =>
         jobs

@@ -1,5 +1,4 @@
-import { readRelayerConfig } from '@nexus/evidence/relayer/config'
-import { examine } from '@nexus/evidence/relayer/operator/doctor/doctor'
+import { relayer } from '@nexus/evidence/relayer/role'
 import { Command } from 'commander'
 import { withExample } from '../shared/example.ts'
 import { emitFindings } from '../shared/findings.ts'
@@ -12,7 +11,7 @@ export const doctor = (): Command =>
         'Find the usual mistakes of a relayer, each with its remedy: chain, registry, committee, balance, clock, peers, files, events, sources and disk. It changes nothing; exit status 3 if something is wrong.',
       )
       .action(async ({ config, json }: ConfigOptions) => {
-        emitFindings(json === true, await examine(readRelayerConfig(config)))
+        emitFindings(json === true, await relayer.doctor(config))
       }),
     'operator doctor --config operator/relayer.json',
   )

@@ -1,3 +1,4 @@
+import { relayer as role } from '@nexus/evidence/relayer/role'
 import { Command } from 'commander'
 import { withExample } from '../shared/example.ts'
 import { emit } from '../shared/output.ts'
@@ -15,8 +16,7 @@ export function command(): Command {
     .requiredOption('--config <file>', 'Configuration (JSON), described in services/evidence/relayer/README.md')
     .option('--json', 'Once it is ready, print its address and URL as one JSON document')
     .action(async ({ config, json }: Options) => {
-      const { runRelayer } = await import('@nexus/evidence/relayer/main')
-      await runRelayer(config, started =>
+      await role.run(config, started =>
         emit(json === true, started, () => `relayer of operator ${started.operator} is listening at ${started.url}`),
       )
     })

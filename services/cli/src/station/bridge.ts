@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { readBridgeConfig } from '@nexus/edge-bridge/config'
+import { gateway } from '@nexus/edge-bridge/role'
 import { acceptDevices, addDevice, bridgeFiles, type NewBridge, writeBridge } from '@nexus/edge-bridge/setup'
 import { newFolder } from '@nexus/evidence/relayer/operator/new-folder'
 import type { Hex } from '@nexus/kit/canonical'
@@ -91,8 +91,7 @@ export const accept = (): Command =>
 export const run = (): Command =>
   withExample(
     withDir('run', 'Run a gateway or receiver until it is stopped').action(async ({ dir, json }: Options) => {
-      const { runBridge } = await import('@nexus/edge-bridge/main')
-      await runBridge(path.join(dir, bridgeFiles.config), serving =>
+      await gateway.run(path.join(dir, gateway.file), serving =>
         emit(json === true, serving, () => `listening at ${[serving.url, serving.mqttUrl ?? []].flat().join(' and ')}`),
       )
     }),
@@ -105,8 +104,7 @@ export const doctor = (): Command =>
       'doctor',
       'Find the usual mistakes of a gateway, each with its remedy: key, disk, receiver and clock. It changes nothing; exit status 3 if something is wrong.',
     ).action(async ({ dir, json }: Options) => {
-      const { examine } = await import('@nexus/edge-bridge/doctor')
-      emitFindings(json === true, await examine(readBridgeConfig(path.join(dir, bridgeFiles.config))))
+      emitFindings(json === true, await gateway.doctor(path.join(dir, gateway.file)))
     }),
     'station doctor --dir gateway',
   )

@@ -3,14 +3,14 @@ import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { callsMigration, openCalls } from '@nexus/runtime/calls'
 import { type Chain, connectChain, requireChainId, standsStill } from '@nexus/runtime/chain'
 import { type Clock, type Random, systemClock } from '@nexus/runtime/clock'
+import { startService } from '@nexus/runtime/frame'
 import { openKey } from '@nexus/runtime/keystore'
-import { createLifecycle } from '@nexus/runtime/lifecycle'
 import { createLog, type Log } from '@nexus/runtime/log'
-import { type Loop, startLoop } from '@nexus/runtime/loop'
+import type { Loop } from '@nexus/runtime/loop'
 import { createMetrics } from '@nexus/runtime/metrics'
 import { createRetries } from '@nexus/runtime/retries'
 import { createSender, type SenderStep } from '@nexus/runtime/sender'
-import { createServer, listen } from '@nexus/runtime/server'
+import { createServer } from '@nexus/runtime/server'
 import { openStore } from '@nexus/runtime/sqlite'
 import { type Bonds, readBonds } from './bonds.ts'
 import type { WatchConfig } from './config.ts'
@@ -50,10 +50,8 @@ export async function startWatcher(config: WatchConfig, deps: WatcherDeps = {}):
   const wrong = metrics.gauge('posts_wrong', 'Posts that are not what the gifts give, and not defeated.')
   const left = metrics.gauge('clock_left_seconds', 'The least that is left for a move of ours; -1: none is due.')
   const short = metrics.gauge('bonds_short', 'Whether bonds are due that the account cannot pay.')
-  const life = createLifecycle(log)
-  try {
-    const database = openStore(config.databaseFile, migrations)
-    life.add('database', () => database.close())
+  return startService({ log, clock, random, failures }, async ({ keep, serve, repeat }) => {
+    const database = keep('database', openStore(config.databaseFile, migrations))
     const chain = deps.chain ?? connectChain(config.chain, undefined, { log, checksEvents: true })
     const { factory, posts, fromBlock } = config.chain
     const calls = openCalls(database)
@@ -92,40 +90,28 @@ export async function startWatcher(config: WatchConfig, deps: WatcherDeps = {}):
         }
       },
     })
-    const url = await listen(server, config.listen)
-    life.add('server', () => server.close())
+    const url = await serve(server, config.listen)
 
-    const loopDeps = { clock, random, log, onError: (loop: string) => failures.inc({ loop }) }
     let send: Loop | undefined
     let isChecked = false
-    const watch = startLoop(loopDeps, {
-      name: 'watch',
-      idleMs: config.chain.pollMs,
-      async step() {
-        if (!isChecked) await requireChainId(chain)
-        isChecked = true
-        const worked = await work(workDeps)
-        if (worked.queued > 0) send?.wake()
-        const { scene, shortAssets } = worked
-        last = { worked, atMs: clock.nowMs(), block: Number(worked.block) }
-        headAt.set(scene.nowSeconds)
-        wrong.set(wrongPosts(scene).length)
-        short.set(shortAssets > 0n ? 1 : 0)
-        const least = clockLeft(scene, self)
-        left.set(least?.leftSeconds ?? -1)
-        if (least && least.leftSeconds < config.warnSeconds)
-          log.warn({ challengeId: `${least.challengeId}`, leftSeconds: least.leftSeconds }, 'a clock of ours runs low')
-        return undefined
-      },
+    repeat('watch', config.chain.pollMs, async () => {
+      if (!isChecked) await requireChainId(chain)
+      isChecked = true
+      const worked = await work(workDeps)
+      if (worked.queued > 0) send?.wake()
+      const { scene, shortAssets } = worked
+      last = { worked, atMs: clock.nowMs(), block: Number(worked.block) }
+      headAt.set(scene.nowSeconds)
+      wrong.set(wrongPosts(scene).length)
+      short.set(shortAssets > 0n ? 1 : 0)
+      const least = clockLeft(scene, self)
+      left.set(least?.leftSeconds ?? -1)
+      if (least && least.leftSeconds < config.warnSeconds)
+        log.warn({ challengeId: `${least.challengeId}`, leftSeconds: least.leftSeconds }, 'a clock of ours runs low')
+      return undefined
     })
-    life.add('watch loop', () => watch.stop())
-    const sending = startLoop(loopDeps, { name: 'send', idleMs: config.chain.pollMs, step: () => sender.step() })
-    send = sending
-    life.add('send loop', () => sending.stop())
+    send = repeat('send', config.chain.pollMs, () => sender.step())
     log.info({ url, account: self, posts }, 'watcher serves')
-    return { url, address: self, stop: () => life.stop() }
-  } catch (error) {
-    await life.stop()
-    throw error
-  }
+    return { url, address: self }
+  })
 }

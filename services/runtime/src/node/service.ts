@@ -11,7 +11,7 @@ export interface ServiceSpec {
   /** From which its arguments name files. */
   cwd: string
   /** Says where the service answers `/ready`. Some services have none. */
-  configFile?: string
+  configFile?: string | undefined
 }
 
 export interface ServiceState {

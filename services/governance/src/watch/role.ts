@@ -1,0 +1,4 @@
+import type { Role } from '@nexus/runtime/node/role'
+
+/** Its command names the network with `--rpc` and `--manifest`. */
+export const watcher = { command: ['nvm', 'watch'], file: 'watch.json' } satisfies Role

@@ -1,0 +1,31 @@
+import type { Finding } from '../finding.ts'
+
+/**
+ * All that a node knows of a service. Each service declares it in a `role.ts` of its own folder, which imports the service only when
+ * a function is called: a node loads every role.
+ */
+export interface Role<Serving = unknown> {
+  /** The words of the `nexus` command that runs it. The option for its configuration follows. */
+  command: readonly string[]
+  /** The usual name of its configuration. */
+  file: string
+  /** Its commands take the folder of the configuration (`--dir`), not the file (`--config`). */
+  isFolder?: true
+  /** The words of the command that sets it up in a new folder. */
+  create?: readonly string[]
+  /** Runs it until the process is told to stop. Left out where its command needs more options than the configuration. */
+  run?(configFile: string, onServing: (serving: Serving) => void): Promise<void>
+  doctor?(configFile: string): Promise<Finding[]>
+  /** Left out, a backup copies the folder of the configuration, without passphrases. */
+  backup?: Backup
+}
+
+export type Backup =
+  /** It can fill this folder again. */
+  | { kind: 'without'; folder: string }
+  | { kind: 'never'; reason: string }
+  | {
+      kind: 'own'
+      copy(configFile: string, to: string): Promise<unknown>
+      restore(from: string, to: string): Promise<unknown>
+    }
