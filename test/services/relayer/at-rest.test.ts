@@ -9,12 +9,16 @@ import { writeKeystore } from '@nexus/practice/local/keys'
 import { type Answer, passOnTo, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
 import type { Clock } from '@nexus/runtime/clock'
 import { silentLog } from '@nexus/runtime/log'
+import { coverContractsOf } from '@nexus/runtime/unpaid/config'
 import { expect } from 'chai'
 import { withMulticall3 } from '../../support/multicall3.ts'
 import { manualClock } from '../runtime/support.ts'
 import { type Cluster, startCluster } from './support/cluster.ts'
 
 const BLOCK_SECONDS = 12
+/** A service that is asked more often makes no more requests. */
+const READY_SECONDS = 15
+const STEP_SECONDS = 3
 const HOURS = 1
 
 /**
@@ -23,7 +27,12 @@ const HOURS = 1
  */
 const plans = {
   infura: { free: 90_000_000, maxBlocks: 10_000, each: 80, others: { eth_getLogs: 255, eth_chainId: 5 } },
-  alchemy: { free: 30_000_000, maxBlocks: 10, each: 20, others: { eth_getLogs: 60, eth_call: 26, eth_chainId: 0 } },
+  alchemy: {
+    free: 30_000_000,
+    maxBlocks: 10,
+    each: 20,
+    others: { eth_getLogs: 60, eth_call: 26, eth_blockNumber: 10, eth_chainId: 0 },
+  },
   chainstack: { free: 3_000_000, maxBlocks: 100, each: 1, others: {} },
 } as const
 type Plan = keyof typeof plans
@@ -41,14 +50,14 @@ describe('services while nothing happens (long)', () => {
   after(() => cluster?.stop())
 
   /**
-   * Runs a service for some hours of its own time, with a block every 12 s.
+   * Runs a service for some hours of its own time, with a block every 12 s, while a node asks whether it is ready.
    * @returns bytes and requests a day, and the part of the free plan
    * @param loops how many loops it has: when all sleep, it has done what there was to do
    */
   async function costOf(
     plan: Plan,
     loops: number,
-    start: (rpcUrl: string, clock: Clock) => Promise<{ stop(): Promise<void> }>,
+    start: (rpcUrl: string, clock: Clock) => Promise<{ url: string; stop(): Promise<void> }>,
   ): Promise<{ requests: number; bytes: number; share: number }> {
     const { free, maxBlocks, each, others } = plans[plan]
     const prices: Readonly<Record<string, number>> = others
@@ -64,11 +73,13 @@ describe('services while nothing happens (long)', () => {
     const settled = async () => {
       while (time.sleeping() < loops) await new Promise(resolve => setImmediate(resolve))
     }
+    let ready = {}
     const pass = async (seconds: number) => {
-      for (let left = seconds; left > 0; left -= BLOCK_SECONDS) {
-        await clock.moveBy(BLOCK_SECONDS)
-        time.pass(BLOCK_SECONDS * 1_000)
+      for (let second = STEP_SECONDS; second <= seconds; second += STEP_SECONDS) {
+        if (second % BLOCK_SECONDS === 0) await clock.moveBy(BLOCK_SECONDS)
+        time.pass(STEP_SECONDS * 1_000)
         await settled()
+        if (second % READY_SECONDS === 0) ready = (await (await fetch(`${service.url}/ready`)).json()) as object
       }
     }
     await settled()
@@ -78,6 +89,7 @@ describe('services while nothing happens (long)', () => {
     await pass(HOURS * 3_600)
     await service.stop()
     await endpoint.close()
+    expect(ready, 'the cost includes the check for unpaid covers').to.include({ oldestUnpaidSeconds: 0 })
     const aDay = (count: number) => Math.round((count * 24) / HOURS)
     const [requests, units] = [...endpoint.asked].reduce(
       ([all, sum], [method, count]) => [all + count, sum + count * (prices[method] ?? each)],
@@ -89,13 +101,13 @@ describe('services while nothing happens (long)', () => {
   }
 
   for (const plan of tested) {
-    it(`a relayer costs less than half of the free plan of ${plan}`, async () => {
+    it(`a relayer costs less than two thirds of the free plan of ${plan}`, async () => {
       const config = readRelayerConfig(cluster.layout.operator(0).config)
       const cost = await costOf(plan, 8, (rpcUrl, clock) => {
         const { idleMs: _, ...chain } = { ...config.chain, rpcUrls: [rpcUrl], pollMs: 2_000, confirmations: 3 }
         return startRelayer({ ...config, chain }, { clock, log: silentLog })
       })
-      expect(cost.share).to.be.below(0.5)
+      expect(cost.share).to.be.below(2 / 3)
       expect(cost.bytes).to.be.below(10_000_000)
     })
 
@@ -109,8 +121,7 @@ describe('services while nothing happens (long)', () => {
           account: { keystoreFile: keystore, passphraseFile: passphrase },
           chain: {
             ...{ chainId: manifest.chainId, rpcUrls: [rpcUrl], fromBlock: manifest.deployedAtBlock },
-            ...{ registry: manifest.registry, policyBook: manifest.policyBook, termsStore: manifest.termsStore },
-            ...{ covers: manifest.covers, coverPools: manifest.contracts?.['CoverPools'] },
+            ...{ registry: manifest.registry, termsStore: manifest.termsStore, ...coverContractsOf(manifest) },
           },
           listen: { port: 0 },
           databaseFile: path.join(folder, `${plan}.db`),

@@ -20,6 +20,7 @@ import { manualClock } from './support.ts'
 
 const { time, loadFixture } = networkHelpers
 const { UNIT } = pools
+const MANY = process.env['NEXUS_DEEP'] === '1' ? 1_000 : 100
 const quoteTypes = {
   Quote: ['bytes32 termsHash', 'address holder', 'uint256 premium', 'address pool', 'uint96 nonce', 'uint40 expiry']
     .map(field => field.split(' '))
@@ -145,6 +146,31 @@ describe('the oldest cover that is due and unpaid', () => {
       await pools.anchorPack(w, 500n, hour(2))
       await time.increase(CHALLENGE + 9)
       expect((await check()).seconds).to.equal(9)
+    })
+
+    it(`costs as many requests with ${MANY} open covers as with one, while nothing happens`, async () => {
+      const { buyer, holder } = await pools.people()
+      const offers = Array.from({ length: 50 }, () => ({}))
+      const opened = []
+      for (let n = 0; n < MANY / offers.length; n++)
+        opened.push(await pools.open(w, offers, { juniorPremiumPercent: 300 + n }))
+      for (const { junior } of opened) await w.pools.connect(buyer).deposit(junior, 100n * UNIT, buyer)
+      await time.increaseTo(w.startsAt)
+      const buy = (covers: bigint[]) =>
+        w.pools
+          .connect(buyer)
+          .multicall(covers.map(id => w.pools.interface.encodeFunctionData('buy', [id, UNIT, holder.address])))
+      const check = await watchPools()
+      async function requestsAtRest() {
+        await check()
+        await networkHelpers.mine()
+        expect(await check(() => endpoint.asked.clear())).to.deep.equal(NONE)
+        return Object.fromEntries(endpoint.asked)
+      }
+      await buy(opened[0]?.covers.slice(0, 1) ?? [])
+      const withOne = await requestsAtRest()
+      for (const { covers } of opened) await buy(covers)
+      expect(await requestsAtRest()).to.deep.equal(withOne)
     })
 
     it('is found without the event of its purchase', async () => {
