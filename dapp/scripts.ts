@@ -1,4 +1,4 @@
-/** The two scripts that run apart from the application: the headline of a payout inside index.html, and the service worker. */
+/** The parts that run apart from the application: the styles and the headline of a payout inside index.html, and the service worker. */
 import { createHash } from 'node:crypto'
 import { fileURLToPath } from 'node:url'
 import { build, type Plugin, type Rolldown } from 'vite'
@@ -30,16 +30,22 @@ async function headlineTexts(): Promise<string> {
   return JSON.stringify(all)
 }
 
+const allowed = (code: string) => `'sha256-${createHash('sha256').update(code).digest('base64')}'`
+
 export const ownScripts = (target: string[]): Plugin => ({
   name: 'own-scripts',
   apply: 'build',
-  /** Before the styles, which a script would wait for. The content policy names it by its hash. */
-  async transformIndexHtml(html) {
+  /** A browser draws nothing before it has the styles, so they are in the first answer too. */
+  async transformIndexHtml(html, { bundle: files = {} }) {
     const code = await bundle('src/summary/early.ts', target, { TEXTS: await headlineTexts() })
-    const hash = createHash('sha256').update(code).digest('base64')
+    const styles = Object.values(files).find(({ fileName }) => fileName.endsWith('.css'))
+    if (styles?.type !== 'asset') throw new Error('the build has no styles')
+    delete files[styles.fileName]
     return html
-      .replace("script-src 'self'", `script-src 'self' 'sha256-${hash}'`)
-      .replace('</title>', () => `</title>\n    <script>${code}</script>`)
+      .replace("script-src 'self'", `script-src 'self' ${allowed(code)}`)
+      .replace("style-src 'self'", `style-src ${allowed(`${styles.source}`)}`)
+      .replace(/<link rel="stylesheet"[^>]*>/, () => `<style>${styles.source}</style>`)
+      .replace('<noscript>', () => `<script>${code}</script>\n    <noscript>`)
   },
   async generateBundle() {
     this.emitFile({ type: 'asset', fileName: 'offline.js', source: await bundle('src/offline/worker.ts', target) })

@@ -13,7 +13,7 @@ const target = browserslist.map(browser => browser.replace(' ', ''))
 
 const here = (file: string) => fileURLToPath(new URL(file, import.meta.url))
 
-/** The pages read: what a contract can refuse with, and Solidity's own names of types, are a third of the ABIs. */
+/** The pages only read. Errors and Solidity's own names of types are a third of the ABIs. */
 const readingAbis = {
   name: 'reading-abis',
   enforce: 'pre' as const, // one entry a line, as scripts/build.ts writes them
@@ -124,6 +124,19 @@ const browsersOfTheList = {
   },
 }
 
+/**
+ * Modules that are loaded together share a file, with all that they import; an earlier group keeps what it has. Many small files
+ * compress badly, and each six of them cost a round trip.
+ */
+const groups: Rolldown.CodeSplittingGroup[] = [
+  { name: 'start', tags: ['$initial'] },
+  { name: 'covers', test: /src\/(cover\/read|index\/phrases)\.ts$|onchain\/pools\/read\.ts$/ },
+  { name: 'payout', test: /src\/payout\/page\.tsx$/ },
+  { name: 'checks', test: /src\/payout\/checks\.tsx$/ },
+  { name: 'tables', test: /oracles\/sources\/csv\/v2\/parse\.ts$/ },
+  { name: 'days', test: /oracles\/models\/daily\/(v2\/)?sums\.ts$/ },
+]
+
 /** The services' modules run here unchanged: what they use of Node has a small stand-in. */
 export default defineConfig({
   root: here('.'),
@@ -159,6 +172,7 @@ export default defineConfig({
     reportCompressedSize: false,
     license: { fileName: 'licences.json' },
     rolldownOptions: {
+      output: { codeSplitting: { groups } },
       transform: { inject: { Buffer: [here('src/node/buffer.ts'), 'Buffer'] } },
       onwarn: (warning, warn) => warning.code !== 'MODULE_LEVEL_DIRECTIVE' && warn(warning), // "use client" means nothing here
     },

@@ -1,13 +1,13 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect } from 'chai'
 import type { BrowserContextOptions, Page } from 'playwright-core'
-import { writeSummaries } from '../../dapp/summaries.ts'
+import { writeIntoPage, writeSummaries } from '../../dapp/summaries.ts'
 import { barriers } from './support/barriers.ts'
 import { changeAnswers } from './support/endpoint.ts'
 import { phone } from './support/screens.ts'
 import { type Session, startSession } from './support/session.ts'
-import { loadedBytes, noteWhenShown, publishSite, type Site } from './support/site.ts'
+import { afterManyPayouts, loadedBytes, noteWhenShown, publishSite, type Site } from './support/site.ts'
 
 const PAYOUT = '.payout h1'
 const FIRST_PAGE = '.columns section + section .list'
@@ -21,8 +21,8 @@ describe('the pages on a slow network, or without any', () => {
 
   before(async function () {
     session = await startSession(this)
-    site = await publishSite(session.run)
     ;[rain = '', , quake = ''] = session.run.outcome.policies.map(({ settleTx }) => `${settleTx}`)
+    site = await publishSite(session.run, {}, afterManyPayouts(rain))
   })
   after(() => site?.stop())
   afterEach(() => page?.context().close())
@@ -44,23 +44,42 @@ describe('the pages on a slow network, or without any', () => {
     expect(await loadedBytes(page)).to.be.within(50_000, 150_000)
   })
 
-  it('load at most 150 kB to show a payout from the chain, and 200 kB with its picture and checks', async () => {
+  it('load at most 150 kB to show a payout from the chain, and 180 kB with its picture and checks', async () => {
     await newPage()
     await page.goto(`${site.url}/#/payout/${rain}`)
     await isChecked()
     await page.locator('.chart').waitFor()
     expect(await loadedBytes(page, PAYOUT)).to.be.within(50_000, 150_000)
-    expect(await loadedBytes(page)).to.be.at.most(200_000)
+    expect(await loadedBytes(page)).to.be.at.most(180_000)
     expect(await page.locator('.summary, [role=alert]').count(), 'the summary was right, and is gone').to.equal(0)
   })
 
-  it('show the headline of a payout from its summary, without the application and without the chain', async () => {
+  it('show the headline of a new payout from index.html alone', async () => {
     await newPage({ locale: 'sw-KE' })
-    await page.route('**/assets/*.js', route => route.abort())
+    await page.route(/\.(js|json|css)$/, route => route.abort())
     await page.goto(`${site.url}/#/payout/${rain}`)
     await page.getByRole('heading', { name: /142,000.nxUSD .* 4 Januari 2013/ }).waitFor()
     await says('bado hakijalinganisha')
+    expect(await page.evaluate(`getComputedStyle(document.querySelector('h1 strong')).display`)).to.equal('block')
     expect(await loadedBytes(page)).to.be.at.most(10_000)
+  })
+
+  it('show that of an older payout from its signed file, without the application and without the chain', async () => {
+    await newPage()
+    await page.route('**/assets/*.js', route => route.abort())
+    await page.goto(`${site.url}/#/payout/${quake}`)
+    await page.getByRole('heading', { name: /250,000.nxUSD sent on/ }).waitFor()
+    await says('has not checked it against the blockchain yet')
+  })
+
+  it('show the name of a token in a headline as text', async () => {
+    const symbol = "</script><i>$'"
+    writeIntoPage(site.folder, [[rain, { ...summaryOf(rain).summary, symbol }]])
+    await newPage()
+    await page.route('**/assets/*.js', route => route.abort())
+    await page.route(`${site.url}/`, route => route.fulfill({ path: path.join(site.folder, 'index.html') }))
+    await page.goto(`${site.url}/#/payout/${rain}`)
+    expect(await page.locator('h1 strong').textContent()).to.equal(`142,000\u00a0${symbol}`)
   })
 
   it('keep that headline, as not checked, while the chain does not answer', async () => {
@@ -73,12 +92,12 @@ describe('the pages on a slow network, or without any', () => {
   })
 
   it('show no summary that was changed, or signed for another payout', async () => {
-    const { summary, signature } = summaryOf(rain)
-    for (const json of [{ summary: { ...summary, assets: '1' }, signature }, summaryOf(quake)]) {
+    const { summary, signature } = summaryOf(quake)
+    for (const json of [{ summary: { ...summary, assets: '1' }, signature }, summaryOf(rain)]) {
       await newPage()
       await page.route('**/assets/*.js', route => route.abort())
       await page.route('**/payouts/*', route => route.fulfill({ json }))
-      await page.goto(`${site.url}/#/payout/${rain}`)
+      await page.goto(`${site.url}/#/payout/${quake}`)
       expect(await page.evaluate('nexusEarly')).to.equal(null)
       await page.context().close()
     }
@@ -100,6 +119,14 @@ describe('the pages on a slow network, or without any', () => {
     const refusal = (key: string) => writeSummaries(site.folder, key).catch(error => error.code)
     expect(await refusal(`${site.keyFile}.other`)).to.equal('another-key')
     expect(await refusal(path.join(site.folder, 'key.pem'))).to.equal('public-key-file')
+  })
+
+  it('have only summaries with a valid signature put into index.html', async () => {
+    const file = path.join(site.folder, `payouts/${quake}.json`)
+    writeFileSync(file, readFileSync(file, 'utf8').replace('250000000000', '999000000000'))
+    await writeSummaries(site.folder, site.keyFile)
+    const html = readFileSync(path.join(site.folder, 'index.html'), 'utf8')
+    expect(html).to.include('142000000000').and.not.include('999000000000')
   })
 
   it('show what was seen once when the site and the chain are gone, say how old it is, and go on when they are back', async () => {

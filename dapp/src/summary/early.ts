@@ -1,9 +1,9 @@
-/** Runs inside index.html, long before the rest has come over a slow network: shows the headline of a payout from its signed summary. */
+/** Runs inside index.html, long before the rest has come over a slow network: shows the headline of a payout from its summary. */
 
 import { fill } from '../words/fill.ts'
 import { percent } from '../words/formats.ts'
 import { type Language, localeOf, preferredLanguage, showIn } from '../words/language.ts'
-import { type headlineKeys, headlineOf, type Summary, type SummaryFile, signedText } from './summary.ts'
+import { type headlineKeys, headlineOf, type Summary, type SummaryFile, shortHash, signedText } from './summary.ts'
 
 /** From the files of texts, by `dapp/scripts.ts`. */
 declare const TEXTS: Record<Language, Record<(typeof headlineKeys)[number] | 'summary.unchecked', string>>
@@ -16,7 +16,7 @@ export interface Early {
 
 declare global {
   interface Window {
-    /** Null where there is no summary with a valid signature. */
+    /** Null where there is no summary, or its signature is wrong. */
     nexusEarly?: Promise<Early | null>
   }
 }
@@ -29,7 +29,8 @@ function element(tag: string, className: string, ...children: (Node | string)[])
   return made
 }
 
-async function show(tx: `0x${string}`): Promise<Early | null> {
+/** Costs a second round trip. */
+async function fetchSigned(tx: string): Promise<Summary | null> {
   const json = async (url: string) => (await fetch(url, { cache: 'no-cache' })).json()
   const [{ summary, signature }, { summaryKey, manifest }] = await Promise.all([
     json(`payouts/${tx}.json`) as Promise<SummaryFile>, // the signature vouches for it
@@ -38,8 +39,13 @@ async function show(tx: `0x${string}`): Promise<Early | null> {
   const ecdsa = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' }
   const key = await crypto.subtle.importKey('spki', bytesOf(summaryKey), ecdsa, false, ['verify'])
   const signed = new TextEncoder().encode(signedText(manifest.genesis, tx, summary))
-  if (!(await crypto.subtle.verify(ecdsa, key, bytesOf(signature), signed))) return null
+  return (await crypto.subtle.verify(ecdsa, key, bytesOf(signature), signed)) ? summary : null
+}
 
+async function show(tx: `0x${string}`): Promise<Early | null> {
+  const newest: Record<string, Summary> = JSON.parse(document.getElementById('summaries')?.textContent ?? '{}')
+  const summary = newest[shortHash(tx)] ?? (await fetchSigned(tx))
+  if (!summary) return null
   const language = preferredLanguage()
   const texts = TEXTS[language]
   const locale = localeOf(language)

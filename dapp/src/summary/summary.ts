@@ -2,7 +2,7 @@ import type { Payout } from '../payout/read.ts'
 import * as formats from '../words/formats.ts'
 import type { Say } from '../words/messages.ts'
 
-/** What the headline of a payout needs. */
+/** The facts in the headline of a payout. */
 export interface Sent {
   /** Base units. */
   assets: string
@@ -30,6 +30,9 @@ export interface SummaryFile {
   summary: Summary
   signature: string
 }
+
+/** index.html has the newest summaries, each under the start of its transaction's hash. */
+export const shortHash = (tx: string): string => tx.slice(2, 18)
 
 /** A signature holds for one transaction on one chain. */
 export const signedText = (genesis: string, tx: string, summary: Summary): string =>
