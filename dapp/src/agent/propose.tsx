@@ -1,12 +1,13 @@
 import { parseCalls } from '@nexus/governance/calls-file'
 import { asNvmReads, decodeCalls } from '@nexus/governance/decode'
 import { readMoney } from '@nexus/governance/money'
-import { useId, useRef } from 'react'
 import type { Address } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
 import { Changes, Exact } from '../decision/changes.tsx'
 import { decisionIn, proposeCalls } from '../decision/propose.ts'
+import type { Typed } from '../ui/form.tsx'
+import { Field } from '../ui/form.tsx'
 import { fromLink } from '../ui/link.ts'
 import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
@@ -24,14 +25,11 @@ export function ProposePage({ code }: { code: string }) {
   const words = useAgentWords()
   const { say } = words
   const suite = useSuite()
-  const id = useId()
-  const reason = useRef<HTMLTextAreaElement>(null)
   const { data, error, again } = useRead(`prepared ${code}`, () => readPrepared(suite, code))
   if (!data) return <Pending error={error} retry={again} />
   const { calls, decoded, money } = data
-  async function plan(account: Address) {
-    if (!reason.current?.reportValidity()) throw new Impossible()
-    const proposing = await proposeCalls(suite, account, calls, reason.current.value.trim(), words)
+  async function plan(account: Address, typed: Typed) {
+    const proposing = await proposeCalls(suite, account, calls, typed('reason'), words)
     if (!proposing) throw new Impossible(say('agent.no-seat'))
     return proposing
   }
@@ -40,8 +38,6 @@ export function ProposePage({ code }: { code: string }) {
       <Changes calls={decoded} money={money} />
       <p>{say('agent.decision')}</p>
       <Exact calls={decoded} cited={[]} by={suite.manifest.governance?.safe} />
-      <label htmlFor={id}>{say('agent.reason')}</label>
-      <textarea id={id} ref={reason} required rows={3} dir="auto" />
       <Sending
         name={`propose.${code.slice(0, 40)}`}
         plan={plan}
@@ -50,7 +46,9 @@ export function ProposePage({ code }: { code: string }) {
             {say('agent.proposed')} <a href={`#/decision/${decisionIn(logs)}`}>{say('agent.see-decision')}</a>
           </p>
         )}
-      />
+      >
+        <Field label={say('agent.reason')} name="reason" required rows={3} />
+      </Sending>
     </article>
   )
 }

@@ -9,9 +9,10 @@ import { indexName, triggerText } from '../index/phrases.ts'
 import { triggerOf } from '../index/trigger.ts'
 import { UnknownToken } from '../pools/unknown-token.tsx'
 import { usePoolsWords } from '../pools/words.ts'
-import { Dialog } from '../ui/dialog.tsx'
+import type { Typed } from '../ui/form.tsx'
+import { Action } from '../wallet/action.tsx'
 import { type Call, signTyped } from '../wallet/send.ts'
-import { Impossible, Sending } from '../wallet/sending.tsx'
+import { Impossible } from '../wallet/sending.tsx'
 import type { Wallet } from '../wallet/wallets.ts'
 import * as formats from '../words/formats.ts'
 import type { AgentState, Asked } from './read.ts'
@@ -36,7 +37,7 @@ export function Purchase({ link: { mandate }, wanted, state, asked, changed }: P
   const { holder, coverAssets, draft } = wanted
   const amount = (assets: bigint) => formats.amount(locale, assets, pool.asset)
 
-  const planOf = (answer: boolean) => async (account: Address, wallet: Wallet) => {
+  const planOf = (answer: boolean) => async (account: Address, _: Typed, wallet: Wallet) => {
     if (!isAddressEqual(account, owner)) throw new Impossible(say('agent.owner', { owner }))
     if (answer && balance < premium) throw new Impossible(say('agent.too-little'))
     const right = answerRight(owner, mandate.purse, draft, answer)
@@ -47,19 +48,15 @@ export function Purchase({ link: { mandate }, wanted, state, asked, changed }: P
     return [{ address: manager, abi: managerAbi, functionName: 'redeemDelegations', args }] satisfies Call[]
   }
   const form = (answer: boolean) => (
-    <Dialog
+    <Action
       button={say(answer ? 'agent.yes' : 'agent.no')}
-      title={say(answer ? 'agent.yes' : 'agent.no')}
       isMain={answer}
-    >
-      <p>{say('agent.twice')}</p>
-      <Sending
-        name={`agent.${answer}.${draft}`}
-        plan={planOf(answer)}
-        changed={changed}
-        result={() => <p>{say(answer ? 'agent.was-yes' : 'agent.was-no')}</p>}
-      />
-    </Dialog>
+      text={say('agent.twice')}
+      name={`agent.${answer}.${draft}`}
+      plan={planOf(answer)}
+      changed={changed}
+      result={say(answer ? 'agent.was-yes' : 'agent.was-no')}
+    />
   )
   return (
     <>

@@ -25,7 +25,7 @@ export function Stop({ link: { mandate, end }, isStopped, changed }: StopProps) 
         name={`agent.stop.${mandate.content}`}
         plan={async () => [{ address: manager, abi: managerAbi, functionName: 'redeemDelegations', args }]}
         changed={changed}
-        result={() => <p>{say('agent.stopped')}</p>}
+        result={say('agent.stopped')}
       />
     </section>
   )

@@ -1,21 +1,19 @@
 import { claimText, readClaim } from '@nexus/cover/terms/distribution/list'
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import { isAddress } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
+import { Lookup } from '../ui/form.tsx'
 import { fromLink, inLink } from '../ui/link.ts'
+import { Facts } from '../ui/lists.tsx'
+import { useLive } from '../ui/live.tsx'
 import { messageOf } from '../ui/message.ts'
 import { OpenFile } from '../ui/open-file.tsx'
-import { Pending } from '../ui/pending.tsx'
-import { useRead } from '../ui/read.ts'
 import { Share as ShareLink } from '../ui/share.tsx'
 import { sentBefore } from '../wallet/sent.ts'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { householdsIn, Pay, payName } from './pay.tsx'
 import { allClaims, type ClaimFile, claimFor, readClaimFile, readShare } from './read.ts'
-import '../money.css'
-
-const READ_EVERY_MS = 60_000
 
 /** The share of one household, or the place to open a list. */
 export const ClaimPage = ({ code }: { code: string }) => (code ? <SharePage code={code} /> : <OpenList />)
@@ -24,27 +22,19 @@ export const ClaimPage = ({ code }: { code: string }) => (code ? <SharePage code
 function OpenList() {
   const { say } = useMoneyWords()
   const [file, setFile] = useState<ClaimFile>()
-  const [problem, setProblem] = useState('')
-  const title = say('claim.title')
 
   function open(text: string) {
-    setProblem('')
-    try {
-      const read = readClaimFile(text)
-      if (read.kind === 'claims' && read.claims.length === 1) window.location.hash = `/claim/${inLink(text.trim())}`
-      else setFile(read)
-    } catch (error) {
-      setFile(undefined)
-      setProblem(`${say('claim.bad')} ${messageOf(error)}`)
-    }
+    setFile(undefined)
+    const read = readClaimFile(text)
+    if (read.kind === 'claims' && read.claims.length === 1) window.location.hash = `/claim/${inLink(text.trim())}`
+    else setFile(read)
   }
   return (
     <>
-      <h1>{title}</h1>
+      <h1>{say('home.claim')}</h1>
       <p>{say('claim.intro')}</p>
       <p>{say('claim.no-wallet-needed')}</p>
-      <OpenFile label={say('claim.file')} opened={open} />
-      {problem && <p role="alert">{problem}</p>}
+      <OpenFile label={say('claim.file')} opened={open} explain={error => `${say('claim.bad')} ${messageOf(error)}`} />
       {file && <Households file={file} />}
     </>
   )
@@ -55,21 +45,16 @@ function Households({ file }: { file: ClaimFile }) {
   const { say } = useMoneyWords()
   const [isUnknown, setUnknown] = useState(false)
   const claims = allClaims(file)
-  const find = (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault()
-    const account = `${new FormData(event.currentTarget).get('account') ?? ''}`.trim()
+  const find = (account: string) => {
     const claim = isAddress(account, { strict: false }) ? claimFor(file, account) : null
     setUnknown(!claim)
     if (claim) window.location.hash = `/claim/${inLink(claimText(claim))}`
   }
   return (
     <>
-      <form className="search" onSubmit={find}>
-        <label htmlFor="household">{say('claim.account')}</label>
-        <input id="household" name="account" required autoComplete="off" autoCapitalize="off" spellCheck={false} />
-        <button type="submit">{say('search.button')}</button>
-        <p role="status">{isUnknown && say('claim.not-in-list')}</p>
-      </form>
+      <Lookup label={say('claim.account')} find={find}>
+        {isUnknown && <p>{say('claim.not-in-list')}</p>}
+      </Lookup>
       <h2>{say('claim.all', { households: householdsIn(claims) })}</h2>
       <Pay claims={claims} />
     </>
@@ -83,8 +68,8 @@ function SharePage({ code }: { code: string }) {
     const claim = readClaim(JSON.parse(fromLink(code)))
     return { claim, ...(await readShare(suite, claim)) }
   }
-  const { data, error, again } = useRead(`claim ${code}`, read, READ_EVERY_MS)
-  if (!data) return <Pending error={error} retry={again} />
+  const { data, again, pending } = useLive(`claim ${code}`, read)
+  if (!data) return pending
   const { claim, account, asset, dueAssets, paidAssets, isOver } = data
   const [title, lead] =
     dueAssets > 0n
@@ -97,18 +82,12 @@ function SharePage({ code }: { code: string }) {
       <h1>
         <strong>{title}</strong> <span>{lead}</span>
       </h1>
-      <dl>
-        <dt>{say('claim.to')}</dt>
-        <dd>
-          <code>{account}</code>
-        </dd>
-        {!isOver && (
-          <>
-            <dt>{say('claim.until')}</dt>
-            <dd>{formats.day(locale, claim.terms.claimsEndAt)}</dd>
-          </>
-        )}
-      </dl>
+      <Facts
+        rows={[
+          [say('claim.to'), <code key="account">{account}</code>],
+          !isOver && [say('claim.until'), formats.day(locale, claim.terms.claimsEndAt)],
+        ]}
+      />
       {(dueAssets > 0n || sentBefore(suite, payName([claim])) !== null) && (
         <>
           <h2>{say('claim.how')}</h2>

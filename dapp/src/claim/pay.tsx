@@ -55,7 +55,7 @@ export function Pay({ claims, ...rest }: PayProps) {
     const to = claims.flatMap(({ entries }) => entries.map(({ account }) => account))
     const arrived = transfersIn(logs, { token: terms.asset, to })
     const amount = asset ? formats.amount(locale, sumOf(arrived), asset) : ''
-    return <p>{say('claim.done', { amount, households: arrived.length })}</p>
+    return say('claim.done', { amount, households: arrived.length })
   }
 
   return (

@@ -1,12 +1,14 @@
 import { grievanceContracts } from '@nexus/governance/grievance/contracts'
-import { packRuling, type Remedy } from '@nexus/governance/grievance/ruling'
-import { type FormEvent, useRef, useState } from 'react'
+import { packRuling } from '@nexus/governance/grievance/ruling'
+import { useState } from 'react'
 import { type Address, bytesToHex, isAddressEqual, keccak256, toBytes } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
-import { Dialog } from '../ui/dialog.tsx'
-import { useRead } from '../ui/read.ts'
+import type { Typed } from '../ui/form.tsx'
+import { Choices, Field } from '../ui/form.tsx'
+import { useLive } from '../ui/live.tsx'
+import { Action } from '../wallet/action.tsx'
 import type { Call } from '../wallet/send.ts'
-import { Impossible, Sending } from '../wallet/sending.tsx'
+import { Impossible } from '../wallet/sending.tsx'
 import { useWallets } from '../wallet/wallets.ts'
 import * as formats from '../words/formats.ts'
 import { commitmentTo, committedRuling, keepRuling, type RulingFile } from './kept-ruling.ts'
@@ -18,8 +20,6 @@ interface ArbitersProps {
   changed: () => void
 }
 
-const READ_EVERY_MS = 30_000
-
 /** The steps of the arbiters of a complaint: each decides alone, and opens the decision once all have decided. */
 export function Arbiters({ complaint, changed }: ArbitersProps) {
   const { say } = useComplaintWords()
@@ -27,10 +27,8 @@ export function Arbiters({ complaint, changed }: ArbitersProps) {
   const wallets = useWallets()
   const { caseId, instance } = complaint.view
   const { panels } = grievanceContracts(suite)
-  const { data: isDecided } = useRead(
-    `decided ${caseId} ${instance}`,
-    () => suite.client.readContract({ ...panels, functionName: 'areCommitsOver', args: [caseId, instance] }),
-    READ_EVERY_MS,
+  const { data: isDecided } = useLive(`decided ${caseId} ${instance}`, ({ client }) =>
+    client.readContract({ ...panels, functionName: 'areCommitsOver', args: [caseId, instance] }),
   )
   if (wallets.length === 0 || isDecided === undefined) return null
   return (
@@ -62,22 +60,20 @@ function Decide({ complaint, changed }: ArbitersProps) {
   const { say, locale } = useComplaintWords()
   const suite = useSuite()
   const { view, asset } = complaint
-  const form = useRef<HTMLFormElement>(null)
   const [kept, setKept] = useState<RulingFile>()
 
-  async function plan(account: Address): Promise<Call[]> {
+  async function plan(account: Address, typed: Typed): Promise<Call[]> {
     if (!isSeated(complaint, account)) throw new Impossible(say('arbiter.other'))
-    if (!form.current?.reportValidity()) throw new Impossible()
-    const typed = new FormData(form.current)
-    const quarters = typed.get('quarters')
+    const quarters = typed('quarters')
+    const ticked = typed('remedies').split(',')
     const ruling: RulingFile = {
       ...{ caseId: `${view.caseId}`, instance: view.instance, arbiter: account },
       ruling: packRuling({
         upheld: quarters !== 'none',
         quarters: quarters === 'none' ? 0 : Number(quarters),
-        remedies: quarters === 'none' ? [] : (typed.getAll('remedy') as Remedy[]), // the values of the boxes below
+        remedies: quarters === 'none' ? [] : view.requested.filter(remedy => ticked.includes(remedy)),
       }),
-      reasonsHash: keccak256(toBytes(`${typed.get('reasons')}`.trim())),
+      reasonsHash: keccak256(toBytes(typed('reasons'))),
       salt: bytesToHex(crypto.getRandomValues(new Uint8Array(32))),
     }
     keepRuling(suite, ruling) // before the wallet can send it
@@ -86,33 +82,36 @@ function Decide({ complaint, changed }: ArbitersProps) {
     return [{ ...grievanceContracts(suite).panels, functionName: 'commit', args }]
   }
   return (
-    <Dialog button={say('arbiter.decide')} title={say('arbiter.right')} isMain>
-      <form ref={form} onSubmit={(event: FormEvent) => event.preventDefault()}>
-        <fieldset>
-          {['none', 4, 3, 2, 1, 0].map(quarters => (
-            <label key={quarters}>
-              <input type="radio" name="quarters" value={quarters} required />{' '}
-              {quarters === 'none'
-                ? say('arbiter.no')
-                : say('arbiter.yes', {
-                    amount: formats.amount(locale, (view.claimedAssets * BigInt(quarters)) / 4n, asset),
-                  })}
-            </label>
-          ))}
-        </fieldset>
-        {view.requested.length > 0 && (
-          <fieldset>
-            <legend>{say('arbiter.orders')}</legend>
-            {view.requested.map(remedy => (
-              <label key={remedy}>
-                <input type="checkbox" name="remedy" value={remedy} /> {say(`remedy.${remedy}`)}
-              </label>
-            ))}
-          </fieldset>
-        )}
-        <label htmlFor="reasons">{say('arbiter.reasons')}</label>
-        <textarea id="reasons" name="reasons" required rows={4} dir="auto" />
-      </form>
+    <Action
+      button={say('arbiter.decide')}
+      isMain
+      name={`complaint.${view.caseId}.decide.${view.instance}`}
+      plan={plan}
+      result={say('arbiter.decided')}
+      changed={changed}
+    >
+      <Choices
+        label={say('arbiter.right')}
+        name="quarters"
+        options={['none', 4, 3, 2, 1, 0] as const}
+        textOf={quarters =>
+          quarters === 'none'
+            ? say('arbiter.no')
+            : say('arbiter.yes', {
+                amount: formats.amount(locale, (view.claimedAssets * BigInt(quarters)) / 4n, asset),
+              })
+        }
+      />
+      {view.requested.length > 0 && (
+        <Choices
+          label={say('arbiter.orders')}
+          name="remedies"
+          isMany
+          options={view.requested}
+          textOf={remedy => say(`remedy.${remedy}`)}
+        />
+      )}
+      <Field label={say('arbiter.reasons')} name="reasons" required rows={4} />
       <p>{say('arbiter.keep')}</p>
       {kept && (
         <p>
@@ -124,13 +123,7 @@ function Decide({ complaint, changed }: ArbitersProps) {
           </a>
         </p>
       )}
-      <Sending
-        name={`complaint.${view.caseId}.decide.${view.instance}`}
-        plan={plan}
-        result={() => <p>{say('arbiter.decided')}</p>}
-        changed={changed}
-      />
-    </Dialog>
+    </Action>
   )
 }
 
@@ -144,15 +137,15 @@ function Open({ complaint: { view }, changed }: ArbitersProps) {
     return [{ ...grievanceContracts(suite).panels, functionName: 'reveal', args }]
   }
   return (
-    <Dialog button={say('arbiter.open')} title={say('arbiter.open')} isMain>
-      <p>{say('arbiter.open-text', { time: formats.moment(locale, view.deadline) })}</p>
-      <Sending
-        name={`complaint.${view.caseId}.open.${view.instance}`}
-        plan={plan}
-        result={() => <p>{say('arbiter.opened')}</p>}
-        changed={changed}
-      />
-    </Dialog>
+    <Action
+      button={say('arbiter.open')}
+      isMain
+      text={say('arbiter.open-text', { time: formats.moment(locale, view.deadline) })}
+      name={`complaint.${view.caseId}.open.${view.instance}`}
+      plan={plan}
+      result={say('arbiter.opened')}
+      changed={changed}
+    />
   )
 }
 
@@ -161,17 +154,16 @@ function Leave({ complaint, changed }: ArbitersProps) {
   const suite = useSuite()
   const { caseId, instance } = complaint.view
   return (
-    <Dialog button={say('arbiter.leave')} title={say('arbiter.leave')}>
-      <p>{say('arbiter.leave-text')}</p>
-      <Sending
-        name={`complaint.${caseId}.leave.${instance}`}
-        plan={async account => {
-          if (!isSeated(complaint, account)) throw new Impossible(say('arbiter.other'))
-          return [{ ...grievanceContracts(suite).panels, functionName: 'recuse', args: [caseId] }]
-        }}
-        result={() => <p>{say('arbiter.left')}</p>}
-        changed={changed}
-      />
-    </Dialog>
+    <Action
+      button={say('arbiter.leave')}
+      text={say('arbiter.leave-text')}
+      name={`complaint.${caseId}.leave.${instance}`}
+      plan={async account => {
+        if (!isSeated(complaint, account)) throw new Impossible(say('arbiter.other'))
+        return [{ ...grievanceContracts(suite).panels, functionName: 'recuse', args: [caseId] }]
+      }}
+      result={say('arbiter.left')}
+      changed={changed}
+    />
   )
 }

@@ -1,7 +1,8 @@
-import { type ReactNode, useState } from 'react'
+import { useState } from 'react'
 import { type Address, getAddress, isAddress, isAddressEqual } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { useKept } from '../passkeys/kept.ts'
+import { Choices, Field } from '../ui/form.tsx'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
 import type { Draft } from './draft.ts'
@@ -40,49 +41,27 @@ export function FileIt({ draft, desk, parties, filed }: FileItProps) {
     throw new Impossible(say('draft.poor', { symbol: desk.asset.symbol, amount }))
   }
   const command = `nexus grievance open --about policy:${draft.cover} --compensation "${draft.amount} ${desk.asset.symbol}" --claim-file claim.txt`
-  const account = (
-    <p>
-      <label htmlFor="account">{say('draft.account')}</label>
-      <input
-        id="account"
-        value={other ?? ''}
-        onChange={event => setOther(event.target.value)}
-        autoComplete="off"
-        spellCheck={false}
-      />
-    </p>
-  )
-  const choice = (isOther: boolean, text: ReactNode) => (
-    <label>
-      <input
-        type="radio"
-        name="to"
-        checked={isOther === (other !== null)}
-        onChange={() => setOther(isOther ? '' : null)}
-      />{' '}
-      {text}
-    </label>
-  )
   return (
     <>
       {holder ? (
-        <fieldset>
-          <legend>{say('draft.to')}</legend>
-          {choice(false, say('draft.to-holder'))}
-          {choice(true, say('draft.to-other'))}
-          {other !== null && account}
-        </fieldset>
+        <Choices
+          label={say('draft.to')}
+          options={['holder', 'other'] as const}
+          textOf={to => say(`draft.to-${to}`)}
+          value="holder"
+          changed={to => setOther(to === 'other' ? '' : null)}
+        />
       ) : (
-        <>
-          {isShared && <p>{say('draft.to-list')}</p>}
-          {account}
-        </>
+        isShared && <p>{say('draft.to-list')}</p>
+      )}
+      {(!holder || other !== null) && (
+        <Field label={say('draft.account')} isCode value={other ?? ''} changed={setOther} />
       )}
       {complainant && (
         <Sending
           name={`complaint.${hashOf(draft.claim)}`}
           plan={plan(seller, complainant)}
-          result={() => <p>{say('event.CaseOpened')}</p>}
+          result={say('event.CaseOpened')}
           changed={filed}
           without={
             <>

@@ -41,7 +41,6 @@ export function Money({ complaint, changed }: { complaint: Complaint; changed: (
           <Sending
             name={`complaint.${view.caseId}.money`}
             plan={async () => calls.map(call => callOf(suite, call))}
-            result={() => null}
             changed={changed}
             without={<p>{say('yours.waits')}</p>}
           />

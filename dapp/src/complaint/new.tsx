@@ -1,9 +1,10 @@
 import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
-import { type FormEvent, useEffect, useState } from 'react'
+import { useState } from 'react'
 import { useSuite } from '../chain/suite.tsx'
-import { AmountField } from '../pool/amount.tsx'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
+import { AmountField } from '../ui/amount.tsx'
+import type { Typed } from '../ui/form.tsx'
+import { Choices, Field, Form } from '../ui/form.tsx'
+import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
 import { type Draft, draftOf, isEdited, linkOf, type Reason, reasons } from './draft.ts'
@@ -14,17 +15,12 @@ import { useComplaintWords } from './words.ts'
 import { Written } from './written.tsx'
 
 export function NewComplaint({ query }: { query: string }) {
-  const { say } = useComplaintWords()
   const suite = useSuite()
   const draft = draftOf(query)
   const { data, error, again } = useRead('desk for complaints', async () =>
     suite.manifest.grievance ? readDesk(suite) : null,
   )
-  useEffect(() => {
-    document.title = `${say('new.title')} · Nexus`
-  }, [say])
-  if (error) return <Problem error={error} retry={again} />
-  if (data === undefined) return <Loading />
+  if (data === undefined) return <Pending error={error} retry={again} />
   if (data === null) return <WithoutArbiters draft={draft} />
   const { claim } = draft
   return claim && draft.cover && draft.amount && !isEdited(query) ? (
@@ -49,10 +45,7 @@ function Questions({ draft, desk }: { draft: Draft; desk: Desk }) {
   const before = draft.claim?.text.replace(opening(draft.reason ?? 'other'), '')
   const [amount, setAmount] = useState(proposed(draft.amount, desk))
 
-  function write(event: FormEvent<HTMLFormElement>) {
-    event.preventDefault()
-    const given = new FormData(event.currentTarget)
-    const field = (name: string) => `${given.get(name) ?? ''}`.trim()
+  function write(field: Typed) {
     const reason = reasons.find(one => one === field('why')) ?? 'other'
     const text = `${reason === 'other' ? '' : opening(reason)}${field('words')}`
     const asked = { reason, amount: trimDecimal(amount), claim: seal(text) }
@@ -60,7 +53,7 @@ function Questions({ draft, desk }: { draft: Draft; desk: Desk }) {
   }
 
   return (
-    <form className="complaint" onSubmit={write}>
+    <Form sent={write}>
       <h1>{say('new.title')}</h1>
       {draft.reason === 'not-arrived' && <p>{say('new.ask-first')}</p>}
       {draft.payout && (
@@ -70,20 +63,15 @@ function Questions({ draft, desk }: { draft: Draft; desk: Desk }) {
       )}
       <p>{say('new.about')}</p>
       {!draft.cover && (
-        <p>
-          <label htmlFor="cover">{say('new.cover')}</label>
-          <input id="cover" name="cover" required inputMode="numeric" pattern="[1-9][0-9]{0,77}" autoComplete="off" />
-        </p>
+        <Field label={say('new.cover')} name="cover" required isCode inputMode="numeric" pattern="[1-9][0-9]{0,77}" />
       )}
-      <fieldset>
-        <legend>{say('new.what')}</legend>
-        {reasons.map(reason => (
-          <label key={reason}>
-            <input type="radio" name="why" value={reason} required defaultChecked={draft.reason === reason} />{' '}
-            {say(`why.${reason}`)}
-          </label>
-        ))}
-      </fieldset>
+      <Choices
+        label={say('new.what')}
+        name="why"
+        options={reasons}
+        textOf={reason => say(`why.${reason}`)}
+        value={draft.reason}
+      />
       <AmountField
         label={say('new.amount', { symbol: asset.symbol, most: formats.scaled(locale, mostAssets, asset.decimals) })}
         asset={asset}
@@ -92,27 +80,20 @@ function Questions({ draft, desk }: { draft: Draft; desk: Desk }) {
         required
         most={mostAssets}
       />
-      <p>
-        <label htmlFor="words">{say('new.words')}</label>
-        <textarea
-          id="words"
-          name="words"
-          required
-          rows={6}
-          maxLength={2_000}
-          dir="auto"
-          aria-describedby="hint"
-          defaultValue={before}
-        />
-        <small id="hint" className="source">
-          {say('new.words-hint')}
-        </small>
-      </p>
+      <Field
+        label={say('new.words')}
+        hint={say('new.words-hint')}
+        name="words"
+        required
+        rows={6}
+        maxLength={2_000}
+        defaultValue={before}
+      />
       <div className="actions">
         <button type="submit" className="main">
           {say('new.next')}
         </button>
       </div>
-    </form>
+    </Form>
   )
 }

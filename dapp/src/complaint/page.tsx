@@ -1,4 +1,3 @@
-import './complaint.css'
 import { Follow } from './follow.tsx'
 import { NewComplaint } from './new.tsx'
 

@@ -1,8 +1,10 @@
 import { grievanceContracts } from '@nexus/governance/grievance/contracts'
-import { useRef } from 'react'
 import { type Address, isAddressEqual } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { Dialog } from '../ui/dialog.tsx'
+import type { Typed } from '../ui/form.tsx'
+import { Field } from '../ui/form.tsx'
+import { Action } from '../wallet/action.tsx'
 import type { Call } from '../wallet/send.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import { useCanSend } from '../wallet/wallets.ts'
@@ -47,7 +49,7 @@ export function Steps({ complaint, given, changed }: StepsProps) {
       <h2>{say('yours.title')}</h2>
       <p>{yours}</p>
       {state === 'appealable' && canSend && (
-        <Dialog button={say('appeal.open')} title={say('appeal.open')}>
+        <Dialog button={say('appeal.open')}>
           <p>{say('appeal.text', { amount })}</p>
           <Send complaint={complaint} changed={changed} name="appeal" />
         </Dialog>
@@ -68,29 +70,24 @@ export function Steps({ complaint, given, changed }: StepsProps) {
 function Answer({ complaint: { view }, given, changed }: StepsProps) {
   const { say } = useComplaintWords()
   const suite = useSuite()
-  const form = useRef<HTMLFormElement>(null)
 
-  async function plan(account: Address): Promise<Call[]> {
+  async function plan(account: Address, typed: Typed): Promise<Call[]> {
     if (!isAddressEqual(account, view.respondent))
       throw new Impossible(say('answer.other', { account: view.respondent }))
-    if (!form.current?.reportValidity()) throw new Impossible()
-    const sealed = seal(`${new FormData(form.current).get('answer')}`.trim())
+    const sealed = seal(typed('answer'))
     window.location.replace(complaintLink(view.caseId, { ...Object.fromEntries(given), answer: packSealed(sealed) }))
     return [{ ...grievanceContracts(suite).rail, functionName: 'answer', args: [view.caseId, hashOf(sealed)] }]
   }
   return (
-    <Dialog button={say('answer.open')} title={say('answer.open')}>
-      <form ref={form} onSubmit={event => event.preventDefault()}>
-        <label htmlFor="answer">{say('answer.words')}</label>
-        <textarea id="answer" name="answer" required rows={6} maxLength={2_000} dir="auto" />
-      </form>
-      <Sending
-        name={`complaint.${view.caseId}.answer`}
-        plan={plan}
-        result={() => <p>{say('event.CaseAnswered')}</p>}
-        changed={changed}
-      />
-    </Dialog>
+    <Action
+      button={say('answer.open')}
+      name={`complaint.${view.caseId}.answer`}
+      plan={plan}
+      result={say('event.CaseAnswered')}
+      changed={changed}
+    >
+      <Field label={say('answer.words')} name="answer" required rows={6} maxLength={2_000} />
+    </Action>
   )
 }
 
@@ -112,7 +109,6 @@ function Send({ complaint, changed, name }: Omit<StepsProps, 'given'> & { name: 
       key={step}
       name={`complaint.${view.caseId}.${step}`}
       plan={plan}
-      result={() => null}
       changed={changed}
       without={<p>{say('yours.waits')}</p>}
     />

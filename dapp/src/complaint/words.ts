@@ -1,13 +1,7 @@
-import { pageTexts, usePageWords } from '../words/page-words.ts'
+import { textsIn, usePageWords } from '../words/page-words.ts'
 import type { ComplaintMessages } from './words/en.ts'
 
-const load = pageTexts<keyof ComplaintMessages>({
-  en: () => import('./words/en.ts').then(({ en }) => en),
-  fr: () => import('./words/fr.ts').then(({ fr }) => fr),
-  es: () => import('./words/es.ts').then(({ es }) => es),
-  sw: () => import('./words/sw.ts').then(({ sw }) => sw),
-  ar: () => import('./words/ar.ts').then(({ ar }) => ar),
-})
+const load = textsIn<keyof ComplaintMessages>(language => import(`./words/${language}.ts`))
 
 export const useComplaintWords = () => usePageWords(load)
 

@@ -1,6 +1,7 @@
 import { useEffect } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { Copy } from '../ui/copy.tsx'
+import { useLive } from '../ui/live.tsx'
 import { Loading } from '../ui/loading.tsx'
 import { Problem } from '../ui/problem.tsx'
 import { useRead } from '../ui/read.ts'
@@ -12,8 +13,6 @@ import { mailTo } from './mail.ts'
 import { hashOf, packSealed, type Sealed } from './sealed.ts'
 import { useComplaintWords } from './words.ts'
 
-const READ_EVERY_MS = 30_000
-
 interface WrittenProps {
   draft: Draft & { claim: Sealed }
   desk: Desk
@@ -24,7 +23,7 @@ export function Written({ draft, desk }: WrittenProps) {
   const { say, locale } = useComplaintWords()
   const suite = useSuite()
   const { helpEmail } = suite.config
-  const { data, error, again } = useRead('complaints', () => findComplaints(suite), READ_EVERY_MS)
+  const { data, error, again, pending } = useLive('complaints', findComplaints)
   const { claim, cover } = draft
   const filed = data?.find(({ claimHash }) => claimHash === hashOf(claim))
   const place = filed && complaintLink(filed.caseId, { claim: packSealed(claim) })
@@ -33,7 +32,7 @@ export function Written({ draft, desk }: WrittenProps) {
   }, [place])
   const parties = useRead(`parties of ${cover}`, () => readParties(suite, cover))
   const change = <a href={`${linkOf(draft)}&edit=1`}>{say('draft.change')}</a>
-  if (error) return <Problem error={error} retry={again} />
+  if (error) return pending
   if (parties.error)
     return (
       <>
@@ -49,7 +48,7 @@ export function Written({ draft, desk }: WrittenProps) {
   const message = `${say('draft.message', { amount, cover })}\n\n${url}`
   const others = data.filter(one => one.cover === cover)
   return (
-    <article className="complaint">
+    <article>
       <h1>{say('draft.title')}</h1>
       <blockquote dir="auto">{claim.text}</blockquote>
       <p>

@@ -3,9 +3,9 @@ import { cancelCall } from '@nexus/cover/onchain/cover/calls'
 import { type Address, isAddressEqual } from 'viem'
 import { sumOf, transfersIn } from '../chain/moved.ts'
 import { useSuite } from '../chain/suite.tsx'
-import { Dialog } from '../ui/dialog.tsx'
+import { Action } from '../wallet/action.tsx'
 import type { Call } from '../wallet/send.ts'
-import { Impossible, Sending } from '../wallet/sending.tsx'
+import { Impossible } from '../wallet/sending.tsx'
 import { sentBefore } from '../wallet/sent.ts'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
@@ -26,17 +26,16 @@ export function Cancel({ cover, changed }: { cover: Cover; changed: () => void }
     return [cancelCall(book.address, policyId)]
   }
   return (
-    <Dialog button={say('cancel.title')} title={say('cancel.title')}>
-      {refundAssets > 0n && <p>{say('cancel.text', { refund: formats.amount(locale, refundAssets, asset) })}</p>}
-      <Sending
-        name={name}
-        plan={plan}
-        changed={changed}
-        result={logs => {
-          const refund = sumOf(transfersIn(logs, { token: assetAddress }))
-          return <p>{say('cancel.done', { refund: formats.amount(locale, refund, asset) })}</p>
-        }}
-      />
-    </Dialog>
+    <Action
+      button={say('cancel.title')}
+      text={refundAssets > 0n && say('cancel.text', { refund: formats.amount(locale, refundAssets, asset) })}
+      name={name}
+      plan={plan}
+      changed={changed}
+      result={logs => {
+        const refund = sumOf(transfersIn(logs, { token: assetAddress }))
+        return say('cancel.done', { refund: formats.amount(locale, refund, asset) })
+      }}
+    />
   )
 }

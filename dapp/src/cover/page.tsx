@@ -3,9 +3,8 @@ import { NexusError } from '@nexus/kit/errors'
 import { lazy, Suspense } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { indexValue } from '../index/phrases.ts'
+import { useLive } from '../ui/live.tsx'
 import { Loading } from '../ui/loading.tsx'
-import { Pending } from '../ui/pending.tsx'
-import { useRead } from '../ui/read.ts'
 import { Share } from '../ui/share.tsx'
 import * as formats from '../words/formats.ts'
 import { useWords, type Words } from '../words/words.tsx'
@@ -19,11 +18,10 @@ const PoolCoverPage = lazy(() =>
 )
 
 const DAY_SECONDS = 86_400
-const READ_EVERY_MS = 60_000
 
 export function CoverPage({ id }: { id: string }) {
   const suite = useSuite()
-  const { data, error, again } = useRead(`cover ${id}`, () => readCover(suite, id), READ_EVERY_MS)
+  const { data, error, again, pending } = useLive(`cover ${id}`, suite => readCover(suite, id))
   // complaints and commands call covers of pools by their number too
   const isUnknown = error instanceof NexusError && error.code === 'no-such-policy'
   const isNumber = /^[1-9]\d{0,77}$/.test(id) && BigInt(id) < 2n ** 256n
@@ -33,8 +31,7 @@ export function CoverPage({ id }: { id: string }) {
         <PoolCoverPage id={tokenIdText(BigInt(id))} query="" />
       </Suspense>
     )
-  if (!data) return <Pending error={error} retry={again} />
-  return <CoverView cover={data} changed={again} />
+  return data ? <CoverView cover={data} changed={again} /> : pending
 }
 
 /** The result, or how far the measuring is. */

@@ -6,6 +6,7 @@ import { indexName, indexValue, triggerText } from '../index/phrases.ts'
 import { Scale } from '../index/scale.tsx'
 import { triggerOf } from '../index/trigger.ts'
 import { Picture } from '../pictures/picture.tsx'
+import { Facts } from '../ui/lists.tsx'
 import * as formats from '../words/formats.ts'
 import { useWords, type Words } from '../words/words.tsx'
 import type { Reading } from './read.ts'
@@ -32,6 +33,12 @@ export const progressText = ({ say, locale }: Words, { from, to }: Part['terms']
 export function PartView({ part: { terms, formula, feed, reading } }: { part: Part }) {
   const words = useWords()
   const { say, locale } = words
+  const last =
+    reading &&
+    say('cover.reading-of', {
+      to: formats.utcDay(locale, reading.to - 1),
+      at: formats.moment(locale, reading.anchoredAt),
+    })
   return (
     <section className="measured">
       <h2>
@@ -42,21 +49,13 @@ export function PartView({ part: { terms, formula, feed, reading } }: { part: Pa
       <Picture feed={feed} season={terms} formula={formula} aepId={reading?.aepId} />
       <Scale feed={feed} formula={formula} value={reading?.value ?? null} isResult={reading?.isWhole ?? false} />
       <p>{triggerText(words, feed, triggerOf(formula))}</p>
-      <dl>
-        <dt>{say('cover.covers')}</dt>
-        <dd>{formats.period(locale, terms.from, terms.to)}</dd>
-        <dt>{say('cover.last-reading')}</dt>
-        <dd>
-          {reading
-            ? say('cover.reading-of', {
-                to: formats.utcDay(locale, reading.to - 1),
-                at: formats.moment(locale, reading.anchoredAt),
-              })
-            : say('cover.none-yet')}
-        </dd>
-        <dt>{say('measured.where')}</dt>
-        <dd>{datasetTitle(feed.source.dataset)}</dd>
-      </dl>
+      <Facts
+        rows={[
+          [say('cover.covers'), formats.period(locale, terms.from, terms.to)],
+          [say('cover.last-reading'), last ?? say('cover.none-yet')],
+          [say('measured.where'), datasetTitle(feed.source.dataset)],
+        ]}
+      />
       {reading && <a href={`#/evidence/${reading.aepId}`}>{say('measured.more')}</a>}
     </section>
   )

@@ -1,7 +1,7 @@
 import { callLines, type DecodedCall } from '@nexus/governance/decode'
 import type { Transfer } from '@nexus/governance/money'
 import { revertDataOf } from '@nexus/runtime/failures'
-import { lazy, Suspense, useEffect } from 'react'
+import { lazy, Suspense } from 'react'
 import type { Address } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
@@ -17,9 +17,6 @@ export function Changes({ calls, money }: { calls: readonly DecodedCall[]; money
   const words = useWords()
   const { say, locale } = words
   const [title = say('act.nothing'), ...others] = summaryOf(words, calls)
-  useEffect(() => {
-    document.title = `${title} · Nexus`
-  }, [title])
   return (
     <>
       <h1>{title}</h1>

@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { fromLink } from '../ui/link.ts'
 import { useRead } from '../ui/read.ts'
+import { WalletButtons } from '../wallet/buttons.tsx'
 import { failureText } from '../wallet/failure.ts'
 import { useWallets, type Wallet } from '../wallet/wallets.ts'
 import { useWords } from '../words/words.tsx'
@@ -51,17 +52,13 @@ export function GivenVote({ decision, coded, voted }: GivenVoteProps) {
       <p>{say('vote.given', { seat: ballot.seatId, choice: say(`choice.${ballot.choice}`) })}</p>
       {ballot.rationale && <blockquote dir="auto">{ballot.rationale}</blockquote>}
       <div className="actions">
-        {wallets.map(wallet => (
-          <button
-            key={wallet.info.uuid}
-            type="button"
-            className="main"
-            disabled={isSending}
-            onClick={() => send(wallet, ballot)}
-          >
-            {say('vote.send-with', { wallet: wallet.info.name })}
-          </button>
-        ))}
+        <WalletButtons
+          wallets={wallets}
+          label={wallet => say('vote.send-with', { wallet })}
+          chosen={wallet => send(wallet, ballot)}
+          isMain
+          disabled={isSending}
+        />
       </div>
       {isSending && <p role="status">{say('vote.sending')}</p>}
       {problem && <p role="alert">{problem}</p>}

@@ -3,9 +3,8 @@ import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { actionArgs } from '@nexus/governance/rail/proposal'
 import { useSuite } from '../chain/suite.tsx'
 import { useRailWords } from '../rail/words.ts'
-import { Dialog } from '../ui/dialog.tsx'
+import { Action } from '../wallet/action.tsx'
 import type { Call } from '../wallet/send.ts'
-import { Sending } from '../wallet/sending.tsx'
 import type { Proposal } from './proposal-read.ts'
 import type { Decision } from './read.ts'
 
@@ -21,15 +20,16 @@ interface NextStepProps {
 function NextStep({ name, step, call, changed }: NextStepProps) {
   const { say } = useRailWords()
   return (
-    <Dialog button={say(`step.${step}`)} title={say(`step.${step}`)} isMain={step !== 'cancel'}>
-      <p>{say(step === 'cancel' ? 'step.cancel-text' : 'step.text')}</p>
-      <Sending
-        name={`${step}.${name}`}
-        plan={async () => [call]}
-        changed={changed}
-        result={() => <p>{say('step.done')}</p>}
-      />
-    </Dialog>
+    <Action
+      button={say(`step.${step}`)}
+      title={say(`step.${step}`)}
+      isMain={step !== 'cancel'}
+      text={say(step === 'cancel' ? 'step.cancel-text' : 'step.text')}
+      name={`${step}.${name}`}
+      plan={async () => [call]}
+      changed={changed}
+      result={say('step.done')}
+    />
   )
 }
 

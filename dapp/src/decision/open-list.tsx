@@ -1,15 +1,11 @@
 import { readDecisions } from '@nexus/governance/decisions'
 import { asRailReads, type DecodedCall, decodeCalls } from '@nexus/governance/decode'
 import type { Suite } from '../chain/open.ts'
-import { useSuite } from '../chain/suite.tsx'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
-import { useRead } from '../ui/read.ts'
+import { Links } from '../ui/lists.tsx'
+import { useLive } from '../ui/live.tsx'
 import { useWords } from '../words/words.tsx'
 import { openProposals } from './proposal-read.ts'
 import { summaryOf } from './summary.ts'
-
-const READ_EVERY_MS = 60_000
 
 interface Item {
   href: string
@@ -40,20 +36,12 @@ async function readOpen(suite: Suite): Promise<Item[]> {
 export function OpenDecisions() {
   const words = useWords()
   const { say } = words
-  const suite = useSuite()
-  const { data, error, again } = useRead('open decisions', () => readOpen(suite), READ_EVERY_MS)
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
-  if (data.length === 0) return <p>{say('home.no-decisions')}</p>
-  return (
-    <ul className="list">
-      {data.map(({ href, calls, rail }) => (
-        <li key={href}>
-          <a href={href}>
-            <strong>{summaryOf(words, calls)[0] ?? say('act.nothing')}</strong> <span>{rail ?? 'NVM'}</span>
-          </a>
-        </li>
-      ))}
-    </ul>
-  )
+  const { data, pending } = useLive('open decisions', readOpen)
+  if (!data) return pending
+  const links = data.map(({ href, calls, rail }) => ({
+    href,
+    main: summaryOf(words, calls)[0] ?? say('act.nothing'),
+    side: rail ?? 'NVM',
+  }))
+  return <Links links={links} none={say('home.no-decisions')} />
 }

@@ -2,9 +2,8 @@ import { shortId } from '@nexus/governance/decision'
 import { canBeVetoed } from '@nexus/governance/decisions'
 import { lazy, Suspense } from 'react'
 import { useSuite } from '../chain/suite.tsx'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
-import { useRead } from '../ui/read.ts'
+import { Facts } from '../ui/lists.tsx'
+import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
 import * as formats from '../words/formats.ts'
 import { useWords, type Words } from '../words/words.tsx'
@@ -13,21 +12,11 @@ import { ExecuteDecision } from './next-step.tsx'
 import { type Decision, readDecisionPage } from './read.ts'
 import { Vote } from './vote.tsx'
 
-const READ_EVERY_MS = 30_000
-
 /** Apart, because few decisions have one. */
 const AssessmentView = lazy(() => import('./assessment.tsx').then(one => ({ default: one.AssessmentView })))
 
 /** Apart, because few links bring a vote. */
 const GivenVote = lazy(() => import('./given-vote.tsx').then(({ GivenVote }) => ({ default: GivenVote })))
-
-export function DecisionPage({ id, query }: { id: string; query: string }) {
-  const suite = useSuite()
-  const { data, error, again } = useRead(`decision ${id}`, () => readDecisionPage(suite, id), READ_EVERY_MS)
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
-  return <DecisionView decision={data} given={new URLSearchParams(query).get('vote')} voted={again} />
-}
 
 /** Where a decision stands, and until when that can change. */
 function standing({ say, locale }: Words, { state, rule, tally, readyAt, expiresAt, now }: Decision): string[] {
@@ -53,18 +42,14 @@ function standing({ say, locale }: Words, { state, rule, tally, readyAt, expires
   }
 }
 
-interface DecisionViewProps {
-  decision: Decision
-  /** A signed vote that the link brings along. */
-  given: string | null
-  voted: () => void
-}
-
-function DecisionView({ decision, given, voted }: DecisionViewProps) {
+export function DecisionPage({ id, query }: { id: string; query: string }) {
   const words = useWords()
   const { say } = words
-  const { calls, money, rule, state, ballots, cited, reason, assessment, proposal } = decision
   const { manifest } = useSuite()
+  const { data: decision, again: voted, pending } = useLive(`decision ${id}`, suite => readDecisionPage(suite, id))
+  if (!decision) return pending
+  const given = new URLSearchParams(query).get('vote') // a signed vote
+  const { calls, money, rule, state, ballots, cited, reason, assessment, proposal } = decision
   const canBeDone = ['open', 'passed', 'ready'].includes(state)
   const canStop = canBeVetoed(rule) && canBeDone
   const link = proposal.rationaleURI.startsWith('https://') ? proposal.rationaleURI : null
@@ -91,7 +76,7 @@ function DecisionView({ decision, given, voted }: DecisionViewProps) {
         {state === 'open' && <Vote decision={decision} choice="yes" voted={voted} />}
         {canStop && <Vote decision={decision} choice="veto" voted={voted} />}
         {state === 'ready' && <ExecuteDecision decision={decision} changed={voted} />}
-        <Share title={document.title} />
+        <Share />
       </div>
       {state === 'open' && (
         <details>
@@ -112,16 +97,12 @@ function DecisionView({ decision, given, voted }: DecisionViewProps) {
       )}
       <h2>{say('decision.answers')}</h2>
       {ballots.length === 0 && <p>{say('decision.no-answers')}</p>}
-      <dl>
-        {ballots.map(({ seatId, choice, counts, tx }) => (
-          <div key={tx + seatId}>
-            <dt>{say('decision.seat', { seat: seatId })}</dt>
-            <dd>
-              {say(`choice.${choice}`)} {!counts && say('decision.not-counted')}
-            </dd>
-          </div>
-        ))}
-      </dl>
+      <Facts
+        rows={ballots.map(({ seatId, choice, counts }) => [
+          say('decision.seat', { seat: seatId }),
+          `${say(`choice.${choice}`)} ${counts ? '' : say('decision.not-counted')}`,
+        ])}
+      />
       <Exact calls={calls} cited={cited} by={canBeDone ? manifest.governance?.safe : undefined} />
     </article>
   )

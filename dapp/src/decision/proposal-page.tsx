@@ -1,8 +1,6 @@
 import { WAD } from '@nexus/cover/terms/formula'
-import { useSuite } from '../chain/suite.tsx'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
-import { useRead } from '../ui/read.ts'
+import { Facts } from '../ui/lists.tsx'
+import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
 import * as formats from '../words/formats.ts'
 import { useWords, type Words } from '../words/words.tsx'
@@ -10,17 +8,6 @@ import { Changes, Exact } from './changes.tsx'
 import { ProposalSteps } from './next-step.tsx'
 import { type Proposal, readProposalPage } from './proposal-read.ts'
 import { ProposalVote } from './proposal-vote.tsx'
-
-const READ_EVERY_MS = 30_000
-
-export function ProposalPage({ rail, id }: { rail: string; id: string }) {
-  const suite = useSuite()
-  const read = () => readProposalPage(suite, rail, id)
-  const { data, error, again } = useRead(`proposal ${rail} ${id}`, read, READ_EVERY_MS)
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
-  return <ProposalView proposal={data} voted={again} />
-}
 
 /** Other conditions that it waits for, while it can still be carried out. */
 function obstacles({ say }: Words, { state, track, consented, cited }: Proposal): string[] {
@@ -53,9 +40,15 @@ function standing({ say, locale }: Words, { state, deadline, snapshot, eta, now 
   }
 }
 
-function ProposalView({ proposal, voted }: { proposal: Proposal; voted: () => void }) {
+export function ProposalPage({ rail: railId, id }: { rail: string; id: string }) {
   const words = useWords()
   const { say, locale } = words
+  const {
+    data: proposal,
+    again: voted,
+    pending,
+  } = useLive(`proposal ${railId} ${id}`, suite => readProposalPage(suite, railId, id))
+  if (!proposal) return pending
   const { rail, calls, money, votes, cited, description, state } = proposal
   const all = votes.for + votes.against + votes.abstain
   const isOpen = ['pending', 'active', 'succeeded', 'queued'].includes(state)
@@ -76,25 +69,18 @@ function ProposalView({ proposal, voted }: { proposal: Proposal; voted: () => vo
         {state === 'active' && <ProposalVote proposal={proposal} choice="yes" voted={voted} />}
         {state === 'active' && <ProposalVote proposal={proposal} choice="no" voted={voted} />}
         <ProposalSteps proposal={proposal} changed={voted} />
-        <Share title={document.title} />
+        <Share />
       </div>
       <h2>{say('decision.why')}</h2>
       <blockquote dir="auto">{description}</blockquote>
       <h2>{say('proposal.votes')}</h2>
-      <dl>
-        <div>
-          <dt>{say('vote.yes')}</dt>
-          <dd>{share(votes.for)}</dd>
-        </div>
-        <div>
-          <dt>{say('vote.no')}</dt>
-          <dd>{share(votes.against)}</dd>
-        </div>
-        <div>
-          <dt>{say('proposal.abstained')}</dt>
-          <dd>{share(votes.abstain)}</dd>
-        </div>
-      </dl>
+      <Facts
+        rows={[
+          [say('vote.yes'), share(votes.for)],
+          [say('vote.no'), share(votes.against)],
+          [say('proposal.abstained'), share(votes.abstain)],
+        ]}
+      />
       <Exact calls={calls} cited={cited} by={isOpen ? proposal.rail.timelock : undefined} />
     </article>
   )

@@ -1,11 +1,10 @@
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
-import { useState } from 'react'
+import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
-import { Dialog } from '../ui/dialog.tsx'
-import { failureText } from '../wallet/failure.ts'
-import { sendAndFollow } from '../wallet/follow.ts'
-import { connect, isAccepted, switchTo } from '../wallet/send.ts'
-import { useWallets, type Wallet } from '../wallet/wallets.ts'
+import { Action } from '../wallet/action.tsx'
+import type { Call } from '../wallet/send.ts'
+import { isAccepted } from '../wallet/send.ts'
+import { Impossible } from '../wallet/sending.tsx'
 import { useWords } from '../words/words.tsx'
 import type { Proposal } from './proposal-read.ts'
 
@@ -22,43 +21,28 @@ interface ProposalVoteProps {
 export function ProposalVote({ proposal, choice, voted }: ProposalVoteProps) {
   const { say } = useWords()
   const suite = useSuite()
-  const wallets = useWallets()
-  const [says, setSays] = useState('')
-  const [isBusy, setBusy] = useState(false)
   const governor = { address: proposal.rail.governor, abi: railGovernorAbi } as const
 
-  async function vote(wallet: Wallet): Promise<string> {
-    const account = await connect(wallet)
-    if (!account) return say('vote.refused')
+  async function plan(account: Address): Promise<Call[]> {
     const args = [account, BigInt(proposal.snapshot)] as const
     const votes = await suite.client.readContract({ ...governor, functionName: 'getVotes', args })
-    if (votes === 0n) return say('vote.no-member')
-    await switchTo(suite, wallet)
+    if (votes === 0n) throw new Impossible(say('vote.no-member'))
     const cast = { ...governor, functionName: 'castVote', args: [proposal.id, supports[choice]] }
-    if (!(await isAccepted(suite, account, cast))) return say('vote.not-accepted')
-    if (!(await sendAndFollow(suite, wallet, account, cast))) return say('vote.not-accepted')
-    voted()
-    return say('vote.counted')
-  }
-  const start = (wallet: Wallet) => () => {
-    setBusy(true)
-    setSays(say('vote.sending'))
-    vote(wallet)
-      .catch(error => failureText(say, error))
-      .then(setSays)
-      .finally(() => setBusy(false))
+    if (!(await isAccepted(suite, account, cast))) throw new Impossible(say('vote.not-accepted'))
+    return [cast]
   }
   return (
-    <Dialog button={say(`vote.${choice}`)} title={say(`vote.${choice}-title`)} isMain={choice === 'yes'}>
-      <p>{say(wallets.length === 0 ? 'vote.no-wallet' : 'vote.member')}</p>
-      <div className="actions">
-        {wallets.map(wallet => (
-          <button key={wallet.info.uuid} type="button" disabled={isBusy} onClick={start(wallet)}>
-            {say('vote.send-with', { wallet: wallet.info.name })}
-          </button>
-        ))}
-      </div>
-      <p role="status">{says}</p>
-    </Dialog>
+    <Action
+      button={say(`vote.${choice}`)}
+      title={say(`vote.${choice}-title`)}
+      isMain={choice === 'yes'}
+      text={say('vote.member')}
+      only="wallets"
+      name={`vote.${choice}.${proposal.id}`}
+      plan={plan}
+      changed={voted}
+      result={say('vote.counted')}
+      without={<p>{say('vote.no-wallet')}</p>}
+    />
   )
 }

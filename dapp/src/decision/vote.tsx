@@ -1,10 +1,12 @@
 import type { BallotFile } from '@nexus/governance/ballot-file'
 import type { ChoiceName } from '@nexus/governance/decision'
 import type { SeatView } from '@nexus/governance/seats'
-import { type FormEvent, useRef, useState } from 'react'
+import { useRef, useState } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { Dialog } from '../ui/dialog.tsx'
+import { Field, Form, typedIn } from '../ui/form.tsx'
 import { Share } from '../ui/share.tsx'
+import { WalletButtons } from '../wallet/buttons.tsx'
 import { failureText } from '../wallet/failure.ts'
 import { connect } from '../wallet/send.ts'
 import { useWallets, type Wallet } from '../wallet/wallets.ts'
@@ -64,14 +66,12 @@ export function Vote({ decision, choice, voted }: VoteProps) {
     }
   }
 
-  const answer = (): Answer | null => {
-    if (!form.current?.reportValidity()) return null
-    const reason = `${new FormData(form.current).get('reason') ?? ''}`.trim()
-    return { decisionId: decision.id, choice, reason }
-  }
-  const start = (work: (said: Answer) => Promise<Step | string>) => () => {
-    const said = answer()
-    if (said) during('vote.signing', { kind: 'write' }, () => work(said))
+  function start(work: (said: Answer) => Promise<Step | string>): void {
+    const typed = typedIn(form.current)
+    if (typed)
+      during('vote.signing', { kind: 'write' }, () =>
+        work({ decisionId: decision.id, choice, reason: typed('reason') }),
+      )
   }
   const withPasskey = (seat: SeatView) =>
     start(async said => {
@@ -95,7 +95,7 @@ export function Vote({ decision, choice, voted }: VoteProps) {
       voted()
       return { kind: 'done' }
     })
-  const sendWith = (wallet: Wallet, ballot: BallotFile) => () =>
+  const sendWith = (wallet: Wallet, ballot: BallotFile) =>
     during('vote.sending', { kind: 'signed', ballot }, async () => {
       if (!(await carry(suite, wallet, ballot))) return say('vote.not-counted')
       voted()
@@ -106,34 +106,29 @@ export function Vote({ decision, choice, voted }: VoteProps) {
     <Dialog button={say(`vote.${choice}`)} title={say(`vote.${choice}-title`)} isMain={choice === 'yes'}>
       {choice === 'yes' && <Warnings calls={decision.calls} />}
       {step.kind === 'write' && (
-        <form ref={form} onSubmit={(event: FormEvent) => event.preventDefault()}>
-          <label htmlFor={`reason-${choice}`}>{say('vote.reason')}</label>
-          <textarea id={`reason-${choice}`} name="reason" required rows={3} />
+        <Form form={form}>
+          <Field label={say('vote.reason')} name="reason" required rows={3} />
           <div className="actions">
-            {wallets.map(wallet => (
-              <button key={wallet.info.uuid} type="button" onClick={withWallet(wallet)}>
-                {say('vote.sign-with', { wallet: wallet.info.name })}
-              </button>
-            ))}
+            <WalletButtons wallets={wallets} label={wallet => say('vote.sign-with', { wallet })} chosen={withWallet} />
             {passkeys.map(seat => (
-              <button key={seat.seatId} type="button" onClick={withPasskey(seat)}>
+              <button key={seat.seatId} type="button" onClick={() => withPasskey(seat)}>
                 {say('vote.passkey', { seat: seat.seatId })}
               </button>
             ))}
           </div>
           {wallets.length + passkeys.length === 0 && <p>{say('vote.no-wallet')}</p>}
-        </form>
+        </Form>
       )}
       {step.kind === 'signed' && (
         <>
           <p>{say('vote.signed')}</p>
           <div className="actions">
-            {wallets.map(wallet => (
-              <button key={wallet.info.uuid} type="button" onClick={sendWith(wallet, step.ballot)}>
-                {say('vote.send-with', { wallet: wallet.info.name })}
-              </button>
-            ))}
-            <Share title={document.title} url={ballotLink(step.ballot)} />
+            <WalletButtons
+              wallets={wallets}
+              label={wallet => say('vote.send-with', { wallet })}
+              chosen={wallet => sendWith(wallet, step.ballot)}
+            />
+            <Share url={ballotLink(step.ballot)} />
             <a
               download={`ballot-seat-${step.ballot.seatId}.json`}
               href={`data:application/json,${encodeURIComponent(ballotFile(step.ballot))}`}

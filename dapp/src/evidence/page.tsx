@@ -1,9 +1,8 @@
-import { useSuite } from '../chain/suite.tsx'
 import { datasetTitle } from '../index/catalogue.ts'
 import { indexName, indexValue } from '../index/phrases.ts'
 import { Picture } from '../pictures/picture.tsx'
-import { Pending } from '../ui/pending.tsx'
-import { useRead } from '../ui/read.ts'
+import { Facts } from '../ui/lists.tsx'
+import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
 import * as formats from '../words/formats.ts'
 import { EvidenceChecks } from './checks.tsx'
@@ -13,24 +12,23 @@ import { type Evidence, readEvidence } from './read.ts'
 import type { EvidenceMessages } from './words/en.ts'
 import { useEvidenceWords } from './words.ts'
 
-const READ_EVERY_MS = 60_000
 const PROVISIONAL = 1
 
 /** Everything about one measurement: its value, who signed it, whether it is final, and the means to check it. */
 export function EvidencePage({ id }: { id: string }) {
-  const suite = useSuite()
-  const { data, error, again } = useRead(`evidence ${id}`, () => readEvidence(suite, id), READ_EVERY_MS)
-  if (!data) return <Pending error={error} retry={again} />
-  return <EvidenceView evidence={data} changed={again} />
-}
-
-function EvidenceView({ evidence, changed }: { evidence: Evidence; changed: () => void }) {
   const words = useEvidenceWords()
   const { say, locale } = words
+  const { data: evidence, again: changed, pending } = useLive(`evidence ${id}`, suite => readEvidence(suite, id))
+  if (!evidence) return pending
   const { feed, anchor, state, finalAt } = evidence
   const value = indexValue(words, feed, anchor.value)
   const name = indexName(words, feed)
-  const { uncertainty } = feed
+  const uncertainty = feed.uncertainty && (
+    <details>
+      <summary dir="auto">{feed.uncertainty.value}</summary>
+      <p dir="auto">{feed.uncertainty.source}</p>
+    </details>
+  )
   const quality = `eql.${anchor.eql}` as keyof EvidenceMessages // 0 to 4, as the contract has it
   return (
     <article className="payout evidence">
@@ -44,34 +42,21 @@ function EvidenceView({ evidence, changed }: { evidence: Evidence; changed: () =
         {(anchor.flags & PROVISIONAL) !== 0 && say('provisional')}
       </p>
       <Picture feed={feed} season={anchor} formula={null} aepId={evidence.aepId} />
-      <dl>
-        <dt>{say('measured.when')}</dt>
-        <dd>{formats.period(locale, anchor.from, anchor.to)}</dd>
-        <dt>{say('measured.where')}</dt>
-        <dd>{datasetTitle(feed.source.dataset)}</dd>
-        <dt>{say('fact.method')}</dt>
-        <dd>
-          {feed.model} {feed.modelVersion}
-        </dd>
-        <dt>{say('fact.uncertainty')}</dt>
-        <dd>
-          {uncertainty ? <span dir="auto">{uncertainty.value}</span> : say('fact.no-uncertainty')}
-          {uncertainty && (
-            <details>
-              <summary>{say('fact.source')}</summary>
-              <p dir="auto">{uncertainty.source}</p>
-            </details>
-          )}
-        </dd>
-        <dt>{say('fact.quality')}</dt>
-        <dd>{say(quality)}</dd>
-      </dl>
+      <Facts
+        rows={[
+          [say('measured.when'), formats.period(locale, anchor.from, anchor.to)],
+          [say('measured.where'), datasetTitle(feed.source.dataset)],
+          [say('fact.method'), `${feed.model} ${feed.modelVersion}`],
+          [say('fact.uncertainty'), uncertainty ?? say('fact.no-uncertainty')],
+          [say('fact.quality'), say(quality)],
+        ]}
+      />
       <EvidenceChecks evidence={evidence} />
       <Changes evidence={evidence} />
-      <p className="actions">
+      <div className="actions">
         <Dispute evidence={evidence} changed={changed} />
         <Share title={`${name}: ${value}`} />
-      </p>
+      </div>
     </article>
   )
 }

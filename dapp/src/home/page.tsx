@@ -1,9 +1,7 @@
-import type { ReactNode } from 'react'
 import type { Address } from 'viem'
-import { useSuite } from '../chain/suite.tsx'
 import { indexTitle, indexValue } from '../index/phrases.ts'
-import { Pending } from '../ui/pending.tsx'
-import { type Read, useRead } from '../ui/read.ts'
+import { Links } from '../ui/lists.tsx'
+import { useLive } from '../ui/live.tsx'
 import * as formats from '../words/formats.ts'
 import { useWords } from '../words/words.tsx'
 import { Doors } from './doors.tsx'
@@ -12,15 +10,25 @@ import { coverItems, payoutItems } from './recent.ts'
 import { Search } from './search.tsx'
 import { World } from './world.tsx'
 
-const READ_EVERY_MS = 60_000
 const MAX_LISTED = 5
 
 export function HomePage() {
   const words = useWords()
   const { say, locale } = words
-  const suite = useSuite()
-  const payouts = useRead('recent payouts', () => payoutItems(suite), READ_EVERY_MS)
-  const measurements = useRead('recent measurements', () => recentMeasurements(suite), READ_EVERY_MS)
+  const payouts = useLive('recent payouts', payoutItems)
+  const measurements = useLive('recent measurements', recentMeasurements)
+  const paid = payouts.data?.map(({ href, assets, asset, feed, at }) => ({
+    href,
+    main: formats.amount(locale, assets, asset),
+    side: formats.day(locale, at),
+    about: indexTitle(words, feed),
+  }))
+  const measured = measurements.data?.slice(0, MAX_LISTED).map(({ aepId, feed, value, to }) => ({
+    href: `#/evidence/${aepId}`,
+    main: indexValue(words, feed, value),
+    side: formats.utcDay(locale, to - 1),
+    about: indexTitle(words, feed),
+  }))
   const last = payouts.data?.[0]
   return (
     <div className="first">
@@ -50,28 +58,11 @@ export function HomePage() {
       <div className="columns">
         <section>
           <h2>{say('home.payouts')}</h2>
-          <List read={payouts} none={say('home.no-payouts')}>
-            {({ href, assets, asset, feed, at }) => (
-              <Row key={href} href={href} main={formats.amount(locale, assets, asset)} side={formats.day(locale, at)}>
-                {indexTitle(words, feed)}
-              </Row>
-            )}
-          </List>
+          {paid ? <Links links={paid} none={say('home.no-payouts')} /> : payouts.pending}
         </section>
         <section>
           <h2>{say('home.measurements')}</h2>
-          <List read={measurements} none={say('home.no-measurements')} max={MAX_LISTED}>
-            {({ aepId, feed, value, to }) => (
-              <Row
-                key={aepId}
-                href={`#/evidence/${aepId}`}
-                main={indexValue(words, feed, value)}
-                side={formats.utcDay(locale, to - 1)}
-              >
-                {indexTitle(words, feed)}
-              </Row>
-            )}
-          </List>
+          {measured ? <Links links={measured} none={say('home.no-measurements')} /> : measurements.pending}
         </section>
       </div>
     </div>
@@ -81,46 +72,20 @@ export function HomePage() {
 export function AccountPage({ address }: { address: Address }) {
   const words = useWords()
   const { say, locale } = words
-  const suite = useSuite()
-  const covers = useRead(`covers of ${address}`, () => coverItems(suite, address), READ_EVERY_MS)
+  const { data, pending } = useLive(`covers of ${address}`, suite => coverItems(suite, address))
+  const links = data?.map(({ href, assets, asset, feed, at }) => ({
+    href,
+    main: indexTitle(words, feed),
+    side: say('home.up-to', { amount: formats.amount(locale, assets, asset) }),
+    about: say('home.sold', { day: formats.day(locale, at) }),
+  }))
   return (
     <>
       <h1>{say('account.title')}</h1>
       <p>
         <code>{address}</code>
       </p>
-      <List read={covers} none={say('account.none')}>
-        {({ href, assets, asset, feed, at }) => (
-          <Row
-            key={`${href} ${at}`}
-            href={href}
-            main={indexTitle(words, feed)}
-            side={say('home.up-to', { amount: formats.amount(locale, assets, asset) })}
-          >
-            {say('home.sold', { day: formats.day(locale, at) })}
-          </Row>
-        )}
-      </List>
+      {links ? <Links links={links} none={say('account.none')} /> : pending}
     </>
   )
-}
-
-const Row = ({ href, main, side, children }: { href: string; main: string; side: string; children: string }) => (
-  <li>
-    <a href={href}>
-      <strong>{main}</strong> <span>{side}</span> <span className="about">{children}</span>
-    </a>
-  </li>
-)
-
-interface ListProps<T> {
-  read: Read<T[]>
-  none: string
-  max?: number
-  children: (item: T) => ReactNode
-}
-
-function List<T>({ read: { data, error, again }, none, max, children }: ListProps<T>) {
-  if (!data) return <Pending error={error} retry={again} />
-  return data.length === 0 ? <p>{none}</p> : <ul className="list">{data.slice(0, max).map(children)}</ul>
 }

@@ -1,10 +1,12 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { stateOf } from '@nexus/cover/onchain/evidence'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import { type FormEvent, useState } from 'react'
+import { useState } from 'react'
 import { getAddress, type Hex, isAddress, isHash } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
+import { Lookup } from '../ui/form.tsx'
+import { Links } from '../ui/lists.tsx'
 import { Loading } from '../ui/loading.tsx'
 import { useWords } from '../words/words.tsx'
 import type { Named } from './names.ts'
@@ -17,9 +19,7 @@ export function Search() {
   const { client } = suite
   const [found, setFound] = useState<readonly Named[] | 'looking'>()
 
-  async function find(event: FormEvent<HTMLFormElement>) {
-    event.preventDefault()
-    const text = `${new FormData(event.currentTarget).get('code') ?? ''}`.trim()
+  async function find(text: string) {
     const [, linked] = /#(\/.+)$/.exec(text) ?? []
     const place = linked ?? (await placeOf(text))
     if (place) {
@@ -49,18 +49,15 @@ export function Search() {
   }
 
   return (
-    <form className="search" onSubmit={find}>
-      <label htmlFor="code">{say('search.label')}</label>
-      <input id="code" name="code" required autoComplete="off" autoCapitalize="off" spellCheck={false} />
-      <button type="submit" className="main">
-        {say('search.button')}
-      </button>
-      <div role="status">
-        {found === 'looking' && <Loading />}
-        {found?.length === 0 && <p>{say('search.unknown')}</p>}
-        {typeof found === 'object' && found.length > 0 && <Results found={found} />}
-      </div>
-    </form>
+    <Lookup label={say('search.label')} dir="auto" find={find}>
+      {found === 'looking' && <Loading />}
+      {typeof found === 'object' && (
+        <Links
+          links={found.map(({ href, name, about }) => ({ href, main: <bdi>{name}</bdi>, about }))}
+          none={say('search.unknown')}
+        />
+      )}
+    </Lookup>
   )
 }
 
@@ -77,15 +74,3 @@ async function placeInPools(suite: Suite, id: Hex): Promise<string | null> {
   if (pool.endsAt > 0) return `/pool/${id}`
   return cover.offer.to > 0 ? `/cover/${id}` : null
 }
-
-const Results = ({ found }: { found: readonly Named[] }) => (
-  <ul className="list">
-    {found.map(({ href, name, about }) => (
-      <li key={href}>
-        <a href={href}>
-          <strong dir="auto">{name}</strong> {about && <span className="about">{about}</span>}
-        </a>
-      </li>
-    ))}
-  </ul>
-)

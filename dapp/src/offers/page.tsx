@@ -1,23 +1,20 @@
 import { NexusError } from '@nexus/kit/errors'
 import { isHash } from 'viem'
 import type { Suite } from '../chain/open.ts'
-import { useSuite } from '../chain/suite.tsx'
 import { indexName } from '../index/phrases.ts'
-import { CoverItem } from '../pools/cover-item.tsx'
+import { coverLink } from '../pools/cover-link.ts'
 import { coversOnSale } from '../pools/read.ts'
+import { usePoolsWords } from '../pools/words.ts'
 import { fromLink, inLink } from '../ui/link.ts'
-import { Loading } from '../ui/loading.tsx'
+import type { Link } from '../ui/lists.tsx'
+import { Links } from '../ui/lists.tsx'
+import { useLive } from '../ui/live.tsx'
 import { OpenFile } from '../ui/open-file.tsx'
-import { Problem } from '../ui/problem.tsx'
-import { useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { listOffers, type Published, publishedOffers } from './list.ts'
 import { type Offer, readOffer, readQuoted } from './read.ts'
 import { OfferView } from './view.tsx'
-import '../money.css'
-
-const READ_EVERY_MS = 60_000
 
 /** Each opened offer has its own address, which can be sent on. */
 const openOffer = (text: string) => {
@@ -39,24 +36,18 @@ async function readAll(suite: Suite) {
 }
 
 function AllOffers() {
-  const { say } = useMoneyWords()
-  const suite = useSuite()
-  const { data, error, again } = useRead('offers', () => readAll(suite), READ_EVERY_MS)
-  const title = say('offers.title')
+  const words = useMoneyWords()
+  const { say } = words
+  const pools = usePoolsWords()
+  const { data, pending } = useLive('offers', readAll)
+  const links = data && [
+    ...data.ofPools.map(cover => coverLink(pools, cover)),
+    ...data.offers.map(offer => offerLink(words, offer)),
+  ]
   return (
     <>
-      <h1>{title}</h1>
-      {error !== undefined && <Problem error={error} retry={again} />}
-      {!data && error === undefined && <Loading />}
-      {data && data.ofPools.length + data.offers.length + data.missing === 0 && <p>{say('offers.none')}</p>}
-      <ul className="list">
-        {data?.ofPools.map(cover => (
-          <CoverItem key={cover.coverId} cover={cover} />
-        ))}
-        {data?.offers.map(offer => (
-          <Item key={isQuoted(offer) ? offer.code : offer.hash} offer={offer} />
-        ))}
-      </ul>
+      <h1>{say('home.buy-cover')}</h1>
+      {links ? <Links links={links} none={data.missing > 0 ? '' : say('offers.none')} /> : pending}
       {data && data.missing > 0 && <p>{say('offers.missing', { missing: data.missing })}</p>}
       <h2>{say('offers.file')}</h2>
       <p>{say('offers.intro')}</p>
@@ -68,23 +59,17 @@ function AllOffers() {
 type Listed = Offer | Published['offers'][number]
 const isQuoted = (offer: Listed): offer is Published['offers'][number] => 'code' in offer
 
-function Item({ offer }: { offer: Listed }) {
-  const words = useMoneyWords()
+function offerLink(words: ReturnType<typeof useMoneyWords>, offer: Listed): Link {
   const { say, locale } = words
   const { hash, parts, mostAssets, asset, buyBy } = offer
   const amount = (assets: bigint) => formats.amount(locale, assets, asset)
   const day = formats.day(locale, buyBy)
-  return (
-    <li>
-      <a href={`#/offers/${isQuoted(offer) ? offer.code : hash}`}>
-        <strong>{[...new Set(parts.map(({ feed }) => indexName(words, feed)))].join(', ')}</strong>{' '}
-        <span>{say('home.up-to', { amount: amount(mostAssets) })}</span>
-        <span className="about">
-          {isQuoted(offer) ? say('offers.price', { price: amount(offer.premium), day }) : say('offers.buy-by', { day })}
-        </span>
-      </a>
-    </li>
-  )
+  return {
+    href: `#/offers/${isQuoted(offer) ? offer.code : hash}`,
+    main: [...new Set(parts.map(({ feed }) => indexName(words, feed)))].join(', '),
+    side: say('home.up-to', { amount: amount(mostAssets) }),
+    about: isQuoted(offer) ? say('offers.price', { price: amount(offer.premium), day }) : say('offers.buy-by', { day }),
+  }
 }
 
 /** Terms by their hash, or a whole signed offer. */
@@ -103,17 +88,15 @@ const isForeseen = (code: string): code is keyof typeof problems => Object.hasOw
 
 function OfferPage({ code }: { code: string }) {
   const { say } = useMoneyWords()
-  const suite = useSuite()
-  const { data, error, again } = useRead(`offer ${code}`, () => read(suite, code), READ_EVERY_MS)
+  const { data, error, pending } = useLive(`offer ${code}`, suite => read(suite, code))
   const foreseen = error instanceof NexusError && isForeseen(error.code) ? problems[error.code] : null
-  if (error !== undefined && !foreseen) return <Problem error={error} retry={again} />
-  if (data === undefined && !foreseen) return <Loading />
+  if (data === undefined && !foreseen) return pending
   if (data) return <OfferView offer={data} />
   return (
     <section className="problem" role="alert">
       <h1>{say('offer.not-for-sale')}</h1>
       <p>{say(foreseen ?? 'offer.withdrawn')}</p>
-      <a href="#/offers">{say('offers.title')}</a>
+      <a href="#/offers">{say('home.buy-cover')}</a>
     </section>
   )
 }

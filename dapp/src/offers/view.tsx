@@ -1,9 +1,8 @@
-import type { ReactNode } from 'react'
 import { datasetTitle } from '../index/catalogue.ts'
 import { indexName, triggerText } from '../index/phrases.ts'
 import { Scale } from '../index/scale.tsx'
 import { triggerOf } from '../index/trigger.ts'
-import { Amounts } from '../ui/amounts.tsx'
+import { Facts } from '../ui/lists.tsx'
 import { Share } from '../ui/share.tsx'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
@@ -19,16 +18,6 @@ export function OfferView({ offer }: { offer: Offer | Quoted }) {
   const { parts, asset, mostAssets, buyBy } = offer
   const title = formats.amount(locale, mostAssets, asset)
   const lead = say('offer.most')
-  const rows: [string, ReactNode][] = [
-    ...(isQuoted(offer)
-      ? ([
-          [say('offer.you-pay'), <strong key="price">{formats.amount(locale, offer.premium, asset)}</strong>],
-          [say('offer.holder'), <code key="holder">{offer.holder}</code>],
-        ] satisfies [string, ReactNode][])
-      : []),
-    [say('offer.buy-by'), formats.moment(locale, buyBy)],
-    [say('offer.cancel'), <Refund key="refund" offer={offer} />],
-  ]
   return (
     <article className="payout">
       <h1>
@@ -38,7 +27,18 @@ export function OfferView({ offer }: { offer: Offer | Quoted }) {
         <PartView key={`${part.terms.feedId}${part.terms.from}`} part={part} />
       ))}
       <h2>{say('offer.price')}</h2>
-      <Amounts rows={rows} />
+      <Facts
+        isAmounts
+        rows={[
+          isQuoted(offer) && [
+            say('offer.you-pay'),
+            <strong key="price">{formats.amount(locale, offer.premium, asset)}</strong>,
+          ],
+          isQuoted(offer) && [say('offer.holder'), <code key="holder">{offer.holder}</code>],
+          [say('offer.buy-by'), formats.moment(locale, buyBy)],
+          [say('offer.cancel'), <Refund key="refund" offer={offer} />],
+        ]}
+      />
       {isQuoted(offer) ? <Buy offer={offer} /> : <Ask hash={offer.hash} />}
       <p className="actions">
         <Share title={`${title} ${lead}`} />
@@ -56,12 +56,12 @@ function PartView({ part: { terms, formula, feed } }: { part: Offer['parts'][num
       </h2>
       <Scale feed={feed} formula={formula} value={null} />
       <p>{triggerText(words, feed, triggerOf(formula))}</p>
-      <dl>
-        <dt>{words.say('cover.covers')}</dt>
-        <dd>{formats.period(words.locale, terms.from, terms.to)}</dd>
-        <dt>{words.say('measured.where')}</dt>
-        <dd>{datasetTitle(feed.source.dataset)}</dd>
-      </dl>
+      <Facts
+        rows={[
+          [words.say('cover.covers'), formats.period(words.locale, terms.from, terms.to)],
+          [words.say('measured.where'), datasetTitle(feed.source.dataset)],
+        ]}
+      />
     </section>
   )
 }

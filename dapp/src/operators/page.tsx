@@ -3,17 +3,15 @@ import { bondSize, type CommitteeView, currentCommittees } from '@nexus/payout/r
 import { type OperatorRecord, operatorRecords } from '@nexus/payout/reconstruct/operator-records'
 import type { Address } from 'viem'
 import type { Suite } from '../chain/open.ts'
-import { useSuite } from '../chain/suite.tsx'
 import { BeyondBonds } from '../pools/beyond-bonds.tsx'
-import { Pending } from '../ui/pending.tsx'
-import { useRead } from '../ui/read.ts'
+import { Facts } from '../ui/lists.tsx'
+import { useLive } from '../ui/live.tsx'
 import * as formats from '../words/formats.ts'
 import './operators.css'
 import { Refusals } from './refusals.tsx'
 import { recordsOfSubgraph } from './subgraph.ts'
 import { useOperatorWords } from './words.ts'
 
-const READ_EVERY_MS = 60_000
 const DAY_SECONDS = 86_400
 
 type Member = CommitteeView['members'][number]
@@ -32,17 +30,15 @@ type Operators = Awaited<ReturnType<typeof readOperators>>
 /** Who measures now and next, and what each did so far. */
 export function OperatorsPage() {
   const { say } = useOperatorWords()
-  const suite = useSuite()
-  const { data, error, again } = useRead('operators', () => readOperators(suite), READ_EVERY_MS)
-  const title = say('operators.title')
-  if (!data) return <Pending error={error} retry={again} />
+  const { data, pending } = useLive('operators', readOperators)
+  if (!data) return pending
   const { committees, records } = data
   const isMember = (operator: Address) =>
     committees.some(({ members }) => members.some(member => member.operator === operator))
   const former = records.filter(({ operator }) => !isMember(operator))
   return (
     <article className="operators">
-      <h1>{title}</h1>
+      <h1>{say('operators.title')}</h1>
       <p>{say('operators.intro')}</p>
       <BeyondBonds />
       {committees.length + former.length === 0 && <p>{say('operators.none')}</p>}
@@ -81,6 +77,28 @@ function List({ members, known }: { members: readonly (Omit<Member, 'bond'> & Pa
   const { say, locale } = useOperatorWords()
   const { records, bond: size } = known
   const amount = size ? formats.amount(locale, size.assets, size.asset) : ''
+  const count = (value: number) => formats.number(locale, `${value}`)
+  function factsOf({
+    since,
+    servedSeconds,
+    signed,
+    missed,
+    takenOver,
+    disputed,
+    voided,
+    slashedBonds,
+  }: OperatorRecord) {
+    const days = count(Math.floor(servedSeconds / DAY_SECONDS))
+    return [
+      [say('operators.served'), say('operators.served-days', { days, day: formats.day(locale, since) })],
+      [say('operators.signed'), count(signed)],
+      [say('operators.missed'), count(missed)],
+      [say('operators.taken-over'), count(takenOver)],
+      [say('operators.disputed'), count(disputed)],
+      [say('operators.voided'), count(voided)],
+      size && ([say('operators.slashed'), count(slashedBonds)] as const),
+    ] as const
+  }
   return (
     <ul>
       {members.map(({ operator, bond }) => {
@@ -90,39 +108,16 @@ function List({ members, known }: { members: readonly (Omit<Member, 'bond'> & Pa
             <h3>
               <code>{operator}</code>
             </h3>
-            <dl>
-              {bond && (
-                <div>
-                  <dt>{say('operators.bond')}</dt>
-                  <dd>{say(`operators.bond.${bond}`, { amount })}</dd>
-                </div>
-              )}
-              {record && <Record record={record} hasBonds={size !== null} />}
-            </dl>
+            <Facts
+              isAmounts
+              rows={[
+                bond && [say('operators.bond'), say(`operators.bond.${bond}`, { amount })],
+                ...(record ? factsOf(record) : []),
+              ]}
+            />
           </li>
         )
       })}
     </ul>
   )
-}
-
-function Record({ record, hasBonds }: { record: OperatorRecord; hasBonds: boolean }) {
-  const { say, locale } = useOperatorWords()
-  const { since, servedSeconds, signed, missed, takenOver, disputed, voided, slashedBonds } = record
-  const days = formats.number(locale, `${Math.floor(servedSeconds / DAY_SECONDS)}`)
-  const facts = [
-    [say('operators.served'), say('operators.served-days', { days, day: formats.day(locale, since) })],
-    [say('operators.signed'), signed],
-    [say('operators.missed'), missed],
-    [say('operators.taken-over'), takenOver],
-    [say('operators.disputed'), disputed],
-    [say('operators.voided'), voided],
-    ...(hasBonds ? ([[say('operators.slashed'), slashedBonds]] as const) : []),
-  ] as const
-  return facts.map(([name, fact]) => (
-    <div key={name}>
-      <dt>{name}</dt>
-      <dd>{typeof fact === 'number' ? formats.number(locale, `${fact}`) : fact}</dd>
-    </div>
-  ))
 }

@@ -3,11 +3,10 @@ import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
 import { feedOf } from '../cover/read.ts'
 import { indexName, indexValue } from '../index/phrases.ts'
-import { useRead } from '../ui/read.ts'
+import { useLive } from '../ui/live.tsx'
 import * as formats from '../words/formats.ts'
 import { useOperatorWords } from './words.ts'
 
-const READ_EVERY_MS = 60_000
 const MAX_SHOWN = 10
 
 /** As relayers list what they did not sign. */
@@ -48,7 +47,7 @@ export function Refusals() {
   const words = useOperatorWords()
   const { say, locale } = words
   const suite = useSuite()
-  const { data } = useRead('refusals', () => readRefusals(suite), READ_EVERY_MS)
+  const { data } = useLive('refusals', readRefusals)
   if (!data || suite.config.relayers.length === 0) return null
   return (
     <section>

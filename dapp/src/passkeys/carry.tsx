@@ -31,7 +31,7 @@ export function Carry({ code }: { code: string }) {
             only="wallets"
             name={`carry.${keccak256(data)}`}
             plan={async () => [{ ...contractOf(suite), functionName: 'execute', args: [], data }]}
-            result={() => <p>{say('carry.done')}</p>}
+            result={say('carry.done')}
           />
         </>
       ) : (

@@ -1,9 +1,8 @@
-import { useId, useState } from 'react'
 import { type Address, getAddress, type Hex, isAddress, isAddressEqual, isHash, zeroHash } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
-import { Dialog } from '../ui/dialog.tsx'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
+import type { Typed } from '../ui/form.tsx'
+import { Field } from '../ui/form.tsx'
+import { Action } from '../wallet/action.tsx'
 import type { Call } from '../wallet/send.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import { codeOf, contractOf, supportersOf, useAccount } from './state.ts'
@@ -32,19 +31,16 @@ const digitsIn = (text: string): string =>
 function Support({ account, keyHash }: { account: Address; keyHash: Hex }) {
   const { say } = usePasskeyWords()
   const suite = useSuite()
-  const id = useId()
-  const [heard, setHeard] = useState('')
-  const { data: state, error, again } = useAccount(account)
-  if (error) return <Problem error={error} retry={again} />
-  if (!state) return <Loading />
+  const { data: state, again, pending } = useAccount(account)
+  if (!state) return pending
   if (state.keyHash === keyHash) return <p>{say('help.over')}</p>
   const count = supportersOf(state, keyHash)
 
-  const planOf = (supported: Hex) => async (person: Address) => {
+  const planOf = (supported: Hex) => async (person: Address, typed: Typed) => {
     if (!state.trusted.some(one => isAddressEqual(one.person, person)))
       throw new Impossible(say('help.not-trusted', { account: person }))
     // This page does not show the code, so a forwarded link alone is not enough.
-    if (supported === keyHash && digitsIn(heard) !== digitsIn(codeOf(keyHash)))
+    if (supported === keyHash && digitsIn(typed('code')) !== digitsIn(codeOf(keyHash)))
       throw new Impossible(say('help.other-code'))
     return [{ ...contractOf(suite), functionName: 'support', args: [account, supported] } satisfies Call]
   }
@@ -56,33 +52,18 @@ function Support({ account, keyHash }: { account: Address; keyHash: Hex }) {
       <p>
         <strong>{say('help.call')}</strong>
       </p>
-      <p>
-        <label htmlFor={id}>{say('help.code')}</label>
-        <input
-          id={id}
-          dir="ltr"
-          inputMode="numeric"
-          autoComplete="off"
-          value={heard}
-          onChange={({ target }) => setHeard(target.value)}
-        />
-      </p>
-      <Sending
-        name={`support.${account}.${keyHash}`}
-        plan={planOf(keyHash)}
-        changed={again}
-        result={() => <p>{say('help.done')}</p>}
-      />
+      <Sending name={`support.${account}.${keyHash}`} plan={planOf(keyHash)} changed={again} result={say('help.done')}>
+        <Field label={say('help.code')} name="code" isCode inputMode="numeric" />
+      </Sending>
       <p>{say('lost.agreed', { count, threshold: state.threshold })}</p>
       {count > 0 && (
-        <Dialog button={say('help.undo')} title={say('help.undo')}>
-          <Sending
-            name={`no-support.${account}.${keyHash}`}
-            plan={planOf(zeroHash)}
-            changed={again}
-            result={() => <p>{say('help.undone')}</p>}
-          />
-        </Dialog>
+        <Action
+          button={say('help.undo')}
+          name={`no-support.${account}.${keyHash}`}
+          plan={planOf(zeroHash)}
+          changed={again}
+          result={say('help.undone')}
+        />
       )}
     </>
   )

@@ -1,6 +1,7 @@
-import { useId, useState } from 'react'
+import { useState } from 'react'
 import { getAddress, isAddress, keccak256 } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
+import { Field } from '../ui/form.tsx'
 import { Share } from '../ui/share.tsx'
 import { Sending } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
@@ -13,7 +14,6 @@ import { usePasskeyWords } from './words.ts'
 export function Lost({ proposed }: { proposed: string }) {
   const { say } = usePasskeyWords()
   const suite = useSuite()
-  const id = useId()
   const [text, setText] = useState(proposed)
   const [hint, setHint] = useState('')
   const { start, isAsking, problem } = useStart()
@@ -29,17 +29,7 @@ export function Lost({ proposed }: { proposed: string }) {
     <>
       <h1>{say('lost.title')}</h1>
       <p>{say('lost.text')}</p>
-      <p>
-        <label htmlFor={id}>{say('lost.account')}</label>
-        <input
-          id={id}
-          dir="ltr"
-          autoComplete="off"
-          spellCheck={false}
-          value={text}
-          onChange={({ target }) => setText(target.value.trim())}
-        />
-      </p>
+      <Field label={say('lost.account')} isCode value={text} changed={typed => setText(typed.trim())} />
       <div className="actions">
         <button
           type="button"
@@ -84,13 +74,7 @@ export function Recovering({ kept, state, changed }: { kept: Kept; state: Accoun
       <>
         <p>{say('lost.ready')}</p>
         {/* any order of the new passkey completes the recovery */}
-        <Sending
-          only="passkey"
-          name={`recover.${keyHash}.${readyAt}`}
-          plan={async () => []}
-          changed={changed}
-          result={() => null}
-        />
+        <Sending only="passkey" name={`recover.${keyHash}.${readyAt}`} plan={async () => []} changed={changed} />
       </>
     )
   }

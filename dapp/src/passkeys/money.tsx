@@ -1,20 +1,18 @@
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
-import { useId, useState } from 'react'
+import { useState } from 'react'
 import { type Address, erc20Abi, getAddress, isAddress, isAddressEqual, zeroAddress } from 'viem'
 import { transfersIn } from '../chain/moved.ts'
 import type { Suite } from '../chain/open.ts'
-import { useSuite } from '../chain/suite.tsx'
-import { AmountField, assetsIn } from '../pool/amount.tsx'
+import { AmountField, assetsIn } from '../ui/amount.tsx'
 import { Copy } from '../ui/copy.tsx'
-import { Dialog } from '../ui/dialog.tsx'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
-import { keepOnce, useRead } from '../ui/read.ts'
+import { Field } from '../ui/form.tsx'
+import { useLive } from '../ui/live.tsx'
+import { keepOnce } from '../ui/read.ts'
+import { Action } from '../wallet/action.tsx'
 import { balanceOf } from '../wallet/approval.ts'
 import type { Call } from '../wallet/send.ts'
-import { Impossible, Sending } from '../wallet/sending.tsx'
+import { Impossible } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
-import { READ_EVERY_MS } from './state.ts'
 import { usePasskeyWords } from './words.ts'
 
 const readBalances = (suite: Suite, account: Address) =>
@@ -28,18 +26,14 @@ const readBalances = (suite: Suite, account: Address) =>
 /** What an account has, and how money gets in and out. */
 export function Money({ account }: { account: Address }) {
   const { say, locale } = usePasskeyWords()
-  const suite = useSuite()
-  const { data, error, again } = useRead(`balances ${account}`, () => readBalances(suite, account), READ_EVERY_MS)
-  if (error) return <Problem error={error} retry={again} />
-  if (!data) return <Loading />
+  const { data, again, pending } = useLive(`balances ${account}`, suite => readBalances(suite, account))
+  if (!data) return pending
   return (
     <>
       {data.map(({ asset, balance }) => (
         <div key={asset.address} className="balance">
           <strong>{formats.amount(locale, balance, asset)}</strong>
-          <Dialog button={say('pay.title')} title={say('pay.title')}>
-            <Pay account={account} asset={asset} balance={balance} changed={again} />
-          </Dialog>
+          <Pay account={account} asset={asset} balance={balance} changed={again} />
         </div>
       ))}
       <p>{say('me.receive')}</p>
@@ -61,7 +55,6 @@ interface PayProps {
 
 function Pay({ account, asset, balance, changed }: PayProps) {
   const { say, locale } = usePasskeyWords()
-  const id = useId()
   const [text, setText] = useState('')
   const [to, setTo] = useState('')
   const assets = assetsIn(text, asset)
@@ -76,31 +69,21 @@ function Pay({ account, asset, balance, changed }: PayProps) {
   }
 
   return (
-    <>
+    <Action
+      button={say('pay.title')}
+      only="passkey"
+      name={`pay.${account}.${asset.address}`}
+      plan={plan}
+      warning={() => say('pay.check', { amount: amount(assets ?? 0n), to: getAddress(to) })}
+      changed={changed}
+      result={logs =>
+        transfersIn(logs, { token: asset.address, from: [account] }).map(one => (
+          <p key={one.to}>{say('pay.done', { amount: amount(one.assets), to: one.to })}</p>
+        ))
+      }
+    >
       <AmountField label={say('pay.amount')} asset={asset} value={text} changed={setText} />
-      <p>
-        <label htmlFor={id}>{say('pay.to')}</label>
-        <input
-          id={id}
-          dir="ltr"
-          autoComplete="off"
-          spellCheck={false}
-          value={to}
-          onChange={({ target }) => setTo(target.value.trim())}
-        />
-      </p>
-      <Sending
-        only="passkey"
-        name={`pay.${account}.${asset.address}`}
-        plan={plan}
-        warning={() => say('pay.check', { amount: amount(assets ?? 0n), to: getAddress(to) })}
-        changed={changed}
-        result={logs =>
-          transfersIn(logs, { token: asset.address, from: [account] }).map(one => (
-            <p key={one.to}>{say('pay.done', { amount: amount(one.assets), to: one.to })}</p>
-          ))
-        }
-      />
-    </>
+      <Field label={say('pay.to')} isCode value={to} changed={typed => setTo(typed.trim())} />
+    </Action>
   )
 }

@@ -1,6 +1,4 @@
 import { useSuite } from '../chain/suite.tsx'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
 import { hasPasskeys } from '../wallet/passkey-choice.tsx'
 import { Carry } from './carry.tsx'
 import { Help } from './help.tsx'
@@ -11,7 +9,6 @@ import { Start } from './start.tsx'
 import { isOwner, useAccount } from './state.ts'
 import { Stop, Trusted } from './trusted.tsx'
 import { usePasskeyWords } from './words.ts'
-import '../money.css'
 import './passkeys.css'
 
 /** The reader's passkey account, and what others do for one. */
@@ -38,9 +35,8 @@ export function PasskeyAccountPage({ task, code }: { task: string; code: string 
 function Account({ kept }: { kept: Kept }) {
   const { say } = usePasskeyWords()
   const suite = useSuite()
-  const { data: state, error, again } = useAccount(kept.account)
-  if (error) return <Problem error={error} retry={again} />
-  if (!state) return <Loading />
+  const { data: state, again, pending } = useAccount(kept.account)
+  if (!state) return pending
   const props = { account: kept.account, state, changed: again }
   return (
     <>

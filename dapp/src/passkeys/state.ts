@@ -1,8 +1,7 @@
 import { passkeyAccountsAbi } from '@nexus/chain/abi/PasskeyAccounts'
 import { type Address, type Hex, keccak256, zeroHash } from 'viem'
 import type { Suite } from '../chain/open.ts'
-import { useSuite } from '../chain/suite.tsx'
-import { useRead } from '../ui/read.ts'
+import { useLive } from '../ui/live.tsx'
 import type { Kept } from './kept.ts'
 
 /** Pages ask `hasPasskeys` before they get here. */
@@ -19,12 +18,8 @@ export async function readAccount(suite: Suite, account: Address) {
 }
 export type AccountState = Awaited<ReturnType<typeof readAccount>>
 
-export const READ_EVERY_MS = 30_000
-
-export function useAccount(account: Address) {
-  const suite = useSuite()
-  return useRead(`passkey account ${account}`, () => readAccount(suite, account), READ_EVERY_MS)
-}
+export const useAccount = (account: Address) =>
+  useLive(`passkey account ${account}`, suite => readAccount(suite, account))
 
 /** Whether this passkey signs for its account now. An account without a key has made no order yet. */
 export const isOwner = ({ key }: Kept, { keyHash }: AccountState): boolean =>

@@ -1,8 +1,9 @@
-import { useId, useState } from 'react'
+import { useState } from 'react'
 import { type Address, getAddress, isAddress, isAddressEqual, zeroAddress } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
-import { Dialog } from '../ui/dialog.tsx'
+import { Field, Select } from '../ui/form.tsx'
 import { Share } from '../ui/share.tsx'
+import { Action } from '../wallet/action.tsx'
 import type { Call } from '../wallet/send.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
@@ -41,9 +42,7 @@ export function Trusted(props: Props) {
       )}
       <div className="actions">
         {trusted.length > 0 && <Share title={say('lost.title')} url={linkTo(`lost/${props.account}`)} />}
-        <Dialog button={say('trust.choose')} title={say('trust.choose')}>
-          <Choose {...props} />
-        </Dialog>
+        <Choose {...props} />
       </div>
     </section>
   )
@@ -52,7 +51,6 @@ export function Trusted(props: Props) {
 function Choose({ account, state, changed }: Props) {
   const { say, locale } = usePasskeyWords()
   const suite = useSuite()
-  const id = useId()
   const [text, setText] = useState(state.trusted.map(({ person }) => person).join('\n'))
   const [wanted, setWanted] = useState(state.threshold)
   const [delaySeconds, setDelay] = useState(state.delaySeconds || 7 * DAY)
@@ -74,49 +72,35 @@ function Choose({ account, state, changed }: Props) {
   }
 
   return (
-    <>
-      <p>
-        <label htmlFor={id}>{say('trust.accounts')}</label>
-        <textarea
-          id={id}
-          dir="ltr"
-          rows={5}
-          spellCheck={false}
-          value={text}
-          onChange={({ target }) => setText(target.value)}
-        />
-      </p>
+    <Action
+      button={say('trust.choose')}
+      only="passkey"
+      name={`trust.${account}`}
+      plan={plan}
+      warning={() => (count === 0 ? say('trust.nobody') : say('trust.check', rule))}
+      changed={changed}
+      result={say('trust.done')}
+    >
+      <Field label={say('trust.accounts')} isCode rows={5} value={text} changed={setText} />
       {count > 0 && (
         <>
-          <p>
-            <label htmlFor={`${id}-threshold`}>{say('trust.threshold')}</label>
-            <select id={`${id}-threshold`} value={threshold} onChange={({ target }) => setWanted(Number(target.value))}>
-              {majorities.map(n => (
-                <option key={n}>{n}</option>
-              ))}
-            </select>
-          </p>
-          <p>
-            <label htmlFor={`${id}-delay`}>{say('trust.delay')}</label>
-            <select id={`${id}-delay`} value={delaySeconds} onChange={({ target }) => setDelay(Number(target.value))}>
-              {delays.map(seconds => (
-                <option key={seconds} value={seconds}>
-                  {formats.duration(locale, seconds)}
-                </option>
-              ))}
-            </select>
-          </p>
+          <Select
+            label={say('trust.threshold')}
+            options={majorities}
+            textOf={String}
+            value={threshold}
+            changed={setWanted}
+          />
+          <Select
+            label={say('trust.delay')}
+            options={delays}
+            textOf={seconds => formats.duration(locale, seconds)}
+            value={delaySeconds}
+            changed={setDelay}
+          />
         </>
       )}
-      <Sending
-        only="passkey"
-        name={`trust.${account}`}
-        plan={plan}
-        warning={() => (count === 0 ? say('trust.nobody') : say('trust.check', rule))}
-        changed={changed}
-        result={() => <p>{say('trust.done')}</p>}
-      />
-    </>
+    </Action>
   )
 }
 
@@ -140,7 +124,6 @@ export function Stop({ account, state, changed }: Props) {
           return [{ ...contractOf(suite), functionName: 'stopRecovery', args: [] }]
         }}
         changed={changed}
-        result={() => null}
       />
     </section>
   )

@@ -5,14 +5,15 @@ import { useState } from 'react'
 import { type Abi, type Address, encodeFunctionData, isAddressEqual } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { contractOf } from '../receipt/orders.ts'
+import { Facts } from '../ui/lists.tsx'
 import { OpenFile } from '../ui/open-file.tsx'
 import { useRead } from '../ui/read.ts'
 import type { Call } from '../wallet/send.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
 import type { NameOf } from './names.ts'
-import { sumsOf } from './sums.ts'
-import { type PaymentKey, usePaymentWords } from './words.ts'
+import { sumsText } from './sums.ts'
+import { usePaymentWords } from './words.ts'
 
 /** About 5 million gas. */
 const MAX_BATCH = 50
@@ -28,28 +29,22 @@ export function Approve({ nameOf, changed }: ApproveProps) {
   const { say } = usePaymentWords()
   const suite = useSuite()
   const [file, setFile] = useState<OrderFile | null>(null)
-  const [problem, setProblem] = useState<PaymentKey | null>(null)
 
   function open(text: string) {
     setFile(null)
-    setProblem(null)
-    try {
-      const read = readOrderFile(say('approve.file'), JSON.parse(text))
-      const { chainId, fiatOrders } = suite.manifest
-      const isHere = read.chainId === chainId && fiatOrders && isAddressEqual(read.contract, fiatOrders)
-      if (!isHere) setProblem('approve.elsewhere')
-      else if (read.orders.length === 0) setProblem('approve.bad')
-      else setFile(read)
-    } catch {
-      setProblem('approve.bad')
-    }
+    const read = readOrderFile(say('approve.file'), JSON.parse(text))
+    const { chainId, fiatOrders } = suite.manifest
+    const isHere = read.chainId === chainId && fiatOrders && isAddressEqual(read.contract, fiatOrders)
+    if (!isHere) throw new Impossible(say('approve.elsewhere'))
+    if (read.orders.length === 0) throw new Impossible(say('approve.bad'))
+    setFile(read)
   }
+  const explain = (error: unknown) => (error instanceof Impossible ? error.message : say('approve.bad'))
   return (
     <details className="approve" open={file !== null || undefined}>
       <summary>{say('approve.title')}</summary>
       <p>{say('approve.intro')}</p>
-      <OpenFile label={say('approve.file')} opened={open} />
-      {problem && <p role="alert">{say(problem)}</p>}
+      <OpenFile label={say('approve.file')} opened={open} explain={explain} />
       {file && <Orders key={file.orders[0]?.orderId} {...{ file, nameOf, changed }} />}
     </details>
   )
@@ -94,31 +89,20 @@ function Orders({ file, nameOf, changed }: ApproveProps & { file: OrderFile }) {
   }
   return (
     <>
-      <dl>
-        <dt>{say('approve.people')}</dt>
-        <dd>{formats.number(locale, `${orders.length}`)}</dd>
-        <dt>{say('approve.money')}</dt>
-        <dd>
-          {sumsOf(orders)
-            .map(({ decimal, currency }) => formats.money(locale, decimal, currency))
-            .join(' + ')}
-        </dd>
-        <dt>{say('approve.for')}</dt>
-        <dd>{asset && formats.amount(locale, assets, asset)}</dd>
-        <dt>{say('approve.provider')}</dt>
-        <dd>{who(provider)}</dd>
-        <dt>{say('approve.signed')}</dt>
-        <dd>{who(first.recipient.initiator)}</dd>
-        <dt>{say('approve.by')}</dt>
-        <dd>{who(first.recipient.approver)}</dd>
-      </dl>
+      <Facts
+        rows={[
+          [say('approve.people'), formats.number(locale, `${orders.length}`)],
+          [say('approve.money'), sumsText(locale, orders)],
+          [say('approve.for'), asset && formats.amount(locale, assets, asset)],
+          [say('approve.provider'), who(provider)],
+          [say('approve.signed'), who(first.recipient.initiator)],
+          [say('approve.by'), who(first.recipient.approver)],
+        ]}
+      />
       <ul className="list">
         {orders.slice(0, MAX_SHOWN).map(one => (
           <li key={one.orderId}>
-            {sumsOf([one]).map(({ decimal, currency }) => (
-              <strong key={currency}>{formats.money(locale, decimal, currency)}</strong>
-            ))}{' '}
-            <bdi>{nameOf?.(one) ?? formats.short(one.recipient.id)}</bdi>
+            <strong>{sumsText(locale, [one])}</strong> <bdi>{nameOf?.(one) ?? formats.short(one.recipient.id)}</bdi>
           </li>
         ))}
       </ul>
@@ -127,7 +111,7 @@ function Orders({ file, nameOf, changed }: ApproveProps & { file: OrderFile }) {
       <Sending
         name={`approve.${first.orderId.slice(2, 34)}`}
         plan={plan}
-        result={() => <p>{say('approve.done')}</p>}
+        result={say('approve.done')}
         changed={changed}
       />
     </>

@@ -1,6 +1,7 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { currencyDecimals } from '@nexus/payments/currency'
 import { currencyCode, type Order } from '@nexus/payments/fiat-bridge/order'
+import * as formats from '../words/formats.ts'
 
 /** The sums of orders, by currency. */
 export const sumsOf = (orders: readonly { order: Order }[]): { decimal: string; currency: string }[] =>
@@ -8,3 +9,8 @@ export const sumsOf = (orders: readonly { order: Order }[]): { decimal: string; 
     const sum = same.reduce((total, { order }) => total + order.amount, 0n)
     return { currency, decimal: unscaleDecimal(sum, currencyDecimals(currency)) }
   })
+
+export const sumsText = (locale: string, orders: Parameters<typeof sumsOf>[0]): string =>
+  sumsOf(orders)
+    .map(({ decimal, currency }) => formats.money(locale, decimal, currency))
+    .join(' + ')

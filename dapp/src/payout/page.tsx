@@ -10,6 +10,7 @@ import { Flow } from '../pictures/flow.tsx'
 import { Picture } from '../pictures/picture.tsx'
 import { SummaryCheck } from '../summary/shown.tsx'
 import { headlineOf, summaryOf } from '../summary/summary.ts'
+import { Facts } from '../ui/lists.tsx'
 import { Loading } from '../ui/loading.tsx'
 import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
@@ -120,14 +121,13 @@ function MeasuredView({ measured }: { measured: Measured }) {
       <Picture feed={feed} season={terms} formula={formula} aepId={measured.facts.aepId} />
       <Scale feed={feed} formula={formula} value={anchor.value} />
       <p>{triggerText(words, feed, triggerOf(formula))}</p>
-      <dl>
-        <dt>{say('measured.when')}</dt>
-        <dd>{formats.period(locale, terms.from, terms.to)}</dd>
-        <dt>{say('measured.where')}</dt>
-        <dd>{datasetTitle(feed.source.dataset)}</dd>
-        <dt>{say('measured.who')}</dt>
-        <dd>{say('measured.operators', { signed, operators })}</dd>
-      </dl>
+      <Facts
+        rows={[
+          [say('measured.when'), formats.period(locale, terms.from, terms.to)],
+          [say('measured.where'), datasetTitle(feed.source.dataset)],
+          [say('measured.who'), say('measured.operators', { signed, operators })],
+        ]}
+      />
       <a href={`#/evidence/${measured.facts.aepId}`}>{say('measured.more')}</a>
     </section>
   )

@@ -16,12 +16,7 @@ export function EndSeason({ pool, changed }: { pool: PoolView; changed: () => vo
     <section>
       <h2>{say('pool.end')}</h2>
       {isOver && <p>{say('pool.end-text')}</p>}
-      <Sending
-        name={name}
-        plan={async () => [payOutCall(pool.address)]}
-        result={() => <p>{say('pool.ended')}</p>}
-        changed={changed}
-      />
+      <Sending name={name} plan={async () => [payOutCall(pool.address)]} result={say('pool.ended')} changed={changed} />
     </section>
   )
 }

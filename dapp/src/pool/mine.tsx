@@ -4,14 +4,13 @@ import { useState } from 'react'
 import type { Address } from 'viem'
 import { sumOf, transfersIn } from '../chain/moved.ts'
 import { useSuite } from '../chain/suite.tsx'
-import { Pending } from '../ui/pending.tsx'
-import { useRead } from '../ui/read.ts'
-import { ChooseAccount } from '../wallet/choose-account.tsx'
+import { AmountField, assetsIn } from '../ui/amount.tsx'
+import { useLive } from '../ui/live.tsx'
+import { Own } from '../wallet/choose-account.tsx'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import { sentBefore } from '../wallet/sent.ts'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
-import { AmountField, assetsIn } from './amount.tsx'
 
 interface MineProps {
   pool: PoolView
@@ -20,20 +19,15 @@ interface MineProps {
 }
 
 /** The account's shares of a pool. Only a wallet knows the account, and it is asked for nothing else here. */
-export function Mine(props: MineProps) {
-  const [account, setAccount] = useState<Address | null>(null)
-  return account ? <Holdings {...props} account={account} /> : <ChooseAccount chosen={setAccount} />
-}
-
-const READ_EVERY_MS = 60_000
+export const Mine = (props: MineProps) => <Own>{account => <Holdings {...props} account={account} />}</Own>
 
 function Holdings({ pool, changed, account }: MineProps & { account: Address }) {
   const { say, locale } = useMoneyWords()
   const suite = useSuite()
   const { asset } = pool
   const name = `holdings ${pool.address} ${account}`
-  const { data, error, again } = useRead(name, () => holdingsOf(suite, pool, account), READ_EVERY_MS)
-  if (!data) return <Pending error={error} retry={again} />
+  const { data, again, pending } = useLive(name, suite => holdingsOf(suite, pool, account))
+  if (!data) return pending
   const amount = (assets: bigint) => formats.amount(locale, assets, asset)
   const moved = () => {
     again()
@@ -48,10 +42,7 @@ function Holdings({ pool, changed, account }: MineProps & { account: Address }) 
   const isSent = (what: string) => sentBefore(suite, what) !== null
   const held = data.filter(holding => holding.shares > 0n || isSent(leaveName(holding)))
   return (
-    <div className="mine">
-      <p>
-        <code>{account}</code>
-      </p>
+    <>
       {held.length + leaving.length === 0 && ready === 0n && <p>{say('pool.nothing')}</p>}
       {leaving.map(({ assets, from }) => (
         <p key={`${from}${assets}`}>
@@ -69,14 +60,14 @@ function Holdings({ pool, changed, account }: MineProps & { account: Address }) 
               return calls
             }}
             changed={moved}
-            result={logs => <p>{say('pool.collected', { amount: arrived(logs) })}</p>}
+            result={logs => say('pool.collected', { amount: arrived(logs) })}
           />
         </section>
       )}
       {held.map(holding => (
         <Leave key={holding.contract} pool={pool} holding={holding} changed={moved} arrived={arrived} />
       ))}
-    </div>
+    </>
   )
 }
 
@@ -115,13 +106,11 @@ function Leave({ pool, holding, changed, arrived }: LeaveProps) {
           return leaveCalls(pool, its, shares, who)
         }}
         changed={changed}
-        result={logs => (
-          <p>
-            {isAtOnce
-              ? say('pool.collected', { amount: arrived(logs) })
-              : say('pool.asked', { day: formats.day(locale, from) })}
-          </p>
-        )}
+        result={logs =>
+          isAtOnce
+            ? say('pool.collected', { amount: arrived(logs) })
+            : say('pool.asked', { day: formats.day(locale, from) })
+        }
       />
     </section>
   )

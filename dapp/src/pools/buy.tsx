@@ -5,7 +5,8 @@ import { useState } from 'react'
 import { type Address, type Hex, isAddress, isAddressEqual } from 'viem'
 import { sumOf, transfersIn } from '../chain/moved.ts'
 import { useSuite } from '../chain/suite.tsx'
-import { AmountField, assetsIn } from '../pool/amount.tsx'
+import { AmountField, assetsIn } from '../ui/amount.tsx'
+import { Field } from '../ui/form.tsx'
 import { Share } from '../ui/share.tsx'
 import { approvalCalls, balanceOf } from '../wallet/approval.ts'
 import type { Call } from '../wallet/send.ts'
@@ -74,18 +75,13 @@ export function Buy({ cover, proposed, changed }: BuyProps) {
       <AmountField label={say('buy.sum')} asset={asset} value={text} changed={setText} most={leftAssets} />
       <details open={proposed.holder !== ''}>
         <summary>{say('buy.for-others')}</summary>
-        <p>
-          <label htmlFor="holder">{say('buy.account')}</label>
-          <input
-            id="holder"
-            dir="ltr"
-            autoComplete="off"
-            spellCheck={false}
-            value={holder}
-            aria-invalid={holder !== '' && !other}
-            onChange={({ target }) => setHolder(target.value.trim())}
-          />
-        </p>
+        <Field
+          label={say('buy.account')}
+          isCode
+          value={holder}
+          changed={typed => setHolder(typed.trim())}
+          aria-invalid={holder !== '' && !other}
+        />
       </details>
       {insured !== null && price !== null && (
         <p className="next">{say('buy.price', { price: amount(price), most: amount(insured) })}</p>
@@ -110,7 +106,7 @@ export function Buy({ cover, proposed, changed }: BuyProps) {
         changed={changed}
         result={logs => {
           const paid = sumOf(transfersIn(logs, { token: asset.address, to: [address] }))
-          return <p>{money.say('buy.done', { price: amount(paid) })}</p>
+          return money.say('buy.done', { price: amount(paid) })
         }}
         without={
           <>

@@ -3,8 +3,8 @@ import { coverPoolsOf, type PoolHolding, refundOf } from '@nexus/cover/onchain/p
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import { sumOf, transfersIn } from '../chain/moved.ts'
 import { useSuite } from '../chain/suite.tsx'
-import { Dialog } from '../ui/dialog.tsx'
-import { Impossible, Sending } from '../wallet/sending.tsx'
+import { Action } from '../wallet/action.tsx'
+import { Impossible } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
 import type { PoolCover } from './read.ts'
@@ -27,21 +27,20 @@ export function Cancel({ cover, holding: { units }, account, changed }: CancelPr
   const { pool, coverId } = cover
   const amount = (assets: bigint) => formats.amount(locale, assets, pool.asset)
   return (
-    <Dialog button={money.say('cancel.title')} title={money.say('cancel.title')}>
-      {units > 0n && <p>{say('mine.cancel', { refund: amount(refundOf(cover, units)) })}</p>}
-      <Sending
-        name={cancelName(coverId, account)}
-        plan={async who => {
-          if (!isAddressEqual(who, account)) throw new Impossible(money.say('cancel.not-yours'))
-          return [cancelCall(manifest, coverId, units, account)]
-        }}
-        changed={changed}
-        result={logs => {
-          const from = [coverPoolsOf(manifest).address]
-          const refund = sumOf(transfersIn(logs, { token: pool.asset.address, from, to: [account] }))
-          return <p>{money.say('cancel.done', { refund: amount(refund) })}</p>
-        }}
-      />
-    </Dialog>
+    <Action
+      button={money.say('cancel.title')}
+      text={units > 0n && say('mine.cancel', { refund: amount(refundOf(cover, units)) })}
+      name={cancelName(coverId, account)}
+      plan={async who => {
+        if (!isAddressEqual(who, account)) throw new Impossible(money.say('cancel.not-yours'))
+        return [cancelCall(manifest, coverId, units, account)]
+      }}
+      changed={changed}
+      result={logs => {
+        const from = [coverPoolsOf(manifest).address]
+        const refund = sumOf(transfersIn(logs, { token: pool.asset.address, from, to: [account] }))
+        return money.say('cancel.done', { refund: amount(refund) })
+      }}
+    />
   )
 }

@@ -40,7 +40,7 @@ export function Collect({ pool, account, holdings, changed }: CollectProps) {
         result={logs => {
           const from = [coverPoolsOf(suite.manifest).address]
           const arrived = sumOf(transfersIn(logs, { token: asset.address, from, to: [account] }))
-          return <p>{say('pool.collected', { amount: amount(arrived) })}</p>
+          return say('pool.collected', { amount: amount(arrived) })
         }}
       />
     </section>

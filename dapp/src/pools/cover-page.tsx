@@ -1,12 +1,10 @@
 import type { PoolHolding } from '@nexus/cover/onchain/pools/read'
 import type { Address, Hex } from 'viem'
-import { useSuite } from '../chain/suite.tsx'
 import { nextOf } from '../cover/next.ts'
 import { PartView, progressText } from '../cover/part.tsx'
 import { indexName, indexValue, triggerText } from '../index/phrases.ts'
 import { triggerOf } from '../index/trigger.ts'
-import { Pending } from '../ui/pending.tsx'
-import { useRead } from '../ui/read.ts'
+import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
 import * as formats from '../words/formats.ts'
 import { Buy } from './buy.tsx'
@@ -15,20 +13,8 @@ import { Mine } from './mine.tsx'
 import { isOnSale, type MeasuredCover, readMeasuredCover } from './read.ts'
 import { UnknownToken } from './unknown-token.tsx'
 import { usePoolsWords } from './words.ts'
-import '../money.css'
 
-const READ_EVERY_MS = 60_000
 const ALL_BPS = 10_000
-
-/** A cover of a pool: people buy it here, follow it, and collect what it pays. */
-export function PoolCoverPage({ id, query }: { id: Hex; query: string }) {
-  const suite = useSuite()
-  const { data, error, again } = useRead(`pool cover ${id}`, () => readMeasuredCover(suite, id), READ_EVERY_MS)
-  if (!data) return <Pending error={error} retry={again} />
-  const given = new URLSearchParams(query)
-  const proposed = { amount: given.get('amount') ?? '', holder: given.get('for') ?? '' }
-  return <CoverView cover={data} proposed={proposed} changed={again} />
-}
 
 type Words = ReturnType<typeof usePoolsWords>
 
@@ -45,15 +31,14 @@ function headline(words: Words, { status, payoutWad, reading, feed, terms, formu
   return [indexName(words, feed), say('cover.time', { period: formats.period(locale, terms.from, terms.to), trigger })]
 }
 
-interface ViewProps {
-  cover: MeasuredCover
-  proposed: { amount: string; holder: string }
-  changed: () => void
-}
-
-function CoverView({ cover, proposed, changed }: ViewProps) {
+/** A cover of a pool: people buy it here, follow it, and collect what it pays. */
+export function PoolCoverPage({ id, query }: { id: Hex; query: string }) {
   const words = usePoolsWords()
   const { say, locale } = words
+  const { data: cover, again: changed, pending } = useLive(`pool cover ${id}`, suite => readMeasuredCover(suite, id))
+  if (!cover) return pending
+  const given = new URLSearchParams(query)
+  const proposed = { amount: given.get('amount') ?? '', holder: given.get('for') ?? '' }
   const { coverId, pool, terms, formula, feed, reading, status, reportingDeadline } = cover
   const [title, lead] = headline(words, cover)
   const part = { terms: { ...terms, reportingDeadline }, formula, reading }

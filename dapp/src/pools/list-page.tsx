@@ -1,43 +1,36 @@
+import type { OfferPool } from '@nexus/cover/onchain/pools/read'
 import { useSuite } from '../chain/suite.tsx'
-import { Loading } from '../ui/loading.tsx'
-import { Problem } from '../ui/problem.tsx'
-import { useRead } from '../ui/read.ts'
+import type { Link } from '../ui/lists.tsx'
+import { Links } from '../ui/lists.tsx'
+import { useLive } from '../ui/live.tsx'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { capitalOf, listPools } from './read.ts'
 import { usePoolsWords } from './words.ts'
-
-const READ_EVERY_MS = 60_000
 
 /** Pools that people can put money into, then the others. */
 export function PoolsPage() {
   const { say, locale } = usePoolsWords()
   const money = useMoneyWords()
   const suite = useSuite()
-  const { data, error, again } = useRead('pools', () => listPools(suite), READ_EVERY_MS)
-  const title = say('pools.title')
+  const { data, pending } = useLive('pools', listPools)
   const earlier = Object.entries(suite.manifest.pools)
+  function linkOf(pool: OfferPool): Link {
+    const { now, startsAt, endsAt } = pool
+    const phase = now < startsAt ? 'pools.takes' : now < endsAt ? 'pools.sells' : 'pools.ended'
+    return {
+      href: `#/pool/${pool.poolId}`,
+      main: formats.amount(locale, capitalOf(pool), pool.asset),
+      side: say(phase, { day: formats.day(locale, now < startsAt ? startsAt : endsAt) }),
+    }
+  }
   return (
     <>
-      <h1>{title}</h1>
+      <h1>{say('pools.title')}</h1>
       <p>{say('pools.intro')}</p>
-      {error !== undefined && <Problem error={error} retry={again} />}
-      {!data && error === undefined && <Loading />}
+      {!data && pending}
       {data && !data.some(({ now, startsAt }) => now < startsAt) && <p>{say('pools.none')}</p>}
-      <ul className="list">
-        {data?.map(pool => {
-          const { now, startsAt, endsAt } = pool
-          const phase = now < startsAt ? 'pools.takes' : now < endsAt ? 'pools.sells' : 'pools.ended'
-          return (
-            <li key={pool.poolId}>
-              <a href={`#/pool/${pool.poolId}`}>
-                <strong>{formats.amount(locale, capitalOf(pool), pool.asset)}</strong>{' '}
-                <span>{say(phase, { day: formats.day(locale, now < startsAt ? startsAt : endsAt) })}</span>
-              </a>
-            </li>
-          )
-        })}
-      </ul>
+      {data && <Links links={data.map(linkOf)} />}
       {earlier.length > 0 && (
         <>
           <h2>{say('pools.earlier')}</h2>

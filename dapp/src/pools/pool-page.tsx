@@ -1,40 +1,32 @@
 import { capitalIdsOf, type OfferPool } from '@nexus/cover/onchain/pools/read'
 import { payoutOf } from '@nexus/cover/onchain/pools/shares'
-import type { ReactNode } from 'react'
 import type { Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { Flow } from '../pictures/flow.tsx'
-import { Amounts } from '../ui/amounts.tsx'
-import { Pending } from '../ui/pending.tsx'
-import { useRead } from '../ui/read.ts'
+import { Facts, Links } from '../ui/lists.tsx'
+import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { BeyondBonds } from './beyond-bonds.tsx'
-import { CoverItem } from './cover-item.tsx'
+import { coverLink } from './cover-link.ts'
 import { Deposit } from './deposit.tsx'
 import { Mine } from './mine.tsx'
-import { capitalOf, type PoolCover, type PoolWithCovers, readPoolWithCovers } from './read.ts'
+import { capitalOf, type PoolCover, readPoolWithCovers } from './read.ts'
 import { UnknownToken } from './unknown-token.tsx'
 import { usePoolsWords } from './words.ts'
-import '../money.css'
-
-const READ_EVERY_MS = 60_000
-
-export function OfferPoolPage({ id }: { id: Hex }) {
-  const suite = useSuite()
-  const { data, error, again } = useRead(`pool ${id}`, () => readPoolWithCovers(suite, id), READ_EVERY_MS)
-  if (!data) return <Pending error={error} retry={again} />
-  return <PoolView {...data} changed={again} />
-}
 
 const phaseOf = ({ now, startsAt, endsAt }: OfferPool) =>
   now < startsAt ? 'pool.early' : now < endsAt ? 'pool.selling' : 'pool.over'
 
-function PoolView({ pool, covers, changed }: PoolWithCovers & { changed: () => void }) {
-  const { say, locale } = usePoolsWords()
+export function OfferPoolPage({ id }: { id: Hex }) {
+  const words = usePoolsWords()
+  const { say, locale } = words
   const money = useMoneyWords()
   const { config } = useSuite()
+  const { data, again: changed, pending } = useLive(`pool ${id}`, suite => readPoolWithCovers(suite, id))
+  if (!data) return pending
+  const { pool, covers } = data
   const { asset, startsAt, endsAt, manager, juniorAssets, seniorAssets, freeAssets } = pool
   const amount = (assets: bigint) => formats.amount(locale, assets, asset)
   const title = amount(capitalOf(pool))
@@ -45,11 +37,6 @@ function PoolView({ pool, covers, changed }: PoolWithCovers & { changed: () => v
     (sum, cover) => sum + (cover.status === 'open' ? cover.soldAssets - paidOf(cover) : 0n),
     0n,
   )
-  const rows: [string, ReactNode][] = [
-    ...(seniorAssets > 0n ? [[money.say('pool.senior'), amount(seniorAssets)] as [string, ReactNode]] : []),
-    [money.say('pool.junior'), amount(juniorAssets)],
-    [say('pool.manager'), name ?? <code key="manager">{manager}</code>],
-  ]
   const { junior, senior } = capitalIdsOf(pool.poolId)
   return (
     <article className="payout">
@@ -71,12 +58,15 @@ function PoolView({ pool, covers, changed }: PoolWithCovers & { changed: () => v
         ]}
       />
       <h2>{say('pool.covers')}</h2>
-      <ul className="list">
-        {covers.map(cover => (
-          <CoverItem key={cover.coverId} cover={cover} />
-        ))}
-      </ul>
-      <Amounts rows={rows} />
+      <Links links={covers.map(cover => coverLink(words, cover))} />
+      <Facts
+        isAmounts
+        rows={[
+          seniorAssets > 0n && [money.say('pool.senior'), amount(seniorAssets)],
+          [money.say('pool.junior'), amount(juniorAssets)],
+          [say('pool.manager'), name ?? <code key="manager">{manager}</code>],
+        ]}
+      />
       {pool.now < startsAt && (
         <>
           {!name && <p>{say('pool.stranger')}</p>}

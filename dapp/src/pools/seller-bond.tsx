@@ -3,12 +3,9 @@ import { respondentBondsAbi } from '@nexus/chain/abi/RespondentBonds'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import type { Address } from 'viem'
 import type { Suite } from '../chain/open.ts'
-import { useSuite } from '../chain/suite.tsx'
-import { useRead } from '../ui/read.ts'
+import { useLive } from '../ui/live.tsx'
 import * as formats from '../words/formats.ts'
 import { usePoolsWords } from './words.ts'
-
-const READ_EVERY_MS = 60_000
 
 /** A seller's bond for complaints that it loses; null where the chain takes none. */
 async function readBond({ client, manifest }: Suite, seller: Address): Promise<{ bond: bigint; asset: Asset } | null> {
@@ -26,8 +23,7 @@ async function readBond({ client, manifest }: Suite, seller: Address): Promise<{
 /** Whoever buys a cover should know what a complaint about it can win. */
 export function SellerBond({ seller }: { seller: Address }) {
   const { say, locale } = usePoolsWords()
-  const suite = useSuite()
-  const { data } = useRead(`bond of ${seller}`, () => readBond(suite, seller), READ_EVERY_MS)
+  const { data } = useLive(`bond of ${seller}`, suite => readBond(suite, seller))
   if (!data) return null
   return (
     <p>

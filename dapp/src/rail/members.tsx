@@ -1,10 +1,12 @@
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
-import { useId, useRef, useState } from 'react'
+import { useState } from 'react'
 import { type Address, isAddress, isAddressEqual } from 'viem'
-import { Dialog } from '../ui/dialog.tsx'
+import type { Typed } from '../ui/form.tsx'
+import { Field } from '../ui/form.tsx'
+import { Action } from '../wallet/action.tsx'
 import { ChooseAccount } from '../wallet/choose-account.tsx'
 import type { Call } from '../wallet/send.ts'
-import { Impossible, Sending } from '../wallet/sending.tsx'
+import { Impossible } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
 import type { RailState } from './read.ts'
 import { useRailWords } from './words.ts'
@@ -47,15 +49,14 @@ export function Members({ rail, changed }: MembersProps) {
           <div className="actions">
             <Delegate rail={rail} changed={changed} />
             {mine.delegated.length > 0 && (
-              <Dialog button={say('rail.undelegate')} title={say('rail.undelegate')}>
-                <p>{say('rail.undelegate-text')}</p>
-                <Sending
-                  name={`undelegate.${rail.membership}`}
-                  plan={async () => [delegating(rail, [])]}
-                  changed={changed}
-                  result={() => <p>{say('rail.undelegated')}</p>}
-                />
-              </Dialog>
+              <Action
+                button={say('rail.undelegate')}
+                text={say('rail.undelegate-text')}
+                name={`undelegate.${rail.membership}`}
+                plan={async () => [delegating(rail, [])]}
+                changed={changed}
+                result={say('rail.undelegated')}
+              />
             )}
           </div>
         </>
@@ -75,25 +76,22 @@ const ALL_BPS = 10_000
 
 function Delegate({ rail, changed }: MembersProps) {
   const { say } = useRailWords()
-  const id = useId()
-  const input = useRef<HTMLInputElement>(null)
-  async function plan(account: Address): Promise<Call[]> {
-    const delegate = input.current?.value.trim() ?? ''
+  async function plan(account: Address, typed: Typed): Promise<Call[]> {
+    const delegate = typed('delegate')
     if (!isAddress(delegate, { strict: false }) || isAddressEqual(delegate, account))
       throw new Impossible(say('rail.bad-delegate'))
     return [delegating(rail, [{ delegate, bps: ALL_BPS }])]
   }
   return (
-    <Dialog button={say('rail.delegate')} title={say('rail.delegate')}>
-      <p>{say('rail.delegate-text')}</p>
-      <label htmlFor={id}>{say('rail.delegate-to')}</label>
-      <input id={id} ref={input} autoComplete="off" spellCheck={false} />
-      <Sending
-        name={`delegate.${rail.membership}`}
-        plan={plan}
-        changed={changed}
-        result={() => <p>{say('rail.is-delegated')}</p>}
-      />
-    </Dialog>
+    <Action
+      button={say('rail.delegate')}
+      text={say('rail.delegate-text')}
+      name={`delegate.${rail.membership}`}
+      plan={plan}
+      changed={changed}
+      result={say('rail.is-delegated')}
+    >
+      <Field label={say('rail.delegate-to')} name="delegate" isCode />
+    </Action>
   )
 }

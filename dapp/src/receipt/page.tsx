@@ -1,8 +1,8 @@
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
-import { Fragment } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { linkOf } from '../complaint/draft.ts'
-import { Pending } from '../ui/pending.tsx'
+import { Facts } from '../ui/lists.tsx'
+import { useLive } from '../ui/live.tsx'
 import { useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
 import type { Words } from '../words/words.tsx'
@@ -14,14 +14,11 @@ import { Why } from './why.tsx'
 import { type ReceiptKey, useReceiptWords } from './words.ts'
 import './receipt.css'
 
-const READ_EVERY_MS = 60_000
-
 export const ReceiptPage = ({ code }: { code: string }) => (code ? <OneReceipt code={code} /> : <EnterCode />)
 
 function OneReceipt({ code }: { code: string }) {
-  const suite = useSuite()
-  const { data, error, readAt, again } = useRead(`receipt ${code}`, () => readReceipt(suite, code), READ_EVERY_MS)
-  if (data === undefined) return <Pending error={error} retry={again} />
+  const { data, readAt, pending } = useLive(`receipt ${code}`, suite => readReceipt(suite, code))
+  if (data === undefined) return pending
   return data ? <ReceiptView receipt={data} readAt={readAt} /> : <EnterCode wrong={code} />
 }
 
@@ -84,16 +81,7 @@ function ReceiptView({ receipt, readAt }: { receipt: Receipt; readAt: number }) 
         </p>
       )}
       <Why reason={reason} />
-      <dl>
-        {rows.map(([name, value]) => (
-          <Fragment key={name}>
-            <dt>{name}</dt>
-            <dd>
-              <bdi>{value}</bdi>
-            </dd>
-          </Fragment>
-        ))}
-      </dl>
+      <Facts rows={rows.map(([name, value]) => [name, <bdi key={name}>{value}</bdi>])} />
       <div className="actions">
         <button type="button" className="main" onClick={share}>
           {say('receipt.share')}

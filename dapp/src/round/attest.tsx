@@ -9,14 +9,15 @@ import {
 } from '@nexus/funding/chain/gate'
 import type { RoundOnChain } from '@nexus/funding/chain/round'
 import { plainPerson, type Resident, readResidents } from '@nexus/funding/residents'
-import { useRef, useState } from 'react'
+import { useState } from 'react'
 import { type Address, type Hex, isAddress, isAddressEqual, stringToHex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
-import { Dialog } from '../ui/dialog.tsx'
-import { messageOf } from '../ui/message.ts'
+import type { Typed } from '../ui/form.tsx'
+import { Field } from '../ui/form.tsx'
 import { OpenFile } from '../ui/open-file.tsx'
+import { Action } from '../wallet/action.tsx'
 import { type Call, isAccepted } from '../wallet/send.ts'
-import { Impossible, Sending } from '../wallet/sending.tsx'
+import { Impossible } from '../wallet/sending.tsx'
 import type { Wallet } from '../wallet/wallets.ts'
 import { roundsOn } from './read.ts'
 import { useRoundWords } from './words.ts'
@@ -25,31 +26,23 @@ import { useRoundWords } from './words.ts'
 export function Attest({ round }: { round: RoundOnChain }) {
   const { say } = useRoundWords()
   const suite = useSuite()
-  const form = useRef<HTMLFormElement>(null)
   const [table, setTable] = useState<readonly Resident[]>()
-  const [problem, setProblem] = useState('')
 
   function open(bytes: Uint8Array): void {
-    try {
-      setTable(readResidents(bytes))
-      setProblem('')
-    } catch (error) {
-      setTable(undefined)
-      setProblem(messageOf(error))
-    }
+    setTable(undefined)
+    setTable(readResidents(bytes))
   }
 
-  function typed(): Resident[] {
-    const fields = new FormData(form.current ?? undefined)
-    const [account, person] = [`${fields.get('resident')}`.trim(), `${fields.get('person')}`.trim()]
+  function oneResident(typed: Typed): Resident[] {
+    const [account, person] = [typed('resident'), typed('person')]
     if (!isAddress(account, { strict: false }) || !person) throw new Impossible(say('run.bad-resident'))
     return [{ account, person: plainPerson(person) }]
   }
 
-  async function plan(account: Address, { provider }: Wallet): Promise<Call[]> {
+  async function plan(account: Address, typed: Typed, { provider }: Wallet): Promise<Call[]> {
     const gate = await readGate(suite, round.terms.gate)
     if (!isAddressEqual(account, gate.attester)) throw new Impossible(say('run.account', { account: gate.attester }))
-    const residents = table ?? typed()
+    const residents = table ?? oneResident(typed)
     const signature: Hex = await provider.request({
       method: 'personal_sign',
       params: [stringToHex(SECRET_MESSAGE), account],
@@ -67,26 +60,17 @@ export function Attest({ round }: { round: RoundOnChain }) {
     return people.map(one => attestCall(gate, one.account, one.data))
   }
   return (
-    <Dialog button={say('run.attest')} title={say('run.attest')}>
-      <p>{say('run.attest-text')}</p>
-      <form ref={form} onSubmit={event => event.preventDefault()}>
-        <label>
-          {say('run.resident')}
-          <input name="resident" autoComplete="off" spellCheck={false} />
-        </label>
-        <label>
-          {say('run.person')}
-          <input name="person" autoComplete="off" spellCheck={false} />
-        </label>
-      </form>
+    <Action
+      button={say('run.attest')}
+      text={say('run.attest-text')}
+      name={`attest.${round.address}`}
+      plan={plan}
+      result={say(table ? 'run.attested-all' : 'run.attested')}
+    >
+      <Field label={say('run.resident')} name="resident" isCode />
+      <Field label={say('run.person')} name="person" isCode />
       <OpenFile label={say('run.list')} opened={(_, bytes) => open(bytes)} types=".csv,.tsv,.txt,.xlsx,.ods" />
       {table && <p>{say('run.list-read', { count: table.length })}</p>}
-      {problem && <p role="alert">{problem}</p>}
-      <Sending
-        name={`attest.${round.address}`}
-        plan={plan}
-        result={() => <p>{say(table ? 'run.attested-all' : 'run.attested')}</p>}
-      />
-    </Dialog>
+    </Action>
   )
 }

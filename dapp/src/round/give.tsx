@@ -3,17 +3,16 @@ import { giftsBefore } from '@nexus/funding/chain/changes'
 import { findAttestation } from '@nexus/funding/chain/gate'
 import { giftWord } from '@nexus/funding/chain/gift'
 import { personAt } from '@nexus/funding/chain/person'
-import { tokensOf } from '@nexus/funding/chain/terms'
 import { type Address, type Hex, isAddressEqual, zeroAddress, zeroHash } from 'viem'
 import { sumOf, transfersIn } from '../chain/moved.ts'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
-import { approvalCalls, balanceOf } from '../wallet/approval.ts'
+import { usePaying } from '../wallet/paying.ts'
 import type { Call } from '../wallet/send.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
-import { useMoneyWords } from '../words/money/texts.ts'
 import { type RoundState, roundsOn } from './read.ts'
+import { onRound } from './review.tsx'
 import { useRoundWords } from './words.ts'
 
 interface GiveProps {
@@ -29,11 +28,11 @@ interface GiveProps {
 /** Gives to several projects in one transaction. */
 export function Give({ state: { round, asset, tokens }, token, gifts, changed, done }: GiveProps) {
   const { say, locale } = useRoundWords()
-  const money = useMoneyWords()
+  const pay = usePaying()
   const suite = useSuite()
   const { address, terms } = round
-  const tokenAddress = tokensOf(terms)[token] ?? terms.asset
-  const amount = (assets: bigint) => formats.amount(locale, assets, tokens[token] ?? asset)
+  const given = tokens[token] ?? asset
+  const amount = (assets: bigint) => formats.amount(locale, assets, given)
   const sum = [...gifts.values()].reduce((all, assets) => all + assets, 0n)
   const until = formats.moment(locale, terms.contributeUntil)
 
@@ -42,18 +41,13 @@ export function Give({ state: { round, asset, tokens }, token, gifts, changed, d
     const person = await attestationFor(suite, round, account)
     if (person === null) throw new Impossible(say('give.no-person'))
     if ('other' in person) throw new Impossible(say('give.other-account', { account: person.other }))
-    const balance = await balanceOf(suite, tokenAddress, account)
-    if (balance < sum) throw new Impossible(money.say('pool.too-little', { balance: amount(balance) }))
     const wishes = [...gifts].map(([projectId, assets]) => ({ projectId, token, assets }))
     const known = await giftsBefore(suite, address, account, wishes)
     const paidByOther = known.find(({ before, payer }) => before > 0n && !isAddressEqual(payer, account))
     if (paidByOther) throw new Impossible(say('give.paid-by-other', { number: paidByOther.projectId }))
     // the round is told what is given from now on: what was given before stays
     const words = known.map(({ before, ...gift }) => giftWord({ ...gift, assets: before + gift.assets }))
-    return [
-      ...(await approvalCalls(suite, account, { token: tokenAddress, spender: address, assets: sum })),
-      { address, abi: quadraticRoundAbi, functionName: 'contribute', args: [person.attestation, words] },
-    ]
+    return pay(account, given, sum, onRound(round, 'contribute', [person.attestation, words]))
   }
   return (
     <>
@@ -63,10 +57,9 @@ export function Give({ state: { round, asset, tokens }, token, gifts, changed, d
         plan={plan}
         changed={changed}
         done={done}
-        result={logs => {
-          const given = sumOf(transfersIn(logs, { token: tokenAddress, to: [address] }))
-          return <p>{say('give.done', { amount: amount(given), until })}</p>
-        }}
+        result={logs =>
+          say('give.done', { amount: amount(sumOf(transfersIn(logs, { token: given.address, to: [address] }))), until })
+        }
       />
     </>
   )

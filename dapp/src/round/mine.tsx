@@ -4,9 +4,8 @@ import type { Given } from '@nexus/funding/chain/ledger'
 import type { ProjectOnChain } from '@nexus/funding/chain/round'
 import { type Address, isAddressEqual, zeroHash } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
-import { Dialog } from '../ui/dialog.tsx'
+import { Action } from '../wallet/action.tsx'
 import { ChooseAccount } from '../wallet/choose-account.tsx'
-import { Sending } from '../wallet/sending.tsx'
 import { sentBefore } from '../wallet/sent.ts'
 import * as formats from '../words/formats.ts'
 import { useTitle } from './project.tsx'
@@ -70,15 +69,14 @@ function Gift({ state: { round, asset }, project, gift, changed }: GiftProps) {
       <span>
         {title}: <strong>{formats.amount(locale, gift?.units ?? 0n, asset)}</strong>
       </span>
-      <Dialog button={say('mine.back')} title={say('mine.back')}>
-        <p>{say('mine.back-text', { project: title })}</p>
-        <Sending
-          name={backName(round.address, projectId)}
-          plan={async () => [call]}
-          changed={changed}
-          result={() => <p>{say('mine.returned', { project: title })}</p>}
-        />
-      </Dialog>
+      <Action
+        button={say('mine.back')}
+        text={say('mine.back-text', { project: title })}
+        name={backName(round.address, projectId)}
+        plan={async () => [call]}
+        changed={changed}
+        result={say('mine.returned', { project: title })}
+      />
     </li>
   )
 }

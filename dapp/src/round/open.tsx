@@ -2,7 +2,6 @@ import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { attestationSchema } from '@nexus/funding/chain/gate'
-import { type FormEvent, useRef } from 'react'
 import {
   type Address,
   concat,
@@ -18,6 +17,8 @@ import {
 } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
+import type { Typed } from '../ui/form.tsx'
+import { Field } from '../ui/form.tsx'
 import type { Call } from '../wallet/send.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import { useRoundWords } from './words.ts'
@@ -69,55 +70,45 @@ async function canOpen({ client, manifest }: Suite, account: Address, factory: A
 export function OpenRoundPage() {
   const { say } = useRoundWords()
   const suite = useSuite()
-  const form = useRef<HTMLFormElement>(null)
 
-  async function plan(account: Address): Promise<Call[]> {
+  async function plan(account: Address, typed: Typed): Promise<Call[]> {
     const { factory, attestations } = suite.manifest.funding ?? {}
     const [asset] = Object.values(suite.manifest.assets)
     if (!factory || !attestations || !asset) throw new Impossible(say('new.no-service'))
-    if (!form.current?.reportValidity()) throw new Impossible()
-    const typed = new FormData(form.current)
-    const [apply = 0, from = 0, until = 0, review = 0, payout = 0] = days.map(day => timeOf(`${typed.get(day)}`, day))
+    const [apply = 0, from = 0, until = 0, review = 0, payout = 0] = days.map(day => timeOf(typed(day), day))
     const { timestamp } = await suite.client.getBlock()
     const isInOrder = Number(timestamp) < apply && apply <= from && from < until && until < review && review < payout
     if (!isInOrder) throw new Impossible(say('new.dates'))
-    const office = `${typed.get('office')}`.trim() || account
+    const office = typed('office') || account
     if (!isAddress(office, { strict: false })) throw new Impossible(say('run.bad-resident'))
     if (!(await canOpen(suite, account, factory))) throw new Impossible(say('new.no-power'))
     const gate = await gateOf(attestations, office)
     const isThere = await suite.client.getCode({ address: gate.address })
     const terms = {
-      ...{ asset, variant: 0, capBps: Number(typed.get('cap')) * 100, applyUntil: apply, contributeFrom: from },
+      ...{ asset, variant: 0, capBps: Number(typed('cap')) * 100, applyUntil: apply, contributeFrom: from },
       ...{ contributeUntil: until, reviewUntil: review, payoutUntil: payout, reviewer: office, gate: gate.address },
       ...{ results: zeroAddress, postedParameter: 0n, milestoneBps: [10_000], others: [] },
-      metadataURI: `data:,${encodeURIComponent(`${typed.get('name')}`.trim())}`,
+      metadataURI: `data:,${encodeURIComponent(typed('name'))}`,
     }
     const open: Call = { address: factory, abi: roundFactoryAbi, functionName: 'openRound', args: [terms] }
     return isThere ? [open] : [gate.call, open]
   }
 
-  const field = (name: string, label: string, type: string, rest: object = {}) => (
-    <label>
-      {label}
-      <input name={name} type={type} required {...rest} />
-    </label>
-  )
   return (
     <>
       <h1>{say('new.title')}</h1>
       <p>{say('new.text')}</p>
-      <form ref={form} onSubmit={(event: FormEvent) => event.preventDefault()}>
-        {field('name', say('new.name'), 'text', { maxLength: 200, autoComplete: 'off' })}
-        {field('apply', say('rules.apply'), 'date')}
-        {field('from', say('new.from'), 'date')}
-        {field('until', say('new.until'), 'date')}
-        {field('review', say('rules.review'), 'date')}
-        {field('payout', say('rules.payout'), 'date')}
-        {field('cap', say('new.cap'), 'number', { min: 1, max: 100, step: 1, defaultValue: 50 })}
-        {field('office', say('new.office'), 'text', { required: false, autoComplete: 'off', spellCheck: false })}
-      </form>
-      <p>{say('new.wallet')}</p>
-      <Sending name="round.new" plan={plan} result={logs => <Opened logs={logs} />} />
+      <Sending name="round.new" plan={plan} result={logs => <Opened logs={logs} />}>
+        <Field label={say('new.name')} name="name" required maxLength={200} />
+        <Field label={say('rules.apply')} name="apply" required type="date" />
+        <Field label={say('new.from')} name="from" required type="date" />
+        <Field label={say('new.until')} name="until" required type="date" />
+        <Field label={say('rules.review')} name="review" required type="date" />
+        <Field label={say('rules.payout')} name="payout" required type="date" />
+        <Field label={say('new.cap')} name="cap" required type="number" min={1} max={100} defaultValue={50} />
+        <Field label={say('new.office')} name="office" isCode />
+        <p>{say('new.wallet')}</p>
+      </Sending>
     </>
   )
 }

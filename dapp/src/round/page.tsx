@@ -4,11 +4,10 @@ import { unitsOf } from '@nexus/funding/chain/ledger'
 import { dataText } from '@nexus/governance/published-text'
 import { useDeferredValue, useMemo, useState } from 'react'
 import { type Address, zeroAddress } from 'viem'
-import { useSuite } from '../chain/suite.tsx'
-import { assetsIn } from '../pool/amount.tsx'
-import { Amounts } from '../ui/amounts.tsx'
-import { Pending } from '../ui/pending.tsx'
-import { useRead } from '../ui/read.ts'
+import { assetsIn } from '../ui/amount.tsx'
+import { Select } from '../ui/form.tsx'
+import { Facts } from '../ui/lists.tsx'
+import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
 import * as formats from '../words/formats.ts'
 import { Apply } from './apply.tsx'
@@ -20,20 +19,16 @@ import { Project } from './project.tsx'
 import { type RoundState, readRoundState } from './read.ts'
 import { Run } from './run.tsx'
 import { useRoundWords } from './words.ts'
-import '../money.css'
 import './round.css'
 
-const READ_EVERY_MS = 60_000
-
 export function RoundPage({ address }: { address: Address }) {
-  const suite = useSuite()
-  const { data, error, again } = useRead(`round ${address}`, () => readRoundState(suite, address), READ_EVERY_MS)
-  if (!data) return <Pending error={error} retry={again} />
+  const { data, again, pending } = useLive(`round ${address}`, suite => readRoundState(suite, address))
+  if (!data) return pending
   return <RoundScreen state={data} changed={again} />
 }
 
 /** By number of the project, as it is typed. */
-export type Typed = Readonly<Record<number, string>>
+type Typed = Readonly<Record<number, string>>
 
 function RoundScreen({ state, changed }: { state: RoundState; changed: () => void }) {
   const words = useRoundWords()
@@ -81,16 +76,13 @@ function RoundScreen({ state, changed }: { state: RoundState; changed: () => voi
       )}
       {isOpen && projects.length > 0 && <p>{say('give.choose')}</p>}
       {isOpen && tokens.length > 1 && (
-        <label>
-          {say('give.token')}{' '}
-          <select value={token} onChange={event => setToken(Number(event.target.value))}>
-            {tokens.map(({ symbol }, n) => (
-              <option key={symbol} value={n}>
-                {symbol}
-              </option>
-            ))}
-          </select>
-        </label>
+        <Select
+          label={say('give.token')}
+          options={[...tokens.keys()]}
+          textOf={n => tokens[n]?.symbol ?? ''}
+          value={token}
+          changed={setToken}
+        />
       )}
       <ul className="projects">
         {projects.map(project => (
@@ -131,7 +123,8 @@ function Rules({ round: { terms } }: { round: RoundState['round'] }) {
   return (
     <>
       <h2>{say('rules.title')}</h2>
-      <Amounts
+      <Facts
+        isAmounts
         rows={[
           [say('rules.apply'), time(terms.applyUntil)],
           [say('rules.give'), `${time(terms.contributeFrom)} – ${time(terms.contributeUntil)}`],

@@ -6,17 +6,13 @@ import { type PostOnChain, readPost } from '@nexus/funding/posted/read'
 import { type Address, zeroAddress } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
-import { useRead } from '../ui/read.ts'
-import { approvalCalls, balanceOf } from '../wallet/approval.ts'
-import type { Call } from '../wallet/send.ts'
-import { Impossible } from '../wallet/sending.tsx'
+import { useLive } from '../ui/live.tsx'
+import { Action } from '../wallet/action.tsx'
+import { usePaying } from '../wallet/paying.ts'
 import * as formats from '../words/formats.ts'
-import { useMoneyWords } from '../words/money/texts.ts'
 import { roundsOn } from './read.ts'
-import { onRound, Step } from './step.tsx'
+import { onRound } from './review.tsx'
 import { useRoundWords } from './words.ts'
-
-const READ_EVERY_MS = 60_000
 
 interface Post extends PostOnChain {
   postId: bigint
@@ -47,17 +43,17 @@ async function readPosts(suite: Suite, round: Address) {
     posts: await Promise.all(posts),
     posting: known.right.posting,
     now: known.round.timestamp,
-    bond: { token, assets: bondAssets, asset: await assetAt(suite, token) },
+    bond: { assets: bondAssets, asset: await assetAt(suite, token) },
   }
 }
 
 /** How the shares of a round get on the chain that does not compute them: posted, open to challenge, then applied. */
 export function Posts({ round, changed }: { round: RoundOnChain; changed: () => void }) {
   const { say, locale } = useRoundWords()
-  const money = useMoneyWords()
+  const pay = usePaying()
   const suite = useSuite()
   const { address } = round
-  const { data, again } = useRead(`posts ${address}`, () => readPosts(suite, address), READ_EVERY_MS)
+  const { data, again } = useLive(`posts ${address}`, suite => readPosts(suite, address))
   if (!data) return null
   const { posts, posting, bond, now } = data
   const live = posts.filter(({ status }) => status === 'live')
@@ -71,13 +67,8 @@ export function Posts({ round, changed }: { round: RoundOnChain; changed: () => 
     changed()
   }
 
-  async function post(account: Address): Promise<Call[]> {
-    const balance = await balanceOf(suite, bond.token, account)
-    if (balance < bond.assets) throw new Impossible(money.say('pool.too-little', { balance: amount(balance) }))
-    const { address: spender, abi } = postsAt(suite)
-    const approval = await approvalCalls(suite, account, { token: bond.token, spender, assets: bond.assets })
-    return [...approval, { address: spender, abi, functionName: 'post', args: [address, posting, ''] }]
-  }
+  const post = (account: Address) =>
+    pay(account, bond.asset, bond.assets, { ...postsAt(suite), functionName: 'post', args: [address, posting, ''] })
   return (
     <>
       {live.length === 0 && !right && <p>{say('posts.none')}</p>}
@@ -90,17 +81,20 @@ export function Posts({ round, changed }: { round: RoundOnChain; changed: () => 
       {right && !stands && <p>{say('posts.right', { time: time(right.challengeBy) })}</p>}
       <div className="actions">
         {!right && (
-          <Step
-            {...{ round, changed: moved, plan: post, name: 'post' }}
-            title={say('posts.post')}
+          <Action
+            changed={moved}
+            plan={post}
+            name={`post.${round.address}`}
+            button={say('posts.post')}
             text={say('posts.post-text', { bond: amount(bond.assets) })}
-            result={() => say('posts.posted')}
+            result={say('posts.posted')}
           />
         )}
         {stands && (
-          <Step
-            {...{ round, changed: moved, name: 'adopt' }}
-            title={say('posts.apply')}
+          <Action
+            changed={moved}
+            name={`adopt.${round.address}`}
+            button={say('posts.apply')}
             text={say('posts.apply-text')}
             plan={async () => [
               ...(right.status === 'live'
@@ -108,7 +102,7 @@ export function Posts({ round, changed }: { round: RoundOnChain; changed: () => 
                 : []),
               onRound(round, 'adoptResult'),
             ]}
-            result={() => say('run.pushed')}
+            result={say('run.pushed')}
           />
         )}
       </div>

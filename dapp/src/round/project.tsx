@@ -1,8 +1,8 @@
 import type { Asset } from '@nexus/cover/onchain/asset'
 import type { Forecast } from '@nexus/funding/chain/forecast'
 import type { ProjectOnChain, RoundOnChain } from '@nexus/funding/chain/round'
-import { AmountField } from '../pool/amount.tsx'
-import { Amounts } from '../ui/amounts.tsx'
+import { AmountField } from '../ui/amount.tsx'
+import { Facts } from '../ui/lists.tsx'
 import { useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
 import { readTitle } from './dossier.ts'
@@ -52,7 +52,8 @@ export function Project({ state: { round, asset, said }, project, after, typed =
         <p>{say('project.out')}</p>
       ) : (
         <>
-          <Amounts
+          <Facts
+            isAmounts
             rows={[
               [say('project.given'), amount(contributed)],
               [say('project.people'), formats.number(locale, `${contributors}`)],

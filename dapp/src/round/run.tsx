@@ -6,9 +6,10 @@ import { lazy, Suspense, useState } from 'react'
 import { type Address, zeroAddress } from 'viem'
 import { sumOf, transfersIn } from '../chain/moved.ts'
 import { useSuite } from '../chain/suite.tsx'
-import { AmountField, assetsIn } from '../pool/amount.tsx'
+import { AmountField, assetsIn } from '../ui/amount.tsx'
 import { useRead } from '../ui/read.ts'
-import { approvalCalls, balanceOf } from '../wallet/approval.ts'
+import { Action } from '../wallet/action.tsx'
+import { usePaying } from '../wallet/paying.ts'
 import { type Call, isAccepted } from '../wallet/send.ts'
 import { Impossible } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
@@ -17,7 +18,7 @@ import { Attest } from './attest.tsx'
 import { readTitle } from './dossier.ts'
 import { useTitle } from './project.tsx'
 import type { RoundState } from './read.ts'
-import { onRound, Review, Step } from './step.tsx'
+import { onRound, Review } from './review.tsx'
 import { useRoundWords } from './words.ts'
 
 /** Apart, because most rounds compute their shares on the chain. */
@@ -44,12 +45,13 @@ export function Run({ state, changed }: RunProps) {
         <Found round={round} changed={changed} />
         {isRunning && phase !== 'review' && <Attest round={round} />}
         {phase === 'matching' && !isPosted(round.terms.variant) && (
-          <Step
-            {...{ round, changed, name: 'push' }}
-            title={say('run.push')}
+          <Action
+            changed={changed}
+            name={`push.${round.address}`}
+            button={say('run.push')}
             text={say('run.push-text')}
             plan={async () => [onRound(round, 'tally', [MOST_AT_ONCE])]}
-            result={() => say('run.pushed')}
+            result={say('run.pushed')}
           />
         )}
         {phase === 'payout' && <Rest state={state} changed={changed} />}
@@ -88,7 +90,7 @@ const MOST_AT_ONCE = 1_000n
 function Fund({ state: { round, asset }, changed }: RunProps) {
   const { say, locale } = useRoundWords()
   const money = useMoneyWords()
-  const suite = useSuite()
+  const pay = usePaying()
   const [text, setText] = useState('')
   const token = round.terms.asset
   const amount = (assets: bigint) => formats.amount(locale, assets, asset)
@@ -96,20 +98,19 @@ function Fund({ state: { round, asset }, changed }: RunProps) {
   async function plan(account: Address): Promise<Call[]> {
     const assets = assetsIn(text, asset)
     if (assets === null) throw new Impossible(money.say('pool.no-amount'))
-    const balance = await balanceOf(suite, token, account)
-    if (balance < assets) throw new Impossible(money.say('pool.too-little', { balance: amount(balance) }))
-    const approval = await approvalCalls(suite, account, { token, spender: round.address, assets })
-    return [...approval, onRound(round, 'fundPool', [assets])]
+    return pay(account, asset, assets, onRound(round, 'fundPool', [assets]))
   }
   return (
-    <Step
-      {...{ round, changed, plan, name: 'fund' }}
-      title={say('run.fund')}
+    <Action
+      changed={changed}
+      plan={plan}
+      name={`fund.${round.address}`}
+      button={say('run.fund')}
       text={say('run.fund-text')}
       result={logs => say('run.funded', { amount: amount(sumOf(transfersIn(logs, { token, to: [round.address] }))) })}
     >
       <AmountField label={money.say('pool.amount')} asset={asset} value={text} changed={setText} />
-    </Step>
+    </Action>
   )
 }
 
@@ -122,12 +123,13 @@ function Found({ round, changed }: { round: RoundOnChain; changed: () => void })
   const { data: isThere } = useRead(key, () => isAccepted(suite, zeroAddress, call))
   if (!isThere) return null
   return (
-    <Step
-      {...{ round, changed, name: 'found' }}
-      title={say('run.found')}
+    <Action
+      changed={changed}
+      name={`found.${round.address}`}
+      button={say('run.found')}
       text={say('run.found-text')}
       plan={async () => [call]}
-      result={() => say('run.found-done')}
+      result={say('run.found-done')}
     />
   )
 }
@@ -156,7 +158,7 @@ function Applicant({ round, application: { applicant, dossierHash, uri }, change
           <Review
             key={name}
             {...{ round, changed, name: `${name}.${applicant}` }}
-            title={say(`run.${name}`)}
+            button={say(`run.${name}`)}
             text={say(`run.${name}-text`)}
             call={review(name === 'accept')}
           />
@@ -180,7 +182,7 @@ function Exclude({ round, project, changed }: OfProject) {
       <span>{useTitle(project)}</span>
       <Review
         {...{ round, changed, name: `exclude.${projectId}` }}
-        title={say('run.exclude')}
+        button={say('run.exclude')}
         text={say('run.exclude-text')}
         call={reasonHash => onRound(round, 'disqualify', [projectId, reasonHash])}
       />
@@ -209,9 +211,11 @@ function Payout({ state: { round, tokens }, project, changed }: Omit<OfProject, 
   return (
     <li>
       <div className="actions">
-        <Step
-          {...{ round, changed, plan, name: `pay.${projectId}` }}
-          title={say('run.pay', { project: title })}
+        <Action
+          changed={changed}
+          plan={plan}
+          name={`pay.${projectId}.${round.address}`}
+          button={say('run.pay', { project: title })}
           text={say('run.pay-text')}
           result={logs => {
             const paid = tokensOf(round.terms).flatMap((token, n) => {
@@ -225,13 +229,13 @@ function Payout({ state: { round, tokens }, project, changed }: Omit<OfProject, 
           <>
             <Review
               {...{ round, changed, name: `release.${projectId}` }}
-              title={say('run.release', { project: title })}
+              button={say('run.release', { project: title })}
               text={say('run.release-text')}
               call={reasonHash => onRound(round, 'release', [projectId, reasonHash])}
             />
             <Review
               {...{ round, changed, name: `forfeit.${projectId}` }}
-              title={say('run.forfeit', { project: title })}
+              button={say('run.forfeit', { project: title })}
               text={say('run.forfeit-text')}
               call={reasonHash => {
                 const { leaf, path } = lineOf(round, projectId)
@@ -260,9 +264,11 @@ function Rest({ state: { round, asset }, changed }: RunProps) {
     return [onRound(round, 'refundPool', [account])]
   }
   return (
-    <Step
-      {...{ round, changed, plan, name: 'rest' }}
-      title={say('run.rest')}
+    <Action
+      changed={changed}
+      plan={plan}
+      name={`rest.${round.address}`}
+      button={say('run.rest')}
       text={say('run.rest-text')}
       result={logs =>
         money.say('pool.collected', {

@@ -1,16 +1,17 @@
-import { useId, useRef, useState } from 'react'
 import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { decisionIn, proposeCalls } from '../decision/propose.ts'
 import { useRailWords } from '../rail/words.ts'
-import { Dialog } from '../ui/dialog.tsx'
+import type { Typed } from '../ui/form.tsx'
+import { Choices, Field } from '../ui/form.tsx'
+import { Action } from '../wallet/action.tsx'
 import { type Call, dataOf, isAccepted } from '../wallet/send.ts'
-import { Impossible, Sending } from '../wallet/sending.tsx'
+import { Impossible } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
 import { type Part, pausableAbi } from './read.ts'
 
 const HOUR = 3_600
-const HOURS = [24, 48, 72]
+const HOURS = [24, 48, 72] as const
 
 interface StopProps {
   part: Part
@@ -22,45 +23,44 @@ export function Stop({ part, changed }: StopProps) {
   const words = useRailWords()
   const { say, locale } = words
   const suite = useSuite()
-  const id = useId()
-  const reason = useRef<HTMLTextAreaElement>(null)
-  const [hours, setHours] = useState(HOURS[0] ?? 0)
 
-  async function plan(account: Address): Promise<Call[]> {
-    if (!reason.current?.reportValidity()) throw new Impossible()
-    const pause = { address: part.address, abi: pausableAbi, functionName: 'pause', args: [hours * HOUR] }
+  async function plan(account: Address, typed: Typed): Promise<Call[]> {
+    const pause = {
+      address: part.address,
+      abi: pausableAbi,
+      functionName: 'pause',
+      args: [Number(typed('hours')) * HOUR],
+    }
     if (await isAccepted(suite, account, pause)) return [pause]
     const calls = await proposeCalls(
       suite,
       account,
       [{ to: pause.address, value: 0n, data: dataOf(pause) }],
-      reason.current.value.trim(),
+      typed('reason'),
       words,
     )
     if (!calls) throw new Impossible(say('stop.nobody'))
     return calls
   }
   return (
-    <Dialog button={say('stop.open')} title={say(`stop.${part.name}`)}>
-      <p>{say('stop.steps')}</p>
-      <fieldset>
-        <legend>{say('stop.hours')}</legend>
-        {HOURS.map(one => (
-          <label key={one}>
-            <input type="radio" name={id} checked={hours === one} onChange={() => setHours(one)} />{' '}
-            {formats.hours(locale, one)}
-          </label>
-        ))}
-      </fieldset>
-      <label htmlFor={`${id}reason`}>{say('stop.reason')}</label>
-      <textarea id={`${id}reason`} ref={reason} required rows={3} dir="auto" />
-      <Sending
-        name={`stop.${part.address}`}
-        plan={plan}
-        changed={changed}
-        result={logs => <Result decisionId={decisionIn(logs)} />}
+    <Action
+      button={say('stop.open')}
+      title={say(`stop.${part.name}`)}
+      text={say('stop.steps')}
+      name={`stop.${part.address}`}
+      plan={plan}
+      changed={changed}
+      result={logs => <Result decisionId={decisionIn(logs)} />}
+    >
+      <Choices
+        label={say('stop.hours')}
+        name="hours"
+        options={HOURS}
+        textOf={hours => formats.hours(locale, hours)}
+        value={HOURS[0]}
       />
-    </Dialog>
+      <Field label={say('stop.reason')} name="reason" required rows={3} />
+    </Action>
   )
 }
 

@@ -2,13 +2,14 @@ import type { Figure } from '@nexus/payout/report/figures'
 import { makeReport, type Report } from '@nexus/payout/report/report'
 import { useState } from 'react'
 import { useSuite } from '../chain/suite.tsx'
-import { AmountField } from '../pool/amount.tsx'
+import { AmountField } from '../ui/amount.tsx'
+import { Field } from '../ui/form.tsx'
 import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import { storage } from '../ui/storage.ts'
 import * as formats from '../words/formats.ts'
 import './supervision.css'
-import { en } from './words/en.ts'
+import type { SupervisionMessages } from './words/en.ts'
 import { type SupervisionWords, useSupervisionWords } from './words.ts'
 
 const READ_EVERY_MS = 300_000
@@ -18,8 +19,6 @@ const LIMITS = 'limits of a supervisor'
 /** Of any token. */
 const MOST_DECIMALS = 18
 
-type Key = keyof typeof en
-const isKey = (key: string): key is Key => Object.hasOwn(en, key)
 const keyOf = ({ id, token }: Figure) => `${id} ${token}`
 
 const startOfYear = () => `${new Date().getUTCFullYear()}-01-01`
@@ -61,10 +60,7 @@ export function SupervisionPage() {
           </p>
         ))}
       </div>
-      <label>
-        {say('supervision.since')}{' '}
-        <input type="date" value={since} onChange={event => event.target.value && setSince(event.target.value)} />
-      </label>
+      <Field label={say('supervision.since')} type="date" value={since} changed={day => day && setSince(day)} />
       <ul>
         {data.figures.map(figure => (
           <li key={keyOf(figure)}>
@@ -87,10 +83,9 @@ export function SupervisionPage() {
 const isNumber = (text: string | undefined): text is string => text !== undefined && /^\d/.test(text)
 const isAbove = ({ value }: Figure, limit: string | undefined) => isNumber(limit) && Number(value) > Number(limit)
 
-const nameOf = ({ say }: SupervisionWords, { id, title }: Figure): string => {
-  const key = `supervision.${id}`
-  return isKey(key) ? say(key) : title
-}
+/** A figure without a text here keeps the title of the report. */
+const nameOf = ({ say }: SupervisionWords, { id, title }: Figure): string =>
+  say(`supervision.${id}` as keyof SupervisionMessages) || title
 
 function textOf({ say, locale }: SupervisionWords, value: string, { unit }: Figure): string {
   const text = formats.number(locale, value)

@@ -1,17 +1,18 @@
 import { type ReactNode, useId, useRef } from 'react'
 import { useWords } from '../words/words.tsx'
 
-interface DialogProps {
+export interface DialogProps {
   /** Of the button that opens it. */
   button: string
-  title: string
+  /** The button's text, if there is none. */
+  title?: string
   /** Whether it is what most people come for. */
   isMain?: boolean
   children: ReactNode
 }
 
-/** A button, and what it opens. The heading gets the focus, so that people begin to read at the top. */
-export function Dialog({ button, title, isMain = false, children }: DialogProps) {
+/** A button that opens a dialog. The heading gets the focus, so that people begin to read at the top. */
+export function Dialog({ button, title = button, isMain = false, children }: DialogProps) {
   const { say } = useWords()
   const id = useId()
   const dialog = useRef<HTMLDialogElement>(null)

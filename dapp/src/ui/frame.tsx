@@ -14,7 +14,7 @@ const KEPT: readonly Route['screen'][] = [
 /** A page is kept once it has not changed for so long. */
 const QUIET_MS = 500
 
-/** What every page gets: its heading as the title of the window, and its last copy while the chain cannot be reached. */
+/** Gives every page its heading as the title of the window, and its last copy while the chain cannot be reached. */
 export function Frame({ route, children }: { route: Route; children: ReactNode }) {
   const { hash } = window.location
   const { screen } = route

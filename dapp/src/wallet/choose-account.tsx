@@ -1,6 +1,8 @@
+import { type ReactNode, useState } from 'react'
 import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { useMoneyWords } from '../words/money/texts.ts'
+import { WalletButtons } from './buttons.tsx'
 import { hasPasskeys, PasskeyChoice } from './passkey-choice.tsx'
 import { connect } from './send.ts'
 import { useWallets, type Wallet } from './wallets.ts'
@@ -16,14 +18,24 @@ export function ChooseAccount({ chosen }: { chosen(account: Address | null): voi
     <>
       {wallets.length > 0 && (
         <div className="actions">
-          {wallets.map(wallet => (
-            <button key={wallet.info.uuid} type="button" onClick={() => choose(wallet)}>
-              {say('pool.show-mine', { wallet: wallet.info.name })}
-            </button>
-          ))}
+          <WalletButtons wallets={wallets} label={wallet => say('pool.show-mine', { wallet })} chosen={choose} />
         </div>
       )}
       {isPasskeyOffered && <PasskeyChoice purpose="show" chosen={choose} />}
     </>
+  )
+}
+
+/** The reader's account, once it is chosen, and what it has. */
+export function Own({ children }: { children(account: Address): ReactNode }) {
+  const [account, setAccount] = useState<Address | null>(null)
+  if (!account) return <ChooseAccount chosen={setAccount} />
+  return (
+    <div className="mine">
+      <p>
+        <code>{account}</code>
+      </p>
+      {children(account)}
+    </div>
   )
 }

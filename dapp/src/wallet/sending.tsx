@@ -2,8 +2,11 @@ import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from 'rea
 import type { Address, Hex, Log, TransactionReceipt } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
+import type { Typed } from '../ui/form.tsx'
+import { Form, typedIn } from '../ui/form.tsx'
 import { messageOf } from '../ui/message.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
+import { WalletButtons } from './buttons.tsx'
 import { failureOf, failureText, WalletChainError } from './failure.ts'
 import { outcomeOf, POLL_MS, traceOf } from './follow.ts'
 import { hasPasskeys, PasskeyChoice } from './passkey-choice.tsx'
@@ -16,15 +19,15 @@ const Ordered = lazy(async () => ({ default: (await import('../passkeys/ordered.
 /** Why nothing can be sent, in the reader's language. */
 export class Impossible extends Error {}
 
-interface SendingProps {
+export interface SendingProps {
   /** Tells what is sent from everything else that this browser sends. */
   name: string
   /** The calls that a wallet sends for this account, in order. @throws Impossible */
-  plan(account: Address, wallet: Wallet): Promise<readonly Call[]>
+  plan(account: Address, typed: Typed, wallet: Wallet): Promise<readonly Call[]>
   /** A warning for this account before the wallet is asked, such as that somebody else gets the payouts; null: nothing. */
   warning?(account: Address): string | null
   /** The result of the transactions, from their receipts; after a reload, only of the last one. */
-  result(logs: readonly Log[]): ReactNode
+  result?: string | ((logs: readonly Log[]) => ReactNode)
   /** Something has changed on the chain. */
   changed?(): void
   /** The last transaction has succeeded. */
@@ -35,6 +38,8 @@ interface SendingProps {
   only?: 'passkey' | 'wallets'
   /** Of the passkey's button, where "Continue" could be misread. */
   label?: string
+  /** The fields. No wallet is asked before they are right. */
+  children?: ReactNode
 }
 
 type Stage =
@@ -53,7 +58,8 @@ const stageOf = ({ hash, isLast, order }: Sent, isKnown: boolean): Stage =>
   order ? { kind: 'ordered', order } : hash ? { kind: 'sent', hash, isLast, isKnown } : { kind: 'unknown' }
 
 /** Buttons of the reader's wallets, and then what became of the transactions: each is sent once, and found again after a reload. */
-export function Sending({ name, plan, warning, result, changed, done, without, only, label }: SendingProps) {
+export function Sending(props: SendingProps) {
+  const { name, plan, warning, result, changed, done, without, only, label, children } = props
   const { say } = useMoneyWords()
   const suite = useSuite()
   const wallets = useWallets().filter(() => only !== 'passkey')
@@ -61,6 +67,7 @@ export function Sending({ name, plan, warning, result, changed, done, without, o
   const [asked, setAsked] = useState<Wallet>()
   const [stage, setStage] = useState<Stage>({ kind: 'ready' })
   const [problem, setProblem] = useState('')
+  const form = useRef<HTMLFormElement>(null)
   const isRunning = useRef(false)
   const logs = useRef<Log[]>([])
   /** The newest block that has something of ours. */
@@ -129,11 +136,11 @@ export function Sending({ name, plan, warning, result, changed, done, without, o
     return goesOn
   }
 
-  async function run(wallet: Wallet): Promise<void> {
+  async function run(wallet: Wallet, typed: Typed): Promise<void> {
     const account = await connect(wallet)
     if (!account) return setProblem(say('send.refused'))
     await switchTo(suite, wallet)
-    const calls = await plan(account, wallet)
+    const calls = await plan(account, typed, wallet)
     if (!(await isAgreed(account))) return
     if (wallet.order) {
       const sent = { hash: null, isLast: true, order: await wallet.order(calls) }
@@ -156,11 +163,13 @@ export function Sending({ name, plan, warning, result, changed, done, without, o
   async function start(wallet: Wallet): Promise<void> {
     setProblem('')
     if (isRunning.current || resume()) return
+    const typed = typedIn(form.current)
+    if (!typed) return
     isRunning.current = true
     setAsked(wallet)
     setStage({ kind: 'asking', step: 0, steps: 0 })
     try {
-      await run(wallet)
+      await run(wallet, typed)
     } catch (error) {
       settle(error)
     }
@@ -189,21 +198,19 @@ export function Sending({ name, plan, warning, result, changed, done, without, o
   }
 
   const isChoosing = stage.kind === 'ready' || stage.kind === 'asking'
+  const outcome = stage.kind === 'done' && (typeof result === 'function' ? result(logs.current) : result)
   return (
     <div className="sending">
+      {children && <Form form={form}>{children}</Form>}
       {isChoosing && wallets.length > 0 && (
         <div className="actions">
-          {wallets.map(wallet => (
-            <button
-              key={wallet.info.uuid}
-              type="button"
-              className="main"
-              disabled={stage.kind === 'asking'}
-              onClick={() => start(wallet)}
-            >
-              {say('send.with', { wallet: wallet.info.name })}
-            </button>
-          ))}
+          <WalletButtons
+            wallets={wallets}
+            label={wallet => say('send.with', { wallet })}
+            chosen={start}
+            isMain
+            disabled={stage.kind === 'asking'}
+          />
         </div>
       )}
       {isChoosing && isPasskeyOffered && (
@@ -241,7 +248,7 @@ export function Sending({ name, plan, warning, result, changed, done, without, o
             <Ordered order={stage.order} again={again} />
           </Suspense>
         )}
-        {stage.kind === 'done' && result(logs.current)}
+        {typeof outcome === 'string' ? <p>{outcome}</p> : outcome}
       </div>
       {problem && <p role="alert">{problem}</p>}
       {(stage.kind === 'unknown' || stage.kind === 'sent') && (

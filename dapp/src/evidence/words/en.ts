@@ -10,7 +10,6 @@ export const en = {
   'fact.method': 'Method',
   'fact.uncertainty': 'Uncertainty',
   'fact.no-uncertainty': 'none stated',
-  'fact.source': 'Where this is from',
   'fact.quality': 'Quality',
   'eql.0': 'level 0 of 4: nobody knows where the data are from',
   'eql.1': 'level 1 of 4: the origin of the data is known',
@@ -46,7 +45,6 @@ export const en = {
     'You pay a bond of {amount}. You get it back if the measurement is found wrong. Otherwise you lose it.',
   'object.reason': 'Why is it wrong?',
   'object.no-reason': 'Write why it is wrong.',
-  'object.too-little': 'This account has {balance}. That is too little for the bond.',
   'object.done':
     'You disputed it. Send your reason to those who decide, word for word: the chain has only its fingerprint.',
   'object.copy': 'Copy the reason',

@@ -12,7 +12,6 @@ export const es: EvidenceMessages = {
   'fact.method': 'Método',
   'fact.uncertainty': 'Incertidumbre',
   'fact.no-uncertainty': 'no indicada',
-  'fact.source': 'De dónde viene esto',
   'fact.quality': 'Calidad',
   'eql.0': 'nivel 0 de 4: no se sabe de dónde vienen los datos',
   'eql.1': 'nivel 1 de 4: se conoce el origen de los datos',
@@ -48,7 +47,6 @@ export const es: EvidenceMessages = {
   'object.cost': 'Usted paga una fianza de {amount}. La recupera si la medición resulta errónea. Si no, la pierde.',
   'object.reason': '¿Por qué es errónea?',
   'object.no-reason': 'Escriba por qué es errónea.',
-  'object.too-little': 'Esta cuenta tiene {balance}. Es demasiado poco para la fianza.',
   'object.done':
     'Usted impugnó la medición. Envíe su razón, palabra por palabra, a quienes deciden: la cadena solo tiene su huella.',
   'object.copy': 'Copiar la razón',

@@ -12,7 +12,6 @@ export const fr: EvidenceMessages = {
   'fact.method': 'Méthode',
   'fact.uncertainty': 'Incertitude',
   'fact.no-uncertainty': 'non indiquée',
-  'fact.source': 'D’où cela vient',
   'fact.quality': 'Qualité',
   'eql.0': 'niveau 0 sur 4 : on ne sait pas d’où viennent les données',
   'eql.1': 'niveau 1 sur 4 : l’origine des données est connue',
@@ -50,7 +49,6 @@ export const fr: EvidenceMessages = {
     'Vous versez une caution de {amount}. Elle vous est rendue si la mesure est jugée fausse. Sinon, vous la perdez.',
   'object.reason': 'Pourquoi est-elle fausse ?',
   'object.no-reason': 'Écrivez pourquoi elle est fausse.',
-  'object.too-little': 'Ce compte a {balance}. C’est trop peu pour la caution.',
   'object.done':
     'Vous avez contesté la mesure. Envoyez votre raison mot pour mot à ceux qui décident : la chaîne n’en a que l’empreinte.',
   'object.copy': 'Copier la raison',

@@ -1,7 +1,6 @@
 import type { RoundMessages } from './en.ts'
 
 export const ar: RoundMessages = {
-  'rounds.title': 'التبرع للمشاريع',
   'round.unnamed': 'جولة تمويل',
   'round.pool': 'تُضاف إلى ما يتبرع به الناس',
   'round.how':

@@ -1,6 +1,5 @@
 /** Texts of the page of a funding round. The other languages have the same keys. */
 export const en = {
-  'rounds.title': 'Give to projects',
   'round.unnamed': 'Funding round',
   'round.pool': 'is added to what people give',
   'round.how':

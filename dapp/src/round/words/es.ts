@@ -1,7 +1,6 @@
 import type { RoundMessages } from './en.ts'
 
 export const es: RoundMessages = {
-  'rounds.title': 'Dar a proyectos',
   'round.unnamed': 'Ronda de fondos',
   'round.pool': 'se suman a lo que da la gente',
   'round.how':

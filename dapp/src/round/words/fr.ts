@@ -1,7 +1,6 @@
 import type { RoundMessages } from './en.ts'
 
 export const fr: RoundMessages = {
-  'rounds.title': 'Donner à des projets',
   'round.unnamed': 'Appel à projets',
   'round.pool': 's’ajoutent à ce que les gens donnent',
   'round.how':

@@ -1,7 +1,6 @@
 import type { RoundMessages } from './en.ts'
 
 export const sw: RoundMessages = {
-  'rounds.title': 'Changia miradi',
   'round.unnamed': 'Awamu ya uchangiaji',
   'round.pool': 'zinaongezwa kwa kile ambacho watu wanachangia',
   'round.how':

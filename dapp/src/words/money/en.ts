@@ -24,7 +24,6 @@ export const en = {
     'You cancelled this in your wallet, or sent something else in its place. Only the network fee was paid.',
   'send.broken': 'That did not work: {message}',
 
-  'offers.title': 'Buy a cover',
   'offers.intro':
     'An insurer sends you an offer as a link or as a file. Open the link, or choose the file here. It stays on your device.',
   'offers.file': 'Offer of an insurer',
@@ -69,7 +68,6 @@ export const en = {
     'Only the account that gets the payouts can cancel. Nothing was sent. Choose that account in your wallet.',
   'cancel.done': 'The cover is cancelled. {refund} arrived in your account.',
 
-  'claim.title': 'Collect a share of a payout',
   'claim.intro':
     'Some covers belong to a list of households, and each gets its share of the payout. Choose the list here, or the file that your cooperative gave you. It stays on your device.',
   'claim.no-wallet-needed':

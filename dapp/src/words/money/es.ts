@@ -24,7 +24,6 @@ export const es: MoneyMessages = {
   'send.replaced': 'Usted canceló esto en su cartera, o envió otra cosa en su lugar. Solo se pagó la tarifa de la red.',
   'send.broken': 'No funcionó: {message}',
 
-  'offers.title': 'Comprar un seguro',
   'offers.intro':
     'Una aseguradora le envía una oferta por enlace o archivo. Abra el enlace o elija aquí el archivo. Se queda en su dispositivo.',
   'offers.file': 'Oferta de una aseguradora',
@@ -69,7 +68,6 @@ export const es: MoneyMessages = {
     'Solo puede cancelar la cuenta que recibe los pagos. No se envió nada. Elija esa cuenta en su billetera.',
   'cancel.done': 'El seguro está cancelado. {refund} llegaron a su cuenta.',
 
-  'claim.title': 'Cobrar una parte de un pago',
   'claim.intro':
     'Algunos seguros pertenecen a una lista de hogares, y cada uno recibe su parte del pago. Elija aquí la lista, o el archivo que le dio su cooperativa. Se queda en su dispositivo.',
   'claim.no-wallet-needed':

@@ -26,7 +26,6 @@ export const fr: MoneyMessages = {
     'Vous avez annulé ceci dans votre portefeuille, ou envoyé autre chose à la place. Seuls les frais de réseau ont été payés.',
   'send.broken': 'Cela n’a pas fonctionné : {message}',
 
-  'offers.title': 'Acheter une assurance',
   'offers.intro':
     'Un assureur vous envoie une offre par un lien ou un fichier. Ouvrez le lien, ou choisissez le fichier ici. Il reste sur votre appareil.',
   'offers.file': 'Offre d’un assureur',
@@ -72,7 +71,6 @@ export const fr: MoneyMessages = {
     'Seul le compte qui reçoit les versements peut annuler. Rien n’a été envoyé. Choisissez ce compte dans votre portefeuille.',
   'cancel.done': 'L’assurance est annulée. {refund} sont arrivés sur votre compte.',
 
-  'claim.title': 'Toucher une part d’un versement',
   'claim.intro':
     'Certaines assurances appartiennent à une liste de ménages, et chacun reçoit sa part du versement. Choisissez ici la liste, ou le fichier que votre coopérative vous a donné. Il reste sur votre appareil.',
   'claim.no-wallet-needed':

@@ -26,7 +26,6 @@ export const sw: MoneyMessages = {
     'Ulifuta hii kwenye pochi yako, au ulituma kitu kingine badala yake. Ada ya mtandao tu ndiyo iliyolipwa.',
   'send.broken': 'Haikufanikiwa: {message}',
 
-  'offers.title': 'Nunua bima',
   'offers.intro':
     'Kampuni ya bima inakutumia ofa kwa kiungo au faili. Fungua kiungo, au chagua faili hapa. Inabaki kwenye kifaa chako.',
   'offers.file': 'Ofa ya kampuni ya bima',
@@ -70,7 +69,6 @@ export const sw: MoneyMessages = {
     'Ni akaunti inayopokea malipo tu inayoweza kufuta. Hakuna kilichotumwa. Chagua akaunti hiyo kwenye pochi yako.',
   'cancel.done': 'Bima imefutwa. {refund} zimefika kwenye akaunti yako.',
 
-  'claim.title': 'Pokea sehemu ya malipo',
   'claim.intro':
     'Baadhi ya bima ni za orodha ya kaya, na kila kaya inapata sehemu yake ya malipo. Chagua orodha hapa, au faili ambayo ushirika wako ulikupa. Inabaki kwenye kifaa chako.',
   'claim.no-wallet-needed':

@@ -1,9 +1,10 @@
 import type { Unit } from '@nexus/cover/onchain/asset'
 import { scaleDecimal } from '@nexus/kit/decimal'
-import { useId, useState } from 'react'
+import { useState } from 'react'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { readDecimal } from '../words/read-decimal.ts'
+import { Field } from './form.tsx'
 
 interface AmountProps {
   label: string
@@ -20,43 +21,30 @@ const UNREADABLE = '?'
 
 /** An amount as people write it in their language. It is text: number fields read "5,50" by the browser's language, not the page's, and turn with the mouse wheel. */
 export function AmountField({ label, asset, value, changed, required = false, most }: AmountProps) {
-  const id = useId()
   const { say, locale } = useMoneyWords()
   const decimalOf = (text: string) => (text.trim() === '' ? '' : (readDecimal(locale, text) ?? UNREADABLE))
   const [typed, setTyped] = useState('')
-  const hint =
+  const problem =
     value === UNREADABLE || (value.split('.')[1] ?? '').length > asset.decimals
       ? say('amount.unreadable', { example: formats.number(locale, '12345.5') })
       : most !== undefined && (assetsIn(value, asset) ?? 0n) > most
         ? say('amount.too-much', { most: formats.amount(locale, most, asset) })
         : ''
   return (
-    <p className="amount">
-      <label htmlFor={id}>{label}</label>
-      <span>
-        <input
-          id={id}
-          inputMode="decimal"
-          autoComplete="off"
-          dir="ltr"
-          required={required}
-          ref={input => input?.setCustomValidity(hint)} // a form is not sent with it
-          value={decimalOf(typed) === value ? typed : value && formats.number(locale, value)}
-          aria-invalid={hint !== ''}
-          aria-describedby={hint && `${id}-hint`}
-          onChange={({ target }) => {
-            setTyped(target.value)
-            changed(decimalOf(target.value))
-          }}
-        />{' '}
-        {asset.symbol}
-      </span>
-      {hint && (
-        <small id={`${id}-hint`} role="alert">
-          {hint}
-        </small>
-      )}
-    </p>
+    <Field
+      label={label}
+      isCode
+      inputMode="decimal"
+      required={required}
+      problem={problem}
+      value={decimalOf(typed) === value ? typed : value && formats.number(locale, value)}
+      changed={text => {
+        setTyped(text)
+        changed(decimalOf(text))
+      }}
+    >
+      {asset.symbol}
+    </Field>
   )
 }
 

@@ -1,0 +1,20 @@
+import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Address } from 'viem'
+import { useSuite } from '../chain/suite.tsx'
+import * as formats from '../words/formats.ts'
+import { useMoneyWords } from '../words/money/texts.ts'
+import { approvalCalls, balanceOf } from './approval.ts'
+import type { Call } from './send.ts'
+import { Impossible } from './sending.tsx'
+
+/** The function gives a call that takes money, after its approvals. It throws `Impossible` if the account has too little. */
+export function usePaying() {
+  const { say, locale } = useMoneyWords()
+  const suite = useSuite()
+  return async (account: Address, asset: Asset, assets: bigint, call: Call): Promise<Call[]> => {
+    const balance = await balanceOf(suite, asset.address, account)
+    if (balance < assets)
+      throw new Impossible(say('pool.too-little', { balance: formats.amount(locale, balance, asset) }))
+    return [...(await approvalCalls(suite, account, { token: asset.address, spender: call.address, assets })), call]
+  }
+}
