@@ -5,11 +5,12 @@ import { expect } from 'chai'
 import { encodeFunctionData, erc20Abi, getAddress, type Hex, maxUint256, toHex } from 'viem'
 import { atLeast } from '../../dapp/src/chain/newest.ts'
 import type { Suite } from '../../dapp/src/chain/open.ts'
-import { changeAnswers } from './support/endpoint.ts'
 import { market } from './support/market.ts'
 import { deployCoverPools } from './support/pools.ts'
 import { startRecordedRun } from './support/recorded-run.ts'
+import { phone } from './support/screens.ts'
 import { startSession } from './support/session.ts'
+import { noteWhenShown, slowDown } from './support/site.ts'
 
 const isDeep = process.env['NEXUS_DEEP'] === '1'
 
@@ -56,9 +57,9 @@ if (isDeep)
       let holders = 0
 
       /** A pool sells each of its offers to some people, and offers pay, ten in a transaction. */
-      async function season(each: number, paying: number): Promise<{ poolId: Hex; tx: Hex }> {
-        const { poolId, coverId, startsAt, window } = await pools.open(undefined, OFFERS)
-        const ids = Array.from({ length: OFFERS }, (_, n) => BigInt(coverId) + BigInt(n))
+      async function season(each: number, paying: number, offers = OFFERS): Promise<{ poolId: Hex; tx: Hex }> {
+        const { poolId, coverId, startsAt, window } = await pools.open(undefined, offers)
+        const ids = Array.from({ length: offers }, (_, n) => BigInt(coverId) + BigInt(n))
         await pools.deposit(depositor, poolId, 100_000n * USD)
         await clock.moveTo(startsAt)
         for (let turn = 0; turn < each; turn++) {
@@ -79,30 +80,34 @@ if (isDeep)
         return { poolId, tx }
       }
 
-      /** Of the chain's answers, until a page is complete. */
-      async function read(where: string, complete: string): Promise<{ bytes: number; maxEvents: number }> {
-        const context = await browser.newContext({ locale: 'en-KE' })
+      /** The chain's answers until a page is complete, and the time that this takes on a slow phone. */
+      async function read(where: string, complete: string) {
+        const context = await browser.newContext({ locale: 'en-KE', ...phone })
         await pools.showIn(context)
         const page = await context.newPage()
         const seen = { bytes: 0, maxEvents: 0 }
-        await changeAnswers(page, run.rpcUrl, ({ method }, result) => {
-          seen.bytes += JSON.stringify(result).length
-          if (method === 'eth_getLogs') seen.maxEvents = Math.max(seen.maxEvents, (result as unknown[]).length)
-          return result
+        page.on('response', async response => {
+          if (response.request().method() !== 'POST') return
+          const text = await response.text().catch(() => '') // the page can be closed by then
+          seen.bytes += text.length
+          seen.maxEvents = Math.max(seen.maxEvents, text.split('"logIndex"').length - 1)
         })
+        await page.addInitScript(noteWhenShown([complete]))
+        await slowDown(page)
         await page.goto(`${run.url}/#${where}`)
         await page.locator(complete).first().waitFor()
-        await page.unrouteAll({ behavior: 'ignoreErrors' })
+        const found = { ...seen, ms: Math.round(await page.evaluate<number>('Object.values(shownAt)[0]')) }
         await context.close()
-        return seen
+        return found
       }
-      const measure = async ({ tx }: { tx: Hex }) => ({
+      const measure = async ({ tx, poolId }: { tx: Hex; poolId: Hex }) => ({
         first: await read('/', '.columns:not(:has(.loading))'),
         payout: await read(`/payout/${tx}`, 'main:not(:has(.loading)) .payout'),
+        pool: await read(`/pool/${poolId}`, '.payout .list'),
       })
 
       try {
-        const small = await season(1, 10)
+        const small = await season(10, 10, 10)
         const few = await measure(small)
         let last = small
         for (let pool = 0; pool < 5; pool++) last = await season(20, OFFERS)
@@ -112,6 +117,7 @@ if (isDeep)
         expect(holders).to.equal(10_100)
         expect(many.first.bytes).to.be.below(few.first.bytes * 1.25)
         expect(many.payout.bytes).to.be.below(few.payout.bytes * 1.25)
+        expect(many.pool.bytes).to.be.below(few.pool.bytes * 1.5)
         expect(pool.maxEvents, 'no page reads all purchases').to.be.below(100)
       } finally {
         await run.stop()
