@@ -16,7 +16,7 @@ export type Route =
   | { screen: 'account' | 'pool' | 'round'; address: Address }
   /** `code` is empty for the page that opens files. */
   | { screen: 'offers' | 'claim'; code: string }
-  /** What an AI agent asks for, and a decision that it prepared. */
+  /** A request of an AI agent, and a decision that it prepared. */
   | { screen: 'agent' | 'propose'; code: string }
   /** The code of a payment; empty for the page that asks for it. */
   | { screen: 'receipt'; code: string }

@@ -61,6 +61,20 @@ describe('complaints on the web pages', () => {
     await phone.goto(link)
   })
 
+  it('ask for no more than a complaint can win', async () => {
+    await phone.getByRole('link', { name: 'Change it' }).click()
+    const amount = phone.getByLabel('How much should you still get?')
+    expect(await amount.inputValue()).to.equal('1,200.5')
+    await amount.fill('50,001')
+    await phone.getByText(/50,000.nxUSD at most/).waitFor()
+    await press(phone, 'Continue')
+    expect(phone.url()).to.contain('edit=1')
+    await amount.fill('٥٠٠')
+    await press(phone, 'Continue')
+    await phone.getByText(/500.nxUSD/).waitFor()
+    await phone.goto(link)
+  })
+
   it('are filed by somebody else, from the link, for who holds the cover', async () => {
     await office.goto(link)
     await office.getByText('File it, for yourself or for somebody else').click()

@@ -32,7 +32,7 @@ describe('a page that is open and idle', () => {
 
   const nextLook = () => page.waitForRequest(request => /eth_blockNumber/.test(`${request.postData()}`))
 
-  /** What went out between two looks for a new block, once everything is there. */
+  /** The requests between two looks for a new block, once everything is there. */
   async function idleRequests(): Promise<string[]> {
     for (let looks = 0; ; looks++) {
       await nextLook()

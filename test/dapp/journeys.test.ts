@@ -1,12 +1,13 @@
 import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { accounts } from '@nexus/practice/local/accounts'
+import { startLocalGasPayer } from '@nexus/practice/local/gas-payer'
 import { seats } from '@nexus/practice/local/nvm'
 import { DAY, USD } from '@nexus/practice/local/scenario'
 import { expect } from 'chai'
 import type { Page } from 'playwright-core'
 import { encodeFunctionData, erc20Abi, type Hex, zeroHash } from 'viem'
-import { launchOldChromium } from './support/chromium.ts'
+import { addFingerprintSensor, launchOldChromium } from './support/chromium.ts'
 import { type Reader, readerOf } from './support/keyboard.ts'
 import { market } from './support/market.ts'
 import { deployCoverPools } from './support/pools.ts'
@@ -63,8 +64,10 @@ async function prepare(run: RecordedRun) {
 
   const unitsOf = (id: Hex, account: Hex) =>
     rpc.client.readContract({ address, abi: coverPoolsAbi, functionName: 'balanceOf', args: [account, BigInt(id)] })
-  const site = await publishSite(run, { manifest: { ...pools.manifest, fiatOrders: programme.address } })
-  return { place, paid, selling, taking, town, round, code, nvm, decision, unitsOf, site }
+  const gasPayer = await startLocalGasPayer(run.rpcUrl, pools.manifest, ':memory:')
+  const { passkeys } = gasPayer
+  const site = await publishSite(run, { manifest: { ...pools.manifest, fiatOrders: programme.address }, passkeys })
+  return { gasPayer, place, paid, selling, taking, town, round, code, nvm, decision, unitsOf, site }
 }
 
 interface Visit {
@@ -74,6 +77,7 @@ interface Visit {
 interface PreparedVisit extends Visit {
   world: Awaited<ReturnType<typeof prepare>>
   wallet: TestWallet
+  page: Page
 }
 
 const rainOf = ({ outcome }: RecordedRun) => `#/payout/${outcome.policies[0]?.settleTx}`
@@ -93,7 +97,7 @@ const reading = {
     await reader.press(`#/cover/${run.outcome.policies[2]?.policyId}`)
     await reader.reads('quake.circle')
     await reader.press('cover.see-payout')
-    await reader.reads('flow.people')
+    await reader.reads('checks.title')
   },
   async 'a household writes a complaint without a wallet'({ reader, run }) {
     await reader.press(rainOf(run))
@@ -165,6 +169,21 @@ const acting: Record<string, (visit: PreparedVisit) => Promise<void>> = {
     await reader.reads('vote.counted')
     expect((await world.nvm.decisionOf(world.decision.id)).yes).to.equal(1 << 2)
   },
+  async 'a farmer without a wallet makes an account, and buys a cover with a fingerprint'({ reader, world, page }) {
+    await addFingerprintSensor(await page.context().newCDPSession(page))
+    await reader.press('me.link')
+    await reader.press('start.make')
+    await reader.reads('me.receive')
+    const account = await page.evaluate<Hex>(`document.querySelector('pre').textContent`)
+    await world.place.mint(account, 100n * USD)
+    await reader.press('#/')
+    await reader.press('home.buy-cover')
+    await reader.press(`#/cover/${world.selling.coverId}`)
+    await reader.write('buy.sum', '400')
+    await reader.press('key.continue')
+    await reader.reads('buy.done')
+    expect(await world.unitsOf(world.selling.coverId, account)).to.equal(400n * USD)
+  },
 }
 
 const speak = (page: Page, language: string) =>
@@ -204,12 +223,12 @@ for (const engine of isDeep ? ['today', 'old'] : [])
         console.log(`    ${/Chrome\/[\d.]+/.exec(await page.evaluate<string>('navigator.userAgent'))}`)
         const run = await startRecordedRun()
         const wallet = await installWallet(page.context(), run.rpcUrl, farmer.privateKey)
-        visit = { run, wallet, world: await prepare(run), reader: await readerOf(page, language) }
+        visit = { page, run, wallet, world: await prepare(run), reader: await readerOf(page, language) }
         page.on('pageerror', error => errors.push(`${error}`))
         await speak(page, language)
         await slowDown(page)
       })
-      after(() => Promise.all([close?.(), visit?.world.site.stop(), visit?.run.stop()]))
+      after(() => Promise.all([close?.(), visit?.world.site.stop(), visit?.world.gasPayer.stop(), visit?.run.stop()]))
 
       for (const [name, journey] of Object.entries({ ...reading, ...acting }))
         it(name, async () => {

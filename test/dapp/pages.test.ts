@@ -122,15 +122,15 @@ describe('the web pages', () => {
       expect(await barriers(page)).to.deep.equal([])
       await page.getByRole('textbox').fill('séattle RAIN')
       await page.getByRole('button', { name: 'Show' }).click()
-      await page.locator('.search li').first().waitFor()
-      const links = await Promise.all((await page.locator('.search a').all()).map(one => one.getAttribute('href')))
+      await page.locator('form li').first().waitFor()
+      const links = await Promise.all((await page.locator('form a').all()).map(one => one.getAttribute('href')))
       expect(links).to.include.members(
         ['Seattle wettest day', 'Seattle driest 90 days'].map(name => `#/cover/${policy(name).policyId}`),
       )
       expect(links).not.to.include(`#/cover/${policyId}`)
       await page.getByRole('textbox').fill('taiwan')
       await page.getByRole('button', { name: 'Show' }).click()
-      await page.locator(`.search a[href="#/cover/${policyId}"]`).waitFor()
+      await page.locator(`form a[href="#/cover/${policyId}"]`).waitFor()
       await page.getByRole('textbox').fill(`${settleTx}`)
       await page.getByRole('button', { name: 'Show' }).click()
       await page.getByText('sent on 10 February 2018').waitFor()
@@ -149,12 +149,12 @@ describe('the web pages', () => {
     it('load again after a new version replaced their files, and say so if that does not help', async () => {
       await open('/offers')
       await page.getByRole('heading', { name: 'Buy a cover' }).waitFor()
-      await page.route('**/assets/page-*.js', route => route.fulfill({ status: 404 }))
+      await page.route('**/assets/payout-*.js', route => route.fulfill({ status: 404 }))
       const loaded = page.waitForEvent('load')
       await page.evaluate(`location.hash = '${payoutOf('Hualien earthquake')}'`)
       await loaded
       await page.getByText('Perhaps there is a new version of it').waitFor()
-      await page.unroute('**/assets/page-*.js')
+      await page.unroute('**/assets/payout-*.js')
       await page.getByRole('button', { name: 'Try again' }).click()
       await page.getByText('250,000 nxUSD').first().waitFor()
     })

@@ -8,6 +8,7 @@ import { expect } from 'chai'
 import type { Page } from 'playwright-core'
 import { getAddress, type Hex } from 'viem'
 import { barriers, isTooWide } from './support/barriers.ts'
+import { addFingerprintSensor } from './support/chromium.ts'
 import { market } from './support/market.ts'
 import { type CoverPools, deployCoverPools } from './support/pools.ts'
 import { type RecordedRun, startRecordedRun } from './support/recorded-run.ts'
@@ -43,16 +44,7 @@ describe('people with a passkey and no wallet', () => {
     const page = await context.newPage()
     opened.push(page)
     const device = await context.newCDPSession(page)
-    await device.send('WebAuthn.enable')
-    const { authenticatorId } = await device.send('WebAuthn.addVirtualAuthenticator', {
-      options: {
-        protocol: 'ctap2',
-        transport: 'internal',
-        hasResidentKey: true,
-        hasUserVerification: true,
-        isUserVerified: true,
-      },
-    })
+    const authenticatorId = await addFingerprintSensor(device)
     const one = {
       page,
       /** How often the sensor has signed. */

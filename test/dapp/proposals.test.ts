@@ -50,7 +50,7 @@ describe('the page of a proposal to a rail', () => {
 
   it('sends the vote of a member, and of nobody else, and finds it after the wallet sped it up', async () => {
     await page.getByRole('button', { name: 'Yes', exact: true }).click()
-    const send = page.getByRole('button', { name: 'Send with Test Wallet' })
+    const send = page.getByRole('button', { name: 'Continue with Test Wallet' })
     await send.click()
     await says('This account could not vote when the vote began.')
     expect(wallet.asked).not.to.include('eth_sendTransaction')

@@ -100,7 +100,6 @@ describe('the receipt of a payment to a phone', () => {
     const table = `ID;Amount;Order\nHousehold 4;1;${signed.orderId}\n`
     const choose = (label: RegExp, name: string, text: string) =>
       page.getByLabel(label).setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })
-    await choose(/people.csv/, 'people.csv', table)
 
     // a second person approves it
     const { chainId } = session.run.manifest
@@ -110,6 +109,11 @@ describe('the receipt of a payment to a phone', () => {
     await choose(/File with the orders/, 'orders.json', text.replace('"6450050"', '"6450051"'))
     await page.getByText('it was changed after it was signed').waitFor()
     await choose(/File with the orders/, 'orders.json', text)
+    const listed = page.locator('.approve li')
+    await listed.waitFor()
+    expect(await listed.textContent(), 'without names').to.match(/^64,500.50.KES .?0x\w{4}…\w{4}.?$/)
+    await choose(/people.csv/, 'people.csv', table)
+    await listed.getByText('Household 4').waitFor()
     const approve = page.getByRole('button', { name: 'Continue with Test Wallet' })
     await approve.click()
     await page.getByText(`Only the account ${manager.address} can approve this.`).waitFor()

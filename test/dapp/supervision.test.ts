@@ -28,7 +28,8 @@ describe('the page for supervisors', () => {
   })
 
   it('warns above a limit, and remembers it', async () => {
-    const limit = figure('In pools').getByLabel('Warn me when this is above')
+    await figure('In pools').getByText('Warn me when this is above').click()
+    const limit = page.getByLabel('In pools')
     await limit.fill('1,000.50') // as people write it
     await page.getByRole('alert').getByText('Your limit is 1,000.5').waitFor()
     await page.reload()

@@ -15,7 +15,7 @@ export interface Asked {
   premium: bigint
   /** Of the purse. */
   balance: bigint
-  /** What the agent may still spend. */
+  /** The amount that the agent may still spend. */
   allowance: bigint
   /** Null while it waits. */
   isYes: boolean | null

@@ -46,9 +46,9 @@ export function PartView({ part: { terms, formula, feed, reading } }: { part: Pa
         <strong>{reading ? indexValue(words, feed, reading.value) : say('cover.not-measured')}</strong>
       </h2>
       {reading && !reading.isWhole && <p>{progressText(words, terms, reading)}</p>}
+      <p>{triggerText(words, feed, triggerOf(formula))}</p>
       <Picture feed={feed} season={terms} formula={formula} aepId={reading?.aepId} />
       <Scale feed={feed} formula={formula} value={reading?.value ?? null} isResult={reading?.isWhole ?? false} />
-      <p>{triggerText(words, feed, triggerOf(formula))}</p>
       <Facts
         rows={[
           [say('cover.covers'), formats.period(locale, terms.from, terms.to)],

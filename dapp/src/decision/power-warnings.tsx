@@ -22,7 +22,7 @@ interface Reach extends Record<'role' | 'to', string> {
   money: readonly { asset: Asset; assets: bigint }[]
 }
 
-/** What a power leads to, on the newest block. */
+/** The money that a power reaches, on the newest block. */
 async function reachOf(suite: Suite, given: Given): Promise<Reach> {
   const { manifest, config } = suite
   const { to, kind } = given

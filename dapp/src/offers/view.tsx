@@ -54,8 +54,8 @@ function PartView({ part: { terms, formula, feed } }: { part: Offer['parts'][num
       <h2>
         <strong>{indexName(words, feed)}</strong>
       </h2>
-      <Scale feed={feed} formula={formula} value={null} />
       <p>{triggerText(words, feed, triggerOf(formula))}</p>
+      <Scale feed={feed} formula={formula} value={null} />
       <Facts
         rows={[
           [words.say('cover.covers'), formats.period(words.locale, terms.from, terms.to)],

@@ -23,7 +23,7 @@ const readBalances = (suite: Suite, account: Address) =>
     })),
   )
 
-/** What an account has, and how money gets in and out. */
+/** The balances of an account, and how money gets in and out. */
 export function Money({ account }: { account: Address }) {
   const { say, locale } = usePasskeyWords()
   const { data, again, pending } = useLive(`balances ${account}`, suite => readBalances(suite, account))

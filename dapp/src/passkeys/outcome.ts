@@ -7,7 +7,7 @@ import { contractOf, readAccount } from './state.ts'
 /** A reorganisation can put an order into a block with an earlier number. */
 const REORGANISED_BLOCKS = 8
 
-/** What became of an order, whoever sent it. It follows the account's nonce: no gas payer is believed. */
+/** The outcome of an order, whoever sent it. It follows the account's nonce: no gas payer is believed. */
 export async function outcomeOfOrder(suite: Suite, sent: Sent, { data, notUntil }: SentOrder): Promise<Outcome> {
   const { order } = decodeOrder(data)
   const { account, nonce, deadline } = order

@@ -96,7 +96,8 @@ function PayoutView({ payout }: { payout: Payout }) {
 function FromPool({ payout: { source, measured, paidAssets, asset } }: { payout: Payout }) {
   const { say, locale } = useWords()
   const coverAssets = measured[0]?.terms.coverAssets
-  if (source.kind !== 'policy' || coverAssets === undefined || paidAssets === 0n) return null
+  if (source.kind !== 'policy' || coverAssets === undefined || paidAssets === 0n || paidAssets === coverAssets)
+    return null
   return (
     <Flow
       title={say('flow.cover', { amount: formats.amount(locale, coverAssets, asset) })}
@@ -118,9 +119,9 @@ function MeasuredView({ measured }: { measured: Measured }) {
       <h2>
         {indexName(words, feed)} <strong>{indexValue(words, feed, anchor.value)}</strong>
       </h2>
+      <p>{triggerText(words, feed, triggerOf(formula))}</p>
       <Picture feed={feed} season={terms} formula={formula} aepId={measured.facts.aepId} />
       <Scale feed={feed} formula={formula} value={anchor.value} />
-      <p>{triggerText(words, feed, triggerOf(formula))}</p>
       <Facts
         rows={[
           [say('measured.when'), formats.period(locale, terms.from, terms.to)],

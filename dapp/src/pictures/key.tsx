@@ -1,6 +1,6 @@
 type Sign = 'now' | 'other' | 'pays' | 'paid' | 'measured'
 
-/** What the signs of a picture stand for. */
+/** Explains the signs of a picture. */
 export const Key = ({ signs }: { signs: readonly (readonly [Sign, string])[] }) => (
   <ul className="key">
     {signs.map(([sign, text]) => (

@@ -22,7 +22,7 @@ interface PictureProps {
   aepId: Hex | undefined
 }
 
-/** What was measured, drawn from the data that the operators signed. Nothing is drawn for other kinds of measurements. */
+/** Draws a measurement from the data that the operators signed. Nothing is drawn for other kinds of measurements. */
 export function Picture({ feed, season, formula, aepId }: PictureProps) {
   const { config } = useSuite()
   const centre = feed.model === 'quake-max-magnitude' && Number(feed.params['radiusKm']) > 0 ? pointOf(feed) : null

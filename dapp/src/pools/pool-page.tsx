@@ -19,14 +19,22 @@ import { usePoolsWords } from './words.ts'
 const phaseOf = ({ now, startsAt, endsAt }: OfferPool) =>
   now < startsAt ? 'pool.early' : now < endsAt ? 'pool.selling' : 'pool.over'
 
+/** The page is shown with so many covers. The others follow. */
+const FIRST_COVERS = 10
+
 export function OfferPoolPage({ id }: { id: Hex }) {
   const words = usePoolsWords()
   const { say, locale } = words
   const money = useMoneyWords()
   const { config } = useSuite()
-  const { data, again: changed, pending } = useLive(`pool ${id}`, suite => readPoolWithCovers(suite, id))
-  if (!data) return pending
-  const { pool, covers } = data
+  const first = useLive(`pool ${id}`, suite => readPoolWithCovers(suite, id, FIRST_COVERS))
+  const hasMore = (first.data?.pool.offerCount ?? 0) > FIRST_COVERS
+  const all = useLive(`whole pool ${id} ${hasMore}`, async suite => (hasMore ? readPoolWithCovers(suite, id) : null))
+  if (!first.data) return first.pending
+  const { pool } = first.data
+  const { covers } = all.data ?? first.data
+  const isWhole = covers.length === pool.offerCount
+  const changed = first.again
   const { asset, startsAt, endsAt, manager, juniorAssets, seniorAssets, freeAssets } = pool
   const amount = (assets: bigint) => formats.amount(locale, assets, asset)
   const title = amount(capitalOf(pool))
@@ -48,17 +56,20 @@ export function OfferPoolPage({ id }: { id: Hex }) {
       </p>
       <UnknownToken pool={pool} />
       <BeyondBonds />
-      <Flow
-        title={say('flow.pool')}
-        asset={asset}
-        streams={[
-          { kind: 'paid', name: say('flow.people'), assets: paid },
-          { kind: 'kept', name: money.say('pool.locked'), assets: locked },
-          { kind: 'free', name: pool.now < endsAt ? money.say('pool.free') : say('flow.stays'), assets: freeAssets },
-        ]}
-      />
+      {isWhole && (
+        <Flow
+          title={say('flow.pool')}
+          asset={asset}
+          streams={[
+            { kind: 'paid', name: say('flow.people'), assets: paid },
+            { kind: 'kept', name: money.say('pool.locked'), assets: locked },
+            { kind: 'free', name: pool.now < endsAt ? money.say('pool.free') : say('flow.stays'), assets: freeAssets },
+          ]}
+        />
+      )}
       <h2>{say('pool.covers')}</h2>
       <Links links={covers.map(cover => coverLink(words, cover))} />
+      {!isWhole && all.pending}
       <Facts
         isAmounts
         rows={[

@@ -26,10 +26,21 @@ export interface PoolCover extends PoolOffer {
   feed: FeedSpec | null
 }
 
+/** Offers share a few products and formulas, which never change: each is read once. */
+function keepingProducts(suite: Suite): Suite {
+  const { client } = suite
+  const read = (call: Parameters<typeof client.readContract>[0]) =>
+    ['products', 'productOf', 'formulaOf'].includes(call.functionName)
+      ? keepOnce(`${call.address} ${call.functionName} ${call.args}`, () => client.readContract(call))
+      : client.readContract(call)
+  return { ...suite, client: { ...client, readContract: read as typeof client.readContract } } // it gives the same answers
+}
+
 export async function readPoolCover(suite: Suite, coverId: Hex, known?: OfferPool): Promise<PoolCover> {
   const pool = known ?? (await viewOfferPool(suite, poolIdOf(coverId)))
-  const offer = await viewPoolOffer(suite, pool, coverId)
-  return { ...offer, pool, feed: await feedOf(suite, offer.terms.feedId).catch(unlessUnreadable) }
+  const offer = await viewPoolOffer(keepingProducts(suite), pool, coverId)
+  const { feedId } = offer.terms
+  return { ...offer, pool, feed: await keepOnce(`feed ${feedId}`, () => feedOf(suite, feedId).catch(unlessUnreadable)) }
 }
 
 export interface MeasuredCover extends PoolCover {
@@ -49,9 +60,17 @@ export interface PoolWithCovers {
   covers: readonly PoolCover[]
 }
 
-export async function readPoolWithCovers(suite: Suite, poolId: Hex): Promise<PoolWithCovers> {
+/** @param max only the first covers */
+export async function readPoolWithCovers(suite: Suite, poolId: Hex, max?: number): Promise<PoolWithCovers> {
   const pool = await viewOfferPool(suite, poolId)
-  return { pool, covers: await Promise.all(coverIdsOf(pool).map(id => readPoolCover(suite, id, pool))) }
+  return {
+    pool,
+    covers: await Promise.all(
+      coverIdsOf(pool)
+        .slice(0, max)
+        .map(id => readPoolCover(suite, id, pool)),
+    ),
+  }
 }
 
 /** Anybody can open pools. So many of the newest are looked at, and those with the most capital are shown. */

@@ -61,17 +61,22 @@ export function SupervisionPage() {
         ))}
       </div>
       <Field label={say('supervision.since')} type="date" value={since} changed={day => day && setSince(day)} />
-      <ul>
+      <ul className="list">
         {data.figures.map(figure => (
           <li key={keyOf(figure)}>
-            <span>{nameOf(words, figure)}</span>
+            <div>{nameOf(words, figure)}</div>
             <strong>{textOf(words, figure.value, figure)}</strong>
-            <AmountField
-              label={say('supervision.limit')}
-              asset={{ symbol: figure.unit === 'days' ? '' : figure.unit, decimals: MOST_DECIMALS }}
-              value={limits[keyOf(figure)] ?? ''}
-              changed={value => limit(figure, value)}
-            />
+            <details>
+              <summary>
+                {say('supervision.limit')} {limits[keyOf(figure)] && '✓'}
+              </summary>
+              <AmountField
+                label={nameOf(words, figure)}
+                asset={{ symbol: figure.unit === 'days' ? '' : figure.unit, decimals: MOST_DECIMALS }}
+                value={limits[keyOf(figure)] ?? ''}
+                changed={value => limit(figure, value)}
+              />
+            </details>
             <Rows report={data} figure={figure} />
           </li>
         ))}

@@ -60,7 +60,7 @@ export function Field({ label, hint, isCode, problem = '', changed, children, ..
           dir={isCode ? 'ltr' : 'auto'}
           autoComplete="off"
           autoCapitalize={isCode ? 'off' : 'sentences'}
-          spellCheck={!isCode}
+          spellCheck={isCode ? 'false' : 'true'} // Preact leaves the attribute out for `false`
           aria-invalid={problem !== ''}
           aria-describedby={problem ? `${id}-problem` : hint && `${id}-hint`}
           onChange={({ target }) => changed?.(target.value)}

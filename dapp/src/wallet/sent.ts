@@ -15,7 +15,7 @@ export interface Sent {
   order?: SentOrder
 }
 
-/** What a passkey signed. Anyone can send it until its deadline, so only the chain can say what became of it. */
+/** An order that a passkey signed. Anyone can send it until its deadline, so only the chain can say what became of it. */
 export interface SentOrder {
   /** Of the call that executes it. */
   data: Hex

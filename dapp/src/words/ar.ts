@@ -31,7 +31,7 @@ export const ar: Messages = {
   'index.other': 'المؤشر {model}',
   'value.mm': '{value} مم',
   'value.magnitude': 'قوة {value}',
-  'value.no-quake': 'لا يوجد',
+  'value.no-quake': 'لا زلزال',
 
   'trigger.below': 'يدفع التأمين إذا كان القياس أقل من {value}.',
   'trigger.up-to': 'يدفع التأمين إذا كان القياس {value} أو أقل.',
@@ -66,7 +66,7 @@ export const ar: Messages = {
   'measured.when': 'الفترة',
   'measured.where': 'البيانات',
   'measured.who': 'من قاس',
-  'measured.operators': '{signed} من {operators} مشغلين مستقلين، حسب كل منهم النتيجة ووقّع عليها',
+  'measured.operators': '{signed} من {operators} مشغلين مستقلين',
   'measured.more': 'كل شيء عن هذا القياس',
 
   'home.title': 'تدفع Nexus عند قياس جفاف أو فيضان أو زلزال',
@@ -97,7 +97,7 @@ export const ar: Messages = {
   'home.decisions': 'قرارات مفتوحة',
   'home.no-decisions': 'لا يوجد قرار مفتوح.',
   'home.operators': 'المشغلون: من يقيس',
-  'home.supervision': 'للمشرفين: رأس المال والتغطيات والتعويضات',
+  'home.supervision': 'رأس المال والتغطيات والتعويضات',
   'account.title': 'تأمينات حساب',
   'account.none': 'لم يُبع أي تأمين لهذا الحساب.',
   'search.label': 'مكان أو اسم، رمز أو رابط',

@@ -30,7 +30,7 @@ export const en = {
   'index.other': 'Index {model}',
   'value.mm': '{value} mm',
   'value.magnitude': 'magnitude {value}',
-  'value.no-quake': 'none',
+  'value.no-quake': 'no earthquake',
 
   'trigger.below': 'The cover pays below {value}.',
   'trigger.up-to': 'The cover pays at {value} or less.',
@@ -66,7 +66,7 @@ export const en = {
   'measured.when': 'Measured',
   'measured.where': 'Data',
   'measured.who': 'Measured by',
-  'measured.operators': '{signed} of {operators} independent operators, who each computed it and signed it',
+  'measured.operators': '{signed} of {operators} independent operators',
   'measured.more': 'All about this measurement',
 
   'home.title': 'Nexus pays when a drought, flood or earthquake is measured',
@@ -97,7 +97,7 @@ export const en = {
   'home.decisions': 'Open decisions',
   'home.no-decisions': 'No decision is open.',
   'home.operators': 'Operators: who measures',
-  'home.supervision': 'For supervisors: capital, covers and payouts',
+  'home.supervision': 'Capital, covers and payouts',
   'account.title': 'Covers of an account',
   'account.none': 'No cover was sold to this account.',
   'search.label': 'Place or name, code or link',

@@ -32,7 +32,7 @@ export const es: Messages = {
   'index.other': 'Índice {model}',
   'value.mm': '{value} mm',
   'value.magnitude': 'magnitud {value}',
-  'value.no-quake': 'ninguno',
+  'value.no-quake': 'ningún terremoto',
 
   'trigger.below': 'El seguro paga por debajo de {value}.',
   'trigger.up-to': 'El seguro paga con {value} o menos.',
@@ -68,7 +68,7 @@ export const es: Messages = {
   'measured.when': 'Período',
   'measured.where': 'Datos',
   'measured.who': 'Medido por',
-  'measured.operators': '{signed} de {operators} operadores independientes: cada uno lo calculó y lo firmó',
+  'measured.operators': '{signed} de {operators} operadores independientes',
   'measured.more': 'Todo sobre esta medición',
 
   'home.title': 'Nexus paga cuando se mide una sequía, una inundación o un terremoto',
@@ -99,7 +99,7 @@ export const es: Messages = {
   'home.decisions': 'Decisiones abiertas',
   'home.no-decisions': 'No hay decisiones abiertas.',
   'home.operators': 'Operadores: quién mide',
-  'home.supervision': 'Para supervisores: capital, coberturas y pagos',
+  'home.supervision': 'Capital, coberturas y pagos',
   'account.title': 'Seguros de una cuenta',
   'account.none': 'No se vendió ningún seguro a esta cuenta.',
   'search.label': 'Lugar o nombre, código o enlace',

@@ -32,7 +32,7 @@ export const fr: Messages = {
   'index.other': 'Indice {model}',
   'value.mm': '{value} mm',
   'value.magnitude': 'magnitude {value}',
-  'value.no-quake': 'aucun',
+  'value.no-quake': 'aucun séisme',
 
   'trigger.below': 'L’assurance paie en dessous de {value}.',
   'trigger.up-to': 'L’assurance paie jusqu’à {value} inclus.',
@@ -69,7 +69,7 @@ export const fr: Messages = {
   'measured.when': 'Période',
   'measured.where': 'Données',
   'measured.who': 'Mesuré par',
-  'measured.operators': '{signed} opérateurs indépendants sur {operators} : chacun a calculé la mesure et l’a signée',
+  'measured.operators': '{signed} opérateurs indépendants sur {operators}',
   'measured.more': 'Tout sur cette mesure',
 
   'home.title': 'Nexus paie quand une sécheresse, une crue ou un séisme est mesuré',
@@ -100,7 +100,7 @@ export const fr: Messages = {
   'home.decisions': 'Décisions en cours',
   'home.no-decisions': 'Aucune décision en cours.',
   'home.operators': 'Opérateurs : qui mesure',
-  'home.supervision': 'Pour les autorités : capital, couvertures et indemnités',
+  'home.supervision': 'Capital, couvertures et indemnités',
   'account.title': 'Assurances d’un compte',
   'account.none': 'Aucune assurance n’a été vendue à ce compte.',
   'search.label': 'Lieu ou nom, code ou lien',

@@ -32,7 +32,7 @@ export const sw: Messages = {
   'index.other': 'Kipimo {model}',
   'value.mm': 'mm {value}',
   'value.magnitude': 'ukubwa {value}',
-  'value.no-quake': 'hakuna',
+  'value.no-quake': 'hakuna tetemeko',
 
   'trigger.below': 'Bima hulipa kipimo kikiwa chini ya {value}.',
   'trigger.up-to': 'Bima hulipa kipimo kikiwa {value} au chini.',
@@ -67,7 +67,7 @@ export const sw: Messages = {
   'measured.when': 'Kipindi',
   'measured.where': 'Data',
   'measured.who': 'Aliyepima',
-  'measured.operators': 'Waendeshaji huru {signed} kati ya {operators}; kila mmoja alikokotoa na kutia saini',
+  'measured.operators': 'Waendeshaji huru {signed} kati ya {operators}',
   'measured.more': 'Yote kuhusu kipimo hiki',
 
   'home.title': 'Nexus hulipa ukame, mafuriko au tetemeko linapopimwa',
@@ -98,7 +98,7 @@ export const sw: Messages = {
   'home.decisions': 'Maamuzi yaliyo wazi',
   'home.no-decisions': 'Hakuna uamuzi ulio wazi.',
   'home.operators': 'Waendeshaji: nani hupima',
-  'home.supervision': 'Kwa wasimamizi: mtaji, bima na malipo',
+  'home.supervision': 'Mtaji, bima na malipo',
   'account.title': 'Bima za akaunti',
   'account.none': 'Hakuna bima iliyouzwa kwa akaunti hii.',
   'search.label': 'Mahali au jina, msimbo au kiungo',

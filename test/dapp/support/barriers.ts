@@ -10,7 +10,9 @@ export const isTooWide = (page: Page): Promise<boolean> =>
 
 /** Barriers for people with disabilities on a page, as axe finds them. */
 export async function barriers(page: Page): Promise<string[]> {
-  const { violations } = (await page.evaluate(`${axe}; axe.run({ runOnly: ['wcag2a', 'wcag2aa', 'wcag21aa'] })`)) as {
+  if (!(await page.evaluate(`'axe' in window`))) await page.evaluate(`${axe}; 0`)
+  const options = { runOnly: ['wcag2a', 'wcag2aa', 'wcag21aa'], resultTypes: ['violations'] } // describing what passes takes long
+  const { violations } = (await page.evaluate(`axe.run(${JSON.stringify(options)})`)) as {
     violations: { id: string; impact: string; nodes: { html: string }[] }[]
   }
   const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')

@@ -11,6 +11,7 @@ const FOLDERS = [
   'complaint/words',
   'round/words',
   'operators/words',
+  'passkeys/words',
 ]
 /** No page has so many things to press. */
 const MAX_TABS = 100

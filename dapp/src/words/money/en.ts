@@ -93,7 +93,7 @@ export const en = {
   'beyond-bonds':
     'Covers of {covers} depend on the operators who measure, and these would lose bonds of {bonds} for a false result. So their bonds alone do not protect you: somebody must notice a false result and dispute it in time.',
   'pool.link': 'Pool “{pool}”',
-  'pool.capital': 'is in the pool “{pool}”. It pays people whose covers pay.',
+  'pool.capital': 'is in the pool “{pool}”',
   'pool.senior': 'Senior: bears losses last',
   'pool.junior': 'Junior: bears losses first',
   'pool.locked': 'Kept for covers that were sold',

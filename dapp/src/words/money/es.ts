@@ -93,7 +93,7 @@ export const es: MoneyMessages = {
   'beyond-bonds':
     'Seguros por {covers} dependen de los operadores que miden, y estos perderían fianzas de {bonds} por un resultado falso. Por eso sus fianzas solas no le protegen: alguien debe notar un resultado falso e impugnarlo a tiempo.',
   'pool.link': 'Fondo «{pool}»',
-  'pool.capital': 'están en el fondo «{pool}». Paga a las personas cuyo seguro paga.',
+  'pool.capital': 'están en el fondo «{pool}»',
   'pool.senior': 'Sénior: soporta las pérdidas al final',
   'pool.junior': 'Júnior: soporta las pérdidas primero',
   'pool.locked': 'Guardado para seguros vendidos',

@@ -96,7 +96,7 @@ export const fr: MoneyMessages = {
   'beyond-bonds':
     'Des assurances de {covers} dépendent des opérateurs qui mesurent, et ceux-ci perdraient des cautions de {bonds} pour un résultat faux. Leurs cautions seules ne vous protègent donc pas : quelqu’un doit remarquer un résultat faux et le contester à temps.',
   'pool.link': 'Fonds « {pool} »',
-  'pool.capital': 'sont dans le fonds « {pool} ». Il paie les personnes dont l’assurance paie.',
+  'pool.capital': 'sont dans le fonds « {pool} »',
   'pool.senior': 'Senior : supporte les pertes en dernier',
   'pool.junior': 'Junior : supporte les pertes en premier',
   'pool.locked': 'Gardé pour les assurances vendues',

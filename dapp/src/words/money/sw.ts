@@ -94,7 +94,7 @@ export const sw: MoneyMessages = {
   'beyond-bonds':
     'Bima za {covers} zinategemea waendeshaji wanaopima, nao wangepoteza dhamana za {bonds} kwa matokeo ya uongo. Kwa hiyo dhamana zao pekee hazikulindi: lazima mtu atambue matokeo ya uongo na ayapinge kwa wakati.',
   'pool.link': 'Mfuko “{pool}”',
-  'pool.capital': 'ziko kwenye mfuko “{pool}”. Unawalipa watu ambao bima yao inalipa.',
+  'pool.capital': 'ziko kwenye mfuko “{pool}”',
   'pool.senior': 'Senior: hubeba hasara mwisho',
   'pool.junior': 'Junior: hubeba hasara kwanza',
   'pool.locked': 'Zimetengwa kwa bima zilizouzwa',
