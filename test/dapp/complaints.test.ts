@@ -1,11 +1,13 @@
+import { grievancePanelsAbi } from '@nexus/chain/abi/GrievancePanels'
 import { grievanceRailAbi } from '@nexus/chain/abi/GrievanceRail'
 import { accounts } from '@nexus/practice/local/accounts'
+import { chainClock } from '@nexus/practice/local/clock'
 import { type LocalRpc, localRpc } from '@nexus/practice/local/rpc'
 import { expect } from 'chai'
 import type { Page } from 'playwright-core'
-import { concat, erc20Abi, type Hex, keccak256, toBytes } from 'viem'
+import { concat, erc20Abi, type Hex, keccak256, toBytes, toHex } from 'viem'
 import { barriers, isTooWide } from './support/barriers.ts'
-import { type Session, startSession } from './support/session.ts'
+import { type Session, startLaterRun, startSession } from './support/session.ts'
 import { installWallet, type TestWallet } from './support/wallet.ts'
 
 describe('complaints on the web pages', () => {
@@ -143,6 +145,58 @@ describe('complaints on the web pages', () => {
     await press(office, 'Continue with Test Wallet')
     await office.getByText('The money was sent').waitFor()
     expect((await balance()) - before).to.equal(760_000_000n)
+  })
+
+  it('are decided by an arbiter, sealed first and then open', async () => {
+    const { url, rpcUrl, manifest } = await startLaterRun()
+    const later = localRpc(rpcUrl)
+    const { sponsor, underwriter, arbiters } = accounts
+    const { ledger = '0x', panels = '0x' } = manifest.grievance ?? {}
+    const token = { address: manifest.assets['nxUSD'] ?? '0x', abi: erc20Abi } as const
+    await later.send(sponsor, { ...token, functionName: 'approve', args: [ledger, 500_000_000n] })
+    const filing = {
+      complainant: sponsor.address,
+      respondent: underwriter.address,
+      railId: 0n,
+      subjectKind: 3,
+      subjectId: toHex(BigInt(policy().policyId), { size: 32 }),
+      claimHash: keccak256('0x01'),
+      claimedAssets: 1_000_000_000n,
+      remedies: 0b1100, // a correction and an apology
+    }
+    await later.send(sponsor, { ...rail(), functionName: 'open', args: [filing] })
+    const caseId = await later.client.readContract({ ...rail(), functionName: 'caseCount' })
+    const filed = () => later.client.readContract({ ...rail(), functionName: 'grievanceOf', args: [caseId] })
+    const advance = () => later.send(sponsor, { ...rail(), functionName: 'advance', args: [caseId] })
+    await chainClock(later.request).moveTo((await filed()).deadline)
+    await advance()
+    while ((await later.client.getBlockNumber({ cacheTime: 0 })) <= (await filed()).drawBlock)
+      await later.request('evm_mine')
+    await advance()
+    const panel = { address: panels, abi: grievancePanelsAbi } as const
+    const seats = () => later.client.readContract({ ...panel, functionName: 'seatsOf', args: [caseId, 1] })
+    const [own, ...others] = (await seats()).flatMap(seat => arbiters.filter(one => one.address === seat.arbiter))
+    for (const other of others)
+      await later.send(other, { ...panel, functionName: 'commit', args: [caseId, keccak256('0x02')] })
+
+    const context = await session.browser.newContext({ locale: 'en-KE' })
+    const signer = await installWallet(context, rpcUrl, own?.privateKey ?? '0x')
+    const page = await context.newPage()
+    const send = () => page.getByRole('dialog').getByRole('button', { name: 'Continue with Test Wallet' }).click()
+    await page.goto(`${url}/#/complaint/${caseId}`)
+    await press(page, 'Decide')
+    await send()
+    expect(signer.asked, 'with an empty form').to.deep.equal([])
+    await page.getByLabel(/gets 750/).check()
+    await page.getByLabel('apology').check()
+    await page.getByLabel('Your reasons.').fill('The station stands too far away.')
+    await send()
+    await press(page, 'Open your decision')
+    await send()
+    await page.getByText('Your decision is open and counts.').waitFor()
+    // bit 0: upheld; bits 1 to 3: quarters; bits 4 to 7: remedies
+    expect((await seats())[0]?.ruling).to.equal(0b1000_011_1)
+    await context.close()
   })
 
   it('say that the blockchain does not answer, and try again', async () => {
