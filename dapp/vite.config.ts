@@ -131,10 +131,11 @@ const browsersOfTheList = {
 const groups: Rolldown.CodeSplittingGroup[] = [
   { name: 'start', tags: ['$initial'] },
   { name: 'covers', test: /src\/(cover\/read|index\/phrases)\.ts$|onchain\/pools\/read\.ts$/ },
+  { name: 'parts', test: /src\/(ui\/(form|lists|live)|pictures\/key)\.tsx$/ },
   { name: 'payout', test: /src\/payout\/page\.tsx$/ },
   { name: 'checks', test: /src\/payout\/checks\.tsx$/ },
   { name: 'tables', test: /oracles\/sources\/csv\/v2\/parse\.ts$/ },
-  { name: 'days', test: /oracles\/models\/daily\/(v2\/)?sums\.ts$/ },
+  { name: 'days', test: /oracles\/models\/daily\/((v2\/)?sums|fallback)\.ts$/ },
 ]
 
 /** The services' modules run here unchanged: what they use of Node has a small stand-in. */

@@ -162,7 +162,7 @@ describe('complaints on the web pages', () => {
       subjectId: toHex(BigInt(policy().policyId), { size: 32 }),
       claimHash: keccak256('0x01'),
       claimedAssets: 1_000_000_000n,
-      remedies: 0b1100, // a correction and an apology
+      remedies: 0b1000, // an apology
     }
     await later.send(sponsor, { ...rail(), functionName: 'open', args: [filing] })
     const caseId = await later.client.readContract({ ...rail(), functionName: 'caseCount' })
