@@ -73,7 +73,7 @@ describe('complaints on the web pages', () => {
     expect(phone.url()).to.contain('edit=1')
     await amount.fill('٥٠٠')
     await press(phone, 'Continue')
-    await phone.getByText(/500.nxUSD/).waitFor()
+    await phone.getByText(/Asks for 500.nxUSD/).waitFor()
     await phone.goto(link)
   })
 

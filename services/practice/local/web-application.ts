@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { readdir, readFile } from 'node:fs/promises'
 import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import { gzipSync } from 'node:zlib'
 import type { Manifest } from '@nexus/chain/manifest'
@@ -49,8 +50,16 @@ export async function buildWebApplication(folder: string): Promise<string> {
     '--logLevel',
     'warn',
   ]
-  await promisify(execFile)(process.execPath, args)
-  return folder
+  for (;;) {
+    try {
+      await promisify(execFile)(process.execPath, args)
+      return folder
+    } catch (error) {
+      // Vite makes one build of a checkout at a time, and another `nexus up` can be building
+      if (!`${error}`.includes('Found another Vite build process')) throw error
+      await sleep(1_000)
+    }
+  }
 }
 
 export interface WebApplicationDeps {
