@@ -7,9 +7,10 @@ import { DAY, USD } from '@nexus/practice/local/scenario'
 import { expect } from 'chai'
 import type { Page } from 'playwright-core'
 import { encodeFunctionData, erc20Abi, type Hex, zeroHash } from 'viem'
-import { addFingerprintSensor, launchOldChromium } from './support/chromium.ts'
+import { launchOldChromium } from './support/chromium.ts'
 import { type Reader, readerOf } from './support/keyboard.ts'
 import { market } from './support/market.ts'
+import { addFingerprintSensor, addSoftwarePasskey } from './support/passkey.ts'
 import { deployCoverPools } from './support/pools.ts'
 import { startProgramme } from './support/programme.ts'
 import { type RecordedRun, startRecordedRun } from './support/recorded-run.ts'
@@ -77,7 +78,7 @@ interface Visit {
 interface PreparedVisit extends Visit {
   world: Awaited<ReturnType<typeof prepare>>
   wallet: TestWallet
-  page: Page
+  addPasskeys(): Promise<unknown>
 }
 
 const rainOf = ({ outcome }: RecordedRun) => `#/payout/${outcome.policies[0]?.settleTx}`
@@ -169,8 +170,12 @@ const acting: Record<string, (visit: PreparedVisit) => Promise<void>> = {
     await reader.reads('vote.counted')
     expect((await world.nvm.decisionOf(world.decision.id)).yes).to.equal(1 << 2)
   },
-  async 'a farmer without a wallet makes an account, and buys a cover with a fingerprint'({ reader, world, page }) {
-    await addFingerprintSensor(await page.context().newCDPSession(page))
+  async 'a farmer without a wallet makes an account, and buys a cover with a fingerprint'({
+    reader,
+    world,
+    addPasskeys,
+  }) {
+    await addPasskeys()
     await reader.press('me.link')
     await reader.press('start.make')
     await reader.reads('me.receive')
@@ -223,7 +228,9 @@ for (const engine of isDeep ? ['today', 'old'] : [])
         console.log(`    ${/Chrome\/[\d.]+/.exec(await page.evaluate<string>('navigator.userAgent'))}`)
         const run = await startRecordedRun()
         const wallet = await installWallet(page.context(), run.rpcUrl, farmer.privateKey)
-        visit = { page, run, wallet, world: await prepare(run), reader: await readerOf(page, language) }
+        const addPasskeys = async () =>
+          old ? addSoftwarePasskey(page) : addFingerprintSensor(await page.context().newCDPSession(page))
+        visit = { addPasskeys, run, wallet, world: await prepare(run), reader: await readerOf(page, language) }
         page.on('pageerror', error => errors.push(`${error}`))
         await speak(page, language)
         await slowDown(page)

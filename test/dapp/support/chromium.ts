@@ -1,7 +1,7 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import { freePorts } from '@nexus/runtime/ports'
-import { type Browser, type CDPSession, chromium, type Page } from 'playwright-core'
+import { type Browser, chromium, type Page } from 'playwright-core'
 import { WITHIN_MS } from '../../support/process.ts'
 
 /** First the one without windows: a new page takes it a fifth of the work. */
@@ -25,14 +25,6 @@ export async function launchChromium(): Promise<Browser | null> {
     return context
   }
   return browser
-}
-
-/** Gives a page a device that makes passkeys and knows the finger. @returns its ID */
-export async function addFingerprintSensor(devTools: CDPSession): Promise<string> {
-  await devTools.send('WebAuthn.enable')
-  const sensor = { hasResidentKey: true, hasUserVerification: true, isUserVerified: true }
-  const options = { protocol: 'ctap2', transport: 'internal', ...sensor } as const
-  return (await devTools.send('WebAuthn.addVirtualAuthenticator', { options })).authenticatorId
 }
 
 /** Debian's own Python, which has its packages. */
