@@ -7,12 +7,14 @@ import { expect } from 'chai'
 import type { Page } from 'playwright-core'
 import { concat, erc20Abi, type Hex, keccak256, toBytes, toHex } from 'viem'
 import { barriers, isTooWide } from './support/barriers.ts'
-import { type Session, startLaterRun, startSession } from './support/session.ts'
+import { type RecordedRun, startRecordedRun } from './support/recorded-run.ts'
+import { type Session, startSession } from './support/session.ts'
 import { installWallet, type TestWallet } from './support/wallet.ts'
 
 describe('complaints on the web pages', () => {
   const WORDS = 'I asked at the bank on 10 January. <img src=x onerror=alert(1)>'
   let session: Session
+  let hearing: RecordedRun | undefined
   let rpc: LocalRpc
   let phone: Page
   let office: Page
@@ -33,6 +35,7 @@ describe('complaints on the web pages', () => {
   after(async () => {
     await phone?.context().close()
     await office?.context().close()
+    await hearing?.stop()
   })
 
   const policy = () => session.run.outcome.policies[0] as { policyId: string; holder: Hex; settleTx: Hex }
@@ -148,7 +151,8 @@ describe('complaints on the web pages', () => {
   })
 
   it('are decided by an arbiter, sealed first and then open', async () => {
-    const { url, rpcUrl, manifest } = await startLaterRun()
+    hearing = await startRecordedRun() // its clock moves by weeks
+    const { url, rpcUrl, manifest } = hearing
     const later = localRpc(rpcUrl)
     const { sponsor, underwriter, arbiters } = accounts
     const { ledger = '0x', panels = '0x' } = manifest.grievance ?? {}

@@ -82,7 +82,7 @@ describe('the web pages', () => {
     it('say "No payout" where nothing was due', async () => {
       await open(payoutOf('Tokyo earthquake'), desktop)
       await page.getByRole('heading', { name: 'No payout' }).waitFor()
-      expect(await textOf('.measured h2')).to.match(/none$/) // no earthquake: not "magnitude 0"
+      expect(await textOf('.measured h2')).to.match(/no earthquake$/) // no earthquake: not "magnitude 0"
     })
 
     it('notice data that are not those that were signed', async () => {
@@ -149,14 +149,14 @@ describe('the web pages', () => {
     it('load again after a new version replaced their files, and say so if that does not help', async () => {
       await open('/offers')
       await page.getByRole('heading', { name: 'Buy a cover' }).waitFor()
-      await page.route('**/assets/payout-*.js', route => route.fulfill({ status: 404 }))
+      await page.route('**/assets/page-*.js', route => route.fulfill({ status: 404 }))
       const loaded = page.waitForEvent('load')
-      await page.evaluate(`location.hash = '${payoutOf('Hualien earthquake')}'`)
+      await page.evaluate(`location.hash = '/operators'`)
       await loaded
       await page.getByText('Perhaps there is a new version of it').waitFor()
-      await page.unroute('**/assets/payout-*.js')
+      await page.unroute('**/assets/page-*.js')
       await page.getByRole('button', { name: 'Try again' }).click()
-      await page.getByText('250,000 nxUSD').first().waitFor()
+      await page.getByRole('heading', { name: 'The committee now' }).waitFor()
     })
 
     it('find a payout once the endpoint has its block', async () => {
