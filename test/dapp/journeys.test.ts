@@ -6,7 +6,7 @@ import { seats } from '@nexus/practice/local/nvm'
 import { DAY, USD } from '@nexus/practice/local/scenario'
 import { expect } from 'chai'
 import type { Page } from 'playwright-core'
-import { encodeFunctionData, erc20Abi, type Hex, zeroHash } from 'viem'
+import { encodeFunctionData, erc20Abi, getAddress, type Hex, zeroHash } from 'viem'
 import { launchOldChromium } from './support/chromium.ts'
 import { type Reader, readerOf } from './support/keyboard.ts'
 import { market } from './support/market.ts'
@@ -179,7 +179,7 @@ const acting: Record<string, (visit: PreparedVisit) => Promise<void>> = {
     await reader.press('me.link')
     await reader.press('start.make')
     await reader.reads('me.receive')
-    const account = await page.evaluate<Hex>(`document.querySelector('pre').textContent`)
+    const account = getAddress(await reader.code())
     await world.place.mint(account, 100n * USD)
     await reader.press('#/')
     await reader.press('home.buy-cover')

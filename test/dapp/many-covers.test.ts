@@ -107,7 +107,7 @@ if (isDeep)
       })
 
       try {
-        const small = await season(10, 10, 10)
+        const small = await season(5, 10, 20) // some of its covers stay open
         const few = await measure(small)
         let last = small
         for (let pool = 0; pool < 5; pool++) last = await season(20, OFFERS)

@@ -79,6 +79,8 @@ export async function readerOf(page: Page, language: string) {
       await until(`document.querySelector('main')?.innerText.includes(${textOf(key)})`, key)
       await isUsable(`at ${key}`)
     },
+    /** The first code on the page, such as an account. */
+    code: () => page.evaluate<string>(`document.querySelector('pre').textContent`),
     /** Waits for the checks of a page. @returns how each of them ended */
     async verdicts(): Promise<string[]> {
       await until(`document.querySelector('.checks li') && !document.querySelector('.checking')`, 'the checks')
