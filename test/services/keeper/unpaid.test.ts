@@ -16,7 +16,7 @@ import type { Addressable } from 'ethers'
 import * as books from '../../contracts/capital/covers/world.ts'
 import * as pools from '../../contracts/cover/world.ts'
 import { CHALLENGE, connection, DAY, ethers, HOUR, networkHelpers } from '../../contracts/evidence/world.ts'
-import { manualClock } from './support.ts'
+import { manualClock } from '../runtime/support.ts'
 
 const { time, loadFixture } = networkHelpers
 const { UNIT } = pools
