@@ -28,7 +28,7 @@ export interface Serving {
   stop(): Promise<void>
 }
 
-/** The stack is useful without its index: what keeps graph-node from starting is said, and everything else goes on. */
+/** If graph-node cannot start, the reason is shown and everything else goes on. */
 async function indexerOf(stack: Stack, layout: RunLayout): Promise<StartOutcome> {
   try {
     return await startIndexer({
@@ -43,7 +43,7 @@ async function indexerOf(stack: Stack, layout: RunLayout): Promise<StartOutcome>
   }
 }
 
-/** As with the index: what keeps the pages from being built is said, and everything else goes on. */
+/** If the pages cannot be built, the reason is shown and everything else goes on. */
 async function webPagesOf(stack: Stack, layout: RunLayout, indexer: StartOutcome, more: Pick<WebConfig, 'passkeys'>) {
   try {
     return await serveWebApplication({
@@ -73,23 +73,42 @@ function receiptOf({ outcome }: RunLayout): string | undefined {
 
 /** Adds the subgraph to a running stack, where it can run, and says where everything is. */
 export async function serve(folder: string, stack: Stack, progress: Progress): Promise<Serving> {
-  const layout = runLayout(folder)
+  const parts: Part[] = []
+  const stop = async () => {
+    for (let part = parts.pop(); part; part = parts.pop()) await part.stop()
+  }
+  try {
+    return { ...(await startParts(runLayout(folder), stack, progress, parts)), stop }
+  } catch (error) {
+    await stop()
+    throw error
+  }
+}
+
+type Part = Pick<Serving, 'stop'>
+
+/** @param parts gets each part as soon as it runs */
+async function startParts(layout: RunLayout, stack: Stack, progress: Progress, parts: Part[]) {
   // First, because its first start adds blocks to the chain.
   const gasPayer = await startLocalGasPayer(stack.rpcUrl, readManifest(layout.manifest), layout.gasPayer)
+  parts.push(gasPayer)
   const indexer = await progress.step('start the subgraph', async say => {
     const started = await indexerOf(stack, layout)
     say(started.kind === 'started' ? started.graphqlUrl : `not available here: ${started.reason}`)
     return started
   })
+  if (indexer.kind === 'started') parts.push(indexer)
   const rails = await serveRailDocuments({
     log: createLog('rail documents', 'warn'),
     network: { client: localRpc(stack.rpcUrl).client, manifest: readManifest(layout.manifest) },
     folder: layout.railDocuments,
     listen: { host: '127.0.0.1', port: Number(new URL(stack.railsUrl).port) },
   })
+  parts.push(rails)
   const web = await progress.step('build the web pages', async say => {
     const served = await webPagesOf(stack, layout, indexer, { passkeys: gasPayer.passkeys })
     if (served instanceof NexusError) say(`not available here: ${served.message}`)
+    else parts.push(served)
     return served
   })
   // browsers allow passkeys only for names
@@ -112,16 +131,7 @@ export async function serve(folder: string, stack: Stack, progress: Progress): P
     operatorUrl: stack.relayerUrls[0],
   })
   const text = servingText(endpoints, layout, indexer.kind === 'started' ? null : indexer.reason)
-  return {
-    endpoints,
-    text,
-    async stop() {
-      if (!(web instanceof NexusError)) await web.stop()
-      await gasPayer.stop()
-      await rails.stop()
-      if (indexer.kind === 'started') await indexer.stop()
-    },
-  }
+  return { endpoints, text }
 }
 
 /**

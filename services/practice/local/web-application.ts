@@ -32,7 +32,7 @@ const TYPES: Readonly<Record<string, string>> = {
 /** In a checkout the sources of the pages; in the npm package the pages themselves. */
 const DAPP = path.join(import.meta.dirname, '../../../dapp')
 
-/** The folder with the pages. A checkout builds them into `folder` first, which takes about a second. @throws NexusError `no-vite` */
+/** The folder with the pages. A checkout builds them into `folder` first, which takes about a second. @throws NexusError `no-vite`, `not-built` */
 export async function buildWebApplication(folder: string): Promise<string> {
   if (!existsSync(path.join(DAPP, 'vite.config.ts'))) return DAPP
   const vite = path.join(DAPP, '../node_modules/vite/bin/vite.js')
@@ -52,7 +52,10 @@ export async function buildWebApplication(folder: string): Promise<string> {
   ]
   for (;;) {
     try {
-      await promisify(execFile)(process.execPath, args)
+      await promisify(execFile)(process.execPath, args).catch((cause: { stderr?: string }) => {
+        const [reason = 'no reason given'] = /^.*Error.*$/m.exec(cause.stderr ?? '') ?? []
+        throw tryAgainError('not-built', `Vite could not build the pages (${reason}): run \`npm ci\``, {}, cause)
+      })
       return folder
     } catch (error) {
       // Vite makes one build of a checkout at a time, and another `nexus up` can be building

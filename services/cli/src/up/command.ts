@@ -80,14 +80,16 @@ export function command(): Command {
           : summary(outcome, rows, unexpected, next),
       )
       if (!outcome.ok) process.exitCode = ExitCode.verification
-      if (!once) {
+      try {
+        if (once) return
         const stopped = terminationSignal()
         const serving = await serve(folder, run.stack, progress)
         process.stderr.write(`${serving.text}\n`)
         await stopped
         await serving.stop()
+      } finally {
+        await run.stop()
       }
-      await run.stop()
     })
   return withExample(up, 'up --once')
 }
