@@ -40,7 +40,12 @@ interface StorageLayout {
   types: Record<string, { label: string; members?: StorageLayout['storage'] }> | null
 }
 
-const readJson = <T>(file: string) => JSON.parse(readFileSync(file, 'utf8')) as T
+const parsed = new Map<string, unknown>()
+/** Each file is parsed once: many contracts share one output of the compiler, which has tens of megabytes. */
+function readJson<T>(file: string): T {
+  if (!parsed.has(file)) parsed.set(file, JSON.parse(readFileSync(file, 'utf8')))
+  return parsed.get(file) as T
+}
 const abiConstant = (name: string) => `${name[0]?.toLowerCase()}${name.slice(1)}Abi`
 
 /** Storage as lines one can read in a diff: slot, offset, label, type; structs with their members. */

@@ -1,6 +1,8 @@
 /** One process that runs many command lines, one after another: see `nexus.ts`. */
-import { run } from '../../services/cli/src/run.ts'
+import '@nexus/runtime/built-packages'
 import type { Asked, Ran } from './nexus.ts'
+
+const { run } = await import('../../services/cli/src/run.ts')
 
 process.on('message', async ({ id, args, cwd, env }: Asked) => {
   const written = { stdout: '', stderr: '' }
