@@ -20,7 +20,7 @@ export interface Metrics {
 
 export function createMetrics(prefix: string): Metrics {
   const registry = new Registry()
-  collectDefaultMetrics({ register: registry })
+  let hasDefaults = false
   const registers = [registry]
   return {
     counter(name, help, labels = [], values = []) {
@@ -45,6 +45,11 @@ export function createMetrics(prefix: string): Metrics {
       }),
     histogram: (name, help, buckets, labels = []) =>
       new Histogram({ name: `${prefix}_${name}`, help, buckets, labelNames: labels, registers }),
-    text: () => registry.metrics(),
+    text() {
+      // Those of the process wake it 100 times a second: only who reads metrics pays for that.
+      if (!hasDefaults) collectDefaultMetrics({ register: registry })
+      hasDefaults = true
+      return registry.metrics()
+    },
   }
 }
