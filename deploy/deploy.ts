@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { fileURLToPath } from 'node:url'
 import { tryAgainError } from '@nexus/kit/errors'
+import { localFetch } from '@nexus/runtime/local-fetch'
 import {
   type ArtifactResolver,
   type DeploymentParameters,
@@ -47,7 +48,7 @@ function reasonsOf(result: Exclude<DeploymentResult, SuccessfulDeploymentResult>
 export async function deployModule({ module, parameters, rpcUrl, accounts, deploymentDir }: DeployOptions) {
   const provider = {
     async request({ method, params }: { method: string; params?: unknown[] | object }) {
-      const response = await fetch(rpcUrl, {
+      const response = await localFetch(rpcUrl, {
         method: 'POST',
         headers: { 'content-type': 'application/json' },
         body: JSON.stringify({ jsonrpc: '2.0', id: 1, method, params: params ?? [] }),

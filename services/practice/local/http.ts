@@ -1,8 +1,10 @@
+import { localFetch } from '@nexus/runtime/local-fetch'
+
 const TIMEOUT_MS = 5_000
 
 /** JSON of a local service; undefined when it has none there (404). Throws when it cannot be reached. */
 export async function getJson<T>(url: string): Promise<T | undefined> {
-  const response = await fetch(url, { signal: AbortSignal.timeout(TIMEOUT_MS) })
+  const response = await localFetch(url, { signal: AbortSignal.timeout(TIMEOUT_MS) })
   if (response.status === 404) return undefined
   if (!response.ok) throw new Error(`${url} answered ${response.status}`)
   return (await response.json()) as T
@@ -11,8 +13,7 @@ export async function getJson<T>(url: string): Promise<T | undefined> {
 /** Whether a service says that it is ready for work. */
 export async function isReady(url: string): Promise<boolean> {
   try {
-    const response = await fetch(`${url}/ready`, { signal: AbortSignal.timeout(TIMEOUT_MS) })
-    await response.body?.cancel()
+    const response = await localFetch(`${url}/ready`, { signal: AbortSignal.timeout(TIMEOUT_MS) })
     return response.ok
   } catch {
     return false // not listening yet

@@ -1,5 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { withGasMargin } from '@nexus/runtime/gas-margin'
+import { localFetch } from '@nexus/runtime/local-fetch'
 import { type Abi, createPublicClient, createWalletClient, defineChain, http } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import type { Account } from './accounts.ts'
@@ -21,7 +22,7 @@ const localChain = defineChain({
 
 /** Reads and writes on the local chain; a write resolves when it is mined, and throws when it reverted. */
 export function localRpc(url: string) {
-  const transport = http(url, { retryCount: 8, retryDelay: 100 })
+  const transport = http(url, { retryCount: 8, retryDelay: 100, fetchFn: localFetch })
   const client = createPublicClient({ chain: localChain, transport, pollingInterval: 25, cacheTime: 0 })
   const walletOf = (account: Account) =>
     createWalletClient({

@@ -1,5 +1,6 @@
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import { localFetch } from '@nexus/runtime/local-fetch'
 import { type Hex, keccak256 } from 'viem'
 
 /** A fault that hosted endpoints and nodes have. */
@@ -47,7 +48,7 @@ export interface FaultyEndpoint {
 export function passOnTo(url: string): Answer {
   return async (method, params) => {
     const body = JSON.stringify({ jsonrpc: '2.0', id: 1, method, params })
-    const response = await fetch(url, { method: 'POST', headers: { 'content-type': 'application/json' }, body })
+    const response = await localFetch(url, { method: 'POST', headers: { 'content-type': 'application/json' }, body })
     const { result, error } = (await response.json()) as { result?: unknown; error?: unknown }
     if (error !== undefined) throw error
     return result

@@ -4,6 +4,7 @@ import { type Clock, systemClock } from './clock.ts'
 import { codeOf, type Endpoint, watchHealth } from './endpoint-health.ts'
 import { isAnswer, isTimeOut, isTooFast, revertDataOf } from './failures.ts'
 import { createCompletion, type EventFilter, type RpcEvent } from './late-events.ts'
+import { localFetch } from './local-fetch.ts'
 import { type Log, silentLog } from './log.ts'
 import { type Blocks, type LogProgress, newPace, readLogs } from './logs.ts'
 import { hostOf, keepSecret, scrubError } from './secrets.ts'
@@ -62,7 +63,7 @@ export function withoutLogin(url: string): { target: URL; authorization: Record<
 function sender(url: string, timeoutMs: number): Endpoint['send'] {
   const { target, authorization } = withoutLogin(url)
   const fetchFn = (_: unknown, init?: RequestInit) =>
-    fetch(target, { ...init, headers: { ...(init?.headers as Record<string, string>), ...authorization } })
+    localFetch(target, { ...init, headers: { ...(init?.headers as Record<string, string>), ...authorization } })
   const { request } = http(target.origin, { timeout: timeoutMs, retryCount: 0, fetchFn })({})
   return (method, params) => (request as (call: unknown) => Promise<unknown>)({ method, params })
 }
