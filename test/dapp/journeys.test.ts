@@ -242,6 +242,7 @@ for (const engine of isDeep ? ['today', 'old'] : [])
           await page.goto('about:blank')
           await page.goto(visit.world.site.url)
           await journey(visit)
+          await page.evaluate('localStorage.clear()') // the next journey is another person's
           expect(errors.splice(0)).to.deep.equal([])
         })
     })
