@@ -4,7 +4,7 @@ import type { Asset } from './asset.ts'
 import { assetAt } from './asset.ts'
 import { quorumOfBonds } from './bonds.ts'
 import { coverAt, coverIdsOf, openedPools, viewOfferPool } from './pools/read.ts'
-import { coverStatuses } from './pools/settle.ts'
+import { coverStatuses, type PoolCover } from './pools/settle.ts'
 import { payoutOf } from './pools/shares.ts'
 import { type Readable, reading } from './reading.ts'
 
@@ -16,7 +16,7 @@ export interface Resting {
   bondAssets: bigint
 }
 
-/** What rests on the bonds of operators. Null: they have none. */
+/** The covers that rest on the bonds of operators. Null: they have none. */
 export async function restingOnBonds(network: Readable): Promise<Resting | null> {
   const bonds = await quorumOfBonds(network)
   if (!bonds) return null
@@ -43,12 +43,18 @@ const lockedAssets = ({ client, manifest }: Readable, asset: Asset): Promise<big
     }),
   )
 
+/** About 100 kB of answers. Five times as many run into the time limit on a slow phone. */
+const MAX_AT_ONCE = 100
+
 /** Of the covers that pools with fixed offers have sold. It goes by offers, as there can be far more purchases. */
 async function openCoverAssets(network: Readable, asset: Asset): Promise<bigint[]> {
   const opened = await openedPools(network, [asset.address])
   const pools = await Promise.all(opened.map(poolId => viewOfferPool(network, poolId)))
   const funded = pools.filter(({ juniorAssets, seniorAssets }) => juniorAssets + seniorAssets > 0n)
-  const covers = await Promise.all(funded.flatMap(coverIdsOf).map(coverId => coverAt(network, coverId)))
+  const ids = funded.flatMap(coverIdsOf)
+  const covers: PoolCover[] = []
+  for (let first = 0; first < ids.length; first += MAX_AT_ONCE)
+    covers.push(...(await Promise.all(ids.slice(first, first + MAX_AT_ONCE).map(id => coverAt(network, id)))))
   return covers
     .filter(({ status }) => coverStatuses[status] === 'open')
     .map(({ soldAssets, payoutWad }) => soldAssets - payoutOf(soldAssets, payoutWad))
