@@ -57,9 +57,9 @@ if (isDeep)
       let holders = 0
 
       /** A pool sells each of its offers to some people, and offers pay, ten in a transaction. */
-      async function season(each: number, paying: number, offers = OFFERS): Promise<{ poolId: Hex; tx: Hex }> {
-        const { poolId, coverId, startsAt, window } = await pools.open(undefined, offers)
-        const ids = Array.from({ length: offers }, (_, n) => BigInt(coverId) + BigInt(n))
+      async function season(each: number, paying: number): Promise<{ poolId: Hex; tx: Hex }> {
+        const { poolId, coverId, startsAt, window } = await pools.open(undefined, OFFERS)
+        const ids = Array.from({ length: OFFERS }, (_, n) => BigInt(coverId) + BigInt(n))
         await pools.deposit(depositor, poolId, 100_000n * USD)
         await clock.moveTo(startsAt)
         for (let turn = 0; turn < each; turn++) {
@@ -107,17 +107,18 @@ if (isDeep)
       })
 
       try {
-        const small = await season(5, 10, 20) // some of its covers stay open
+        const small = await season(1, 10)
         const few = await measure(small)
+        const ofTenOffers = await read(`/pool/${(await pools.open(undefined, 10)).poolId}`, '.payout .list')
         let last = small
         for (let pool = 0; pool < 5; pool++) last = await season(20, OFFERS)
         const many = await measure(last)
         const pool = await read(`/pool/${small.poolId}`, '[role=note]') // adds up all open covers
-        console.log(JSON.stringify({ few, many, pool }))
+        console.log(JSON.stringify({ ofTenOffers, few, many, pool }))
         expect(holders).to.equal(10_100)
         expect(many.first.bytes).to.be.below(few.first.bytes * 1.25)
         expect(many.payout.bytes).to.be.below(few.payout.bytes * 1.25)
-        expect(many.pool.bytes).to.be.below(few.pool.bytes * 1.5)
+        expect(many.pool.bytes).to.be.below(few.pool.bytes * 1.25)
         expect(pool.maxEvents, 'no page reads all purchases').to.be.below(100)
       } finally {
         await run.stop()

@@ -26,19 +26,26 @@ export interface PoolCover extends PoolOffer {
   feed: FeedSpec | null
 }
 
-/** Offers share a few products and formulas, which never change: each is read once. */
-function keepingProducts(suite: Suite): Suite {
+/** Products, formulas and the terms of a pool never change, and all its offers need them: each is read once. */
+function keepingTerms(suite: Suite): Suite {
   const { client } = suite
-  const read = (call: Parameters<typeof client.readContract>[0]) =>
+  const readContract = (call: Parameters<typeof client.readContract>[0]) =>
     ['products', 'productOf', 'formulaOf'].includes(call.functionName)
       ? keepOnce(`${call.address} ${call.functionName} ${call.args}`, () => client.readContract(call))
       : client.readContract(call)
-  return { ...suite, client: { ...client, readContract: read as typeof client.readContract } } // it gives the same answers
+  async function getContractEvents(wanted: Parameters<typeof client.getContractEvents>[0]) {
+    const read = () => client.getContractEvents(wanted)
+    const { poolId } = (wanted.args ?? {}) as { poolId?: bigint }
+    const isOpening = wanted.eventName === 'PoolOpened' && poolId !== undefined
+    const kept = isOpening ? await keepOnce(`${wanted.address} opened ${poolId}`, read) : []
+    return kept.length > 0 ? kept : read()
+  }
+  return { ...suite, client: { ...client, readContract, getContractEvents } as Suite['client'] } // with the same answers
 }
 
 export async function readPoolCover(suite: Suite, coverId: Hex, known?: OfferPool): Promise<PoolCover> {
-  const pool = known ?? (await viewOfferPool(suite, poolIdOf(coverId)))
-  const offer = await viewPoolOffer(keepingProducts(suite), pool, coverId)
+  const pool = known ?? (await viewOfferPool(keepingTerms(suite), poolIdOf(coverId)))
+  const offer = await viewPoolOffer(keepingTerms(suite), pool, coverId)
   const { feedId } = offer.terms
   return { ...offer, pool, feed: await keepOnce(`feed ${feedId}`, () => feedOf(suite, feedId).catch(unlessUnreadable)) }
 }
@@ -62,7 +69,7 @@ export interface PoolWithCovers {
 
 /** @param max only the first covers */
 export async function readPoolWithCovers(suite: Suite, poolId: Hex, max?: number): Promise<PoolWithCovers> {
-  const pool = await viewOfferPool(suite, poolId)
+  const pool = await viewOfferPool(keepingTerms(suite), poolId)
   return {
     pool,
     covers: await Promise.all(
@@ -80,7 +87,7 @@ const MOST_LISTED = 12
 /** Pools with capital, in the tokens of this site. */
 export async function listPools(suite: Suite): Promise<OfferPool[]> {
   const opened = await openedPools(suite, Object.values(suite.manifest.assets))
-  const pools = await Promise.all(opened.slice(0, MOST_READ).map(poolId => viewOfferPool(suite, poolId)))
+  const pools = await Promise.all(opened.slice(0, MOST_READ).map(poolId => viewOfferPool(keepingTerms(suite), poolId)))
   const isLive = ({ endsAt, now }: OfferPool) => now < endsAt
   return pools
     .filter(pool => capitalOf(pool) > 0n || pool.now < pool.startsAt)
