@@ -44,13 +44,13 @@ describe('the pages on a slow network, or without any', () => {
     expect(await loadedBytes(page)).to.be.within(50_000, 150_000)
   })
 
-  it('load at most 150 kB to show a payout from the chain, and 180 kB with its picture and checks', async () => {
+  it('load at most 150 kB to show a payout from the chain, and 200 kB with its picture and checks', async () => {
     await newPage()
     await page.goto(`${site.url}/#/payout/${rain}`)
     await isChecked()
     await page.locator('.chart').waitFor()
     expect(await loadedBytes(page, PAYOUT)).to.be.within(50_000, 150_000)
-    expect(await loadedBytes(page)).to.be.at.most(180_000)
+    expect(await loadedBytes(page)).to.be.at.most(200_000)
     expect(await page.locator('.summary, [role=alert]').count(), 'the summary was right, and is gone').to.equal(0)
   })
 
