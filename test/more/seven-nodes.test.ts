@@ -18,7 +18,7 @@ const WORK_MS = 7_200_000
 
 /** Asks seldom, since each answer has all events. */
 const untilAll = (what: string, list: () => Promise<readonly unknown[]>, count: number) =>
-  until(async () => (await list()).length >= count || undefined, { what, withinMs: WORK_MS, everyMs: 2_000 })
+  until(async () => (await list()).length >= count || undefined, { what, withinMs: WORK_MS, everyMs: 10_000 })
 
 if (deep)
   describe(`seven nodes with ${FEEDS} feeds and ${2 * FEEDS} covers`, () => {
@@ -106,7 +106,10 @@ if (deep)
       await network.clock.moveBy(21 * DAY)
       const relayers = network.nodes.filter(node => !node.hasKeeper)
       for (const node of relayers) node.start()
-      await named('the unpaid covers', /<li>cover \d+ of 0x\w+ is due and unpaid for (4[89]|50)\d h/, relayers)
+      const finalAt = Math.min(...(await network.anchors()).map(anchor => anchor.finalAt))
+      const hours = Math.floor(((await network.clock.nowSeconds()) - finalAt) / 3_600)
+      const text = new RegExp(`<li>cover \\d+ of 0x\\w+ is due and unpaid for (${hours}|${hours + 1}) h`)
+      await named('the unpaid covers', text, relayers)
     })
 
     it('pay everything once, through endpoints with every fault', async () => {

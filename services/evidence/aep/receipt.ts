@@ -171,13 +171,26 @@ function ecKey(jwk: Record<string, unknown>): Uint8Array {
   return key
 }
 
+/** Two keys for each operator of a few committees. */
+const MAX_KEYS = 256
+const keys = new Map<string, ReturnType<typeof createPublicKey>>()
+
+/** The same few keys sign all receipts. Importing them each time took 4 % of a relayer's processor time. */
+function importKey(jwk: Record<string, string>) {
+  const name = JSON.stringify(jwk)
+  if (keys.size > MAX_KEYS) keys.clear()
+  const key = keys.get(name) ?? createPublicKey({ key: jwk, format: 'jwk' })
+  keys.set(name, key)
+  return key
+}
+
 const HALF_ORDER = secp256k1.Point.Fn.ORDER >> 1n
 const hasLowS = (signature: Uint8Array): boolean => BigInt(toHex(signature.subarray(32))) <= HALF_ORDER
 
 function verifyEs256k(message: Uint8Array, signature: Uint8Array, publicKey: Uint8Array): boolean {
   // Low s only: else a stranger could write a second signature for the same receipt.
   if (signature.length !== 64 || !hasLowS(signature)) return false
-  const key = createPublicKey({ key: es256kHeader(publicKey).jwk, format: 'jwk' })
+  const key = importKey(es256kHeader(publicKey).jwk)
   return verify('sha256', message, { key, dsaEncoding: 'ieee-p1363' }, signature)
 }
 
@@ -191,8 +204,7 @@ function mlDsaKey(jwk: Record<string, unknown>): Uint8Array {
 
 function verifyMlDsa(message: Uint8Array, signature: Uint8Array, publicKey: Uint8Array): boolean {
   const jwk = { kty: 'AKP', alg: 'ML-DSA-65', pub: base64url(publicKey) }
-  const key = createPublicKey({ key: jwk, format: 'jwk' })
-  return verify(null, message, { key, context }, signature)
+  return verify(null, message, { key: importKey(jwk), context }, signature)
 }
 
 /**

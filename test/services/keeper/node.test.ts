@@ -17,7 +17,7 @@ const main = fileURLToPath(import.meta.resolve('../../../services/cli/src/main.t
 interface Ready {
   ready: boolean
   alarms?: { message: string }[]
-  services: { name: string; pid?: number; isReady?: boolean; restarts: number; problems: string[] }[]
+  services: { name: string; pid?: number; isReady?: boolean; restarts: number; problems: string[]; unpaid?: string }[]
 }
 
 describe('a service of a node', () => {
@@ -135,8 +135,12 @@ describe('a node, which runs several services', () => {
     await readyWhen('the relayer to read the chain', ({ services }) =>
       services[0]?.problems.join().includes('committee'),
     )
+    await readyWhen('both to check for unpaid covers', ({ services }) =>
+      services.slice(0, 2).every(({ unpaid }) => unpaid?.startsWith('no cover')),
+    )
     const page = await (await fetch(`http://127.0.0.1:${port}/`)).text()
     expect(page).to.include('3 services, 2 to look after')
+    expect(page.match(/no cover is due and unpaid/g)).to.have.length(2)
     expect(page, 'a relayer with TLS').to.include('the committee does not name this operator')
   })
 
