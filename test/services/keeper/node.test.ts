@@ -144,6 +144,15 @@ describe('a node, which runs several services', () => {
     expect(page, 'a relayer with TLS').to.include('the committee does not name this operator')
   })
 
+  it('has each service examined by its own doctor', async () => {
+    const { status, stdout } = await nexus(['node', 'doctor', '--json'], { cwd: folder })
+    const { findings } = JSON.parse(stdout) as { findings: { check: string; state: string }[] }
+    expect(new Set(findings.map(({ check }) => check.split(':')[0]))).to.have.all.keys('relayer', 'keeper', 'ahero')
+    const bad = findings.filter(({ state }) => state === 'bad').map(({ check }) => check)
+    expect(bad).to.include.members(['relayer: balance', 'keeper: balance'])
+    expect(status).to.equal(3)
+  })
+
   it('is copied whole while it runs, without passphrases', async () => {
     await run('node', 'backup', '--out', 'copy')
     await run('node', 'restore', 'copy', '--dir', 'restored')
