@@ -90,7 +90,7 @@ const bundled = await bundlePackages(imported, join(next, 'node_modules'))
 const lock: { packages: Record<string, { version: string }> } = JSON.parse(readFileSync('package-lock.json', 'utf8'))
 const fetched = Object.fromEntries(onDemand.map(name => [name, lock.packages[`node_modules/${name}`]?.version]))
 // Stdout belongs to `npm pack --json`.
-const vite = `node_modules/vite/bin/vite.js build dapp --outDir ../${next}/dapp --emptyOutDir --logLevel warn`
+const vite = `node_modules/vite/bin/vite.js build dapp --outDir ../${next}/dapp --emptyOutDir --bypass-lock --logLevel warn`
 execFileSync(process.execPath, vite.split(' '), { stdio: ['ignore', process.stderr.fd, 'inherit'] })
 
 const pages: { name: string; version: string }[] = JSON.parse(readFileSync(join(next, 'dapp/licences.json'), 'utf8'))

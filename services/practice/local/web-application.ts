@@ -2,7 +2,6 @@ import { execFile } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { readdir, readFile } from 'node:fs/promises'
 import path from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import { gzipSync } from 'node:zlib'
 import type { Manifest } from '@nexus/chain/manifest'
@@ -38,31 +37,16 @@ export async function buildWebApplication(folder: string): Promise<string> {
   const vite = path.join(DAPP, '../node_modules/vite/bin/vite.js')
   if (!existsSync(vite)) throw tryAgainError('no-vite', 'the development dependencies are not installed: run `npm ci`')
   // `native`: Vite otherwise writes a copy of its configuration into the checkout, which may belong to another user
-  const args = [
-    vite,
-    'build',
-    DAPP,
-    '--configLoader',
-    'native',
-    '--outDir',
-    folder,
-    '--emptyOutDir',
-    '--logLevel',
-    'warn',
-  ]
-  for (;;) {
-    try {
-      await promisify(execFile)(process.execPath, args).catch((cause: { stderr?: string }) => {
-        const [reason = 'no reason given'] = /^.*Error.*$/m.exec(cause.stderr ?? '') ?? []
-        throw tryAgainError('not-built', `Vite could not build the pages (${reason}): run \`npm ci\``, {}, cause)
-      })
-      return folder
-    } catch (error) {
-      // Vite makes one build of a checkout at a time, and another `nexus up` can be building
-      if (!`${error}`.includes('Found another Vite build process')) throw error
-      await sleep(1_000)
-    }
-  }
+  // `--bypass-lock`: each build has its own folder, so several runs can build at once
+  const options = ['--configLoader', 'native', '--bypass-lock', '--emptyOutDir', '--logLevel', 'warn']
+  await promisify(execFile)(process.execPath, [vite, 'build', DAPP, '--outDir', folder, ...options]).catch(
+    (cause: { stderr?: string }) => {
+      const [said = ''] = (cause.stderr ?? '').split(/^\s+at |Stack backtrace/m)
+      const reason = said.replace(/\s+/g, ' ').trim()
+      throw tryAgainError('not-built', `the pages could not be built: run \`npm ci\`. Vite says: ${reason}`, {}, cause)
+    },
+  )
+  return folder
 }
 
 export interface WebApplicationDeps {

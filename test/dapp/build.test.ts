@@ -1,0 +1,21 @@
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { buildWebApplication } from '@nexus/practice/local/web-application'
+import { expect } from 'chai'
+
+describe('two builds of the pages at once', () => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'nexus-builds-'))
+  after(() => rmSync(folder, { recursive: true, force: true }))
+
+  it('do not stop each other, and one that fails says why', async () => {
+    writeFileSync(path.join(folder, 'file'), '')
+    const [built, failed] = await Promise.all([
+      buildWebApplication(path.join(folder, 'pages')),
+      buildWebApplication(path.join(folder, 'file', 'pages')).catch((error: unknown) => error),
+    ])
+    expect(existsSync(path.join(built, 'index.html'))).to.equal(true)
+    expect(failed).to.have.property('code', 'not-built')
+    expect(failed).to.have.property('message').that.contains('Not a directory')
+  })
+})
