@@ -29,7 +29,7 @@ describe('the page for supervisors', () => {
 
   it('warns above a limit, and remembers it', async () => {
     await figure('In pools').getByText('Warn me when this is above').click()
-    const limit = page.getByLabel('In pools')
+    const limit = page.getByLabel('In pools', { exact: true })
     await limit.fill('1,000.50') // as people write it
     await page.getByRole('alert').getByText('Your limit is 1,000.5').waitFor()
     await page.reload()

@@ -5,6 +5,7 @@ import { feedSpecOfDataset } from '@nexus/evidence/packs/feed-spec'
 import { obtainSource } from '@nexus/evidence/packs/fetch'
 import type { Hex } from '@nexus/kit/canonical'
 import type { FeedSpec } from '@nexus/kit/feed'
+import { coverContractsSchema } from '@nexus/runtime/unpaid/config'
 import { expect } from 'chai'
 import { layRelayer } from '../releases/relayer.ts'
 import { nvmCommands } from '../services/cli/nvm-commands.ts'
@@ -45,7 +46,9 @@ function asReleased({ folder }: OperatorNode): string {
   const { expectDatabase: _, ...config } = JSON.parse(readFileSync(file, 'utf8'))
   const attestation = { takeOverMs: 1_500, roundMs: 250, peerTimeoutMs: 5_000, graceMs: 100 }
   const packs = { pullMs: 500, sourceRetryMs: 200 }
-  const chain = { ...config.chain, confirmations: 1, pollMs: 100 }
+  const later = Object.keys(coverContractsSchema.shape)
+  const released = Object.entries(config.chain).filter(([key]) => !later.includes(key))
+  const chain = { ...Object.fromEntries(released), confirmations: 1, pollMs: 100 }
   writeFileSync(file, JSON.stringify({ ...config, chain, attestation, packs }))
   rmSync(path.join(folder, config.databaseFile))
   return file
