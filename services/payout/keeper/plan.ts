@@ -1,17 +1,10 @@
 import { type AnchorState, isFinal } from '@nexus/chain/states'
 import type { Hex } from '@nexus/kit/canonical'
+import type { Part } from '@nexus/runtime/unpaid/cover'
 
 /** The terms that select a policy's evidence. */
-export interface Cover {
+export interface Cover extends Part {
   policyId: bigint
-  feedId: Hex
-  /** unix seconds, half-open */
-  from: number
-  to: number
-  minEql: number
-  acceptsProvisional: boolean
-  /** Whether readings of windows inside the cover's pay too. */
-  acceptsParts: boolean
   /** unix seconds; pauses since bind are in it */
   lapsesAt: number
 }

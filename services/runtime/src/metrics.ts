@@ -46,7 +46,7 @@ export function createMetrics(prefix: string): Metrics {
     histogram: (name, help, buckets, labels = []) =>
       new Histogram({ name: `${prefix}_${name}`, help, buckets, labelNames: labels, registers }),
     text() {
-      // Those of the process wake it 100 times a second: only who reads metrics pays for that.
+      // Node's default metrics wake the process 100 times a second, so they start with the first request for metrics.
       if (!hasDefaults) collectDefaultMetrics({ register: registry })
       hasDefaults = true
       return registry.metrics()

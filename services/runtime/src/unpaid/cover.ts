@@ -3,6 +3,7 @@ import type { Hex } from '@nexus/kit/canonical'
 /** A window of a feed, with the evidence that a cover accepts for it. */
 export interface Part {
   feedId: Hex
+  /** unix seconds, half-open */
   from: number
   to: number
   minEql: number
