@@ -1,4 +1,4 @@
-import { execFileSync, spawn, spawnSync } from 'node:child_process'
+import { execFile, execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import {
   existsSync,
@@ -15,6 +15,7 @@ import {
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
+import { promisify } from 'node:util'
 import type { Outcome } from '@nexus/practice/local/outcome'
 import { freePorts } from '@nexus/runtime/ports'
 import { expect } from 'chai'
@@ -27,6 +28,7 @@ import { eventually, getJson } from '../support/process.ts'
 const deep = process.env['NEXUS_DEEP'] === '1'
 
 const MAX_MEGABYTES = 60
+const STALE = 'dist/of-an-earlier-build.js'
 
 /** Commands that need no chain. The second runs a parser and a model, in the TypeScript whose hashes feeds name. */
 const commands = {
@@ -44,8 +46,10 @@ describe('the npm package, installed into an empty folder', () => {
   let files: string[]
   /** As `nexus` fills it. */
   let cache: string
+  /** Files of the checkout's `dist/` that were missing at some time while it was built again. */
+  const wereMissing = new Set<string>()
 
-  before(() => {
+  before(async () => {
     root = mkdtempSync(path.join(tmpdir(), 'nexus-package-'))
     const project = path.join(root, 'project')
     elsewhere = path.join(root, 'elsewhere')
@@ -53,7 +57,13 @@ describe('the npm package, installed into an empty folder', () => {
     for (const folder of [project, elsewhere]) mkdirSync(folder)
     writeFileSync(path.join(elsewhere, 'terms.json'), JSON.stringify(document()))
     const npm = (cwd: string, ...args: string[]) => execFileSync('npm', args, { cwd, encoding: 'utf8', stdio: 'pipe' })
-    const packed = JSON.parse(npm('.', 'pack', '--json', '--pack-destination', root)) as { filename: string }[]
+    const imported = ['dist/package.json', 'dist/node_modules/viem/index.js', 'dist/node_modules/zod/index.js']
+    const watching = setInterval(() => {
+      for (const file of imported) if (!existsSync(file)) wereMissing.add(file)
+    }, 5)
+    writeFileSync(STALE, '')
+    const packing = promisify(execFile)('npm', ['pack', '--json', '--pack-destination', root])
+    const packed = JSON.parse((await packing.finally(() => clearInterval(watching))).stdout) as { filename: string }[]
     npm(project, 'install', '--prefer-offline', '--no-audit', '--no-fund', path.join(root, `${packed[0]?.filename}`))
     installed = path.join(project, 'node_modules')
     files = readdirSync(installed, { recursive: true, encoding: 'utf8' })
@@ -67,6 +77,11 @@ describe('the npm package, installed into an empty folder', () => {
       encoding: 'utf8',
       env: { PATH: `${path.dirname(process.execPath)}:${process.env['PATH']}` },
     })
+
+  it('is built without taking a file from services that run in the checkout, and has none of an earlier build', () => {
+    expect([...wereMissing]).to.deep.equal([])
+    expect(files).to.not.include(path.join('nexus', STALE))
+  })
 
   it(`takes at most ${MAX_MEGABYTES} MB on the disk`, () => {
     const [megabytes] = execFileSync('du', ['-sm', installed], { encoding: 'utf8' }).split('\t')
