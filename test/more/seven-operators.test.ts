@@ -179,7 +179,7 @@ describe('seven operators that a decision of the NVM names', () => {
     await deliver(node(2).url, other.zip)
     await deliver(node(3).url, signed.zip)
     await untilAnchored(signed)
-    expect([await node(2).signs(other.aepId), await node(2).signs(signed.aepId)]).to.deep.equal([false, false])
+    expect(await node(2).signs(other.aepId)).to.equal(false)
     await untilItHas(node(2), missed)
   })
 

@@ -5,20 +5,20 @@ import type { WorkDeps } from './outcome.ts'
 
 const TIMEOUT_MS = 10_000
 
-/** Whether an operator does not sign a pack because its database was restored. No answer says nothing. */
-async function isRestored({ transport }: WorkDeps, relayer: string, aepId: Hex): Promise<boolean> {
+/** `restored`: the operator does not sign the pack, because its database was restored and too few of its peers have signed. */
+async function stateOf({ transport }: WorkDeps, relayer: string, aepId: Hex): Promise<'restored' | 'down' | 'up'> {
   const url = `${relayer}/packs/${aepId}/outcome`
   try {
     const answer = await transport.request({ method: 'GET', url, timeoutMs: TIMEOUT_MS, mostBytes: 256_000 })
     const { differences } = (jsonOf(answer) ?? {}) as { differences?: { check?: unknown }[] }
-    return Array.isArray(differences) && differences.some(difference => difference?.check === 'signed before')
+    return Array.isArray(differences) && differences.some(one => one?.check === 'signed before') ? 'restored' : 'up'
   } catch {
-    return false
+    return 'down'
   }
 }
 
 /**
- * The sequence with which a feed can go on, if so many operators were restored that no quorum can sign the pack's own: the number of the
+ * The sequence with which a feed can go on, if no quorum can sign the pack's own without restored operators that refuse it: the number of the
  * current ten minutes, which none of them can have signed before. Undefined if the others can sign, or if this number was tried already.
  */
 export async function sequenceAfterRestoration(
@@ -29,7 +29,7 @@ export async function sequenceAfterRestoration(
   const configuration = registry.configuration?.()
   const slot = slotOf(registry.head()?.timestamp ?? 0)
   if (!configuration || slot < FIRST_SLOT || sequence >= slot) return undefined
-  const restored = await Promise.all(config.relayers.map(relayer => isRestored(deps, relayer, aepId)))
-  const others = configuration.operators.length - restored.filter(Boolean).length
-  return others < configuration.quorum ? slot : undefined
+  const states = await Promise.all(config.relayers.map(relayer => stateOf(deps, relayer, aepId)))
+  const others = configuration.operators.length - states.filter(state => state !== 'up').length
+  return states.includes('restored') && others < configuration.quorum ? slot : undefined
 }

@@ -24,6 +24,8 @@ export interface DecideDeps {
   evaluation: EvaluateDeps
   /** Left out: the database knows everything that this operator has signed. */
   recovery?: Pick<Recovery, 'objection'>
+  /** Whether peers show that this operator has signed no other pack for the sequence. It settles an objection. */
+  peersAgree?(pack: PackRecord): Promise<boolean>
   /** Shortest time between two looks at a pack that cannot be judged yet. */
   retryMs: number
   onStep: (step: DecideStep, aepId: Hex) => void
@@ -84,7 +86,7 @@ async function accept(deps: DecideDeps, pack: PackRecord, own: readonly OwnInput
   const { state, store, registry, signer, operator, recovery, clock, log, onStep } = deps
   const { aepId, report } = pack
   const objection = recovery?.objection(report.feedId, report.sequence)
-  if (objection !== undefined) {
+  if (objection !== undefined && !(await deps.peersAgree?.(pack))) {
     postpone(deps, pack, [{ check: 'signed before', mine: objection, theirs: '' }], { error: objection })
     return
   }

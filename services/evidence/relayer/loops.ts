@@ -3,6 +3,7 @@ import { readChain, requireChainId } from '@nexus/runtime/chain'
 import { permanentBlock } from '@nexus/runtime/finality'
 import { startLoop } from '@nexus/runtime/loop'
 import { formatEther } from 'viem'
+import { peersAgree } from './ask-peers.ts'
 import { completePacks } from './complete.ts'
 import { decide } from './decide.ts'
 import { createDisputes, type DisputeDeps } from './dispute.ts'
@@ -12,7 +13,9 @@ import { createLeader } from './lead.ts'
 import { tellMembership } from './membership.ts'
 import type { LoopName, Parts } from './parts.ts'
 import { pullPacks } from './pull.ts'
+import { isInDoubt } from './recovery.ts'
 import { repairPacks } from './repair.ts'
+import type { PackRecord } from './state.ts'
 
 /** It changes when the relayer pays, and is read then too. */
 const BALANCE_EVERY_MS = 600_000
@@ -135,8 +138,27 @@ async function decideNext(parts: Parts): Promise<number | undefined> {
   if ('waitMs' in next) return Math.min(next.waitMs, 5_000)
   const done = instruments.deciding.startTimer()
   const retryMs = config.packs.sourceRetryMs
+  const asking = { clock, log, peers: parts.peers, patienceMs: config.attestation.peerTimeoutMs }
+  const askPeers = async (pack: PackRecord) => {
+    const configuration = registry.configuration()
+    if (!configuration || !isInDoubt(parts.database, pack.report)) return false
+    return peersAgree(asking, pack, configuration)
+  }
   await decide(
-    { clock, log, state, store, registry, signer, operator, evaluation, recovery, retryMs, onStep },
+    {
+      clock,
+      log,
+      state,
+      store,
+      registry,
+      signer,
+      operator,
+      evaluation,
+      recovery,
+      peersAgree: askPeers,
+      retryMs,
+      onStep,
+    },
     next.pack,
   )
   done()

@@ -11,7 +11,7 @@ import { FIRST_SLOT, MOST_SEQUENCES_AHEAD, slotOf } from './sequences.ts'
 // A database that was lost, or restored from a copy, does not know everything that this operator has signed. What it may have signed is
 // bounded: an operator signs a sequence only up to MOST_SEQUENCES_AHEAD above the latest that is anchored. So once the chain is known up
 // to a block after the last signature, every sequence above `latest + MOST_SEQUENCES_AHEAD` at that block is certainly unsigned, but for the
-// numbers of hours up to then.
+// numbers of hours up to then. For the other sequences it asks its peers: see ask-peers.ts.
 
 /** For the relayer's own database. One row, or none while the database is known to be complete. */
 export const recoveryMigration = `
@@ -19,7 +19,7 @@ export const recoveryMigration = `
     id INTEGER PRIMARY KEY CHECK (id = 1),
     -- Head when it was noticed; null until the chain is read. Signatures made before are no later than the block that follows.
     seen_block INTEGER,
-    -- Anchors up to this block decide what may have been signed; null while nothing new may be signed at all.
+    -- Anchors up to this block decide what may have been signed; null while that may be any sequence.
     settled_block INTEGER
   ) STRICT;
 `
@@ -75,8 +75,8 @@ export function requireFirst(store: Store): void {
 const rowOf = (store: Store) => store.get<RecoveryRow>('SELECT seen_block, settled_block, settled_slot FROM recovery')
 
 /**
- * The last sequence of a feed that this operator may have signed without its database knowing: 0 for none, Infinity while nothing new may be
- * signed. Where the feed is still below the numbers of slots, it may have signed some of those too.
+ * The last sequence of a feed that this operator may have signed without its database knowing: 0 for none, Infinity until the chain is
+ * final. Where the feed is still below the numbers of slots, it may have signed some of those too.
  */
 export function doubtfulUpTo(store: Store, feedId: Hex): number {
   const recovery = rowOf(store)
@@ -98,6 +98,10 @@ function doubtAt(store: Store, feedId: Hex, sequence: number): number | undefine
   const slot = rowOf(store)?.settled_slot ?? 0
   return sequence >= FIRST_SLOT && sequence <= slot ? slot : undefined
 }
+
+/** Whether this operator may have signed a pack for this sequence that its database does not know. */
+export const isInDoubt = (store: Store, { feedId, sequence }: { feedId: Hex; sequence: number }): boolean =>
+  doubtAt(store, feedId, sequence) !== undefined
 
 /** @param signedElsewhere feeds that this relayer never signs, though another service with its key does */
 export function openRecovery(
@@ -140,7 +144,10 @@ export function openRecovery(
       else if (recovery?.settled_block === null && Number(await permanentBlock()) >= (recovery.seen_block ?? 0)) {
         // One more: the endpoint of the last signature may have been ahead of this one.
         store.run('UPDATE recovery SET settled_block = ?, settled_slot = ?', number, slotOf(head.timestamp) + 1)
-        log.warn({ block: number }, 'the chain is known up to the last signature: new sequences are signed again')
+        log.warn(
+          { block: number },
+          'the chain is known up to the last signature: later sequences are signed without asking peers',
+        )
       }
       hasLooked = true
       if (rowOf(store)?.settled_block === null)
@@ -148,7 +155,7 @@ export function openRecovery(
           code: CODE,
           subject: operator,
           message:
-            'the database is older than what this operator has signed, or another process uses its key: nothing new is signed until the chain is final up to now. Make sure that no other relayer runs with this key',
+            'the database is older than what this operator has signed, or another process uses its key: until the chain is final up to now, it signs only packs that its peers have signed. Make sure that no other relayer runs with this key',
         })
       else clearAlarm(CODE, operator)
     },
@@ -157,8 +164,8 @@ export function openRecovery(
       const last = doubtAt(store, feedId, sequence)
       if (last === undefined) return undefined
       return Number.isFinite(last)
-        ? `this operator may have signed another pack for sequence ${sequence} before its database was lost: it signs from ${last + 1} on`
-        : 'the database was lost or restored: nothing new is signed until the chain is final up to that moment'
+        ? `this operator may have signed another pack for sequence ${sequence} before its database was lost: it waits for the receipts of its peers, and signs without them from ${last + 1} on`
+        : 'the database was lost or restored: this operator waits for the receipts of its peers'
     },
   }
 }

@@ -1,8 +1,8 @@
 /** Sequences this far above the latest are refused: one pack with the highest of all would end its feed. */
 export const MOST_SEQUENCES_AHEAD = 64
 
-// An operator with a restored database cannot sign the next 64 sequences, since it may have signed them before. If too many operators were
-// restored, a feed would stop. So the number of the current ten minutes is a sequence too, for a day: one that began after the restoration was
+// An operator with a restored database signs the next 64 sequences only after its peers, since it may have signed them before. If too few peers
+// are left to ask, a feed would stop. So the number of the current ten minutes is a sequence too, for a day: one that began after the restoration was
 // certainly never signed.
 
 const SLOT_SECONDS = 600

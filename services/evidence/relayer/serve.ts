@@ -4,6 +4,7 @@ import { createProbes, createServer, listen } from '@nexus/runtime/server'
 import { attest } from './attest.ts'
 import { receivePack } from './intake.ts'
 import type { Parts } from './parts.ts'
+import { isInDoubt } from './recovery.ts'
 import { addRoutes } from './server.ts'
 
 /** The answer at `/ready`. */
@@ -63,6 +64,7 @@ export async function serve(parts: Parts): Promise<string> {
       const configuration = registry.configuration()
       return configuration?.operators.includes(operator) ? ownReceipt(pack, configuration) : undefined
     },
+    isInDoubt: pack => isInDoubt(parts.database, pack.report),
     awaitVerdict: parts.verdicts.of,
     attest: request => attest({ clock, state, registry, domain, operator, privateKey }, request),
     onAttestation(outcome) {

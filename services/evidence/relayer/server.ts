@@ -3,6 +3,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Log } from '@nexus/runtime/log'
 import type { AnchorRecord } from '@nexus/runtime/registry'
 import { admission, type FastifyInstance } from '@nexus/runtime/server'
+import { RESTORED } from './ask-peers.ts'
 import type { AttestationOutcome, AttestationRequest } from './attest.ts'
 import type { PackRecord, State, StoredReceipt } from './state.ts'
 import {
@@ -28,6 +29,8 @@ export interface RelayerApi {
   contradictions(): WireContradiction[]
   /** Under the configuration in force; undefined while we are in none. */
   ownReceipt(pack: PackRecord): StoredReceipt | undefined
+  /** Whether this operator may have signed another pack for the sequence before its database was restored. */
+  isInDoubt?(pack: PackRecord): boolean
   /** Resolves when a pack that is being checked has its verdict, or after a few seconds. */
   awaitVerdict?(pack: PackRecord): Promise<void>
   attest(request: AttestationRequest): Promise<AttestationOutcome>
@@ -138,6 +141,11 @@ export function addRoutes(server: FastifyInstance, api: RelayerApi): void {
   server.get<{ Params: { aepId: string } }>('/receipts/:aepId', async (request, reply) => {
     const aepId = requireAepId(request.params.aepId)
     const asked = state.pack(aepId)
+    // Answered at once: restored operators ask each other while they check a pack.
+    if (asked?.state === 'received' && api.isInDoubt?.(asked)) {
+      const message = 'our database was restored: we sign this pack when enough peers have'
+      return reply.code(409).send({ code: RESTORED, message, details: { differences: asked.differences } })
+    }
     // The leader has checked the pack a moment before us. Without our receipt, it would wait for its next round.
     if (asked?.state === 'received') await api.awaitVerdict?.(asked)
     const pack = state.pack(aepId)

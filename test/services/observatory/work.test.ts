@@ -128,6 +128,7 @@ describe('an observatory at work on a job', () => {
         answer(200, { differences: [{ check: 'signed before', mine: 'signs from 69 on' }] }),
       )
     restored('http://a', first.aepId)
+    answers.set(`http://b/packs/${first.aepId}/outcome`, answer(200, { differences: [] }))
     time.pass(600_000)
     await pass()
     expect(made, 'three of four can still sign').to.deep.equal([5, 5])
@@ -144,6 +145,20 @@ describe('an observatory at work on a job', () => {
     time.pass(600_000)
     await pass()
     expect(made.slice(3)).to.deep.equal([slot, slot + 1])
+  })
+
+  it('does the same if one operator was restored and another is down, and not if operators are only down', async () => {
+    const slot = Date.UTC(2027, 2, 1) / 600_000
+    Object.assign(registry.fake, { latest: 4, timestamp: slot * 600 })
+    const first = await pass()
+    if (first.kind !== 'sealed') return expect.fail(first.kind)
+    time.pass(600_000)
+    await pass()
+    expect(made).to.deep.equal([5, 5])
+    answers.set(`http://a/packs/${first.aepId}/outcome`, answer(200, { differences: [{ check: 'signed before' }] }))
+    time.pass(600_000)
+    await pass()
+    expect(made).to.deep.equal([5, 5, slot])
   })
 
   it('offers it again to a relayer that was not reached or was busy, and not to one that took or refused it', async () => {

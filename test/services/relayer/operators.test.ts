@@ -54,9 +54,9 @@ describe('seven operators who made their folders with nexus operator (long)', ()
     return { aepId: found.aepId, sequence, zip }
   }
 
-  async function noteSignatures({ aepId, sequence }: { aepId: Hex; sequence: number }): Promise<number> {
+  async function noteSignatures({ aepId, sequence }: { aepId: Hex; sequence: number }, asked = nodes): Promise<number> {
     let count = 0
-    for (const node of nodes) {
+    for (const node of asked) {
       if (!(await node.signs(aepId))) continue
       count++
       const key = `${node.operator} ${sequence}`
@@ -126,27 +126,46 @@ describe('seven operators who made their folders with nexus operator (long)', ()
     await restore()
     const twin = await pack(3, true)
     await deliver(node(2).url, twin.zip)
-    const third = await anchor(3, 5)
+    await anchor(3, 5)
     expect(await node(2).signs(twin.aepId)).to.equal(false)
-    expect(await node(2).signs(third), 'the restored operator').to.equal(false)
     expect(await node(2).outcome(second), 'it got the pack that it missed').to.equal('archived')
   })
 
-  it('start a feed again that stopped because three of them were restored', async () => {
+  it('go on with the next sequence when three of them were restored, which sign no twin of what they forgot', async () => {
+    const restore = [await backUp(1), await backUp(3)]
+    const accept = async (indices: number[], { aepId, zip }: { aepId: Hex; zip: Uint8Array }) => {
+      for (const one of indices.map(node)) await deliver(one.url, zip)
+      for (const one of indices.map(node))
+        await eventually('a receipt', async () => (await one.signs(aepId)) || undefined)
+    }
+    const [forgotten, twin] = [await pack(5), await pack(5, true)]
+    await Promise.all([4, 5, 6].map(index => node(index).stop()))
+    await accept([0, 1, 3], forgotten)
+    await noteSignatures(forgotten, [0, 1, 3].map(node))
+    await node(0).stop()
+    await Promise.all(restore.map(again => again()))
+    await Promise.all([4, 5, 6].map(index => node(index).start()))
+    await accept([4, 5, 6], twin)
+    await node(0).start() // the only one that still knows the forgotten pack
+    for (const { url } of nodes) await deliver(url, twin.zip)
+    await anchor(4, 5)
+    expect(await noteSignatures(twin)).to.equal(3)
+  })
+
+  it('start a feed again that stopped because four of them were restored', async () => {
     const restoredAt = Date.UTC(2027, 2, 1) / 1_000
     await world.clock.moveTo(restoredAt)
-    for (const index of [1, 3]) await (await backUp(index))()
-    for (const index of [1, 3])
-      await eventually(`operator ${index} to sign again`, async () => {
-        const config = path.join(node(index).folder, 'relayer.json')
-        const { isRecovering } = await world.command<{ isRecovering: boolean }>('status', '--config', config, '--json')
-        return !isRecovering || undefined
-      })
+    await (await backUp(4))()
+    await eventually('the chain to be final for the last one', async () => {
+      const config = path.join(node(4).folder, 'relayer.json')
+      const { isRecovering } = await world.command<{ isRecovering: boolean }>('status', '--config', config, '--json')
+      return !isRecovering || undefined
+    })
     await world.clock.moveTo(restoredAt + 1_200)
-    const stopped = await pack(4)
+    const stopped = await pack(6)
     for (const { url } of nodes) await deliver(url, stopped.zip)
-    await anchor((restoredAt + 1_200) / 600, 5, 5)
+    await anchor((restoredAt + 1_200) / 600, 5, 7)
     expect(await world.anchors()).to.not.include(stopped.aepId)
-    expect(await noteSignatures(stopped), 'less than a quorum').to.be.at.most(4)
+    expect(await noteSignatures(stopped), 'those that were not restored').to.be.at.most(3)
   })
 })

@@ -28,7 +28,7 @@ function textOf({ operator, balanceWei, committee, isRecovering, feeds, waiting,
     `${feedId.slice(0, 10)}…`,
     [
       `${signed} signed, ${refused} refused, ${missed} missed, latest sequence ${latestSequence}`,
-      ...(unsignedUpTo === null ? [] : [`signs from ${unsignedUpTo + 1} on`]),
+      ...(unsignedUpTo === null ? [] : [`signs after its peers up to ${unsignedUpTo}`]),
     ].join('; '),
   ])
   const rest = waiting.length - MAX_WAITING
@@ -36,7 +36,7 @@ function textOf({ operator, balanceWei, committee, isRecovering, feeds, waiting,
     ['balance', `${formatEther(balanceWei)} ether`],
     ['committee', committee ? `${member} committee ${committee.version}` : 'there is none yet'],
     ['disk', `${disk.packs} packs, ${megabytes(disk.packBytes)}; database ${megabytes(disk.databaseBytes)}`],
-    ...(isRecovering ? [['recovery', 'signs nothing new until the chain is final: docs/operate.md'] as const] : []),
+    ...(isRecovering ? [['recovery', 'signs after its peers until the chain is final: docs/operate.md'] as const] : []),
     ...table,
     ...listed('waiting', [
       ...waiting.slice(0, MAX_WAITING).map(pack => `${pack.aepId}, sequence ${pack.sequence}, for ${pack.for}`),

@@ -21,7 +21,7 @@ export interface FeedStatus {
   waiting: number
   /** Of the latest anchor. */
   latestSequence: number
-  /** Sequences up to this one are not signed, since the database was lost or restored; null for none. */
+  /** Sequences up to this one are signed only with the receipts of peers, since the database was lost or restored; null for none. */
   unsignedUpTo: number | null
 }
 
@@ -29,7 +29,7 @@ export interface OperatorStatus {
   operator: Hex
   balanceWei: bigint
   committee: { version: number; quorum: number; isMember: boolean } | null
-  /** Since its database was lost or restored, the operator signs nothing new until the chain is final. */
+  /** Since its database was lost or restored, the operator needs the receipts of peers for every new pack, until the chain is final. */
   isRecovering: boolean
   feeds: FeedStatus[]
   waiting: { aepId: Hex; feedId: Hex; sequence: number; for: string }[]

@@ -31,15 +31,15 @@ export interface Operator {
   signer: ReceiptSigner
 }
 
+export function operatorWithKey(n: number): Operator {
+  const privateKey: Hex = `0x${n.toString(16).padStart(64, '0')}`
+  const address = privateKeyToAddress(privateKey).toLowerCase() as Hex // lower case is hex too
+  const mlDsaSeed = sha256(new Uint8Array([n]))
+  return { address, privateKey, signer: localReceiptSigner({ ecPrivateKey: fromHex(privateKey), mlDsaSeed }) }
+}
+
 /** Four operators, in the committee's order. */
-export const operators: Operator[] = [1, 2, 3, 4]
-  .map(n => {
-    const privateKey: Hex = `0x${n.toString(16).padStart(64, '0')}`
-    const address = privateKeyToAddress(privateKey).toLowerCase() as Hex // lower case is hex too
-    const mlDsaSeed = sha256(new Uint8Array([n]))
-    return { address, privateKey, signer: localReceiptSigner({ ecPrivateKey: fromHex(privateKey), mlDsaSeed }) }
-  })
-  .sort((a, b) => (a.address < b.address ? -1 : 1))
+export const operators: Operator[] = [1, 2, 3, 4].map(operatorWithKey).sort((a, b) => (a.address < b.address ? -1 : 1))
 
 export const operator = (index: number): Operator => {
   const found = operators[index]
