@@ -55,23 +55,36 @@ export async function prove(
   if (queries.length === 0) throw new Error('the model checker asked nothing')
 
   const verdicts: Verdict[] = []
-  const { Z3, em } = await init()
-  try {
-    Z3.global_param_set('rlimit', MOST_WORK)
-    for (const query of queries) {
-      const config = Z3.mk_config()
-      const context = Z3.mk_context(config)
-      const [answer] = (await Z3.eval_smtlib2_string(context, query)).split(/\s/, 1)
-      Z3.del_context(context)
-      Z3.del_config(config)
-      verdicts.push(answer === 'unsat' || answer === 'sat' ? answer : 'unknown')
-      if (untilUnproved && answer !== 'unsat') break
-    }
-  } finally {
-    await killThreads(em)
+  for (const query of queries) {
+    const verdict = known.get(query) ?? (await solve(query))
+    known.set(query, verdict)
+    verdicts.push(verdict)
+    if (untilUnproved && verdict !== 'unsat') break
   }
   // before it has answers, the model checker says of every target that it might fail
   return { verdicts, assertions: errors.filter(({ message }) => /^BMC: Assertion violation/.test(message)).length }
+}
+
+/** By query: a text with a mistake has many queries of the text without. */
+const known = new Map<string, Verdict>()
+let started: ReturnType<typeof init> | undefined
+
+async function solve(query: string): Promise<Verdict> {
+  started ??= init()
+  const { Z3 } = await started
+  Z3.global_param_set('rlimit', MOST_WORK)
+  const config = Z3.mk_config()
+  const context = Z3.mk_context(config)
+  const [answer] = (await Z3.eval_smtlib2_string(context, query)).split(/\s/, 1)
+  Z3.del_context(context)
+  Z3.del_config(config)
+  return answer === 'unsat' || answer === 'sat' ? answer : 'unknown'
+}
+
+/** Lets the process end. */
+export async function stopProver(): Promise<void> {
+  if (started) await killThreads((await started).em)
+  started = undefined
 }
 
 function compile(input: object): CompilerOutput {

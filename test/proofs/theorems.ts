@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect } from 'chai'
-import { prove } from './prover.ts'
+import { prove, stopProver } from './prover.ts'
 
 export const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8')
 
@@ -22,6 +22,7 @@ export interface Subject {
 /** Proves the theorems of each subject, and that they fail of texts with a mistake. */
 export const describeProofs = (title: string, subjects: Record<string, Subject>) =>
   describe(title, () => {
+    after(stopProver)
     for (const [subject, { theorems, text, sources, mutations }] of Object.entries(subjects))
       describe(subject, () => {
         const file = `test/proofs/${theorems}.sol`

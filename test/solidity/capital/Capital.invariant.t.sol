@@ -29,18 +29,18 @@ contract CapitalInvariantTest is Test {
         _pool = _handler.pool();
     }
 
-    function _checkAll() private view {
-        invariant_CAP_2_whatPoliciesCanStillPayIsLockedAndCapitalIsHeld();
-        invariant_CAP_3_aPolicyPaysTheLargestDueOfItsSettledEvidenceAndNoMore();
-        invariant_CAP_5_nothingLeavesButBySettlementAndRedemption();
-        invariant_CAP_6_premiumOfOpenPoliciesIsUnearned();
-        invariant_CAP_9_redemptionIsServedInOrderOfRequest();
-        invariant_CAP_10_heldPoliciesAreOpenAndTheirCapitalIsExposed();
-        invariant_CAP_11_aClosedPolicyStaysAsItClosed();
-        invariant_CAP_12_newPoliciesLeaveWhatRedeemersAskedFor();
+    function invariant_all() public view {
+        check_CAP_2_whatPoliciesCanStillPayIsLockedAndCapitalIsHeld();
+        check_CAP_3_aPolicyPaysTheLargestDueOfItsSettledEvidenceAndNoMore();
+        check_CAP_5_nothingLeavesButBySettlementAndRedemption();
+        check_CAP_6_premiumOfOpenPoliciesIsUnearned();
+        check_CAP_9_redemptionIsServedInOrderOfRequest();
+        check_CAP_10_heldPoliciesAreOpenAndTheirCapitalIsExposed();
+        check_CAP_11_aClosedPolicyStaysAsItClosed();
+        check_CAP_12_newPoliciesLeaveWhatRedeemersAskedFor();
     }
 
-    function invariant_CAP_2_whatPoliciesCanStillPayIsLockedAndCapitalIsHeld() public view {
+    function check_CAP_2_whatPoliciesCanStillPayIsLockedAndCapitalIsHeld() internal view {
         CapitalHandler.Sold[] memory sold = _handler.sold();
         uint256 still;
         for (uint256 i = 0; i < sold.length; ++i) if (sold[i].open) still += sold[i].most - sold[i].paid;
@@ -50,7 +50,7 @@ contract CapitalInvariantTest is Test {
         assertLe(_pool.heldAssets(), _token.balanceOf(address(_pool)), "held <= balance");
     }
 
-    function invariant_CAP_3_aPolicyPaysTheLargestDueOfItsSettledEvidenceAndNoMore() public view {
+    function check_CAP_3_aPolicyPaysTheLargestDueOfItsSettledEvidenceAndNoMore() internal view {
         CapitalHandler.Sold[] memory sold = _handler.sold();
         for (uint256 i = 0; i < sold.length; ++i) {
             Policy memory policy = _book.policyOf(sold[i].policyId);
@@ -61,7 +61,7 @@ contract CapitalInvariantTest is Test {
         }
     }
 
-    function invariant_CAP_5_nothingLeavesButBySettlementAndRedemption() public view {
+    function check_CAP_5_nothingLeavesButBySettlementAndRedemption() internal view {
         uint256 received = _handler.deposited() + _handler.premiums();
         uint256 left = _handler.delivered() + _handler.redeemed();
         uint256 accounts = _pool.freeAssets() + _pool.lockedAssets() + _pool.unearnedAssets() + _pool.owedAssets();
@@ -69,14 +69,14 @@ contract CapitalInvariantTest is Test {
         assertEq(_token.balanceOf(address(_pool)), accounts + _handler.donated(), "balance");
     }
 
-    function invariant_CAP_6_premiumOfOpenPoliciesIsUnearned() public view {
+    function check_CAP_6_premiumOfOpenPoliciesIsUnearned() internal view {
         CapitalHandler.Sold[] memory sold = _handler.sold();
         uint256 unearned;
         for (uint256 i = 0; i < sold.length; ++i) if (sold[i].open) unearned += sold[i].premium;
         assertEq(_pool.unearnedAssets(), unearned);
     }
 
-    function invariant_CAP_9_redemptionIsServedInOrderOfRequest() public view {
+    function check_CAP_9_redemptionIsServedInOrderOfRequest() internal view {
         CapitalHandler.Asked[] memory asked = _handler.asked();
         bool paused = block.timestamp < _book.pausedUntil();
         uint256 total = _pool.totalAssets();
@@ -107,7 +107,7 @@ contract CapitalInvariantTest is Test {
         assertEq(_pool.balanceOf(address(_pool)), queued, "shares in the pool");
     }
 
-    function invariant_CAP_10_heldPoliciesAreOpenAndTheirCapitalIsExposed() public view {
+    function check_CAP_10_heldPoliciesAreOpenAndTheirCapitalIsExposed() internal view {
         CapitalHandler.Sold[] memory sold = _handler.sold();
         uint256 exposed;
         for (uint256 i = 0; i < sold.length; ++i) {
@@ -121,7 +121,7 @@ contract CapitalInvariantTest is Test {
         assertLe(exposed, _pool.lockedAssets(), "exposed <= locked");
     }
 
-    function invariant_CAP_11_aClosedPolicyStaysAsItClosed() public view {
+    function check_CAP_11_aClosedPolicyStaysAsItClosed() internal view {
         CapitalHandler.Sold[] memory sold = _handler.sold();
         for (uint256 i = 0; i < sold.length; ++i) {
             PolicyStatus status = _book.policyOf(sold[i].policyId).status;
@@ -129,7 +129,7 @@ contract CapitalInvariantTest is Test {
         }
     }
 
-    function invariant_CAP_12_newPoliciesLeaveWhatRedeemersAskedFor() public view {
+    function check_CAP_12_newPoliciesLeaveWhatRedeemersAskedFor() internal view {
         uint256 asked = _pool.convertToAssets(_pool.queuedShares());
         uint256 capacity = _pool.capacityAssets();
         assertLe(capacity, _pool.freeAssets());
@@ -178,7 +178,7 @@ contract CapitalInvariantTest is Test {
         for (uint256 life = 0; life < 6; ++life) {
             _begin();
             for (uint256 i = 0; i < 400; ++i) _step(uint256(keccak256(abi.encode(life, i))));
-            _checkAll();
+            invariant_all();
             for (uint256 i = 0; i < actions.length; ++i) times[i] += _handler.calls(actions[i]);
             CapitalHandler.Sold[] memory sold = _handler.sold();
             for (uint256 i = 0; i < sold.length; ++i) ++statuses[uint256(_book.policyOf(sold[i].policyId).status)];

@@ -96,15 +96,29 @@ contract EvidenceInvariants is Test {
         assertEq(handler.packCount(), 1);
     }
 
+    function invariant_all() public view {
+        check_EV_1_nothingHappensOutOfTurn();
+        check_EV_2_statesFollowFromWhatHappenedAndTheClock();
+        check_EV_3_anAnchorSaysForEverWhatWasSigned();
+        check_EV_4_finalAtIsWhenTheStateWouldBeFinal();
+        check_EV_5_theLatestIsItsAnchorToTheBit();
+        check_EV_6_noAnchorOfAFeedEndsLaterThanItsLatest();
+        check_EV_8_twoQuorumsShareMoreOperatorsThanMayBeFaulty();
+        check_EV_11_pausedSecondsAreThoseOfThePauses();
+        check_EV_12_oneConfigurationIsInForceByTimeAlone_andAllStayReadable();
+        check_EV_13_feedsAreNumberedFromOneWithoutGaps();
+        check_EV_15_aCapIsWhatWasLastSaid();
+    }
+
     /// @dev INV-EV-1, -4, -7, -9, -10, -11, -12: what the handler sees at each step: states that move otherwise than
     /// listed, a forged or repeated report taken, a sound one refused, anything anchored in a pause, a dispute or ruling
     /// blocked, a pause too long or too soon, a configuration without notice.
-    function invariant_EV_1_nothingHappensOutOfTurn() public view {
+    function check_EV_1_nothingHappensOutOfTurn() internal view {
         assertEq(handler.broken(), "");
     }
 
     /// @dev INV-EV-2
-    function invariant_EV_2_statesFollowFromWhatHappenedAndTheClock() public view {
+    function check_EV_2_statesFollowFromWhatHappenedAndTheClock() internal view {
         for (uint256 i = 0; i < handler.packCount(); ++i) {
             EvidenceHandler.Pack memory pack = handler.packAt(i);
             assertTrue(registry.stateOf(AepId.wrap(pack.aepId)) == handler.modelState(pack));
@@ -112,7 +126,7 @@ contract EvidenceInvariants is Test {
     }
 
     /// @dev INV-EV-3
-    function invariant_EV_3_anAnchorSaysForEverWhatWasSigned() public view {
+    function check_EV_3_anAnchorSaysForEverWhatWasSigned() internal view {
         for (uint256 i = 0; i < handler.packCount(); ++i) {
             EvidenceHandler.Pack memory pack = handler.packAt(i);
             (FeedId feedId, Anchor memory anchor, ) = registry.evidenceOf(AepId.wrap(pack.aepId));
@@ -128,7 +142,7 @@ contract EvidenceInvariants is Test {
     }
 
     /// @dev INV-EV-4
-    function invariant_EV_4_finalAtIsWhenTheStateWouldBeFinal() public view {
+    function check_EV_4_finalAtIsWhenTheStateWouldBeFinal() internal view {
         for (uint256 i = 0; i < handler.packCount(); ++i) {
             EvidenceHandler.Pack memory pack = handler.packAt(i);
             (Anchor memory anchor, AnchorState state) = registry.anchorOf(AepId.wrap(pack.aepId));
@@ -141,7 +155,7 @@ contract EvidenceInvariants is Test {
     }
 
     /// @dev INV-EV-5 and -6: `handler.latestOf` moves only to a later end of window and a higher sequence.
-    function invariant_EV_5_theLatestIsItsAnchorToTheBit() public view {
+    function check_EV_5_theLatestIsItsAnchorToTheBit() internal view {
         for (uint256 feed = 0; feed < handler.FEEDS(); ++feed) {
             uint256 place = handler.latestOf(feed);
             if (place == 0) continue;
@@ -154,7 +168,7 @@ contract EvidenceInvariants is Test {
     }
 
     /// @dev INV-EV-6
-    function invariant_EV_6_noAnchorOfAFeedEndsLaterThanItsLatest() public view {
+    function check_EV_6_noAnchorOfAFeedEndsLaterThanItsLatest() internal view {
         for (uint256 i = 0; i < handler.packCount(); ++i) {
             EvidenceHandler.Pack memory pack = handler.packAt(i);
             uint256 place = handler.latestOf(pack.report.feed);
@@ -163,7 +177,7 @@ contract EvidenceInvariants is Test {
     }
 
     /// @dev INV-EV-8
-    function invariant_EV_8_twoQuorumsShareMoreOperatorsThanMayBeFaulty() public view {
+    function check_EV_8_twoQuorumsShareMoreOperatorsThanMayBeFaulty() internal view {
         uint256 count = handler.packCount();
         for (uint256 i = 0; i < count; ++i) {
             EvidenceHandler.Pack memory a = handler.packAt(i);
@@ -177,13 +191,13 @@ contract EvidenceInvariants is Test {
     }
 
     /// @dev INV-EV-11
-    function invariant_EV_11_pausedSecondsAreThoseOfThePauses() public view {
+    function check_EV_11_pausedSecondsAreThoseOfThePauses() internal view {
         assertEq(registry.pausedSeconds(), handler.modelPausedSeconds());
         assertLe(registry.pausedUntil(), block.timestamp + 72 hours);
     }
 
     /// @dev INV-EV-12
-    function invariant_EV_12_oneConfigurationIsInForceByTimeAlone_andAllStayReadable() public view {
+    function check_EV_12_oneConfigurationIsInForceByTimeAlone_andAllStayReadable() internal view {
         assertEq(registry.currentConfigVersion(), handler.modelVersion());
         for (uint256 i = 0; i < handler.configurationCount(); ++i) {
             EvidenceHandler.Configuration memory expected = handler.configurationAt(i);
@@ -201,7 +215,7 @@ contract EvidenceInvariants is Test {
     }
 
     /// @dev INV-EV-13
-    function invariant_EV_13_feedsAreNumberedFromOneWithoutGaps() public view {
+    function check_EV_13_feedsAreNumberedFromOneWithoutGaps() internal view {
         uint24 opened = uint24(handler.openedCount());
         for (uint24 i = 1; i <= opened; ++i) {
             bytes32 feedId = FeedId.unwrap(registry.feedAt(i));
@@ -214,7 +228,7 @@ contract EvidenceInvariants is Test {
 
     /// @dev INV-EV-15: the handler's reports keep to the cap and are all taken; above it (a forgery of its own) none is. That a
     /// cap shows in no anchor and in no latest, the invariants above see.
-    function invariant_EV_15_aCapIsWhatWasLastSaid() public view {
+    function check_EV_15_aCapIsWhatWasLastSaid() internal view {
         for (uint256 feed = 0; feed < handler.FEEDS(); ++feed) {
             assertEq(registry.capOf(FeedId.wrap(handler.feedId(feed))), handler.mostEqlOf(feed));
         }

@@ -39,7 +39,19 @@ contract CommonsInvariantTest is Test {
         targetSelector(FuzzSelector(address(_handler), actions));
     }
 
-    function invariant_COM_1_allThatIsAwardedIsHeld() public view {
+    function invariant_all() public view {
+        check_COM_1_allThatIsAwardedIsHeld();
+        check_COM_2_grantsLeaveTheFloorAndCompensationMayUseIt();
+        check_COM_3_theBalanceIsWhatTheBooksCount();
+        check_COM_4_noThirtyDaysAwardMoreThanTheirLimit();
+        check_COM_5_aStreamPaysAtMostWhatHasVested();
+        check_COM_6_anAwardIsPaidOnceToWhomItNames();
+        check_COM_7_aRevokedStreamKeepsWhatHadVested();
+        check_COM_8_sharesAddUpToTheIncomeAndRoundForTheCommons();
+        check_COM_9_aPledgeIsPaidOnlyAfterEvidence();
+    }
+
+    function check_COM_1_allThatIsAwardedIsHeld() internal view {
         for (uint256 i = 0; i < 2; ++i) {
             Book memory book = _commons.bookOf(_handler.tokens(i));
             assertEq(book.awarded, _handler.awarded(i), "awarded");
@@ -49,7 +61,7 @@ contract CommonsInvariantTest is Test {
     }
 
     /// @dev That no grant goes below the floor is asserted where grants are made: what can be granted is what the books say.
-    function invariant_COM_2_grantsLeaveTheFloorAndCompensationMayUseIt() public view {
+    function check_COM_2_grantsLeaveTheFloorAndCompensationMayUseIt() internal view {
         for (uint256 i = 0; i < 2; ++i) {
             TestStablecoin token = _handler.tokens(i);
             assertEq(_commons.grantableAssets(token), _handler.grantable(i), "grantable");
@@ -61,7 +73,7 @@ contract CommonsInvariantTest is Test {
         }
     }
 
-    function invariant_COM_3_theBalanceIsWhatTheBooksCount() public view {
+    function check_COM_3_theBalanceIsWhatTheBooksCount() internal view {
         for (uint256 i = 0; i < 2; ++i) {
             TestStablecoin token = _handler.tokens(i);
             Book memory book = _commons.bookOf(token);
@@ -76,14 +88,14 @@ contract CommonsInvariantTest is Test {
     }
 
     /// @dev Of every window that ends with an award, against the limit that was in force then.
-    function invariant_COM_4_noThirtyDaysAwardMoreThanTheirLimit() public view {
+    function check_COM_4_noThirtyDaysAwardMoreThanTheirLimit() internal view {
         for (uint256 i = 0; i < _handler.loggedCount(); ++i) {
             CommonsHandler.Logged memory one = _handler.loggedAt(i);
             assertLe(_handler.lately(one.asset, one.compensation, one.at, i + 1), one.limitThen, "limit");
         }
     }
 
-    function invariant_COM_5_aStreamPaysAtMostWhatHasVested() public view {
+    function check_COM_5_aStreamPaysAtMostWhatHasVested() internal view {
         for (uint256 i = 0; i < _handler.madeCount(); ++i) {
             CommonsHandler.Made memory m = _handler.madeAt(i);
             uint256 vested = _handler.vested(m, block.timestamp);
@@ -92,7 +104,7 @@ contract CommonsInvariantTest is Test {
         }
     }
 
-    function invariant_COM_6_anAwardIsPaidOnceToWhomItNames() public view {
+    function check_COM_6_anAwardIsPaidOnceToWhomItNames() internal view {
         uint256[3][2] memory received;
         for (uint256 i = 0; i < _handler.madeCount(); ++i) {
             CommonsHandler.Made memory m = _handler.madeAt(i);
@@ -113,7 +125,7 @@ contract CommonsInvariantTest is Test {
         }
     }
 
-    function invariant_COM_7_aRevokedStreamKeepsWhatHadVested() public view {
+    function check_COM_7_aRevokedStreamKeepsWhatHadVested() internal view {
         for (uint256 i = 0; i < _handler.madeCount(); ++i) {
             CommonsHandler.Made memory m = _handler.madeAt(i);
             if (m.revokedAt == 0 || block.timestamp >= m.revokedAt + 1095 days) continue;
@@ -122,7 +134,7 @@ contract CommonsInvariantTest is Test {
         }
     }
 
-    function invariant_COM_8_sharesAddUpToTheIncomeAndRoundForTheCommons() public view {
+    function check_COM_8_sharesAddUpToTheIncomeAndRoundForTheCommons() internal view {
         for (uint256 a = 0; a < 2; ++a) {
             Book memory book = _commons.bookOf(_handler.tokens(a));
             uint256 kept;
@@ -139,7 +151,7 @@ contract CommonsInvariantTest is Test {
         }
     }
 
-    function invariant_COM_9_aPledgeIsPaidOnlyAfterEvidence() public view {
+    function check_COM_9_aPledgeIsPaidOnlyAfterEvidence() internal view {
         for (uint256 i = 0; i < _handler.madeCount(); ++i) {
             CommonsHandler.Made memory m = _handler.madeAt(i);
             if (m.kind != AwardKind.Milestone || m.releasedAt != 0) continue;
@@ -153,9 +165,9 @@ contract CommonsInvariantTest is Test {
         for (uint256 i = 0; i < 2500; ++i) {
             uint256 seed = uint256(keccak256(abi.encode(i)));
             _act(seed % 17, seed >> 8);
-            if (i % 100 == 0) _checkAll();
+            if (i % 100 == 0) invariant_all();
         }
-        _checkAll();
+        invariant_all();
         string[5] memory refusable = ["grant", "stream", "pledge", "revoke", "collect"];
         for (uint256 i = 0; i < 5; ++i) assertGt(_handler.refused(refusable[i]), 0, refusable[i]);
         assertGt(_handler.calls("released"), 0, "released");
@@ -191,17 +203,5 @@ contract CommonsInvariantTest is Test {
         else if (action == 16) _handler.raise(a, b);
         else if (seed % 4 == 0) _handler.announce(a, b, c);
         else _handler.release(a);
-    }
-
-    function _checkAll() private view {
-        invariant_COM_1_allThatIsAwardedIsHeld();
-        invariant_COM_2_grantsLeaveTheFloorAndCompensationMayUseIt();
-        invariant_COM_3_theBalanceIsWhatTheBooksCount();
-        invariant_COM_4_noThirtyDaysAwardMoreThanTheirLimit();
-        invariant_COM_5_aStreamPaysAtMostWhatHasVested();
-        invariant_COM_6_anAwardIsPaidOnceToWhomItNames();
-        invariant_COM_7_aRevokedStreamKeepsWhatHadVested();
-        invariant_COM_8_sharesAddUpToTheIncomeAndRoundForTheCommons();
-        invariant_COM_9_aPledgeIsPaidOnlyAfterEvidence();
     }
 }

@@ -21,15 +21,24 @@ contract MatchPostsInvariants is Test {
         targetContract(address(_handler));
     }
 
+    function invariant_all() public view {
+        check_POST_1_noResultExceedsTheBudget();
+        check_POST_3_everyBondIsSomebodysToTheUnit();
+        check_POST_4_whoPostsWhatIsRightAndAnswersIsNeverSlashed();
+        check_POST_6_everyPostAndChallengeIsDecidedByTimeAlone();
+        check_POST_7_aFinalResultNeverChanges();
+        check_POST_8_whatIsOverTheCapIsSharedAgain();
+    }
+
     /// @dev INV-POST-1
-    function invariant_POST_1_noResultExceedsTheBudget() public view {
+    function check_POST_1_noResultExceedsTheBudget() internal view {
         if (_posts.finalPostOf(_round) == 0) return;
         (, uint256 matched) = _posts.finalResult(_round);
         assertLe(matched, _handler.BUDGET());
     }
 
     /// @dev INV-POST-3
-    function invariant_POST_3_everyBondIsSomebodysToTheUnit() public view {
+    function check_POST_3_everyBondIsSomebodysToTheUnit() internal view {
         uint256 held = _posts.owedToCommons(_round);
         for (uint256 k = 0; k < 4; ++k) held += _posts.owedTo(_handler.person(k));
         held += _posts.owedTo(address(_handler));
@@ -43,7 +52,7 @@ contract MatchPostsInvariants is Test {
     }
 
     /// @dev INV-POST-4
-    function invariant_POST_4_whoPostsWhatIsRightAndAnswersIsNeverSlashed() public view {
+    function check_POST_4_whoPostsWhatIsRightAndAnswersIsNeverSlashed() internal view {
         assertEq(_handler.broken(), "");
         for (uint256 id = 1; id <= _handler.postCount(); ++id) {
             (, address poster, PostStatus status, , , ) = _posts.postOf(id);
@@ -52,7 +61,7 @@ contract MatchPostsInvariants is Test {
     }
 
     /// @dev INV-POST-6
-    function invariant_POST_6_everyPostAndChallengeIsDecidedByTimeAlone() public view {
+    function check_POST_6_everyPostAndChallengeIsDecidedByTimeAlone() internal view {
         uint256 live;
         for (uint256 id = 1; id <= _handler.postCount(); ++id) {
             (, , PostStatus status, uint40 challengeBy, uint256 open, ) = _posts.postOf(id);
@@ -75,7 +84,7 @@ contract MatchPostsInvariants is Test {
     }
 
     /// @dev INV-POST-7
-    function invariant_POST_7_aFinalResultNeverChanges() public view {
+    function check_POST_7_aFinalResultNeverChanges() internal view {
         if (_handler.final_() == 0) return;
         assertEq(_posts.finalPostOf(_round), _handler.final_());
         (bytes32 root, ) = _posts.finalResult(_round);
@@ -84,7 +93,7 @@ contract MatchPostsInvariants is Test {
     }
 
     /// @dev INV-POST-8: something is left only where nobody who is not at the cap could be paid more; but for what is floored.
-    function invariant_POST_8_whatIsOverTheCapIsSharedAgain() public view {
+    function check_POST_8_whatIsOverTheCapIsSharedAgain() internal view {
         if (_handler.final_() == 0) return;
         (, , , , , Posting memory posting) = _posts.postOf(_handler.final_());
         MatchTotals memory totals = posting.totals;
@@ -114,12 +123,7 @@ contract MatchPostsInvariants is Test {
             else if (action < 31) _handler.conclude(seed);
             else _handler.collect(seed);
         }
-        invariant_POST_1_noResultExceedsTheBudget();
-        invariant_POST_3_everyBondIsSomebodysToTheUnit();
-        invariant_POST_4_whoPostsWhatIsRightAndAnswersIsNeverSlashed();
-        invariant_POST_6_everyPostAndChallengeIsDecidedByTimeAlone();
-        invariant_POST_7_aFinalResultNeverChanges();
-        invariant_POST_8_whatIsOverTheCapIsSharedAgain();
+        invariant_all();
         for (uint256 status = 2; status < 5; ++status) assertGt(_count(PostStatus(status)), 0, "a status never seen");
         assertGt(_handler.calls("paired"), 0, "terms");
         assertGt(_handler.calls("computed"), 0, "sums over projects");

@@ -376,8 +376,18 @@ abstract contract RoundInvariants is Test {
         targetSelector(FuzzSelector(address(_handler), actions));
     }
 
+    function invariant_all() public view {
+        check_ROUND_1_talliesAreTheSumsOfWhatIsGivenNow();
+        check_ROUND_2_aPersonHasOneAccount();
+        check_ROUND_3_matchesAndLeftoverAreThePool();
+        check_ROUND_5_nobodyIsPaidMoreThanDue();
+        check_ROUND_6_theBalanceIsAllThatIsOwed();
+        check_ROUND_7_refundsReturnAllThatWasGiven();
+        check_ROUND_4_matchesAreTheDefinitionsInAnyOrder();
+    }
+
     /// @dev INV-ROUND-1
-    function invariant_ROUND_1_talliesAreTheSumsOfWhatIsGivenNow() public view {
+    function check_ROUND_1_talliesAreTheSumsOfWhatIsGivenNow() internal view {
         assertEq(_handler.broken(), "");
         for (uint256 i = 0; i < _handler.PROJECTS(); ++i) {
             (uint256 sqrtSum, uint256 contributed, uint256 count) = _round.tallyOf(uint32(i));
@@ -389,7 +399,7 @@ abstract contract RoundInvariants is Test {
     }
 
     /// @dev INV-ROUND-2
-    function invariant_ROUND_2_aPersonHasOneAccount() public view {
+    function check_ROUND_2_aPersonHasOneAccount() internal view {
         for (uint256 person = 0; person < _handler.PERSONS(); ++person) {
             address account = _round.accountOf(keccak256(abi.encode("person", person)));
             assertEq(account, _handler.walletOf(person));
@@ -405,7 +415,7 @@ abstract contract RoundInvariants is Test {
     }
 
     /// @dev INV-ROUND-3, INV-ROUND-4
-    function invariant_ROUND_3_matchesAndLeftoverAreThePool() public view {
+    function check_ROUND_3_matchesAndLeftoverAreThePool() internal view {
         if (_round.status() != RoundStatus.Matched) return;
         uint256 sum;
         for (uint256 i = 0; i < _handler.PROJECTS(); ++i) sum += _round.matchedOf(uint32(i));
@@ -413,7 +423,7 @@ abstract contract RoundInvariants is Test {
     }
 
     /// @dev INV-ROUND-5: what was paid is never more than what is due.
-    function invariant_ROUND_5_nobodyIsPaidMoreThanDue() public view {
+    function check_ROUND_5_nobodyIsPaidMoreThanDue() internal view {
         if (_round.status() != RoundStatus.Matched) return;
         for (uint256 i = 0; i < _handler.PROJECTS(); ++i) {
             assertLe(_handler.matchPaid(i), _round.matchedOf(uint32(i)));
@@ -425,7 +435,7 @@ abstract contract RoundInvariants is Test {
     }
 
     /// @dev INV-ROUND-6: what is here is what was given and is not paid out, and what is left of the pool; exactly.
-    function invariant_ROUND_6_theBalanceIsAllThatIsOwed() public view {
+    function check_ROUND_6_theBalanceIsAllThatIsOwed() internal view {
         (, , uint256 leftover) = _round.result();
         leftover += _round.unmatched();
         for (uint8 token = 0; token < 2; ++token) {
@@ -449,7 +459,7 @@ abstract contract RoundInvariants is Test {
     }
 
     /// @dev INV-ROUND-7
-    function invariant_ROUND_7_refundsReturnAllThatWasGiven() public view {
+    function check_ROUND_7_refundsReturnAllThatWasGiven() internal view {
         for (uint256 j = 0; j < 2 * _handler.PERSONS(); ++j) {
             address wallet = _handler.wallet(j);
             for (uint256 token = 0; token < 2; ++token) {
@@ -482,13 +492,13 @@ abstract contract RoundInvariants is Test {
         for (uint256 i = 0; i < _handler.FUNDERS(); ++i) _handler.refund(i);
         assertEq(_round.unmatched(), 0);
         _handler.donate(2);
-        invariant_ROUND_1_talliesAreTheSumsOfWhatIsGivenNow();
-        invariant_ROUND_3_matchesAndLeftoverAreThePool();
-        invariant_ROUND_6_theBalanceIsAllThatIsOwed();
+        check_ROUND_1_talliesAreTheSumsOfWhatIsGivenNow();
+        check_ROUND_3_matchesAndLeftoverAreThePool();
+        check_ROUND_6_theBalanceIsAllThatIsOwed();
     }
 
     /// @dev INV-ROUND-4: whatever pushed it in whatever order, the matches are the definition's.
-    function invariant_ROUND_4_matchesAreTheDefinitionsInAnyOrder() public view {
+    function check_ROUND_4_matchesAreTheDefinitionsInAnyOrder() internal view {
         if (_round.status() != RoundStatus.Matched) return;
         uint256[] memory expected = _handler.matchAll();
         for (uint256 i = 0; i < expected.length; ++i) assertEq(_round.matchedOf(uint32(i)), expected[i]);

@@ -140,8 +140,14 @@ contract CharterInvariantTest is Test {
         targetSelector(FuzzSelector(address(_handler), actions));
     }
 
+    function invariant_all() public view {
+        check_CHR_1_everyVersionReadsAsItWasAmended();
+        check_CHR_2_onlyItsKeeperAmendsACharterAndItsHashIsThatOfAllItsAmendments();
+        check_CHR_3_whatStandsIsListedOnceAndWhatIsRepealedIsNot();
+    }
+
     /// @dev INV-CHR-1
-    function invariant_CHR_1_everyVersionReadsAsItWasAmended() public view {
+    function check_CHR_1_everyVersionReadsAsItWasAmended() internal view {
         for (uint256 charter = 0; charter < _handler.CHARTERS(); ++charter) {
             CharterId charterId = _handler.charterId(charter);
             for (uint256 version = 1; version <= _handler.versions(charter); ++version) {
@@ -162,7 +168,7 @@ contract CharterInvariantTest is Test {
     }
 
     /// @dev INV-CHR-2
-    function invariant_CHR_2_onlyItsKeeperAmendsACharterAndItsHashIsThatOfAllItsAmendments() public view {
+    function check_CHR_2_onlyItsKeeperAmendsACharterAndItsHashIsThatOfAllItsAmendments() internal view {
         assertEq(_handler.broken(), "");
         for (uint256 i = 0; i < _handler.CHARTERS(); ++i) {
             Charter memory charter = _charters.charterOf(_handler.charterId(i));
@@ -173,7 +179,7 @@ contract CharterInvariantTest is Test {
     }
 
     /// @dev INV-CHR-3
-    function invariant_CHR_3_whatStandsIsListedOnceAndWhatIsRepealedIsNot() public view {
+    function check_CHR_3_whatStandsIsListedOnceAndWhatIsRepealedIsNot() internal view {
         for (uint256 i = 0; i < _handler.CHARTERS(); ++i) {
             Clause[] memory clauses = _charters.clausesOf(_handler.charterId(i));
             uint256 standing;
@@ -196,9 +202,7 @@ contract CharterInvariantTest is Test {
             if (seed % 8 == 0) _handler.changeKeeper(seed >> 8);
             else _handler.amend(seed >> 8);
         }
-        invariant_CHR_1_everyVersionReadsAsItWasAmended();
-        invariant_CHR_2_onlyItsKeeperAmendsACharterAndItsHashIsThatOfAllItsAmendments();
-        invariant_CHR_3_whatStandsIsListedOnceAndWhatIsRepealedIsNot();
+        invariant_all();
         assertGt(_handler.versions(0), 5);
         assertGt(_handler.versions(1), 5);
     }

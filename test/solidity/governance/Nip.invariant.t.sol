@@ -349,9 +349,17 @@ contract NipInvariantTest is Test {
         targetSelector(FuzzSelector(address(_handler), actions));
     }
 
+    function invariant_all() public view {
+        check_NIP_1_aProposalIsWhereItsMovesPutIt();
+        check_NIP_2_everyStateHasItsLeastTime();
+        check_NIP_3_aVersionIsWhatAVoteAcceptedAndNoTextIsAcceptedTwice();
+        check_NIP_4_oneVersionIsInForceAtATimeAndTheOthersAreSuperseded();
+        check_NIP_5_compatibleMeansThatNothingBetweenBroke();
+    }
+
     /// @dev INV-NIP-1, -2, -3: nothing moves out of turn, too soon, by the wrong hand or without a vote; nothing that may
     /// move is stopped. INV-NIP-1 is also that what is not moved stays.
-    function invariant_NIP_1_aProposalIsWhereItsMovesPutIt() public view {
+    function check_NIP_1_aProposalIsWhereItsMovesPutIt() internal view {
         assertEq(_handler.broken(), "");
         for (uint256 i = 0; i < _handler.proposalCount(); ++i) {
             NipHandler.Proposal memory p = _handler.proposalAt(i);
@@ -365,7 +373,7 @@ contract NipInvariantTest is Test {
     }
 
     /// @dev INV-NIP-2
-    function invariant_NIP_2_everyStateHasItsLeastTime() public view {
+    function check_NIP_2_everyStateHasItsLeastTime() internal view {
         uint256[4] memory least = [uint256(2 days), 14 days, 7 days, 3 days];
         for (uint256 i = 0; i < _handler.proposalCount(); ++i) {
             NipHandler.Proposal memory p = _handler.proposalAt(i);
@@ -375,7 +383,7 @@ contract NipInvariantTest is Test {
     }
 
     /// @dev INV-NIP-3
-    function invariant_NIP_3_aVersionIsWhatAVoteAcceptedAndNoTextIsAcceptedTwice() public view {
+    function check_NIP_3_aVersionIsWhatAVoteAcceptedAndNoTextIsAcceptedTwice() internal view {
         for (uint256 spec = 0; spec < _handler.SPECS(); ++spec) {
             NipHandler.Line[] memory lines = _handler.linesOf(spec);
             SpecId specId = _handler.specId(spec);
@@ -395,7 +403,7 @@ contract NipInvariantTest is Test {
     }
 
     /// @dev INV-NIP-4
-    function invariant_NIP_4_oneVersionIsInForceAtATimeAndTheOthersAreSuperseded() public view {
+    function check_NIP_4_oneVersionIsInForceAtATimeAndTheOthersAreSuperseded() internal view {
         for (uint256 spec = 0; spec < _handler.SPECS(); ++spec) {
             NipHandler.Line[] memory lines = _handler.linesOf(spec);
             SpecId specId = _handler.specId(spec);
@@ -415,7 +423,7 @@ contract NipInvariantTest is Test {
     }
 
     /// @dev INV-NIP-5
-    function invariant_NIP_5_compatibleMeansThatNothingBetweenBroke() public view {
+    function check_NIP_5_compatibleMeansThatNothingBetweenBroke() internal view {
         for (uint256 spec = 0; spec < _handler.SPECS(); ++spec) {
             NipHandler.Line[] memory lines = _handler.linesOf(spec);
             for (uint256 i = 0; i < lines.length; ++i) {
@@ -449,11 +457,7 @@ contract NipInvariantTest is Test {
             else if (action < 31) _handler.appoint(seed >> 5, seed >> 64, seed >> 128);
             else _handler.dismiss(seed >> 5, seed >> 64);
         }
-        invariant_NIP_1_aProposalIsWhereItsMovesPutIt();
-        invariant_NIP_2_everyStateHasItsLeastTime();
-        invariant_NIP_3_aVersionIsWhatAVoteAcceptedAndNoTextIsAcceptedTwice();
-        invariant_NIP_4_oneVersionIsInForceAtATimeAndTheOthersAreSuperseded();
-        invariant_NIP_5_compatibleMeansThatNothingBetweenBroke();
+        invariant_all();
         for (uint256 i = 0; i < _handler.proposalCount(); ++i) ++states[uint8(_nips.stateOf(NipId.wrap(i + 1)))];
         assertGt(states[uint8(NipState.Superseded)], 2, "superseded");
         assertGt(states[uint8(NipState.Final)], 0, "final");

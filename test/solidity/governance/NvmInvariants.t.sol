@@ -119,16 +119,29 @@ contract NvmInvariants is Test {
         assertNotEq(book.chose[2], 0);
         assertNotEq(book.chose[2], 1 << 5);
         assertEq(handler.broken(), "");
-        invariant_NVM_1_statesFollowFromBallotsAndTheClock();
+        check_NVM_1_statesFollowFromBallotsAndTheClock();
+    }
+
+    function invariant_all() public view {
+        check_NVM_1_nothingRunsBelowItsQuorumOrBeforeItsTime();
+        check_NVM_1_statesFollowFromBallotsAndTheClock();
+        check_NVM_2_theSafeDoesWhatWasDecidedAndNothingElse();
+        check_NVM_3_aSeatHasOneAnswer();
+        check_NVM_4_theClassIsThatOfTheCalls();
+        check_NVM_5_seatsAreDistinctAndTheirEpochsToo();
+        check_NVM_6_whatTheConstitutionHoldsStaysHeld();
+        check_NVM_7_anEmergencyPausesAtMost72Hours();
+        check_NVM_8_seatsOwnTheSafeAndTheModuleCanAct();
+        check_NVM_10_whatHasEndedStaysEnded();
     }
 
     /// @dev INV-NVM-1, -3, -5, -6, -7, as the handler sees them at each step: what must not count or run did not, and what must, did.
-    function invariant_NVM_1_nothingRunsBelowItsQuorumOrBeforeItsTime() public view {
+    function check_NVM_1_nothingRunsBelowItsQuorumOrBeforeItsTime() internal view {
         assertEq(handler.broken(), "");
     }
 
     /// @dev INV-NVM-1: state and time of every decision follow from its ballots, the seats and the clock.
-    function invariant_NVM_1_statesFollowFromBallotsAndTheClock() public view {
+    function check_NVM_1_statesFollowFromBallotsAndTheClock() internal view {
         for (uint256 i = _first(); i < handler.count(); ++i) {
             Decision memory decision = module.decisionOf(handler.bookAt(i).id);
             assertTrue(decision.state == handler.modelState(i));
@@ -139,12 +152,12 @@ contract NvmInvariants is Test {
     }
 
     /// @dev INV-NVM-2: what the Safe did is what was executed, and nothing else.
-    function invariant_NVM_2_theSafeDoesWhatWasDecidedAndNothingElse() public view {
+    function check_NVM_2_theSafeDoesWhatWasDecidedAndNothingElse() internal view {
         assertEq(target.count(), handler.acts());
     }
 
     /// @dev INV-NVM-3
-    function invariant_NVM_3_aSeatHasOneAnswer() public view {
+    function check_NVM_3_aSeatHasOneAnswer() internal view {
         for (uint256 i = _first(); i < handler.count(); ++i) {
             Decision memory d = module.decisionOf(handler.bookAt(i).id);
             uint256 sum = uint256(d.yes) + d.no + d.abstain + d.veto + d.recused;
@@ -154,7 +167,7 @@ contract NvmInvariants is Test {
     }
 
     /// @dev INV-NVM-4
-    function invariant_NVM_4_theClassIsThatOfTheCalls() public view {
+    function check_NVM_4_theClassIsThatOfTheCalls() internal view {
         for (uint256 i = _first(); i < handler.count(); ++i) {
             NvmHandler.Book memory book = handler.bookAt(i);
             assertTrue(module.decisionOf(book.id).actionClass == handler.modelClass(book.kind));
@@ -162,7 +175,7 @@ contract NvmInvariants is Test {
     }
 
     /// @dev INV-NVM-5: one key, one seat; an epoch for each change.
-    function invariant_NVM_5_seatsAreDistinctAndTheirEpochsToo() public view {
+    function check_NVM_5_seatsAreDistinctAndTheirEpochsToo() internal view {
         assertEq(module.latestEpoch(), 6 + handler.calls("given"));
         for (uint256 i = 0; i < 6; ++i) {
             address owner = module.seatOf(SeatId.wrap(uint8(i))).owner;
@@ -177,19 +190,19 @@ contract NvmInvariants is Test {
     }
 
     /// @dev INV-NVM-6
-    function invariant_NVM_6_whatTheConstitutionHoldsStaysHeld() public view {
+    function check_NVM_6_whatTheConstitutionHoldsStaysHeld() internal view {
         assertTrue(flag.holds());
         assertEq(constitution.holding(), 1);
     }
 
     /// @dev INV-NVM-7, on a target that would pause for ever: the module's own limits.
-    function invariant_NVM_7_anEmergencyPausesAtMost72Hours() public view {
+    function check_NVM_7_anEmergencyPausesAtMost72Hours() internal view {
         (, uint40 nextAt) = module.emergencyOf(address(pausable));
         assertLe(nextAt, block.timestamp + 72 hours + 7 days);
     }
 
     /// @dev INV-NVM-8
-    function invariant_NVM_8_seatsOwnTheSafeAndTheModuleCanAct() public view {
+    function check_NVM_8_seatsOwnTheSafeAndTheModuleCanAct() internal view {
         assertTrue(module.seatsMatchOwners());
         assertEq(safe.getOwners().length, 6);
         assertEq(safe.getThreshold(), 3);
@@ -197,7 +210,7 @@ contract NvmInvariants is Test {
     }
 
     /// @dev INV-NVM-10: the handler remembers, after each action, what had ended by then.
-    function invariant_NVM_10_whatHasEndedStaysEnded() public view {
+    function check_NVM_10_whatHasEndedStaysEnded() internal view {
         for (uint256 i = _first(); i < handler.count(); ++i) {
             DecisionState ended = handler.endedAs(i);
             if (ended != DecisionState.None) assertTrue(module.stateOf(handler.bookAt(i).id) == ended);

@@ -115,16 +115,28 @@ contract RailInvariants is Test {
         for (uint256 i = 0; i < 12; ++i) {
             assertGt(_proposals.calls(ofProposals[i]), 0, string(abi.encode(ofProposals[i])));
         }
-        invariant_RAIL_1_theGovernorIsTheOnlyWayIntoTheTimelock();
-        invariant_RAIL_3_allVotesAreTheMembersVotesAndNoneCountsTwice();
-        invariant_RAIL_4_whatAnAccountKnewAtAPastTimeStaysSo();
-        invariant_RAIL_6_votesAtATimeAreHeldOnesAndThoseOfCompetenceThen();
-        invariant_RAIL_7_theBookHoldsWhatWasExecutedAndDeclared();
-        invariant_RAIL_8_competenceNeverReachesAQuorum();
-        invariant_RAIL_9_bondsAreHeldReturnedOrForfeited();
+        check_RAIL_1_theGovernorIsTheOnlyWayIntoTheTimelock();
+        check_RAIL_3_allVotesAreTheMembersVotesAndNoneCountsTwice();
+        check_RAIL_4_whatAnAccountKnewAtAPastTimeStaysSo();
+        check_RAIL_6_votesAtATimeAreHeldOnesAndThoseOfCompetenceThen();
+        check_RAIL_7_theBookHoldsWhatWasExecutedAndDeclared();
+        check_RAIL_8_competenceNeverReachesAQuorum();
+        check_RAIL_9_bondsAreHeldReturnedOrForfeited();
     }
 
-    function invariant_RAIL_1_theGovernorIsTheOnlyWayIntoTheTimelock() public view {
+    function invariant_all() public view {
+        check_RAIL_1_theGovernorIsTheOnlyWayIntoTheTimelock();
+        check_RAIL_2_nothingStandsOnEvidenceThatFell();
+        check_RAIL_3_allVotesAreTheMembersVotesAndNoneCountsTwice();
+        check_RAIL_4_whatAnAccountKnewAtAPastTimeStaysSo();
+        check_RAIL_5_nothingOfHighImpactHappensWithoutTheNvm();
+        check_RAIL_6_votesAtATimeAreHeldOnesAndThoseOfCompetenceThen();
+        check_RAIL_7_theBookHoldsWhatWasExecutedAndDeclared();
+        check_RAIL_8_competenceNeverReachesAQuorum();
+        check_RAIL_9_bondsAreHeldReturnedOrForfeited();
+    }
+
+    function check_RAIL_1_theGovernorIsTheOnlyWayIntoTheTimelock() internal view {
         assertEq(_proposals.broken(), "");
         RailProposalsHandler.Proposed[] memory all = _proposals.proposed();
         for (uint256 i = 0; i < all.length; ++i) {
@@ -145,7 +157,7 @@ contract RailInvariants is Test {
         }
     }
 
-    function invariant_RAIL_2_nothingStandsOnEvidenceThatFell() public view {
+    function check_RAIL_2_nothingStandsOnEvidenceThatFell() internal view {
         assertEq(_proposals.broken(), "");
         RailProposalsHandler.Proposed[] memory all = _proposals.proposed();
         for (uint256 i = 0; i < all.length; ++i) {
@@ -155,7 +167,7 @@ contract RailInvariants is Test {
         }
     }
 
-    function invariant_RAIL_3_allVotesAreTheMembersVotesAndNoneCountsTwice() public view {
+    function check_RAIL_3_allVotesAreTheMembersVotesAndNoneCountsTwice() internal view {
         assertEq(_members.broken(), "");
         uint256 sum;
         uint256 count;
@@ -182,7 +194,7 @@ contract RailInvariants is Test {
         }
     }
 
-    function invariant_RAIL_4_whatAnAccountKnewAtAPastTimeStaysSo() public view {
+    function check_RAIL_4_whatAnAccountKnewAtAPastTimeStaysSo() internal view {
         RailMembersHandler.Sample[] memory samples = _members.samples();
         for (uint256 i = 0; i < samples.length; ++i) {
             if (samples[i].time >= block.timestamp) continue;
@@ -194,7 +206,7 @@ contract RailInvariants is Test {
         }
     }
 
-    function invariant_RAIL_5_nothingOfHighImpactHappensWithoutTheNvm() public view {
+    function check_RAIL_5_nothingOfHighImpactHappensWithoutTheNvm() internal view {
         assertEq(_proposals.broken(), "");
         RailProposalsHandler.Proposed[] memory all = _proposals.proposed();
         for (uint256 i = 0; i < all.length; ++i) {
@@ -203,7 +215,7 @@ contract RailInvariants is Test {
         }
     }
 
-    function invariant_RAIL_6_votesAtATimeAreHeldOnesAndThoseOfCompetenceThen() public view {
+    function check_RAIL_6_votesAtATimeAreHeldOnesAndThoseOfCompetenceThen() internal view {
         RailMembersHandler.Sample[] memory samples = _members.samples();
         for (uint256 i = 0; i < samples.length; ++i) {
             if (samples[i].time >= block.timestamp) continue;
@@ -212,13 +224,13 @@ contract RailInvariants is Test {
         }
     }
 
-    function invariant_RAIL_7_theBookHoldsWhatWasExecutedAndDeclared() public view {
+    function check_RAIL_7_theBookHoldsWhatWasExecutedAndDeclared() internal view {
         assertEq(_book.feeOf(address(_timelock), keccak256("premium")), _proposals.fee(), "fee");
         RailProposalsHandler.Proposed[] memory all = _proposals.proposed();
         for (uint256 i = 0; i < all.length; ++i) assertFalse(all[i].lies && all[i].executed, "a lie was executed");
     }
 
-    function invariant_RAIL_8_competenceNeverReachesAQuorum() public view {
+    function check_RAIL_8_competenceNeverReachesAQuorum() internal view {
         RailProposalsHandler.Proposed[] memory all = _proposals.proposed();
         for (uint256 i = 0; i < all.length; ++i) {
             IGovernor.ProposalState state = _governor.state(all[i].id);
@@ -232,7 +244,7 @@ contract RailInvariants is Test {
         }
     }
 
-    function invariant_RAIL_9_bondsAreHeldReturnedOrForfeited() public view {
+    function check_RAIL_9_bondsAreHeldReturnedOrForfeited() internal view {
         assertEq(_token.balanceOf(address(_bond)), _proposals.bondsOpen() * 500e6, "held");
         assertEq(_token.balanceOf(address(0xC0)), _proposals.bondsForfeited() * 500e6, "forfeited");
         uint256 taken = _proposals.bondsOpen() + _proposals.bondsForfeited();

@@ -45,8 +45,21 @@ contract GrievanceInvariantTest is Test {
         targetSelector(FuzzSelector(address(_handler), actions));
     }
 
+    function invariant_all() public {
+        check_GRV_2_arbitersArePaidOnceAndOnlyForRulings();
+        check_GRV_3_theLedgerHoldsWhatItsAccountsSay();
+        check_GRV_4_whatACaseDrawsFromNeverChanges();
+        check_GRV_5_awardsNeverExceedWhatTheCommonsHolds();
+        check_GRV_6_panelsAreDistinctAndFree();
+        check_GRV_11_reservedIsWhatOpenCasesClaim();
+        check_GRV_7_onlyMovesOfTheTable();
+        check_GRV_8_statisticsAddUp();
+        check_GRV_9_penaltiesAreOfThoseWhoStayedAwayAlone();
+        check_GRV_1_everyCaseEndsWithTimeAlone();
+    }
+
     /// @dev From wherever the actions left a case, time and `advance` close it, within what its terms have left for it.
-    function invariant_GRV_1_everyCaseEndsWithTimeAlone() public {
+    function check_GRV_1_everyCaseEndsWithTimeAlone() internal {
         uint256 count = _handler.bookCount();
         // of the handler's terms: to answer, to settle, to appeal, and two panels
         uint256 most = 5 days + 4 days + 7 days + 2 * (6 days + 5 days + 3 days);
@@ -66,7 +79,7 @@ contract GrievanceInvariantTest is Test {
     }
 
     /// @dev With the handler, which looks at every account of every arbiter after every action.
-    function invariant_GRV_2_arbitersArePaidOnceAndOnlyForRulings() public view {
+    function check_GRV_2_arbitersArePaidOnceAndOnlyForRulings() internal view {
         assertEq(_handler.broken(), "");
         for (uint256 i = 0; i < _handler.ARBITERS(); ++i) {
             address arbiter = _handler.arbiterAt(i);
@@ -74,7 +87,7 @@ contract GrievanceInvariantTest is Test {
         }
     }
 
-    function invariant_GRV_3_theLedgerHoldsWhatItsAccountsSay() public view {
+    function check_GRV_3_theLedgerHoldsWhatItsAccountsSay() internal view {
         uint256 sum = _ledger.balanceOf(Accounts.RESERVE);
         for (uint256 i = 0; i < _handler.ARBITERS(); ++i) {
             sum += _ledger.balanceOf(Accounts.person(_handler.arbiterAt(i)));
@@ -110,18 +123,18 @@ contract GrievanceInvariantTest is Test {
     }
 
     /// @dev The list that a case draws from stays what it was; with draw.test.ts, which compares draws with the definition.
-    function invariant_GRV_4_whatACaseDrawsFromNeverChanges() public view {
+    function check_GRV_4_whatACaseDrawsFromNeverChanges() internal view {
         for (uint256 i = 0; i < _handler.bookCount(); ++i) {
             GrievanceHandler.Book memory b = _handler.bookAt(i);
             assertEq(_handler.listHash(b.filedAt - 1), b.list, "the list changed");
         }
     }
 
-    function invariant_GRV_5_awardsNeverExceedWhatTheCommonsHolds() public view {
+    function check_GRV_5_awardsNeverExceedWhatTheCommonsHolds() internal view {
         assertLe(_handler.commons().awarded(), _handler.token().balanceOf(address(_handler.commons())));
     }
 
-    function invariant_GRV_6_panelsAreDistinctAndFree() public view {
+    function check_GRV_6_panelsAreDistinctAndFree() internal view {
         for (uint256 n = 1; n <= _handler.bookCount(); ++n) {
             Grievance memory c = _rail.grievanceOf(CaseId.wrap(n));
             Seat[] memory first = _handler.panels().seatsOf(CaseId.wrap(n), 1);
@@ -140,7 +153,7 @@ contract GrievanceInvariantTest is Test {
         }
     }
 
-    function invariant_GRV_11_reservedIsWhatOpenCasesClaim() public view {
+    function check_GRV_11_reservedIsWhatOpenCasesClaim() internal view {
         for (uint256 i = 0; i < _handler.PEOPLE(); ++i) {
             uint256 claimed = 0;
             for (uint256 n = 1; n <= _handler.bookCount(); ++n) {
@@ -153,11 +166,11 @@ contract GrievanceInvariantTest is Test {
     }
 
     /// @dev With the handler, which looks at every move of every case.
-    function invariant_GRV_7_onlyMovesOfTheTable() public view {
+    function check_GRV_7_onlyMovesOfTheTable() internal view {
         assertEq(_handler.broken(), "");
     }
 
-    function invariant_GRV_8_statisticsAddUp() public view {
+    function check_GRV_8_statisticsAddUp() internal view {
         uint256[6] memory outcomes;
         uint256 opened;
         for (uint64 railId = 0; railId < 3; ++railId) {
@@ -177,7 +190,7 @@ contract GrievanceInvariantTest is Test {
         for (uint256 i = 1; i < 6; ++i) assertEq(outcomes[i], 0);
     }
 
-    function invariant_GRV_9_penaltiesAreOfThoseWhoStayedAwayAlone() public view {
+    function check_GRV_9_penaltiesAreOfThoseWhoStayedAwayAlone() internal view {
         for (uint256 i = 0; i < _handler.ARBITERS(); ++i) {
             address arbiter = _handler.arbiterAt(i);
             assertEq(_handler.taken(arbiter), _handler.forfeited(arbiter), "another penalty than staying away costs");

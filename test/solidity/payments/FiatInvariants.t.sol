@@ -64,7 +64,13 @@ contract FiatInvariants is Test {
         assertGt(handler.calls("lost"), 0);
     }
 
-    function invariant_FIAT_1_escrowIsWhatWasOpenedAndNeitherReleasedNorReturned() public view {
+    function invariant_all() public view {
+        check_FIAT_1_escrowIsWhatWasOpenedAndNeitherReleasedNorReturned();
+        check_FIAT_2_anOrderPaysOnce();
+        check_FIAT_3_nothingElseIsBroken();
+    }
+
+    function check_FIAT_1_escrowIsWhatWasOpenedAndNeitherReleasedNorReturned() internal view {
         uint256 escrow = handler.opened() - handler.released() - handler.returned();
         uint256 others = handler.owed() + handler.bonds() + handler.balance() + handler.lost();
         assertEq(token.balanceOf(address(orders)), escrow + others);
@@ -72,12 +78,12 @@ contract FiatInvariants is Test {
         assertEq(orders.balanceOf(token, address(orders.commons())), handler.lost());
     }
 
-    function invariant_FIAT_2_anOrderPaysOnce() public view {
+    function check_FIAT_2_anOrderPaysOnce() internal view {
         assertTrue(handler.agrees());
     }
 
     /// @dev The handler names what must never be: INV-FIAT-3 and 4.
-    function invariant_FIAT_3_nothingElseIsBroken() public view {
+    function check_FIAT_3_nothingElseIsBroken() internal view {
         assertEq(handler.broken(), "");
     }
 }

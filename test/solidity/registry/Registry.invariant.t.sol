@@ -402,8 +402,17 @@ contract RegistryInvariantTest is Test {
         targetSelector(FuzzSelector(address(_handler), actions));
     }
 
+    function invariant_all() public view {
+        check_REG_1_aStandingFollowsFromWhatWasDoneAndTheClock();
+        check_REG_3_aContentHasOneHolderForEver();
+        check_REG_4_nothingIsDelistedUnheard();
+        check_REG_5_everySuspensionEndsByItself();
+        check_REG_6_aFeedFollowsTheModelWhoseCodeItNames();
+        check_REG_7_aTemplateIsWithdrawnWhileItsHolderIsDelisted();
+    }
+
     /// @dev INV-REG-1, with INV-REG-2 (an old version is never a new one) in the handler.
-    function invariant_REG_1_aStandingFollowsFromWhatWasDoneAndTheClock() public view {
+    function check_REG_1_aStandingFollowsFromWhatWasDoneAndTheClock() internal view {
         assertEq(_handler.broken(), "");
         for (uint256 i = 0; i < _handler.bookCount(); ++i) {
             RegistryHandler.Book memory b = _handler.bookAt(i);
@@ -422,7 +431,7 @@ contract RegistryInvariantTest is Test {
     }
 
     /// @dev INV-REG-3
-    function invariant_REG_3_aContentHasOneHolderForEver() public view {
+    function check_REG_3_aContentHasOneHolderForEver() internal view {
         for (uint256 i = 0; i < _handler.bookCount(); ++i) {
             RegistryHandler.Book memory b = _handler.bookAt(i);
             bytes32 content = _components.componentOf(b.id).contentHash;
@@ -437,7 +446,7 @@ contract RegistryInvariantTest is Test {
     }
 
     /// @dev INV-REG-4
-    function invariant_REG_4_nothingIsDelistedUnheard() public view {
+    function check_REG_4_nothingIsDelistedUnheard() internal view {
         for (uint256 i = 0; i < _handler.bookCount(); ++i) {
             RegistryHandler.Book memory b = _handler.bookAt(i);
             if (b.stored == RegistryHandler.Stored.Delisted) assertTrue(b.heard);
@@ -445,7 +454,7 @@ contract RegistryInvariantTest is Test {
     }
 
     /// @dev INV-REG-5
-    function invariant_REG_5_everySuspensionEndsByItself() public view {
+    function check_REG_5_everySuspensionEndsByItself() internal view {
         for (uint256 i = 0; i < _handler.bookCount(); ++i) {
             RegistryHandler.Book memory b = _handler.bookAt(i);
             Case memory case_ = _components.caseOf(b.id);
@@ -455,7 +464,7 @@ contract RegistryInvariantTest is Test {
     }
 
     /// @dev INV-REG-6
-    function invariant_REG_6_aFeedFollowsTheModelWhoseCodeItNames() public view {
+    function check_REG_6_aFeedFollowsTheModelWhoseCodeItNames() internal view {
         for (uint256 feed = 0; feed < _handler.FEEDS(); ++feed) {
             FeedId feedId = _handler.feedId(feed);
             assertEq(_handler.evidence().capOf(feedId), _handler.capOf(feed), "cap");
@@ -470,7 +479,7 @@ contract RegistryInvariantTest is Test {
     }
 
     /// @dev INV-REG-7
-    function invariant_REG_7_aTemplateIsWithdrawnWhileItsHolderIsDelisted() public view {
+    function check_REG_7_aTemplateIsWithdrawnWhileItsHolderIsDelisted() internal view {
         for (uint256 content = 0; content < 2; ++content) {
             uint256 place = _handler.holderOf(true, content);
             bool delisted = place != 0 && _handler.bookAt(place - 1).stored == RegistryHandler.Stored.Delisted;
@@ -506,12 +515,7 @@ contract RegistryInvariantTest is Test {
             }
             for (uint256 feed = 0; feed < _handler.FEEDS(); ++feed) if (_handler.capOf(feed) < 4) ++lifted;
         }
-        invariant_REG_1_aStandingFollowsFromWhatWasDoneAndTheClock();
-        invariant_REG_3_aContentHasOneHolderForEver();
-        invariant_REG_4_nothingIsDelistedUnheard();
-        invariant_REG_5_everySuspensionEndsByItself();
-        invariant_REG_6_aFeedFollowsTheModelWhoseCodeItNames();
-        invariant_REG_7_aTemplateIsWithdrawnWhileItsHolderIsDelisted();
+        invariant_all();
         for (uint256 status = 1; status < 7; ++status) assertGt(statuses[status], 0, "a status never seen");
         assertGt(lifted, 5, "caps");
     }

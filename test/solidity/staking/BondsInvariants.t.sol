@@ -77,22 +77,29 @@ contract BondsInvariants is Test {
         assertEq(token.balanceOf(address(bonds)), handler.live() * handler.size(), "only live bonds are left");
     }
 
-    function invariant_ST_1_itHoldsLiveBondsAndWhatIsNotPaidYet() public view {
+    function invariant_all() public view {
+        check_ST_1_itHoldsLiveBondsAndWhatIsNotPaidYet();
+        check_ST_2_eachSignerPaysOnceAndNobodyElse();
+        check_ST_6_tooFewBondsStopTheCommittee();
+        check_ST_3_nothingElseIsBroken();
+    }
+
+    function check_ST_1_itHoldsLiveBondsAndWhatIsNotPaidYet() internal view {
         uint256 lost = handler.slashed() * (handler.size() - handler.reward());
         assertEq(token.balanceOf(address(bonds)), handler.live() * handler.size() + lost - handler.paidOut());
     }
 
-    function invariant_ST_2_eachSignerPaysOnceAndNobodyElse() public view {
+    function check_ST_2_eachSignerPaysOnceAndNobodyElse() internal view {
         assertTrue(handler.agrees());
     }
 
-    function invariant_ST_6_tooFewBondsStopTheCommittee() public view {
+    function check_ST_6_tooFewBondsStopTheCommittee() internal view {
         if (handler.missing() > 1) assertGt(registry.pausedUntil(), block.timestamp);
         else assertLe(registry.pausedUntil(), block.timestamp);
     }
 
     /// @dev The handler names what must never be: INV-ST-3, 4, 5, 7, 8, 9, 10, 11 and 12.
-    function invariant_ST_3_nothingElseIsBroken() public view {
+    function check_ST_3_nothingElseIsBroken() internal view {
         assertEq(handler.broken(), "");
     }
 }
