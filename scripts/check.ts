@@ -130,13 +130,17 @@ function long(name: string, ...globs: string[]): Step {
   const hasLong = (file: string) => readFileSync(path.join(root, file), 'utf8').includes(LONG)
   return { ...step, run: [...run, '--fgrep', LONG], tests: tests.filter(hasLong) }
 }
+/** The longest come first, so that no processor is idle at the end. */
 const more: Step[] = [
-  ...(values.changed ? [] : [invariants, pages]),
-  { name: 'coverage of contracts', run: ['scripts/coverage.ts'] },
+  ...(values.changed ? [] : [invariants]),
+  mocha('test: main job with kill -9', 'test/more/*.test.ts'),
   long('test: long tests of services', 'test/oracles/**/*.test.ts', 'test/services/!(keeper)/**/*.test.ts'),
-  mocha('test: main job with kill -9', 'test/more/**/*.test.ts'),
-  mocha('test: end to end', 'test/e2e/!(main-job).test.ts'),
-  long('test: long tests of the keeper', 'test/services/keeper/**/*.test.ts'),
+  mocha('test: subgraph', 'test/e2e/{indexer,subgraph*}.test.ts'),
+  { name: 'coverage of contracts', run: ['scripts/coverage.ts'] },
+  ...(values.changed ? [] : [pages]),
+  mocha('test: npm package', 'test/package/**/*.test.ts'),
+  mocha('test: end to end', 'test/e2e/!(main-job|indexer|subgraph*).test.ts'),
+  mocha('test: networks of releases, shares', 'test/more/*/**/*.test.ts'),
   // coverage runs the other long ones
   testsWith(
     hardhat('test', 'mocha', '--no-compile', '--grep', `^(?=.*\\(long\\)).*(${NOT_INSTRUMENTED})`),
@@ -144,7 +148,7 @@ const more: Step[] = [
     'test/contracts/**/*.test.ts',
   ),
   mocha('proofs', 'test/proofs/**/*.test.ts'),
-  mocha('test: npm package', 'test/package/**/*.test.ts'),
+  long('test: long tests of the keeper', 'test/services/keeper/**/*.test.ts'),
 ]
 const total: Counts = { passed: 0, failed: 0, skipped: 0 }
 const processorSeconds: Record<string, number> = {}
@@ -228,7 +232,8 @@ if (!values.more) {
 }
 if (values.more || values.deep) {
   const steps = wanted(more)
-  await Promise.all(Array.from({ length: lanes }, () => runLane(steps)))
+  // whole networks wait still more
+  await Promise.all(Array.from({ length: lanes + 1 }, () => runLane(steps)))
 }
 console.log(`\n${Math.round((Date.now() - began) / 1000)} s; the output of every step is in .nexus/check`)
 const slowest = Object.entries(processorSeconds).sort(([, a], [, b]) => b - a)

@@ -47,7 +47,8 @@ export const describeProofs = (title: string, subjects: Record<string, Subject>)
           }
         })
 
-        for (const [mistake, from, to] of mutations)
+        // These test the theorems, not the contracts.
+        for (const [mistake, from, to] of process.env['NEXUS_DEEP'] === '1' ? mutations : [])
           it(`no longer holds of a text that ${mistake}`, async () => {
             const { verdicts } = await proveWith(replaced(text, from, to))
             expect(verdicts.some(verdict => verdict !== 'unsat')).to.equal(true)

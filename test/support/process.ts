@@ -39,8 +39,12 @@ export interface Service {
 }
 
 const cli = fileURLToPath(new URL('../../services/cli/src/main.ts', import.meta.url))
-/** Variants of a service start as quickly as the service itself. */
-const quickly = ['--import', import.meta.resolve('@nexus/runtime/built-packages')]
+/** Options of Node with which a script starts as quickly as a service. */
+export const quickly = [
+  '--disable-warning=ExperimentalWarning',
+  '--import',
+  import.meta.resolve('@nexus/runtime/built-packages'),
+]
 
 export function serviceProcess({ name, url, logFile, args, crashing }: ServiceSpec): Service {
   let child: ChildProcess | undefined
@@ -59,7 +63,7 @@ export function serviceProcess({ name, url, logFile, args, crashing }: ServiceSp
       const crashAfter = as && 'crashAfter' in as ? as.crashAfter : undefined
       const entry = as && 'entry' in as ? as.entry : crashAfter ? crashing : [cli, ...args]
       const output = openSync(logFile, 'a')
-      const started = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', ...quickly, ...entry], {
+      const started = spawn(process.execPath, [...quickly, ...entry], {
         stdio: ['ignore', output, output],
         env: { ...process.env, CRASH_AFTER: crashAfter ?? '' },
       })

@@ -76,6 +76,7 @@ export function configureRelayers(
       operator: { keystoreFile: near(own.keystore), passphraseFile: near(own.passphrase), pqKeyFile: near(own.pqKey) },
       chain: {
         ...localChain(rpcUrl, manifest.chainId),
+        idleMs: 2_000, // a relayer looks by itself when a pack arrives
         registry: manifest.registry,
         components: manifest.registries?.component,
         fromBlock: manifest.deployedAtBlock,
@@ -87,7 +88,7 @@ export function configureRelayers(
       storeDir: near(own.store),
       databaseFile: near(own.database),
       attestation: { takeOverMs: 1_500, roundMs: 250, peerTimeoutMs: 3_000, graceMs: 250 },
-      packs: { pullMs: 1_000, sourceRetryMs: 500 },
+      packs: { pullMs: 4_000, sourceRetryMs: 500 },
       signedElsewhere: paymentFeeds,
       transactions: localTransactions,
     }

@@ -122,8 +122,8 @@ describe('Payout formula', () => {
     }
   })
 
-  it('agrees with the TypeScript implementation on 1,000 random formulas', () => compareRandom(1_000))
-  it('agrees with the TypeScript implementation on 10,000 random formulas (long)', () => compareRandom(10_000))
+  it('agrees with the TypeScript implementation on random formulas', () =>
+    compareRandom(process.env['NEXUS_DEEP'] === '1' ? 10_000 : 1_000))
 
   async function compareRandom(formulas: number): Promise<void> {
     const random = generator(0x5eedn)

@@ -11,7 +11,7 @@ import { freePorts } from '@nexus/runtime/ports'
 import { expect } from 'chai'
 import { createDisks, type Disk, whyNoPowerCuts } from '../../support/power-cut/disk.ts'
 import { seededRandom } from '../../support/power-cut/random.ts'
-import { eventually, getJson } from '../../support/process.ts'
+import { eventually, getJson, quickly } from '../../support/process.ts'
 import { plainBody } from '../stations/signed/reference.ts'
 import { type GaugesConfig, rainAt } from './gauges.ts'
 
@@ -63,7 +63,7 @@ describe('The edge bridge', () => {
     for (let kills = 0; ; kills++) {
       const isAtSync = random() < 0.7
       const at = kills < KILLS ? 1 + Math.floor(random() * (isAtSync ? MOMENTS.syncs : MOMENTS.steps)) : 0
-      const child = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', script, role, file], {
+      const child = spawn(process.execPath, [...quickly, script, role, file], {
         env: { ...disk.env(isAtSync ? at : 0), CRASH_AFTER: `${isAtSync ? 0 : at}` },
         stdio: ['ignore', 'ignore', 'inherit'],
       })

@@ -28,6 +28,7 @@ import { silentLog } from '@nexus/runtime/log'
 import { expect } from 'chai'
 import type { Disk } from '../../support/power-cut/disk.ts'
 import { seededRandom } from '../../support/power-cut/random.ts'
+import { quickly } from '../../support/process.ts'
 import { iban, settings } from '../payments/iso20022/bank-world.ts'
 import { bankFolder, openWorld, orderOf } from './world.ts'
 
@@ -96,7 +97,7 @@ export function openBridge(folder: string, kind: Kind) {
 }
 
 function start(role: 'bridge' | 'bank', kind: Kind, folder: string, steps: number, env = process.env) {
-  const args = [script, role, kind, folder, `${steps}`]
+  const args = [...quickly, script, role, kind, folder, `${steps}`]
   const child = spawn(process.execPath, args, { env, stdio: ['ignore', 'ignore', 'inherit'] })
   return { exit: once(child, 'exit'), kill: () => child.kill('SIGKILL') }
 }

@@ -291,6 +291,13 @@ contract RoundHandler is CommonBase, StdUtils {
         return address(uint160(0xf00d0000 + i));
     }
 
+    /// @dev What is in the round of each wallet, in one call: the checks after each action would take hundreds.
+    function givenByWallet(uint256 token) external view returns (uint256[2 * PERSONS] memory assets) {
+        for (uint256 j = 0; j < assets.length; ++j) {
+            for (uint256 i = 0; i < PROJECTS; ++i) assets[j] += given[i][wallet(j)][token];
+        }
+    }
+
     function wallet(uint256 i) public pure returns (address) {
         return address(uint160(0xbeef0000 + i));
     }
@@ -343,7 +350,7 @@ contract RoundHandler is CommonBase, StdUtils {
 
     /// @dev By bisection.
     function _root(uint256 x) private pure returns (uint256 low) {
-        uint256 high = 1 << 64;
+        uint256 high = x < 1 << 64 ? x + 1 : 1 << 64;
         while (high - low > 1) {
             uint256 middle = (low + high) / 2;
             if (middle * middle <= x) low = middle;
@@ -355,11 +362,12 @@ contract RoundHandler is CommonBase, StdUtils {
 abstract contract RoundInvariants is Test {
     RoundHandler internal _handler;
     IQuadraticRound internal _round;
+    uint256 internal _projects;
 
     function _begin(MatchVariant variant, uint16 capBps) internal {
         vm.warp(1_700_000_000);
         _handler = new RoundHandler(variant, capBps);
-        _round = _handler.round();
+        (_round, _projects) = (_handler.round(), _handler.PROJECTS());
         targetContract(address(_handler));
         bytes4[] memory actions = new bytes4[](11);
         actions[0] = _handler.give.selector;
@@ -389,7 +397,7 @@ abstract contract RoundInvariants is Test {
     /// @dev INV-ROUND-1
     function check_ROUND_1_talliesAreTheSumsOfWhatIsGivenNow() internal view {
         assertEq(_handler.broken(), "");
-        for (uint256 i = 0; i < _handler.PROJECTS(); ++i) {
+        for (uint256 i = 0; i < _projects; ++i) {
             (uint256 sqrtSum, uint256 contributed, uint256 count) = _round.tallyOf(uint32(i));
             (uint256 s, uint256 c, uint256 n) = _handler.tallyOf(i);
             assertEq(sqrtSum, s, "S");
@@ -407,7 +415,7 @@ abstract contract RoundInvariants is Test {
                 address wallet = _handler.wallet(i);
                 assertEq(_round.attestationOf(wallet) != 0, _handler.registered(wallet));
                 if (wallet == account) continue;
-                for (uint256 project = 0; project < _handler.PROJECTS(); ++project) {
+                for (uint256 project = 0; project < _projects; ++project) {
                     assertEq(_round.contributionOf(project, wallet), 0);
                 }
             }
@@ -418,14 +426,14 @@ abstract contract RoundInvariants is Test {
     function check_ROUND_3_matchesAndLeftoverAreThePool() internal view {
         if (_round.status() != RoundStatus.Matched) return;
         uint256 sum;
-        for (uint256 i = 0; i < _handler.PROJECTS(); ++i) sum += _round.matchedOf(uint32(i));
+        for (uint256 i = 0; i < _projects; ++i) sum += _round.matchedOf(uint32(i));
         assertEq(sum + _handler.leftover(), _handler.pool());
     }
 
     /// @dev INV-ROUND-5: what was paid is never more than what is due.
     function check_ROUND_5_nobodyIsPaidMoreThanDue() internal view {
         if (_round.status() != RoundStatus.Matched) return;
-        for (uint256 i = 0; i < _handler.PROJECTS(); ++i) {
+        for (uint256 i = 0; i < _projects; ++i) {
             assertLe(_handler.matchPaid(i), _round.matchedOf(uint32(i)));
             for (uint8 token = 0; token < 2; ++token) {
                 if (_handler.givenPaid(i, token) == 0) continue;
@@ -440,17 +448,15 @@ abstract contract RoundInvariants is Test {
         leftover += _round.unmatched();
         for (uint8 token = 0; token < 2; ++token) {
             uint256 owed;
-            for (uint256 i = 0; i < _handler.PROJECTS(); ++i) {
-                for (uint256 j = 0; j < 2 * _handler.PERSONS(); ++j)
-                    owed += _handler.given(i, _handler.wallet(j), token);
-                owed -= _handler.givenPaid(i, token);
-            }
+            uint256[10] memory given = _handler.givenByWallet(token);
+            for (uint256 j = 0; j < given.length; ++j) owed += given[j];
+            for (uint256 i = 0; i < _projects; ++i) owed -= _handler.givenPaid(i, token);
             if (token == 0) {
                 owed += _handler.pool();
                 if (_round.status() == RoundStatus.Matched) {
                     owed -= _handler.leftover();
                     owed += leftover;
-                    for (uint256 i = 0; i < _handler.PROJECTS(); ++i) owed -= _handler.matchPaid(i);
+                    for (uint256 i = 0; i < _projects; ++i) owed -= _handler.matchPaid(i);
                 }
             }
             if (token == 0) owed = owed + _handler.donated() - _handler.forfeited(); // which is in what is left over
@@ -460,14 +466,11 @@ abstract contract RoundInvariants is Test {
 
     /// @dev INV-ROUND-7
     function check_ROUND_7_refundsReturnAllThatWasGiven() internal view {
-        for (uint256 j = 0; j < 2 * _handler.PERSONS(); ++j) {
-            address wallet = _handler.wallet(j);
-            for (uint256 token = 0; token < 2; ++token) {
-                uint256 inside;
-                for (uint256 i = 0; i < _handler.PROJECTS(); ++i) inside += _handler.given(i, wallet, token);
-                uint256 outside = (token == 0 ? _handler.asset() : _handler.other()).balanceOf(wallet);
-                assertEq(outside + inside, _handler.PURSE());
-            }
+        uint256 purse = _handler.PURSE();
+        for (uint256 token = 0; token < 2; ++token) {
+            uint256[10] memory inside = _handler.givenByWallet(token);
+            TestStablecoin coin = token == 0 ? _handler.asset() : _handler.other();
+            for (uint256 j = 0; j < inside.length; ++j) assertEq(coin.balanceOf(_handler.wallet(j)) + inside[j], purse);
         }
     }
 
@@ -486,7 +489,7 @@ abstract contract RoundInvariants is Test {
         }
         assertEq(uint8(_round.status()), uint8(RoundStatus.Matched));
         uint256 paid;
-        for (uint256 i = 0; i < _handler.PROJECTS(); ++i) paid += _handler.matchPaid(i);
+        for (uint256 i = 0; i < _projects; ++i) paid += _handler.matchPaid(i);
         assertGt(paid, 0);
         _handler.donate(1);
         for (uint256 i = 0; i < _handler.FUNDERS(); ++i) _handler.refund(i);

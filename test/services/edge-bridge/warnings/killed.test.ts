@@ -3,15 +3,10 @@ import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
 import { partnerToken } from '@nexus/edge-bridge/warnings/routes'
 import { expect } from 'chai'
-import { eventually } from '../../../support/process.ts'
+import { eventually, quickly } from '../../../support/process.ts'
 import { openRiver, type River } from './river.ts'
 
 const script = fileURLToPath(new URL('killed.ts', import.meta.url))
-const quickly = [
-  '--disable-warning=ExperimentalWarning',
-  '--import',
-  import.meta.resolve('@nexus/runtime/built-packages'),
-]
 const CHIEF_PHONE = '+254712345620'
 /** After so many steps it is killed, again and again, and then left alone. */
 const KILLS = [1, 2, 1]

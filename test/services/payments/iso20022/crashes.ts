@@ -11,6 +11,7 @@ import { approve } from '@nexus/payments/send'
 import { expect } from 'chai'
 import type { Disk } from '../../../support/power-cut/disk.ts'
 import { seededRandom } from '../../../support/power-cut/random.ts'
+import { quickly } from '../../../support/process.ts'
 import { at, iban, settings } from './bank-world.ts'
 
 const script = path.join(import.meta.dirname, 'crash-process.ts')
@@ -82,7 +83,7 @@ function prepare(folder: string, people: number): void {
 }
 
 function start(role: 'sender' | 'bank', folder: string, steps: number, env = process.env) {
-  const args = [script, role, folder, `${steps}`]
+  const args = [...quickly, script, role, folder, `${steps}`]
   const child = spawn(process.execPath, args, { env, stdio: ['ignore', 'ignore', 'inherit'] })
   return { exit: once(child, 'exit'), kill: () => child.kill('SIGKILL') }
 }
