@@ -220,8 +220,8 @@ async function runLane(steps: Step[]): Promise<void> {
 
 mkdirSync(logs, { recursive: true })
 const began = Date.now()
-// tests often wait for a block or a disk: one lane more than processors keeps these busy
-const lanes = availableParallelism() + 1
+// tests often wait for a block or a disk: two lanes more than processors keep these busy
+const lanes = availableParallelism() + 2
 if (!values.more) {
   const steps = wanted(loose)
   const afterBuild = wanted(compiled)
@@ -232,8 +232,7 @@ if (!values.more) {
 }
 if (values.more || values.deep) {
   const steps = wanted(more)
-  // whole networks wait still more
-  await Promise.all(Array.from({ length: lanes + 1 }, () => runLane(steps)))
+  await Promise.all(Array.from({ length: lanes }, () => runLane(steps)))
 }
 console.log(`\n${Math.round((Date.now() - began) / 1000)} s; the output of every step is in .nexus/check`)
 const slowest = Object.entries(processorSeconds).sort(([, a], [, b]) => b - a)

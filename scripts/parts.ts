@@ -6,7 +6,7 @@ interface Component {
   properties?: { name: string; value: string }[]
 }
 
-/** What we use of the list that `npm sbom` writes (CycloneDX). */
+/** The fields that we use of the list that `npm sbom` writes (CycloneDX). */
 interface Parts {
   serialNumber?: string
   metadata: { timestamp: string; component: Component }

@@ -69,11 +69,12 @@ export function serviceProcess({ name, url, logFile, args, crashing }: ServiceSp
       })
       closeSync(output)
       child = started
-      await eventually(`${name} to be ready`, async () => {
+      const isReady = await eventually(`${name} to be ready`, async () => {
         if (crashAfter && started.signalCode === 'SIGKILL') return true // it came as far as it was to come
-        if (hasEnded(started)) throw new Error(`${name} ended: ${log().slice(-2_000)}`)
+        if (hasEnded(started)) return false
         return (await getJson(`${url}/ready`)) && true
       })
+      if (!isReady) throw new Error(`${name} ended: ${log().slice(-2_000)}`)
     },
     async died() {
       if (child && !hasEnded(child)) await once(child, 'exit')

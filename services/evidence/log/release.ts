@@ -70,7 +70,7 @@ export const releaseStatement = (
   },
 })
 
-/** What DSSE signs: type and text, each with its length. */
+/** The bytes that DSSE signs: type and text, each with its length. */
 const signed = (payload: Uint8Array): Buffer =>
   Buffer.concat([Buffer.from(`DSSEv1 ${TYPE.length} ${TYPE} ${payload.length} `), payload])
 

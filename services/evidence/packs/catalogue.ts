@@ -29,7 +29,7 @@ export interface CatalogueModel {
   entry: string
   defaultParams: Params
   paramSchema: JsonSchema
-  /** What this version gets wrong and the newest right; null if nothing is known. */
+  /** A mistake of this version that the newest does not make; null if none is known. */
   mistake: string | null
   /** Defaults filled in, types as the schema wants them. @throws NexusError `bad-param` */
   normaliseParams(params: Readonly<Record<string, unknown>>): Params

@@ -32,7 +32,7 @@ export interface ModelEntry {
   params: JsonSchema
   /** False: its code still runs, and the pack no longer vouches for it. */
   listed?: boolean
-  /** What it gets wrong and the newest version right, in a sentence. Evidence that this changes is provisional. */
+  /** A mistake that the newest version does not make, in a sentence. Evidence that this changes is provisional. */
   mistake?: string
 }
 
@@ -153,7 +153,7 @@ export function normalise(
   return copy
 }
 
-/** What is wrong with the schema of parameters or options; null: nothing. */
+/** The error in the schema of parameters or options; null if there is none. */
 export function schemaProblem(schema: JsonSchema): string | null {
   const ajv = new Ajv2020()
   return ajv.validateSchema(schema) === true ? null : ajv.errorsText()

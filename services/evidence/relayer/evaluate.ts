@@ -21,7 +21,7 @@ export interface EvaluateDeps {
   compute: Compute
   /** How old an own copy may be when a pack disagrees with it. */
   freshMs: number
-  /** What this operator obtained when it checked the pack for another chain. */
+  /** The inputs that this operator obtained when it checked the pack for another chain. */
   checkedElsewhere?: ((aepId: Hex) => Promise<readonly OwnInput[] | undefined>) | undefined
 }
 

@@ -16,7 +16,7 @@ export interface OwnReceiptsDeps {
 }
 
 /**
- * What this operator obtained when it checked a pack for another chain, by its own receipt. The work is then done: a chain that was down gets the same value, though the
+ * The inputs that this operator obtained when it checked a pack for another chain, by its own receipt. The work is then done: a chain that was down gets the same value, though the
  * source may say something else by now.
  */
 export const ownReceipts =

@@ -2,7 +2,7 @@ import { inputError } from '@nexus/kit/errors'
 import { type Address, encodePacked, getAddress, type Hex, size, slice } from 'viem'
 import type { MandateId, Purchase } from './rights.ts'
 
-/** What the link in a notice has: a purchase that waits for the owner, if there is one, and the right to end the mandate. */
+/** The contents of the link in a notice: a purchase that waits for the owner, if there is one, and the right to end the mandate. */
 export interface AgentLink {
   mandate: MandateId
   /** The owner's signature of the right to end it. */

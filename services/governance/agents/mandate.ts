@@ -40,7 +40,7 @@ const purchase = z.strictObject({
   maxPremium: z.string().min(1),
 })
 
-/** What an agent may prepare. People decide. */
+/** The drafts that an agent may prepare. People decide. */
 const drafts = z.strictObject({
   /** Lists for `nexus pay`, by one provider, each of at most this much. */
   payments: z.strictObject({ provider: z.string().min(1), max: z.string().min(1) }).optional(),

@@ -36,7 +36,7 @@ export const endRight = ({ purse, nonce, content }: MandateId): Delegation => ({
   ],
 })
 
-/** What an agent asks for, and may not do itself. */
+/** An action that an agent asks for, and may not take itself. */
 export interface Purchase {
   cover: Hex
   holder: Address

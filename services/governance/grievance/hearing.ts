@@ -15,7 +15,7 @@ const seatStates = ['seated', 'committed', 'revealed', 'recused'] as const
 
 /** A hearing has one panel. */
 export const HEARING_INSTANCE = 1
-/** What an arbiter commits to, as a ruling of the panels. */
+/** An arbiter's vote, as a ruling of the panels. */
 export const hearingVotes = { void: 1, uphold: 0 } as const
 export type HearingVote = keyof typeof hearingVotes
 
@@ -38,7 +38,7 @@ export interface HearingView {
   isCountDue: boolean
   /** The random number that a draw by time waits for. Null otherwise. */
   awaited: { beacon: Address; round: bigint } | null
-  /** What happens next, by when, and who can do it: for people. */
+  /** The next step, its deadline and who can take it, in words. */
   next: string
 }
 

@@ -19,7 +19,7 @@ export const limitsSchema = z.strictObject({
 })
 export type Limits = z.infer<typeof limitsSchema>
 
-/** What a gas payer does, wherever its key is. */
+/** The settings of a gas payer, without its key. */
 export const settingsSchema = payingServiceSchema.omit({ account: true, tls: true, retryMs: true }).extend({
   chain: chainSchema.extend({
     /** The PasskeyAccounts contract. */

@@ -5,7 +5,7 @@ import { tryAgainError } from '@nexus/kit/errors'
 export interface PollOptions {
   what: string
   withinMs: number
-  /** The pause grows to a tenth of the time that has passed, and to half a second at most. */
+  /** After five seconds the pause grows, to half a second at most. */
   everyMs?: number
   /** After this long, `waitingFor` is told. */
   patienceMs?: number
@@ -44,6 +44,6 @@ export async function until<T>(
         lastError,
       )
     }
-    await sleep(Math.max(everyMs, Math.min(waitedMs / 10, 500)))
+    await sleep(Math.max(everyMs, Math.min((waitedMs - 5_000) / 10, 500)))
   }
 }

@@ -40,7 +40,7 @@ export function watchChain(
 }
 
 /**
- * What is wrong with a service's view of the chain, one sentence each.
+ * The problems of a service's view of the chain, one sentence each.
  * @param missing events that the contracts know of, in words
  */
 export function chainProblems(

@@ -22,7 +22,7 @@ export interface ServerOptions {
   requestTimeoutMs: number
   mostConnections: number
   readiness(): { ready: boolean; [fact: string]: unknown }
-  /** What is wrong now, one sentence each. A service can be ready all the same. */
+  /** The current problems, one sentence each. A service can be ready all the same. */
   problems?(): readonly string[]
   /** False for a server that shows the readiness of others, which raise the alarm `not-ready` themselves. */
   watchesReadiness?: boolean

@@ -129,7 +129,7 @@ describe('an agent with a purse (long)', () => {
     ...['--reason', 'The season begins', '--model', 'test-1', '--seen', world.file('pool.json')],
   ]
 
-  /** What the owner is told now. */
+  /** The notices that the owner gets now. */
   async function notices(): Promise<{ kind: string; message: string }[]> {
     const received: { kind: string; message: string }[] = []
     const texts: string[] = []

@@ -18,7 +18,7 @@ const MINUTE = 60_000
 
 describe('A gateway that probes a service', () => {
   const asked: string[] = []
-  /** What the service and the reference answer: a status, or none at all. */
+  /** The answers of the service and the reference: a status, or none at all. */
   let status: Record<string, number | undefined> = {}
   const server = createServer((request, response) => {
     const { url = '' } = request

@@ -74,7 +74,7 @@ describe('an observatory for two chains', () => {
     if (!chain) throw new Error(`there is no chain ${place}`)
     return chain
   }
-  /** What the chain's relayers got for a job; they have it anchored at once. */
+  /** The pack that the chain's relayers got for a job; they have it anchored at once. */
   async function anchor(place: number, job: Job): Promise<Hex> {
     const { deps, fake } = on(place)
     const outcome = await work(deps, job)

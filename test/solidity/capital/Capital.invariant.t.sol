@@ -9,7 +9,7 @@ import {RiskPool} from "../../../contracts/capital/RiskPool.sol";
 import {BlacklistToken} from "../../mocks/HostileTokens.sol";
 import {CapitalHandler} from "./CapitalHandler.t.sol";
 
-/// @dev What must hold after any sequence of the handler's actions. INV-CAP-3, 7, 8 and 10 are asserted inside the actions
+/// @dev The rules that hold after any sequence of the handler's actions. INV-CAP-3, 7, 8 and 10 are asserted inside the actions
 /// too, where the state before is known.
 contract CapitalInvariantTest is Test {
     CapitalHandler private _handler;

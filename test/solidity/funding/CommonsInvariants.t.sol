@@ -9,7 +9,7 @@ import {InflowSource} from "../../../contracts/funding/commons/ICommonsInflow.so
 import {TestStablecoin} from "../../mocks/TestStablecoin.sol";
 import {CommonsHandler} from "./CommonsHandler.t.sol";
 
-/// @dev What must hold after any sequence of the handler's actions, against its books. What one action must do is asserted inside it.
+/// @dev The rules that hold after any sequence of the handler's actions, against its books. Each action asserts its own effect.
 contract CommonsInvariantTest is Test {
     CommonsHandler private _handler;
     CommonsFund private _commons;

@@ -291,7 +291,7 @@ contract RoundHandler is CommonBase, StdUtils {
         return address(uint160(0xf00d0000 + i));
     }
 
-    /// @dev What is in the round of each wallet, in one call: the checks after each action would take hundreds.
+    /// @dev Each wallet's gifts in the round, in one call: the checks after each action would take hundreds.
     function givenByWallet(uint256 token) external view returns (uint256[2 * PERSONS] memory assets) {
         for (uint256 j = 0; j < assets.length; ++j) {
             for (uint256 i = 0; i < PROJECTS; ++i) assets[j] += given[i][wallet(j)][token];

@@ -17,7 +17,7 @@ export interface Committee {
   quorum: number
 }
 
-/** What several chains of the same institutions have in common. Tokens differ, so amounts are in whole tokens. */
+/** The rules that several chains of the same institutions share. Tokens differ, so amounts are in whole tokens. */
 export interface ChainRules {
   challengeSeconds: number
   /** Null where operators have no bonds. */

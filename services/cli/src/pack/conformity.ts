@@ -3,11 +3,11 @@ import { bad, type Finding } from '@nexus/runtime/finding'
 /** Whether something keeps to our formats. */
 export interface Conformity {
   findings: Finding[]
-  /** What it reaches if nothing is wrong, such as `evidence level 3`; null if it cannot be told. */
+  /** The result if nothing is wrong, such as `evidence level 3`; null if it cannot be told. */
   level: string | null
 }
 
-/** What `work` gives, or what is wrong with it. Our own bugs are thrown on. */
+/** The result of `work`, or its error. Our own bugs are thrown on. */
 export function attempt<T>(check: string, remedy: string, work: () => T): { value: T } | { finding: Finding } {
   try {
     return { value: work() }

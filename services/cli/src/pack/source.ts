@@ -7,7 +7,7 @@ import { parse } from '../../../../oracles/sources/series/v2/parse.ts'
 import { attempt, type Conformity } from './conformity.ts'
 import { levelOf } from './sector.ts'
 
-/** What `nexus source new --json` prints, and what else its owner says. */
+/** The output of `nexus source new --json`, with the fields that its owner adds. */
 export const sourceSchema = z.object({
   file: z.string(),
   options: z.record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.null()])),

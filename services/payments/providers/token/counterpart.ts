@@ -98,7 +98,7 @@ export function tokenPayments(ask: Ask, settings: TokenSettings, clock: () => nu
   const client = createPublicClient({ chain, transport, cacheTime: 0, pollingInterval: 500 })
   const token = { address: asset, abi: tokenAbi } as const
 
-  /** What the chain does not answer says nothing of a payment. */
+  /** If the chain does not answer, the state of a payment is unknown. */
   const reading = async <T>(work: () => Promise<T>): Promise<T> => {
     try {
       return await work()
@@ -206,7 +206,7 @@ export function tokenPayments(ask: Ask, settings: TokenSettings, clock: () => nu
     for (const { id } of open) if (!(await isUsed(id))) throw unclear(`payment ${id}`, 200)
   }
 
-  /** What the token said in final blocks, by the number of the payment. It does not change. */
+  /** The token's answers from final blocks, by the number of the payment. They do not change. */
   const said = new Map<Hex, Awaited<ReturnType<typeof eventsIn>>[number]>()
   let next = BigInt(fromBlock)
   const pace = newPace(MOST_BLOCKS)

@@ -164,7 +164,7 @@ export interface SecondRuling {
 }
 
 /**
- * What an attacker can do within a year to evidence that a quorum signed again.
+ * The attacks within a year on evidence that a quorum signed again.
  * @param hasPanel whether a panel of honest arbiters decides, unless the attacker takes them away
  */
 export function secondRuling(attack: Attack, seats: number, hasPanel: boolean): SecondRuling {

@@ -42,7 +42,7 @@ interface Cover {
   decimals: number
   /** As computed here, from the same file. */
   index: number
-  /** What `nexus cover new` is given beside dates, limit and payout. */
+  /** The arguments of `nexus cover new` beside dates, limit and payout. */
   words: readonly string[]
   input: string
 }

@@ -12,7 +12,7 @@ type Reading = Omit<Computed, 'result'>
 const SAMPLE = 100
 /** How the adapter describes such a sample. The unit of a column `prcp` depends on all rows. */
 const UNDERSTOOD = /^(table, (?!.*prcp).* in mm(?: \(not stated[^)]*\))?), \d+ days, 0 missing$/i
-/** What nobody can take for anything but an amount of mm: 999 often means a missing value. */
+/** Text that can only be an amount in mm: 999 often means a missing value. */
 const AMOUNT = /^(?!999)(?:0|[1-9]\d{0,2})(?:\.\d{1,3})?$/
 const DATE = 'YYYY-MM-DD'.length
 const BOM = 0xef

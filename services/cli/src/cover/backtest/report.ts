@@ -33,7 +33,7 @@ export interface Report extends Backtest {
   stuck: readonly StuckSpan[]
   /** Of the measurements. */
   unitOfData: string
-  /** What was asked for and changes nothing here, in words. */
+  /** Options that were given and change nothing here, in words. */
   unused: readonly string[]
   /** Expected loss of the years as they were; null if the figures are of these. */
   unadjusted: bigint | null

@@ -153,7 +153,7 @@ function trendText({ trends, design: { index, phases } }: Report): string[] {
   })
 }
 
-/** What was done to the years, and what that does to the expected loss of all places. */
+/** The adjustments of the years, and their effect on the expected loss of all places. */
 export function adjustedText(reports: readonly Report[]): string[] {
   const [first] = reports
   if (!first || first.unadjusted === null) return []
