@@ -40,13 +40,14 @@ describe('people with a passkey and no wallet', () => {
       const config = await (await route.fetch()).json()
       await route.fulfill({ json: { ...config, manifest: pools.manifest, passkeys: gasPayer.passkeys } })
     })
-    if (wallet) await installWallet(context, run.rpcUrl, wallet.privateKey)
+    const installed = wallet && (await installWallet(context, run.rpcUrl, wallet.privateKey))
     const page = await context.newPage()
     opened.push(page)
     const device = await context.newCDPSession(page)
     const authenticatorId = await addFingerprintSensor(device)
     const one = {
       page,
+      wallet: installed,
       /** How often the sensor has signed. */
       signed: 0,
       async open(where: string) {
@@ -275,9 +276,16 @@ describe('people with a passkey and no wallet', () => {
       await who.page.getByLabel('The code that the owner reads to you').fill(code)
       await who.press(button)
     }
+    /** Ben agrees while Cem's wallet is open. Cem's agreement is then the one that starts the recovery, and costs more gas. */
     async function bothAgree(asked: { code: string; link: string }): Promise<void> {
-      await Promise.all([agree(ben, asked, CONTINUE), agree(cem, asked, 'Continue with Test Wallet')])
-      for (const who of [ben, cem]) await who.says('You have agreed.')
+      Object.assign(cem.wallet ?? {}, {
+        async meanwhile() {
+          await agree(ben, asked, CONTINUE)
+          await ben.says('You have agreed.')
+        },
+      })
+      await agree(cem, asked, 'Continue with Test Wallet')
+      await cem.says('You have agreed.')
     }
 
     it('have named people they trust before', async () => {

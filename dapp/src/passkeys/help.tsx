@@ -8,6 +8,9 @@ import { Impossible, Sending } from '../wallet/sending.tsx'
 import { codeOf, contractOf, supportersOf, useAccount } from './state.ts'
 import { usePasskeyWords } from './words.ts'
 
+/** If another person agrees meanwhile, this agreement starts the recovery. That takes more gas than wallets add to an estimate. */
+const SUPPORT_GAS = 300_000n
+
 /** A trusted person supports the new passkey of a link. */
 export function Help({ code }: { code: string }) {
   const { say } = usePasskeyWords()
@@ -42,7 +45,9 @@ function Support({ account, keyHash }: { account: Address; keyHash: Hex }) {
     // This page does not show the code, so a forwarded link alone is not enough.
     if (supported === keyHash && digitsIn(typed('code')) !== digitsIn(codeOf(keyHash)))
       throw new Impossible(say('help.other-code'))
-    return [{ ...contractOf(suite), functionName: 'support', args: [account, supported] } satisfies Call]
+    return [
+      { ...contractOf(suite), functionName: 'support', args: [account, supported], gas: SUPPORT_GAS } satisfies Call,
+    ]
   }
 
   return (

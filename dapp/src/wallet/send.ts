@@ -56,6 +56,8 @@ export interface Call {
   args: readonly unknown[]
   /** Instead of a function: for contracts that have none. */
   data?: Hex
+  /** For a call that others can make much dearer before it is mined. Left out, the wallet estimates it. */
+  gas?: bigint
 }
 
 export const dataOf = ({ data, ...call }: Call): Hex => data ?? encodeFunctionData(call)
@@ -88,7 +90,9 @@ export async function isAccepted({ client }: Suite, account: Address, call: Call
 
 /** Asks the wallet to send a transaction, once. @returns its hash; it need not be in a block yet */
 export async function send({ provider }: Wallet, from: Address, call: Call): Promise<Hex> {
-  return provider.request({ method: 'eth_sendTransaction', params: [{ from, to: call.address, data: dataOf(call) }] })
+  const gas = call.gas === undefined ? {} : { gas: numberToHex(call.gas) }
+  const transaction = { from, to: call.address, data: dataOf(call), ...gas }
+  return provider.request({ method: 'eth_sendTransaction', params: [transaction] })
 }
 
 const DOMAIN = [

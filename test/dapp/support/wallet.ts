@@ -27,6 +27,8 @@ export interface TestWallet {
   losesAnswer: boolean
   /** Shows chain 1 after each transaction, because another page asked for that. */
   leavesChain: boolean
+  /** Happens after it has estimated the gas of a transaction, and before it sends that. */
+  meanwhile?: () => Promise<void>
   /** Methods that were asked for, in order. */
   asked: string[]
 }
@@ -74,10 +76,13 @@ export async function installWallet(context: BrowserContext, rpcUrl: string, pri
       case 'eth_sendTransaction': {
         if (wallet.chainId !== 31_337) return keccak256('0x') // it went to the other chain
         if (wallet.leavesChain) wallet.chainId = 1
-        const { to, data } = params[0] as { to: Hex; data: Hex }
+        const { to, data, gas } = params[0] as { to: Hex; data: Hex; gas?: Hex }
         const client = createWalletClient({ account, transport: withGasMargin(http(rpcUrl)) })
-        if (!wallet.speedsUp && !wallet.holds) return client.sendTransaction({ to, data, chain: null })
-        const first = await client.prepareTransactionRequest({ to, data, chain: null, type: 'eip1559' })
+        const asked = { to, data, chain: null, type: 'eip1559', ...(gas && { gas: BigInt(gas) }) } as const
+        const first = await client.prepareTransactionRequest(asked)
+        await wallet.meanwhile?.()
+        if (!wallet.speedsUp && !wallet.holds)
+          return client.sendRawTransaction({ serializedTransaction: await client.signTransaction(first) })
         const faster = { ...first, maxFeePerGas: first.maxFeePerGas * 2n }
         if (wallet.speedsUp)
           await client.sendRawTransaction({ serializedTransaction: await client.signTransaction(faster) })
