@@ -24,7 +24,7 @@ const isCheckout = existsSync(path.join(place, 'scripts', 'bootstrap.mjs'))
 
 const CHANGED = 'a checkout with changes of its own'
 
-/** The installed package, as a release names it. */
+/** The code that runs, as a release names it. */
 type Running = { kind: 'dirHash' | 'gitCommit'; hash: string; text: string }
 
 function running(): Running | null {
