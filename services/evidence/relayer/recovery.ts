@@ -11,7 +11,7 @@ import { FIRST_SLOT, MOST_SEQUENCES_AHEAD, slotOf } from './sequences.ts'
 // A database that was lost, or restored from a copy, does not know everything that this operator has signed. What it may have signed is
 // bounded: an operator signs a sequence only up to MOST_SEQUENCES_AHEAD above the latest that is anchored. So once the chain is known up
 // to a block after the last signature, every sequence above `latest + MOST_SEQUENCES_AHEAD` at that block is certainly unsigned, but for the
-// numbers of hours up to then. For the other sequences it asks its peers: see ask-peers.ts.
+// numbers of ten minutes up to then. For the other sequences it asks its peers: see ask-peers.ts.
 
 /** For the relayer's own database. One row, or none while the database is known to be complete. */
 export const recoveryMigration = `
@@ -19,7 +19,7 @@ export const recoveryMigration = `
     id INTEGER PRIMARY KEY CHECK (id = 1),
     -- Head when it was noticed; null until the chain is read. Signatures made before are no later than the block that follows.
     seen_block INTEGER,
-    -- Anchors up to this block decide what may have been signed; null while that may be any sequence.
+    -- Anchors up to this block decide what may have been signed; null while nothing new may be signed at all.
     settled_block INTEGER
   ) STRICT;
 `
