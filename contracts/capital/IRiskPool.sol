@@ -58,7 +58,7 @@ interface IRiskPool is IERC4626, IERC7540Operator, IERC7540Redeem, IERC7575Share
 
     function freeAssets() external view returns (uint256);
 
-    /// @notice What a new policy can lock: free capital that no open redemption request has asked for.
+    /// @notice The assets that a new policy can lock: free capital that no open redemption request has asked for.
     function capacityAssets() external view returns (uint256);
 
     function lockedAssets() external view returns (uint256);

@@ -15,7 +15,7 @@ library Knots {
         while (index < words.length && xOf(words[index]) < x) ++index;
     }
 
-    /// @notice What holds right of `left`, up to `right` and at it.
+    /// @notice The payout fraction right of `left`, up to `right` and at it.
     /// @dev Assumes xOf(left) < x ≤ xOf(right), and that the fractions are fractions.
     function valueUpTo(uint256 left, uint256 right, int256 x, bool up) internal pure returns (uint256 payoutWad) {
         if (xOf(right) == x) return atOf(right);

@@ -48,7 +48,7 @@ library PayoutFormula {
         return FormulaId.wrap(keccak256(abi.encodePacked(header, words)));
     }
 
-    /// @notice What fraction of the cover the index value `x` pays.
+    /// @notice The fraction of the cover that the index value `x` pays.
     function payoutWad(uint256 header, uint256[] memory words, int64 x) internal pure returns (uint256) {
         uint256 right = Knots.firstFrom(words, x);
         if (right == words.length) return Knots.aboveOf(words[right - 1]);
@@ -56,7 +56,7 @@ library PayoutFormula {
         return Knots.xOf(words[0]) == x ? Knots.atOf(words[0]) : Knots.belowOf(words[0]);
     }
 
-    /// @notice What a fraction of a cover is in assets.
+    /// @notice Converts a fraction of a cover to assets.
     function payout(uint256 header, uint256 coverAssets, uint256 payoutWad_) internal pure returns (uint256) {
         return Interpolation.portion(coverAssets, payoutWad_, roundsUp(header));
     }

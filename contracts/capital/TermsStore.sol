@@ -10,7 +10,7 @@ import {PayoutFormula} from "./PayoutFormula.sol";
 
 /// @title Preimages on chain
 contract TermsStore is ITermsStore, AccessManaged {
-    /// @dev What binding needs, in two slots, so that the mark of withdrawn terms costs it no third; all of the terms are the code of `pointer`: abi.encode(Terms, uint256 mostAssets).
+    /// @dev The fields that binding needs, in two slots, so that the mark of withdrawn terms costs it no third; all of the terms are the code of `pointer`: abi.encode(Terms, uint256 mostAssets).
     struct Published {
         // slot 0: 20 + 5 + 4 + 3 = 32 bytes
         address asset;

@@ -4,7 +4,7 @@ pragma solidity ^0.8.35;
 /// @title All arithmetic on the money of pools and covers
 /// @dev Pure, without imports, and proved (`test/proofs/pool-shares.test.ts`).
 library PoolShares {
-    /// @dev What a unit is given is counted in parts of this. It is above any number of units, so that rounding takes less than one
+    /// @dev The scale of amounts per unit. It is above any number of units, so that rounding takes less than one
     /// unit from an account, and a multiple of 1e18, so that a payout is exact.
     uint256 internal constant ONE = 1e18 << 40;
 
@@ -13,7 +13,7 @@ library PoolShares {
         return (coverAssets * premiumPpm + 999_999) / 1_000_000;
     }
 
-    /// @notice What all holders together can be paid, rounded up.
+    /// @notice The most that all holders together can be paid, rounded up.
     function payoutOf(uint256 soldAssets, uint256 payoutWad) internal pure returns (uint256) {
         return (soldAssets * payoutWad + (1e18 - 1)) / 1e18;
     }
@@ -35,12 +35,12 @@ library PoolShares {
         juniorPart = free - seniorPart;
     }
 
-    /// @notice What each unit is given of `assets`, in parts of ONE, rounded down.
+    /// @notice Each unit's share of `assets`, in parts of ONE, rounded down.
     function perUnit(uint256 assets, uint256 units) internal pure returns (uint256) {
         return units == 0 ? 0 : (assets * ONE) / units;
     }
 
-    /// @notice What an account is given for its units, rounded down.
+    /// @notice The assets due for an account's units, rounded down.
     function given(uint256 units, uint256 perUnit_) internal pure returns (uint256) {
         return (units * perUnit_) / ONE;
     }

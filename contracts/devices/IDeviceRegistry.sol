@@ -16,7 +16,7 @@ enum SignedBy {
     Importer // the owner's program that reads the files of the logger
 }
 
-/// @notice What is replaced or serviced on its own.
+/// @notice A part of a device that is replaced or serviced on its own.
 enum Part {
     Logger,
     Sensor,

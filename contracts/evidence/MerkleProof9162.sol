@@ -4,7 +4,7 @@ pragma solidity ^0.8.35;
 /// @title Inclusion in a Merkle tree of RFC 9162 (SHA-256)
 /// @notice A leaf is `0x00 ‖ salt ‖ content` hashed, a node `0x01 ‖ left ‖ right`: the first byte keeps one from being taken
 /// for the other.
-/// @dev What is proved is that the leaf is under the root. `index` and `size` only steer the path: the root does not commit
+/// @dev A proof shows that the leaf is under the root. `index` and `size` only steer the path: the root does not commit
 /// to the number of leaves, so a path may also fit another (index, size). A content that must have one place says so itself.
 library MerkleProof9162 {
     function leafHash(bytes32 salt, bytes calldata content) internal pure returns (bytes32) {

@@ -8,10 +8,10 @@ type AccountId is bytes32;
 
 /// @title The accounts of the ledger
 library Accounts {
-    /// @notice What arbiters are paid from where nobody else owes it.
+    /// @notice The account that pays arbiters where nobody else owes their fee.
     AccountId internal constant RESERVE = AccountId.wrap(keccak256("reserve"));
 
-    /// @notice What somebody can withdraw.
+    /// @notice The account that a person can withdraw from.
     function person(address owner) internal pure returns (AccountId) {
         return AccountId.wrap(bytes32(uint256(uint160(owner))));
     }
@@ -24,7 +24,7 @@ library Accounts {
         return AccountId.wrap(keccak256(abi.encode("appeal", caseId)));
     }
 
-    /// @notice What a case took from those who lost bonds in it; what its arbiters leave of it is the commons'.
+    /// @notice The account of the bonds lost in a case; the rest after its arbiters' fees goes to the commons.
     function forfeits(CaseId caseId) internal pure returns (AccountId) {
         return AccountId.wrap(keccak256(abi.encode("forfeits", caseId)));
     }

@@ -20,7 +20,7 @@ contract EvidenceHearings is IEvidenceHearings, AccessManaged {
     uint32 public constant DRAW_SECONDS = 2 days;
     uint32 private constant COMMIT_SECONDS = 4 days;
     uint32 private constant REVEAL_SECONDS = 2 days;
-    /// @notice What a dispute must have left. The last three days are for a ratification, if the panel does not decide.
+    /// @notice The time that a dispute must have left. The last three days are for a ratification, if the panel does not decide.
     uint32 public constant HEARING_SECONDS = DRAW_SECONDS + COMMIT_SECONDS + REVEAL_SECONDS + 3 days;
     /// @dev Of draws by time: the clock of a chain may lag, and whoever opens must not know the random number.
     uint256 private constant DRAW_DELAY_SECONDS = 1 hours;

@@ -13,7 +13,7 @@ import {Filing, SubjectKind} from "./IGrievanceRail.sol";
 import {Remedies} from "./Remedies.sol";
 import {RulingLib} from "./Ruling.sol";
 
-/// @title What can be complained of, under which terms, and at what price
+/// @title The subjects of complaints, with their terms and prices
 contract GrievanceDesk is IGrievanceDesk, AccessManaged {
     using GrievanceTermsLib for GrievanceTerms;
 

@@ -12,7 +12,7 @@ import {IGrievanceOrders, OrderKind, Orders, OrderState} from "./IGrievanceOrder
 import {CaseId} from "./IGrievanceRail.sol";
 import {Remedies} from "./Remedies.sol";
 
-/// @title What rulings order, carried out
+/// @title Carries out the orders of rulings
 contract GrievanceOrders is IGrievanceOrders, AccessManaged, ReentrancyGuardTransient {
     uint256 internal constant AWARD_SECONDS = 90 days;
     /// @dev Time for another's case against the component to end (44 days), to answer (14), and to decide.

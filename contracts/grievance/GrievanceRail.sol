@@ -251,7 +251,7 @@ contract GrievanceRail is IGrievanceRail, AccessManaged, EIP712 {
         emit CaseFixed(caseId, c.termsVersion, c.bondAssets, c.waived, c.drawBlock, c.deadline);
     }
 
-    /// @dev What the arbiters of a sitting panel see stays as it was when they were drawn.
+    /// @dev The exhibits that a sitting panel sees stay as they were when it was drawn.
     function _exhibit(CaseId caseId, bytes32 exhibit, bool aep) private {
         Grievance storage c = _openCase(caseId);
         address by = _msgSender();

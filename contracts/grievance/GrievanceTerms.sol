@@ -24,7 +24,7 @@ struct GrievanceTerms {
     uint8 leastLevel; // of an arbiter's credential when the case was opened
 }
 
-/// @title What rules a case can have
+/// @title Bounds on the rules of a case
 /// @dev Bounds are for good: whoever sets terms can make a case neither endless nor unaffordable.
 library GrievanceTermsLib {
     error Terms_OutOfRange(bytes32 name, uint256 value, uint256 least, uint256 most);

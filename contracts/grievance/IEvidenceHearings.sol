@@ -81,7 +81,7 @@ interface IEvidenceHearings {
     /// @notice Whether a report of the same feed and window was voided here.
     function isSignedAgain(AepId aepId) external view returns (bool);
 
-    /// @notice What a hearing costs if it is opened now, in base units of the ledger's token.
+    /// @notice The fee of a hearing that is opened now, in base units of the ledger's token.
     function feeAssets() external view returns (uint256);
 
     /// @notice The number of a hearing at the panels. It is a hash, so that no complaint has it.

@@ -3,7 +3,7 @@ pragma solidity ^0.8.35;
 
 import {Remedies} from "./Remedies.sol";
 
-/// @notice What an arbiter, or a panel, holds: `uint4 remedies | uint3 quarters | bool upheld`, first field in the most
+/// @notice The ruling of an arbiter or a panel: `uint4 remedies | uint3 quarters | bool upheld`, first field in the most
 /// significant bits. 0 is a dismissal.
 type Ruling is uint8;
 

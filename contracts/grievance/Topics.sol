@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.35;
 
-/// @title What an arbiter can have a conflict with
+/// @title Topics on which an arbiter can have a conflict of interest
 library Topics {
     function account(address account_) internal pure returns (bytes32) {
         return bytes32(uint256(uint160(account_)));

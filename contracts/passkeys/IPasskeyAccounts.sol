@@ -13,7 +13,7 @@ struct Call {
     bytes data;
 }
 
-/// @notice What a passkey signs, by EIP-712, in the domain "Nexus Passkey Accounts", version "1".
+/// @notice The EIP-712 message that a passkey signs, in the domain "Nexus Passkey Accounts", version "1".
 struct Order {
     address account;
     Call[] calls;

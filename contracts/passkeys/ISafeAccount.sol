@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.35;
 
-/// @title What passkey accounts call of a Safe 1.5
+/// @title The functions of a Safe 1.5 that passkey accounts call
 interface ISafeAccount {
     function setup(
         address[] calldata owners,

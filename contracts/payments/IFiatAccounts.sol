@@ -45,10 +45,10 @@ interface IFiatAccounts {
 
     function recipientIdOf(Recipient calldata recipient) external pure returns (RecipientId);
 
-    /// @notice What was collected for a recipient and is in no order.
+    /// @notice The assets that were collected for a recipient and are in no order.
     function owedOf(RecipientId recipientId, IERC20 asset) external view returns (uint256 assets);
 
-    /// @notice What a provider can withdraw or use as bonds. The balance of the commons is what `forward` sends.
+    /// @notice The assets that a provider can withdraw or use as bonds. The balance of the commons is what `forward` sends.
     function balanceOf(IERC20 asset, address provider) external view returns (uint256 assets);
 
     function commons() external view returns (ICommonsInflow);

@@ -17,7 +17,7 @@ enum OrderState {
     Returned // owed to the recipient again; pay it by another order
 }
 
-/// @notice What is paid to whom. The agreed rate is `amount / assets`: nothing is rounded here.
+/// @notice A payment order: an amount and its recipient. The agreed rate is `amount / assets`: nothing is rounded here.
 struct Order {
     RecipientId recipientId;
     IERC20 asset;
@@ -32,7 +32,7 @@ struct Order {
     OrderId replaces; // a returned order, or 0
 }
 
-/// @notice What the payment committee says of an order: a leaf of an evidence pack, `orderId 32 ‖ isPaid 1`.
+/// @notice The payment committee's answer on an order: a leaf of an evidence pack, `orderId 32 ‖ isPaid 1`.
 struct Answer {
     AepId aepId;
     bool isPaid; // false: the payee does not have the money and will not get it by this order

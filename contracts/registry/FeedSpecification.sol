@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.35;
 
-/// @title What a contract can read from the words of a feed specification
+/// @title Reads fields from the text of a feed specification
 /// @notice The words are canonical JSON (RFC 8785): keys are sorted, nothing stands between tokens, and a quote inside a string is
 /// always escaped. So `,"modelCodeHash":"0x` with its bare quotes after a comma is a key and never a part of a value, and the first one
 /// is the specification's own: of its other keys only `datasetVersion`, `decimals` and `model` come before, which hold no objects;

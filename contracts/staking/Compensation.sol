@@ -21,7 +21,7 @@ abstract contract Compensation is ICompensation {
     using SafeERC20 for IERC20;
     using SafeCast for uint256;
 
-    /// @dev What is left of losses and assets as they are paid. Each payment takes the same part of both, so the last one takes
+    /// @dev The losses and assets that remain to be paid. Each payment takes the same part of both, so the last one takes
     /// the last unit. Once divided, covers that get all of their losses leave the sums as they are.
     struct Shares {
         // slot 0
@@ -128,7 +128,7 @@ abstract contract Compensation is ICompensation {
         return _losses[book][policyId];
     }
 
-    /// @dev What was slashed for the pot, and until when losses can be reported.
+    /// @dev The assets that were slashed for the pot, and until when losses can be reported.
     function _slashed(PotId potId) internal view virtual returns (uint256 assets, uint256 closesAt);
 
     /// @dev The pot of a proved offence that anchored this evidence; 0 if there is none.

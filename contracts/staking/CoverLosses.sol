@@ -14,7 +14,7 @@ import {AepId, Anchor, AnchorFlags, FeedId} from "../evidence/IEvidenceRegistry.
 import {IWindowHistory, Pack} from "../evidence/IWindowHistory.sol";
 import {Correction, ICoverLosses} from "./ICoverLosses.sol";
 
-/// @title What false evidence cost a cover
+/// @title A cover's loss from false evidence
 /// @dev Holds nothing, and only reads.
 contract CoverLosses is ICoverLosses {
     IPolicyBook public immutable policyBook;

@@ -28,7 +28,7 @@ struct Loss {
 }
 
 /// @title Slashed bonds go to those whom the false evidence harmed
-/// @notice What a committee loses within one liability is one pot. Until it closes, anyone can report what false evidence of
+/// @notice A committee's slashed bonds within one liability form one pot. Until it closes, anyone can report what false evidence of
 /// this committee cost a closed cover, or cost a pool that paid too much. Then the pot is divided: covers first, by loss, then
 /// pools, by loss. The rest goes to the commons. Nobody gets more than the loss.
 interface ICompensation {

@@ -12,7 +12,7 @@ struct Correction {
     AepId trueAep;
 }
 
-/// @title What false evidence cost a cover
+/// @title A cover's loss from false evidence
 /// @notice Compares what a closed cover was paid with what it would have been paid on true evidence. True is only evidence that
 /// was disputed and upheld by a ruling.
 interface ICoverLosses {

@@ -9,7 +9,7 @@ import {SignedReport} from "./IOperatorBonds.sol";
 /// @notice Number of a budget, from 1.
 type BudgetId is uint64;
 
-/// @notice What a sponsor pays for one feed.
+/// @notice A sponsor's budget for one feed.
 struct Budget {
     // slot 0
     FeedId feedId;

@@ -2,7 +2,7 @@ import { Address, BigInt, Bytes, ethereum } from '@graphprotocol/graph-ts'
 import { Asset, CancelledNonce, Policy, Pool } from '../generated/schema'
 import { ZERO, protocol } from './protocol'
 
-// What the book of policies and the book of covers have in common.
+// Code shared by the book of policies and the book of covers.
 
 // In the order of the contracts' enum
 const STATUSES = ['', 'ACTIVE', 'PAID', 'ZERO', 'LAPSED', 'CANCELLED']

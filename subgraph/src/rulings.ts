@@ -8,7 +8,7 @@ export function remedies(bits: i32): string[] {
   return names
 }
 
-/** What an arbiter or a panel holds, in a byte: `uint4 remedies | uint3 quarters | bool upheld`. */
+/** The ruling of an arbiter or a panel, in a byte: `uint4 remedies | uint3 quarters | bool upheld`. */
 export class Held {
   upheld: boolean
   quarters: i32

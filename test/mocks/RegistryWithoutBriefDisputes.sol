@@ -3,7 +3,7 @@ pragma solidity ^0.8.35;
 
 import {AepId, AnchorState} from "../../contracts/evidence/IEvidenceRegistry.sol";
 
-/// @title What a contract for dispute bonds calls of a registry of earlier versions
+/// @title The functions of an earlier registry that a contract for dispute bonds calls
 contract RegistryWithoutBriefDisputes {
     AepId public disputed;
 

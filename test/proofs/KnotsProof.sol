@@ -6,7 +6,7 @@ import {Knot, Knots} from "../../contracts/capital/Knots.sol";
 /// @dev Theorems about knots whose four fields are read from a struct instead of a word: of a word's bits the tests speak, and
 /// whatever is read from them, what follows is proved. A search goes through at most 16 knots, so unrolled 17 times it is unrolled to its end.
 contract KnotsProof {
-    /// @dev What is found is the first at or right of x: all before it are left of x, of which the nearest matters.
+    /// @dev The search finds the first knot at or right of x: all before it are left of x, of which the nearest matters.
     function theFirstFromX(Knot[] memory words, int64 x) external pure {
         require(words.length <= 16);
         uint256 right = Knots.firstFrom(words, x);

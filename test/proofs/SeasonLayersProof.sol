@@ -19,7 +19,7 @@ contract SeasonLayersProof {
         assert(junior == 0 || senior == uint256(capital) + premium);
     }
 
-    /// @dev What a payout gives a layer is safe: whatever open covers take of what is locked, the layer has at least as much in
+    /// @dev A layer's payout is safe: whatever open covers take of what is locked, the layer has at least as much in
     /// the end, and what is held back of both layers is what is locked.
     function lockedCoversEachLayer(
         uint120 free,

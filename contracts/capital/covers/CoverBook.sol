@@ -32,7 +32,7 @@ contract CoverBook is ICoverBook, ERC721, EIP712, ExpiringPause, ReentrancyGuard
         PolicyStatus status;
     }
 
-    /// @dev What the evidence of a cover says now.
+    /// @dev The amounts that follow from a cover's evidence now.
     struct Outlook {
         uint256 dueAssets; // for certain
         uint256 mostAssets; // whatever is still open
@@ -259,7 +259,7 @@ contract CoverBook is ICoverBook, ERC721, EIP712, ExpiringPause, ReentrancyGuard
         outlook.mostAssets = CoverFormula.due(published.terms, published.parts, most);
     }
 
-    /// @dev What a part pays; the most it can pay while that is not certain.
+    /// @dev The payout of a part; the most it can pay while that is not certain.
     function _payoutOf(
         Terms memory part,
         Formula memory formula,

@@ -6,7 +6,7 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {Terms} from "../ITermsStore.sol";
 import {Combination, CoverTerms} from "./ICoverStore.sol";
 
-/// @title What the parts of a cover pay together
+/// @title The combined payout of a cover's parts
 /// @dev Never falls when a part pays more. So what is certain can be paid before all parts are, and nothing has to come back.
 library CoverFormula {
     uint256 internal constant ONE_BPS = 10_000;
@@ -38,7 +38,7 @@ library CoverFormula {
         return Math.min(total, terms.limitAssets);
     }
 
-    /// @dev What restores the limit is charged for, rounded against the holder.
+    /// @dev The payout of a year, less the charge for restoring the limit, rounded against the holder.
     function _ofYear(CoverTerms memory terms, uint256 year) private pure returns (uint256) {
         uint256 paid = Math.min(year, terms.annualAssets);
         uint256 restored = Math.min(paid, terms.annualAssets - terms.occurrenceAssets);

@@ -59,7 +59,7 @@ interface IDistribution {
     /// @notice Sends all there is of a token to the commons, once claims have ended. Anyone may call.
     function sendRest(IERC20 token) external returns (uint256 assets);
 
-    /// @notice What an entry of this weight could claim now. Does not check that the list has such an entry.
+    /// @notice The amount that an entry of this weight could claim now. Does not check that the list has such an entry.
     function dueOf(uint256 place, uint64 weight) external view returns (uint256 assets);
 
     /// @notice Assets collected so far, and in how many payments.

@@ -12,7 +12,7 @@ library Parts {
         }
     }
 
-    /// @notice What a weight is due of `assets` when it was paid its part of `before`, the first of them.
+    /// @notice The part of `assets` still due to a weight that was already paid its part of the first `before` of them.
     function dueOf(
         uint256 assets,
         uint256 before,

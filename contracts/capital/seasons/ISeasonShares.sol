@@ -26,7 +26,7 @@ interface ISeasonShares is IERC4626, IERC7540Operator, IERC7540Redeem, IERC7575S
 
     error Seasons_NothingHeldBack(uint256 season, address account);
 
-    /// @notice What `account` can claim now of the assets that the payout of a season held back.
+    /// @notice The assets that the payout of a season held back and `account` can claim now.
     function holdbackOf(uint256 season, address account) external view returns (uint256 assets);
 
     /// @notice Pays it to `receiver`. The account or its operator may call, again whenever more covers have closed.

@@ -22,7 +22,7 @@ struct TemplateLimits {
     uint32 group; // of feeds that one event can move
 }
 
-/// @title What the underwriters of a pool may bind
+/// @title Limits on the covers that a pool's underwriters may bind
 /// @notice The pool's owner sets limits while no cover can be bound, and at least `choiceSeconds` before the next season starts.
 /// So depositors know the limits of a season while they can still leave. An underwriter can be switched off at any time.
 ///

@@ -72,7 +72,7 @@ contract IdleCapital is IIdleCapital, AccessManaged {
         return !pool.isOpen() && block.timestamp < pool.endsAt(pool.season());
     }
 
-    /// @dev What the vault answers; without an answer the largest number, which is nobody's balance.
+    /// @dev The vault's answer; without an answer the largest number, which is nobody's balance.
     function _ask(address from, bytes memory question) private view returns (uint256) {
         (bool answered, bytes32 answer, ) = LowLevelCall.staticcallReturn64Bytes(from, question);
         return answered ? uint256(answer) : type(uint256).max;

@@ -205,10 +205,10 @@ abstract contract SeasonShares is ISeasonShares, ERC4626, ReentrancyGuardTransie
     /// @dev Whether deposits and exits take effect at once.
     function _isOpen() internal view virtual returns (bool);
 
-    /// @dev What the layer has in the present season, if open covers pay nothing.
+    /// @dev The layer's assets in the present season, if open covers pay nothing.
     function _valueAssets() internal view virtual returns (uint256);
 
-    /// @dev What no open cover of a season can take from the layer. After the payout it only grows.
+    /// @dev The assets that no open cover of a season can take from the layer. After the payout they only grow.
     function _freeAssetsOf(uint256 season) internal view virtual returns (uint256);
 
     /// @dev Where the assets are.
@@ -275,7 +275,7 @@ abstract contract SeasonShares is ISeasonShares, ERC4626, ReentrancyGuardTransie
         return 6;
     }
 
-    /// @dev What a controller asked back, with what the payouts until now made of it.
+    /// @dev A controller's redemption request, brought up to date with the payouts until now.
     function _exitOf(address controller) private view returns (Exit memory exit) {
         exit = _exits[controller];
         PaidOut memory paidOut = _paidOut[exit.season];

@@ -10,7 +10,7 @@ import {SeasonSettings} from "./ISeasonPool.sol";
 import {IUnderwriterLimits, Template, TemplateLimits} from "./IUnderwriterLimits.sol";
 import {SeasonCalendar} from "./SeasonCalendar.sol";
 
-/// @title What the underwriters of a pool may bind
+/// @title Limits on the covers that a pool's underwriters may bind
 abstract contract UnderwriterLimits is AccessManaged, SeasonCalendar {
     using Math for uint256;
 

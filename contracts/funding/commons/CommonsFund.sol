@@ -432,7 +432,7 @@ contract CommonsFund is ICommonsFund, AccessManaged, EIP712, Nonces, ReentrancyG
         _awardedUnder[asset][limit].add(assets);
     }
 
-    /// @dev What comes back is free again, but counts as awarded under its limit for as long as if it had not.
+    /// @dev Returned assets are free again, but count against their limit for as long as any other award.
     function _unreserve(IERC20 asset, uint256 assets) private {
         Book storage book = _books[asset];
         book.awarded = (book.awarded - assets).toUint128();

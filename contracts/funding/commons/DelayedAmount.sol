@@ -17,7 +17,7 @@ library DelayedAmountLib {
         return time >= self.nextAt ? self.next : self.current;
     }
 
-    /// @dev What was announced before and is not yet in force is dropped.
+    /// @dev Drops an earlier announcement that is not yet in force.
     function announce(DelayedAmount storage self, uint104 next, uint256 time, uint40 nextAt) internal {
         (self.current, self.next, self.nextAt) = (self.valueAt(time), next, nextAt);
     }

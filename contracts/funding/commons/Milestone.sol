@@ -3,7 +3,7 @@ pragma solidity ^0.8.35;
 
 import {AepId, Anchor, AnchorFlags, AnchorState, FeedId, IEvidenceRegistry} from "../../evidence/IEvidenceRegistry.sol";
 
-/// @notice What evidence has to say before a milestone is reached.
+/// @notice The condition that evidence must meet for a milestone to be reached.
 struct Milestone {
     // slot 0
     FeedId feedId;

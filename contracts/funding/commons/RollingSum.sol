@@ -11,7 +11,7 @@ struct RollingSum {
 
 using RollingSumLib for RollingSum global;
 
-/// @title What was added lately, exactly
+/// @title An exact sum over a rolling window
 /// @dev A difference of two running totals, so it holds of every window wherever it begins: there is no boundary of a period on
 /// both sides of which a limit could be used. A look-up is a binary search over what was added, which only those add to who may.
 library RollingSumLib {
@@ -21,7 +21,7 @@ library RollingSumLib {
         self.totals.push(uint48(block.timestamp), SafeCast.toUint208(self.totals.latest() + assets));
     }
 
-    /// @notice What was added after `periodSeconds` ago: of what was added exactly then, nothing counts any more.
+    /// @notice The sum of the last `periodSeconds`. An amount added exactly that long ago no longer counts.
     /// @dev Any window [a, a + periodSeconds) that ends by now is therefore covered by the look-up at its last addition.
     function inLast(RollingSum storage self, uint256 periodSeconds) internal view returns (uint256) {
         return self.totals.latest() - self.totals.upperLookupRecent(uint48(block.timestamp - periodSeconds));

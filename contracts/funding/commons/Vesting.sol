@@ -6,7 +6,7 @@ pragma solidity ^0.8.35;
 library Vesting {
     uint256 internal constant UNIT_BPS = 1e4;
 
-    /// @notice What of `assets` has vested at `time`: nothing before `cliffAt`, all from `endAt` on, and between them as much as
+    /// @notice The part of `assets` that has vested at `time`: nothing before `cliffAt`, all from `endAt` on, and between them as much as
     /// the time since `startAt` is of the whole, rounded down.
     /// @dev INV-COM-5: never falls as `time` grows. Assumes startAt < endAt unless time ≥ endAt, and assets below 2^128.
     function vested(
@@ -21,7 +21,7 @@ library Vesting {
         return (assets * (time - startAt)) / (endAt - startAt);
     }
 
-    /// @notice What of `assets` stays where the share is `keptBps`, rounded up: so splitting an amount never keeps less of it.
+    /// @notice The part of `assets` that is kept at a share of `keptBps`, rounded up: so splitting an amount never keeps less of it.
     /// @dev Assumes keptBps ≤ 1e4 and assets below 2^128; then the result is at most `assets`.
     function kept(uint256 assets, uint256 keptBps) internal pure returns (uint256) {
         return (assets * keptBps + UNIT_BPS - 1) / UNIT_BPS;

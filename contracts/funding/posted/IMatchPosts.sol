@@ -7,7 +7,7 @@ import {ICommonsInflow} from "../commons/ICommonsInflow.sol";
 import {IMatchResult, MatchLeaf, MatchTotals} from "./IMatchResult.sol";
 import {IPostedRounds} from "./IPostedRound.sol";
 
-/// @notice What one contributor gave to one project. Leaves are ascending by project, then by contributor.
+/// @notice One contributor's gift to one project. Leaves are ascending by project, then by contributor.
 struct ContributionLeaf {
     uint256 project;
     address contributor;
@@ -47,7 +47,7 @@ enum Turn {
     ChallengerRange // say where a sum is to be divided
 }
 
-/// @notice What a disputed sum adds up.
+/// @notice The kind of a disputed sum.
 enum Sum {
     None,
     PairRows, // contributors i: all pairs of i with later ones

@@ -19,7 +19,7 @@ struct MatchLeaf {
     MatchTotals before; // over all projects before it
 }
 
-/// @title What a round reads of a result that was computed off chain
+/// @title A result that was computed off chain, as a round reads it
 interface IMatchResult {
     /// @notice Returns the final result. Reverts before there is one. It never changes afterwards.
     /// @return resultRoot root over the `MatchLeaf`s of all projects, by `standards/posted-matching.md`

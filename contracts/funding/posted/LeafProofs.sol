@@ -8,7 +8,7 @@ import {MatchTerms} from "./MatchTerms.sol";
 import {MatchTree} from "./MatchTree.sol";
 import {PostBook} from "./PostBook.sol";
 
-/// @title What one transaction shows wrong, given the leaves
+/// @title Proofs of a wrong post that take one transaction, given the leaves
 /// @dev With a project's `raw` (see AmountGame) and leaves that are not shown (see RevealGame) this is every way in which a post can differ
 /// from the only right one: INV-POST-2. Whoever brings the proof is the winner; there is no bond, since it fails or it is right.
 abstract contract LeafProofs is PostBook {
@@ -112,7 +112,7 @@ abstract contract LeafProofs is PostBook {
         _requireLeaf(_posts[postId].posting.resultRoot, count, index, MatchTree.leafHash(leaf), path);
     }
 
-    /// @dev What the round has; nothing for a project that it does not have.
+    /// @dev The contribution that the round recorded; 0 for a project that it does not have.
     function _given(IPostedRound round, uint256 project, address contributor) internal view returns (uint256) {
         return project < round.projectCount() ? _contribution(round, project, contributor) : 0;
     }
@@ -136,7 +136,7 @@ abstract contract LeafProofs is PostBook {
         return project < nextProject || (project == nextProject && contributor < nextContributor);
     }
 
-    /// @dev What a line must be paid, its `raw` and the totals of the post taken for right.
+    /// @dev The match due to a line, assuming that its `raw` and the post's totals are right.
     function _matchOf(
         uint256 postId,
         MatchLeaf calldata leaf,

@@ -11,19 +11,19 @@ import {MatchTotals} from "./IMatchResult.sol";
 library MatchTerms {
     uint256 internal constant ONE = 1e18;
 
-    /// @notice What a pair of contributors adds to a project: `⌊2·M·√cᵢ·√cⱼ / (M + X)⌋`.
+    /// @notice The term that a pair of contributors adds to a project: `⌊2·M·√cᵢ·√cⱼ / (M + X)⌋`.
     /// @param overlapSum X: `Σ √cᵢ·√cⱼ` over all projects, this one included
     function pair(uint256 m, uint256 left, uint256 right, uint256 overlapSum) internal pure returns (uint256) {
         // roots are below 2^64, and so is the double product below 2^129
         return Math.mulDiv(2 * Math.sqrt(left) * Math.sqrt(right), m, m + overlapSum);
     }
 
-    /// @notice What one project adds to the overlap of a pair: `√cᵢ·√cⱼ`.
+    /// @notice The term that one project adds to the overlap of a pair: `√cᵢ·√cⱼ`.
     function overlap(uint256 left, uint256 right) internal pure returns (uint256) {
         return Math.sqrt(left) * Math.sqrt(right);
     }
 
-    /// @notice What a pair of groups adds: `⌊2·√(A·B)⌋`.
+    /// @notice The term that a pair of groups adds: `⌊2·√(A·B)⌋`.
     function groups(uint256 left, uint256 right) internal pure returns (uint256) {
         return Math.sqrt(4 * left * right);
     }
@@ -34,7 +34,7 @@ library MatchTerms {
         return (linked ? Math.min(amount, Math.sqrt(amount * unit)) : amount) / memberships;
     }
 
-    /// @notice What is paid of `raw`: all of it or, if what the capped projects leave is not enough for the others, the same fraction
+    /// @notice The part of `raw` that is paid: all of it or, if what the capped projects leave is not enough for the others, the same fraction
     /// for each of those; the cap, if that were more.
     /// @param totals as posted: `capped` · `cap` within the budget, `cappedRaw` within `raw`
     /// @return assets at most the cap

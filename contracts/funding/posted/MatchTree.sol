@@ -30,7 +30,7 @@ library MatchTree {
         }
     }
 
-    /// @notice What stands for a list that is to be handed in again.
+    /// @notice The hash that is stored for a list that must be handed in again.
     function listHash(uint256[] calldata list) internal pure returns (bytes32) {
         return keccak256(abi.encodePacked(list));
     }

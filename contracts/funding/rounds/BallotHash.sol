@@ -6,7 +6,7 @@ import {MessageHashUtils} from "@openzeppelin/contracts/utils/cryptography/Messa
 import {Gift} from "./Gift.sol";
 import {Ballot} from "./IQuadraticRound.sol";
 
-/// @title What a contributor signs, by EIP-712: a ballot with its gifts in it, so that a wallet can show them
+/// @title The EIP-712 message that a contributor signs: a ballot with its gifts in it, so that a wallet can show them
 /// @dev OpenZeppelin's EIP712 weighs a kilobyte more, for names that a clone does not have.
 library BallotHash {
     string internal constant NAME = "Nexus QuadraticRound";

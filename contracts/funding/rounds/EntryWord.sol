@@ -7,7 +7,7 @@ type EntryWord is uint256;
 
 using EntryWords for EntryWord global;
 
-/// @title What one person gives to one project, in one word
+/// @title One person's gift to one project, in one word
 library EntryWords {
     uint256 private constant UNITS_AT = 160;
     uint256 private constant ASSETS_AT = 48;

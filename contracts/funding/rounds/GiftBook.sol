@@ -8,7 +8,7 @@ import {IQuadraticRound} from "./IQuadraticRound.sol";
 import {RoundArgs} from "./RoundArgs.sol";
 import {TallyWord} from "./TallyWord.sol";
 
-/// @title What everybody gives to each project, whose money it is, and each project's tally
+/// @title All gifts to each project, whose money it is, and each project's tally
 /// @dev INV-ROUND-1: tallies are the sums over entries. Of use only in a round's clone, whose rates it reads.
 library GiftBook {
     using SafeCast for uint256;
@@ -89,14 +89,14 @@ library GiftBook {
         return (true, before);
     }
 
-    /// @notice What somebody gives in one token.
+    /// @notice One person's gift in one token.
     function assetsIn(EntryWord entry, uint8 token) internal view returns (uint256) {
         uint256 other = entry.otherToken();
         if (token != 0) return token == other ? entry.otherAssets() : 0;
         return other == 0 ? entry.units() : entry.units() - unitsOf(other, entry.otherAssets());
     }
 
-    /// @notice What all give to a project in one token.
+    /// @notice The total given to a project in one token.
     function totalIn(Book storage book, uint32 projectId, uint8 token) internal view returns (uint256 assets) {
         if (token != 0) return book.others[totalKey(projectId, token)].assets;
         assets = book.tallies[projectId].word.contributed();
@@ -119,7 +119,7 @@ library GiftBook {
         return (uint256(projectId) << 8) | token;
     }
 
-    /// @dev What somebody gives in all once it is `assets` in one token; keeps the total of that token.
+    /// @dev One person's whole gift after setting it to `assets` in one token; updates the total of that token.
     function _unitsWith(
         Book storage book,
         EntryWord entry,

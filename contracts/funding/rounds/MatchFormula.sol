@@ -15,7 +15,7 @@ enum MatchVariant {
     Cluster
 }
 
-/// @title What a project is matched
+/// @title The formula for a project's match
 /// @notice Of each project only S = Σ⌊√c⌋ and C = Σc over its contributors matter (Buterin, Hitzig and Weyl, "A Flexible Design
 /// for Funding Public Goods", 2018). Everything is a whole number of base units and rounded down.
 /// @dev With S < 2^72, C < 2^120, at most 2^16 projects and a pool < 2^96, nothing overflows: weights are < 2^144, alpha < 2^156,
@@ -25,7 +25,7 @@ library MatchFormula {
 
     uint256 internal constant WAD = 1e18;
 
-    /// @notice What a project's share is in proportion to: S² − C if positive.
+    /// @notice The weight that a project's share is in proportion to: S² − C if positive.
     function weightOf(uint256 sqrtSum, uint256 contributed) internal pure returns (uint256 weight) {
         return Math.saturatingSub(sqrtSum * sqrtSum, contributed);
     }

@@ -98,13 +98,13 @@ library MatchPasses {
         _save(state, s);
     }
 
-    /// @notice What all are matched in the end, and what is left.
+    /// @notice The final total match, and the rest of the pool.
     function result(State storage state, uint256 pool) internal view returns (uint256 matched, uint256 leftover) {
         matched = state.shared + state.frozen * capAssetsOf(pool);
         leftover = pool - matched;
     }
 
-    /// @notice What one project is matched in the end.
+    /// @notice The final match of one project.
     function matchedOf(State storage state, TallyWord tally, uint256 pool) internal view returns (uint256 matched) {
         if (!tally.isAccepted()) return 0;
         uint256 cap = capAssetsOf(pool);

@@ -12,7 +12,7 @@ import {IPassportDecoder} from "../../interfaces/IPassportDecoder.sol";
 contract PassportAttestations is IEAS {
     error Passport_Unreadable(address account, bytes reason);
 
-    /// @notice What the data of an attestation is.
+    /// @notice The schema of an attestation's data.
     bytes32 public constant SCHEMA = keccak256("bytes32 identity,uint256 score");
 
     IPassportDecoder public immutable decoder;

@@ -755,7 +755,7 @@ contract QuadraticRound is IQuadraticRound, ReentrancyGuardTransient {
         _unpaidMatch -= uint96(assets);
     }
 
-    /// @dev What came by a plain transfer: what the round holds less all that it still has to pay.
+    /// @dev Assets that came by a plain transfer: the round's balance less all that it still has to pay.
     function _uncounted() internal view returns (uint256) {
         IERC20 asset_ = RoundArgs.asset();
         uint256 counted = _owedIn[asset_];
@@ -783,7 +783,7 @@ contract QuadraticRound is IQuadraticRound, ReentrancyGuardTransient {
         emit PaymentOwed(token, to, assets);
     }
 
-    /// @dev What a project gets besides what was given to it.
+    /// @dev The match that a project gets on top of its gifts.
     function _matchOf(
         uint32 projectId,
         MatchLeaf calldata leaf,

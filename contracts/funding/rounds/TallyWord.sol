@@ -10,7 +10,7 @@ type TallyWord is uint256;
 using TallyWords for TallyWord global;
 
 /// @title A project's tally in one word
-/// @notice What one person gives is a part of the three sums at once: c, ⌊√c⌋ and 1. A change takes the old part out of the
+/// @notice One person's gift is a part of the three sums at once: c, ⌊√c⌋ and 1. A change takes the old part out of the
 /// word and puts the new one in.
 /// @dev Sums of fewer than 2^24 parts with c < 2^96 stay within their fields: C < 2^120, S < 2^72.
 library TallyWords {

@@ -39,7 +39,7 @@ struct Nip {
     uint32 place; // in the versions of its specification, from 1; 0 before it is final
 }
 
-/// @notice What an author submits.
+/// @notice A proposal as its author submits it.
 struct Draft {
     string specName; // at most 64 bytes, for example `standards/report`
     Version version; // right after the latest accepted one; 1.0.0 for a specification that has none

@@ -16,7 +16,7 @@ interface IMultiSend {
 
 /// @title The class of an action
 contract ActionClasses is IActionClasses {
-    /// @dev What is known of a decision while it is read. A class only rises: its number only falls.
+    /// @dev The state kept while a decision's calls are read. A class only rises: its number only falls.
     struct Reading {
         ActionClass class; // of all but rulings
         uint256 calls;

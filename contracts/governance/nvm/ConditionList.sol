@@ -11,7 +11,7 @@ import {Condition, ConditionId} from "./IConstitution.sol";
 /// @dev `offset` is where an entry begins, from 0: of use only if it was reached from 0 by `next`.
 library ConditionList {
     uint256 private constant DATA = 96; // where an entry's begins
-    /// @dev What a call itself takes from the gas at hand, with room: a cold account, and another to which it delegates.
+    /// @dev The gas that a call itself costs, with a margin: a cold account, and another to which it delegates.
     uint256 private constant CALL_GAS = 10_000;
 
     function append(bytes memory list, uint256 index, Condition calldata one) internal pure returns (bytes memory) {

@@ -8,7 +8,7 @@ import {ConditionHead} from "./ConditionHead.sol";
 import {ConditionList} from "./ConditionList.sol";
 import {Condition, ConditionId, IConstitution} from "./IConstitution.sol";
 
-/// @title What every decision must leave standing
+/// @title Conditions that must hold after every decision
 /// @dev Holds nothing and calls nothing but what conditions name, by staticcall. The conditions are the code of a contract: reading them all
 /// costs one slot and one cold account, however many they are.
 contract Constitution is IConstitution {

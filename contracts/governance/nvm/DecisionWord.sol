@@ -11,7 +11,7 @@ type DecisionWord is uint256;
 
 using DecisionWordLib for DecisionWord global;
 
-/// @dev What was done to a decision; the rest of its state is time.
+/// @dev The stored status of a decision; the rest of its state follows from the time.
 enum DecisionStatus {
     None,
     Open,

@@ -32,7 +32,7 @@ enum DecisionState {
     Expired
 }
 
-/// @notice What a class requires. Rules are constants of the module, so they cannot change under an open decision.
+/// @notice The requirements of a class. Rules are constants of the module, so they cannot change under an open decision.
 struct Rule {
     uint8 yes; // ballots that pass it
     uint8 vetoes; // ballots that kill it; 255: nothing does

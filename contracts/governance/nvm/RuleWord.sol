@@ -68,7 +68,7 @@ library RuleWordLib {
         return uint40(RuleWord.unwrap(rule) >> 56);
     }
 
-    /// @dev What `dissents` of them add.
+    /// @dev The delay that this many dissents add.
     function dissentSeconds(RuleWord rule, uint256 dissents) internal pure returns (uint256 longer) {
         unchecked {
             longer = dissents * uint40(RuleWord.unwrap(rule) >> 96);

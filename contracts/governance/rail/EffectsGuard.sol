@@ -6,7 +6,7 @@ import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {BalanceRef, IEffectsGuard, SlotRef} from "./IEffectsGuard.sol";
 import {IExtsload} from "./IExtsload.sol";
 
-/// @title What a proposal says it will change, and nothing else of what it names
+/// @title Checks that a proposal makes the changes it declares, and no others to the values it names
 contract EffectsGuard is IEffectsGuard {
     uint256 private constant MOST_REFS = 32;
 

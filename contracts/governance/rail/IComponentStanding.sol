@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.35;
 
-/// @title What a rail checks before it enables a component
+/// @title The standing of a component, which a rail checks before it enables it
 interface IComponentStanding {
     /// @param componentId as the component registry names it
     /// @return conformanceLevel 1…4, or 0 if it was never certified

@@ -3,7 +3,7 @@ pragma solidity ^0.8.35;
 
 import {Clones} from "@openzeppelin/contracts/proxy/Clones.sol";
 
-/// @title What a governor's clone carries in its code
+/// @title The arguments in the code of a governor's clone
 /// @notice `address membership | address treasury | name`. A byte of code costs 200 gas, a slot of
 /// storage 22,100.
 /// @dev Of use only in a clone that was made with these arguments.

@@ -10,7 +10,7 @@ import {FieldId, ICompetence} from "./ICompetence.sol";
 import {IComponentStanding} from "./IComponentStanding.sol";
 import {FieldWeights, IRailBook, PageTerms} from "./IRailBook.sol";
 
-/// @title What the rails have decided of themselves
+/// @title The settings that each rail has decided for itself
 contract RailBook is IRailBook, AccessManaged, Extsload {
     using Checkpoints for Checkpoints.Trace208;
 

@@ -204,7 +204,7 @@ contract RailMembership is IRailMembership, Soulbound, Initializable, EIP712Upgr
         emit MemberAdmitted(account, reasonHash);
     }
 
-    /// @dev What it delegated goes with it; what others delegated to it is theirs to take back.
+    /// @dev The member's own delegation ends with it; those who delegated to it must take their votes back themselves.
     function _end(address account) private {
         if (!isMember(account)) revert Membership_NotMember(account);
         uint208 allVotes = _allVotes.latest();

@@ -216,7 +216,7 @@ contract RailTimelock is IRailTimelock, IGuardianObjection, TimelockControllerUp
         }
     }
 
-    /// @dev What the base grants itself when it is initialised is what `hasRole` answers anyway.
+    /// @dev Stores nothing: `hasRole` already answers for the roles that the base contract grants when it is initialised.
     function _grantRole(bytes32, address) internal pure override returns (bool) {
         return false;
     }

@@ -3,7 +3,7 @@ pragma solidity ^0.8.35;
 
 import {OCR2Base} from "@chainlink/contracts/src/v0.8/shared/ocr2/OCR2Base.sol";
 
-/// @title What anchoring costs by Chainlink's OCR2 base contract, with the same quorum and the same two slots written
+/// @title Measures the cost of anchoring by Chainlink's OCR2 base contract, with the same quorum and the same two slots written
 /// @dev `uniqueReports` makes it ask for ⌊(n+f)/2⌋ + 1 signatures, as we do. A yardstick for benchmarks, nothing else.
 contract Ocr2Evidence is OCR2Base(true) {
     mapping(bytes32 aepId => uint256 word) public anchors;

@@ -21,7 +21,7 @@ contract SeatVotes is ERC20Votes {
     }
 }
 
-/// @dev What one would take otherwise: OpenZeppelin's governor over a timelock, three votes of six.
+/// @dev The usual alternative: OpenZeppelin's governor over a timelock, three votes of six.
 contract SeatGovernor is Governor, GovernorCountingSimple, GovernorVotes, GovernorTimelockControl {
     constructor(
         IVotes votes,

@@ -523,7 +523,7 @@ contract CapitalHandler is CommonBase, StdAssertions, StdUtils, IERC1271 {
         return p.from == terms.from && p.to == terms.to;
     }
 
-    /// @dev What the three formulas pay, each written out by itself.
+    /// @dev The payouts of the three formulas, each written out by itself.
     function _due(Sold storage s, int64 value) private view returns (uint256) {
         uint256 cover = s.terms.coverAssets;
         if (s.shape == Shape.Step) return value >= 640 ? cover : 0;

@@ -27,7 +27,7 @@ contract EvidenceHandler is CommonBase, StdUtils {
         uint32 configVersion;
     }
 
-    /// @dev What is known to have happened to a pack.
+    /// @dev The model's record of a pack.
     struct Pack {
         bytes32 aepId;
         Report report;

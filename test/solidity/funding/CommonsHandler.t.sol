@@ -412,7 +412,7 @@ contract CommonsHandler is CommonBase, StdAssertions, StdUtils {
         }
     }
 
-    /// @dev What had been awarded, under the limit that this kind has, in the 30 days up to `time`, `upTo` the last counted.
+    /// @dev The sum awarded, under the limit that this kind has, in the 30 days up to `time`, `upTo` the last counted.
     function lately(uint256 asset, bool compensation, uint256 time, uint256 upTo) public view returns (uint256 assets) {
         for (uint256 i = 0; i < upTo; ++i) {
             Logged storage one = _logged[i];
@@ -449,7 +449,7 @@ contract CommonsHandler is CommonBase, StdAssertions, StdUtils {
 
     // —— inside ——————————————————————————————————————————————————————————————————————————————————————————————
 
-    /// @dev What stays by what goes: floor of the other share.
+    /// @dev Computes the kept part from the forwarded part, which is rounded down.
     function _count(uint256 asset, uint256 assets, uint256 source) private {
         given[asset][source] += assets;
         kept[asset][source] += assets - (assets * (1e4 - bps[source])) / 1e4;

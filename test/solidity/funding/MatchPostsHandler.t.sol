@@ -243,7 +243,7 @@ contract MatchPostsHandler is CommonBase, StdUtils {
         (_leaves[postCount][0], _leaves[postCount][1]) = (leaves[0], leaves[1]);
     }
 
-    /// @dev What is paid, and the totals, as they follow from the amounts: who is over the cap is paid the cap, and the rest is shared
+    /// @dev The matches and the totals, as they follow from the amounts: who is over the cap is paid the cap, and the rest is shared
     /// again among those who are not, until nobody is.
     function _fit(MatchLeaf[2] memory leaves) private pure returns (MatchTotals memory totals) {
         bool[2] memory capped;

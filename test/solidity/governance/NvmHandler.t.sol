@@ -146,7 +146,7 @@ contract NvmHandler is CommonBase, StdUtils {
         return vm.addr(_keys[seat]);
     }
 
-    /// @notice What the state must be, from the books and the clock.
+    /// @notice The expected state, from the books and the clock.
     function modelState(uint256 place) public view returns (DecisionState) {
         Book storage book = _books[place];
         if (book.executed) return DecisionState.Executed;
@@ -355,7 +355,7 @@ contract NvmHandler is CommonBase, StdUtils {
         }
     }
 
-    /// @dev What the seat said in decisions that are open is void, and a quorum that it made.
+    /// @dev Voids the seat's ballots in open decisions, and any quorum that they made.
     function _give(uint256 seat, uint256 key) private {
         _keys[seat] = key;
         for (uint256 i = 0; i < _books.length; ++i) {

@@ -27,7 +27,7 @@ contract RailMembersHandler is CommonBase, StdUtils {
         uint256 revokedAt; // 0: never
     }
 
-    /// @dev What was so at the end of a second.
+    /// @dev The state at the end of a second.
     struct Sample {
         address account;
         uint256 time;

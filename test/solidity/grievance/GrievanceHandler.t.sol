@@ -70,7 +70,7 @@ contract GrievanceHandler is CommonBase, StdUtils {
     mapping(bytes32 action => uint256) public calls;
     mapping(bytes32 state => uint256) public reached;
     Book[] private _books;
-    /// @notice What an arbiter was paid, and the most that rulings earned; what was taken from a bond, and what staying away costs.
+    /// @notice Per arbiter: the fees paid, the most that rulings earned, the part of the bond taken, and the penalties for absence.
     mapping(address arbiter => uint256) public paid;
     mapping(address arbiter => uint256) public earned;
     mapping(address arbiter => uint256) public taken;
@@ -324,7 +324,7 @@ contract GrievanceHandler is CommonBase, StdUtils {
 
     // —— inside —————————————————————————————————————————————————————————————————————————————————————————————
 
-    /// @dev What EIP-2935 serves of a block that the opcode has forgotten: the chain of these tests has a stub at its address.
+    /// @dev Stores the hash that EIP-2935 serves for a block too old for the opcode: the chain of these tests has a stub at its address.
     function _remember(uint64 fixedTo) private {
         (uint64 number, ) = panels.drawBlockAt(fixedTo);
         if (block.number - number <= 256) return;
