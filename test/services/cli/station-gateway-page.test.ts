@@ -32,10 +32,9 @@ describe('the page about gateways of stations', () => {
     let key = ''
     for (const line of commands) {
       const text = line
-        .replace('$RECEIVER_KEY', key)
         .replace('0.0.0.0', '127.0.0.1')
-        .replaceAll('7430', `${gatewayPort}`)
-        .replaceAll('7431', `${receiverPort}`)
+        .replace(/743[01]/g, port => `${port === '7430' ? gatewayPort : receiverPort}`)
+        .replace('$RECEIVER_KEY', key)
       const [program, ...args] = text.split(' ')
       if (program === 'curl') {
         const [, url = '', body = ''] = /^curl (\S+) --json '(.*)'$/.exec(text) ?? []
