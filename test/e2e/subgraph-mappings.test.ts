@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url'
 import { findPrograms } from '@nexus/practice/indexer/platform'
 import { withAddresses } from '@nexus/subgraph/addresses'
 import { builtFolder } from '@nexus/subgraph/sources'
+import { parse, stringify } from 'yaml'
 import { type Case, deployment, cases as evidenceCases } from '../subgraph/cases.ts'
 import { coverCases } from '../subgraph/cover-cases.ts'
 import { fundingCases } from '../subgraph/funding-cases.ts'
@@ -14,10 +15,22 @@ import { governanceCases } from '../subgraph/governance-cases.ts'
 import { grievanceCases } from '../subgraph/grievance-cases.ts'
 import { operatorCases } from '../subgraph/operator-cases.ts'
 
-const cases = [
-  ...[...evidenceCases, ...operatorCases, ...coverCases],
-  ...[...governanceCases, ...fundingCases, ...grievanceCases],
-]
+const groups = [evidenceCases, operatorCases, coverCases, governanceCases, fundingCases, grievanceCases]
+
+/** Writes the subgraph with its cases. It follows only the contracts that these hear from: the runner compiles each mapping for each case. */
+function writeSubgraph(folder: string, cases: Case[]): void {
+  const built = fileURLToPath(builtFolder)
+  const heard = cases.flatMap(({ blocks }) => blocks.flatMap(({ events }) => events.map(({ address }) => address)))
+  const whole = parse(withAddresses(readFileSync(path.join(built, 'subgraph.yaml'), 'utf8'), deployment, 'nexus'))
+  const sources: { source: { address: string } }[] = whole.dataSources
+  const dataSources = sources.filter(({ source }) => heard.includes(source.address))
+  const manifest = stringify({ ...whole, dataSources }, { lineWidth: 0, defaultStringType: 'QUOTE_DOUBLE' })
+  cpSync(built, path.join(folder, 'build'), { recursive: true })
+  for (const place of ['subgraph.yaml', 'build/subgraph.yaml']) writeFileSync(path.join(folder, place), manifest)
+  mkdirSync(path.join(folder, 'cases'))
+  for (const [i, one] of cases.entries())
+    writeFileSync(path.join(folder, 'cases', `${i}.test.json`), JSON.stringify(one))
+}
 
 describe('the subgraph’s mappings, in graph-node’s own test runner', () => {
   let folder: string
@@ -32,42 +45,41 @@ describe('the subgraph’s mappings, in graph-node’s own test runner', () => {
       this.skip()
     }
     gnd = programs.gnd
-    const built = fileURLToPath(builtFolder)
-    const manifest = withAddresses(readFileSync(path.join(built, 'subgraph.yaml'), 'utf8'), deployment, 'nexus')
-    cpSync(built, path.join(folder, 'build'), { recursive: true })
-    for (const place of ['subgraph.yaml', 'build/subgraph.yaml']) writeFileSync(path.join(folder, place), manifest)
-    mkdirSync(path.join(folder, 'database'))
   })
   after(() => rmSync(folder, { recursive: true, force: true }))
 
-  function run(tried: Case[]) {
-    rmSync(path.join(folder, 'cases'), { recursive: true, force: true })
-    mkdirSync(path.join(folder, 'cases'))
-    for (const [i, one] of tried.entries())
-      writeFileSync(path.join(folder, 'cases', `${i}.test.json`), JSON.stringify(one))
-    rmSync(path.join(folder, 'database'), { recursive: true, force: true })
-    mkdirSync(path.join(folder, 'database'), { mode: 0o711 })
+  function run(tried: Case[][]) {
+    const subgraphs = tried.map(cases => {
+      const subgraph = mkdtempSync(path.join(folder, 'subgraph-'))
+      writeSubgraph(subgraph, cases)
+      return subgraph
+    })
+    const database = mkdtempSync(path.join(folder, 'database-'))
+    chmodSync(database, 0o711)
     const script = fileURLToPath(new URL('../subgraph/run-cases.ts', import.meta.url))
     const { status, stdout, stderr } = spawnSync(
       process.execPath,
-      ['--disable-warning=ExperimentalWarning', script, folder, gnd],
+      ['--disable-warning=ExperimentalWarning', script, database, gnd, ...subgraphs],
       { encoding: 'utf8' },
     )
-    return { status, output: `${stdout}${stderr}` }
+    const output = `${stdout}${stderr}`
+    return { status, output, counts: output.match(/\d+ passed, \d+ failed/g) }
   }
 
-  it(`pass: ${cases.map(({ name }) => name).join('; ')}`, () => {
-    const { status, output } = run(cases)
+  it(`pass: ${groups.flatMap(cases => cases.map(({ name }) => name)).join('; ')}`, () => {
+    const { status, output, counts } = run(groups)
     assert.equal(status, 0, output.slice(-8_000))
-    assert.match(output, new RegExp(`${cases.length} passed, 0 failed`))
+    assert.deepEqual(
+      counts,
+      groups.map(cases => `${cases.length} passed, 0 failed`),
+    )
   })
 
   it('fail when an entity is not as expected', () => {
-    const [first] = cases
+    const [first] = evidenceCases
     assert.ok(first)
-    const { status } = run([
-      { ...first, assertions: [{ query: '{feeds(first:1){decimals}}', expected: { feeds: [] } }] },
-    ])
-    assert.equal(status, 1)
+    const wrong = { ...first, assertions: [{ query: '{feeds(first:1){decimals}}', expected: { feeds: [] } }] }
+    const { status, counts } = run([[wrong]])
+    assert.deepEqual({ status, counts }, { status: 1, counts: ['0 passed, 1 failed'] })
   })
 })
