@@ -3,9 +3,10 @@ import { payWithCrashes, payWithPowerCuts } from '../services/payments/iso20022/
 import { createDisks, whyNoPowerCuts } from '../support/power-cut/disk.ts'
 
 const isDeep = process.env['NEXUS_DEEP'] === '1'
+const PEOPLE = isDeep ? 2_000 : 400
 
-describe('paying thousands while both sides crash', () => {
-  it('loses no payment and makes none twice', () => payWithCrashes(2_000, 15))
+describe('paying while both sides crash', () => {
+  it('loses no payment and makes none twice', () => payWithCrashes(PEOPLE, 15))
   for (const [kind, name] of [
     ['bank', 'a bank'],
     ['provider', 'a provider'],
@@ -13,7 +14,7 @@ describe('paying thousands while both sides crash', () => {
     ['stellar', 'a Stellar Disbursement Platform'],
   ] as const)
     it(`pays each order on chain once by ${name}`, () =>
-      payOrdersWithCrashes(kind, isDeep ? 10_000 : 1_000, isDeep ? 20 : 3))
+      payOrdersWithCrashes(kind, isDeep ? 10_000 : 400, isDeep ? 20 : 3))
 })
 
 describe('paying while the power fails, with the loss of what was not synced', () => {
@@ -29,6 +30,6 @@ describe('paying while the power fails, with the loss of what was not synced', (
   after(() => disks?.remove())
 
   it('loses no payment to a bank and makes none twice', () =>
-    payWithPowerCuts(disks.create('payments'), 2_000, isDeep ? 40 : 10))
+    payWithPowerCuts(disks.create('payments'), PEOPLE, isDeep ? 40 : 10))
   it('pays each order on chain once', () => payOrdersWithPowerCuts(disks.create('bridge'), 'bank', 300))
 })
