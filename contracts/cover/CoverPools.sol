@@ -49,6 +49,7 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         IERC20 asset;
         address manager;
         uint128 earnedAssets;
+        uint128 refundedAssets;
         IEvidenceBacking bonds;
         IDisputeBacking book; // set once the pool is listed, if it names bonds
     }
@@ -247,6 +248,7 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         _closedCover(coverId);
         Pool storage pool = _pools[coverId & ~INDEX_MASK];
         pool.freeAssets += assets.toUint96();
+        pool.refundedAssets += uint128(assets);
         emit PoolRefunded(coverId, _msgSender(), assets);
         _receive(pool.asset, assets);
     }
@@ -397,12 +399,12 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         emit PoolOpened(poolId, address(terms.asset), terms.manager, text);
     }
 
-    /// @dev INV-POOL-9: what the pool paid counts too, because its evidence can still be proved false.
+    /// @dev INV-POOL-9: payouts count too, because their evidence can still be proved false. Refunds make no room: anyone can give one.
     function _leftOf(Pool storage pool) private view returns (uint256 left) {
         left = pool.freeAssets;
         uint256 percent = pool.maxBondPercent;
         if (percent == 0) return left;
-        uint256 taken = Math.saturatingSub(uint256(pool.juniorAssets) + pool.seniorAssets + pool.earnedAssets, left);
+        uint256 taken = uint256(pool.juniorAssets) + pool.seniorAssets + pool.earnedAssets + pool.refundedAssets - left;
         uint256 max = (pool.bonds.backingAssets() * percent) / 100;
         return Math.min(left, Math.saturatingSub(max, taken));
     }

@@ -228,6 +228,17 @@ describe('A pool within the bonds', () => {
     expect(await w.pools.leftOf(poolId)).to.equal(QUORUM * BOND - whole(8_000))
   })
 
+  it('sells no more after a gift, which its depositors would get back', async () => {
+    const { poolId, first, second } = await limited(100n)
+    await buy(first, whole(20_000))
+    await measure(w, first, 400n)
+    const left = QUORUM * BOND - whole(8_000)
+    await w.pools.connect(who.alice).refund(first, whole(100_000))
+    expect(await w.pools.leftOf(poolId)).to.equal(left)
+    await buy(second, left)
+    await expect(buy(second, 1n)).to.be.revertedWithCustomError(w.pools, 'Pools_SoldOut').withArgs(second, 1n, 0n)
+  })
+
   it('sells less once operators have lost bonds, and cannot be filled by pools of others', async () => {
     const { poolId, first } = await limited(100n)
     const other = await open(w, [{}], { startsAt: (await time.latest()) + 60 })
