@@ -2,12 +2,17 @@
  * Runs the contract tests instrumented, and fails unless every line and statement of `contracts/` was executed.
  */
 import { spawnSync } from 'node:child_process'
-import { readFileSync, rmSync } from 'node:fs'
+import { globSync, readFileSync, rmSync } from 'node:fs'
 import { NOT_INSTRUMENTED } from './not-instrumented.ts'
 
 rmSync('coverage', { recursive: true, force: true })
+// Random histories do not count: a line needs a test that runs it on purpose. They also take longest to compile.
+const histories = /Handler|[Ii]nvariant|Histories/
+const tests = globSync(['test/contracts/**/*.test.ts', 'test/solidity/**/*.t.sol']).filter(
+  file => !file.endsWith('.sol') || !histories.test(file),
+)
 const args = ['node_modules/hardhat/dist/src/cli.js', '--coverage', 'test', '--grep-exclude', NOT_INSTRUMENTED]
-const run = spawnSync(process.execPath, args, { encoding: 'utf8', maxBuffer: 1 << 26 })
+const run = spawnSync(process.execPath, [...args, ...tests.sort()], { encoding: 'utf8', maxBuffer: 1 << 26 })
 process.stdout.write(run.stdout)
 process.stderr.write(run.stderr)
 if (run.status !== 0) process.exit(run.status ?? 1)

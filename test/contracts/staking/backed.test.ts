@@ -261,6 +261,7 @@ describe('Bonds behind evidence', () => {
         .withArgs(2, 600n, 900n, 5n * SHARE - 1_500n)
       await refused(w.bonds.divide(2), w, 'Harm_AlreadyDivided')
       await expect(w.bonds.compensate(w.book, 1n)).to.changeTokenBalance(ethers, w.token, household, 600n)
+      expect([...(await w.bonds.harmOf(w.book, 1n))]).to.deep.equal([household, 600n, 2n, true, report.aepRoot])
       await refused(w.bonds.compensate(w.book, 1n), w, 'Harm_NothingDue')
       await expect(w.bonds.compensate(w.book, 2n)).to.emit(w.book, 'Refunded').withArgs(2n, 900n)
       await expect(w.bonds.payCommons(2)).to.changeTokenBalance(ethers, w.token, w.commons, 5n * SHARE - 1_500n)
