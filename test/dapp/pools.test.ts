@@ -1,5 +1,6 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { readHistory } from '@nexus/cover/onchain/cover/read'
+import { beyondBonds } from '@nexus/cover/onchain/insured'
 import { settleCall } from '@nexus/cover/onchain/pools/settle'
 import { feedOf } from '@nexus/cover/plan/feed'
 import { produceAep } from '@nexus/evidence/observatory/produce'
@@ -9,7 +10,7 @@ import { forecastOf, planFor } from '@nexus/practice/local/early-action/scenario
 import { DAY, scenario } from '@nexus/practice/local/scenario'
 import { expect } from 'chai'
 import type { BrowserContextOptions, Page } from 'playwright-core'
-import type { Hex } from 'viem'
+import { erc20Abi, type Hex } from 'viem'
 import { coverTexts } from '../../scripts/clear-signing/cover-texts.ts'
 import { anchorReport } from '../services/cli/anchor-report.ts'
 import { barriers, isTooWide } from './support/barriers.ts'
@@ -169,6 +170,42 @@ describe('the pages of pools and their covers', () => {
     await says('48,105.499999 nxUSD is ready')
     await press('Continue with Test Wallet')
     await says('48,105.499999 nxUSD arrived in your account.')
+  })
+
+  it('read each offer for the warning about bonds only if pools have taken more than the bonds, refunds or not', async () => {
+    const { rpc, clock, address, manifest } = pools
+    const { poolId, coverId, startsAt, window } = await pools.open(undefined, 2)
+    const [paid, open] = [BigInt(coverId), BigInt(coverId) + 1n]
+    const contract = { address, abi: coverPoolsAbi } as const
+    async function withBonds(assets: bigint) {
+      let offersRead = 0
+      const readContract = (call: Parameters<typeof rpc.client.readContract>[0]) => {
+        if (call.functionName === 'coverOf') offersRead++
+        return call.functionName === 'backingAssets' ? Promise.resolve(assets) : rpc.client.readContract(call)
+      }
+      const found = await beyondBonds({ manifest, client: { ...rpc.client, readContract } as typeof rpc.client })
+      return [found?.coverAssets, offersRead]
+    }
+    await place.mint(depositor.address, 30_000n * USD)
+    await pools.deposit(depositor, poolId, 10_000n * USD)
+    await clock.moveTo(startsAt)
+    await rpc.send(depositor, {
+      address: place.asset,
+      abi: erc20Abi,
+      functionName: 'approve',
+      args: [address, 20_000n * USD],
+    })
+    await rpc.send(depositor, { ...contract, functionName: 'buy', args: [paid, 1_000n * USD, farmer.address] })
+    await rpc.send(depositor, { ...contract, functionName: 'buy', args: [open, 3_000n * USD, farmer.address] })
+    await clock.moveTo(window.to)
+    await pools.measure(window, 640n, 902)
+    await clock.moveBy(30 * DAY)
+    await pools.settle([paid], window)
+    await rpc.send(depositor, { ...contract, functionName: 'refund', args: [paid, 10_000n * USD] })
+    // 3,000 are open, this pool has paid 1,000, and the first one 2,000
+    expect(await withBonds(6_000n * USD)).to.deep.equal([undefined, 0])
+    expect(await withBonds(3_000n * USD)).to.deep.equal([undefined, 3])
+    expect(await withBonds(3_000n * USD - 1n)).to.deep.equal([3_000n * USD, 3])
   })
 
   it('buy nothing with which plans could pay more than operators would lose', async () => {

@@ -1,4 +1,4 @@
-import { restingOnBonds } from '@nexus/cover/onchain/insured'
+import { beyondBonds } from '@nexus/cover/onchain/insured'
 import { useSuite } from '../chain/suite.tsx'
 import { useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
@@ -8,8 +8,8 @@ import { useMoneyWords } from '../words/money/texts.ts'
 export function BeyondBonds() {
   const { say, locale } = useMoneyWords()
   const suite = useSuite()
-  const { data } = useRead('what rests on bonds', () => restingOnBonds(suite))
-  if (!data || data.coverAssets <= data.bondAssets) return null
+  const { data } = useRead('what rests on bonds', () => beyondBonds(suite))
+  if (!data) return null
   const amount = (assets: bigint) => formats.amount(locale, assets, data.asset)
   return <p role="note">{say('beyond-bonds', { covers: amount(data.coverAssets), bonds: amount(data.bondAssets) })}</p>
 }
