@@ -38,11 +38,13 @@ export const ownScripts = (target: string[]): Plugin => ({
   /** A browser draws nothing before it has the styles, so they are in the first answer too. */
   async transformIndexHtml(html, { bundle: files = {} }) {
     const code = await bundle('src/summary/early.ts', target, { TEXTS: await headlineTexts() })
+    const signed = await bundle('src/summary/signed.ts', target)
     const styles = Object.values(files).find(({ fileName }) => fileName.endsWith('.css'))
     if (styles?.type !== 'asset') throw new Error('the build has no styles')
     delete files[styles.fileName]
     return html
-      .replace("script-src 'self'", `script-src 'self' ${allowed(code)}`)
+      .replace("script-src 'self'", `script-src 'self' ${allowed(signed)} ${allowed(code)}`)
+      .replace('<title>', () => `<script>${signed}</script>\n    <title>`)
       .replace("style-src 'self'", `style-src ${allowed(`${styles.source}`)}`)
       .replace(/<link rel="stylesheet"[^>]*>/, () => `<style>${styles.source}</style>`)
       .replace('<noscript>', () => `<script>${code}</script>\n    <noscript>`)

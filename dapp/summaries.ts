@@ -1,4 +1,4 @@
-/** Writes a signed summary of each payout beside the pages, and the newest into index.html: `node dapp/summaries.ts FOLDER KEY`. See README.md. */
+/** Writes a signed summary of each payout beside the pages, and its public key into index.html: `node dapp/summaries.ts FOLDER KEY`. See README.md. */
 import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject, sign, verify } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
@@ -9,10 +9,7 @@ import type { Hex } from 'viem'
 import { openSuite, type Suite } from './src/chain/open.ts'
 import { readConfig } from './src/config.ts'
 import { readSummary } from './src/summary/read.ts'
-import { type Summary, type SummaryFile, shortHash, signedText } from './src/summary/summary.ts'
-
-/** About 2.5 kB, compressed, which every reader loads. */
-const MAX_IN_PAGE = 100
+import { type Summary, type SummaryFile, signedText } from './src/summary/summary.ts'
 
 /** The web server never reads half a file. */
 function write(file: string, text: string): void {
@@ -32,7 +29,6 @@ function keyIn(file: string, folder: string): KeyObject {
   throw inputError('bad-key', `${file} is not a P-256 key: name a file that does not exist yet, and one is made`)
 }
 
-/** The oldest first. */
 async function payoutsOn(suite: Suite): Promise<Set<Hex>> {
   const { client, manifest, chain } = suite
   const ofPools = manifest.contracts?.['CoverPools']
@@ -42,48 +38,29 @@ async function payoutsOn(suite: Suite): Promise<Set<Hex>> {
         fromBlock: chain.firstBlock,
       })
     : []
-  const all = [...(await settlementsIn(suite)), ...ofPools].sort((a, b) => Number(a.blockNumber - b.blockNumber))
-  return new Set(all.map(({ transactionHash }) => transactionHash))
+  return new Set([...(await settlementsIn(suite)), ...ofPools].map(({ transactionHash }) => transactionHash))
 }
 
-/** Puts the last of these summaries into index.html. They need no signature there: that file is trusted with the pages' code. */
-export function writeIntoPage(folder: string, summaries: readonly (readonly [tx: string, Summary])[]): void {
-  const file = path.join(folder, 'index.html')
-  const newest = Object.fromEntries(summaries.slice(-MAX_IN_PAGE).map(([tx, summary]) => [shortHash(tx), summary]))
-  const json = JSON.stringify(newest).replaceAll('<', '\\u003c') // anybody can name a token "</script>"
-  write(
-    file,
-    readFileSync(file, 'utf8').replace(/(?<=id="summaries">)[^<]*/, () => json),
-  )
-}
-
-/** Leaves those that are there. @throws NexusError `public-key-file`, `bad-key`, `another-key` */
+/** Leaves those that this key has signed. @throws NexusError `public-key-file`, `bad-key` */
 export async function writeSummaries(folder: string, keyFile: string): Promise<{ written: number; unreadable: Hex[] }> {
-  const configFile = path.join(folder, 'nexus.json')
-  const config = JSON.parse(readFileSync(configFile, 'utf8'))
   const key = keyIn(keyFile, folder)
-  const summaryKey = createPublicKey(key).export({ type: 'spki', format: 'der' }).toString('base64')
-  if (config.summaryKey === undefined) write(configFile, JSON.stringify({ ...config, summaryKey }, null, 2))
-  else if (config.summaryKey !== summaryKey)
-    throw inputError(
-      'another-key',
-      `${configFile} names another key: use that one, or delete "summaryKey" and the folder payouts`,
-    )
-
-  const suite = await openSuite(readConfig(config))
+  const suite = await openSuite(readConfig(JSON.parse(readFileSync(path.join(folder, 'nexus.json'), 'utf8'))))
+  const { genesis } = suite.manifest
   const signer = { key, dsaEncoding: 'ieee-p1363' } as const
-  const textOf = (tx: Hex, summary: Summary) => Buffer.from(signedText(suite.manifest.genesis, tx, summary))
+  const textOf = (tx: Hex, summary: Summary) => Buffer.from(signedText(genesis, tx, summary))
+  function isSigned(tx: Hex, file: string): boolean {
+    try {
+      const { summary, signature }: SummaryFile = JSON.parse(readFileSync(file, 'utf8'))
+      return verify('sha256', textOf(tx, summary), signer, Buffer.from(signature, 'base64'))
+    } catch {
+      return false // it is missing, or somebody else wrote it
+    }
+  }
   const done = { written: 0, unreadable: [] as Hex[] }
-  const summaries: [Hex, Summary][] = []
   mkdirSync(path.join(folder, 'payouts'), { recursive: true })
   for (const tx of await payoutsOn(suite)) {
     const file = path.join(folder, 'payouts', `${tx}.json`)
-    if (existsSync(file)) {
-      const { summary, signature }: SummaryFile = JSON.parse(readFileSync(file, 'utf8'))
-      // others may be able to write to this folder
-      if (verify('sha256', textOf(tx, summary), signer, Buffer.from(signature, 'base64'))) summaries.push([tx, summary])
-      continue
-    }
+    if (isSigned(tx, file)) continue
     const summary = await readSummary(suite, tx).catch(error => {
       if (!(error instanceof NexusError)) throw error
       done.unreadable.push(tx) // anybody can publish terms that nobody can read: they must not stop the others
@@ -92,10 +69,11 @@ export async function writeSummaries(folder: string, keyFile: string): Promise<{
     if (!summary) continue
     const signature = sign('sha256', textOf(tx, summary), signer).toString('base64')
     write(file, JSON.stringify({ summary, signature } satisfies SummaryFile))
-    summaries.push([tx, summary])
     done.written++
   }
-  writeIntoPage(folder, summaries)
+  const page = path.join(folder, 'index.html')
+  const publicKey = createPublicKey(key).export({ type: 'spki', format: 'der' }).toString('base64')
+  write(page, readFileSync(page, 'utf8').replace(/(?<=name="summary-key" content=")[^"]*/, `${publicKey} ${genesis}`))
   return done
 }
 

@@ -5,7 +5,7 @@ import { localRpc } from '@nexus/practice/local/rpc'
 import type { Browser, BrowserContextOptions } from 'playwright-core'
 import { launchChromium } from '../test/dapp/support/chromium.ts'
 import { type RecordedRun, startRecordedRun } from '../test/dapp/support/recorded-run.ts'
-import { afterManyPayouts, loadedBytes, noteWhenShown, publishSite, slowDown } from '../test/dapp/support/site.ts'
+import { loadedBytes, noteWhenShown, publishSite, slowDown } from '../test/dapp/support/site.ts'
 
 const RUNS = 9
 const SLOW_RUNS = 3
@@ -23,10 +23,9 @@ const NOTE_PAINT = `new PerformanceObserver(list => {
   for (const { element, startTime } of list.getEntries()) if (element?.closest('.summary')) shownAt.summary ??= startTime
 }).observe({ type: 'largest-contentful-paint', buffered: true })`
 
-/** Each time with an empty cache, and with as many summaries in index.html as it takes. */
+/** Each time with an empty cache. */
 async function onSlowPhone(browser: Browser, run: RecordedRun): Promise<[string, string][]> {
-  const [recent, old] = run.outcome.policies.map(({ settleTx }) => settleTx)
-  const site = await publishSite(run, {}, afterManyPayouts(`${recent}`))
+  const site = await publishSite(run)
   const visit = async (place: string, shown: string, complete: string) => {
     const page = await browser.newPage({ locale: 'en-KE', ...phone })
     await page.addInitScript(`${noteWhenShown([PAYOUT, FIRST_PAGE])};${NOTE_PAINT}`)
@@ -39,12 +38,10 @@ async function onSlowPhone(browser: Browser, run: RecordedRun): Promise<[string,
     return { times, bytes, allBytes }
   }
   const payouts: Awaited<ReturnType<typeof visit>>[] = []
-  const oldPayouts: typeof payouts = []
   const firstPages: typeof payouts = []
   for (let turn = 0; turn < SLOW_RUNS; turn++) {
     const checked = '.payout:has(.chart) .checks ol:not(:has(.checking))'
-    payouts.push(await visit(`/payout/${recent}`, PAYOUT, checked))
-    oldPayouts.push(await visit(`/payout/${old}`, PAYOUT, 'footer'))
+    payouts.push(await visit(`/payout/${run.outcome.policies[0]?.settleTx}`, PAYOUT, checked))
     firstPages.push(await visit('/', FIRST_PAGE, '.columns:not(:has(.loading))'))
   }
   await site.stop()
@@ -54,10 +51,9 @@ async function onSlowPhone(browser: Browser, run: RecordedRun): Promise<[string,
   const [payout, first] = [payouts[0], firstPages[0]]
   return [
     [
-      'on a slow phone (400 kbit/s, 400 ms, a quarter of the processor): the headline of one of the last 100 payouts',
+      'on a slow phone (400 kbit/s, 400 ms, a quarter of the processor): the headline of a payout',
       until(payouts, 'summary'),
     ],
-    ['there, the headline of an older payout', until(oldPayouts, 'summary')],
     [
       'there, the payout from the chain',
       `${until(payouts, PAYOUT)} and ${kB(payout?.bytes)}; ${kB(payout?.allBytes)} with its picture and checks`,

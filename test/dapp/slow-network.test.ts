@@ -1,13 +1,14 @@
+import { sign } from 'node:crypto'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect } from 'chai'
 import type { BrowserContextOptions, Page } from 'playwright-core'
-import { writeIntoPage, writeSummaries } from '../../dapp/summaries.ts'
+import { writeSummaries } from '../../dapp/summaries.ts'
 import { barriers } from './support/barriers.ts'
 import { changeAnswers } from './support/endpoint.ts'
 import { phone } from './support/screens.ts'
 import { type Session, startSession } from './support/session.ts'
-import { afterManyPayouts, loadedBytes, noteWhenShown, publishSite, type Site } from './support/site.ts'
+import { loadedBytes, noteWhenShown, publishSite, type Site } from './support/site.ts'
 
 const PAYOUT = '.payout h1'
 const FIRST_PAGE = '.columns section + section .list'
@@ -22,7 +23,7 @@ describe('the pages on a slow network, or without any', () => {
   before(async function () {
     session = await startSession(this)
     ;[rain = '', , quake = ''] = session.run.outcome.policies.map(({ settleTx }) => `${settleTx}`)
-    site = await publishSite(session.run, {}, afterManyPayouts(rain))
+    site = await publishSite(session.run)
   })
   after(() => site?.stop())
   afterEach(() => page?.context().close())
@@ -54,9 +55,9 @@ describe('the pages on a slow network, or without any', () => {
     expect(await page.locator('.summary, [role=alert]').count(), 'the summary was right, and is gone').to.equal(0)
   })
 
-  it('show the headline of a new payout from index.html alone', async () => {
+  it('show the headline of a payout from index.html and its signed summary alone', async () => {
     await newPage({ locale: 'sw-KE' })
-    await page.route(/\.(js|json|css)$/, route => route.abort())
+    await page.route(/(\.js|\.css|nexus\.json)$/, route => route.abort())
     await page.goto(`${site.url}/#/payout/${rain}`)
     await page.getByRole('heading', { name: /142,000.nxUSD .* 4 Januari 2013/ }).waitFor()
     await says('bado hakijalinganisha')
@@ -64,22 +65,16 @@ describe('the pages on a slow network, or without any', () => {
     expect(await loadedBytes(page)).to.be.at.most(10_000)
   })
 
-  it('show that of an older payout from its signed file, without the application and without the chain', async () => {
-    await newPage()
-    await page.route('**/assets/*.js', route => route.abort())
-    await page.goto(`${site.url}/#/payout/${quake}`)
-    await page.getByRole('heading', { name: /250,000.nxUSD sent on/ }).waitFor()
-    await says('has not checked it against the blockchain yet')
-  })
-
   it('show the name of a token in a headline as text', async () => {
-    const symbol = "</script><i>$'"
-    writeIntoPage(site.folder, [[rain, { ...summaryOf(rain).summary, symbol }]])
+    const summary = { ...summaryOf(rain).summary, symbol: "</script><i>$'" }
+    const text = JSON.stringify(['Nexus payout summary', session.run.manifest.genesis, rain, summary])
+    const signer = { key: readFileSync(site.keyFile), dsaEncoding: 'ieee-p1363' } as const
+    const json = { summary, signature: sign('sha256', Buffer.from(text), signer).toString('base64') }
     await newPage()
     await page.route('**/assets/*.js', route => route.abort())
-    await page.route(`${site.url}/`, route => route.fulfill({ path: path.join(site.folder, 'index.html') }))
+    await page.route('**/payouts/*', route => route.fulfill({ json }))
     await page.goto(`${site.url}/#/payout/${rain}`)
-    expect(await page.locator('h1 strong').textContent()).to.equal(`142,000\u00a0${symbol}`)
+    expect(await page.locator('h1 strong').textContent()).to.equal(`142,000\u00a0${summary.symbol}`)
   })
 
   it('keep that headline, as not checked, while the chain does not answer', async () => {
@@ -116,17 +111,16 @@ describe('the pages on a slow network, or without any', () => {
   it('have each summary written once, by the key of the site, which is not published', async () => {
     expect(readdirSync(path.join(site.folder, 'payouts'))).to.have.length.above(3)
     expect(await writeSummaries(site.folder, site.keyFile)).to.deep.equal({ written: 0, unreadable: [] })
-    const refusal = (key: string) => writeSummaries(site.folder, key).catch(error => error.code)
-    expect(await refusal(`${site.keyFile}.other`)).to.equal('another-key')
-    expect(await refusal(path.join(site.folder, 'key.pem'))).to.equal('public-key-file')
+    const inside = await writeSummaries(site.folder, path.join(site.folder, 'key.pem')).catch(error => error.code)
+    expect(inside).to.equal('public-key-file')
   })
 
-  it('have only summaries with a valid signature put into index.html', async () => {
-    const file = path.join(site.folder, `payouts/${quake}.json`)
-    writeFileSync(file, readFileSync(file, 'utf8').replace('250000000000', '999000000000'))
-    await writeSummaries(site.folder, site.keyFile)
-    const html = readFileSync(path.join(site.folder, 'index.html'), 'utf8')
-    expect(html).to.include('142000000000').and.not.include('999000000000')
+  it('have summaries that somebody changed written again', async () => {
+    const [changed, cut] = [quake, rain].map(tx => path.join(site.folder, `payouts/${tx}.json`))
+    writeFileSync(`${changed}`, readFileSync(`${changed}`, 'utf8').replace('250000000000', '999000000000'))
+    writeFileSync(`${cut}`, '{"summ')
+    expect(await writeSummaries(site.folder, site.keyFile)).to.deep.equal({ written: 2, unreadable: [] })
+    expect([quake, rain].map(tx => summaryOf(tx).summary.assets)).to.deep.equal(['250000000000', '142000000000'])
   })
 
   it('show what was seen once when the site and the chain are gone, say how old it is, and go on when they are back', async () => {

@@ -1,9 +1,9 @@
 /** Runs inside index.html, long before the rest has come over a slow network: shows the headline of a payout from its summary. */
 
 import { fill } from '../words/fill.ts'
-import { percent } from '../words/formats.ts'
+import { day, percent } from '../words/formats.ts'
 import { type Language, localeOf, preferredLanguage, showIn } from '../words/language.ts'
-import { type headlineKeys, headlineOf, type Summary, type SummaryFile, shortHash, signedText } from './summary.ts'
+import { type headlineKeys, headlineOf, type Summary } from './summary.ts'
 
 /** From the files of texts, by `dapp/scripts.ts`. */
 declare const TEXTS: Record<Language, Record<(typeof headlineKeys)[number] | 'summary.unchecked', string>>
@@ -21,34 +21,20 @@ declare global {
   }
 }
 
-const bytesOf = (base64: string) => Uint8Array.from(atob(base64), letter => letter.charCodeAt(0))
-
 function element(tag: string, className: string, ...children: (Node | string)[]): HTMLElement {
   const made = Object.assign(document.createElement(tag), { className })
   made.append(...children)
   return made
 }
 
-/** Costs a second round trip. */
-async function fetchSigned(tx: string): Promise<Summary | null> {
-  const json = async (url: string) => (await fetch(url, { cache: 'no-cache' })).json()
-  const [{ summary, signature }, { summaryKey, manifest }] = await Promise.all([
-    json(`payouts/${tx}.json`) as Promise<SummaryFile>, // the signature vouches for it
-    json('nexus.json'),
-  ])
-  const ecdsa = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' }
-  const key = await crypto.subtle.importKey('spki', bytesOf(summaryKey), ecdsa, false, ['verify'])
-  const signed = new TextEncoder().encode(signedText(manifest.genesis, tx, summary))
-  return (await crypto.subtle.verify(ecdsa, key, bytesOf(signature), signed)) ? summary : null
-}
-
-async function show(tx: `0x${string}`): Promise<Early | null> {
-  const newest: Record<string, Summary> = JSON.parse(document.getElementById('summaries')?.textContent ?? '{}')
-  const summary = newest[shortHash(tx)] ?? (await fetchSigned(tx))
-  if (!summary) return null
+async function show(tx: `0x${string}`, coming: Promise<Summary | null>): Promise<Early | null> {
   const language = preferredLanguage()
   const texts = TEXTS[language]
   const locale = localeOf(language)
+  // The first date in a language takes long on a slow phone: one is made while the summary is on its way.
+  day(locale, 0)
+  const summary = await coming
+  if (!summary) return null
   const [title, lead] =
     'payoutWad' in summary
       ? [percent(locale, BigInt(summary.payoutWad)), texts['cover.paid']]
@@ -60,5 +46,5 @@ async function show(tx: `0x${string}`): Promise<Early | null> {
   return { tx, summary, element: shown }
 }
 
-const [, hash] = /^#\/payout\/0x([0-9a-f]{64})$/.exec(location.hash) ?? []
-if (hash) window.nexusEarly = show(`0x${hash}`).catch(() => null) // the page reads the chain anyway
+const signed = window.nexusSigned
+if (signed) window.nexusEarly = show(signed.tx, signed.summary).catch(() => null) // the page reads the chain anyway

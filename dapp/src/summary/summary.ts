@@ -31,9 +31,6 @@ export interface SummaryFile {
   signature: string
 }
 
-/** index.html has the newest summaries, each under the start of its transaction's hash. */
-export const shortHash = (tx: string): string => tx.slice(2, 18)
-
 /** A signature holds for one transaction on one chain. */
 export const signedText = (genesis: string, tx: string, summary: Summary): string =>
   JSON.stringify(['Nexus payout summary', genesis, tx, summary])

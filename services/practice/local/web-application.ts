@@ -18,7 +18,6 @@ export interface WebConfig {
   names?: Readonly<Record<string, string>>
   subgraph?: string
   passkeys?: { contract: string; gasPayers: readonly string[] }
-  summaryKey?: string
 }
 
 const TYPES: Readonly<Record<string, string>> = {

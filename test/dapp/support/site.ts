@@ -1,11 +1,10 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { serveWebApplication, type WebConfig } from '@nexus/practice/local/web-application'
 import { createLog } from '@nexus/runtime/log'
 import type { Page } from 'playwright-core'
-import { keccak256, toHex } from 'viem'
-import { writeIntoPage, writeSummaries } from '../../../dapp/summaries.ts'
+import { writeSummaries } from '../../../dapp/summaries.ts'
 import { builtPages, type RecordedRun } from './recorded-run.ts'
 
 export interface Site {
@@ -15,15 +14,8 @@ export interface Site {
   stop(): Promise<void>
 }
 
-/**
- * The pages as README.md says to publish them, with the summaries of all payouts.
- * @param change changes the files before they are served
- */
-export async function publishSite(
-  run: RecordedRun,
-  more: Partial<WebConfig> = {},
-  change?: (folder: string) => void,
-): Promise<Site> {
+/** The pages as README.md says to publish them, with the summaries of all payouts. */
+export async function publishSite(run: RecordedRun, more: Partial<WebConfig> = {}): Promise<Site> {
   const root = mkdtempSync(path.join(tmpdir(), 'nexus-site-'))
   process.once('exit', () => rmSync(root, { recursive: true, force: true }))
   const [folder, keyFile] = [path.join(root, 'site'), path.join(root, 'key.pem')]
@@ -32,25 +24,13 @@ export async function publishSite(
   const config = { rpcUrls: [run.rpcUrl], manifest: run.manifest, relayers: [run.relayerUrl], ...more }
   writeFileSync(configFile, JSON.stringify(config))
   await writeSummaries(folder, keyFile)
-  change?.(folder)
   const { url, stop } = await serveWebApplication({
     log: createLog('web pages', 'silent'),
     folder,
-    config: JSON.parse(readFileSync(configFile, 'utf8')),
+    config,
     listen: { host: '127.0.0.1', port: 0 },
   })
   return { url: url.replace('127.0.0.1', 'localhost'), folder, keyFile, stop }
-}
-
-/** Fills index.html with 500 payouts of other amounts and times. Only `kept` is newer than they are. */
-export const afterManyPayouts = (kept: string) => (folder: string) => {
-  const others = Array.from({ length: 500 }, (_, n) => {
-    const tx = keccak256(toHex(n))
-    const [assets, at] = [`${Number(tx.slice(0, 7))}0000`, 1_700_000_000 + n * 40_000 + Number(tx.slice(0, 5))]
-    return [tx, { assets, symbol: 'nxUSD', decimals: 6, at, isOwed: false }] as const
-  })
-  const { summary } = JSON.parse(readFileSync(path.join(folder, `payouts/${kept}.json`), 'utf8'))
-  writeIntoPage(folder, [...others, [kept, summary]])
 }
 
 /** A slow 3G network: 400 kbit/s, and 400 ms for each answer. The processor is four times slower than this one. */
