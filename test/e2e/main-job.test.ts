@@ -16,6 +16,7 @@ import { until } from '@nexus/practice/local/poll'
 import { localRpc } from '@nexus/practice/local/rpc'
 import type { Endpoints } from '@nexus/practice/local/stay-up'
 import { type LocalChain, spawnLocalChain } from '@nexus/runtime/localchain/spawn'
+import { reserve } from '@nexus/runtime/ports'
 import { expect } from 'chai'
 import { openSuite } from '../../dapp/src/chain/open.ts'
 import { readConfig } from '../../dapp/src/config.ts'
@@ -93,6 +94,12 @@ describe('the main job', () => {
   it('stays up, serves what its rail names on chain, and ends well when it is told to stop', async () => {
     shown = await look()
     expect(await up.stop()).to.equal(0)
+    // the run is served again later, at the same ports
+    await Promise.all(
+      Object.values<number | number[]>(JSON.parse(readFileSync(layout.ports, 'utf8')))
+        .flat()
+        .map(reserve),
+    )
     expect(await fetch(shown.chain).catch(() => 'gone')).to.equal('gone')
   })
 
