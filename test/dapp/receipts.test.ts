@@ -146,11 +146,13 @@ describe('the receipt of a payment to a phone', () => {
     for (const text of ['64,500.50\u00a0KES', 'is kept for you', 'Relief <b>Fund</b>', `/#/r/${code}`])
       expect(drawn).to.contain(text)
 
-    await page.evaluate(
-      `navigator.canShare = () => true; navigator.share = async ({ files }) => { window.shared = files[0] }; 0`,
-    )
+    await page.evaluate(`{
+      navigator.canShare = () => true
+      window.shared = new Promise(resolve => (navigator.share = async ({ files }) => resolve(files[0].name)))
+      0
+    }`)
     await share.click()
-    expect(await (await page.waitForFunction('window.shared?.name')).jsonValue()).to.equal(`nexus-${code}.png`)
+    expect(await page.evaluate('window.shared')).to.equal(`nexus-${code}.png`)
   })
 
   it('can be read by everybody', async () => {
