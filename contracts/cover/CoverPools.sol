@@ -89,6 +89,8 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
     mapping(uint256 id => mapping(address account => uint256)) private _creditedPerUnit;
     /// @dev Credited when units moved, and not collected.
     mapping(uint256 id => mapping(address account => uint256)) private _credits;
+    /// @dev One more than the sums insured of all open covers, so that no buyer pays for an empty slot.
+    mapping(IERC20 asset => uint256) private _insuredPlusOne;
 
     constructor(ICoverProducts products_) ERC1155("") {
         products = products_;
@@ -182,6 +184,7 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         uint256 left = _leftOf(pool);
         if (coverAssets > left) revert Pools_SoldOut(coverId, coverAssets, left);
         pool.freeAssets -= uint128(coverAssets);
+        _insuredPlusOne[pool.asset] += coverAssets;
         (cover.soldAssets, cover.premiumAssets) = (sold.toUint96(), (cover.premiumAssets + premiumAssets).toUint96());
         emit CoverBought(coverId, holder, _msgSender(), coverAssets, premiumAssets);
         _move(address(0), holder, coverId, coverAssets);
@@ -204,7 +207,7 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         (cover.soldAssets, cover.premiumAssets) = (uint96(sold - coverAssets), uint96(premium - paid));
         emit CoverCancelled(coverId, _msgSender(), coverAssets, refundAssets);
         Pool storage pool = _pools[coverId & ~INDEX_MASK];
-        _free(pool, coverAssets, paid - refundAssets);
+        _free(pool, coverAssets, coverAssets, paid - refundAssets);
         pool.asset.safeTransfer(to, refundAssets);
     }
 
@@ -326,6 +329,11 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
     }
 
     /// @inheritdoc ICoverPools
+    function insuredAssets(IERC20 asset) external view returns (uint256) {
+        return Math.saturatingSub(_insuredPlusOne[asset], 1);
+    }
+
+    /// @inheritdoc ICoverPools
     function leftOf(uint256 poolId) external view returns (uint256) {
         return _leftOf(_pools[poolId]);
     }
@@ -395,6 +403,7 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         (pool.asset, pool.manager, pool.isManagerSeller) = (terms.asset, terms.manager, terms.isManagerSeller);
         (pool.startsAt, pool.endsAt) = (terms.startsAt, uint40(endsAt));
         (pool.seniorPerJunior, pool.juniorPremiumPercent) = (terms.seniorPerJunior, terms.juniorPremiumPercent);
+        if (_insuredPlusOne[terms.asset] == 0) _insuredPlusOne[terms.asset] = 1;
         pool.pausedSeconds = uint40(block.timestamp) - products.registry().runningTime();
         emit PoolOpened(poolId, address(terms.asset), terms.manager, text);
     }
@@ -433,10 +442,13 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
     function _close(uint256 coverId, Cover storage cover, CoverStatus status, uint256 freed, uint256 earned) private {
         cover.status = status;
         emit CoverClosed(coverId, status, freed, earned);
-        _free(_pools[coverId & ~INDEX_MASK], freed, earned);
+        _free(_pools[coverId & ~INDEX_MASK], cover.soldAssets, freed, earned);
     }
 
-    function _free(Pool storage pool, uint256 freed, uint256 earned) private {
+    /// @param insured the sum insured that ends; `freed` of it was not paid
+    function _free(Pool storage pool, uint256 insured, uint256 freed, uint256 earned) private {
+        // all pools of the asset share this total, so it must never make a call fail
+        _insuredPlusOne[pool.asset] = Math.saturatingSub(_insuredPlusOne[pool.asset], insured);
         pool.freeAssets += uint128(freed + earned);
         pool.earnedAssets += uint128(earned);
     }

@@ -175,6 +175,9 @@ interface ICoverPools is ISharedCovers {
         uint16 maxBondPercent
     ) external pure returns (uint256 poolId);
 
+    /// @notice Returns the sums insured of all open covers in this asset, of all pools together. No payment or limit depends on it.
+    function insuredAssets(IERC20 asset) external view returns (uint256 assets);
+
     /// @notice Returns how much the pool can still insure, in all offers together.
     function leftOf(uint256 poolId) external view returns (uint256 assets);
 

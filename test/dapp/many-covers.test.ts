@@ -104,6 +104,7 @@ if (isDeep)
         first: await read('/', '.columns:not(:has(.loading))'),
         payout: await read(`/payout/${tx}`, 'main:not(:has(.loading)) .payout'),
         pool: await read(`/pool/${poolId}`, '.payout .list'),
+        warning: await read(`/pool/${poolId}`, '[role=note]'), // about all open covers
       })
 
       try {
@@ -113,13 +114,13 @@ if (isDeep)
         let last = small
         for (let pool = 0; pool < 5; pool++) last = await season(20, OFFERS)
         const many = await measure(last)
-        const pool = await read(`/pool/${small.poolId}`, '[role=note]') // adds up all open covers
-        console.log(JSON.stringify({ ofTenOffers, few, many, pool }))
+        console.log(JSON.stringify({ ofTenOffers, few, many }))
         expect(holders).to.equal(10_100)
         expect(many.first.bytes).to.be.below(few.first.bytes * 1.25)
         expect(many.payout.bytes).to.be.below(few.payout.bytes * 1.25)
         expect(many.pool.bytes).to.be.below(few.pool.bytes * 1.25)
-        expect(pool.maxEvents, 'no page reads all purchases').to.be.below(100)
+        expect(many.warning.bytes).to.be.below(few.warning.bytes * 1.25)
+        expect(many.warning.maxEvents, 'no page reads all purchases').to.be.below(100)
       } finally {
         await run.stop()
       }

@@ -172,16 +172,18 @@ describe('the pages of pools and their covers', () => {
     await says('48,105.499999 nxUSD arrived in your account.')
   })
 
-  it('read each offer for the warning about bonds only if pools have taken more than the bonds, refunds or not', async () => {
+  it('add up open covers for the warning about bonds without reading an offer, unless the contract keeps no total', async () => {
     const { rpc, clock, address, manifest } = pools
     const { poolId, coverId, startsAt, window } = await pools.open(undefined, 2)
     const [paid, open] = [BigInt(coverId), BigInt(coverId) + 1n]
     const contract = { address, abi: coverPoolsAbi } as const
-    async function withBonds(assets: bigint) {
+    async function withBonds(assets: bigint, keepsTotal = true) {
       let offersRead = 0
       const readContract = (call: Parameters<typeof rpc.client.readContract>[0]) => {
         if (call.functionName === 'coverOf') offersRead++
-        return call.functionName === 'backingAssets' ? Promise.resolve(assets) : rpc.client.readContract(call)
+        if (call.functionName === 'backingAssets') return Promise.resolve(assets)
+        const isMissing = call.functionName === 'insuredAssets' && !keepsTotal
+        return rpc.client.readContract(isMissing ? { ...call, address: place.asset } : call)
       }
       const found = await beyondBonds({ manifest, client: { ...rpc.client, readContract } as typeof rpc.client })
       return [found?.coverAssets, offersRead]
@@ -202,10 +204,9 @@ describe('the pages of pools and their covers', () => {
     await clock.moveBy(30 * DAY)
     await pools.settle([paid], window)
     await rpc.send(depositor, { ...contract, functionName: 'refund', args: [paid, 10_000n * USD] })
-    // 3,000 are open, this pool has paid 1,000, and the first one 2,000
-    expect(await withBonds(6_000n * USD)).to.deep.equal([undefined, 0])
-    expect(await withBonds(3_000n * USD)).to.deep.equal([undefined, 3])
-    expect(await withBonds(3_000n * USD - 1n)).to.deep.equal([3_000n * USD, 3])
+    expect(await withBonds(3_000n * USD)).to.deep.equal([undefined, 0])
+    expect(await withBonds(3_000n * USD - 1n)).to.deep.equal([3_000n * USD, 0])
+    expect(await withBonds(3_000n * USD - 1n, false)).to.deep.equal([3_000n * USD, 3])
   })
 
   it('buy nothing with which plans could pay more than operators would lose', async () => {

@@ -1,16 +1,16 @@
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
-import { type Hex, isAddressEqual } from 'viem'
+import { isAddressEqual } from 'viem'
 import type { Asset } from './asset.ts'
 import { assetAt } from './asset.ts'
 import { quorumOfBonds } from './bonds.ts'
-import { coverAt, coverIdsOf, coverPoolsOf, openedPools, poolIdOf, tokenIdText, viewOfferPool } from './pools/read.ts'
-import { coverStatuses, type PoolCover } from './pools/settle.ts'
-import { payoutOf } from './pools/shares.ts'
+import { coverAt, coverIdsOf, coverPoolsOf, openedPools, viewOfferPool } from './pools/read.ts'
+import { coverStatuses } from './pools/settle.ts'
 import { type Readable, reading } from './reading.ts'
+import { unlessRefused } from './unless-refused.ts'
 
 export interface Resting {
   asset: Asset
-  /** The highest amount that open policies and covers can still pay. */
+  /** The highest amount that open policies and covers can pay. */
   coverAssets: bigint
   /** The least that operators lose if they sign false evidence. */
   bondAssets: bigint
@@ -21,23 +21,17 @@ export async function beyondBonds(network: Readable): Promise<Resting | null> {
   const bonds = await quorumOfBonds(network)
   if (!bonds) return null
   const asset = await assetAt(network, bonds.asset)
-  const [locked, pools] = await capitalInUse(network, asset)
-  // decides without a request for each offer
-  if (locked + sum(pools.map(({ takenAssets }) => takenAssets)) <= bonds.assets) return null
-  const coverAssets = locked + (await openCoverAssets(network, pools))
+  const coverAssets = await coverAssetsOf(network, asset)
   return coverAssets > bonds.assets ? { asset, bondAssets: bonds.assets, coverAssets } : null
 }
 
-/** The highest amount that open policies and covers can still pay, in the token of the bonds. */
+/** The highest amount that open policies and covers can pay, in the token of the bonds. */
 export async function coverAssetsOf(network: Readable, asset: Asset): Promise<bigint> {
-  const [locked, pools] = await capitalInUse(network, asset)
-  return locked + (await openCoverAssets(network, pools))
+  const all = await reading(() => Promise.all([lockedAssets(network, asset), insuredByPools(network, asset)]))
+  return sum(all.flat())
 }
 
 const sum = (all: readonly bigint[]) => all.reduce((total, assets) => total + assets, 0n)
-
-const capitalInUse = (network: Readable, asset: Asset) =>
-  reading(() => Promise.all([lockedAssets(network, asset).then(sum), poolsInUse(network, asset)]))
 
 /** The capital that pools have locked for each book. */
 const lockedAssets = ({ client, manifest }: Readable, asset: Asset): Promise<bigint[]> =>
@@ -52,46 +46,18 @@ const lockedAssets = ({ client, manifest }: Readable, asset: Asset): Promise<big
     }),
   )
 
-interface PoolInUse {
-  poolId: Hex
-  /** Locked for open covers, or paid to holders. Its open covers cannot pay more. */
-  takenAssets: bigint
-}
-
-/** The pools with fixed offers that have open covers, or have paid any. */
-async function poolsInUse(network: Readable, asset: Asset): Promise<PoolInUse[]> {
+async function insuredByPools(network: Readable, asset: Asset): Promise<bigint> {
   const { client, manifest } = network
-  const opened = await openedPools(network, [asset.address])
-  if (opened.length === 0) return []
-  const contract = coverPoolsOf(manifest)
-  const fromBlock = BigInt(manifest.deployedAtBlock)
-  const states = await Promise.all(
-    opened.map(async poolId => ({
-      poolId,
-      ...(await client.readContract({ ...contract, functionName: 'poolOf', args: [BigInt(poolId)] })),
-    })),
+  if (!manifest.contracts?.['CoverPools']) return 0n
+  const total = await unlessRefused(() =>
+    client.readContract({ ...coverPoolsOf(manifest), functionName: 'insuredAssets', args: [asset.address] }),
   )
-  // Anybody can add to the free capital by a refund. Read after the pools, so that none in their state is missed.
-  const refunds = await client.getContractEvents({ ...contract, eventName: 'PoolRefunded', strict: true, fromBlock })
-  return states
-    .map(({ poolId, juniorAssets, seniorAssets, earnedAssets, freeAssets }) => {
-      const own = refunds.filter(({ args }) => poolIdOf(tokenIdText(args.coverId)) === poolId)
-      const refunded = sum(own.map(({ args }) => args.assets))
-      return { poolId, takenAssets: juniorAssets + seniorAssets + earnedAssets + refunded - freeAssets }
-    })
-    .filter(({ takenAssets }) => takenAssets > 0n)
-}
-
-/** About 100 kB of answers. Five times as many run into the time limit on a slow phone. */
-const MAX_AT_ONCE = 100
-
-/** It goes by offers, as there can be far more purchases. */
-async function openCoverAssets(network: Readable, inUse: readonly PoolInUse[]): Promise<bigint> {
-  const pools = await Promise.all(inUse.map(({ poolId }) => viewOfferPool(network, poolId)))
-  const ids = pools.flatMap(coverIdsOf)
-  const covers: PoolCover[] = []
-  for (let first = 0; first < ids.length; first += MAX_AT_ONCE)
-    covers.push(...(await Promise.all(ids.slice(first, first + MAX_AT_ONCE).map(id => coverAt(network, id)))))
-  const open = covers.filter(({ status }) => coverStatuses[status] === 'open')
-  return sum(open.map(({ soldAssets, payoutWad }) => soldAssets - payoutOf(soldAssets, payoutWad)))
+  if ('value' in total) return total.value
+  // contracts of earlier versions keep no total
+  let assets = 0n
+  for (const poolId of await openedPools(network, [asset.address])) {
+    const covers = await Promise.all(coverIdsOf(await viewOfferPool(network, poolId)).map(id => coverAt(network, id)))
+    assets += sum(covers.map(({ status, soldAssets }) => (coverStatuses[status] === 'open' ? soldAssets : 0n)))
+  }
+  return assets
 }

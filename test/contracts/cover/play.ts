@@ -293,6 +293,9 @@ export async function playPool({ w, puppets, actors, anyReading }: Stage, seed: 
       const [assets] = contract.decodeFunctionResult('collectable', results[i] ?? '')
       expect(assets, `seed ${seed}: account ${actor} of ${index}`).to.be.within(min, max)
     }
+    const open = pool.covers.filter(({ status }) => status === 'open')
+    const insured = open.reduce((sum, { token }) => sum + token.total, 0n)
+    expect(await w.pools.insuredAssets(w.token), `seed ${seed}: sums insured`).to.equal(insured)
   }
 
   const over = Math.max(...windows.map(({ to }) => to)) + REPORT + SETTLING + DAY

@@ -18,7 +18,7 @@ export interface Ground {
   /** Of members who still have one. */
   bonds: number
   bondAssets: bigint
-  /** The highest amount that open policies and covers can still pay. */
+  /** The highest amount that open policies and covers can pay. */
   coverAssets: bigint
   /** The amount that depends on this evidence elsewhere: contracts that read a feed, and bets outside the chain. */
   otherAssets: bigint
