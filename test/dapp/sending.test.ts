@@ -54,6 +54,7 @@ describe('a transaction that a wallet was asked for', () => {
     wallet.isLocked = true
     await deposit('700')
     await says('You said no in your wallet')
+    await says('A wallet adds a small network fee')
     wallet.isLocked = false
     for (const [code, message, text] of [
       [-32000, 'insufficient funds for gas * price + value', 'too little money for the network fee'],

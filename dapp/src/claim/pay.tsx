@@ -58,10 +58,5 @@ export function Pay({ claims, ...rest }: PayProps) {
     return say('claim.done', { amount, households: arrived.length })
   }
 
-  return (
-    <>
-      <p>{say('claim.cost')}</p>
-      <Sending name={payName(claims)} plan={plan} result={result} {...rest} />
-    </>
-  )
+  return <Sending name={payName(claims)} plan={plan} result={result} {...rest} />
 }

@@ -51,19 +51,16 @@ export function Buy({ offer }: { offer: Quoted }) {
       </p>
     )
   return (
-    <section>
-      <p>{say('buy.text', { price })}</p>
-      <Sending
-        name={`buy.${policyId}`}
-        plan={plan}
-        warning={account => (isAddressEqual(account, holder) ? null : say('buy.for-other', { holder }))}
-        result={() => (
-          <p>
-            {say('buy.done', { price })} {seeCover}
-          </p>
-        )}
-        without={<p>{say('buy.no-wallet')}</p>}
-      />
-    </section>
+    <Sending
+      name={`buy.${policyId}`}
+      plan={plan}
+      warning={account => (isAddressEqual(account, holder) ? null : say('buy.for-other', { holder }))}
+      result={() => (
+        <p>
+          {say('buy.done', { price })} {seeCover}
+        </p>
+      )}
+      without={<p>{say('buy.no-wallet')}</p>}
+    />
   )
 }

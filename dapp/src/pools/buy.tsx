@@ -92,8 +92,7 @@ export function Buy({ cover, proposed, changed }: BuyProps) {
               day: formats.day(locale, soldUntil),
               part: formats.percent(locale, BigInt(ALL_BPS - cancelFeeBps) * 10n ** 14n),
             })
-          : say('buy.no-cancel')}{' '}
-        {say('buy.wallet')}
+          : say('buy.no-cancel')}
       </p>
       <SellerBond seller={manager} />
       <BeyondBonds />

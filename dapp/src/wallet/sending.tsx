@@ -45,7 +45,7 @@ export interface SendingProps {
 type Stage =
   | { kind: 'ready' }
   | { kind: 'warned'; text: string; answer(goesOn: boolean): void }
-  | { kind: 'asking'; step: number; steps: number }
+  | { kind: 'asking'; step: number; steps: number; isApproval?: boolean }
   /** The wallet was asked, and nobody knows whether it sent anything. */
   | { kind: 'unknown' }
   /** `isKnown`: the chain has it, so it can still be mined. */
@@ -149,7 +149,7 @@ export function Sending(props: SendingProps) {
       return void (await follow(sent))
     }
     for (const [n, call] of calls.entries()) {
-      setStage({ kind: 'asking', step: n + 1, steps: calls.length })
+      setStage({ kind: 'asking', step: n + 1, steps: calls.length, isApproval: call.functionName === 'approve' })
       if (n > 0) await switchTo(suite, wallet) // another page can have moved the wallet to its own chain
       if (!(await isAccepted(suite, account, call, seen.current))) return setProblem(say('send.not-accepted'))
       const sent = { isLast: n === calls.length - 1, call: await traceOf(suite, account, call, seen.current) }
@@ -211,6 +211,7 @@ export function Sending(props: SendingProps) {
             isMain
             disabled={stage.kind === 'asking'}
           />
+          <small>{say('send.fee')}</small>
         </div>
       )}
       {isChoosing && isPasskeyOffered && (
@@ -240,7 +241,10 @@ export function Sending(props: SendingProps) {
       )}
       <div role="status">
         {stage.kind === 'asking' && !asked?.order && (
-          <p>{stage.steps > 1 ? say('send.step', { step: stage.step, steps: stage.steps }) : say('send.look')}</p>
+          <p>
+            {stage.steps > 1 ? say('send.step', { step: stage.step, steps: stage.steps }) : say('send.look')}{' '}
+            {stage.isApproval && say('send.allow')}
+          </p>
         )}
         {stage.kind === 'sent' && <Waiting suite={suite} {...stage} />}
         {stage.kind === 'ordered' && (

@@ -30,7 +30,7 @@ export const en = {
   'draft.send': 'Send the link',
   'draft.file': 'File it, for yourself or for somebody else',
   'draft.deposit':
-    'Your wallet pays a deposit of {amount} and a small fee. The deposit comes back, unless the arbiters reject the complaint. Later complaints within three months cost more.',
+    'You pay a deposit of {amount}. The deposit comes back, unless the arbiters reject the complaint. Later complaints within three months cost more.',
   'draft.to': 'Who gets the money if the arbiters agree?',
   'draft.to-holder': 'The account that holds the cover',
   'draft.to-other': 'Another account',
@@ -64,7 +64,7 @@ export const en = {
   'case.appealable': 'The arbiters have decided: {ruling}',
   'case.appealable-text': 'Anybody can appeal until {time}. If nobody does, this is final.',
   'case.waits': 'The next step can be taken now',
-  'case.waits-text': 'Anybody can take it. It costs a small fee.',
+  'case.waits-text': 'Anybody can take it.',
   'case.unopposed-text': 'Nobody appealed. Anybody can make this final now, so that the money can be sent.',
   'case.withdrawn': 'The complaint was withdrawn',
   'case.settled': 'Both sides agreed on {amount}',

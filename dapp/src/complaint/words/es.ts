@@ -32,7 +32,7 @@ export const es: ComplaintMessages = {
   'draft.send': 'Enviar el enlace',
   'draft.file': 'Presentarla, por usted o por otra persona',
   'draft.deposit':
-    'Su billetera paga un depósito de {amount} y una pequeña comisión. El depósito se devuelve, salvo que los árbitros rechacen la reclamación. Otras reclamaciones en tres meses cuestan más.',
+    'Usted paga un depósito de {amount}. El depósito se devuelve, salvo que los árbitros rechacen la reclamación. Otras reclamaciones en tres meses cuestan más.',
   'draft.to': '¿Quién recibe el dinero si los árbitros están de acuerdo?',
   'draft.to-holder': 'La cuenta que tiene el seguro',
   'draft.to-other': 'Otra cuenta',
@@ -66,7 +66,7 @@ export const es: ComplaintMessages = {
   'case.appealable': 'Los árbitros han decidido: {ruling}',
   'case.appealable-text': 'Cualquiera puede apelar hasta esta fecha: {time}. Si nadie lo hace, es definitivo.',
   'case.waits': 'Ya se puede dar el paso siguiente',
-  'case.waits-text': 'Cualquiera puede darlo. Cuesta una pequeña comisión.',
+  'case.waits-text': 'Cualquiera puede darlo.',
   'case.unopposed-text':
     'Nadie apeló. Cualquiera puede hacer definitiva la decisión, para que se pueda enviar el dinero.',
   'case.withdrawn': 'La reclamación fue retirada',

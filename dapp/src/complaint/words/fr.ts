@@ -32,7 +32,7 @@ export const fr: ComplaintMessages = {
   'draft.send': 'Envoyer le lien',
   'draft.file': 'La déposer, pour vous ou pour quelqu’un d’autre',
   'draft.deposit':
-    'Votre portefeuille paie une caution de {amount} et de petits frais. La caution est rendue, sauf si les arbitres rejettent la plainte. D’autres plaintes dans les trois mois coûtent plus.',
+    'Vous payez une caution de {amount}. La caution est rendue, sauf si les arbitres rejettent la plainte. D’autres plaintes dans les trois mois coûtent plus.',
   'draft.to': 'Qui reçoit l’argent si les arbitres sont d’accord ?',
   'draft.to-holder': 'Le compte qui détient l’assurance',
   'draft.to-other': 'Un autre compte',
@@ -68,7 +68,7 @@ export const fr: ComplaintMessages = {
   'case.appealable': 'Les arbitres ont décidé : {ruling}',
   'case.appealable-text': 'Tout le monde peut faire appel jusqu’au {time}. Sinon, c’est définitif.',
   'case.waits': 'L’étape suivante est possible maintenant',
-  'case.waits-text': 'N’importe qui peut s’en charger. Cela coûte de petits frais.',
+  'case.waits-text': 'N’importe qui peut s’en charger.',
   'case.unopposed-text':
     'Personne n’a fait appel. N’importe qui peut rendre la décision définitive, pour que l’argent puisse être envoyé.',
   'case.withdrawn': 'La plainte a été retirée',

@@ -32,7 +32,7 @@ export const sw: ComplaintMessages = {
   'draft.send': 'Tuma kiungo',
   'draft.file': 'Yawasilishe, kwa ajili yako au ya mtu mwingine',
   'draft.deposit':
-    'Pochi yako inalipa amana ya {amount} na ada ndogo. Amana inarudishwa, isipokuwa waamuzi wakikataa malalamiko. Malalamiko mengine ndani ya miezi mitatu yanagharimu zaidi.',
+    'Unalipa amana ya {amount}. Amana inarudishwa, isipokuwa waamuzi wakikataa malalamiko. Malalamiko mengine ndani ya miezi mitatu yanagharimu zaidi.',
   'draft.to': 'Nani apate pesa waamuzi wakikubali?',
   'draft.to-holder': 'Akaunti yenye bima',
   'draft.to-other': 'Akaunti nyingine',
@@ -64,7 +64,7 @@ export const sw: ComplaintMessages = {
   'case.appealable': 'Waamuzi wameamua: {ruling}',
   'case.appealable-text': 'Mtu yeyote anaweza kukata rufaa hadi {time}. Asipokata yeyote, uamuzi ni wa mwisho.',
   'case.waits': 'Hatua inayofuata inaweza kuchukuliwa sasa',
-  'case.waits-text': 'Mtu yeyote anaweza kuichukua. Inagharimu ada ndogo.',
+  'case.waits-text': 'Mtu yeyote anaweza kuichukua.',
   'case.unopposed-text':
     'Hakuna aliyekata rufaa. Mtu yeyote anaweza kuufanya uamuzi huu kuwa wa mwisho, ili pesa ziweze kutumwa.',
   'case.withdrawn': 'Malalamiko yaliondolewa',

@@ -39,8 +39,6 @@ export const en = {
   'buy.title': 'Buy this cover',
   'buy.sum': 'Sum insured',
   'buy.price': 'You pay {price}. The cover pays {most} at most.',
-  'buy.wallet':
-    'A wallet also shows a small network fee. It can ask twice: first to let the pool take exactly this price, then to buy.',
   'buy.cancel': 'Until {day} you can cancel and get {part} of the price back.',
   'buy.no-cancel': 'You cannot cancel it.',
   'buy.bond': 'Who sells this cover has bonded {bond}. If you complain and win, you are paid from it first.',

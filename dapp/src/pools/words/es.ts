@@ -41,8 +41,6 @@ export const es: PoolsMessages = {
   'buy.title': 'Comprar este seguro',
   'buy.sum': 'Suma asegurada',
   'buy.price': 'Usted paga {price}. El seguro paga {most} como máximo.',
-  'buy.wallet':
-    'Una cartera muestra además una pequeña tarifa de la red. Puede preguntar dos veces: primero para dejar que el fondo tome exactamente este precio, después para comprar.',
   'buy.cancel': 'Hasta el {day} puede cancelar y recuperar {part} del precio.',
   'buy.no-cancel': 'No se puede cancelar.',
   'buy.bond':

@@ -44,8 +44,6 @@ export const fr: PoolsMessages = {
   'buy.title': 'Acheter cette assurance',
   'buy.sum': 'Somme assurée',
   'buy.price': 'Vous payez {price}. L’assurance verse {most} au plus.',
-  'buy.wallet':
-    'Un portefeuille affiche aussi de petits frais de réseau. Il peut demander deux fois : d’abord de laisser le fonds prendre exactement ce prix, puis d’acheter.',
   'buy.cancel': 'Jusqu’au {day}, vous pouvez annuler et récupérer {part} du prix.',
   'buy.no-cancel': 'Vous ne pouvez pas l’annuler.',
   'buy.bond':

@@ -41,8 +41,6 @@ export const sw: PoolsMessages = {
   'buy.title': 'Nunua bima hii',
   'buy.sum': 'Kiasi cha bima',
   'buy.price': 'Unalipa {price}. Bima inalipa {most} au pungufu.',
-  'buy.wallet':
-    'Pochi inaonyesha pia ada ndogo ya mtandao. Inaweza kuuliza mara mbili: kwanza kuruhusu mfuko uchukue bei hii tu, kisha kununua.',
   'buy.cancel': 'Hadi {day} unaweza kufuta na kurudishiwa {part} ya bei.',
   'buy.no-cancel': 'Huwezi kuifuta.',
   'buy.bond': 'Anayeuza bima hii ameweka dhamana ya {bond}. Ukilalamika na ukashinda, unalipwa kwanza kutoka hapo.',

@@ -12,13 +12,12 @@ export const en = {
   'rail.mine': 'You vote with this account. Votes: {votes}',
   'rail.delegated': '{part} of your vote is with',
   'rail.delegate': 'Let somebody vote for you',
-  'rail.delegate-text':
-    'From the next proposal on, somebody else votes for you. You can end this at any time. You pay only the network fee.',
+  'rail.delegate-text': 'From the next proposal on, somebody else votes for you. You can end this at any time.',
   'rail.delegate-to': 'Account that votes for you',
   'rail.bad-delegate': 'This is no account, or it is your own. Nothing was sent.',
   'rail.is-delegated': 'This account votes for you now.',
   'rail.undelegate': 'Vote yourself again',
-  'rail.undelegate-text': 'From the next proposal on, you vote yourself. You pay only the network fee.',
+  'rail.undelegate-text': 'From the next proposal on, you vote yourself.',
   'rail.undelegated': 'You vote yourself again.',
   'rail.rules': 'Rules',
   'rail.vote-takes': 'A vote takes',
@@ -47,11 +46,11 @@ export const en = {
 
   'step.queue': 'Take the next step',
   'step.execute': 'Carry it out',
-  'step.text': 'Anybody can do this. You pay only the network fee.',
+  'step.text': 'Anybody can do this.',
   'step.done': 'Done.',
   'step.cancel': 'Stop this proposal',
   'step.cancel-text':
-    'Only its author and the guardian of the rail can do this, or anybody if its evidence was found wrong. It cannot be undone. You pay only the network fee.',
+    'Only its author and the guardian of the rail can do this, or anybody if its evidence was found wrong. It cannot be undone.',
 
   'stop.title': 'Emergency stop',
   'stop.text':
@@ -66,7 +65,7 @@ export const en = {
   'stop.hours': 'For how long',
   'stop.reason': 'What is wrong. Everybody can read this.',
   'stop.steps':
-    'A guardian stops it at once. An institution proposes it and votes yes, and a second one has to vote yes too. Your wallet can ask twice. You pay only the network fee.',
+    'A guardian stops it at once. An institution proposes it and votes yes, and a second one has to vote yes too.',
   'stop.nobody':
     'This account is neither a guardian nor an institution. Nothing was sent. Choose another account in your wallet.',
   'stop.done': 'This is stopped.',

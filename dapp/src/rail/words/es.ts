@@ -14,12 +14,12 @@ export const es: RailMessages = {
   'rail.delegated': '{part} de su voto está con',
   'rail.delegate': 'Dejar que alguien vote por usted',
   'rail.delegate-text':
-    'A partir de la próxima propuesta, otra persona vota por usted. Puede terminarlo en cualquier momento. Solo paga la tarifa de la red.',
+    'A partir de la próxima propuesta, otra persona vota por usted. Puede terminarlo en cualquier momento.',
   'rail.delegate-to': 'Cuenta que vota por usted',
   'rail.bad-delegate': 'Esto no es una cuenta, o es la suya. No se envió nada.',
   'rail.is-delegated': 'Esta cuenta vota ahora por usted.',
   'rail.undelegate': 'Votar usted otra vez',
-  'rail.undelegate-text': 'A partir de la próxima propuesta, vota usted. Solo paga la tarifa de la red.',
+  'rail.undelegate-text': 'A partir de la próxima propuesta, vota usted.',
   'rail.undelegated': 'Usted vota otra vez.',
   'rail.rules': 'Reglas',
   'rail.vote-takes': 'Una votación dura',
@@ -48,11 +48,11 @@ export const es: RailMessages = {
 
   'step.queue': 'Dar el siguiente paso',
   'step.execute': 'Llevar a cabo',
-  'step.text': 'Cualquiera puede hacerlo. Solo paga la tarifa de la red.',
+  'step.text': 'Cualquiera puede hacerlo.',
   'step.done': 'Hecho.',
   'step.cancel': 'Detener esta propuesta',
   'step.cancel-text':
-    'Solo pueden hacerlo su autor y el guardián del rail, o cualquiera si su evidencia resultó falsa. No se puede deshacer. Solo paga la tarifa de la red.',
+    'Solo pueden hacerlo su autor y el guardián del rail, o cualquiera si su evidencia resultó falsa. No se puede deshacer.',
 
   'stop.title': 'Parada de emergencia',
   'stop.text':
@@ -67,7 +67,7 @@ export const es: RailMessages = {
   'stop.hours': 'Por cuánto tiempo',
   'stop.reason': 'Qué va mal. Todos pueden leerlo.',
   'stop.steps':
-    'Un guardián lo detiene al instante. Una institución lo propone y vota que sí, y una segunda tiene que votar que sí también. Su billetera puede preguntar dos veces. Solo paga la tarifa de la red.',
+    'Un guardián lo detiene al instante. Una institución lo propone y vota que sí, y una segunda tiene que votar que sí también.',
   'stop.nobody':
     'Esta cuenta no es de un guardián ni de una institución. No se envió nada. Elija otra cuenta en su billetera.',
   'stop.done': 'Está detenido.',

@@ -14,13 +14,12 @@ export const fr: RailMessages = {
   'rail.delegated': '{part} de votre voix est chez',
   'rail.delegate': 'Laisser quelqu’un voter pour vous',
   'rail.delegate-text':
-    'À partir de la prochaine proposition, quelqu’un d’autre vote pour vous. Vous pouvez y mettre fin à tout moment. Vous ne payez que les frais de réseau.',
+    'À partir de la prochaine proposition, quelqu’un d’autre vote pour vous. Vous pouvez y mettre fin à tout moment.',
   'rail.delegate-to': 'Compte qui vote pour vous',
   'rail.bad-delegate': 'Ce n’est pas un compte, ou c’est le vôtre. Rien n’a été envoyé.',
   'rail.is-delegated': 'Ce compte vote maintenant pour vous.',
   'rail.undelegate': 'Voter de nouveau vous-même',
-  'rail.undelegate-text':
-    'À partir de la prochaine proposition, vous votez vous-même. Vous ne payez que les frais de réseau.',
+  'rail.undelegate-text': 'À partir de la prochaine proposition, vous votez vous-même.',
   'rail.undelegated': 'Vous votez de nouveau vous-même.',
   'rail.rules': 'Règles',
   'rail.vote-takes': 'Un vote dure',
@@ -49,11 +48,11 @@ export const fr: RailMessages = {
 
   'step.queue': 'Passer à l’étape suivante',
   'step.execute': 'Exécuter',
-  'step.text': 'Tout le monde peut le faire. Vous ne payez que les frais de réseau.',
+  'step.text': 'Tout le monde peut le faire.',
   'step.done': 'C’est fait.',
   'step.cancel': 'Arrêter cette proposition',
   'step.cancel-text':
-    'Seuls son auteur et le gardien du rail peuvent le faire, ou tout le monde si ses preuves se sont révélées fausses. C’est irréversible. Vous ne payez que les frais de réseau.',
+    'Seuls son auteur et le gardien du rail peuvent le faire, ou tout le monde si ses preuves se sont révélées fausses. C’est irréversible.',
 
   'stop.title': 'Arrêt d’urgence',
   'stop.text':
@@ -68,7 +67,7 @@ export const fr: RailMessages = {
   'stop.hours': 'Pour combien de temps',
   'stop.reason': 'Ce qui ne va pas. Tout le monde peut le lire.',
   'stop.steps':
-    'Un gardien l’arrête tout de suite. Une institution le propose et vote oui, et une deuxième doit aussi voter oui. Votre portefeuille peut demander deux fois. Vous ne payez que les frais de réseau.',
+    'Un gardien l’arrête tout de suite. Une institution le propose et vote oui, et une deuxième doit aussi voter oui.',
   'stop.nobody':
     'Ce compte n’est ni un gardien ni une institution. Rien n’a été envoyé. Choisissez un autre compte dans votre portefeuille.',
   'stop.done': 'C’est arrêté.',

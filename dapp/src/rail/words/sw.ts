@@ -13,13 +13,12 @@ export const sw: RailMessages = {
   'rail.mine': 'Unapiga kura kwa akaunti hii. Kura: {votes}',
   'rail.delegated': '{part} ya kura yako iko kwa',
   'rail.delegate': 'Ruhusu mtu akupigie kura',
-  'rail.delegate-text':
-    'Kuanzia pendekezo lijalo, mtu mwingine anakupigia kura. Unaweza kumaliza hili wakati wowote. Unalipa ada ya mtandao tu.',
+  'rail.delegate-text': 'Kuanzia pendekezo lijalo, mtu mwingine anakupigia kura. Unaweza kumaliza hili wakati wowote.',
   'rail.delegate-to': 'Akaunti inayokupigia kura',
   'rail.bad-delegate': 'Hii si akaunti, au ni yako mwenyewe. Hakuna kilichotumwa.',
   'rail.is-delegated': 'Akaunti hii inakupigia kura sasa.',
   'rail.undelegate': 'Piga kura mwenyewe tena',
-  'rail.undelegate-text': 'Kuanzia pendekezo lijalo, unapiga kura mwenyewe. Unalipa ada ya mtandao tu.',
+  'rail.undelegate-text': 'Kuanzia pendekezo lijalo, unapiga kura mwenyewe.',
   'rail.undelegated': 'Unapiga kura mwenyewe tena.',
   'rail.rules': 'Kanuni',
   'rail.vote-takes': 'Kura inachukua',
@@ -48,11 +47,11 @@ export const sw: RailMessages = {
 
   'step.queue': 'Chukua hatua inayofuata',
   'step.execute': 'Tekeleza',
-  'step.text': 'Mtu yeyote anaweza kufanya hivi. Unalipa ada ya mtandao tu.',
+  'step.text': 'Mtu yeyote anaweza kufanya hivi.',
   'step.done': 'Imefanyika.',
   'step.cancel': 'Simamisha pendekezo hili',
   'step.cancel-text':
-    'Ni aliyelipendekeza na mlinzi wa rail tu wanaoweza kufanya hivi, au mtu yeyote kama ushahidi wake ulionekana kuwa si sahihi. Haliwezi kutenguliwa. Unalipa ada ya mtandao tu.',
+    'Ni aliyelipendekeza na mlinzi wa rail tu wanaoweza kufanya hivi, au mtu yeyote kama ushahidi wake ulionekana kuwa si sahihi. Haliwezi kutenguliwa.',
 
   'stop.title': 'Kusimamisha kwa dharura',
   'stop.text':
@@ -67,7 +66,7 @@ export const sw: RailMessages = {
   'stop.hours': 'Kwa muda gani',
   'stop.reason': 'Tatizo ni nini. Kila mtu anaweza kusoma hili.',
   'stop.steps':
-    'Mlinzi anaisimamisha mara moja. Taasisi inapendekeza na kupiga kura ya ndiyo, na ya pili lazima ipige kura ya ndiyo pia. Pochi yako inaweza kuuliza mara mbili. Unalipa ada ya mtandao tu.',
+    'Mlinzi anaisimamisha mara moja. Taasisi inapendekeza na kupiga kura ya ndiyo, na ya pili lazima ipige kura ya ndiyo pia.',
   'stop.nobody':
     'Akaunti hii si ya mlinzi wala ya taasisi. Hakuna kilichotumwa. Chagua akaunti nyingine kwenye pochi yako.',
   'stop.done': 'Imesimamishwa.',

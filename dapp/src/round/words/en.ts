@@ -43,8 +43,7 @@ export const en = {
   'give.amount': 'Your gift to “{project}”',
   'give.choose': 'Write an amount at one or more projects. One payment is enough for all of them.',
   'give.token': 'Give in',
-  'give.text':
-    'You give {amount}, and pay a small network fee that your wallet shows. Your wallet can ask twice: first to let the round take exactly this amount, then to give it. You can take it back until {until}.',
+  'give.text': 'You give {amount}. You can take it back until {until}.',
   'give.nothing': 'Write an amount at one project at least.',
   'give.no-person':
     'In this round each person counts once, so somebody has to confirm who you are. This account is not confirmed. Nothing was sent. Ask those who run the round.',
@@ -57,7 +56,7 @@ export const en = {
   'mine.title': 'What you gave',
   'mine.none': 'This account has given nothing in this round.',
   'mine.back': 'Take it back',
-  'mine.back-text': 'All that you gave to “{project}” comes back to who paid it. You pay only the network fee.',
+  'mine.back-text': 'All that you gave to “{project}” comes back to who paid it.',
   'mine.returned': 'Your gift to “{project}” was taken back.',
 
   'again.title': 'Computed again',
@@ -78,19 +77,18 @@ export const en = {
     'This account cannot open rounds. The governing institutions allow it by a decision. Nothing was sent.',
   'new.no-service': 'Residents cannot be confirmed on this blockchain, so rounds cannot be opened here.',
   'new.wallet':
-    'Your wallet can ask twice: the first time for the list of confirmed residents, which your later rounds use too. You pay only the network fees.',
+    'Your wallet can ask twice: the first time for the list of confirmed residents, which your later rounds use too.',
   'new.done': 'The round is open: go to its page',
 
   'run.title': 'For those who run the round',
   'run.account': 'Only {account} can do this. Nothing was sent. Choose that account in your wallet.',
   'run.reason': 'Your reason. The blockchain keeps only its hash: keep the words yourself.',
   'run.fund': 'Add money to the pool',
-  'run.fund-text':
-    'What the projects do not get of it comes back to you. You also pay a small network fee. Your wallet can ask twice.',
+  'run.fund-text': 'What the projects do not get of it comes back to you.',
   'run.funded': '{amount} arrived in the pool.',
   'run.found': 'Recover money that was found',
   'run.found-text':
-    'Somebody sent money to the address of this round by a plain transfer. Until the projects have been checked, you can add it to the pool. Later, it goes to the shared fund. Anybody can do this. You pay only the network fee.',
+    'Somebody sent money to the address of this round by a plain transfer. Until the projects have been checked, you can add it to the pool. Later, it goes to the shared fund. Anybody can do this.',
   'run.found-done': 'The money has arrived.',
   'run.applications': 'Applications',
   'run.accept': 'Accept',
@@ -114,7 +112,7 @@ export const en = {
   'run.attested-all': 'The residents are confirmed and can give now.',
   'run.push': 'Compute the shares on the blockchain',
   'run.push-text':
-    'Anybody can do this, and nobody can change the result. You pay only the network fee. If the round has very many projects, this page asks for more than one transaction.',
+    'Anybody can do this, and nobody can change the result. If the round has very many projects, this page asks for more than one transaction.',
   'run.pushed': 'This is computed.',
   'posts.none':
     'The shares of this round are computed outside of the blockchain, and then posted there. Nobody has done that yet.',
@@ -126,9 +124,9 @@ export const en = {
   'posts.posted': 'The shares are posted.',
   'posts.apply': 'Make the shares final',
   'posts.apply-text':
-    'The posted shares stood, and your browser has computed the same. Now the projects can be paid. Anybody can do this. You pay only the network fee.',
+    'The posted shares stood, and your browser has computed the same. Now the projects can be paid. Anybody can do this.',
   'run.pay': 'Pay “{project}”',
-  'run.pay-text': 'Sends the project what it can get now. Anybody can do this. You pay only the network fee.',
+  'run.pay-text': 'Sends the project what it can get now. Anybody can do this.',
   'run.paid': '{amount} arrived at the project.',
   'run.nothing-due': 'Nothing can be paid to this project now. Nothing was sent.',
   'run.release': 'Release the next part for “{project}”',
@@ -138,7 +136,7 @@ export const en = {
   'run.forfeit-text':
     'The project has not done what it promised. It keeps what was released, and the rest of its share goes to the shared fund. This cannot be undone.',
   'run.rest': 'Get back what was not used',
-  'run.rest-text': 'For those who paid into the pool. You pay only the network fee.',
+  'run.rest-text': 'For those who paid into the pool.',
   'run.no-rest': 'Nothing is left for this account. Nothing was sent.',
 } as const
 

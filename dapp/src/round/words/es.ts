@@ -44,8 +44,7 @@ export const es: RoundMessages = {
   'give.amount': 'Su donación a «{project}»',
   'give.choose': 'Escriba una cantidad en uno o varios proyectos. Basta un solo pago para todos.',
   'give.token': 'Dar en',
-  'give.text':
-    'Usted da {amount} y paga una pequeña tarifa de la red que muestra su billetera. Puede preguntarle dos veces: primero para dejar que la ronda tome exactamente esta cantidad, y luego para darla. Puede recuperarla hasta el {until}.',
+  'give.text': 'Usted da {amount}. Puede recuperarla hasta el {until}.',
   'give.nothing': 'Escriba una cantidad en al menos un proyecto.',
   'give.no-person':
     'En esta ronda cada persona cuenta una vez, así que alguien tiene que confirmar quién es usted. Esta cuenta no está confirmada. No se envió nada. Pregunte a quienes organizan la ronda.',
@@ -58,7 +57,7 @@ export const es: RoundMessages = {
   'mine.title': 'Lo que usted dio',
   'mine.none': 'Esta cuenta no ha dado nada en esta ronda.',
   'mine.back': 'Recuperarlo',
-  'mine.back-text': 'Todo lo que dio a «{project}» vuelve a quien lo pagó. Solo paga la tarifa de la red.',
+  'mine.back-text': 'Todo lo que dio a «{project}» vuelve a quien lo pagó.',
   'mine.returned': 'Se recuperó su donación a «{project}».',
 
   'again.title': 'Calculado de nuevo',
@@ -80,19 +79,18 @@ export const es: RoundMessages = {
   'new.no-service':
     'En esta blockchain no se puede confirmar a los residentes, así que aquí no se pueden abrir rondas.',
   'new.wallet':
-    'Su billetera puede preguntar dos veces: la primera por la lista de residentes confirmados, que sus próximas rondas también usan. Solo paga las tarifas de la red.',
+    'Su billetera puede preguntar dos veces: la primera por la lista de residentes confirmados, que sus próximas rondas también usan.',
   'new.done': 'La ronda está abierta: ir a su página',
 
   'run.title': 'Para quienes organizan la ronda',
   'run.account': 'Solo {account} puede hacerlo. No se envió nada. Elija esa cuenta en su billetera.',
   'run.reason': 'Su motivo. La blockchain guarda solo su huella: conserve usted el texto.',
   'run.fund': 'Añadir dinero al fondo',
-  'run.fund-text':
-    'Lo que los proyectos no reciban vuelve a usted. También paga una pequeña tarifa de la red. Su billetera puede preguntar dos veces.',
+  'run.fund-text': 'Lo que los proyectos no reciban vuelve a usted.',
   'run.funded': '{amount} llegaron al fondo.',
   'run.found': 'Recuperar dinero encontrado',
   'run.found-text':
-    'Alguien envió dinero a la dirección de esta ronda con una simple transferencia. Hasta que termine la revisión de los proyectos, se puede añadir al fondo de la ronda. Después va al fondo común. Cualquiera puede hacerlo. Solo paga la tarifa de la red.',
+    'Alguien envió dinero a la dirección de esta ronda con una simple transferencia. Hasta que termine la revisión de los proyectos, se puede añadir al fondo de la ronda. Después va al fondo común. Cualquiera puede hacerlo.',
   'run.found-done': 'El dinero ha llegado.',
   'run.applications': 'Solicitudes',
   'run.accept': 'Aceptar',
@@ -116,7 +114,7 @@ export const es: RoundMessages = {
   'run.attested-all': 'Los residentes están confirmados y ya pueden dar.',
   'run.push': 'Calcular las partes en la blockchain',
   'run.push-text':
-    'Cualquiera puede hacerlo y nadie puede cambiar el resultado. Solo paga la tarifa de la red. Si hay muchísimos proyectos, esta página pide más de una transacción.',
+    'Cualquiera puede hacerlo y nadie puede cambiar el resultado. Si hay muchísimos proyectos, esta página pide más de una transacción.',
   'run.pushed': 'Está calculado.',
   'posts.none':
     'Las partes de esta ronda se calculan fuera de la cadena de bloques y luego se publican en ella. Nadie lo ha hecho aún.',
@@ -128,10 +126,9 @@ export const es: RoundMessages = {
   'posts.posted': 'Las partes están publicadas.',
   'posts.apply': 'Hacer definitivas las partes',
   'posts.apply-text':
-    'Las partes publicadas se mantuvieron y su navegador calculó las mismas. Ahora se puede pagar a los proyectos. Cualquiera puede hacerlo. Solo paga la comisión de la red.',
+    'Las partes publicadas se mantuvieron y su navegador calculó las mismas. Ahora se puede pagar a los proyectos. Cualquiera puede hacerlo.',
   'run.pay': 'Pagar a «{project}»',
-  'run.pay-text':
-    'Envía al proyecto lo que puede recibir ahora. Cualquiera puede hacerlo. Solo paga la tarifa de la red.',
+  'run.pay-text': 'Envía al proyecto lo que puede recibir ahora. Cualquiera puede hacerlo.',
   'run.paid': '{amount} llegaron al proyecto.',
   'run.nothing-due': 'Ahora no se puede pagar nada a este proyecto. No se envió nada.',
   'run.release': 'Liberar la siguiente parte para «{project}»',
@@ -141,6 +138,6 @@ export const es: RoundMessages = {
   'run.forfeit-text':
     'El proyecto no hizo lo que prometió. Conserva lo que ya se liberó, y el resto de su parte va al fondo común. Esto no se puede deshacer.',
   'run.rest': 'Recuperar lo que no se usó',
-  'run.rest-text': 'Para quienes pusieron dinero en el fondo. Solo paga la tarifa de la red.',
+  'run.rest-text': 'Para quienes pusieron dinero en el fondo.',
   'run.no-rest': 'No queda nada para esta cuenta. No se envió nada.',
 }

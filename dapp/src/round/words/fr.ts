@@ -44,8 +44,7 @@ export const fr: RoundMessages = {
   'give.amount': 'Votre don à « {project} »',
   'give.choose': 'Écrivez un montant pour un ou plusieurs projets. Un seul paiement suffit pour tous.',
   'give.token': 'Donner en',
-  'give.text':
-    'Vous donnez {amount}, et payez de petits frais de réseau que votre portefeuille affiche. Il peut demander deux fois : d’abord de laisser l’appel prendre exactement ce montant, puis de le donner. Vous pouvez le reprendre jusqu’au {until}.',
+  'give.text': 'Vous donnez {amount}. Vous pouvez le reprendre jusqu’au {until}.',
   'give.nothing': 'Écrivez un montant pour au moins un projet.',
   'give.no-person':
     'Ici, chaque personne compte une fois : quelqu’un doit donc confirmer qui vous êtes. Ce compte n’est pas confirmé. Rien n’a été envoyé. Demandez à ceux qui organisent l’appel.',
@@ -58,8 +57,7 @@ export const fr: RoundMessages = {
   'mine.title': 'Ce que vous avez donné',
   'mine.none': 'Ce compte n’a rien donné dans cet appel.',
   'mine.back': 'Reprendre',
-  'mine.back-text':
-    'Tout ce que vous avez donné à « {project} » retourne à celui qui l’a payé. Vous ne payez que les frais de réseau.',
+  'mine.back-text': 'Tout ce que vous avez donné à « {project} » retourne à celui qui l’a payé.',
   'mine.returned': 'Votre don à « {project} » a été repris.',
 
   'again.title': 'Calculé de nouveau',
@@ -82,19 +80,18 @@ export const fr: RoundMessages = {
   'new.no-service':
     'Les habitants ne peuvent pas être confirmés sur cette blockchain, donc on ne peut pas y ouvrir de cycle.',
   'new.wallet':
-    'Votre portefeuille peut demander deux fois : la première pour la liste des habitants confirmés, que vos cycles suivants utilisent aussi. Vous ne payez que les frais de réseau.',
+    'Votre portefeuille peut demander deux fois : la première pour la liste des habitants confirmés, que vos cycles suivants utilisent aussi.',
   'new.done': 'Le cycle est ouvert : aller à sa page',
 
   'run.title': 'Pour ceux qui organisent l’appel',
   'run.account': 'Seul {account} peut le faire. Rien n’a été envoyé. Choisissez ce compte dans votre portefeuille.',
   'run.reason': 'Votre raison. La blockchain n’en garde que l’empreinte : conservez le texte vous-même.',
   'run.fund': 'Ajouter de l’argent au fonds',
-  'run.fund-text':
-    'Ce que les projets n’en reçoivent pas vous revient. Vous payez aussi de petits frais de réseau. Votre portefeuille peut demander deux fois.',
+  'run.fund-text': 'Ce que les projets n’en reçoivent pas vous revient.',
   'run.funded': '{amount} sont arrivés dans le fonds.',
   'run.found': 'Récupérer de l’argent trouvé',
   'run.found-text':
-    'Quelqu’un a envoyé de l’argent à l’adresse de ce cycle par un simple virement. Jusqu’à la fin de l’examen des projets, il peut être ajouté au fonds du cycle. Ensuite, il va au fonds commun. Tout le monde peut le faire. Vous ne payez que les frais de réseau.',
+    'Quelqu’un a envoyé de l’argent à l’adresse de ce cycle par un simple virement. Jusqu’à la fin de l’examen des projets, il peut être ajouté au fonds du cycle. Ensuite, il va au fonds commun. Tout le monde peut le faire.',
   'run.found-done': 'L’argent est arrivé.',
   'run.applications': 'Candidatures',
   'run.accept': 'Accepter',
@@ -118,7 +115,7 @@ export const fr: RoundMessages = {
   'run.attested-all': 'Les habitants sont confirmés et peuvent donner.',
   'run.push': 'Calculer les parts sur la blockchain',
   'run.push-text':
-    'Tout le monde peut le faire, et personne ne peut changer le résultat. Vous ne payez que les frais de réseau. S’il y a énormément de projets, cette page demande plusieurs transactions.',
+    'Tout le monde peut le faire, et personne ne peut changer le résultat. S’il y a énormément de projets, cette page demande plusieurs transactions.',
   'run.pushed': 'C’est calculé.',
   'posts.none':
     'Les parts de ce tour sont calculées hors de la blockchain, puis y sont publiées. Personne ne l’a encore fait.',
@@ -131,10 +128,9 @@ export const fr: RoundMessages = {
   'posts.posted': 'Les parts sont publiées.',
   'posts.apply': 'Rendre les parts définitives',
   'posts.apply-text':
-    'Les parts publiées ont tenu, et votre navigateur a calculé les mêmes. Les projets peuvent maintenant être payés. Tout le monde peut le faire. Vous payez seulement les frais de réseau.',
+    'Les parts publiées ont tenu, et votre navigateur a calculé les mêmes. Les projets peuvent maintenant être payés. Tout le monde peut le faire.',
   'run.pay': 'Payer « {project} »',
-  'run.pay-text':
-    'Envoie au projet ce qu’il peut recevoir maintenant. Tout le monde peut le faire. Vous ne payez que les frais de réseau.',
+  'run.pay-text': 'Envoie au projet ce qu’il peut recevoir maintenant. Tout le monde peut le faire.',
   'run.paid': '{amount} sont arrivés au projet.',
   'run.nothing-due': 'Rien ne peut être payé à ce projet maintenant. Rien n’a été envoyé.',
   'run.release': 'Libérer la prochaine partie pour « {project} »',
@@ -144,6 +140,6 @@ export const fr: RoundMessages = {
   'run.forfeit-text':
     'Le projet n’a pas fait ce qu’il avait promis. Il garde ce qui a été libéré, et le reste de sa part va au fonds commun. C’est définitif.',
   'run.rest': 'Récupérer ce qui n’a pas servi',
-  'run.rest-text': 'Pour ceux qui ont versé au fonds. Vous ne payez que les frais de réseau.',
+  'run.rest-text': 'Pour ceux qui ont versé au fonds.',
   'run.no-rest': 'Il ne reste rien pour ce compte. Rien n’a été envoyé.',
 }

@@ -44,8 +44,7 @@ export const sw: RoundMessages = {
   'give.amount': 'Mchango wako kwa “{project}”',
   'give.choose': 'Andika kiasi kwa mradi mmoja au zaidi. Malipo moja yanatosha kwa yote.',
   'give.token': 'Changia kwa',
-  'give.text':
-    'Unachangia {amount}, na unalipa ada ndogo ya mtandao ambayo pochi yako inaonyesha. Pochi inaweza kuuliza mara mbili: kwanza kuruhusu awamu kuchukua kiasi hiki tu, kisha kukichangia. Unaweza kukirudisha hadi {until}.',
+  'give.text': 'Unachangia {amount}. Unaweza kukirudisha hadi {until}.',
   'give.nothing': 'Andika kiasi kwa angalau mradi mmoja.',
   'give.no-person':
     'Katika awamu hii kila mtu anahesabiwa mara moja, kwa hiyo lazima mtu athibitishe wewe ni nani. Akaunti hii haijathibitishwa. Hakuna kilichotumwa. Waulize wanaoendesha awamu.',
@@ -58,7 +57,7 @@ export const sw: RoundMessages = {
   'mine.title': 'Ulichochangia',
   'mine.none': 'Akaunti hii haijachangia chochote katika awamu hii.',
   'mine.back': 'Rudisha',
-  'mine.back-text': 'Kila ulichochangia “{project}” kinarudi kwa aliyekilipa. Unalipa ada ya mtandao tu.',
+  'mine.back-text': 'Kila ulichochangia “{project}” kinarudi kwa aliyekilipa.',
   'mine.returned': 'Mchango wako kwa “{project}” umerudishwa.',
 
   'again.title': 'Imehesabiwa tena',
@@ -79,19 +78,18 @@ export const sw: RoundMessages = {
     'Akaunti hii haiwezi kufungua mizunguko. Taasisi zinazoongoza huruhusu kwa uamuzi. Hakuna kilichotumwa.',
   'new.no-service': 'Wakazi hawawezi kuthibitishwa kwenye blockchain hii, kwa hiyo mizunguko haiwezi kufunguliwa hapa.',
   'new.wallet':
-    'Pochi yako inaweza kuuliza mara mbili: ya kwanza kwa orodha ya wakazi waliothibitishwa, ambayo mizunguko yako ijayo pia itaitumia. Unalipa ada ya mtandao tu.',
+    'Pochi yako inaweza kuuliza mara mbili: ya kwanza kwa orodha ya wakazi waliothibitishwa, ambayo mizunguko yako ijayo pia itaitumia.',
   'new.done': 'Mzunguko umefunguliwa: nenda kwenye ukurasa wake',
 
   'run.title': 'Kwa wanaoendesha awamu',
   'run.account': 'Ni {account} tu anayeweza kufanya hivi. Hakuna kilichotumwa. Chagua akaunti hiyo kwenye pochi yako.',
   'run.reason': 'Sababu yako. Blockchain inahifadhi alama yake tu: tunza maneno mwenyewe.',
   'run.fund': 'Ongeza pesa kwenye mfuko',
-  'run.fund-text':
-    'Kiasi ambacho miradi haitapata kinarudi kwako. Pia unalipa ada ndogo ya mtandao. Pochi yako inaweza kuuliza mara mbili.',
+  'run.fund-text': 'Kiasi ambacho miradi haitapata kinarudi kwako.',
   'run.funded': '{amount} zimefika kwenye mfuko.',
   'run.found': 'Okoa pesa zilizopatikana',
   'run.found-text':
-    'Mtu alituma pesa kwenye anwani ya mzunguko huu kwa uhamisho wa kawaida. Hadi miradi imalize kukaguliwa, zinaweza kuongezwa kwenye mfuko wa mzunguko. Baadaye zinaenda kwenye mfuko wa pamoja. Mtu yeyote anaweza kufanya hivi. Unalipa ada ya mtandao tu.',
+    'Mtu alituma pesa kwenye anwani ya mzunguko huu kwa uhamisho wa kawaida. Hadi miradi imalize kukaguliwa, zinaweza kuongezwa kwenye mfuko wa mzunguko. Baadaye zinaenda kwenye mfuko wa pamoja. Mtu yeyote anaweza kufanya hivi.',
   'run.found-done': 'Pesa zimefika.',
   'run.applications': 'Maombi',
   'run.accept': 'Kubali',
@@ -115,7 +113,7 @@ export const sw: RoundMessages = {
   'run.attested-all': 'Wakazi wamethibitishwa na wanaweza kuchangia sasa.',
   'run.push': 'Hesabu sehemu kwenye blockchain',
   'run.push-text':
-    'Mtu yeyote anaweza kufanya hivi, na hakuna anayeweza kubadilisha matokeo. Unalipa ada ya mtandao tu. Kama kuna miradi mingi sana, ukurasa huu unaomba miamala zaidi ya mmoja.',
+    'Mtu yeyote anaweza kufanya hivi, na hakuna anayeweza kubadilisha matokeo. Kama kuna miradi mingi sana, ukurasa huu unaomba miamala zaidi ya mmoja.',
   'run.pushed': 'Imehesabiwa.',
   'posts.none':
     'Sehemu za awamu hii zinakokotolewa nje ya blockchain, kisha zinawekwa humo. Hakuna aliyefanya hivyo bado.',
@@ -127,10 +125,9 @@ export const sw: RoundMessages = {
   'posts.posted': 'Sehemu zimewekwa.',
   'posts.apply': 'Fanya sehemu kuwa za mwisho',
   'posts.apply-text':
-    'Sehemu zilizowekwa zimesimama, na kivinjari chako kimekokotoa zilezile. Sasa miradi inaweza kulipwa. Mtu yeyote anaweza kufanya hivi. Unalipa ada ya mtandao tu.',
+    'Sehemu zilizowekwa zimesimama, na kivinjari chako kimekokotoa zilezile. Sasa miradi inaweza kulipwa. Mtu yeyote anaweza kufanya hivi.',
   'run.pay': 'Lipa “{project}”',
-  'run.pay-text':
-    'Inautumia mradi kile unachoweza kupata sasa. Mtu yeyote anaweza kufanya hivi. Unalipa ada ya mtandao tu.',
+  'run.pay-text': 'Inautumia mradi kile unachoweza kupata sasa. Mtu yeyote anaweza kufanya hivi.',
   'run.paid': '{amount} zimefika kwa mradi.',
   'run.nothing-due': 'Hakuna kinachoweza kulipwa kwa mradi huu sasa. Hakuna kilichotumwa.',
   'run.release': 'Fungua sehemu inayofuata kwa “{project}”',
@@ -139,6 +136,6 @@ export const sw: RoundMessages = {
   'run.forfeit-text':
     'Mradi haujafanya ulichoahidi. Unabaki na kilichofunguliwa, na sehemu iliyobaki inaenda kwenye mfuko wa pamoja. Hili haliwezi kutenduliwa.',
   'run.rest': 'Pata tena kilichobaki',
-  'run.rest-text': 'Kwa waliolipa kwenye mfuko. Unalipa ada ya mtandao tu.',
+  'run.rest-text': 'Kwa waliolipa kwenye mfuko.',
   'run.no-rest': 'Hakuna kilichobaki kwa akaunti hii. Hakuna kilichotumwa.',
 }

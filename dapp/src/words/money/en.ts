@@ -1,9 +1,11 @@
 export const en = {
   'send.with': 'Continue with {wallet}',
+  'send.fee': 'A wallet adds a small network fee, and can ask more than once.',
   'send.no-wallet':
     'This browser has no wallet. Open this page in the browser of a wallet app, or send it to somebody who has one.',
   'send.look': 'Look at your wallet: it asks you to confirm.',
   'send.step': 'Step {step} of {steps}. Look at your wallet: it asks you to confirm.',
+  'send.allow': 'This step only allows the payment. A later step makes it.',
   'send.sent': 'Sent. Waiting for the blockchain. You can close this page and come back.',
   'send.stay': 'Sent. Waiting for the blockchain. Stay on this page: another step follows.',
   'send.explorer': 'See the transaction',
@@ -49,8 +51,6 @@ export const en = {
     'This offer is for another blockchain or for other contracts than this page. Ask the insurer for the right page.',
   'offer.unknown-pool': 'The money would go to a pool that is not approved here. Do not pay.',
   'offer.expired': 'This offer ended on {day}. Ask the insurer for a new one.',
-  'buy.text':
-    'You pay {price}, and a small network fee that your wallet shows. Your wallet can ask twice: first to let the pool take exactly this price, then to buy.',
   'buy.for-other': 'You pay, and somebody else gets the payouts: {holder}. This money does not come back to you.',
   'buy.no-wallet':
     'This browser has no wallet. Anybody who has one can pay for this cover: send them this page. The payouts still go to the account above.',
@@ -62,8 +62,7 @@ export const en = {
   'buy.see': 'See the cover',
 
   'cancel.title': 'Cancel this cover',
-  'cancel.text':
-    'You get {refund} back, and the cover ends. The later you cancel, the less you get. You pay only the network fee.',
+  'cancel.text': 'You get {refund} back, and the cover ends. The later you cancel, the less you get.',
   'cancel.not-yours':
     'Only the account that gets the payouts can cancel. Nothing was sent. Choose that account in your wallet.',
   'cancel.done': 'The cover is cancelled. {refund} arrived in your account.',
@@ -85,8 +84,6 @@ export const en = {
   'claim.to': 'Account',
   'claim.until': 'Collect until',
   'claim.how': 'Get it sent',
-  'claim.cost':
-    'Whoever sends it pays only the network fee, which the wallet shows. The wallet can ask more than once.',
   'claim.all-paid': 'Everything was sent already.',
   'claim.done': 'Arrived: {amount}. Households: {households}.',
 
@@ -117,8 +114,7 @@ export const en = {
   'amount.too-much': '{most} at most.',
   'pool.no-amount': 'Write an amount above 0.',
   'pool.too-little': 'This account has only {balance}. Nothing was sent.',
-  'pool.give-text':
-    'You put in {amount}, and pay a small network fee that your wallet shows. Your wallet can ask twice: first to let the pool take exactly this amount, then to put it in.',
+  'pool.give-text': 'You put in {amount}.',
   'pool.given': 'Your {amount} arrived in the pool.',
   'pool.mine': 'Your money in this pool',
   'pool.no-wallet': 'To see what is yours, open this page in a browser with a wallet.',
@@ -128,17 +124,17 @@ export const en = {
   'pool.has-senior': 'Senior: you have {amount}',
   'pool.has-junior': 'Junior: you have {amount}',
   'pool.back': 'Amount to take out. Leave it empty for all.',
-  'pool.back-now': 'The money comes at once. You pay only the network fee. Your wallet asks twice.',
+  'pool.back-now': 'The money comes at once.',
   'pool.back-later':
-    'You ask for it now, and this cannot be undone. You can collect it on {day} or later. Until then it can still earn and lose. You pay only the network fee.',
+    'You ask for it now, and this cannot be undone. You can collect it on {day} or later. Until then it can still earn and lose.',
   'pool.not-so-much': 'This account has less than that in the pool. Nothing was sent.',
   'pool.asked': 'You asked for it. You can collect it here on {day} or later.',
   'pool.is-leaving': '{amount} was asked back. You can collect it on {day} or later.',
-  'pool.collect-text': '{amount} is ready. Collect it: you pay only the network fee.',
+  'pool.collect-text': '{amount} is ready.',
   'pool.collected': '{amount} arrived in your account.',
   'pool.end': 'End this season',
   'pool.end-text':
-    'The season is over. Once somebody ends it here, people can take their money out, and the next season opens. Anybody can do this. You pay only the network fee.',
+    'The season is over. Once somebody ends it here, people can take their money out, and the next season opens. Anybody can do this.',
   'pool.ended': 'The season has ended, and the next one is open.',
 } as const
 

@@ -2,10 +2,12 @@ import type { MoneyMessages } from './en.ts'
 
 export const es: MoneyMessages = {
   'send.with': 'Continuar con {wallet}',
+  'send.fee': 'Una billetera añade una pequeña tarifa de la red, y puede preguntar más de una vez.',
   'send.no-wallet':
     'Este navegador no tiene billetera. Abra esta página en el navegador de una aplicación de billetera, o envíela a alguien que tenga una.',
   'send.look': 'Mire su billetera: le pide que confirme.',
   'send.step': 'Paso {step} de {steps}. Mire su billetera: le pide que confirme.',
+  'send.allow': 'Este paso solo autoriza el pago. Un paso posterior lo realiza.',
   'send.sent': 'Enviado. Esperando a la blockchain. Puede cerrar esta página y volver.',
   'send.stay': 'Enviado. Esperando a la blockchain. Quédese en esta página: falta otro paso.',
   'send.explorer': 'Ver la transacción',
@@ -49,8 +51,6 @@ export const es: MoneyMessages = {
     'Esta oferta es para otra blockchain u otros contratos que los de esta página. Pida a la aseguradora la página correcta.',
   'offer.unknown-pool': 'El dinero iría a un fondo que no está aprobado aquí. No pague.',
   'offer.expired': 'Esta oferta terminó el {day}. Pida una nueva a la aseguradora.',
-  'buy.text':
-    'Usted paga {price} y una pequeña tarifa de la red que muestra su billetera. Puede preguntarle dos veces: primero para dejar que el fondo tome exactamente este precio, y luego para comprar.',
   'buy.for-other': 'Usted paga, y otra persona recibe los pagos: {holder}. Este dinero no vuelve a usted.',
   'buy.no-wallet':
     'Este navegador no tiene billetera. Cualquiera que tenga una puede pagar este seguro: envíele esta página. Los pagos van igualmente a la cuenta de arriba.',
@@ -62,8 +62,7 @@ export const es: MoneyMessages = {
   'buy.see': 'Ver el seguro',
 
   'cancel.title': 'Cancelar este seguro',
-  'cancel.text':
-    'Recupera {refund} y el seguro termina. Cuanto más tarde cancele, menos recupera. Solo paga la tarifa de la red.',
+  'cancel.text': 'Recupera {refund} y el seguro termina. Cuanto más tarde cancele, menos recupera.',
   'cancel.not-yours':
     'Solo puede cancelar la cuenta que recibe los pagos. No se envió nada. Elija esa cuenta en su billetera.',
   'cancel.done': 'El seguro está cancelado. {refund} llegaron a su cuenta.',
@@ -85,8 +84,6 @@ export const es: MoneyMessages = {
   'claim.to': 'Cuenta',
   'claim.until': 'Cobrar hasta',
   'claim.how': 'Hacer que se lo envíen',
-  'claim.cost':
-    'Quien lo envía paga solo la tarifa de la red, que muestra la billetera. Puede preguntar más de una vez.',
   'claim.all-paid': 'Ya se envió todo.',
   'claim.done': 'Llegó: {amount}. Hogares: {households}.',
 
@@ -117,8 +114,7 @@ export const es: MoneyMessages = {
   'amount.too-much': '{most} como máximo.',
   'pool.no-amount': 'Escriba una cantidad mayor que 0.',
   'pool.too-little': 'Esta cuenta tiene solo {balance}. No se envió nada.',
-  'pool.give-text':
-    'Usted pone {amount} y paga una pequeña tarifa de la red que muestra su billetera. Puede preguntarle dos veces: primero para dejar que el fondo tome exactamente esta cantidad, y luego para ponerla.',
+  'pool.give-text': 'Usted pone {amount}.',
   'pool.given': 'Sus {amount} llegaron al fondo.',
   'pool.mine': 'Su dinero en este fondo',
   'pool.no-wallet': 'Para ver lo que es suyo, abra esta página en un navegador con billetera.',
@@ -128,16 +124,16 @@ export const es: MoneyMessages = {
   'pool.has-senior': 'Sénior: usted tiene {amount}',
   'pool.has-junior': 'Júnior: usted tiene {amount}',
   'pool.back': 'Cantidad que quiere sacar. Déjela vacía para sacar todo.',
-  'pool.back-now': 'El dinero llega de inmediato. Paga solo la tarifa de la red. Su billetera pregunta dos veces.',
+  'pool.back-now': 'El dinero llega de inmediato.',
   'pool.back-later':
-    'Lo pide ahora, y eso no se puede deshacer. Puede cobrarlo el {day} o más tarde. Hasta entonces aún puede ganar y perder. Paga solo la tarifa de la red.',
+    'Lo pide ahora, y eso no se puede deshacer. Puede cobrarlo el {day} o más tarde. Hasta entonces aún puede ganar y perder.',
   'pool.not-so-much': 'Esta cuenta tiene menos que eso en el fondo. No se envió nada.',
   'pool.asked': 'Ya lo pidió. Puede cobrarlo aquí el {day} o más tarde.',
   'pool.is-leaving': 'Pedidos de vuelta: {amount}. Puede cobrarlos el {day} o más tarde.',
-  'pool.collect-text': 'Listos: {amount}. Para cobrarlos paga solo la tarifa de la red.',
+  'pool.collect-text': 'Listos: {amount}.',
   'pool.collected': 'Llegaron a su cuenta: {amount}.',
   'pool.end': 'Terminar esta temporada',
   'pool.end-text':
-    'La temporada acabó. Cuando alguien la termina aquí, cada uno puede retirar su dinero y se abre la siguiente. Cualquiera puede hacerlo. Solo paga la comisión de la red.',
+    'La temporada acabó. Cuando alguien la termina aquí, cada uno puede retirar su dinero y se abre la siguiente. Cualquiera puede hacerlo.',
   'pool.ended': 'La temporada terminó y la siguiente está abierta.',
 }

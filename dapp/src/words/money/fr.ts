@@ -2,10 +2,12 @@ import type { MoneyMessages } from './en.ts'
 
 export const fr: MoneyMessages = {
   'send.with': 'Continuer avec {wallet}',
+  'send.fee': 'Un portefeuille ajoute de petits frais de réseau, et peut demander plusieurs fois.',
   'send.no-wallet':
     'Ce navigateur n’a pas de portefeuille. Ouvrez cette page dans le navigateur d’une application de portefeuille, ou envoyez-la à quelqu’un qui en a un.',
   'send.look': 'Regardez votre portefeuille : il vous demande de confirmer.',
   'send.step': 'Étape {step} sur {steps}. Regardez votre portefeuille : il vous demande de confirmer.',
+  'send.allow': 'Cette étape ne fait qu’autoriser le paiement. Une étape suivante l’effectue.',
   'send.sent': 'Envoyé. En attente de la blockchain. Vous pouvez fermer cette page et revenir.',
   'send.stay': 'Envoyé. En attente de la blockchain. Restez sur cette page : une autre étape suit.',
   'send.explorer': 'Voir la transaction',
@@ -51,8 +53,6 @@ export const fr: MoneyMessages = {
     'Cette offre est pour une autre blockchain ou d’autres contrats que cette page. Demandez la bonne page à l’assureur.',
   'offer.unknown-pool': 'L’argent irait à un fonds qui n’est pas approuvé ici. Ne payez pas.',
   'offer.expired': 'Cette offre a pris fin le {day}. Demandez une nouvelle offre à l’assureur.',
-  'buy.text':
-    'Vous payez {price}, et de petits frais de réseau que votre portefeuille affiche. Il peut demander deux fois : d’abord de laisser le fonds prendre exactement ce prix, puis d’acheter.',
   'buy.for-other': 'Vous payez, et quelqu’un d’autre reçoit les versements : {holder}. Cet argent ne vous revient pas.',
   'buy.no-wallet':
     'Ce navigateur n’a pas de portefeuille. Toute personne qui en a un peut payer cette assurance : envoyez-lui cette page. Les versements vont quand même au compte ci-dessus.',
@@ -65,8 +65,7 @@ export const fr: MoneyMessages = {
   'buy.see': 'Voir l’assurance',
 
   'cancel.title': 'Annuler cette assurance',
-  'cancel.text':
-    'Vous récupérez {refund}, et l’assurance prend fin. Plus vous annulez tard, moins vous récupérez. Vous ne payez que les frais de réseau.',
+  'cancel.text': 'Vous récupérez {refund}, et l’assurance prend fin. Plus vous annulez tard, moins vous récupérez.',
   'cancel.not-yours':
     'Seul le compte qui reçoit les versements peut annuler. Rien n’a été envoyé. Choisissez ce compte dans votre portefeuille.',
   'cancel.done': 'L’assurance est annulée. {refund} sont arrivés sur votre compte.',
@@ -88,8 +87,6 @@ export const fr: MoneyMessages = {
   'claim.to': 'Compte',
   'claim.until': 'À toucher avant le',
   'claim.how': 'Se le faire envoyer',
-  'claim.cost':
-    'La personne qui envoie ne paie que les frais de réseau, que le portefeuille affiche. Il peut demander plusieurs fois.',
   'claim.all-paid': 'Tout a déjà été envoyé.',
   'claim.done': 'Arrivé : {amount}. Ménages : {households}.',
 
@@ -122,8 +119,7 @@ export const fr: MoneyMessages = {
   'amount.too-much': '{most} au plus.',
   'pool.no-amount': 'Écrivez un montant supérieur à 0.',
   'pool.too-little': 'Ce compte n’a que {balance}. Rien n’a été envoyé.',
-  'pool.give-text':
-    'Vous versez {amount}, et payez de petits frais de réseau que votre portefeuille affiche. Il peut demander deux fois : d’abord de laisser le fonds prendre exactement ce montant, puis de le verser.',
+  'pool.give-text': 'Vous versez {amount}.',
   'pool.given': 'Vos {amount} sont arrivés dans le fonds.',
   'pool.mine': 'Votre argent dans ce fonds',
   'pool.no-wallet': 'Pour voir ce qui est à vous, ouvrez cette page dans un navigateur avec un portefeuille.',
@@ -133,17 +129,16 @@ export const fr: MoneyMessages = {
   'pool.has-senior': 'Senior : vous avez {amount}',
   'pool.has-junior': 'Junior : vous avez {amount}',
   'pool.back': 'Montant à retirer. Laissez vide pour tout retirer.',
-  'pool.back-now':
-    'L’argent arrive tout de suite. Vous ne payez que les frais de réseau. Votre portefeuille demande deux fois.',
+  'pool.back-now': 'L’argent arrive tout de suite.',
   'pool.back-later':
-    'Vous le demandez maintenant, et cela ne peut pas être annulé. Vous pourrez le toucher le {day} ou plus tard. D’ici là, il peut encore gagner et perdre. Vous ne payez que les frais de réseau.',
+    'Vous le demandez maintenant, et cela ne peut pas être annulé. Vous pourrez le toucher le {day} ou plus tard. D’ici là, il peut encore gagner et perdre.',
   'pool.not-so-much': 'Ce compte a moins que cela dans le fonds. Rien n’a été envoyé.',
   'pool.asked': 'Vous l’avez demandé. Vous pourrez le toucher ici le {day} ou plus tard.',
   'pool.is-leaving': 'Redemandés : {amount}. Vous pourrez les toucher le {day} ou plus tard.',
-  'pool.collect-text': 'Prêts : {amount}. Pour les toucher, vous ne payez que les frais de réseau.',
+  'pool.collect-text': 'Prêts : {amount}.',
   'pool.collected': 'Arrivés sur votre compte : {amount}.',
   'pool.end': 'Terminer cette saison',
   'pool.end-text':
-    'La saison est finie. Dès que quelqu’un la termine ici, chacun peut retirer son argent et la saison suivante s’ouvre. Tout le monde peut le faire. Vous payez seulement les frais de réseau.',
+    'La saison est finie. Dès que quelqu’un la termine ici, chacun peut retirer son argent et la saison suivante s’ouvre. Tout le monde peut le faire.',
   'pool.ended': 'La saison est terminée et la suivante est ouverte.',
 }

@@ -2,10 +2,12 @@ import type { MoneyMessages } from './en.ts'
 
 export const sw: MoneyMessages = {
   'send.with': 'Endelea kwa {wallet}',
+  'send.fee': 'Pochi inaongeza ada ndogo ya mtandao, na inaweza kuuliza zaidi ya mara moja.',
   'send.no-wallet':
     'Kivinjari hiki hakina pochi. Fungua ukurasa huu katika kivinjari cha programu ya pochi, au umtumie mtu aliye na pochi.',
   'send.look': 'Angalia pochi yako: inakuomba uthibitishe.',
   'send.step': 'Hatua {step} kati ya {steps}. Angalia pochi yako: inakuomba uthibitishe.',
+  'send.allow': 'Hatua hii inaruhusu malipo tu. Hatua ya baadaye itayafanya.',
   'send.sent': 'Imetumwa. Inasubiri blockchain. Unaweza kufunga ukurasa huu na kurudi baadaye.',
   'send.stay': 'Imetumwa. Inasubiri blockchain. Baki kwenye ukurasa huu: kuna hatua nyingine.',
   'send.explorer': 'Ona muamala',
@@ -50,8 +52,6 @@ export const sw: MoneyMessages = {
     'Ofa hii ni ya blockchain nyingine au mikataba mingine, si ya ukurasa huu. Uliza kampuni ya bima ukurasa sahihi.',
   'offer.unknown-pool': 'Pesa zingekwenda kwa mfuko ambao haujaidhinishwa hapa. Usilipe.',
   'offer.expired': 'Ofa hii iliisha tarehe {day}. Omba mpya kutoka kwa kampuni ya bima.',
-  'buy.text':
-    'Unalipa {price}, na ada ndogo ya mtandao ambayo pochi yako inaonyesha. Pochi inaweza kuuliza mara mbili: kwanza kuruhusu mfuko kuchukua bei hii tu, kisha kununua.',
   'buy.for-other': 'Wewe unalipa, na mtu mwingine anapokea malipo: {holder}. Pesa hizi hazirudi kwako.',
   'buy.no-wallet':
     'Kivinjari hiki hakina pochi. Mtu yeyote aliye nayo anaweza kulipia bima hii: mtumie ukurasa huu. Malipo bado yanakwenda kwa akaunti iliyo juu.',
@@ -63,8 +63,7 @@ export const sw: MoneyMessages = {
   'buy.see': 'Ona bima',
 
   'cancel.title': 'Futa bima hii',
-  'cancel.text':
-    'Unarudishiwa {refund}, na bima inaisha. Kadiri unavyochelewa kufuta, ndivyo unavyopata kidogo. Unalipa ada ya mtandao tu.',
+  'cancel.text': 'Unarudishiwa {refund}, na bima inaisha. Kadiri unavyochelewa kufuta, ndivyo unavyopata kidogo.',
   'cancel.not-yours':
     'Ni akaunti inayopokea malipo tu inayoweza kufuta. Hakuna kilichotumwa. Chagua akaunti hiyo kwenye pochi yako.',
   'cancel.done': 'Bima imefutwa. {refund} zimefika kwenye akaunti yako.',
@@ -86,8 +85,6 @@ export const sw: MoneyMessages = {
   'claim.to': 'Akaunti',
   'claim.until': 'Pokea kabla ya',
   'claim.how': 'Omba utumiwe',
-  'claim.cost':
-    'Anayetuma analipa ada ya mtandao tu, ambayo pochi inaonyesha. Pochi inaweza kuuliza zaidi ya mara moja.',
   'claim.all-paid': 'Kila kitu kimeshatumwa.',
   'claim.done': 'Zimefika: {amount}. Kaya: {households}.',
 
@@ -118,8 +115,7 @@ export const sw: MoneyMessages = {
   'amount.too-much': '{most} au pungufu.',
   'pool.no-amount': 'Andika kiasi kilicho zaidi ya 0.',
   'pool.too-little': 'Akaunti hii ina {balance} tu. Hakuna kilichotumwa.',
-  'pool.give-text':
-    'Unaweka {amount}, na unalipa ada ndogo ya mtandao ambayo pochi yako inaonyesha. Pochi inaweza kuuliza mara mbili: kwanza kuruhusu mfuko kuchukua kiasi hiki tu, kisha kukiweka.',
+  'pool.give-text': 'Unaweka {amount}.',
   'pool.given': '{amount} zako zimefika kwenye mfuko.',
   'pool.mine': 'Pesa zako kwenye mfuko huu',
   'pool.no-wallet': 'Ili kuona kilicho chako, fungua ukurasa huu katika kivinjari chenye pochi.',
@@ -129,16 +125,16 @@ export const sw: MoneyMessages = {
   'pool.has-senior': 'Senior: una {amount}',
   'pool.has-junior': 'Junior: una {amount}',
   'pool.back': 'Kiasi cha kutoa. Acha wazi ili kutoa zote.',
-  'pool.back-now': 'Pesa zinafika mara moja. Unalipa ada ya mtandao tu. Pochi yako inauliza mara mbili.',
+  'pool.back-now': 'Pesa zinafika mara moja.',
   'pool.back-later':
-    'Unaziomba sasa, na hili haliwezi kutenguliwa. Unaweza kuzipokea tarehe {day} au baadaye. Hadi wakati huo bado zinaweza kupata faida au hasara. Unalipa ada ya mtandao tu.',
+    'Unaziomba sasa, na hili haliwezi kutenguliwa. Unaweza kuzipokea tarehe {day} au baadaye. Hadi wakati huo bado zinaweza kupata faida au hasara.',
   'pool.not-so-much': 'Akaunti hii ina kidogo kuliko hicho kwenye mfuko. Hakuna kilichotumwa.',
   'pool.asked': 'Umeziomba. Unaweza kuzipokea hapa tarehe {day} au baadaye.',
   'pool.is-leaving': '{amount} zimeombwa. Unaweza kuzipokea tarehe {day} au baadaye.',
-  'pool.collect-text': '{amount} ziko tayari. Zipokee: unalipa ada ya mtandao tu.',
+  'pool.collect-text': '{amount} ziko tayari.',
   'pool.collected': '{amount} zimefika kwenye akaunti yako.',
   'pool.end': 'Maliza msimu huu',
   'pool.end-text':
-    'Msimu umekwisha. Mtu akiumaliza hapa, watu wanaweza kutoa pesa zao, na msimu unaofuata unafunguliwa. Mtu yeyote anaweza kufanya hivi. Unalipa ada ya mtandao tu.',
+    'Msimu umekwisha. Mtu akiumaliza hapa, watu wanaweza kutoa pesa zao, na msimu unaofuata unafunguliwa. Mtu yeyote anaweza kufanya hivi.',
   'pool.ended': 'Msimu umemalizwa, na unaofuata umefunguliwa.',
 }
