@@ -32,7 +32,7 @@ describe('an amount that people type', () => {
     await page.getByRole('combobox').selectOption('fr')
     const field = page.getByLabel('Montant')
     await field.fill('5,50')
-    await page.getByText(/Vous versez 5,5\s*nxUSD/).waitFor()
+    await page.getByText(/Vous versez 5,50\s*nxUSD/).waitFor()
     await field.hover()
     await page.mouse.wheel(0, 100)
     expect(await field.inputValue()).to.equal('5,50')

@@ -66,6 +66,23 @@ describe('complaints on the web pages', () => {
     await phone.goto(link)
   })
 
+  it('say at each field what is missing, in the language of the page, until it is answered', async () => {
+    await phone.goto(`${link.split('#')[0]}#/complaint/new`)
+    await phone.getByRole('combobox').selectOption('fr')
+    await press(phone, 'Continuer')
+    const alerts = phone.getByRole('alert')
+    await alerts.nth(3).waitFor()
+    expect(await alerts.allTextContents()).to.deep.equal(Array(4).fill('Répondez à ceci pour continuer.'))
+    expect(await barriers(phone)).to.deep.equal([])
+    await phone.keyboard.type('12a') // the first of them has the focus
+    await phone.getByRole('radio').first().check()
+    await alerts.nth(2).waitFor({ state: 'detached' })
+    await press(phone, 'Continuer')
+    await phone.getByText('Écrivez un nombre entier').waitFor()
+    await phone.getByRole('combobox').selectOption('en')
+    await phone.goto(link)
+  })
+
   it('ask for no more than a complaint can win', async () => {
     await phone.getByRole('link', { name: 'Change it' }).click()
     const amount = phone.getByLabel('How much should you still get?')
@@ -76,7 +93,7 @@ describe('complaints on the web pages', () => {
     expect(phone.url()).to.contain('edit=1')
     await amount.fill('٥٠٠')
     await press(phone, 'Continue')
-    await phone.getByText(/Asks for 500.nxUSD/).waitFor()
+    await phone.locator('dd', { hasText: /^500.nxUSD$/ }).waitFor()
     await phone.goto(link)
   })
 

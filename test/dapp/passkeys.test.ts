@@ -107,10 +107,10 @@ describe('people with a passkey and no wallet', () => {
   async function pay(who: Phone, amount: string): Promise<void> {
     await who.open('/me')
     await who.press('Send money')
-    await who.page.getByLabel('Amount').fill(amount)
-    await who.page.getByLabel('To the account').fill(friend.address)
     await who.page.getByRole('button', { name: /^(Back|Continue with my fingerprint)$/ }).waitFor()
     if (await who.page.getByRole('button', { name: 'Back' }).isVisible()) await who.confirm('Back')
+    await who.page.getByLabel('Amount').fill(amount)
+    await who.page.getByLabel('To the account').fill(friend.address)
     await who.confirm(CONTINUE)
     await who.says(`You send ${amount} nxUSD to ${friend.address}. Nobody can undo this.`)
     await who.confirm('Continue')

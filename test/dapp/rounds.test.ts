@@ -122,14 +122,14 @@ describe('the page of a funding round', () => {
 
     wallet.privateKey = resident.privateKey
     await give()
-    await says(office, 'Your 11.5 nxUSD arrived in the round.')
+    await says(office, 'Your 11.50 nxUSD arrived in the round.')
     expect(sent()).to.equal(before + 3) // the attestation, what the round may take, and all gifts
 
     await office.setViewportSize(phoneScreen.viewport)
     await office.getByRole('button', { name: 'Back' }).first().click()
     await fill('6', '0.5', '1')
     await give()
-    await says(office, 'Your 7.5 nxUSD arrived in the round.')
+    await says(office, 'Your 7.50 nxUSD arrived in the round.')
     await office.setViewportSize(desktop.viewport)
     expect([await givenTo(0), await givenTo(1), await givenTo(2)]).to.deep.equal([29n * USD, 2n * USD, 42n * USD])
     expect(await office.getByLabel('Your gift to “Wells').inputValue()).to.equal('')
@@ -193,7 +193,7 @@ describe('the page of a funding round', () => {
     const before = await town.rpc.client.readContract(token)
     await organise('Pay “Wells for three villages”')
     await confirm()
-    await says(office, '840.2 nxUSD arrived at the project.') // 29 given, and 60 % of 1,352 matched
+    await says(office, '840.20 nxUSD arrived at the project.') // 29 given, and 60 % of 1,352 matched
     expect((await town.rpc.client.readContract(token)) - before).to.equal((8_402n * USD) / 10n)
   })
 

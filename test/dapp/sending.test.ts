@@ -43,6 +43,8 @@ describe('a transaction that a wallet was asked for', () => {
     wallet.speedsUp = true
     await deposit('1500')
     await says('Your 1,500 nxUSD arrived in the pool.')
+    await page.locator('[role=status]:focus').waitFor()
+    expect(await page.getByLabel('Amount', { exact: true }).isVisible(), 'the form').to.equal(false)
     expect(sent()).to.equal(2) // the pool may take the money, and the deposit
     expect(before - (await place.balanceOf(depositor.address))).to.equal(1_500n * USD)
     await page.reload()

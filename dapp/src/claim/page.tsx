@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { isAddress } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { Lookup } from '../ui/form.tsx'
+import { Headline } from '../ui/headline.tsx'
 import { fromLink, inLink } from '../ui/link.ts'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
@@ -79,9 +80,7 @@ function SharePage({ code }: { code: string }) {
         : [say('claim.nothing'), say(isOver ? 'claim.over' : 'claim.not-yet')]
   return (
     <article className="payout">
-      <h1>
-        <strong>{title}</strong> <span>{lead}</span>
-      </h1>
+      <Headline title={title} lead={lead} />
       <Facts
         rows={[
           [say('claim.to'), <code key="account">{account}</code>],

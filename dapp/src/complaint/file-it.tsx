@@ -3,6 +3,7 @@ import { type Address, getAddress, isAddress, isAddressEqual } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { useKept } from '../passkeys/kept.ts'
 import { Choices, Field } from '../ui/form.tsx'
+import { hasPasskeys } from '../wallet/passkey-choice.tsx'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
 import type { Draft } from './draft.ts'
@@ -64,10 +65,12 @@ export function FileIt({ draft, desk, parties, filed }: FileItProps) {
           result={say('event.CaseOpened')}
           changed={filed}
           without={
-            <>
-              <p>{say('draft.command')}</p>
-              <pre>{command}</pre>
-            </>
+            !hasPasskeys(suite) && (
+              <>
+                <p>{say('draft.command')}</p>
+                <pre>{command}</pre>
+              </>
+            )
           }
         />
       )}

@@ -1,4 +1,5 @@
 import type { Hex } from 'viem'
+import { Account } from '../ui/account.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
@@ -37,7 +38,7 @@ export function Follow({ id, query }: { id: string; query: string }) {
         rows={[
           [say('case.asks'), formats.amount(locale, view.claimedAssets, asset)],
           [say('case.about'), about],
-          [say('case.against'), <code key="respondent">{view.respondent}</code>],
+          [say('case.against'), <Account key="respondent" address={view.respondent} />],
         ]}
       />
       <h2>{say('case.words')}</h2>

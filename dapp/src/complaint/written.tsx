@@ -1,6 +1,7 @@
 import { useEffect } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { Copy } from '../ui/copy.tsx'
+import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Loading } from '../ui/loading.tsx'
 import { Problem } from '../ui/problem.tsx'
@@ -42,8 +43,7 @@ export function Written({ draft, desk }: WrittenProps) {
     )
   if (!data || !parties.data || place) return <Loading /> // whether it is filed is not known before
 
-  const { symbol } = desk.asset
-  const amount = `${formats.number(locale, draft.amount)}\u00a0${symbol}`
+  const amount = formats.money(locale, draft.amount.replace(/\.\d$/, '$&0'), desk.asset.symbol)
   const url = urlOf(linkOf(draft))
   const message = `${say('draft.message', { amount, cover })}\n\n${url}`
   const others = data.filter(one => one.cover === cover)
@@ -51,10 +51,18 @@ export function Written({ draft, desk }: WrittenProps) {
     <article>
       <h1>{say('draft.title')}</h1>
       <blockquote dir="auto">{claim.text}</blockquote>
-      <p>
-        {say('draft.asks', { amount })} ·{' '}
-        <a href={`#/cover/${cover}`}>{say('draft.cover', { cover: formats.short(cover) })}</a> · {change}
-      </p>
+      <Facts
+        rows={[
+          [say('case.asks'), amount],
+          [
+            say('case.about'),
+            <a key="cover" href={`#/cover/${cover}`}>
+              {say('case.about-cover', { cover: formats.short(cover) })}
+            </a>,
+          ],
+        ]}
+      />
+      {change}
       <h2>{say('draft.helper')}</h2>
       <p>{say('draft.helper-text')}</p>
       <div className="actions">

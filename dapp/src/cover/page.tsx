@@ -3,6 +3,7 @@ import { NexusError } from '@nexus/kit/errors'
 import { lazy, Suspense } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { indexValue } from '../index/phrases.ts'
+import { Headline } from '../ui/headline.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Loading } from '../ui/loading.tsx'
 import { Share } from '../ui/share.tsx'
@@ -59,9 +60,7 @@ function CoverView({ cover, changed }: { cover: Cover; changed: () => void }) {
   const next = nextOf(cover)
   return (
     <article className="payout">
-      <h1>
-        <strong>{title}</strong> <span>{lead}</span>
-      </h1>
+      <Headline title={title} lead={lead} />
       {next && (
         <p className="next">
           {say(`next.${next.kind}`, { day: next.at === null ? '' : formats.day(locale, next.at) })}{' '}

@@ -3,9 +3,10 @@ import { committee } from '@nexus/payout/reconstruct/chain-steps'
 import { resultOf } from '@nexus/payout/reconstruct/result'
 import { useSuite } from '../chain/suite.tsx'
 import { unitOf } from '../index/catalogue.ts'
-import { indexValue } from '../index/phrases.ts'
+import { indexName, indexValue } from '../index/phrases.ts'
 import { Check, Source, type Verdict } from '../payout/check.tsx'
 import { PackCheck } from '../payout/pack-check.tsx'
+import { Account } from '../ui/account.tsx'
 import { messageOf } from '../ui/message.ts'
 import { useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
@@ -50,7 +51,9 @@ function ResultCheck({ evidence: { aepId, feed, anchor } }: { evidence: Evidence
   return (
     <Check title={say('compute.title')} verdict={verdict} why={error ? messageOf(error) : undefined}>
       {computed && <p>{say(isSame ? 'compute.same' : 'compute.differs', { value, signed })}</p>}
-      {computed && <Series series={computed.series} at={computed.time} unit={unitOf(feed.model)} />}
+      {computed && (
+        <Series title={indexName(words, feed)} series={computed.series} at={computed.time} unit={unitOf(feed.model)} />
+      )}
       {computed && feed.model === 'plan' && (
         <ul dir="ltr">
           {computed.notes.map(note => (
@@ -101,10 +104,10 @@ function SignatureCheck({ evidence: { aepId, state, facts, anchor, signers, oper
       <p>
         {say('signed.text', { signed: signers.length, operators })} {state !== 'void' && say('signed.each')}
       </p>
-      <ul className="operators">
+      <ul className="rows">
         {signers.map(operator => (
           <li key={operator}>
-            <code>{operator}</code>
+            <Account address={operator} />
           </li>
         ))}
       </ul>

@@ -1,6 +1,7 @@
 import { datasetTitle } from '../index/catalogue.ts'
 import { indexName, indexValue } from '../index/phrases.ts'
 import { Picture } from '../pictures/picture.tsx'
+import { Headline } from '../ui/headline.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
@@ -32,9 +33,7 @@ export function EvidencePage({ id }: { id: string }) {
   const quality = `eql.${anchor.eql}` as keyof EvidenceMessages // 0 to 4, as the contract has it
   return (
     <article className="payout evidence">
-      <h1>
-        <strong>{value}</strong> <span>{name}</span>
-      </h1>
+      <Headline title={value} lead={name} />
       <p className="next">
         {say(`state.${state === 'none' || state === 'anchored' ? 'open' : state}`, {
           time: formats.moment(locale, finalAt),

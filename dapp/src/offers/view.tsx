@@ -2,6 +2,8 @@ import { datasetTitle } from '../index/catalogue.ts'
 import { indexName, triggerText } from '../index/phrases.ts'
 import { Scale } from '../index/scale.tsx'
 import { triggerOf } from '../index/trigger.ts'
+import { Account } from '../ui/account.tsx'
+import { Headline } from '../ui/headline.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { Share } from '../ui/share.tsx'
 import * as formats from '../words/formats.ts'
@@ -20,9 +22,7 @@ export function OfferView({ offer }: { offer: Offer | Quoted }) {
   const lead = say('offer.most')
   return (
     <article className="payout">
-      <h1>
-        <strong>{title}</strong> <span>{lead}</span>
-      </h1>
+      <Headline title={title} lead={lead} />
       {parts.map(part => (
         <PartView key={`${part.terms.feedId}${part.terms.from}`} part={part} />
       ))}
@@ -34,7 +34,7 @@ export function OfferView({ offer }: { offer: Offer | Quoted }) {
             say('offer.you-pay'),
             <strong key="price">{formats.amount(locale, offer.premium, asset)}</strong>,
           ],
-          isQuoted(offer) && [say('offer.holder'), <code key="holder">{offer.holder}</code>],
+          isQuoted(offer) && [say('offer.holder'), <Account key="holder" address={offer.holder} />],
           [say('offer.buy-by'), formats.moment(locale, buyBy)],
           [say('offer.cancel'), <Refund key="refund" offer={offer} />],
         ]}

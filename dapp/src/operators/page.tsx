@@ -4,10 +4,10 @@ import { type OperatorRecord, operatorRecords } from '@nexus/payout/reconstruct/
 import type { Address } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { BeyondBonds } from '../pools/beyond-bonds.tsx'
+import { Account } from '../ui/account.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import * as formats from '../words/formats.ts'
-import './operators.css'
 import { Refusals } from './refusals.tsx'
 import { recordsOfSubgraph } from './subgraph.ts'
 import { useOperatorWords } from './words.ts'
@@ -100,21 +100,25 @@ function List({ members, known }: { members: readonly (Omit<Member, 'bond'> & Pa
     ] as const
   }
   return (
-    <ul>
+    <ul className="rows">
       {members.map(({ operator, bond }) => {
         const record = records.find(one => one.operator === operator)
         return (
           <li key={operator}>
-            <h3>
-              <code>{operator}</code>
-            </h3>
-            <Facts
-              isAmounts
-              rows={[
-                bond && [say('operators.bond'), say(`operators.bond.${bond}`, { amount })],
-                ...(record ? factsOf(record) : []),
-              ]}
-            />
+            <Account address={operator} />
+            {bond && <p>{`${say('operators.bond')}: ${say(`operators.bond.${bond}`, { amount })}`}</p>}
+            {record && (
+              <details>
+                <summary>
+                  {say('operators.record', {
+                    signed: count(record.signed),
+                    all: count(record.signed + record.missed),
+                    wrong: count(record.voided),
+                  })}
+                </summary>
+                <Facts isAmounts rows={factsOf(record)} />
+              </details>
+            )}
           </li>
         )
       })}

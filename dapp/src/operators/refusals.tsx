@@ -53,7 +53,7 @@ export function Refusals() {
     <section>
       <h2>{say('refusals.title')}</h2>
       <p>{say(data.length === 0 ? 'refusals.none' : 'refusals.text')}</p>
-      <ul>
+      <ul className="rows">
         {data.slice(0, MAX_SHOWN).map(({ feed, feedId, from, to, value, operators }) => (
           <li key={`${feedId}${from}${to}${value}`}>
             <strong>{indexValue(words, feed, BigInt(value))}</strong> {indexName(words, feed)}

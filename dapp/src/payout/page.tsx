@@ -10,6 +10,7 @@ import { Flow } from '../pictures/flow.tsx'
 import { Picture } from '../pictures/picture.tsx'
 import { SummaryCheck } from '../summary/shown.tsx'
 import { headlineOf, summaryOf } from '../summary/summary.ts'
+import { Headline } from '../ui/headline.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { Loading } from '../ui/loading.tsx'
 import { Pending } from '../ui/pending.tsx'
@@ -67,9 +68,7 @@ function PayoutView({ payout }: { payout: Payout }) {
   const [title, lead] = headlineOf(say, words.locale, summaryOf(payout))
   return (
     <article className="payout">
-      <h1>
-        <strong>{title}</strong> <span>{lead}</span>
-      </h1>
+      <Headline title={title} lead={lead} />
       {payout.isShared && (
         <p>
           <a href="#/claim">{say('payout.shared')}</a>

@@ -53,7 +53,7 @@ export function DepositForm({ name, asset, pool, layer: first, hasLayers, call, 
           changed={setLayer}
         />
       )}
-      <AmountField label={say('pool.amount')} asset={asset} value={text} changed={setText} />
+      <AmountField label={say('pool.amount')} asset={asset} value={text} changed={setText} required />
       {assets !== null && <p>{say('pool.give-text', { amount: amount(assets) })}</p>}
     </Sending>
   )

@@ -1,5 +1,6 @@
 import { viewPool } from '@nexus/cover/onchain/pool/read'
 import type { Address } from 'viem'
+import { Headline } from '../ui/headline.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
@@ -17,9 +18,7 @@ export function PoolPage({ address }: { address: Address }) {
   const capital = pool.kind === 'queue' ? pool.totalAssets : pool.layers.senior.assets + pool.layers.junior.assets
   return (
     <article className="payout">
-      <h1>
-        <strong>{amount(capital)}</strong> <span>{say('pool.capital', { pool: pool.name })}</span>
-      </h1>
+      <Headline title={amount(capital)} lead={say('pool.capital', { pool: pool.name })} />
       {pool.kind === 'seasons' && (
         <p className="next">
           {say(`pool.${pool.phase}`, {

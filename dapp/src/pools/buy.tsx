@@ -72,30 +72,6 @@ export function Buy({ cover, proposed, changed }: BuyProps) {
     <section>
       <h2>{say('buy.title')}</h2>
       {isManagerSeller && <p>{say('buy.manager', { manager })}</p>}
-      <AmountField label={say('buy.sum')} asset={asset} value={text} changed={setText} most={leftAssets} />
-      <details open={proposed.holder !== ''}>
-        <summary>{say('buy.for-others')}</summary>
-        <Field
-          label={say('buy.account')}
-          isCode
-          value={holder}
-          changed={typed => setHolder(typed.trim())}
-          aria-invalid={holder !== '' && !other}
-        />
-      </details>
-      {insured !== null && price !== null && (
-        <p className="next">{say('buy.price', { price: amount(price), most: amount(insured) })}</p>
-      )}
-      <p>
-        {cancelFeeBps < ALL_BPS
-          ? say('buy.cancel', {
-              day: formats.day(locale, soldUntil),
-              part: formats.percent(locale, BigInt(ALL_BPS - cancelFeeBps) * 10n ** 14n),
-            })
-          : say('buy.no-cancel')}
-      </p>
-      <SellerBond seller={manager} />
-      <BeyondBonds />
       <Sending
         name={`buy.${coverId}`}
         plan={plan}
@@ -113,7 +89,32 @@ export function Buy({ cover, proposed, changed }: BuyProps) {
             <Share url={linkFor(coverId, text, holder)} />
           </>
         }
-      />
+      >
+        <AmountField label={say('buy.sum')} asset={asset} value={text} changed={setText} most={leftAssets} required />
+        <details open={proposed.holder !== ''}>
+          <summary>{say('buy.for-others')}</summary>
+          <Field
+            label={say('buy.account')}
+            isCode
+            value={holder}
+            changed={typed => setHolder(typed.trim())}
+            aria-invalid={holder !== '' && !other}
+          />
+        </details>
+        {insured !== null && price !== null && (
+          <p className="price">{say('buy.price', { price: amount(price), most: amount(insured) })}</p>
+        )}
+        <p>
+          {cancelFeeBps < ALL_BPS
+            ? say('buy.cancel', {
+                day: formats.day(locale, soldUntil),
+                part: formats.percent(locale, BigInt(ALL_BPS - cancelFeeBps) * 10n ** 14n),
+              })
+            : say('buy.no-cancel')}
+        </p>
+        <SellerBond seller={manager} />
+        <BeyondBonds />
+      </Sending>
     </section>
   )
 }

@@ -4,6 +4,7 @@ import { nextOf } from '../cover/next.ts'
 import { PartView, progressText } from '../cover/part.tsx'
 import { indexName, indexValue, triggerText } from '../index/phrases.ts'
 import { triggerOf } from '../index/trigger.ts'
+import { Headline } from '../ui/headline.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
 import * as formats from '../words/formats.ts'
@@ -46,9 +47,7 @@ export function PoolCoverPage({ id, query }: { id: Hex; query: string }) {
   const isSold = isOnSale(cover)
   return (
     <article className="payout">
-      <h1>
-        <strong>{title}</strong> <span>{lead}</span>
-      </h1>
+      <Headline title={title} lead={lead} />
       <p className="next">
         {pool.now < pool.startsAt
           ? say('cover.sale', { day: formats.day(locale, pool.startsAt) })

@@ -3,6 +3,8 @@ import { payoutOf } from '@nexus/cover/onchain/pools/shares'
 import type { Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { Flow } from '../pictures/flow.tsx'
+import { Account } from '../ui/account.tsx'
+import { Headline } from '../ui/headline.tsx'
 import { Facts, Links } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
@@ -48,9 +50,7 @@ export function OfferPoolPage({ id }: { id: Hex }) {
   const { junior, senior } = capitalIdsOf(pool.poolId)
   return (
     <article className="payout">
-      <h1>
-        <strong>{title}</strong> <span>{say('pool.in')}</span>
-      </h1>
+      <Headline title={title} lead={say('pool.in')} />
       <p className="next">
         {say(phaseOf(pool), { start: formats.day(locale, startsAt), end: formats.day(locale, endsAt) })}
       </p>
@@ -75,7 +75,7 @@ export function OfferPoolPage({ id }: { id: Hex }) {
         rows={[
           seniorAssets > 0n && [money.say('pool.senior'), amount(seniorAssets)],
           [money.say('pool.junior'), amount(juniorAssets)],
-          [say('pool.manager'), name ?? <code key="manager">{manager}</code>],
+          [say('pool.manager'), <Account key="manager" address={manager} />],
         ]}
       />
       {pool.now < startsAt && (

@@ -1,6 +1,7 @@
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
 import { useState } from 'react'
 import { type Address, isAddress, isAddressEqual } from 'viem'
+import { Account } from '../ui/account.tsx'
 import type { Typed } from '../ui/form.tsx'
 import { Field } from '../ui/form.tsx'
 import { Action } from '../wallet/action.tsx'
@@ -26,11 +27,10 @@ export function Members({ rail, changed }: MembersProps) {
     <>
       <details>
         <summary>{say('rail.count', { members: formats.number(locale, `${members.length}`) })}</summary>
-        <ul className="list">
+        <ul className="rows">
           {members.map(({ account, votes }) => (
             <li key={account}>
-              <code>{account}</code>{' '}
-              <span className="about">{say('rail.votes', { votes: votesText(locale, votes) })}</span>
+              <Account address={account} /> <small>{say('rail.votes', { votes: votesText(locale, votes) })}</small>
             </li>
           ))}
         </ul>
@@ -43,7 +43,7 @@ export function Members({ rail, changed }: MembersProps) {
           {mine.delegated.map(({ delegate, bps }) => (
             <p key={delegate}>
               {say('rail.delegated', { part: formats.percent(locale, BigInt(bps) * 10n ** 14n) })}{' '}
-              <code>{delegate}</code>
+              <Account address={delegate} />
             </p>
           ))}
           <div className="actions">

@@ -1,5 +1,7 @@
 import { zeroAddress } from 'viem'
 import { summaryOf } from '../decision/summary.ts'
+import { Account } from '../ui/account.tsx'
+import { Headline } from '../ui/headline.tsx'
 import { Facts, Links } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
@@ -20,7 +22,7 @@ export function RailPage({ id }: { id: string }) {
     [say('rail.then-waits'), formats.duration(locale, settings.timelockDelaySeconds)],
     [say('rail.quorum'), formats.percent(locale, BigInt(settings.quorumPercent) * 10n ** 16n)],
     settings.guardian !== zeroAddress &&
-      ([say('rail.guardian'), <code key="guardian">{settings.guardian}</code>] as const),
+      ([say('rail.guardian'), <Account key="guardian" address={settings.guardian} />] as const),
   ] as const
   const links = proposals.map(({ id, calls, state, deadline, cited }) => ({
     href: `#/proposal/${rail.id}/${id}`,
@@ -32,9 +34,7 @@ export function RailPage({ id }: { id: string }) {
   }))
   return (
     <article className="payout">
-      <h1>
-        <strong dir="auto">{name}</strong> <span>{say('rail.is')}</span>
-      </h1>
+      <Headline dir="auto" title={name} lead={say('rail.is')} />
       <h2>{say('rail.proposals')}</h2>
       <Links links={links} none={say('rail.no-proposals')} />
       <h2>{say('rail.treasury')}</h2>

@@ -1,6 +1,7 @@
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { useSuite } from '../chain/suite.tsx'
 import { linkOf } from '../complaint/draft.ts'
+import { Headline } from '../ui/headline.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { useRead } from '../ui/read.ts'
@@ -57,11 +58,11 @@ function ReceiptView({ receipt, readAt }: { receipt: Receipt; readAt: number }) 
     payout: reason.data?.tx ?? null,
   })
   const rows = [
+    [say('receipt.code'), code],
     ...(from ? [[say('receipt.from'), from] as const] : []),
     [say('receipt.by'), provider.startsWith('0x') ? formats.short(provider) : provider],
     [say('receipt.for'), formats.amount(locale, order.assets, asset)],
     [say('receipt.rate'), say('receipt.rate.value', { symbol: asset.symbol, rate, currency })],
-    [say('receipt.code'), code],
   ] as const
   async function share(): Promise<void> {
     const note = say('receipt.as-of', { time: formats.moment(locale, readAt / 1000) })
@@ -71,16 +72,13 @@ function ReceiptView({ receipt, readAt }: { receipt: Receipt; readAt: number }) 
   }
   return (
     <article className="payout receipt">
-      <h1>
-        <strong>{money}</strong> <span>{lead}</span>
-      </h1>
+      <Headline title={money} lead={lead} />
       {next && <p className="next">{next}</p>}
       {replacedBy && (
         <p className="next">
           <a href={`#/r/${replacedBy}`}>{say('receipt.replaced.next')}</a>
         </p>
       )}
-      <Why reason={reason} />
       <Facts rows={rows.map(([name, value]) => [name, <bdi key={name}>{value}</bdi>])} />
       <div className="actions">
         <button type="button" className="main" onClick={share}>
@@ -92,6 +90,7 @@ function ReceiptView({ receipt, readAt }: { receipt: Receipt; readAt: number }) 
           </a>
         )}
       </div>
+      <Why reason={reason} />
       <h2>{say('receipt.steps')}</h2>
       <ol className="steps">
         {steps.map(({ kind, tx, at }) => (

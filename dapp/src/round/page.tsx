@@ -6,6 +6,7 @@ import { useDeferredValue, useMemo, useState } from 'react'
 import { type Address, zeroAddress } from 'viem'
 import { assetsIn } from '../ui/amount.tsx'
 import { Select } from '../ui/form.tsx'
+import { Headline } from '../ui/headline.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
@@ -50,9 +51,7 @@ function RoundScreen({ state, changed }: { state: RoundState; changed: () => voi
   const isOpen = phase === 'contribution'
   return (
     <article className="payout round">
-      <h1>
-        <strong>{title}</strong> <span>{say('round.pool')}</span>
-      </h1>
+      <Headline title={title} lead={say('round.pool')} />
       <p className="next">{phaseText(words, round)}</p>
       {name && (
         <p className="name" dir="auto">

@@ -1,5 +1,6 @@
 /** Runs inside index.html, long before the rest has come over a slow network: shows the headline of a payout from its summary. */
 
+import { sizeOf } from '../ui/title-size.ts'
 import { fill } from '../words/fill.ts'
 import { day, percent } from '../words/formats.ts'
 import { type Language, localeOf, preferredLanguage, showIn } from '../words/language.ts'
@@ -39,7 +40,7 @@ async function show(tx: `0x${string}`, coming: Promise<Summary | null>): Promise
     'payoutWad' in summary
       ? [percent(locale, BigInt(summary.payoutWad)), texts['cover.paid']]
       : headlineOf((name, values) => fill(texts[name], values), locale, summary)
-  const heading = element('h1', '', element('strong', '', title), ' ', lead)
+  const heading = element('h1', '', element('strong', sizeOf(title), title), ' ', lead)
   const shown = element('article', 'summary', heading, element('p', 'source', texts['summary.unchecked']))
   showIn(language)
   document.querySelector('#shell main')?.append(shown)

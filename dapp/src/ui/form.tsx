@@ -1,12 +1,15 @@
-import { type InputHTMLAttributes, type ReactNode, type Ref, useId } from 'react'
+import { type InputHTMLAttributes, type ReactNode, type Ref, useId, useState } from 'react'
 import { useWords } from '../words/words.tsx'
 
 /** The text of a field by its name, trimmed. Ticked boxes are joined by commas. */
 export type Typed = (name: string) => string
 
-/** Null if a field is missing or wrong: the browser then points at it. */
+/** Null if a field is missing or wrong: each then says why, and the first one gets the focus. */
 export function typedIn(form: HTMLFormElement | null): Typed | null {
-  if (form && !form.reportValidity()) return null
+  if (form && !form.checkValidity()) {
+    form.querySelector<HTMLElement>('input:invalid, textarea:invalid')?.focus()
+    return null
+  }
   const fields = new FormData(form ?? undefined)
   return name => fields.getAll(name).join().trim()
 }
@@ -22,6 +25,7 @@ interface FormProps {
 export const Form = ({ sent, form = null, children }: FormProps) => (
   <form
     ref={form}
+    noValidate // the browser's own messages are in its language, not the page's, and vanish
     onSubmit={event => {
       event.preventDefault()
       const typed = sent && typedIn(event.currentTarget)
@@ -47,7 +51,10 @@ interface FieldProps extends InputHTMLAttributes<HTMLInputElement | HTMLTextArea
 }
 
 export function Field({ label, hint, isCode, problem = '', changed, children, ...input }: FieldProps) {
+  const { say } = useWords()
   const id = useId()
+  const [fault, setFault] = useState<'missing' | 'number' | 'range' | null>(null)
+  const shown = problem || (fault && say(`field.${fault}`, { min: `${input.min}`, max: `${input.max}` }))
   const Input = input.rows ? 'textarea' : 'input'
   return (
     <p className="field">
@@ -61,17 +68,23 @@ export function Field({ label, hint, isCode, problem = '', changed, children, ..
           autoComplete="off"
           autoCapitalize={isCode ? 'off' : 'sentences'}
           spellCheck={isCode ? 'false' : 'true'} // Preact leaves the attribute out for `false`
-          aria-invalid={problem !== ''}
-          aria-describedby={problem ? `${id}-problem` : hint && `${id}-hint`}
-          onChange={({ target }) => changed?.(target.value)}
+          aria-invalid={Boolean(shown)}
+          aria-describedby={shown ? `${id}-problem` : hint && `${id}-hint`}
+          onInvalid={({ currentTarget: { validity } }) =>
+            problem || setFault(input.max ? 'range' : validity.patternMismatch ? 'number' : 'missing')
+          }
+          onChange={({ target }) => {
+            setFault(null)
+            changed?.(target.value)
+          }}
           {...input}
         />
         {children}
       </span>
-      {problem && (
-        <small id={`${id}-problem`} role="alert">
-          {problem}
-        </small>
+      {shown && (
+        <strong id={`${id}-problem`} role="alert">
+          {shown}
+        </strong>
       )}
     </p>
   )
@@ -102,7 +115,9 @@ interface ChoiceProps<Value> {
 
 /** Radio buttons; boxes with `isMany`. `value` is chosen at first. */
 export function Choices<Value extends string | number>(props: ChoiceProps<Value> & { name?: string; isMany?: true }) {
+  const { say } = useWords()
   const id = useId()
+  const [isMissing, setMissing] = useState(false)
   const { label, options, textOf, value, changed, name = id, isMany } = props
   return (
     <fieldset>
@@ -115,11 +130,16 @@ export function Choices<Value extends string | number>(props: ChoiceProps<Value>
             value={option}
             required={!isMany}
             defaultChecked={option === value}
-            onChange={() => changed?.(option)}
+            onInvalid={() => setMissing(true)}
+            onChange={() => {
+              setMissing(false)
+              changed?.(option)
+            }}
           />
           {textOf(option)}
         </label>
       ))}
+      {isMissing && <strong role="alert">{say('field.missing')}</strong>}
     </fieldset>
   )
 }

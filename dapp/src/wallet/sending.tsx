@@ -68,6 +68,7 @@ export function Sending(props: SendingProps) {
   const [stage, setStage] = useState<Stage>({ kind: 'ready' })
   const [problem, setProblem] = useState('')
   const form = useRef<HTMLFormElement>(null)
+  const status = useRef<HTMLDivElement>(null)
   const isRunning = useRef(false)
   const logs = useRef<Log[]>([])
   /** The newest block that has something of ours. */
@@ -197,11 +198,17 @@ export function Sending(props: SendingProps) {
     changed?.()
   }
 
+  // The form and its button are gone then. People who went on to something else keep their place.
+  useEffect(() => {
+    if (asked && stage.kind === 'done' && !document.activeElement?.matches('a, button, input, textarea, select'))
+      status.current?.focus()
+  }, [asked, stage.kind])
+
   const isChoosing = stage.kind === 'ready' || stage.kind === 'asking'
   const outcome = stage.kind === 'done' && (typeof result === 'function' ? result(logs.current) : result)
   return (
     <div className="sending">
-      {children && <Form form={form}>{children}</Form>}
+      <div hidden={stage.kind === 'done'}>{children && <Form form={form}>{children}</Form>}</div>
       {isChoosing && wallets.length > 0 && (
         <div className="actions">
           <WalletButtons
@@ -239,7 +246,7 @@ export function Sending(props: SendingProps) {
           </div>
         </div>
       )}
-      <div role="status">
+      <div role="status" ref={status} tabIndex={-1} className={outcome ? 'done' : ''}>
         {stage.kind === 'asking' && !asked?.order && (
           <p>
             {stage.steps > 1 ? say('send.step', { step: stage.step, steps: stage.steps }) : say('send.look')}{' '}

@@ -102,6 +102,9 @@ export const en = {
   'account.none': 'No cover was sold to this account.',
   'search.label': 'Place or name, code or link',
   'search.button': 'Show',
+  'field.missing': 'Answer this to continue.',
+  'field.number': 'Write a whole number, in the digits 0 to 9.',
+  'field.range': 'Write a whole number from {min} to {max}.',
   'search.unknown': 'Nothing here has this name, code or number. Check that it is complete.',
 
   'cover.today': 'is what the cover would pay on the readings so far, of up to {amount}',

@@ -104,6 +104,9 @@ export const es: Messages = {
   'account.none': 'No se vendió ningún seguro a esta cuenta.',
   'search.label': 'Lugar o nombre, código o enlace',
   'search.button': 'Mostrar',
+  'field.missing': 'Responda esto para continuar.',
+  'field.number': 'Escriba un número entero, con las cifras del 0 al 9.',
+  'field.range': 'Escriba un número entero del {min} al {max}.',
   'search.unknown': 'Nada aquí tiene ese nombre, código o número. Compruebe que esté completo.',
 
   'cover.today': 'es lo que el seguro pagaría con las mediciones de hasta ahora, de {amount} como máximo',

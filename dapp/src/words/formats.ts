@@ -5,9 +5,9 @@ import { unscaleDecimal } from '@nexus/kit/decimal'
 export const number = (locale: string, decimal: string): string =>
   new Intl.NumberFormat(locale, { maximumFractionDigits: 18 }).format(decimal as Intl.StringNumericLiteral)
 
-/** 142000000000 of a token with 6 decimals: '142,000 nxUSD'. */
+/** Of a token with 6 decimals, 142000000000 is '142,000 nxUSD' and 5500000 is '5.50 nxUSD'. */
 export const amount = (locale: string, assets: bigint, { symbol, decimals }: Unit): string =>
-  `${number(locale, unscaleDecimal(assets, decimals))}\u00a0${symbol}`
+  money(locale, unscaleDecimal(assets, decimals).replace(/(\.\d\d+?)0+$/, '$1'), symbol)
 
 /** Money of a country: '4,500 KES', '12.50 EUR'. */
 export const money = (locale: string, decimal: string, currency: string): string => {

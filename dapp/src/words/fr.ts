@@ -105,6 +105,9 @@ export const fr: Messages = {
   'account.none': 'Aucune assurance n’a été vendue à ce compte.',
   'search.label': 'Lieu ou nom, code ou lien',
   'search.button': 'Afficher',
+  'field.missing': 'Répondez à ceci pour continuer.',
+  'field.number': 'Écrivez un nombre entier, avec les chiffres de 0 à 9.',
+  'field.range': 'Écrivez un nombre entier de {min} à {max}.',
   'search.unknown': 'Rien ici n’a ce nom, ce code ou ce numéro. Vérifiez qu’il est complet.',
 
   'cover.today': 'c’est ce que l’assurance paierait selon les mesures actuelles, sur {amount} au plus',

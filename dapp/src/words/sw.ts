@@ -103,6 +103,9 @@ export const sw: Messages = {
   'account.none': 'Hakuna bima iliyouzwa kwa akaunti hii.',
   'search.label': 'Mahali au jina, msimbo au kiungo',
   'search.button': 'Onyesha',
+  'field.missing': 'Jibu hili ili kuendelea.',
+  'field.number': 'Andika namba kamili, kwa tarakimu 0 hadi 9.',
+  'field.range': 'Andika namba kamili kuanzia {min} hadi {max}.',
   'search.unknown': 'Hakuna chochote hapa chenye jina, msimbo au namba hiyo. Hakikisha imekamilika.',
 
   'cover.today': 'ndicho bima ingelipa kwa vipimo vya hadi sasa, kati ya {amount}',

@@ -18,8 +18,6 @@ export const ar: ComplaintMessages = {
   'new.next': 'متابعة',
 
   'draft.title': 'شكواك مكتوبة، لكنها لم تُقدَّم بعد',
-  'draft.asks': 'تطلب {amount}',
-  'draft.cover': 'بشأن التأمين {cover}',
   'draft.change': 'تعديل',
   'draft.helper': 'ليقدمها شخص آخر نيابة عنك',
   'draft.helper-text':

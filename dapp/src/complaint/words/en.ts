@@ -17,8 +17,6 @@ export const en = {
   'new.next': 'Continue',
 
   'draft.title': 'Your complaint is written, but not filed yet',
-  'draft.asks': 'Asks for {amount}',
-  'draft.cover': 'About cover {cover}',
   'draft.change': 'Change it',
   'draft.helper': 'Have it filed for you',
   'draft.helper-text':

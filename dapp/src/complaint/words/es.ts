@@ -19,8 +19,6 @@ export const es: ComplaintMessages = {
   'new.next': 'Continuar',
 
   'draft.title': 'Su reclamación está escrita, pero aún no presentada',
-  'draft.asks': 'Pide {amount}',
-  'draft.cover': 'Seguro {cover}',
   'draft.change': 'Cambiar',
   'draft.helper': 'Que otra persona la presente por usted',
   'draft.helper-text':

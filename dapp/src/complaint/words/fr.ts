@@ -19,8 +19,6 @@ export const fr: ComplaintMessages = {
   'new.next': 'Continuer',
 
   'draft.title': 'Votre plainte est écrite, mais pas encore déposée',
-  'draft.asks': 'Demande {amount}',
-  'draft.cover': 'Assurance {cover}',
   'draft.change': 'Modifier',
   'draft.helper': 'La faire déposer pour vous',
   'draft.helper-text':

@@ -19,8 +19,6 @@ export const sw: ComplaintMessages = {
   'new.next': 'Endelea',
 
   'draft.title': 'Malalamiko yako yameandikwa, lakini bado hayajawasilishwa',
-  'draft.asks': 'Yanaomba {amount}',
-  'draft.cover': 'Kuhusu bima {cover}',
   'draft.change': 'Badilisha',
   'draft.helper': 'Mtu mwingine akuwasilishie',
   'draft.helper-text':

@@ -25,7 +25,7 @@ export const ar: EvidenceMessages = {
   'compute.differs': 'طبّق متصفحك الطريقة على البيانات. وحصل على {value}، وليس {signed}.',
   'compute.no-data': 'دون البيانات لا يوجد ما يُحسب.',
   'compute.other-code': 'ليس لدى هذه الصفحة نسخة الطريقة التي استُخدمت. هذا الأمر لديه النسخة:',
-  'compute.series': 'ما تعطيه الطريقة خلال الفترة: من {least} إلى {most}. يشير الخط المتقطع إلى النتيجة.',
+  'compute.series': 'ما تعطيه الطريقة خلال الفترة: من {least} إلى {most}.',
   'compute.left-out': 'محطات لم تُحتسب قياساتها في بعض الأيام، لأنها اختلفت عن المحطات الأخرى أو ناقضت نفسها:',
   'signed.title': 'من وقّع',
   'signed.text': '{signed} من {operators} مشغلين.',

@@ -24,7 +24,7 @@ export const en = {
   'compute.differs': 'Your browser ran the method on the data. It gets {value}, not {signed}.',
   'compute.no-data': 'Without the data there is nothing to compute.',
   'compute.other-code': 'This page does not have the version of the method that was used. This command has it:',
-  'compute.series': 'What the method gives over the period: from {least} to {most}. The dashed line marks the result.',
+  'compute.series': 'What the method gives over the period: from {least} to {most}.',
   'compute.left-out':
     'Stations whose readings did not count on some days, because they disagreed with the others or contradicted themselves:',
   'signed.title': 'Who signed it',

@@ -26,8 +26,7 @@ export const es: EvidenceMessages = {
   'compute.differs': 'Su navegador aplicó el método a los datos. Obtiene {value}, no {signed}.',
   'compute.no-data': 'Sin los datos no hay nada que calcular.',
   'compute.other-code': 'Esta página no tiene la versión del método que se usó. Esta orden la tiene:',
-  'compute.series':
-    'Lo que da el método a lo largo del período: de {least} a {most}. La línea discontinua marca el resultado.',
+  'compute.series': 'Lo que da el método a lo largo del período: de {least} a {most}.',
   'compute.left-out':
     'Estaciones cuyas mediciones no contaron algunos días, porque no coincidían con las demás o se contradecían:',
   'signed.title': 'Quién lo firmó',

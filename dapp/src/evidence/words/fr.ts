@@ -27,8 +27,7 @@ export const fr: EvidenceMessages = {
   'compute.differs': 'Votre navigateur a appliqué la méthode aux données. Il trouve {value}, et non {signed}.',
   'compute.no-data': 'Sans les données, il n’y a rien à calculer.',
   'compute.other-code': 'Cette page n’a pas la version de la méthode qui a servi. Cette commande l’a :',
-  'compute.series':
-    'Ce que donne la méthode au cours de la période : de {least} à {most}. Le trait pointillé marque le résultat.',
+  'compute.series': 'Ce que donne la méthode au cours de la période : de {least} à {most}.',
   'compute.left-out':
     'Stations dont les mesures n’ont pas compté certains jours, car elles s’écartaient des autres ou se contredisaient :',
   'signed.title': 'Qui a signé',

@@ -26,7 +26,7 @@ export const sw: EvidenceMessages = {
   'compute.differs': 'Kivinjari chako kilitumia mbinu kwenye data. Kimepata {value}, si {signed}.',
   'compute.no-data': 'Bila data hakuna cha kukokotoa.',
   'compute.other-code': 'Ukurasa huu hauna toleo la mbinu lililotumika. Amri hii inalo:',
-  'compute.series': 'Mbinu inachotoa katika kipindi: kutoka {least} hadi {most}. Mstari wa vipande unaonyesha matokeo.',
+  'compute.series': 'Mbinu inachotoa katika kipindi: kutoka {least} hadi {most}.',
   'compute.left-out':
     'Vituo ambavyo vipimo vyake havikuhesabiwa siku fulani, kwa sababu vilitofautiana na vingine au vilijipinga:',
   'signed.title': 'Nani alitia saini',

@@ -18,6 +18,7 @@ export const ar: OperatorMessages = {
   'operators.bond.returned': 'أُعيد',
   'operators.bond.none': 'لم يُدفع',
   'operators.no-bonds': 'لا يدفع مشغلو هذه السلسلة ضمانًا.',
+  'operators.record': 'وقّع {signed} من {all}. ثبت خطؤه: {wrong}',
   'operators.signed': 'موقّعة',
   'operators.missed': 'لم يوقّع عليها، ووقّع آخرون',
   'operators.taken-over': 'منها ما كان دورهم في إرساله',

@@ -17,6 +17,7 @@ export const en = {
   'operators.bond.returned': 'returned',
   'operators.bond.none': 'not paid',
   'operators.no-bonds': 'Operators of this chain pay no bonds.',
+  'operators.record': 'Signed {signed} of {all}. Found wrong: {wrong}',
   'operators.signed': 'Signed',
   'operators.missed': 'Not signed, but others did',
   'operators.taken-over': 'Of those, it was their turn to send',

@@ -18,6 +18,7 @@ export const es: OperatorMessages = {
   'operators.bond.returned': 'devuelta',
   'operators.bond.none': 'no pagada',
   'operators.no-bonds': 'Los operadores de esta cadena no pagan fianza.',
+  'operators.record': 'Firmó {signed} de {all}. Resultaron erróneos: {wrong}',
   'operators.signed': 'Firmados',
   'operators.missed': 'No firmados, pero otros sí',
   'operators.taken-over': 'De esos, era su turno de enviar',

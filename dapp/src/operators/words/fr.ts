@@ -18,6 +18,7 @@ export const fr: OperatorMessages = {
   'operators.bond.returned': 'rendue',
   'operators.bond.none': 'non payée',
   'operators.no-bonds': 'Les opérateurs de cette chaîne ne paient pas de caution.',
+  'operators.record': 'A signé {signed} sur {all}. Jugés faux : {wrong}',
   'operators.signed': 'Signés',
   'operators.missed': 'Non signés, mais d’autres l’ont fait',
   'operators.taken-over': 'Dont c’était leur tour d’envoyer',

@@ -18,6 +18,7 @@ export const sw: OperatorMessages = {
   'operators.bond.returned': 'imerudishwa',
   'operators.bond.none': 'haijalipwa',
   'operators.no-bonds': 'Waendeshaji wa mnyororo huu hawalipi dhamana.',
+  'operators.record': 'Alitia saini {signed} kati ya {all}. Yenye makosa: {wrong}',
   'operators.signed': 'Zilizotiwa saini',
   'operators.missed': 'Hazikutiwa saini, lakini wengine walitia',
   'operators.taken-over': 'Kati ya hizo, ilikuwa zamu yao kutuma',
