@@ -36,7 +36,6 @@ export function ProposalVote({ proposal, choice, voted }: ProposalVoteProps) {
       button={say(`vote.${choice}`)}
       title={say(`vote.${choice}-title`)}
       isMain={choice === 'yes'}
-      text={say('vote.member')}
       only="wallets"
       name={`vote.${choice}.${proposal.id}`}
       plan={plan}

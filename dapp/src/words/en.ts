@@ -192,7 +192,6 @@ export const en = {
   'vote.yes': 'Yes',
   'vote.no': 'No',
   'vote.no-title': 'Vote no',
-  'vote.member': 'Your wallet sends the vote and pays the fee.',
   'vote.no-member': 'This account could not vote when the vote began. Choose another account in your wallet.',
   'vote.not-accepted': 'The chain did not accept the vote. Perhaps you have voted already.',
   'vote.veto': 'Veto',

@@ -194,7 +194,6 @@ export const es: Messages = {
   'vote.yes': 'Sí',
   'vote.no': 'No',
   'vote.no-title': 'Votar no',
-  'vote.member': 'Su billetera envía el voto y paga la comisión.',
   'vote.no-member': 'Esta cuenta no podía votar cuando empezó la votación. Elija otra cuenta en su billetera.',
   'vote.not-accepted': 'La cadena no aceptó el voto. Quizá ya votó.',
   'vote.veto': 'Veto',

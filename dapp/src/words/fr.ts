@@ -196,7 +196,6 @@ export const fr: Messages = {
   'vote.yes': 'Oui',
   'vote.no': 'Non',
   'vote.no-title': 'Voter non',
-  'vote.member': 'Votre portefeuille envoie le vote et paie les frais.',
   'vote.no-member':
     'Ce compte ne pouvait pas voter au début du vote. Choisissez un autre compte dans votre portefeuille.',
   'vote.not-accepted': 'La chaîne n’a pas accepté le vote. Vous avez peut-être déjà voté.',

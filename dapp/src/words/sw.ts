@@ -193,7 +193,6 @@ export const sw: Messages = {
   'vote.yes': 'Ndiyo',
   'vote.no': 'Hapana',
   'vote.no-title': 'Piga kura ya hapana',
-  'vote.member': 'Pochi yako inatuma kura na kulipa ada.',
   'vote.no-member': 'Akaunti hii haikuweza kupiga kura kura ilipoanza. Chagua akaunti nyingine kwenye pochi yako.',
   'vote.not-accepted': 'Blockchain haikukubali kura. Huenda umeshapiga kura.',
   'vote.veto': 'Veto',
