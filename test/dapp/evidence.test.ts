@@ -94,6 +94,13 @@ describe('measurements and operators on the web pages', () => {
     await page.getByText('for 1 January – 31 December 2012, refused by 1').waitFor()
     session.run.packs.delete('refusals')
     await page.getByText('5 of 7 must sign.').waitFor()
+    const [named = ''] = rain().signers
+    await page.route('**/nexus.json', async route => {
+      const config = await (await route.fetch()).json()
+      await route.fulfill({ json: { ...config, names: { [named]: 'Weather <b>Office</b>' } } })
+    })
+    await page.reload()
+    await page.locator('li', { hasText: named }).getByText('Weather <b>Office</b>').waitFor()
     const { aeps } = session.run.outcome
     for (const operator of rain().signers) {
       const facts = await page.locator('li', { hasText: operator }).textContent()

@@ -49,6 +49,10 @@ describe('a transaction that a wallet was asked for', () => {
     expect(before - (await place.balanceOf(depositor.address))).to.equal(1_500n * USD)
     await page.reload()
     await says('Your 1,500 nxUSD arrived in the pool.')
+    await page
+      .getByRole('status')
+      .getByText(/2018, \d+:\d\d/)
+      .waitFor() // the time of its block
   })
 
   it('is sent once, on the right chain, by a wallet that is locked, refuses, has no ether, and loses its answers', async () => {

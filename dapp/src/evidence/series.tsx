@@ -19,6 +19,7 @@ export function Series({ title, series, at, unit }: SeriesProps) {
   const { say, locale } = useEvidenceWords()
   const line = series
     .map(({ time, value }) => [secondsOf(time), value === null ? null : Number(value)] as const)
+    .filter(([seconds]) => Number.isFinite(seconds))
     .sort(([a], [b]) => a - b)
   const values = line.flatMap(([, value]) => value ?? [])
   if (values.length < 3) return null

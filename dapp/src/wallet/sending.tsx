@@ -7,6 +7,7 @@ import { Form, typedIn } from '../ui/form.tsx'
 import { messageOf } from '../ui/message.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { WalletButtons } from './buttons.tsx'
+import { DoneAt } from './done-at.tsx'
 import { failureOf, failureText, WalletChainError } from './failure.ts'
 import { outcomeOf, POLL_MS, traceOf } from './follow.ts'
 import { hasPasskeys, PasskeyChoice } from './passkey-choice.tsx'
@@ -260,6 +261,7 @@ export function Sending(props: SendingProps) {
           </Suspense>
         )}
         {typeof outcome === 'string' ? <p>{outcome}</p> : outcome}
+        {outcome && <DoneAt block={seen.current} />}
       </div>
       {problem && <p role="alert">{problem}</p>}
       {(stage.kind === 'unknown' || stage.kind === 'sent') && (
