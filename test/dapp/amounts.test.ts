@@ -1,7 +1,20 @@
 import { expect } from 'chai'
+import { amount } from '../../dapp/src/words/formats.ts'
 import { readDecimal } from '../../dapp/src/words/read-decimal.ts'
 import { desktop } from './support/screens.ts'
 import { startSession } from './support/session.ts'
+
+describe('an amount on a page', () => {
+  it('has no decimals or at least two, also of a token with more than browsers can show', () => {
+    const shown = (assets: bigint, decimals: number) => amount('en', assets, { symbol: 'T', decimals }).slice(0, -2)
+    expect([100_000_000n, 5_500_000n, 5_000_001n].map(assets => shown(assets, 6))).to.deep.equal([
+      '100',
+      '5.50',
+      '5.000001',
+    ])
+    expect([shown(100n, 0), shown(10n ** 120n + 1n, 120)]).to.deep.equal(['100', '1.000000000000000000'])
+  })
+})
 
 describe('an amount that people type', () => {
   const cases: Record<string, Record<string, string | null>> = {

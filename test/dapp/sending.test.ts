@@ -41,7 +41,10 @@ describe('a transaction that a wallet was asked for', () => {
   it('is found after the wallet sped it up, and is not sent again', async () => {
     const before = await place.balanceOf(depositor.address)
     wallet.speedsUp = true
+    const allowing = says('This step only allows the payment.')
+    wallet.meanwhile = () => allowing
     await deposit('1500')
+    await allowing
     await says('Your 1,500 nxUSD arrived in the pool.')
     await page.locator('[role=status]:focus').waitFor()
     expect(await page.getByLabel('Amount', { exact: true }).isVisible(), 'the form').to.equal(false)

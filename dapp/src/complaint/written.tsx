@@ -43,7 +43,7 @@ export function Written({ draft, desk }: WrittenProps) {
     )
   if (!data || !parties.data || place) return <Loading /> // whether it is filed is not known before
 
-  const amount = formats.money(locale, draft.amount.replace(/\.\d$/, '$&0'), desk.asset.symbol)
+  const amount = formats.money(locale, draft.amount, desk.asset.symbol)
   const url = urlOf(linkOf(draft))
   const message = `${say('draft.message', { amount, cover })}\n\n${url}`
   const others = data.filter(one => one.cover === cover)

@@ -18,7 +18,7 @@ export function Flow({ title, streams, asset }: { title: string; streams: readon
   const { locale } = useWords()
   const shown = streams.filter(({ assets }) => assets > 0n)
   const total = shown.reduce((sum, { assets }) => sum + Number(assets), 0)
-  if (shown.every(({ kind }) => kind === 'free')) return null
+  if (total === 0) return null
   const height = shown.length * ROW
   const full = Math.min(shown.length * FULL, ROW - 8)
   let top = (height - full) / 2

@@ -1,5 +1,5 @@
 import type { Unit } from '@nexus/cover/onchain/asset'
-import { unscaleDecimal } from '@nexus/kit/decimal'
+import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 
 /** Exact: the digits are formatted as text, never as a float. */
 export const number = (locale: string, decimal: string): string =>
@@ -7,12 +7,13 @@ export const number = (locale: string, decimal: string): string =>
 
 /** Of a token with 6 decimals, 142000000000 is '142,000 nxUSD' and 5500000 is '5.50 nxUSD'. */
 export const amount = (locale: string, assets: bigint, { symbol, decimals }: Unit): string =>
-  money(locale, unscaleDecimal(assets, decimals).replace(/(\.\d\d+?)0+$/, '$1'), symbol)
+  money(locale, trimDecimal(unscaleDecimal(assets, decimals)), symbol)
 
-/** Money of a country: '4,500 KES', '12.50 EUR'. */
+/** '4,500 KES', '12.50 EUR': no decimals, or 2 to 18. Browsers refuse many more, and a stranger's token can have them. */
 export const money = (locale: string, decimal: string, currency: string): string => {
   const whole = decimal.replace(/\.0+$/, '')
-  const minimumFractionDigits = whole.split('.')[1]?.length ?? 0
+  const [, fraction] = whole.split('.')
+  const minimumFractionDigits = fraction ? Math.min(Math.max(fraction.length, 2), 18) : 0
   return `${new Intl.NumberFormat(locale, { minimumFractionDigits }).format(whole as Intl.StringNumericLiteral)}\u00a0${currency}`
 }
 
