@@ -100,6 +100,19 @@ describe('the indexer’s processes', () => {
     assert.deepEqual(processesOf(options.dataDir), [])
   })
 
+  it('start although the first endpoint of the chain takes requests and never answers', async () => {
+    const silent = createServer(socket => socket.on('error', () => {})).listen(0, '127.0.0.1')
+    await once(silent, 'listening')
+    const { port } = silent.address() as { port: number }
+    try {
+      const indexer = await start({ rpcUrl: `http://127.0.0.1:${port}`, otherRpcUrls: [chain.url] })
+      await indexer.syncedTo(0)
+      await indexer.stop()
+    } finally {
+      silent.close()
+    }
+  })
+
   it('end when their parent is killed, and the next start goes on', async () => {
     const parent = spawnParent()
     const [line] = (await once(createInterface({ input: parent.stdout }), 'line')) as [string]

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { closeSync, openSync, readFileSync, statSync } from 'node:fs'
 import { tryAgainError } from '@nexus/kit/errors'
-import { call, post } from './json-rpc.ts'
+import { call, post, START_WITHIN_MS } from './json-rpc.ts'
 import type { Ports } from './messages.ts'
 import { until } from './poll.ts'
 
@@ -31,7 +31,6 @@ export interface GraphNode {
   stop(): Promise<void>
 }
 
-const READY_WITHIN_MS = 900_000
 const ORDERLY_END_MS = 4_000
 
 /** Nothing of our own environment goes in: gnd reads connection strings from there. */
@@ -87,7 +86,7 @@ export async function startGraphNode(options: GraphNodeOptions): Promise<GraphNo
   try {
     await Promise.race([
       failed.then(error => Promise.reject(error)),
-      until('graph-node to take deployments', READY_WITHIN_MS, async () => {
+      until('graph-node to take deployments', START_WITHIN_MS, async () => {
         if (hasExited(child)) return 'exited'
         return (await post(admin, { jsonrpc: '2.0', id: 1, method: 'none', params: {} })) ? 'ready' : undefined
       }).then(answer => (answer === 'ready' ? answer : Promise.reject(new Error('it exited')))),

@@ -1,12 +1,13 @@
-const ANSWER_WITHIN_MS = 10_000
+/** Only ends a start that hangs: on a busy machine, graph-node needs many seconds to take a deployment. */
+export const START_WITHIN_MS = 900_000
 
 /** POSTs JSON and reads JSON. */
-export async function post<T>(url: string, body: unknown): Promise<T> {
+export async function post<T>(url: string, body: unknown, withinMs = START_WITHIN_MS): Promise<T> {
   const response = await fetch(url, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(body),
-    signal: AbortSignal.timeout(ANSWER_WITHIN_MS),
+    signal: AbortSignal.timeout(withinMs),
   })
   return (await response.json()) as T
 }

@@ -52,6 +52,8 @@ export type StartOutcome = Indexer | { kind: 'unavailable'; reason: string }
 
 const keeper = fileURLToPath(import.meta.resolve('./main.ts'))
 const SYNC_WITHIN_MS = 900_000
+/** Short, so that the service reports a graph-node that hangs. Callers ask again. */
+const PROGRESS_WITHIN_MS = 10_000
 
 export interface Progress {
   /** Everything up to here can be queried; -1 before there is anything. */
@@ -65,16 +67,17 @@ interface Status {
   fatalError: { message: string } | null
 }
 
+const ask = <T>(url: string, query: string) => post<T>(url, { query }, PROGRESS_WITHIN_MS)
+
 async function progressAt({ graphqlUrl, statusUrl }: Endpoints): Promise<Progress> {
   const name = graphqlUrl.slice(graphqlUrl.lastIndexOf('/') + 1)
   // of a version that was replaced while it was busy it says that it failed: only the present one counts
-  const { data } = await post<{ data: { indexingStatusForCurrentVersion: Status | null } }>(statusUrl, {
-    query: `{indexingStatusForCurrentVersion(subgraphName:"${name}"){health fatalError{message}}}`,
-  })
+  const { data } = await ask<{ data: { indexingStatusForCurrentVersion: Status | null } }>(
+    statusUrl,
+    `{indexingStatusForCurrentVersion(subgraphName:"${name}"){health fatalError{message}}}`,
+  )
   const present = data.indexingStatusForCurrentVersion
-  const answer = await post<{ data?: { _meta: { block: { number: number } } } }>(graphqlUrl, {
-    query: '{_meta{block{number}}}',
-  })
+  const answer = await ask<{ data?: { _meta: { block: { number: number } } } }>(graphqlUrl, '{_meta{block{number}}}')
   return {
     block: answer.data?._meta.block.number ?? -1,
     failure: present?.health === 'failed' ? (present.fatalError?.message ?? 'graph-node gives no reason') : undefined,
