@@ -91,26 +91,17 @@ describe('the indexer’s processes', () => {
     rmSync(folder, { recursive: true, force: true })
   })
 
-  it('end when it is stopped', async () => {
-    const indexer = await start()
+  it('start although the first endpoint never answers, and end when they are stopped', async () => {
+    const silent = createServer(socket => socket.on('error', () => {})).listen(0, '127.0.0.1')
+    await once(silent.unref(), 'listening')
+    const { port } = silent.address() as { port: number }
+    const indexer = await start({ rpcUrl: `http://127.0.0.1:${port}`, otherRpcUrls: [chain.url] })
+    silent.close()
     await indexer.syncedTo(0)
     const running = processesOf(options.dataDir).join('\n')
     for (const program of [/indexer\/main\.ts/, /bin\/gnd /, /bin\/postgres /]) assert.match(running, program)
     await indexer.stop()
     assert.deepEqual(processesOf(options.dataDir), [])
-  })
-
-  it('start although the first endpoint of the chain takes requests and never answers', async () => {
-    const silent = createServer(socket => socket.on('error', () => {})).listen(0, '127.0.0.1')
-    await once(silent, 'listening')
-    const { port } = silent.address() as { port: number }
-    try {
-      const indexer = await start({ rpcUrl: `http://127.0.0.1:${port}`, otherRpcUrls: [chain.url] })
-      await indexer.syncedTo(0)
-      await indexer.stop()
-    } finally {
-      silent.close()
-    }
   })
 
   it('end when their parent is killed, and the next start goes on', async () => {

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { createPublicClient, http } from 'viem'
+import { WITHIN_MS } from './process.ts'
 
 export interface PlainNode {
   url: string
@@ -56,7 +57,11 @@ export async function startPlainNode(options: PlainNodeOptions): Promise<PlainNo
       if (address) resolve(`http://${address}`)
     })
   })
-  const client = createPublicClient({ transport: http(url), cacheTime: 0, pollingInterval: 100 })
+  const client = createPublicClient({
+    transport: http(url, { timeout: WITHIN_MS }),
+    cacheTime: 0,
+    pollingInterval: 100,
+  })
   const request: PlainNode['request'] = (method, ...params) => client.request({ method, params } as never) // the node's own methods have no types
   return {
     url,

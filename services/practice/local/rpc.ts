@@ -22,7 +22,8 @@ const localChain = defineChain({
 
 /** Reads and writes on the local chain; a write resolves when it is mined, and throws when it reverted. */
 export function localRpc(url: string) {
-  const transport = http(url, { retryCount: 8, retryDelay: 100, fetchFn: localFetch })
+  // A request that timed out would be sent again, and `evm_mine` would count twice: a busy machine gets time.
+  const transport = http(url, { timeout: 900_000, retryCount: 8, retryDelay: 100, fetchFn: localFetch })
   const client = createPublicClient({ chain: localChain, transport, pollingInterval: 25, cacheTime: 0 })
   const walletOf = (account: Account) =>
     createWalletClient({
