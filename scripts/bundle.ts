@@ -39,6 +39,8 @@ export async function bundlePackages(specifiers: ReadonlySet<string>, folder: st
     const { version, license } = readPackage(`node_modules/${name}`)
     write(join(folder, name, 'package.json'), JSON.stringify({ name, version, license, type: 'module', exports }))
   }
+  // without it, Node parses each file twice to find out what kind of module it is
+  write(join(folder, 'shared', 'package.json'), JSON.stringify({ type: 'module' }))
   write(join(folder, 'shared', 'LICENSES.txt'), licencesOf(folders))
   return folders.map(readPackage).map(({ name, version }) => `${name}@${version}`)
 }
