@@ -1,4 +1,5 @@
 import { execFile, execFileSync, spawn, spawnSync } from 'node:child_process'
+import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import {
   existsSync,
@@ -16,6 +17,8 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { promisify } from 'node:util'
+import { readSecretKey } from '@nexus/evidence/log/notes'
+import { hashFolder, releaseStatement, signStatement } from '@nexus/evidence/log/release'
 import type { Outcome } from '@nexus/practice/local/outcome'
 import { freePorts } from '@nexus/runtime/ports'
 import { expect } from 'chai'
@@ -41,6 +44,7 @@ const commands = {
 
 describe('the npm package, installed into an empty folder', () => {
   let root: string
+  let tarball: string
   let installed: string
   let elsewhere: string
   let files: string[]
@@ -64,7 +68,8 @@ describe('the npm package, installed into an empty folder', () => {
     writeFileSync(STALE, '')
     const packing = promisify(execFile)('npm', ['pack', '--json', '--pack-destination', root])
     const packed = JSON.parse((await packing.finally(() => clearInterval(watching))).stdout) as { filename: string }[]
-    npm(project, 'install', '--prefer-offline', '--no-audit', '--no-fund', path.join(root, `${packed[0]?.filename}`))
+    tarball = path.join(root, `${packed[0]?.filename}`)
+    npm(project, 'install', '--prefer-offline', '--no-audit', '--no-fund', tarball)
     installed = path.join(project, 'node_modules')
     files = readdirSync(installed, { recursive: true, encoding: 'utf8' })
   })
@@ -218,6 +223,46 @@ describe('the npm package, installed into an empty folder', () => {
     expect(
       softwareOf(execFileSync(path.join(moved, 'nexus'), ['doctor', '--json'], { encoding: 'utf8' })),
     ).to.deep.equal(softwareOf(run('doctor', '--json')))
+  })
+
+  it('knows itself in a signed statement and in the public log, and notices one changed file', () => {
+    const at = (name: string) => path.join(root, name)
+    const publicKey = run('log', 'key', at('key'), '--name', 'example.org/releases').trim()
+    const key = readSecretKey(readFileSync(at('key'), 'utf8'))
+    execFileSync('tar', ['-xzf', tarball, '-C', root])
+    const digest = {
+      sha256: createHash('sha256').update(readFileSync(tarball)).digest('hex'),
+      dirHash: hashFolder(at('package')),
+    }
+    const how = { version: '1.2.3', commit: 'cc', lockSha256: 'dd', tools: {}, builtAt: '2027-01-01T00:00:00Z' }
+    const statement = releaseStatement({ ...how, files: [{ name: path.basename(tarball), digest }] }, key.name)
+    writeFileSync(at('statement.json'), signStatement(statement, key))
+    run('log', 'add', at('log'), '--key', at('key'), '--release', tarball)
+
+    const doctor = () => {
+      const args = [
+        '--release',
+        at('statement.json'),
+        '--release-key',
+        publicKey,
+        '--log',
+        at('log'),
+        '--log-key',
+        publicKey,
+      ]
+      const { status, stdout } = spawnSync(path.join(installed, '.bin', 'nexus'), ['doctor', '--json', ...args], {
+        encoding: 'utf8',
+      })
+      const { findings } = JSON.parse(stdout) as { findings: { state: string }[] }
+      return { status, states: findings.map(({ state }) => state) }
+    }
+    expect(doctor()).to.deep.equal({ status: 0, states: ['good', 'good'] })
+    const file = path.join(installed, 'nexus/dist/services/kit/src/feed.js')
+    const code = readFileSync(file, 'utf8')
+    writeFileSync(file, `${code}// \n`)
+    const changed = doctor()
+    writeFileSync(file, code)
+    expect(changed).to.deep.equal({ status: 3, states: ['bad', 'good'] })
   })
 
   if (deep) {
