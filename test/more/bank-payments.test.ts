@@ -6,7 +6,7 @@ const isDeep = process.env['NEXUS_DEEP'] === '1'
 const PEOPLE = isDeep ? 2_000 : 400
 
 describe('paying while both sides crash', () => {
-  it('loses no payment and makes none twice', () => payWithCrashes(PEOPLE, 15))
+  it('loses no payment and makes none twice', () => payWithCrashes(PEOPLE, isDeep ? 15 : 8))
   for (const [kind, name] of [
     ['bank', 'a bank'],
     ['provider', 'a provider'],

@@ -7,15 +7,11 @@ import { readManifest } from '@nexus/chain/manifest'
 import { presetParameters } from '@nexus/cli/deploy/parameters'
 import { settingsOf } from '@nexus/cli/deploy/settings'
 import { expect } from 'chai'
-import { erc20Abi } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
-import { readerOf } from '../support/deploy-page.ts'
-import { appointOperators, sellFirstCover, TODAY } from '../support/first-cover.ts'
 import { type PlainNode, startPlainNode } from '../support/plain-node.ts'
 import { eventually } from '../support/process.ts'
 
-const HOUR = 3_600
-const DAY = 24 * HOUR
+const MAX_KILLS = process.env['NEXUS_DEEP'] === '1' ? Number.POSITIVE_INFINITY : 5
 const KEY = `0x${'11'.repeat(32)}` as const
 
 describe('a deployment to a node without accounts', () => {
@@ -27,31 +23,6 @@ describe('a deployment to a node without accounts', () => {
   afterEach(async () => {
     await node?.stop()
     await rm(folder, { recursive: true, force: true })
-  })
-
-  it('pays the first cover, as docs/deploy.md says', async () => {
-    node = await startPlainNode({ rich: [], blockTime: 0.2, startsAt: TODAY })
-    const reader = readerOf(node, folder)
-    try {
-      await sellFirstCover(node, reader)
-      await node.moveTo(TODAY + 2 * DAY + 120)
-      await appointOperators(node, reader)
-      const [built = ''] = await reader.follow('5. The payout', 0, 2)
-      const [aep = ''] = /0x[0-9a-f]{64}/.exec(built) ?? []
-      reader.names['AEP'] = aep
-      await eventually('the evidence is on chain', async () => {
-        const answer = await fetch(`http://127.0.0.1:7421/packs/${aep}/outcome`)
-        return ((await answer.json()) as { anchor: object | null }).anchor ?? undefined
-      })
-      await node.moveTo(Number((await node.client.getBlock()).timestamp) + HOUR)
-      await reader.follow('5. The payout', 2)
-      const { ASSET, HOLDER } = reader.names as Record<string, `0x${string}`>
-      const token = { address: ASSET ?? '0x', abi: erc20Abi } as const
-      const paid = await node.client.readContract({ ...token, functionName: 'balanceOf', args: [HOLDER ?? '0x'] })
-      expect(paid).to.equal(1_000_000_000n)
-    } finally {
-      await reader.stop()
-    }
   })
 
   it('is complete, with every contract created once, although its process is killed again and again', async () => {
@@ -72,7 +43,7 @@ describe('a deployment to a node without accounts', () => {
       const exited = once(running, 'exit') as Promise<[number | null]>
       const moved = eventually('a transaction is mined', async () => (await count()) > before || undefined)
       const killed = moved.then(
-        () => running.kill('SIGKILL'),
+        () => kills < MAX_KILLS && running.kill('SIGKILL'),
         () => {}, // the last run sends nothing
       )
       await Promise.race([exited, killed])

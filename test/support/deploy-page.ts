@@ -78,7 +78,7 @@ export function readerOf(node: PlainNode, folder: string) {
       return printed
     },
     async stop() {
-      for (const one of running) {
+      for (const one of running.splice(0)) {
         const exited = once(one, 'exit')
         one.kill()
         await exited

@@ -8,9 +8,11 @@ import { safeAbi } from '@nexus/governance/safe'
 import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { AbiCoder } from 'ethers'
+import { erc20Abi } from 'viem'
 import { readerOf } from '../../support/deploy-page.ts'
 import { appointOperators, sellFirstCover, TODAY } from '../../support/first-cover.ts'
 import { type PlainNode, startPlainNode } from '../../support/plain-node.ts'
+import { eventually } from '../../support/process.ts'
 
 interface Form {
   address: string
@@ -18,21 +20,41 @@ interface Form {
   decoded: unknown[] | null
 }
 
-/** The payout, which needs four relayers, is in test/more. */
+const HOUR = 3_600
+const DAY = 24 * HOUR
+
 describe('the page on deploying, on a node without accounts (long)', () => {
   let folder: string
   let node: PlainNode
+  let reader: ReturnType<typeof readerOf>
   before(async () => {
     folder = await mkdtemp(path.join(tmpdir(), 'nexus-deploy-'))
     node = await startPlainNode({ rich: [], blockTime: 0.1, startsAt: TODAY })
+    reader = readerOf(node, folder)
   })
   after(async () => {
+    await reader?.stop()
     await node?.stop()
     await rm(folder, { recursive: true, force: true })
   })
 
-  it('leads from nothing to a cover, and to six institutions that hold every power', async () => {
-    const reader = readerOf(node, folder)
+  /** Section 5. @returns what the holder then has */
+  async function payOut(): Promise<bigint> {
+    const [built = ''] = await reader.follow('5. The payout', 0, 2)
+    const [aep = ''] = /0x[0-9a-f]{64}/.exec(built) ?? []
+    reader.names['AEP'] = aep
+    await eventually('the evidence is on chain', async () => {
+      const answer = await fetch(`http://127.0.0.1:7421/packs/${aep}/outcome`)
+      return ((await answer.json()) as { anchor: object | null }).anchor ?? undefined
+    })
+    await node.moveTo(Number((await node.client.getBlock()).timestamp) + HOUR)
+    await reader.follow('5. The payout', 2)
+    await reader.stop()
+    const { ASSET = '0x', HOLDER = '0x' } = reader.names as Record<string, `0x${string}`>
+    return node.client.readContract({ address: ASSET, abi: erc20Abi, functionName: 'balanceOf', args: [HOLDER] })
+  }
+
+  it('leads from nothing to a cover that pays, and to six institutions that hold every power', async () => {
     const deployer = await sellFirstCover(node, reader)
     const { contracts, accessManager, pools } = reader.manifest()
     const { soldAssets } = await node.client.readContract({
@@ -41,7 +63,9 @@ describe('the page on deploying, on a node without accounts (long)', () => {
     } as const)
     expect(soldAssets).to.equal(1_000_000_000n)
     expect(pools, 'of earlier versions').to.deep.equal({})
+    await node.moveTo(TODAY + 2 * DAY + 120)
     await appointOperators(node, reader)
+    expect(await payOut()).to.equal(1_000_000_000n)
 
     for (const [seat, { address }] of accounts.seats.entries()) reader.names[`SEAT_${seat}`] = address
     await reader.write('6. The six institutions', 'json', 'seats.json')

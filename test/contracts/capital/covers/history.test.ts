@@ -19,7 +19,7 @@ import {
   type World,
 } from './world.ts'
 
-const HISTORIES = 100
+const HISTORIES = process.env['NEXUS_DEEP'] === '1' ? 100 : 50
 const STEPS = 20
 /** Steps with which a third of the histories begin: a pack that is disputed at once, then others, with time between them. */
 const DISPUTED_FIRST = [0, 3, 7, 0, 7, 0, 7, 7, 7]

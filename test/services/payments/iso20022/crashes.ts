@@ -25,12 +25,13 @@ const centsOf = (n: number) => 100 + (n % 977)
  * statements, with what each person was to get.
  */
 export async function payWithCrashes(people: number, crashes: number): Promise<void> {
+  const random = seededRandom(7)
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-crash-'))
   try {
     prepare(folder, people)
     for (let n = 0; n < crashes; n++) {
       const [sender, bank] = (['sender', 'bank'] as const).map(role =>
-        start(role, folder, 1 + Math.floor(Math.random() * 40)),
+        start(role, folder, 1 + Math.floor(random() * 40)),
       )
       expect(await sender?.exit, 'sender').to.deep.equal([null, 'SIGKILL'])
       bank?.kill() // without a sender it may have nothing left to do
