@@ -13,7 +13,6 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { affectedTests, changedSince } from './affected.ts'
-import { NOT_INSTRUMENTED } from './not-instrumented.ts'
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..')
 const logs = path.join(root, '.nexus', 'check')
@@ -133,20 +132,20 @@ function long(name: string, ...globs: string[]): Step {
 /** The longest come first, so that no processor is idle at the end. */
 const more: Step[] = [
   ...(values.changed ? [] : [invariants]),
+  long('test: long tests of services', 'test/oracles/**/*.test.ts', 'test/services/!(cli|keeper)/**/*.test.ts'),
   mocha('test: main job with kill -9', 'test/more/*.test.ts'),
-  long('test: long tests of services', 'test/oracles/**/*.test.ts', 'test/services/!(keeper)/**/*.test.ts'),
   mocha('test: subgraph', 'test/e2e/{indexer,subgraph*}.test.ts'),
-  { name: 'coverage of contracts', run: ['scripts/coverage.ts'] },
   ...(values.changed ? [] : [pages]),
-  mocha('test: npm package', 'test/package/**/*.test.ts'),
   mocha('test: end to end', 'test/e2e/!(main-job|indexer|subgraph*).test.ts'),
   mocha('test: networks of releases, shares', 'test/more/*/**/*.test.ts'),
-  // coverage runs the other long ones
+  long('test: long tests of the command line', 'test/services/cli/**/*.test.ts'),
+  { name: 'coverage of contracts', run: ['scripts/coverage.ts'] },
   testsWith(
-    hardhat('test', 'mocha', '--no-compile', '--grep', `^(?=.*\\(long\\)).*(${NOT_INSTRUMENTED})`),
+    hardhat('test', 'mocha', '--no-compile', '--grep', '\\(long\\)'),
     'test: long tests of contracts',
     'test/contracts/**/*.test.ts',
   ),
+  mocha('test: npm package', 'test/package/**/*.test.ts'),
   mocha('proofs', 'test/proofs/**/*.test.ts'),
   long('test: long tests of the keeper', 'test/services/keeper/**/*.test.ts'),
 ]
@@ -176,6 +175,8 @@ async function runStep(step: Step): Promise<void> {
       FORCE_COLOR: '0',
       // Tests start hundreds of processes that load the same modules: compiled once, they take two thirds of the time.
       NODE_COMPILE_CACHE: path.join(root, '.nexus', 'compile-cache'),
+      // Hardhat's chain keeps the memory that it has freed: giving it back after each transaction takes a twentieth of the time.
+      MIMALLOC_PURGE_DELAY: '-1',
       ...(values.deep ? { NEXUS_DEEP: '1' } : {}),
     },
   })

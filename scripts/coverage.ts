@@ -1,9 +1,13 @@
 /**
- * Runs the contract tests instrumented, and fails unless every line and statement of `contracts/` was executed.
+ * Runs the contract tests instrumented, and fails unless every line and statement of `contracts/` was executed. Tests that add nothing to
+ * that are left out: see test/contracts/coverage.ts. Other steps run all tests, on the bytecode that is deployed.
  */
 import { spawnSync } from 'node:child_process'
 import { globSync, readFileSync, rmSync } from 'node:fs'
-import { NOT_INSTRUMENTED } from './not-instrumented.ts'
+
+/** Titles of tests that cannot run here: instrumentation costs gas, and makes long comparisons and searches too slow. */
+const NOT_INSTRUMENTED =
+  '[Gg]as of|costs? at most|below the size limit|limits of gas|on random formulas|history of its evidence|in whatever pieces|for every count of ballots|INV-POST-[24]|five hundred'
 
 rmSync('coverage', { recursive: true, force: true })
 // Random histories do not count: a line needs a test that runs it on purpose. They also take longest to compile.
@@ -12,7 +16,10 @@ const tests = globSync(['test/contracts/**/*.test.ts', 'test/solidity/**/*.t.sol
   file => !file.endsWith('.sol') || !histories.test(file),
 )
 const args = ['node_modules/hardhat/dist/src/cli.js', '--coverage', 'test', '--grep-exclude', NOT_INSTRUMENTED]
-const run = spawnSync(process.execPath, [...args, ...tests.sort()], { encoding: 'utf8', maxBuffer: 1 << 26 })
+const run = spawnSync(process.execPath, [...args, 'test/contracts/coverage.ts', ...tests.sort()], {
+  encoding: 'utf8',
+  maxBuffer: 1 << 26,
+})
 process.stdout.write(run.stdout)
 process.stderr.write(run.stderr)
 if (run.status !== 0) process.exit(run.status ?? 1)
@@ -36,4 +43,9 @@ if (files.length === 0 || statements.length === 0) {
   console.error('no coverage was recorded for contracts/')
   process.exit(1)
 }
-process.exit(short.length > 0 || files.some(file => file.missed.length > 0) ? 1 : 0)
+if (short.length > 0 || files.some(file => file.missed.length > 0)) {
+  console.error(
+    'Write a test for these lines. If there is one, it was left out: run `NEXUS_COVERAGE=all node scripts/coverage.ts`',
+  )
+  process.exit(1)
+}

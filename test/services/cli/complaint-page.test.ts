@@ -21,7 +21,7 @@ const lasting = (text: string) =>
     .replace(/[^\s]*\/(?=[\w-]+\.(txt|jpg))/g, '')
     .trim()
 
-describe('the page for somebody who did not get a payout', () => {
+describe('the page for somebody who did not get a payout (long)', () => {
   const { governor, underwriter } = accounts
   let world: ComplaintWorld
   let atFirst = 0n

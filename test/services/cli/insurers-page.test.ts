@@ -25,7 +25,7 @@ function madeUpRain(): string {
   return `STATION,DATE,PRCP,PRCP_ATTRIBUTES\n${rows.join('\n')}\n`
 }
 
-describe('the page for insurers', () => {
+describe('the page for insurers (long)', () => {
   let folder: string
   before(async () => {
     folder = await mkdtemp(path.join(tmpdir(), 'nexus-insurers-'))

@@ -14,7 +14,7 @@ const commands = [...page.matchAll(/^ *```sh\n([\s\S]*?)^ *```$/gm)].flatMap(([,
   text.trim().split(/\n */),
 )
 
-describe('the page about gateways of stations', () => {
+describe('the page about gateways of stations (long)', () => {
   let folder: string
   const services: Service[] = []
   before(async () => {

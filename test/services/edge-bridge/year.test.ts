@@ -22,7 +22,7 @@ const HOUR = 3_600
 const START = Date.parse('2026-01-01T00:00:00Z') / 1_000
 const [SECONDS_A_DAY, TIP] = [86_400, 0.2]
 
-describe('A simulated year of gauges', () => {
+describe('A simulated year of gauges (long)', () => {
   const [gatewayKey, receiverKey] = [1, 2].map(() => generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey)
   let folder: string
   beforeEach(() => {

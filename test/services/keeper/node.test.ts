@@ -20,7 +20,7 @@ interface Ready {
   services: { name: string; pid?: number; isReady?: boolean; restarts: number; problems: string[]; unpaid?: string }[]
 }
 
-describe('a service of a node', () => {
+describe('a service of a node (long)', () => {
   it('is not ready while it does not answer, and needs a person after five minutes', async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'nexus-silent-'))
     const [entry, configFile] = [path.join(folder, 'idle.mjs'), path.join(folder, 'config.json')]

@@ -5,7 +5,7 @@ import { openLink, readConnection } from '@nexus/payments/connection'
 import { serveSftp } from '@nexus/practice/sandbox/sftp-server'
 import { expect } from 'chai'
 
-describe('files for a bank through folders on an SFTP server', () => {
+describe('files for a bank through folders on an SFTP server (long)', () => {
   it('arrive once and whole, also if the bank takes them away before the reply, and answers come back', async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'nexus-sftp-'))
     const at = (...names: string[]) => path.join(folder, ...names)

@@ -31,7 +31,7 @@ const compared = ({ payoutTx, ok, steps }: Reconstruction) => ({
 })
 const word = (value: bigint) => value.toString(16).padStart(64, '0')
 
-describe('a settlement', () => {
+describe('a settlement (long)', () => {
   let world: World
   let pack: Pack
   let paid: string
@@ -106,7 +106,7 @@ describe('a settlement', () => {
     expect(ours.steps.at(-1)?.actual).to.deep.equal({ holder: zeroHolder?.address, assets: '0', moved: '0' })
   })
 
-  it('is found out to be another one when a node changes what it serves (long)', async () => {
+  it('is found out to be another one when a node changes what it serves', async () => {
     const [settled, payoutWad, cover] = [750_000_000n, 750_000_000_000_000_000n, 1_000_000_001n]
     const header = pack.report.value
     const only =
@@ -231,7 +231,7 @@ describe('a settlement', () => {
   /** Where the model of the pack begins. */
   const MODEL = 'code/models/dry-spell/v3/index.ts'
 
-  it('fails in the right steps when its pack was changed (long)', async () => {
+  it('fails in the right steps when its pack was changed', async () => {
     const cases: [string, (files: Map<string, Uint8Array>) => void, string[]][] = [
       ['a raw reading', editing('inputs/rain.csv', '0.4', '0.3'), ['root', 'inputs', 'index']],
       ['an observation', editing('claims.json', '"0.4"', '"0.3"'), ['root', 'inputs']],

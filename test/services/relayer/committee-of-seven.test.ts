@@ -22,7 +22,7 @@ import { type Cluster, deliver, type Node, type Outcome, startCluster } from './
 
 const QUORUM = 5
 
-describe('seven relayers', () => {
+describe('seven relayers (long)', () => {
   let cluster: Cluster
   /** All readings here are of one feed, so their sequences are one series. */
   let sequence = 0
@@ -208,7 +208,7 @@ describe('seven relayers', () => {
     expect(await cluster.anchors(pack.aepId)).to.have.length(1)
   })
 
-  it('anchor although two never answer, and one that was cut off keeps the pack when it is back (long)', async () => {
+  it('anchor although two never answer, and one that was cut off keeps the pack when it is back', async () => {
     const pack = await nextPack([4, 5])
     const ranked = byRank(pack)
     const [cutOff, silent] = [ranked[5], ranked[6]]
@@ -235,7 +235,7 @@ describe('seven relayers', () => {
     await carriesAnchoredReceipts(cutOff, pack.aepId, root)
   })
 
-  it('live through the loss of the chain, say that they are not ready, and anchor when it is back (long)', async () => {
+  it('live through the loss of the chain, say that they are not ready, and anchor when it is back', async () => {
     await start()
     const { url, stop } = cluster.chain
     await stop()
@@ -277,7 +277,7 @@ describe('seven relayers', () => {
       [1, 4],
     ]
     for (const [index, step] of steps.entries())
-      it(`right after ${step}: anchored once, and nothing is lost or done twice when it comes back${index % 4 === 1 ? '' : ' (long)'}`, async () => {
+      it(`right after ${step}: anchored once, and nothing is lost or done twice when it comes back`, async () => {
         const pack = await nextPack(windows[index] ?? [1, 5])
         const leader = leaderOf(pack)
         const others = cluster.nodes.filter(node => node !== leader)

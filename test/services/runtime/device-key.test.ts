@@ -10,7 +10,7 @@ const device = fileURLToPath(new URL('./support/device.mjs', import.meta.url))
 const { publicKey } = new SigningKey(`0x${'46'.repeat(32)}`)
 const address = computeAddress(publicKey)
 
-describe('a key in a device', () => {
+describe('a key in a device (long)', () => {
   let folder: string
   const files = () => ({ keystoreFile: path.join(folder, 'device.json'), passphraseFile: path.join(folder, 'pin') })
   const describeDevice = (document: object) => writeFileSync(files().keystoreFile, JSON.stringify(document))

@@ -13,7 +13,7 @@ const migrations = [
   `ALTER TABLE things ADD COLUMN note TEXT NOT NULL DEFAULT 'What?'`,
 ]
 
-describe('a store in PostgreSQL', () => {
+describe('a store in PostgreSQL (long)', () => {
   let database: TestDatabase
   before(async () => {
     database = await startPostgres()
