@@ -1,6 +1,6 @@
 /**
  * Runs the contract tests instrumented, and fails unless every line and statement of `contracts/` was executed. Tests that add nothing to
- * that are left out: see test/contracts/coverage.ts. Other steps run all tests, on the bytecode that is deployed.
+ * that are left out unless a line is missed: see test/contracts/coverage.ts. Other steps run all tests, on the bytecode that is deployed.
  */
 import { spawnSync } from 'node:child_process'
 import { globSync, readFileSync, rmSync } from 'node:fs'
@@ -35,6 +35,13 @@ const files = readFileSync('coverage/lcov.info', 'utf8')
 const statements = [...run.stdout.matchAll(/^║ (\S*contracts\/\S+\.sol)\s*│\s*([\d.]+)\s*│\s*([\d.]+)/gm)]
 const short = statements.filter(row => Number(row[2]) < 100 || Number(row[3]) < 100)
 
+const isWhole = short.length === 0 && files.every(({ missed }) => missed.length === 0)
+if (!isWhole && process.env['NEXUS_COVERAGE'] !== 'all') {
+  console.error('Some lines were not run. All tests run now, and write test/contracts/not-for-coverage.txt again.')
+  const env = { ...process.env, NEXUS_COVERAGE: 'all' }
+  process.exit(spawnSync(process.execPath, [import.meta.filename], { env, stdio: 'inherit' }).status ?? 1)
+}
+
 for (const { name, missed } of files)
   if (missed.length > 0) console.error(`${name}: lines never run: ${missed.join(', ')}`)
 for (const [, name, line, statement] of short)
@@ -43,9 +50,4 @@ if (files.length === 0 || statements.length === 0) {
   console.error('no coverage was recorded for contracts/')
   process.exit(1)
 }
-if (short.length > 0 || files.some(file => file.missed.length > 0)) {
-  console.error(
-    'Write a test for these lines. If there is one, it was left out: run `NEXUS_COVERAGE=all node scripts/coverage.ts`',
-  )
-  process.exit(1)
-}
+process.exit(isWhole ? 0 : 1)
