@@ -20,8 +20,9 @@ const run = spawnSync(process.execPath, [...args, 'test/contracts/coverage.ts', 
   encoding: 'utf8',
   maxBuffer: 1 << 26,
 })
-process.stdout.write(run.stdout)
-process.stderr.write(run.stderr)
+// Waited for: `process.exit` would cut off the end, where the failures are.
+await new Promise(written => process.stdout.write(run.stdout, written))
+await new Promise(written => process.stderr.write(run.stderr, written))
 if (run.status !== 0) process.exit(run.status ?? 1)
 
 const files = readFileSync('coverage/lcov.info', 'utf8')
