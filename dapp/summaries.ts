@@ -1,10 +1,12 @@
 /** Writes a signed summary of each payout beside the pages, and its public key into index.html: `node dapp/summaries.ts FOLDER KEY`. See README.md. */
+
 import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject, sign, verify } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { settlementsIn } from '@nexus/cover/onchain/sold'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import { openSuite, type Suite } from './src/chain/open.ts'
 import { readConfig } from './src/config.ts'
@@ -32,7 +34,7 @@ function keyIn(file: string, folder: string): KeyObject {
 async function payoutsOn(suite: Suite): Promise<Set<Hex>> {
   const { client, manifest, chain } = suite
   const ofPools = manifest.contracts?.['CoverPools']
-    ? await client.getContractEvents({
+    ? await readEvents(client, {
         ...coverPoolsOf(manifest),
         eventName: 'ReadingCounted',
         fromBlock: chain.firstBlock,

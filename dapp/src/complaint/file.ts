@@ -9,6 +9,7 @@ import { sellerOf } from '@nexus/governance/grievance/seller'
 import { deskTerms } from '@nexus/governance/grievance/terms'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, toHex } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { isList } from '../cover/is-list.ts'
@@ -78,8 +79,8 @@ export async function findComplaints(suite: Suite): Promise<Found[]> {
   const { client, chain } = suite
   const range = { ...grievanceContracts(suite).rail, fromBlock: chain.firstBlock, strict: true } as const
   const [opened, claims] = await Promise.all([
-    client.getContractEvents({ ...range, eventName: 'CaseOpened' }),
-    client.getContractEvents({ ...range, eventName: 'CaseClaim' }),
+    readEvents(client, { ...range, eventName: 'CaseOpened' }),
+    readEvents(client, { ...range, eventName: 'CaseClaim' }),
   ])
   return claims
     .map(({ args: { caseId, claimHash } }) => {

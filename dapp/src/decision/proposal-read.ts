@@ -12,6 +12,7 @@ import {
   readProposal,
 } from '@nexus/governance/rail/read'
 import { inputError } from '@nexus/kit/errors'
+import { readEvents } from '@nexus/runtime/events'
 import type { Suite } from '../chain/open.ts'
 
 export interface Proposal extends ProposalView {
@@ -42,7 +43,7 @@ export interface OpenProposal {
 export async function openProposals(suite: Suite): Promise<OpenProposal[]> {
   const { client, chain, manifest } = suite
   if (!manifest.rails) return []
-  const rails = await client.getContractEvents({
+  const rails = await readEvents(client, {
     ...{ address: manifest.rails.factory, abi: railFactoryAbi, eventName: 'RailOpened', strict: true },
     fromBlock: chain.firstBlock,
   } as const)

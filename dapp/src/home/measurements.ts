@@ -4,6 +4,7 @@ import { unlessUnreadable } from '@nexus/cover/onchain/feed'
 import { NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { unpackHeader } from '@nexus/kit/report'
+import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import { atLeast } from '../chain/newest.ts'
 import type { Suite } from '../chain/open.ts'
@@ -28,7 +29,7 @@ const unlessUnknown = (error: unknown) =>
 /** Of the feeds that were measured last, the newest measurement that is neither void nor disputed. */
 export async function recentMeasurements(suite: Suite): Promise<Measurement[]> {
   const anchored = await atLeast(suite, { since: await sinceWhen(suite), count: MAX_SHOWN }, fromBlock =>
-    suite.client.getContractEvents({
+    readEvents(suite.client, {
       address: suite.manifest.registry,
       abi: evidenceRegistryAbi,
       eventName: 'AepAnchored',

@@ -1,6 +1,7 @@
 import { coverStoreAbi } from '@nexus/chain/abi/CoverStore'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { decodeCover } from '@nexus/cover/terms/covers/terms'
+import { readEvents } from '@nexus/runtime/events'
 import type { Suite } from '../chain/open.ts'
 import { inLink } from '../ui/link.ts'
 import { type Offer, type Quoted, readOffer, readQuoted } from './read.ts'
@@ -33,11 +34,11 @@ export async function listOffers(suite: Suite): Promise<Offer[]> {
   const { manifest, chain, client } = suite
   const since = { fromBlock: chain.firstBlock, strict: true } as const
   const [policies, covers] = await Promise.all([
-    client.getContractEvents({
+    readEvents(client, {
       ...{ ...since, address: manifest.termsStore, abi: termsStoreAbi, eventName: 'TermsPublished' },
     } as const),
     manifest.covers
-      ? client.getContractEvents({
+      ? readEvents(client, {
           ...{ ...since, address: manifest.covers.store, abi: coverStoreAbi, eventName: 'CoverPublished' },
         } as const)
       : [],

@@ -1,4 +1,5 @@
 import { decodeOrder, digestOf } from '@nexus/payments/passkeys/order'
+import { readEvents } from '@nexus/runtime/events'
 import type { Suite } from '../chain/open.ts'
 import type { Outcome } from '../wallet/follow.ts'
 import type { Sent, SentOrder } from '../wallet/sent.ts'
@@ -15,7 +16,7 @@ export async function outcomeOfOrder(suite: Suite, sent: Sent, { data, notUntil 
   const state = await readAccount(suite, account)
   if (state.nonce <= nonce) return state.timestamp > deadline ? { kind: 'replaced' } : waiting
   const contract = contractOf(suite)
-  const [executed] = await suite.client.getContractEvents({
+  const [executed] = await readEvents(suite.client, {
     ...contract,
     eventName: 'OrderExecuted',
     args: { account, nonce },

@@ -1,3 +1,4 @@
+import { readEvents } from '@nexus/runtime/events'
 import type { Suite } from '../chain/open.ts'
 import { contractOf, type FiatOrder, ordersIn, stateOf } from '../receipt/orders.ts'
 
@@ -24,7 +25,7 @@ export async function readPayments(suite: Suite): Promise<Listed[] | null> {
   const contract = contractOf(suite)
   if (!contract) return null
   const [events, { timestamp: now }] = await Promise.all([
-    client.getContractEvents({ ...contract, strict: true, fromBlock: chain.firstBlock }),
+    readEvents(client, { ...contract, strict: true, fromBlock: chain.firstBlock }),
     client.getBlock(),
   ])
   const orders = ordersIn(events)

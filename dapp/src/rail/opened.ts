@@ -1,4 +1,5 @@
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
+import { readEvents } from '@nexus/runtime/events'
 import { getAddress } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { askSubgraph } from '../chain/subgraph.ts'
@@ -12,7 +13,7 @@ export async function readRails(suite: Suite) {
     'rails(first: 1000, orderBy: openedAt) { governor name }',
   )
   if (indexed) return indexed.rails.map(({ governor, name }) => ({ governor: getAddress(governor), name }))
-  const opened = await client.getContractEvents({
+  const opened = await readEvents(client, {
     ...{ address: manifest.rails.factory, abi: railFactoryAbi, eventName: 'RailOpened' },
     ...{ fromBlock: chain.firstBlock, strict: true },
   } as const)

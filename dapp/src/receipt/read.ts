@@ -3,6 +3,7 @@ import { unscaleDecimal } from '@nexus/kit/decimal'
 import { currencyDecimals } from '@nexus/payments/currency'
 import { currencyCode } from '@nexus/payments/fiat-bridge/order'
 import { readReceiptCode, receiptCodeOf } from '@nexus/payments/fiat-bridge/receipt-code'
+import { readEvents } from '@nexus/runtime/events'
 import type { Address } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { contractOf, type FiatOrder, type OrderState, ordersIn, type Step, stateOf } from './orders.ts'
@@ -30,20 +31,20 @@ export async function readReceipt(suite: Suite, text: string): Promise<Receipt |
   const wanted = readReceiptCode(text)
   if (!contract || !wanted || wanted.blockNumber > (await client.getBlockNumber())) return null
   const inBlock = { fromBlock: wanted.blockNumber, toBlock: wanted.blockNumber }
-  const opened = await client.getContractEvents({ ...contract, eventName: 'OrderOpened', strict: true, ...inBlock })
+  const opened = await readEvents(client, { ...contract, eventName: 'OrderOpened', strict: true, ...inBlock })
   const found = opened.find(({ args }) => receiptCodeOf(wanted.blockNumber, args.orderId) === wanted.code)
   if (!found) return null
 
   const { orderId, recipientId, order } = found.args
   const later = { ...contract, args: { orderId }, strict: true, fromBlock: wanted.blockNumber } as const
   const [ofPerson, ...happened] = await Promise.all([
-    client.getContractEvents({
+    readEvents(client, {
       ...{ ...contract, eventName: 'OrderOpened', args: { recipientId }, strict: true, fromBlock: chain.firstBlock },
     } as const),
-    client.getContractEvents({ ...later, eventName: 'OrderSent' }),
-    client.getContractEvents({ ...later, eventName: 'PaymentReported' }),
-    client.getContractEvents({ ...later, eventName: 'OrderPaid' }),
-    client.getContractEvents({ ...later, eventName: 'OrderReturned' }),
+    readEvents(client, { ...later, eventName: 'OrderSent' }),
+    readEvents(client, { ...later, eventName: 'PaymentReported' }),
+    readEvents(client, { ...later, eventName: 'OrderPaid' }),
+    readEvents(client, { ...later, eventName: 'OrderReturned' }),
   ])
   const all = ordersIn([...ofPerson, ...happened.flat()])
   const own = all.find(one => one.orderId === orderId)

@@ -1,5 +1,6 @@
 import { NexusError } from '@nexus/kit/errors'
 import { settlementsOf } from '@nexus/payout/reconstruct/settlement'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, erc20Abi, type Hex, isAddressEqual, zeroHash } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { contractOf, type FiatOrder } from './orders.ts'
@@ -46,7 +47,7 @@ function firstOf(order: FiatOrder, all: readonly FiatOrder[]): FiatOrder {
 /** Anyone can send a little to an account to hide the reason: the largest transfer counts. */
 async function largestTo({ client }: Suite, address: Address, to: Address, fromBlock: bigint, toBlock: bigint) {
   const range = { fromBlock, toBlock, strict: true } as const
-  const transfers = await client.getContractEvents({
+  const transfers = await readEvents(client, {
     ...{ address, abi: erc20Abi, eventName: 'Transfer', args: { to }, ...range },
   } as const)
   const [largest] = transfers.sort((a, b) => (a.args.value < b.args.value ? 1 : -1))

@@ -2,6 +2,7 @@ import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { phases } from '@nexus/funding/chain/round'
 import { readTerms } from '@nexus/funding/chain/terms'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, getAddress, zeroAddress } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { askSubgraph } from '../chain/subgraph.ts'
@@ -18,7 +19,7 @@ async function roundsOfSubgraph(suite: Suite): Promise<Address[] | null> {
 }
 
 async function roundsOfChain({ client, chain, manifest }: Suite): Promise<Address[]> {
-  const opened = await client.getContractEvents({
+  const opened = await readEvents(client, {
     ...{ address: manifest.funding?.factory ?? zeroAddress, abi: roundFactoryAbi, eventName: 'RoundOpened' },
     ...{ fromBlock: chain.firstBlock, strict: true },
   } as const)

@@ -3,6 +3,7 @@ import { assetAt } from '@nexus/cover/onchain/asset'
 import { isRight, knowRound } from '@nexus/funding/chain/known'
 import type { RoundOnChain } from '@nexus/funding/chain/round'
 import { type PostOnChain, readPost } from '@nexus/funding/posted/read'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, zeroAddress } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
@@ -28,7 +29,7 @@ async function readPosts(suite: Suite, round: Address) {
   const at = postsAt(suite)
   const [known, posted, token, bondAssets] = await Promise.all([
     knowRound(roundsOn(suite), round),
-    client.getContractEvents({
+    readEvents(client, {
       ...{ ...at, eventName: 'Posted', args: { round }, fromBlock: chain.firstBlock, strict: true },
     } as const),
     client.readContract({ ...at, functionName: 'asset' }),

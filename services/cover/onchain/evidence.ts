@@ -1,6 +1,7 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { type AnchorState, anchorStateOf } from '@nexus/chain/states'
 import { ReportFlag, unpackHeader } from '@nexus/kit/report'
+import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import type { Terms } from '../terms/terms.ts'
 import { type Readable, reading } from './reading.ts'
@@ -34,7 +35,7 @@ export async function readingsWithin(
 ): Promise<ReadingWithin[]> {
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   const logs = await reading(() =>
-    client.getContractEvents({
+    readEvents(client, {
       ...registry,
       eventName: 'AepAnchored',
       args: { feedId: terms.feedId },

@@ -2,6 +2,7 @@ import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { fromHex } from '@nexus/kit/canonical'
 import { NexusError, verificationError } from '@nexus/kit/errors'
 import { type FeedSpec, feedSpecSchema } from '@nexus/kit/feed'
+import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import { type Readable, reading } from './reading.ts'
 import { unlessRefused } from './unless-refused.ts'
@@ -24,7 +25,7 @@ export async function publishedFeed({ client, manifest }: Readable, feedId: Hex)
   )
   if ('refusal' in block) return null
   const [event] = await reading(() =>
-    client.getContractEvents({
+    readEvents(client, {
       ...store,
       eventName: 'FeedPublished',
       args: { feedId },

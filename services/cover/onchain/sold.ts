@@ -3,6 +3,7 @@ import { coverStoreAbi } from '@nexus/chain/abi/CoverStore'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { type PolicyStatus, policyStatusOf } from '@nexus/chain/states'
+import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
 import type { CoverPart, CoverTerms } from '../terms/covers/terms.ts'
 import { coversOf, publishedCover } from './cover/read.ts'
@@ -95,10 +96,8 @@ export async function salesIn({ client, manifest }: Readable, { fromBlock, ...ar
   const { policyBook, covers } = manifest
   const [ofPolicies, ofCovers] = await reading(() =>
     Promise.all([
-      client.getContractEvents({ ...range, address: policyBook, abi: policyBookAbi, eventName: 'PolicyBound' }),
-      covers
-        ? client.getContractEvents({ ...range, address: covers.book, abi: coverBookAbi, eventName: 'CoverBound' })
-        : [],
+      readEvents(client, { ...range, address: policyBook, abi: policyBookAbi, eventName: 'PolicyBound' }),
+      covers ? readEvents(client, { ...range, address: covers.book, abi: coverBookAbi, eventName: 'CoverBound' }) : [],
     ]),
   )
   return [...ofPolicies, ...ofCovers]
@@ -117,9 +116,9 @@ export async function settlementsIn(
   const { policyBook, covers } = manifest
   const [ofPolicies, ofCovers] = await reading(() =>
     Promise.all([
-      client.getContractEvents({ ...range, address: policyBook, abi: policyBookAbi, eventName: 'Settled' }),
+      readEvents(client, { ...range, address: policyBook, abi: policyBookAbi, eventName: 'Settled' }),
       covers
-        ? client.getContractEvents({ ...range, address: covers.book, abi: coverBookAbi, eventName: 'CoverSettled' })
+        ? readEvents(client, { ...range, address: covers.book, abi: coverBookAbi, eventName: 'CoverSettled' })
         : [],
     ]),
   )

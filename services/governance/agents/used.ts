@@ -1,4 +1,5 @@
 import type { Manifest } from '@nexus/chain/manifest'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, isAddressEqual, type PublicClient } from 'viem'
 import { managerAbi } from './delegation.ts'
 import { manager } from './enforcers.ts'
@@ -11,7 +12,7 @@ interface Chain {
 
 /** All that was done with a purse. */
 async function usesOf({ client, manifest }: Chain, purse: Address) {
-  const events = await client.getContractEvents({
+  const events = await readEvents(client, {
     ...{ address: manager, abi: managerAbi, eventName: 'RedeemedDelegation', strict: true },
     args: { rootDelegator: purse },
     fromBlock: BigInt(manifest.deployedAtBlock),

@@ -2,6 +2,7 @@ import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
 import { blockTimes, type ChainReader } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, getAddress, type Hex, isAddressEqual, zeroAddress } from 'viem'
 import { type AwardKind, awardKinds } from './award.ts'
 
@@ -109,7 +110,7 @@ export async function sharesOf(chain: ChainReader): Promise<ShareView[]> {
 
 /** Those of the suite, and whatever else ever came in. */
 async function knownAssets(chain: ChainReader): Promise<Address[]> {
-  const taken = await chain.client.getContractEvents({
+  const taken = await readEvents(chain.client, {
     ...{ ...fundOf(chain), eventName: 'IncomeTaken' },
     ...{ fromBlock: BigInt(chain.manifest.deployedAtBlock), strict: true },
   } as const)
@@ -157,7 +158,7 @@ async function viewSetting(chain: ChainReader, asset: Address, setting: SettingN
 }
 
 const awardEvents = (chain: ChainReader) =>
-  chain.client.getContractEvents({
+  readEvents(chain.client, {
     ...{ ...fundOf(chain), eventName: 'AwardMade' },
     ...{ fromBlock: BigInt(chain.manifest.deployedAtBlock), strict: true },
   } as const)
@@ -200,7 +201,7 @@ export interface AwardEvent {
 
 /** One award, with all that happened to it. @throws NexusError `no-such-award` */
 export async function findAward(chain: ChainReader, awardId: Hex): Promise<AwardView & { history: AwardEvent[] }> {
-  const logs = await chain.client.getContractEvents({
+  const logs = await readEvents(chain.client, {
     ...fundOf(chain),
     ...{ fromBlock: BigInt(chain.manifest.deployedAtBlock), strict: true },
   })

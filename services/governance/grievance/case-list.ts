@@ -1,4 +1,5 @@
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, isAddressEqual } from 'viem'
 import { type CaseStanding, caseStanding } from './case.ts'
 import { grievanceContracts } from './contracts.ts'
@@ -15,8 +16,8 @@ export async function casesOf(
   const { rail, panels } = grievanceContracts(chain)
   const range = { fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
   const [opened, drawn] = await Promise.all([
-    client.getContractEvents({ ...rail, ...range, eventName: 'CaseOpened' }),
-    account ? client.getContractEvents({ ...panels, ...range, eventName: 'PanelDrawn' }) : [],
+    readEvents(client, { ...rail, ...range, eventName: 'CaseOpened' }),
+    account ? readEvents(client, { ...panels, ...range, eventName: 'PanelDrawn' }) : [],
   ])
   const is = (other: Address) => account !== undefined && isAddressEqual(account, other)
   const found = opened.map(({ args: { caseId, complainant, respondent, filer } }) => {

@@ -1,5 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
 import { blockTimes, type SmallChainReader } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
 import { grievanceAssets } from './accounts.ts'
 import { grievanceContracts } from './contracts.ts'
@@ -117,9 +118,9 @@ async function timelineOf(chain: SmallChainReader, caseId: bigint): Promise<Case
   const range = { fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
   const logs = (
     await Promise.all([
-      client.getContractEvents({ ...rail, ...range }),
-      client.getContractEvents({ ...panels, ...range }),
-      client.getContractEvents({ ...orders, ...range }),
+      readEvents(client, { ...rail, ...range }),
+      readEvents(client, { ...panels, ...range }),
+      readEvents(client, { ...orders, ...range }),
     ])
   )
     .flat()
@@ -157,7 +158,7 @@ export interface ArbiterView {
 export async function listArbiters(chain: SmallChainReader): Promise<ArbiterView[]> {
   const { client, manifest } = chain
   const { register } = grievanceContracts(chain)
-  const joined = await client.getContractEvents({
+  const joined = await readEvents(client, {
     ...{ ...register, eventName: 'ArbiterJoined', strict: true },
     fromBlock: BigInt(manifest.deployedAtBlock),
   })

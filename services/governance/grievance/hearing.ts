@@ -4,6 +4,7 @@ import { timedPanelsAbi } from '@nexus/chain/abi/TimedPanels'
 import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import { roleId } from '../src/powers/roles.ts'
 import { grievanceContracts } from './contracts.ts'
@@ -73,7 +74,7 @@ export async function viewHearing(chain: SmallChainReader, aepId: Hex): Promise<
     client.readContract({ ...panels, functionName: 'areCommitsOver', args }),
     client.readContract({ ...hearings, functionName: 'DRAW_SECONDS' }),
     client.getBlock(),
-    client.getContractEvents({
+    readEvents(client, {
       ...hearings,
       eventName: 'ReasonsPublished',
       args: { aepId },
@@ -147,8 +148,8 @@ export async function openHearings(chain: SmallChainReader, account?: Address): 
   if (!hearings) return []
   const range = { ...hearings, fromBlock: BigInt(chain.manifest.deployedAtBlock), strict: true } as const
   const [opened, closed] = await Promise.all([
-    chain.client.getContractEvents({ ...range, eventName: 'HearingOpened' }),
-    chain.client.getContractEvents({ ...range, eventName: 'HearingClosed' }),
+    readEvents(chain.client, { ...range, eventName: 'HearingOpened' }),
+    readEvents(chain.client, { ...range, eventName: 'HearingClosed' }),
   ])
   const done = new Set(closed.map(({ args }) => args.aepId))
   const running = opened.filter(({ args }) => !done.has(args.aepId))

@@ -1,5 +1,6 @@
 import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, pad, toHex } from 'viem'
 import { compensationIdOf } from '../commons/award.ts'
 import { grievanceAssets, owedTo } from './accounts.ts'
@@ -53,7 +54,7 @@ async function compensationFor(
   const [{ timestamp }, compensable, issued] = await Promise.all([
     client.getBlock(),
     client.readContract({ ...fund, functionName: 'compensableAssets', args: [asset] }),
-    client.getContractEvents({
+    readEvents(client, {
       ...{ ...orders, eventName: 'OrderIssued', args: { kind: COMPENSATION, subject: pad(owner) } },
       ...{ fromBlock: BigInt(manifest.deployedAtBlock), strict: true },
     } as const),

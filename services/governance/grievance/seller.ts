@@ -3,6 +3,7 @@ import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { managerOf } from '@nexus/cover/onchain/pools/sold'
 import { inputError } from '@nexus/kit/errors'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, decodeFunctionData, type Hex } from 'viem'
 
 /**
@@ -15,11 +16,11 @@ export async function sellerOf({ client, manifest }: SmallChainReader, policyId:
   if (manager) return manager
   const range = { fromBlock: BigInt(manifest.deployedAtBlock), args: { policyId }, strict: true } as const
   const [policies, covers] = await Promise.all([
-    client.getContractEvents({
+    readEvents(client, {
       ...{ ...range, address: manifest.policyBook, abi: policyBookAbi, eventName: 'PolicyBound' },
     } as const),
     manifest.covers
-      ? client.getContractEvents({
+      ? readEvents(client, {
           ...{ ...range, address: manifest.covers.book, abi: coverBookAbi, eventName: 'CoverBound' },
         } as const)
       : [],

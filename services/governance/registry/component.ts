@@ -2,6 +2,7 @@ import { componentRegistryAbi } from '@nexus/chain/abi/ComponentRegistry'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { inputError } from '@nexus/kit/errors'
 import { blockTimes, type ChainReader } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, encodeAbiParameters, type Hex, isHash, keccak256, stringToBytes } from 'viem'
 import { registryAt } from './contracts.ts'
 import { versionText } from './version.ts'
@@ -72,7 +73,7 @@ export interface Listed extends Proposed {
 
 /** Everything that was ever proposed, oldest first, as it was proposed. */
 export async function proposedComponents({ client, manifest }: ChainReader): Promise<Proposed[]> {
-  const logs = await client.getContractEvents({
+  const logs = await readEvents(client, {
     ...{ address: registryAt(manifest, 'component'), abi: componentRegistryAbi, eventName: 'ComponentProposed' },
     ...{ fromBlock: BigInt(manifest.deployedAtBlock), strict: true },
   } as const)
@@ -211,7 +212,7 @@ const someone = (address: Address): Address | null => (/^0x0{40}$/.test(address)
 async function historyOf(chain: ChainReader, componentId: Hex): Promise<ComponentEvent[]> {
   const { client, manifest } = chain
   const timeOf = blockTimes(chain)
-  const logs = await client.getContractEvents({
+  const logs = await readEvents(client, {
     ...{ address: registryAt(manifest, 'component'), abi: componentRegistryAbi },
     ...{ fromBlock: BigInt(manifest.deployedAtBlock), strict: true },
   } as const)

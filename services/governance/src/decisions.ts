@@ -5,6 +5,7 @@ import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule
 import { type AnchorState, anchorStateOf } from '@nexus/chain/states'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
 import { type Call, type ClassName, classByTable, classNames } from './class-table.ts'
 import { contractsOf, governanceOf, type Network } from './contracts.ts'
@@ -75,7 +76,7 @@ export interface Opened {
 export async function readOpened(network: Network, id?: Hex): Promise<Opened[]> {
   const args = id ? { id } : {}
   const logs = await eventsOf(network, (fromBlock, toBlock) =>
-    network.client.getContractEvents({
+    readEvents(network.client, {
       ...moduleOf(network),
       eventName: 'DecisionOpened',
       args,
@@ -119,7 +120,7 @@ const seatsIn = (bitmap: number): number[] => [0, 1, 2, 3, 4, 5, 6].filter(seat 
 /** How often a seat has withdrawn its ballots of a decision. */
 export async function readWithdrawals(network: Network, id: Hex, seatId: number): Promise<number> {
   const logs = await eventsOf(network, (fromBlock, toBlock) =>
-    network.client.getContractEvents({
+    readEvents(network.client, {
       ...{ ...moduleOf(network), eventName: 'BallotsWithdrawn', args: { id, seatId } },
       ...{ fromBlock, toBlock, strict: true },
     } as const),
@@ -139,7 +140,7 @@ interface Cast {
 async function readBallots(network: Network, id?: Hex): Promise<Cast[]> {
   const args = id ? { id } : {}
   const logs = await eventsOf(network, (fromBlock, toBlock) =>
-    network.client.getContractEvents({
+    readEvents(network.client, {
       ...{ ...moduleOf(network), eventName: 'BallotCast', args, fromBlock, toBlock, strict: true },
     } as const),
   )
@@ -239,7 +240,7 @@ export async function readAnnouncements(network: Network): Promise<AnnouncementV
   const guard = { address: governanceOf(manifest).nvmGuard, abi: nexusGuardAbi } as const
   const read = <E extends 'Announced' | 'AnnouncementUsed'>(eventName: E) =>
     eventsOf(network, (fromBlock, toBlock) =>
-      client.getContractEvents({ ...guard, eventName, fromBlock, toBlock, strict: true }),
+      readEvents(client, { ...guard, eventName, fromBlock, toBlock, strict: true }),
     )
   const [announced, used] = [await read('Announced'), await read('AnnouncementUsed')]
   const now = Number((await client.getBlock()).timestamp)

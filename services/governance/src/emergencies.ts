@@ -1,4 +1,5 @@
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, ContractFunctionExecutionError, type Hex, HttpRequestError, parseAbi } from 'viem'
 import { contractsOf, governanceOf, type Network } from './contracts.ts'
 import { lostSeatsOf } from './lost-seats.ts'
@@ -30,7 +31,7 @@ const pausedUntilOf = ({ client }: Network, target: Address): Promise<number | n
 /** Every emergency there was, and what is left of it. */
 export async function readEmergencies(network: Network): Promise<EmergencyView[]> {
   const { client, manifest } = network
-  const logs = await client.getContractEvents({
+  const logs = await readEvents(client, {
     ...{ address: governanceOf(manifest).nvm, abi: nexusValidationModuleAbi, eventName: 'EmergencyPaused' },
     ...{ fromBlock: BigInt(manifest.deployedAtBlock), strict: true },
   } as const)

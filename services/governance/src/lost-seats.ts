@@ -1,6 +1,7 @@
 import { lostSeatsAbi } from '@nexus/chain/abi/LostSeats'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { inputError } from '@nexus/kit/errors'
+import { readEvents } from '@nexus/runtime/events'
 import { revertDataOf } from '@nexus/runtime/failures'
 import { type Address, type Hex, zeroAddress } from 'viem'
 import { governanceOf, type Network } from './contracts.ts'
@@ -69,7 +70,7 @@ export async function readReplacement(network: Network): Promise<ReplacementView
   const [seatId, from, until, isUnderway] = await client.readContract({ ...lostSeats, functionName: 'underway' })
   if (!isUnderway) return null
   const number = await client.readContract({ ...lostSeats, functionName: 'announcementCount' })
-  const [announced] = await client.getContractEvents({
+  const [announced] = await readEvents(client, {
     ...{ ...lostSeats, eventName: 'ReplacementAnnounced', args: { number }, strict: true },
     fromBlock: BigInt(manifest.deployedAtBlock),
   } as const)

@@ -1,6 +1,7 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { grievanceRailAbi } from '@nexus/chain/abi/GrievanceRail'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
+import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import type { Blocks, Chain, Place } from './facts.ts'
 
@@ -25,10 +26,10 @@ const rangeOf = ({ manifest }: Chain, { last }: Blocks) =>
 export async function disputesIn(chain: Chain, blocks: Blocks): Promise<Dispute[]> {
   const registry = { address: chain.manifest.registry, abi: evidenceRegistryAbi, ...rangeOf(chain, blocks) } as const
   const [disputed, extended, upheld, voided] = await Promise.all([
-    chain.client.getContractEvents({ ...registry, eventName: 'AepDisputed' }),
-    chain.client.getContractEvents({ ...registry, eventName: 'DisputeExtended' }),
-    chain.client.getContractEvents({ ...registry, eventName: 'AepUpheld' }),
-    chain.client.getContractEvents({ ...registry, eventName: 'AepVoided' }),
+    readEvents(chain.client, { ...registry, eventName: 'AepDisputed' }),
+    readEvents(chain.client, { ...registry, eventName: 'DisputeExtended' }),
+    readEvents(chain.client, { ...registry, eventName: 'AepUpheld' }),
+    readEvents(chain.client, { ...registry, eventName: 'AepVoided' }),
   ])
   const ids = (logs: readonly { args: { aepId: Hex } }[]) => new Set(logs.map(({ args }) => args.aepId))
   const [stands, wasFalse] = [ids(upheld), ids(voided)]
@@ -48,8 +49,8 @@ export async function complaintsIn(chain: Chain, blocks: Blocks): Promise<Compla
   if (!grievance) return []
   const rail = { address: grievance.rail, abi: grievanceRailAbi, ...rangeOf(chain, blocks) } as const
   const [opened, closed] = await Promise.all([
-    chain.client.getContractEvents({ ...rail, eventName: 'CaseOpened' }),
-    chain.client.getContractEvents({ ...rail, eventName: 'CaseClosed' }),
+    readEvents(chain.client, { ...rail, eventName: 'CaseOpened' }),
+    readEvents(chain.client, { ...rail, eventName: 'CaseClosed' }),
   ])
   const outcomeOf = new Map(closed.map(({ args }) => [args.caseId, outcomes[args.outcome]]))
   return opened
@@ -61,7 +62,7 @@ export async function complaintsIn(chain: Chain, blocks: Blocks): Promise<Compla
 
 /** Ends of the windows that evidence measured, in unix seconds. Registries without a history of windows do not say them. */
 export async function measuredUntil(chain: Chain, blocks: Blocks): Promise<ReadonlyMap<Hex, number>> {
-  const listed = await chain.client.getContractEvents({
+  const listed = await readEvents(chain.client, {
     ...{ address: chain.manifest.registry, abi: windowRegistryAbi, eventName: 'PackListed' },
     ...rangeOf(chain, blocks),
   } as const)

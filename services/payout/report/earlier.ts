@@ -5,6 +5,7 @@ import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { findSold } from '@nexus/cover/onchain/sold'
 import { subjects } from '@nexus/cover/onchain/subjects'
 import { splitPolicyId } from '@nexus/cover/terms/quote'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, erc20Abi, type Hex, isAddressEqual, toHex } from 'viem'
 import {
   type Blocks,
@@ -28,8 +29,8 @@ export async function factsOfEarlier(chain: Chain, blocks: Blocks): Promise<Fact
   const { client, manifest } = chain
   const range = { fromBlock: BigInt(manifest.deployedAtBlock), toBlock: blocks.last.number, strict: true } as const
   const [ofPolicies, ofCovers] = await Promise.all([
-    client.getContractEvents({ address: manifest.policyBook, abi: policyBookAbi, ...range }),
-    manifest.covers ? client.getContractEvents({ address: manifest.covers.book, abi: coverBookAbi, ...range }) : [],
+    readEvents(client, { address: manifest.policyBook, abi: policyBookAbi, ...range }),
+    manifest.covers ? readEvents(client, { address: manifest.covers.book, abi: coverBookAbi, ...range }) : [],
   ])
   const assetOf = assetsOfPools(chain)
   const nameOf = poolNames(chain)
@@ -111,7 +112,7 @@ async function movementsOf(
 ): Promise<MoneyFact[]> {
   const idle = manifest.seasonPools?.[name]?.idleCapital
   const transfers = async (kind: 'deposit' | 'capital returned', args: { from?: Address; to?: Address }) => {
-    const logs = await client.getContractEvents({
+    const logs = await readEvents(client, {
       ...{ address: asset.address, abi: erc20Abi, eventName: 'Transfer', args, strict: true },
       ...{ fromBlock: BigInt(manifest.deployedAtBlock), toBlock: last.number },
     } as const)

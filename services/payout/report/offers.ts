@@ -6,6 +6,7 @@ import { payoutOf } from '@nexus/cover/onchain/pools/shares'
 import { subjects } from '@nexus/cover/onchain/subjects'
 import { mostPayoutWad } from '@nexus/cover/terms/most'
 import { blockTimes } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
 import { decodeAbiParameters, getAbiItem, type Hex, zeroAddress } from 'viem'
 import { type Blocks, type Chain, type CoverFact, changeOf, type Facts, type MoneyFact } from './facts.ts'
 
@@ -31,7 +32,7 @@ export async function factsOfOffers(chain: Chain, { first, last }: Blocks): Prom
   const { client, manifest } = chain
   if (!manifest.contracts?.['CoverPools']) return { pools: [], covers: [], money: [], wrongPayments: [] }
   const range = { fromBlock: BigInt(manifest.deployedAtBlock), toBlock: last.number, strict: true } as const
-  const logs = await client.getContractEvents({ ...coverPoolsOf(manifest), ...range })
+  const logs = await readEvents(client, { ...coverPoolsOf(manifest), ...range })
   const tokens = new Map(
     await Promise.all(
       Object.values(manifest.assets).map(async one => [one.toLowerCase(), await assetAt(chain, one)] as const),

@@ -2,6 +2,7 @@ import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { distributionFactoryAbi } from '@nexus/chain/abi/DistributionFactory'
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, erc20Abi, type Hex, isAddressEqual } from 'viem'
 import type { Blocks, Chain, MoneyFact, Place } from './facts.ts'
 
@@ -50,7 +51,7 @@ async function listsOf(chain: Chain, blocks: Blocks): Promise<List[]> {
   const { client, manifest } = chain
   if (!manifest.distributions) return []
   const factory = { address: manifest.distributions, abi: distributionFactoryAbi } as const
-  const opened = await client.getContractEvents({
+  const opened = await readEvents(client, {
     ...{ ...factory, eventName: 'DistributionOpened' },
     ...ever(chain, blocks),
   } as const)
@@ -66,11 +67,11 @@ async function listsOf(chain: Chain, blocks: Blocks): Promise<List[]> {
 /** Money that nobody claims goes to the commons, which is nobody's household. */
 async function householdsOf(chain: Chain, blocks: Blocks, { address, asset }: List): Promise<Payment[]> {
   const [transfers, rest, token] = await Promise.all([
-    chain.client.getContractEvents({
+    readEvents(chain.client, {
       ...{ address: asset, abi: erc20Abi, eventName: 'Transfer', args: { from: address } },
       ...inPeriod(blocks),
     } as const),
-    chain.client.getContractEvents({ address, abi: distributionAbi, eventName: 'RestSent', ...inPeriod(blocks) }),
+    readEvents(chain.client, { address, abi: distributionAbi, eventName: 'RestSent', ...inPeriod(blocks) }),
     assetAt(chain, asset),
   ])
   const unclaimed = new Set(rest.map(({ transactionHash }) => transactionHash))
@@ -96,8 +97,8 @@ export async function ordersIn(chain: Chain, blocks: Blocks): Promise<Order[]> {
   if (!manifest.fiatOrders) return []
   const contract = { address: manifest.fiatOrders, abi: fiatOrdersAbi } as const
   const [opened, paid] = await Promise.all([
-    client.getContractEvents({ ...contract, ...ever(chain, blocks), eventName: 'OrderOpened' }),
-    client.getContractEvents({ ...contract, ...inPeriod(blocks), eventName: 'OrderPaid' }),
+    readEvents(client, { ...contract, ...ever(chain, blocks), eventName: 'OrderOpened' }),
+    readEvents(client, { ...contract, ...inPeriod(blocks), eventName: 'OrderPaid' }),
   ])
   const orders = new Map(opened.map(log => [log.args.orderId, log]))
   return Promise.all(

@@ -4,6 +4,7 @@ import type { SignedMandate } from '@nexus/governance/agents/mandate'
 import { verificationError } from '@nexus/kit/errors'
 import { agentName, refusedDrafts } from '@nexus/payments/agent-drafts'
 import { hasLedger } from '@nexus/payments/ledger'
+import { readEvents } from '@nexus/runtime/events'
 import { erc20Abi } from 'viem'
 import { folderOf, type LedgerOptions, withLedgerOf } from '../pay/shared.ts'
 import type { Network } from '../shared/network.ts'
@@ -39,7 +40,7 @@ export async function suspicionsOf(
   const bought = await recent(purchases)
   const spent = await Promise.all(
     bought.map(async ({ blockNumber, tx }) => {
-      const paid = await client.getContractEvents({
+      const paid = await readEvents(client, {
         ...{ address: asset.address, abi: erc20Abi, eventName: 'Transfer', args: { from: purseIn(mandate) } },
         ...{ strict: true, fromBlock: blockNumber, toBlock: blockNumber },
       } as const)

@@ -6,6 +6,7 @@ import type { FirstSeat } from '@nexus/governance/establish'
 import { readSeats, type SeatView } from '@nexus/governance/seats'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, size } from 'viem'
 import { span } from '../rail/text.ts'
 import { type Network, reading } from '../shared/network.ts'
@@ -67,7 +68,7 @@ export const readRules = (network: Network): Promise<ChainRules> =>
 async function readCommittee({ client, manifest }: Network): Promise<Committee | null> {
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   const version = await client.readContract({ ...registry, functionName: 'currentConfigVersion' })
-  const announced = await client.getContractEvents({
+  const announced = await readEvents(client, {
     ...{ ...registry, eventName: 'ConfigurationAnnounced', strict: true },
     fromBlock: BigInt(manifest.deployedAtBlock),
   } as const)

@@ -5,6 +5,7 @@ import { type Refusal, unlessRefused } from '@nexus/cover/onchain/unless-refused
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, getAddress, type Hex } from 'viem'
 import { type LookOptions, look } from '../shared/look.ts'
 import type { Network } from '../shared/network.ts'
@@ -88,7 +89,7 @@ async function viewFeed(network: Network, address: Address) {
   })
   const [published, events, newest, answer] = await Promise.all([
     publishedFeed(network, feedId),
-    client.getContractEvents({
+    readEvents(client, {
       ...{ ...contract, eventName: 'RoundRecorded', strict: true },
       fromBlock: BigInt(manifest.deployedAtBlock),
     }),

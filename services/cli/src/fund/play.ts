@@ -9,6 +9,7 @@ import type { ChallengeView } from '@nexus/funding/posted/view'
 import { speechAbi } from '@nexus/governance/contracts'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { readEvents } from '@nexus/runtime/events'
 import type { Abi, Address } from 'viem'
 import { erc20Abi } from 'viem'
 import { sentText, type WriteOptions } from '../shared/act.ts'
@@ -47,7 +48,7 @@ const callOf = (address: Address, { functionName, args }: Move): PlannedCall => 
 /** The own challenges of a post that are still open; a run that was cut off goes on with the first. */
 async function ownChallenge({ deps: { network, account }, postId }: Game): Promise<bigint | undefined> {
   const at = postsAt(network)
-  const opened = await network.client.getContractEvents({
+  const opened = await readEvents(network.client, {
     ...{ ...at, eventName: 'ChallengeOpened', args: { postId, challenger: account.address } },
     ...{ fromBlock: BigInt(network.manifest.deployedAtBlock), strict: true },
   } as const)

@@ -3,6 +3,7 @@ import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { isRight, type KnownRound, knowRound } from '@nexus/funding/chain/known'
 import { type PostOnChain, readPost } from '@nexus/funding/posted/read'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, toFunctionSelector } from 'viem'
 import { fundingOf, roundsOn } from '../round/chain.ts'
 import type { Network } from '../shared/network.ts'
@@ -79,7 +80,7 @@ export interface JudgedPost extends PostOnChain {
 export async function judgedPosts(network: Network, round?: Address): Promise<JudgedPost[]> {
   const { client, manifest } = network
   const at = postsAt(network)
-  const posted = await client.getContractEvents({
+  const posted = await readEvents(client, {
     ...{ ...at, eventName: 'Posted', fromBlock: BigInt(manifest.deployedAtBlock), strict: true },
     ...(round ? { args: { round } } : {}),
   } as const)

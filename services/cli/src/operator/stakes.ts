@@ -2,6 +2,7 @@ import { feedFeesAbi } from '@nexus/chain/abi/FeedFees'
 import { type Asset, amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import { coverAssetsOf } from '@nexus/cover/onchain/insured'
 import { currentCommittees } from '@nexus/payout/reconstruct/committees'
+import { readEvents } from '@nexus/runtime/events'
 import { Command } from 'commander'
 import { isAddressEqual } from 'viem'
 import { withExample } from '../shared/example.ts'
@@ -126,8 +127,8 @@ async function feesOf({ client, manifest }: Network, asset: Asset, operators: nu
   const fees = { address: feedFees, abi: feedFeesAbi, fromBlock: BigInt(deployedAtBlock), strict: true } as const
   const [opened, paid, { timestamp }] = await reading(() =>
     Promise.all([
-      client.getContractEvents({ ...fees, eventName: 'BudgetOpened' }),
-      client.getContractEvents({ ...fees, eventName: 'FeePaid' }),
+      readEvents(client, { ...fees, eventName: 'BudgetOpened' }),
+      readEvents(client, { ...fees, eventName: 'FeePaid' }),
       client.getBlock(),
     ]),
   )

@@ -4,6 +4,7 @@ import { coverPoolsOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { blockTimes } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
 import { erc20Abi } from 'viem'
 import { type LookOptions, look } from '../shared/look.ts'
 import type { Network } from '../shared/network.ts'
@@ -47,7 +48,7 @@ async function auditAll(
   const { client, manifest } = network
   const contract = coverPoolsOf(manifest)
   const block = await client.getBlock()
-  const logs = await client.getContractEvents({
+  const logs = await readEvents(client, {
     ...contract,
     strict: true,
     fromBlock: BigInt(manifest.deployedAtBlock),

@@ -1,4 +1,5 @@
 import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
+import { readEvents } from '@nexus/runtime/events'
 import type { Address } from 'viem'
 import type { Network } from '../shared/network.ts'
 import type { SeasonPoolPlan, TemplateLimit, UnderwriterLimit } from './season-file.ts'
@@ -18,9 +19,9 @@ export async function readSeasonPool(
     client.readContract({ ...pool, functionName: 'settings' }),
   ])
   const [enabled, limited, templated] = await Promise.all([
-    client.getContractEvents({ ...since, eventName: 'UnderwriterSet' }),
-    client.getContractEvents({ ...since, eventName: 'UnderwriterLimitSet' }),
-    client.getContractEvents({ ...since, eventName: 'TemplateLimitsSet' }),
+    readEvents(client, { ...since, eventName: 'UnderwriterSet' }),
+    readEvents(client, { ...since, eventName: 'UnderwriterLimitSet' }),
+    readEvents(client, { ...since, eventName: 'TemplateLimitsSet' }),
   ])
   // the last word on each counts
   const isEnabled = new Map(enabled.map(({ args }) => [args.underwriter, args.enabled]))

@@ -1,5 +1,6 @@
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { inputError } from '@nexus/kit/errors'
+import { readEvents } from '@nexus/runtime/events'
 import { Command } from 'commander'
 import { type Address, type Hex, isAddressEqual, TransactionReceiptNotFoundError, zeroAddress } from 'viem'
 import { withExample } from '../shared/example.ts'
@@ -44,7 +45,7 @@ async function holdersBefore({ client, manifest }: Network, pool: Address, hash:
   if (!receipt)
     throw inputError('no-such-transaction', `this chain has no transaction ${hash}: check the hash`, { hash })
   const logs = await reading(() =>
-    client.getContractEvents({
+    readEvents(client, {
       ...{ address: pool, abi: riskPoolAbi, strict: true },
       ...{ fromBlock: BigInt(manifest.deployedAtBlock), toBlock: receipt.blockNumber },
     }),

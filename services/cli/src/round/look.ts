@@ -5,6 +5,7 @@ import { type Difference, type Forecast, forecast, tallyDifferences } from '@nex
 import { readRound } from '@nexus/funding/chain/round'
 import { verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { readEvents } from '@nexus/runtime/events'
 import { type LookOptions, look } from '../shared/look.ts'
 import { emit, rows } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
@@ -14,7 +15,7 @@ import { phaseOf, roundText } from './text.ts'
 export async function list(options: LookOptions): Promise<void> {
   const found = await look(options, async network => {
     const chain = roundsOn(network)
-    const opened = await network.client.getContractEvents({
+    const opened = await readEvents(network.client, {
       ...{ address: chain.factory, abi: roundFactoryAbi, eventName: 'RoundOpened' },
       ...{ fromBlock: chain.fromBlock, strict: true },
     } as const)

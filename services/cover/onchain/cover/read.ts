@@ -4,6 +4,7 @@ import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import type { Manifest } from '@nexus/chain/manifest'
 import { anchorStateOf, type PolicyStatus, policyStatusOf } from '@nexus/chain/states'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { readEvents } from '@nexus/runtime/events'
 import type { Address } from 'viem'
 import { historyHash, type Reading, readWindow } from '../../terms/covers/counted.ts'
 import { type AnchoredPack, certainFrom, type RegistryClock } from '../../terms/covers/expected.ts'
@@ -159,7 +160,7 @@ export async function readHistory(
   const registry = { address: manifest.registry, abi: windowRegistryAbi } as const
   const [events, expected] = await reading(() =>
     Promise.all([
-      client.getContractEvents({
+      readEvents(client, {
         ...{ ...registry, eventName: 'PackListed', args: { feedId, from, to }, strict: true },
         fromBlock: BigInt(manifest.deployedAtBlock),
       }),

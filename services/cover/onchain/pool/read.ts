@@ -2,6 +2,7 @@ import { juniorSharesAbi } from '@nexus/chain/abi/JuniorShares'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
 import { inputError } from '@nexus/kit/errors'
+import { readEvents } from '@nexus/runtime/events'
 import type { Address } from 'viem'
 import { type Asset, assetAt } from '../asset.ts'
 import { type Readable, reading } from '../reading.ts'
@@ -218,8 +219,8 @@ async function queueHolding({ client, manifest }: Readable, pool: QueueView, acc
     requests.length === 0
       ? []
       : [
-          ...(await client.getContractEvents({ ...since, eventName: 'RedeemRequest' })),
-          ...(await client.getContractEvents({ ...since, eventName: 'RequestRequeued' })),
+          ...(await readEvents(client, { ...since, eventName: 'RedeemRequest' })),
+          ...(await readEvents(client, { ...since, eventName: 'RequestRequeued' })),
         ]
   const worth = (amount: bigint) =>
     client.readContract({ ...contract, functionName: 'convertToAssets', args: [amount] })

@@ -1,3 +1,4 @@
+import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
 import { quorumOfBonds } from '../bonds.ts'
 import { publishedFeed, unlessUnreadable } from '../feed.ts'
@@ -29,7 +30,7 @@ export async function planExposure(network: Readable, asset: Address): Promise<P
   const { client, manifest } = network
   const pools = coverPoolsOf(manifest)
   const sales = await reading(() =>
-    client.getContractEvents({
+    readEvents(client, {
       ...{ ...pools, eventName: 'CoverBought', fromBlock: BigInt(manifest.deployedAtBlock), strict: true },
     } as const),
   )

@@ -3,6 +3,7 @@ import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, decodeAbiParameters, getAbiItem, type Hex, toHex, zeroAddress } from 'viem'
 import { decodeFormula, type Formula } from '../../terms/formula.ts'
 import type { Terms } from '../../terms/terms.ts'
@@ -86,7 +87,7 @@ const noSuchPool = (poolId: Hex) =>
 export async function openedPools({ client, manifest }: Readable, assets?: readonly Address[]): Promise<Hex[]> {
   if (!manifest.contracts?.['CoverPools']) return []
   const opened = await reading(() =>
-    client.getContractEvents({
+    readEvents(client, {
       ...{ ...coverPoolsOf(manifest), eventName: 'PoolOpened', strict: true },
       fromBlock: BigInt(manifest.deployedAtBlock),
       args: assets ? { asset: [...assets] } : {},
@@ -143,7 +144,7 @@ export async function viewOfferPool(network: Readable, poolId: Hex): Promise<Off
   const id = BigInt(poolId)
   const [[opened], state, { timestamp }] = await reading(() =>
     Promise.all([
-      client.getContractEvents({
+      readEvents(client, {
         ...{ ...pools, eventName: 'PoolOpened', args: { poolId: id }, strict: true },
         fromBlock: BigInt(manifest.deployedAtBlock),
       } as const),

@@ -1,5 +1,6 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
+import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
 import { type Readable as Network, reading } from '../reading.ts'
 import { poolIdOf } from './audit.ts'
@@ -31,10 +32,10 @@ export async function soldOn(network: Readable, feedId: Hex): Promise<SoldCover[
     const range = { fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
     const address = await client.readContract({ ...pools, functionName: 'products' })
     const [products, sales] = await Promise.all([
-      client.getContractEvents({
+      readEvents(client, {
         ...{ ...range, address, abi: coverProductsAbi, eventName: 'ProductPublished', args: { feedId } },
       } as const),
-      client.getContractEvents({ ...range, ...pools, eventName: 'CoverBought' }),
+      readEvents(client, { ...range, ...pools, eventName: 'CoverBought' }),
     ])
     const ofFeed = new Set(products.map(({ args }) => args.productId))
     const covers = await Promise.all(
@@ -54,8 +55,8 @@ export async function soldCovers(network: Readable): Promise<Map<bigint, Hex[]>>
   const range = { ...pools, fromBlock: BigInt(network.manifest.deployedAtBlock), strict: true } as const
   const [sales, payments] = await reading(() =>
     Promise.all([
-      network.client.getContractEvents({ ...range, eventName: 'CoverBought' }),
-      network.client.getContractEvents({ ...range, eventName: 'Collected' }),
+      readEvents(network.client, { ...range, eventName: 'CoverBought' }),
+      readEvents(network.client, { ...range, eventName: 'Collected' }),
     ]),
   )
   const sold = new Map(sales.reverse().map(({ args }) => [args.coverId, [] as Hex[]]))

@@ -1,6 +1,7 @@
 import { deviceRegistryAbi } from '@nexus/chain/abi/DeviceRegistry'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
+import { readEvents } from '@nexus/runtime/events'
 import { type PublicClient, zeroAddress } from 'viem'
 import type { Station } from '../../../../oracles/sources/stations/records.ts'
 import { SIGNERS } from '../signed/batch.ts'
@@ -30,9 +31,9 @@ export async function readStation(
   const range = { ...register, strict: true, fromBlock, toBlock } as const
   const [known, parts, tests, loggers] = await Promise.all([
     client.readContract({ ...register, functionName: 'siteOf', args: [site] }),
-    client.getContractEvents({ ...range, eventName: 'PartAnnounced', args: { site } }),
-    client.getContractEvents({ ...range, eventName: 'SensorChecked', args: { site, metric } }),
-    client.getContractEvents({ ...range, eventName: 'LoggerInstalled', args: { site } }),
+    readEvents(client, { ...range, eventName: 'PartAnnounced', args: { site } }),
+    readEvents(client, { ...range, eventName: 'SensorChecked', args: { site, metric } }),
+    readEvents(client, { ...range, eventName: 'LoggerInstalled', args: { site } }),
   ])
   if (known.owner === zeroAddress) throw inputError('unknown-site', `the register has no site ${site}`, { site })
   const dated = await Promise.all(

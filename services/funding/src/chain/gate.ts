@@ -1,5 +1,6 @@
 import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
 import { testAttestationsAbi } from '@nexus/chain/abi/TestAttestations'
+import { readEvents } from '@nexus/runtime/events'
 import { revertDataOf } from '@nexus/runtime/failures'
 import { type Address, concat, encodeAbiParameters, type Hex, keccak256, pad, stringToHex, zeroHash } from 'viem'
 import type { RoundsOnChain } from './terms.ts'
@@ -78,7 +79,7 @@ export async function attestedAlready(
   { attestations: address, attester, schema }: Gate,
   wanted: ReadonlyMap<Address, Hex>,
 ): Promise<Map<Address, Hex>> {
-  const events = await client.getContractEvents({
+  const events = await readEvents(client, {
     ...{ address, abi: attestationsAbi, eventName: 'Attested', fromBlock, strict: true },
     args: { attester, schemaUID: schema },
   })
@@ -105,7 +106,7 @@ export async function findAttestation(
   account: Address,
 ): Promise<{ attestation: Hex; identity: Hex } | null> {
   const { attestations, schema, attester } = await readGate({ client }, gateAddress)
-  const attested = await client.getContractEvents({
+  const attested = await readEvents(client, {
     ...{ address: attestations, abi: attestationsAbi, eventName: 'Attested', fromBlock, strict: true },
     args: { recipient: account, attester, schemaUID: schema },
   })

@@ -1,4 +1,5 @@
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { readEvents } from '@nexus/runtime/events'
 import { revertDataOf } from '@nexus/runtime/failures'
 import { type Address, type Hex, zeroAddress, zeroHash } from 'viem'
 import { type GiftEvent, type Given, ledgerOf } from './ledger.ts'
@@ -84,7 +85,7 @@ export async function readRound(chain: RoundsOnChain, address: Address, blockNum
     }),
   ])
   const events = await inPieces({ from: fromBlock, to: block.number, most: logBlocks }, (from, to) =>
-    client.getContractEvents({ address, abi: quadraticRoundAbi, fromBlock: from, toBlock: to, strict: true }),
+    readEvents(client, { address, abi: quadraticRoundAbi, fromBlock: from, toBlock: to, strict: true }),
   )
   const said = saidOfProjects(events)
   const projects: ProjectOnChain[] = []

@@ -1,4 +1,5 @@
 import { matchPostsAbi } from '@nexus/chain/abi/MatchPosts'
+import { readEvents } from '@nexus/runtime/events'
 import type { Address, PublicClient } from 'viem'
 import type { Posting } from './post.ts'
 import { after, type ChallengeView, newView, turns } from './view.ts'
@@ -67,7 +68,7 @@ export async function readChallenge(
   })
   const logs = await Promise.all(
     told.map(eventName =>
-      client.getContractEvents({
+      readEvents(client, {
         address,
         abi: matchPostsAbi,
         eventName,

@@ -1,4 +1,5 @@
 import { type Chain, readChain } from '@nexus/runtime/chain'
+import { readEvents } from '@nexus/runtime/events'
 import type { Abi, Address, ContractEventName, GetContractEventsReturnType, Hex } from 'viem'
 import { inPieces } from '../chain/logs.ts'
 
@@ -39,9 +40,7 @@ export function createFeed<const A extends Abi>(
       }
       const from = last ? last.number + 1n : fromBlock
       const found = await inPieces({ from, to: to.number, most: BigInt(config.logBlocks) }, (start, end) =>
-        readChain(() =>
-          client.getContractEvents({ address, abi: abi as Abi, fromBlock: start, toBlock: end, strict: true }),
-        ),
+        readChain(() => readEvents(client, { address, abi: abi as Abi, fromBlock: start, toBlock: end, strict: true })),
       )
       events = [...events, ...(found as unknown as Event[])] // typed by the same ABI
       last = to

@@ -1,6 +1,7 @@
 import { matchPostsAbi } from '@nexus/chain/abi/MatchPosts'
 import type { Calls } from '@nexus/runtime/calls'
 import { type Chain, readChain } from '@nexus/runtime/chain'
+import { readEvents } from '@nexus/runtime/events'
 import type { Log } from '@nexus/runtime/log'
 import type { Retries } from '@nexus/runtime/retries'
 import type { Sender } from '@nexus/runtime/sender'
@@ -67,12 +68,12 @@ async function isUnderWay({ chain, posts, self }: WorkDeps, { head, deep }: Seen
   const since = { ...at, fromBlock: deep.number + 1n, toBlock: head.number, strict: true } as const
   if (action.kind === 'open') {
     const args = { postId: action.postId, challenger: self }
-    const own = await readChain(() => client.getContractEvents({ ...since, eventName: 'ChallengeOpened', args }))
+    const own = await readChain(() => readEvents(client, { ...since, eventName: 'ChallengeOpened', args }))
     return own.length > 0
   }
   if (action.kind === 'post') {
     const args = { round: action.round, poster: self }
-    return (await readChain(() => client.getContractEvents({ ...since, eventName: 'Posted', args }))).length > 0
+    return (await readChain(() => readEvents(client, { ...since, eventName: 'Posted', args }))).length > 0
   }
   if (action.kind !== 'move' || action.challengeId === undefined) return false
   const args = [action.challengeId] as const

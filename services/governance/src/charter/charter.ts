@@ -3,6 +3,7 @@ import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { policyStatusOf } from '@nexus/chain/states'
 import { inputError } from '@nexus/kit/errors'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
 import { type AbiFunction, type Address, type Hex, isAddressEqual, isHash, keccak256, stringToBytes } from 'viem'
 import { toFunctionSelector } from 'viem/utils'
 import { modelOfFeed } from '../../registry/component.ts'
@@ -122,7 +123,7 @@ export async function viewCharter(
   const fromBlock = BigInt(manifest.deployedAtBlock)
   const [said, amended, holders] = await Promise.all([
     readClauses(deps, charterId, shown),
-    client.getContractEvents({
+    readEvents(client, {
       ...{ ...charterRegistryOf(deps), eventName: 'CharterAmended', fromBlock, strict: true, args: { charterId } },
     } as const),
     holdersOf(client, manifest.accessManager, fromBlock),

@@ -1,6 +1,7 @@
 import { charterRegistryAbi } from '@nexus/chain/abi/CharterRegistry'
 import { verificationError } from '@nexus/kit/errors'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, keccak256, stringToBytes } from 'viem'
 import { registryAt } from '../../registry/contracts.ts'
 
@@ -31,7 +32,7 @@ export const charterRegistryOf = ({ manifest }: Pick<Reader, 'manifest'>) =>
   ({ address: registryAt(manifest, 'charter'), abi: charterRegistryAbi }) as const
 
 export async function openedCharters(chain: Reader): Promise<{ charterId: Hex; name: string }[]> {
-  const logs = await chain.client.getContractEvents({
+  const logs = await readEvents(chain.client, {
     ...{ ...charterRegistryOf(chain), eventName: 'CharterOpened' },
     ...{ fromBlock: BigInt(chain.manifest.deployedAtBlock), strict: true },
   } as const)
@@ -50,7 +51,7 @@ export async function readClauses(chain: Reader, charterId: Hex, version: number
   const registry = charterRegistryOf(chain)
   const [clauseIds, worded] = await Promise.all([
     client.readContract({ ...registry, functionName: 'clauseIdsOf', args: [charterId] }),
-    client.getContractEvents({
+    readEvents(client, {
       ...{ ...registry, eventName: 'ClauseSet', args: { charterId } },
       ...{ fromBlock: BigInt(manifest.deployedAtBlock), strict: true },
     } as const),

@@ -1,6 +1,7 @@
 import { nipRegistryAbi } from '@nexus/chain/abi/NipRegistry'
 import { inputError } from '@nexus/kit/errors'
 import { blockTimes, type ChainReader } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, keccak256, stringToBytes } from 'viem'
 import { registryAt } from '../../registry/contracts.ts'
 import { versionText } from '../../registry/version.ts'
@@ -52,7 +53,7 @@ const registryOf = ({ manifest }: ChainReader) =>
 
 async function submissions(chain: ChainReader) {
   const { client, manifest } = chain
-  return client.getContractEvents({
+  return readEvents(client, {
     ...{ ...registryOf(chain), eventName: 'NipSubmitted' },
     ...{ fromBlock: BigInt(manifest.deployedAtBlock), strict: true },
   } as const)
@@ -95,8 +96,8 @@ export async function viewNip(chain: ChainReader, nipId: bigint): Promise<NipVie
   const { client, manifest } = chain
   const range = { fromBlock: BigInt(manifest.deployedAtBlock), strict: true, args: { nipId } } as const
   const [moved, revised] = await Promise.all([
-    client.getContractEvents({ ...registryOf(chain), eventName: 'NipMoved', ...range }),
-    client.getContractEvents({ ...registryOf(chain), eventName: 'NipRevised', ...range }),
+    readEvents(client, { ...registryOf(chain), eventName: 'NipMoved', ...range }),
+    readEvents(client, { ...registryOf(chain), eventName: 'NipRevised', ...range }),
   ])
   const timeOf = blockTimes(chain)
   const events = [...moved, ...revised].sort((a, b) => Number(a.blockNumber - b.blockNumber) || a.logIndex - b.logIndex)

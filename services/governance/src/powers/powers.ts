@@ -1,4 +1,5 @@
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
+import { readEvents } from '@nexus/runtime/events'
 import {
   type Abi,
   type AbiFunction,
@@ -148,7 +149,7 @@ export async function holdersOf(
   fromBlock: bigint,
 ): Promise<Map<bigint, Address[]>> {
   const manager = { address: access, abi: accessManagerAbi } as const
-  const granted = await client.getContractEvents({ ...manager, eventName: 'RoleGranted', fromBlock, strict: true })
+  const granted = await readEvents(client, { ...manager, eventName: 'RoleGranted', fromBlock, strict: true })
   const holders = new Map<bigint, Address[]>([[0n, []], ...roles.map(({ id }) => [id, []] as [bigint, Address[]])])
   for (const { args } of granted) {
     const account = getAddress(args.account)

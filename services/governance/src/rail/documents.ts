@@ -1,5 +1,6 @@
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { canonicalJson } from '@nexus/kit/canonical'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, isAddressEqual, zeroAddress } from 'viem'
 import type { Network } from '../contracts.ts'
 import { createdProposals, type ProposalView, type Rail, type RailView, readProposal, readRail } from './read.ts'
@@ -95,9 +96,9 @@ async function activitiesOf({ client, manifest }: Network, { governor }: Rail): 
     strict: true,
   } as const
   const [created, cast, castWithParams] = await Promise.all([
-    client.getContractEvents({ ...on, eventName: 'ProposalCreated' }),
-    client.getContractEvents({ ...on, eventName: 'VoteCast' }),
-    client.getContractEvents({ ...on, eventName: 'VoteCastWithParams' }),
+    readEvents(client, { ...on, eventName: 'ProposalCreated' }),
+    readEvents(client, { ...on, eventName: 'VoteCast' }),
+    readEvents(client, { ...on, eventName: 'VoteCastWithParams' }),
   ])
   return [
     ...created.map(log => ({ ...log, member: log.args.proposer })),

@@ -6,6 +6,7 @@ import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { readEvents } from '@nexus/runtime/events'
 import { revertDataOf } from '@nexus/runtime/failures'
 import { type Address, getAddress, type Hex, isAddress, keccak256, stringToHex, zeroAddress } from 'viem'
 import { toFunctionSelector } from 'viem/utils'
@@ -33,7 +34,7 @@ export interface Rail extends RailAddresses {
 export async function findRail({ client, manifest }: Network, text: string): Promise<Rail> {
   const factory = { address: railsOf(manifest).factory, abi: railFactoryAbi } as const
   const opened = (filter: { governor?: Address; railId?: bigint }) =>
-    client.getContractEvents({
+    readEvents(client, {
       ...{ ...factory, eventName: 'RailOpened', strict: true, args: filter },
       fromBlock: BigInt(manifest.deployedAtBlock),
     })
@@ -60,7 +61,7 @@ export async function readRail({ client, manifest }: Network, rail: Rail) {
   const since = { fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
   const about = { ...onBook, ...since, args: { timelock } } as const
 
-  const admitted = await client.getContractEvents({ ...onMembership, ...since, eventName: 'MemberAdmitted' })
+  const admitted = await readEvents(client, { ...onMembership, ...since, eventName: 'MemberAdmitted' })
   const reasons = new Map(admitted.map(({ args }) => [args.account, args.reasonHash]))
   const members = []
   for (const [account, reasonHash] of reasons) {
@@ -91,19 +92,19 @@ export async function readRail({ client, manifest }: Network, rail: Rail) {
     ...{ ...onBook, functionName: 'pageOf', args: [timelock] },
   } as const)
   const fees = []
-  const feeEvents = await client.getContractEvents({ ...about, eventName: 'FeeSet' })
+  const feeEvents = await readEvents(client, { ...about, eventName: 'FeeSet' })
   for (const kind of new Set(feeEvents.map(({ args }) => args.kind))) {
     const bps = await client.readContract({ ...onBook, functionName: 'feeOf', args: [timelock, kind] })
     if (bps > 0) fees.push({ kind: feeName(kind), bps })
   }
   const packs = []
-  const packEvents = await client.getContractEvents({ ...about, eventName: 'PackEnabled' })
+  const packEvents = await readEvents(client, { ...about, eventName: 'PackEnabled' })
   for (const componentId of new Set(packEvents.map(({ args }) => args.componentId))) {
     const args = [timelock, componentId] as const
     if (!(await client.readContract({ ...onBook, functionName: 'isPackEnabled', args }))) continue
     packs.push({ componentId, inForce: await client.readContract({ ...onBook, functionName: 'isPackInForce', args }) })
   }
-  const trackEvents = await client.getContractEvents({ ...about, eventName: 'TrackSet' })
+  const trackEvents = await readEvents(client, { ...about, eventName: 'TrackSet' })
   const tracks = [...new Map(trackEvents.map(({ args }) => [`${args.target}${args.selector}`, args])).values()]
     .filter(({ alone }) => alone)
     .map(({ target, selector }) => ({ target, selector }))
@@ -163,7 +164,7 @@ export async function createdProposals(
   { governor }: Rail,
   proposalId?: bigint,
 ): Promise<Created[]> {
-  const events = await client.getContractEvents({
+  const events = await readEvents(client, {
     ...{ address: governor, abi: railGovernorAbi, eventName: 'ProposalCreated', strict: true },
     fromBlock: BigInt(manifest.deployedAtBlock),
   })

@@ -2,6 +2,7 @@ import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { anchorStateOf } from '@nexus/chain/states'
 import { amountText, assetAt } from '@nexus/cover/onchain/asset'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
 import { grievanceAssets, viewBond } from '../../grievance/accounts.ts'
 import { casesOf } from '../../grievance/case-list.ts'
 import { deciderOf, viewHearing } from '../../grievance/hearing.ts'
@@ -33,7 +34,7 @@ async function readDisputes(chain: Chain, now: number): Promise<OpenDispute[]> {
   const { client, manifest } = chain
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   const fromBlock = BigInt(manifest.deployedAtBlock)
-  const all = await client.getContractEvents({ ...registry, eventName: 'AepDisputed', fromBlock, strict: true })
+  const all = await readEvents(client, { ...registry, eventName: 'AepDisputed', fromBlock, strict: true })
   const recent = all.filter(({ args }) => now < args.upheldAt + EXTENSION_SECONDS)
   const found = await Promise.all(
     recent.map(async ({ args: { aepId } }) => {

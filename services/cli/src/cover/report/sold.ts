@@ -7,6 +7,7 @@ import { type PolicyView, viewPolicy } from '@nexus/cover/onchain/policy/read'
 import { salesIn } from '@nexus/cover/onchain/sold'
 import { subjects } from '@nexus/cover/onchain/subjects'
 import { paidAssetsOf, payoutAt } from '@nexus/cover/terms/formula'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, erc721Abi } from 'viem'
 import { type Network, reading } from '../../shared/network.ts'
 
@@ -105,7 +106,7 @@ export async function readSold(
 async function receivedBy({ client, manifest }: Network, to: Address): Promise<ReadonlySet<bigint>> {
   const { policyBook, covers, deployedAtBlock } = manifest
   const events = await reading(() =>
-    client.getContractEvents({
+    readEvents(client, {
       address: covers ? [policyBook, covers.book] : policyBook,
       abi: erc721Abi,
       eventName: 'Transfer',
@@ -122,7 +123,7 @@ async function refundsIn({ client, manifest }: Network): Promise<ReadonlyMap<big
   const { covers } = manifest
   if (!covers) return new Map()
   const cancelled = await reading(() =>
-    client.getContractEvents({
+    readEvents(client, {
       ...{ address: covers.book, abi: coverBookAbi, eventName: 'CoverCancelled', strict: true },
       fromBlock: BigInt(manifest.deployedAtBlock),
     } as const),

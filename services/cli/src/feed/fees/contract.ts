@@ -1,6 +1,7 @@
 import { feedFeesAbi } from '@nexus/chain/abi/FeedFees'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { inputError } from '@nexus/kit/errors'
+import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
 import { type Network, reading } from '../../shared/network.ts'
 
@@ -44,7 +45,7 @@ export async function budgetAt(network: Network, text: string): Promise<Budget> 
 /** Budgets of one feed, or of all, as they were opened. */
 export async function budgetsOf(network: Network, feedId?: Hex): Promise<Budget[]> {
   const events = await reading(() =>
-    network.client.getContractEvents({
+    readEvents(network.client, {
       ...{ ...feesOf(network), eventName: 'BudgetOpened', strict: true, args: feedId ? { feedId } : {} },
       fromBlock: BigInt(network.manifest.deployedAtBlock),
     }),

@@ -8,6 +8,7 @@ import { verificationError } from '@nexus/kit/errors'
 import { type FeedSpec, feedSpecSchema } from '@nexus/kit/feed'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import type { PackSource } from '@nexus/payout/reconstruct/store'
+import { readEvents } from '@nexus/runtime/events'
 import { type Hex, hexToString } from 'viem'
 import { policiesOn } from '../../policy/on-feed.ts'
 import type { Network } from '../../shared/network.ts'
@@ -23,13 +24,13 @@ export interface LeftOut extends Pick<LeftOutStation, 'site' | 'date' | 'reason'
 export async function leftOutOf(network: Network, packs: PackSource, sites: readonly Hex[]): Promise<LeftOut[]> {
   const { client, manifest } = network
   const fromBlock = BigInt(manifest.deployedAtBlock)
-  const published = await client.getContractEvents({
+  const published = await readEvents(client, {
     ...{ address: manifest.termsStore, abi: termsStoreAbi, eventName: 'FeedPublished', strict: true, fromBlock },
   })
   const isOurs = (spec: FeedSpec | undefined) => sites.some(site => isOn(site, spec))
   const feedId = published.filter(({ args }) => isOurs(specOf(args.specification))).map(({ args }) => args.feedId)
   if (feedId.length === 0) return []
-  const anchors = await client.getContractEvents({
+  const anchors = await readEvents(client, {
     ...{ address: manifest.registry, abi: evidenceRegistryAbi, eventName: 'AepAnchored', strict: true, fromBlock },
     args: { feedId },
   })

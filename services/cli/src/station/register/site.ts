@@ -4,6 +4,7 @@ import { SIGNERS } from '@nexus/evidence/stations/signed/batch'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { packSource } from '@nexus/payout/reconstruct/store'
+import { readEvents } from '@nexus/runtime/events'
 import { Command } from 'commander'
 import { type Hex, zeroAddress, zeroHash } from 'viem'
 import { withExample } from '../../shared/example.ts'
@@ -75,7 +76,7 @@ async function siteAt(network: Network, id: Hex, metric: number) {
     partAt(Part.sensor, metric),
     partAt(Part.calibration, metric),
     client.readContract({ ...register, functionName: 'isDoubtfulAt', args: [id, metric, timestamp] }),
-    client.getContractEvents({
+    readEvents(client, {
       ...{ ...register, eventName: 'SensorChecked', strict: true, args: { site: id, metric } },
       fromBlock: BigInt(manifest.deployedAtBlock),
     }),
