@@ -36,6 +36,12 @@ describe('a comparison with what was recorded', () => {
     expect(changed('run --of', { least: 0, most: 3, values: ['c', 'b', 'a'] })).to.deep.equal([])
   })
 
+  it('lets a field take more types, and no fewer', () => {
+    const field = (...types: string[]): Facts => ({ 'node.port': { is: 'a field', types } })
+    expect(objections(field('integer'), field('integer', 'string'))).to.deep.equal([])
+    expect(objections(field('integer'), field('string'))).to.deep.equal(['node.port does not take integer any more'])
+  })
+
   it('says what callers would miss', () => {
     expect(changed('Run', { fields: ['from', 'until'] })).to.deep.equal(['Run has no to any more'])
     expect(objections(was, { run: { is: 'command' } })).to.deep.equal([

@@ -7,6 +7,8 @@ export interface Fact {
   /** Of a function: how many arguments it needs and takes. Of a value: its limits. */
   least?: number
   most?: number
+  /** The only types of values it takes. */
+  types?: readonly string[]
   /** The only values it takes. */
   values?: readonly unknown[]
   byDefault?: unknown
@@ -43,7 +45,9 @@ function* changes(was: Fact, is: Fact): Generator<string> {
   if (is.needed && !was.needed) yield 'must be given now: it was optional'
   if ((is.least ?? -Infinity) > (was.least ?? -Infinity)) yield `needs at least ${is.least} now: it was ${was.least}`
   if ((is.most ?? Infinity) < (was.most ?? Infinity)) yield `takes at most ${is.most} now: it was ${was.most}`
-  const { values } = is
+  const { types, values } = is
+  const refused = types && (was.types?.filter(type => !types.includes(type)) ?? ['any type'])
+  if (refused?.length) yield `does not take ${refused.join(', ')} any more`
   const lost = values && (was.values?.filter(value => !values.includes(value)) ?? ['any value'])
   if (lost?.length) yield `does not take ${lost.join(', ')} any more`
   const fields = is.fields && was.fields?.filter(field => !is.fields?.includes(field))

@@ -1,4 +1,5 @@
 import { abisOf } from './abis.ts'
+import { alarmsOf } from './alarms.ts'
 import { commandsOf } from './commands.ts'
 import { databasesOf } from './databases.ts'
 import { documentsOf, type Run } from './documents.ts'
@@ -6,7 +7,10 @@ import type { Facts } from './fact.ts'
 import { graphqlOf } from './graphql.ts'
 import { modulesOf } from './modules.ts'
 import { pagesOf } from './pages.ts'
+import { reportsOf } from './reports.ts'
 import { routesOf } from './routes.ts'
+import { schemasOf } from './schemas.ts'
+import { metricsOf, serverRoutesOf } from './servers.ts'
 import { settingsOf } from './settings.ts'
 
 export interface Checkout {
@@ -45,6 +49,11 @@ export const kinds: Readonly<Record<string, Kind>> = {
     factsOf: ({ root }) => settingsOf(root),
     advice: 'Keep the old name beside the new one, and make new fields optional.',
   },
+  schemas: {
+    title: 'fields of all other configurations and files',
+    factsOf: ({ root, recorded }) => schemasOf(root, recorded),
+    advice: 'Keep the old name beside the new one, and make new fields optional.',
+  },
   abis: {
     title: 'functions, events and errors of contracts',
     factsOf: ({ root }) => abisOf(root),
@@ -59,6 +68,27 @@ export const kinds: Readonly<Record<string, Kind>> = {
     title: 'HTTP routes of services',
     factsOf: ({ root }) => routesOf(root),
     advice: 'Keep the old route beside the new one.',
+  },
+  servers: {
+    title: 'HTTP routes of the node and of every other server',
+    factsOf: ({ root }) => serverRoutesOf(root),
+    advice: 'Keep the old route beside the new one.',
+  },
+  metrics: {
+    title: 'metrics, and their labels',
+    factsOf: ({ root }) => metricsOf(root),
+    advice: 'Dashboards and alert rules use these names: keep the old metric beside the new one.',
+  },
+  alarms: {
+    title: 'codes of alarms',
+    factsOf: ({ root }) => alarmsOf(root),
+    advice:
+      'Alert rules and webhooks match these codes: keep the code. It is found in an object with `code` and `subject`, as a string or a constant of the same module.',
+  },
+  reports: {
+    title: 'titles and units of figures in reports',
+    factsOf: ({ root }) => reportsOf(root),
+    advice: '`nexus report verify` compares them with stored reports: keep them.',
   },
   databases: {
     title: 'tables and columns of databases',

@@ -14,7 +14,7 @@ interface Package {
 const packageIn = (folder: string): Package => JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8'))
 
 /** The import path of every module that the packages of a checkout export. */
-function pathsOf(root: string): string[] {
+export function pathsOf(root: string): string[] {
   const { workspaces = [] } = packageIn(root)
   const paths = new Set<string>()
   for (const manifest of globSync(

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import type { Fact, Facts } from './fact.ts'
 import { fileOf, importerIn } from './resolve.ts'
+import { importsOf } from './sources.ts'
 
 /** The programs that answer HTTP, and the module that each begins with. */
 const programs = {
@@ -15,10 +16,14 @@ const programs = {
   'rail documents': '@nexus/local/rail-documents',
 }
 
-/** As our formatter leaves them. Imports of types load nothing. */
-const IMPORT = /^(?:import|export)\b(?! type\b)(?:[^'";]*?\bfrom)?\s*'([^']+)'|\bimport\('([^']+)'\)/gm
 /** `server.get<{ … }>('/packs/:name', …` */
-const ROUTE = /\.(get|head|post|put|patch|delete)(?:<[^(]*>)?\(\s*'(\/[^']*)'/g
+const ROUTE = /\.(get|head|post|put|patch|delete)(?:<[^(]*>)?\(\s*['`](\/[^'`]*)['`]/g
+
+/** The routes that a module adds: `GET /packs/…`. */
+export const routesIn = (text: string): string[] =>
+  [...text.matchAll(ROUTE)].map(
+    ([, method = '', place = '']) => `${method.toUpperCase()} ${place.replace(/:\w+|\$\{[^}]*\}/g, '…')}`,
+  )
 
 /** Every route that a program serves, read from the modules that it loads: `relayer GET /packs/…`. */
 export function routesOf(root: string): Facts {
@@ -27,13 +32,9 @@ export function routesOf(root: string): Facts {
     const files = new Set([fileOf(importerIn(root), entry)])
     for (const file of files) {
       if (!file?.endsWith('.ts')) continue
-      const source = readFileSync(file, 'utf8')
-      for (const [, method = '', place = ''] of source.matchAll(ROUTE))
-        found[`${program} ${method.toUpperCase()} ${place.replace(/:\w+/g, '…')}`] = { is: 'route' }
-      for (const [, fixed, later] of source.matchAll(IMPORT)) {
-        const specifier = fixed ?? later ?? ''
-        if (/^(\.|@nexus\/)/.test(specifier)) files.add(fileOf(file, specifier)) // the loop comes to it
-      }
+      const text = readFileSync(file, 'utf8')
+      for (const route of routesIn(text)) found[`${program} ${route}`] = { is: 'route' }
+      for (const imported of importsOf({ file, text })) files.add(imported) // the loop comes to it
     }
   }
   return found

@@ -13,7 +13,7 @@ const written = [
   ['feed', '@nexus/kit/feed', 'feedSpecSchema'],
 ] as const
 
-interface Schema {
+export interface Schema {
   type?: string | readonly string[]
   properties?: Readonly<Record<string, Schema>>
   required?: readonly string[]
@@ -83,10 +83,10 @@ function describeFields(
   if (typeof others === 'object') describe(others, `${name}.*`, found)
 }
 
-const valuesOf = (schema: Schema) => schema.enum ?? (schema.const === undefined ? undefined : [schema.const])
+export const valuesOf = (schema: Schema) => schema.enum ?? (schema.const === undefined ? undefined : [schema.const])
 
 /** Of a number, or of the length of a list. */
-function limitOf(schema: Schema, side: 'min' | 'max'): number | undefined {
+export function limitOf(schema: Schema, side: 'min' | 'max'): number | undefined {
   const limit = schema[`${side}imum`] ?? schema[`${side}Items`]
   return typeof limit === 'number' && Math.abs(limit) < Number.MAX_SAFE_INTEGER ? limit : undefined
 }
