@@ -24,6 +24,8 @@ const ENTRY = 'services/cli/src/main.ts'
 const LIBRARY = 'services/lib/src/index.ts'
 /** Files that are read at run time. Models and parsers stay TypeScript: feeds name the hashes of these files. */
 const DATA = [
+  'node_modules/@ethereum-attestation-service/eas-contracts/{LICENSE,package.json}',
+  'node_modules/@ethereum-attestation-service/eas-contracts/artifacts/contracts/*.sol/{EAS,SchemaRegistry}.json',
   'node_modules/@safe-global/safe-singleton-factory/{LICENSE,package.json,dist/index.js,artifacts/*/*.json}',
   'node_modules/@safe-global/safe-smart-account/{LICENSE,package.json}',
   'node_modules/@safe-global/safe-smart-account/build/artifacts/contracts/!(test)/**/!(*.dbg).json',

@@ -1,5 +1,8 @@
+import { RESIDENT_SCHEMA } from '@nexus/funding/chain/eas'
 import { type Role, roles } from '@nexus/governance/powers/roles'
 import { buildModule, type IgnitionModuleBuilder } from '@nomicfoundation/ignition-core'
+import { zeroAddress } from 'viem'
+import { easArtifact } from '../eas.ts'
 import { commonsModule } from './commons.ts'
 import { deployRest } from './rest.ts'
 
@@ -14,8 +17,9 @@ export function deployLocalSuite(m: IgnitionModuleBuilder) {
     .map(({ id, name }) =>
       m.call(suite.access, 'grantRole', [id, m.getParameter<string>('governor'), 0], { id: `grant_${name}` }),
     )
-  // people attest what they like here: it makes nobody a person anywhere else
-  const attestations = m.contract('TestAttestations')
+  const schemas = m.contract('SchemaRegistry', easArtifact('SchemaRegistry'))
+  const attestations = m.contract('EAS', easArtifact('EAS'), [schemas])
+  m.call(schemas, 'register', [RESIDENT_SCHEMA, zeroAddress, true])
   return { ...suite, asset, attestations, ...deployRest(m, { ...suite, asset }), granted }
 }
 

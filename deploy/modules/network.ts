@@ -1,9 +1,16 @@
 import { type Role, roles } from '@nexus/governance/powers/roles'
 import { buildModule } from '@nomicfoundation/ignition-core'
+import { keccak256, stringToHex } from 'viem'
 import { commonsModule } from './commons.ts'
+import { grievanceTerms } from './grievance.ts'
 import type { PostedResultTerms } from './posted.ts'
 import { deployPolicyPool } from './released/pool.ts'
 import { deployRest } from './rest.ts'
+
+/** `Setting.CompensationLimit` of the commons. */
+const COMPENSATION_LIMIT = 1
+/** Each setting of the commons names the decision that it rests on. */
+const FIRST_DECISION = keccak256(stringToHex('the parameters of the deployment'))
 
 export interface NetworkModuleOptions {
   /** Deploys a stablecoin that anyone can mint, with a million for the deployer, instead of using the token of the parameter `asset`. */
@@ -33,6 +40,9 @@ export const networkModule = ({ testToken, timedDraws, pool: withPool, posted }:
     for (const { id, name, heldBy } of roles as readonly Role[])
       if (!heldBy) m.call(access, 'grantRole', [id, m.getParameter('governor'), 0], { id: `grant_${name}` })
     const rest = deployRest(m, { ...suite, asset, posted, ...(beacon ? { beacon } : {}) })
+    // without a limit the commons compensate nobody; it is in force after two weeks
+    const limit = m.getParameter<bigint>('compensationLimitAssets', grievanceTerms.mostClaimAssets)
+    m.call(suite.commons, 'announce', [asset, COMPENSATION_LIMIT, limit, FIRST_DECISION])
     if (withPool) deployPolicyPool(m, { access, policyBook, asset })
     return { ...suite, ...rest }
   })

@@ -1,3 +1,4 @@
+import { isSchemaRegistered } from '@nexus/funding/chain/eas'
 import { inputError, type NexusError, tryAgainError, verificationError } from '@nexus/kit/errors'
 import { headOf, readChain } from '@nexus/runtime/chain'
 import type { Clock } from '@nexus/runtime/clock'
@@ -5,6 +6,7 @@ import { isDeployed, SINGLETON_FACTORY } from '@nexus/runtime/create2'
 import { isAnswer, revertDataOf, wordsOf } from '@nexus/runtime/failures'
 import { type Offer, offerFor, readMarket, withMargin } from '@nexus/runtime/fees'
 import { type Address, type Hex, keccak256, type LocalAccount, type PublicClient } from 'viem'
+import { schemaRegistration } from './attestations.ts'
 import type { Plan } from './plan.ts'
 import { isWired, wiringOf } from './wiring.ts'
 
@@ -30,8 +32,8 @@ interface Step {
   name: string
   to: Address
   data: Hex
-  /** The contract that is there afterwards. */
-  creates?: Address
+  /** Whether the chain has its result, for a step that a stranger can take first. */
+  isDone?: () => Promise<boolean>
 }
 
 /** Few enough for the queue that nodes keep for one account. */
@@ -92,7 +94,17 @@ async function nextSteps({ client }: CarryOutDeps, plan: Plan): Promise<Step[]> 
     return missing
       .filter(({ needs }) => needs.every(one => there.has(one)))
       .slice(0, MAX_IN_FLIGHT)
-      .map(({ name, address, data }) => ({ name, to: SINGLETON_FACTORY, data, creates: address }))
+      .map(({ name, address, data }) => ({
+        name,
+        to: SINGLETON_FACTORY,
+        data,
+        isDone: () => readChain(() => isDeployed({ client }, address)),
+      }))
+  const { schemaRegistry } = plan
+  if (schemaRegistry) {
+    const isDone = () => readChain(() => isSchemaRegistered(client, schemaRegistry))
+    if (!(await isDone())) return [{ name: 'schema', ...schemaRegistration(schemaRegistry), isDone }]
+  }
   return (await readChain(() => isWired(client, plan))) ? [] : [{ name: 'roles', ...wiringOf(plan) }]
 }
 
@@ -188,7 +200,7 @@ async function report(deps: CarryOutDeps, { step, hash }: { step: Step; hash: He
     const receipt = await client.getTransactionReceipt({ hash }).catch(() => undefined)
     if (receipt?.status === 'success') return say(`${step.name}: ${hash}`)
     if (receipt) {
-      if (step.creates && (await readChain(() => isDeployed({ client }, step.creates as Address)))) return
+      if (await step.isDone?.()) return
       throw verificationError('reverted', `${step.name}: transaction ${hash} was mined but reverted`, { tx: hash })
     }
     await clock.sleep(pollMs)

@@ -29,6 +29,8 @@ export interface Plan {
   accessManager: Address
   /** The calls of the AccessManager's admin once all contracts are there, as one transaction (`multicall`). */
   calls: readonly Hex[]
+  /** The registry of EAS in which the schema of residents is registered. */
+  schemaRegistry?: Address
 }
 
 /** Modules that a module uses come before it, each once. */

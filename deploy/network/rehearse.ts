@@ -3,6 +3,7 @@ import { ownArtifact, placed, SINGLETON_FACTORY } from '@nexus/runtime/create2'
 import { revertDataOf } from '@nexus/runtime/failures'
 import { openSimulated } from '@nexus/runtime/localchain/simulated'
 import { type Abi, type Address, decodeErrorResult, type Hex, numberToHex } from 'viem'
+import { bundledAttestations, schemaRegistration } from './attestations.ts'
 import { initCodeOf, type Plan } from './plan.ts'
 import { wiringOf } from './wiring.ts'
 
@@ -13,7 +14,7 @@ export const FACTORY_CODE =
 const GAS_CAP = 1n << 24n
 
 export interface Rehearsal {
-  /** Gas of each transaction, by the address of the contract that it creates; that of the calls by the AccessManager's. */
+  /** Gas of each transaction, by the address of the contract that it creates; that of all calls by `calls`. */
   gas: ReadonlyMap<Address | 'calls', bigint>
 }
 
@@ -62,7 +63,15 @@ export async function rehearse(plan: Plan, { deployer, chainId, token }: Rehears
     const used = await run(wiring.to, wiring.data)
     const abi = plan.contracts.flatMap(one => one.abi.filter(({ type }) => type === 'error'))
     if (used === undefined) throw refused('AccessManager', abi, await refusal(wiring))
-    gas.set('calls', used)
+    let registered = 0n
+    if (plan.schemaRegistry) {
+      // the bundled registry stands in for the chain's own
+      const { schemaRegistry, contracts } = bundledAttestations()
+      if (!gas.has(schemaRegistry) && contracts[0]) await run(SINGLETON_FACTORY, contracts[0].data)
+      const { to, data } = schemaRegistration(schemaRegistry)
+      registered = (await run(to, data)) ?? 0n
+    }
+    gas.set('calls', used + registered)
     return { gas }
   } finally {
     await chain.close()

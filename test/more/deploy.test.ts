@@ -60,7 +60,7 @@ describe('a deployment to a node without accounts', () => {
         if ((await node.client.getTransactionReceipt({ hash })).status !== 'success') reverted.push(hash)
     expect(reverted).to.deep.equal([])
     const { plan } = settingsOf(presetParameters('testnet'), address, null)
-    expect(sent).to.equal(plan.contracts.length + 2) // the roles, and ether for the signer of the factory
+    expect(sent).to.equal(plan.contracts.length + 5) // two contracts of EAS, the schema, the roles, and ether for the signer of the factory
     expect(readManifest(manifest).deployedAtBlock).to.be.below(Number(head))
   })
 })

@@ -1,7 +1,7 @@
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
-import { attestationSchema } from '@nexus/funding/chain/gate'
+import { readAttestationService, registerSchemaCall } from '@nexus/funding/chain/eas'
 import {
   type Address,
   concat,
@@ -45,10 +45,14 @@ async function readBytecode(): Promise<Hex> {
 }
 
 /** The contract that decides who counts as a person: the same for all rounds of an office, made once. */
-async function gateOf(attestations: Address, attester: Address): Promise<{ address: Address; call: Call }> {
+async function gateOf(
+  attestations: Address,
+  schema: Hex,
+  attester: Address,
+): Promise<{ address: Address; call: Call }> {
   const initCode = encodeDeployData({
     ...{ abi: attestationGateAbi, bytecode: await readBytecode() },
-    args: [attestations, attestationSchema, attester, THRESHOLD, zeroAddress, zeroHash, 0],
+    args: [attestations, schema, attester, THRESHOLD, zeroAddress, zeroHash, 0],
   })
   const address = getContractAddress({ opcode: 'CREATE2', from: FACTORY, salt: zeroHash, bytecode: initCode })
   const data = concat([zeroHash, initCode])
@@ -82,7 +86,10 @@ export function OpenRoundPage() {
     const office = typed('office') || account
     if (!isAddress(office, { strict: false })) throw new Impossible(say('run.bad-resident'))
     if (!(await canOpen(suite, account, factory))) throw new Impossible(say('new.no-power'))
-    const gate = await gateOf(attestations, office)
+    const service = await readAttestationService(suite.client, attestations)
+    if (service.kind === 'no-contract') throw new Impossible(say('new.no-service'))
+    const register = service.kind === 'eas' && !service.isRegistered ? [registerSchemaCall(service.registry)] : []
+    const gate = await gateOf(attestations, service.schema, office)
     const isThere = await suite.client.getCode({ address: gate.address })
     const terms = {
       ...{ asset, variant: 0, capBps: Number(typed('cap')) * 100, applyUntil: apply, contributeFrom: from },
@@ -91,7 +98,7 @@ export function OpenRoundPage() {
       metadataURI: `data:,${encodeURIComponent(typed('name'))}`,
     }
     const open: Call = { address: factory, abi: roundFactoryAbi, functionName: 'openRound', args: [terms] }
-    return isThere ? [open] : [gate.call, open]
+    return [...register, ...(isThere ? [] : [gate.call]), open]
   }
 
   return (

@@ -67,7 +67,7 @@ export async function deployLocal(
     genesis: genesis.hash,
     deployedAtBlock: Number(deployedAtBlock),
     ...suite,
-    funding: { ...suite.funding, attestations: contract('TestAttestations') },
+    funding: { ...suite.funding, attestations: contract('EAS') },
     pools: {},
     assets: { [ASSET]: contract('TestStablecoin') },
   }

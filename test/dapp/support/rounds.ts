@@ -1,8 +1,8 @@
 import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
-import { testAttestationsAbi } from '@nexus/chain/abi/TestAttestations'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { easAbi, residentSchemaId } from '@nexus/funding/chain/eas'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { chainClock } from '@nexus/practice/local/clock'
 import { localRpc } from '@nexus/practice/local/rpc'
@@ -20,7 +20,7 @@ import {
 import type { RecordedRun } from './recorded-run.ts'
 
 export const USD = 10n ** 6n
-const SCHEMA = keccak256(stringToHex('bytes32 identity,uint256 score'))
+const SCHEMA = residentSchemaId
 const THRESHOLD = 20_000n
 const HOUR = 3_600
 /** As in `MatchVariant`. */
@@ -121,11 +121,11 @@ export function city({ rpcUrl, manifest }: RecordedRun) {
       )
       const said = { recipient: person.address, expirationTime: 0n, revocable: true, refUID: zeroHash, data, value: 0n }
       const hash = await rpc.send(attester, {
-        ...{ address: attestations, abi: testAttestationsAbi, functionName: 'attest' },
+        ...{ address: attestations, abi: easAbi, functionName: 'attest' },
         args: [{ schema: SCHEMA, data: said }],
       })
       const { logs } = await rpc.client.getTransactionReceipt({ hash })
-      const [attested] = parseEventLogs({ abi: testAttestationsAbi, eventName: 'Attested', logs })
+      const [attested] = parseEventLogs({ abi: easAbi, eventName: 'Attested', logs })
       return attested?.args.uid ?? zeroHash
     },
 

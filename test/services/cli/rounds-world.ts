@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises'
-import { testAttestationsAbi } from '@nexus/chain/abi/TestAttestations'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { easAbi, residentSchemaId } from '@nexus/funding/chain/eas'
 import { type KnownRound, knowRound } from '@nexus/funding/chain/known'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
@@ -17,7 +17,7 @@ import {
 import { startRecords } from './records.ts'
 
 export const UNIT = 10n ** 6n
-export const SCHEMA = keccak256(stringToHex('bytes32 identity,uint256 score'))
+export const SCHEMA = residentSchemaId
 const { deployer, governor, attester, reviewer, people, projects, pretenders } = accounts
 const DAY = 86_400
 const ENOUGH_WEI = 10n ** 19n
@@ -49,16 +49,16 @@ export async function startRounds(start = '2026-03-01T00:00:00Z') {
     )
     const about = { recipient: person.address, expirationTime: 0n, revocable: true, refUID: zeroHash, data, value: 0n }
     const hash = await rpc.send(attester, {
-      ...{ address: attestations, abi: testAttestationsAbi as Abi, functionName: 'attest' },
+      ...{ address: attestations, abi: easAbi as Abi, functionName: 'attest' },
       args: [{ schema: SCHEMA, data: about }],
     })
     const { logs } = await rpc.client.getTransactionReceipt({ hash })
-    const [attested] = parseEventLogs({ abi: testAttestationsAbi, eventName: 'Attested', logs })
+    const [attested] = parseEventLogs({ abi: easAbi, eventName: 'Attested', logs })
     return attested?.args.uid ?? zeroHash
   }
   const revoke = (uid: Hex) =>
     rpc.send(attester, {
-      ...{ address: attestations, abi: testAttestationsAbi as Abi, functionName: 'revoke' },
+      ...{ address: attestations, abi: easAbi as Abi, functionName: 'revoke' },
       args: [{ schema: SCHEMA, data: { uid, value: 0n } }],
     })
   const balance = (account: Hex) =>

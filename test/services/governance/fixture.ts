@@ -163,7 +163,7 @@ export async function startGovernance({ seatsOn }: { seatsOn?: (wiring: Wiring) 
       contracts: { PoolCompensation: at('Local#PoolCompensation'), EvidenceHearings: at('Local#EvidenceHearings') },
       funding: {
         ...{ factory: at('Local#RoundFactory'), posts: at('Local#MatchPosts') },
-        attestations: at('Local#TestAttestations'),
+        attestations: at('Local#EAS'),
       },
       grievance: {
         ...{ rail: at('Local#GrievanceRail'), desk: at('Local#GrievanceDesk'), ledger: at('Local#GrievanceLedger') },

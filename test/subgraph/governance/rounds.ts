@@ -1,26 +1,16 @@
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
-import { testAttestationsAbi } from '@nexus/chain/abi/TestAttestations'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import { signBallot } from '@nexus/cli/round/ballot'
+import { easAbi, residentSchemaId } from '@nexus/funding/chain/eas'
 import { giftOfWord, giftWord } from '@nexus/funding/chain/gift'
 import { noLeaf } from '@nexus/funding/posted/post'
 import type { Hex } from '@nexus/kit/canonical'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { endow } from '@nexus/practice/local/commons/endow'
 import { ensureDeployed, ensureSingletonFactory, ownArtifact } from '@nexus/runtime/create2'
-import {
-  type Abi,
-  concat,
-  encodeAbiParameters,
-  keccak256,
-  maxUint256,
-  parseEventLogs,
-  stringToHex,
-  zeroAddress,
-  zeroHash,
-} from 'viem'
+import { type Abi, concat, encodeAbiParameters, maxUint256, parseEventLogs, zeroAddress, zeroHash } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { toFunctionSelector } from 'viem/utils'
 import { DAY, NOISE, sendRaw, type World, why } from './world.ts'
@@ -28,7 +18,7 @@ import { DAY, NOISE, sendRaw, type World, why } from './world.ts'
 const USD = 10n ** 6n
 const LINEAR = 0
 const PAIRWISE = 4
-const SCHEMA = keccak256(stringToHex('bytes32 identity,uint256 score'))
+const SCHEMA = residentSchemaId
 const { deployer, governor, sponsor, reviewer, attester, keeper } = accounts
 const [ana, ben, cleo, dora, eli, fay] = accounts.people as [Account, Account, Account, Account, Account, Account]
 const stranger = accounts.pretenders[0]
@@ -113,11 +103,11 @@ export async function playRounds({ rpc, manifest, clock }: World): Promise<Round
     const data = encodeAbiParameters([{ type: 'bytes32' }, { type: 'uint256' }], [why(person), 1n])
     const about = { recipient: who.address, expirationTime: 0n, revocable: true, refUID: zeroHash, data, value: 0n }
     const hash = await send(attester, {
-      ...{ address: funding.attestations as Hex, abi: testAttestationsAbi as Abi, functionName: 'attest' },
+      ...{ address: funding.attestations as Hex, abi: easAbi as Abi, functionName: 'attest' },
       args: [{ schema: SCHEMA, data: about }],
     })
     const { logs } = await client.getTransactionReceipt({ hash })
-    const [attested] = parseEventLogs({ abi: testAttestationsAbi, eventName: 'Attested', logs })
+    const [attested] = parseEventLogs({ abi: easAbi, eventName: 'Attested', logs })
     if (!attested) throw new Error('nothing was attested')
     return attested.args.uid
   }
@@ -194,7 +184,7 @@ export async function playRounds({ rpc, manifest, clock }: World): Promise<Round
   await act(fay, 'contribute', again, [gift(3, 6n * USD), gift(0, 10n ** 18n, EURO.number)])
   for (const uid of [struck, again])
     await send(attester, {
-      ...{ address: funding.attestations as Hex, abi: testAttestationsAbi as Abi, functionName: 'revoke' },
+      ...{ address: funding.attestations as Hex, abi: easAbi as Abi, functionName: 'revoke' },
       args: [{ schema: SCHEMA, data: { uid, value: 0n } }],
     })
   for (const person of [eli, fay]) await act(stranger, 'strike', person.address)

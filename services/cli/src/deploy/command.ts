@@ -4,6 +4,7 @@ import { sending, withExample } from '../shared/example.ts'
 import { withLook } from '../shared/look.ts'
 import { withSigner } from '../shared/signer.ts'
 import { withConsent } from '../shared/write.ts'
+import { deployAttestations } from './attestations.ts'
 import { type DeployOptions, deployContracts } from './contracts.ts'
 import { handOver } from './hand-over.ts'
 import { deployHearings } from './hearings.ts'
@@ -98,5 +99,14 @@ export function command(): Command {
     )
     .argument('<file>', 'file for the calls of the decision, for `nexus nvm open --calls`')
     .action(deployHearings)
+  withExample(
+    withTarget(deploy.command('attestations')),
+    'deploy attestations --rpc $RPC_URL --keystore key.json --passphrase passphrase',
+  )
+    .description(
+      "For a network of an earlier version: add the Ethereum Attestation Service (EAS), which funding rounds need, and register the schema of residents. It uses the chain's own EAS, or deploys one. Anyone can do this.",
+    )
+    .option('--address <address>', 'Use this EAS contract')
+    .action(deployAttestations)
   return deploy
 }

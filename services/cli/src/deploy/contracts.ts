@@ -2,7 +2,9 @@ import { existsSync } from 'node:fs'
 import { rename } from 'node:fs/promises'
 import { type Manifest, readManifest, writeManifest } from '@nexus/chain/manifest'
 import { assetAt } from '@nexus/cover/onchain/asset'
+import { easArtifact } from '@nexus/deploy/eas'
 import { earlierContracts, suiteAddresses } from '@nexus/deploy/manifest'
+import { chooseAttestations, withAttestations } from '@nexus/deploy/network/attestations'
 import { carryOut, contractsThere } from '@nexus/deploy/network/carry-out'
 import { rehearse } from '@nexus/deploy/network/rehearse'
 import { checkRequirements, etherText, FEE_MARGIN, type Finding } from '@nexus/deploy/network/requirements'
@@ -52,12 +54,17 @@ export async function placeContracts(options: DeployOptions, isFeeChosen: boolea
     throw inputError('bad-parameters', 'asset is missing: name the address of a stablecoin, or "test token"')
   const written = rules ? withRules(given, rules, (asset ?? testToken).symbol) : given
   const settings = settingsOf(written, account.address, asset)
-  const { plan, draws } = settings
+  const { draws } = settings
+  const attestations = await chooseAttestations(client as PublicClient, written.attestations)
+  const plan = withAttestations(settings.plan, attestations)
   const chainId = client.chain.id
   const there = await contractsThere(client as PublicClient, plan)
-  const manifest = await begun(client, options.manifest, { settings, isNew: there.size === 0 })
+  // another network on this chain may have deployed EAS
+  const isNew = !settings.plan.contracts.some(({ address }) => there.has(address))
+  const manifest = await begun(client, options.manifest, { settings, attestations: attestations.address, isNew })
   const rehearsal = await rehearse(plan, { deployer: account.address, chainId, token: asset ?? undefined })
-  const codeOf = (name: string) => ownArtifact(name).bytecode
+  const codeOf = (name: string) =>
+    (name === 'EAS' || name === 'SchemaRegistry' ? easArtifact(name) : ownArtifact(name)).bytecode
   const { findings, cost } = await checkRequirements({
     ...{ client: client as PublicClient, deployer: account.address, plan, codeOf, rehearsal, there, draws },
   })
@@ -70,6 +77,10 @@ export async function placeContracts(options: DeployOptions, isFeeChosen: boolea
       [
         'token',
         `${settings.asset.symbol}${settings.assetAddress ? ` ${settings.assetAddress}` : ', which anyone can mint'}`,
+      ],
+      [
+        'EAS',
+        `${attestations.address}, ${attestations.contracts.length > 0 ? 'one of these contracts' : 'on chain already'}`,
       ],
       ['challenge', `${span(settings.challengeSeconds)} for each evidence pack; this can never be changed`],
       ['costs', `about ${etherText(cost.wei)} at the present fee: ${cost.gas} gas`],
@@ -136,12 +147,16 @@ const unfinished = (file: string) => `${file}.unfinished`
 async function begun(
   client: Network['client'],
   file: string,
-  { settings, isNew }: { settings: Settings; isNew: boolean },
+  { settings, attestations, isNew }: { settings: Settings; attestations: Address; isNew: boolean },
 ): Promise<Manifest> {
   const genesis = await reading(() => client.getBlock({ blockNumber: 0n }))
   // where the file of an earlier run is lost, events are looked for in all blocks
   const deployedAtBlock = isNew ? Number(await reading(() => client.getBlockNumber())) : 0
-  const manifest = manifestOf(settings, { chainId: client.chain.id, genesis: genesis.hash, deployedAtBlock })
+  const manifest = manifestOf(settings, attestations, {
+    chainId: client.chain.id,
+    genesis: genesis.hash,
+    deployedAtBlock,
+  })
   const earlier = [file, unfinished(file)].find(one => existsSync(one))
   if (!earlier) return manifest
   const known = readManifest(earlier)
@@ -155,13 +170,17 @@ async function begun(
 }
 
 /** A later version deploys more contracts. They belong to a deployment if they read its evidence and terms. */
-function withNewContracts(known: Manifest, { registry, termsStore, contracts }: Manifest): Manifest {
+function withNewContracts(known: Manifest, { registry, termsStore, contracts, funding }: Manifest): Manifest {
   const isOurs = known.registry === registry && known.termsStore === termsStore
-  return isOurs ? { ...known, contracts: { ...contracts, ...known.contracts } } : known
+  const manifest = isOurs ? { ...known, contracts: { ...contracts, ...known.contracts } } : known
+  // EAS rests on no other contract, so it fits every deployment
+  const attestations = known.funding?.attestations ?? funding?.attestations
+  return known.funding && attestations ? { ...manifest, funding: { ...known.funding, attestations } } : manifest
 }
 
 function manifestOf(
   { plan, asset, assetAddress, pool }: Settings,
+  attestations: Address,
   chain: Pick<Manifest, 'chainId' | 'genesis' | 'deployedAtBlock'>,
 ): Manifest {
   const at = (name: string): Address => {
@@ -170,11 +189,13 @@ function manifestOf(
     throw new Error(`the deployment has no ${name}`)
   }
   const isTimed = plan.contracts.some(({ name }) => name === 'TimedPanels')
+  const suite = suiteAddresses(name =>
+    earlierContracts.includes(name) ? undefined : at(name === 'GrievancePanels' && isTimed ? 'TimedPanels' : name),
+  )
   return {
     ...chain,
-    ...suiteAddresses(name =>
-      earlierContracts.includes(name) ? undefined : at(name === 'GrievancePanels' && isTimed ? 'TimedPanels' : name),
-    ),
+    ...suite,
+    funding: { ...suite.funding, attestations },
     pools: pool ? { main: at('RiskPool') } : {},
     assets: { [asset.symbol]: assetAddress ?? at('TestStablecoin') },
   }

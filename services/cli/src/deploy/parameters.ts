@@ -34,6 +34,8 @@ const schema = z.strictObject({
   name: z.string().min(1).max(64).default('nexus'),
   preset: z.enum(['public', 'testnet']).default('public'),
   asset: z.union([address, z.literal('test token')]).optional(),
+  /** An EAS contract, instead of the chain's own or the bundled one. */
+  attestations: address.optional(),
   challengeWindow: duration.optional(),
   draws: z.enum(['time', 'blocks']).default('time'),
   blockTime: duration.default(12),
@@ -50,6 +52,7 @@ const schema = z.strictObject({
     .strictObject({
       ...{ answer: duration, settle: duration, draw: duration, commit: duration, reveal: duration, appeal: duration },
       ...{ bond: amount, appealBond: amount, reward: amount, penalty: amount, maxClaim: amount, arbiterBond: amount },
+      compensationLimit: amount,
     })
     .partial()
     .default({}),

@@ -62,6 +62,7 @@ export function settingsOf(written: WrittenParameters, deployer: Address, asset:
   const answerSeconds = complaints.answer ?? terms.answerSeconds
   const mediationSeconds = complaints.settle ?? terms.mediationSeconds
   const appealDrawBlocks = Math.max(32, Math.ceil(HOUR / blockTime))
+  const maxClaimAssets = amountOf(complaints.maxClaim, terms.mostClaimAssets)
   const posted = localPostedResultTerms
   const options: NetworkModuleOptions = {
     testToken: asset === null,
@@ -99,6 +100,8 @@ export function settingsOf(written: WrittenParameters, deployer: Address, asset:
       operatorBondAssets: amountOf(written.operatorBond, preset.operatorBond),
       accuserRewardAssets: amountOf(written.accuserReward, preset.accuserReward),
       arbiterBondAssets: amountOf(complaints.arbiterBond, 500_000_000n),
+      compensationLimitAssets:
+        complaints.compensationLimit === undefined ? maxClaimAssets : amountOf(complaints.compensationLimit, 0n),
       grievanceTerms: {
         ...terms,
         answerSeconds,
@@ -111,7 +114,7 @@ export function settingsOf(written: WrittenParameters, deployer: Address, asset:
         appealBondAssets: amountOf(complaints.appealBond, terms.appealBondAssets),
         rewardAssets: amountOf(complaints.reward, terms.rewardAssets),
         penaltyAssets: amountOf(complaints.penalty, terms.penaltyAssets),
-        mostClaimAssets: amountOf(complaints.maxClaim, terms.mostClaimAssets),
+        mostClaimAssets: maxClaimAssets,
         // the panel must not be known while both sides can still settle
         drawBlocks: Math.ceil((answerSeconds + mediationSeconds) / blockTime) + appealDrawBlocks,
         appealDrawBlocks,

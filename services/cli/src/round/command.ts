@@ -103,7 +103,7 @@ function addOpening(round: Command): void {
       )
       .requiredOption('--attester <address>', 'Account whose attestations are accepted')
       .requiredOption('--threshold <score>', 'Lowest score that a person needs in their attestation')
-      .option('--schema <hash>', "Schema of the attestations (default: keccak256 of 'bytes32 identity,uint256 score')")
+      .option('--schema <hash>', "Schema of the attestations (default: the ID of 'bytes32 identity,uint256 score')")
       .option('--attestations <address>', 'Ethereum Attestation Service (EAS) contract (default: from the manifest)')
       .action(deployGate),
     `round gate --attester ${exampleAccount} --threshold 20000 ${sending}`,

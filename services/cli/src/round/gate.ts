@@ -1,5 +1,10 @@
 import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
-import { attestationSchema } from '@nexus/funding/chain/gate'
+import {
+  readAttestationService,
+  registerSchemaCall,
+  residentSchemaId,
+  schemaRegistryAbi,
+} from '@nexus/funding/chain/eas'
 import { inputError } from '@nexus/kit/errors'
 import { ownArtifact } from '@nexus/runtime/create2'
 import { type Address, zeroAddress, zeroHash } from 'viem'
@@ -10,7 +15,7 @@ import { parseHash } from '../shared/release.ts'
 import { signerOf } from '../shared/signer.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { commandWallet } from '../shared/wallet.ts'
-import { consent } from '../shared/write.ts'
+import { consent, send } from '../shared/write.ts'
 import { fundingOf } from './chain.ts'
 
 interface GateOptions extends WriteOptions {
@@ -23,29 +28,49 @@ interface GateOptions extends WriteOptions {
 /** Deploys the contract that decides who counts as a person. It has no privileges and cannot be changed. */
 export async function deployGate(options: GateOptions): Promise<void> {
   const attester = parseAddress(options.attester)
-  const schema = options.schema === undefined ? attestationSchema : parseHash(options.schema, '--schema')
+  const named = options.schema === undefined ? undefined : parseHash(options.schema, '--schema')
   if (!/^\d{1,78}$/.test(options.threshold))
     throw inputError('bad-threshold', `invalid --threshold "${options.threshold}": expected a whole number`, {
       text: options.threshold,
     })
   const threshold = BigInt(options.threshold)
   const network = await openNetwork(options)
-  const service = options.attestations ?? fundingOf(network.manifest).attestations
-  if (service === undefined)
-    throw inputError('no-attestations', 'the manifest has no attestation service: add --attestations ADDRESS', {})
-  const attestations: Address = parseAddress(service)
+  const { client } = network
+  const address = options.attestations ?? fundingOf(network.manifest).attestations
+  if (address === undefined)
+    throw inputError(
+      'no-attestations',
+      'the manifest has no attestation service: run `nexus deploy attestations`, or add --attestations ADDRESS',
+    )
+  const attestations: Address = parseAddress(address)
+  const service = await reading(() => readAttestationService(client, attestations, named))
+  if (service.kind === 'no-contract')
+    throw inputError(
+      'no-attestations',
+      `${attestations} has no code on this chain: give the address of an attestation service`,
+      { attestations },
+    )
+  const { schema } = service
+  const registry = service.kind === 'eas' && !service.isRegistered ? service.registry : undefined
+  if (registry && schema !== residentSchemaId)
+    throw inputError(
+      'unknown-schema',
+      `the schema ${schema} is not registered with ${attestations}: register it first, or leave out --schema`,
+      { attestations, schema },
+    )
   const account = await signerOf(options)
   const effects = { attestations, schema, attester, threshold }
   const go = await consent(
     options,
     rows('Deploy an identity check', [
       ['EAS contract', attestations],
-      ['schema', schema],
+      ['schema', registry ? `${schema}, which this registers first` : schema],
       ['attester', attester],
       ['threshold', `${threshold}`],
     ]),
   )
-  const { client } = network
+  if (go && registry)
+    await send({ network, account, abi: schemaRegistryAbi }, [{ label: 'register', ...registerSchemaCall(registry) }])
   const gate = await reading(async () => {
     if (!go) return null
     const wallet = commandWallet(client, account)

@@ -1,15 +1,14 @@
 import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
-import { testAttestationsAbi } from '@nexus/chain/abi/TestAttestations'
 import { readEvents } from '@nexus/runtime/events'
 import { revertDataOf } from '@nexus/runtime/failures'
 import { type Address, concat, encodeAbiParameters, type Hex, keccak256, pad, stringToHex, zeroHash } from 'viem'
+import { easAbi, unregisteredSchemaId } from './eas.ts'
 import type { RoundsOnChain } from './terms.ts'
 
-/** The functions that the Ethereum Attestation Service has, too. */
-export const attestationsAbi = testAttestationsAbi
+export const attestationsAbi = easAbi
 
-/** Schema of the attestations: the attester's pseudonym for the person, and a score. */
-export const attestationSchema = keccak256(stringToHex('bytes32 identity,uint256 score'))
+/** @deprecated EAS refuses this ID. `readAttestationService` gives the right one for each service. */
+export const attestationSchema = unregisteredSchemaId
 
 /** Whose attestations an identity check accepts, and of what form. */
 export interface Gate {

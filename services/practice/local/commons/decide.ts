@@ -1,6 +1,7 @@
 import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
 import { competenceCredentialsAbi } from '@nexus/chain/abi/CompetenceCredentials'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import { residentSchemaId } from '@nexus/funding/chain/eas'
 import { ensureDeployed, ownArtifact } from '@nexus/runtime/create2'
 import { type Hex, keccak256, stringToHex, zeroAddress, zeroHash } from 'viem'
 import { accounts } from '../accounts.ts'
@@ -8,7 +9,7 @@ import { encoded, type GovernanceDeps, must } from '../governance/deps.ts'
 import type { Seats } from '../nvm.ts'
 import { DAY, USD } from '../scenario.ts'
 
-export const SCHEMA = keccak256(stringToHex('bytes32 identity,uint256 score'))
+export const SCHEMA = residentSchemaId
 /** Of a score, at least: who has less is nobody yet. */
 export const THRESHOLD = 20_000n
 /** A project gets at most this share of the pool. */

@@ -1,0 +1,50 @@
+import { writeManifest } from '@nexus/chain/manifest'
+import { chooseAttestations, ensureAttestations } from '@nexus/deploy/network/attestations'
+import { residentSchemaId } from '@nexus/funding/chain/eas'
+import { ensureSingletonFactory } from '@nexus/runtime/create2'
+import type { PublicClient } from 'viem'
+import { fundingOf } from '../round/chain.ts'
+import type { WriteOptions } from '../shared/act.ts'
+import { openNetwork, reading } from '../shared/network.ts'
+import { emit, type Row, rows } from '../shared/output.ts'
+import { signerOf } from '../shared/signer.ts'
+import { parseAddress } from '../shared/suite.ts'
+import { commandWallet } from '../shared/wallet.ts'
+import { consent } from '../shared/write.ts'
+
+interface AttestationsOptions extends WriteOptions {
+  manifest: string
+  address?: string
+}
+
+/** Gives a network its attestation service (EAS) and registers the schema of residents. */
+export async function deployAttestations(options: AttestationsOptions): Promise<void> {
+  const network = await openNetwork(options)
+  const { manifest } = network
+  const client = network.client as PublicClient
+  const funding = fundingOf(manifest)
+  const named = options.address === undefined ? undefined : parseAddress(options.address)
+  const plan = await chooseAttestations(client, named)
+  const { address } = plan
+  const earlier = funding.attestations
+  const replaced: Row[] =
+    earlier && earlier !== address ? [['replaces', `${earlier}; gates that exist keep using it`]] : []
+  const go = await consent(
+    options,
+    rows('Set up the attestation service (EAS)', [
+      ['address', `${address}, ${plan.contracts.length > 0 ? 'deployed if it is missing' : 'on chain already'}`],
+      ['schema', `${residentSchemaId}, registered if it is missing`],
+      ...replaced,
+      ['writes', options.manifest],
+    ]),
+  )
+  if (go) {
+    const wiring = { client, wallet: commandWallet(network.client, await signerOf(options)) }
+    if (plan.contracts.length > 0) await reading(() => ensureSingletonFactory(wiring))
+    await reading(() => ensureAttestations(wiring, plan))
+    writeManifest(options.manifest, { ...manifest, funding: { ...funding, attestations: address } })
+  }
+  emit(options.json === true, { effects: { address, schema: residentSchemaId }, sent: go }, () =>
+    go ? `${options.manifest} names the attestation service ${address}` : 'nothing was sent',
+  )
+}
