@@ -5,7 +5,7 @@ export interface Config {
   /** The first that answers is used. */
   rpcUrls: readonly string[]
   manifest: Manifest
-  /** Operators that serve their evidence packs to browsers. */
+  /** Where browsers read evidence packs: the manifest's public stores, and the file's own `relayers`. */
   relayers: readonly string[]
   /** Signed offers of covers that everybody may buy. */
   offers: readonly string[]
@@ -54,9 +54,13 @@ export function readConfig(json: unknown): Config {
     throw new ConfigError('"chain" must have a "name" and a "currency"')
   if (passkeys && !(/^0x[\da-f]{40}$/i.test(passkeys.contract) && isList(passkeys.gasPayers)))
     throw new ConfigError('"passkeys" must have a "contract" and "gasPayers"')
+  const { publicStores = [] } = manifest
+  if (!isList(publicStores)) throw new ConfigError('"publicStores" in the manifest must be a list of URLs')
+  const stores = new Set([...relayers, ...publicStores].map(url => url.replace(/\/+$/, '')))
   const known = Object.fromEntries(Object.entries(names).map(([account, name]) => [account.toLowerCase(), name]))
   return {
-    ...{ rpcUrls, manifest, relayers, offers, subgraph, helpEmail, explorerUrl, names: known },
+    ...{ rpcUrls, manifest, offers, subgraph, helpEmail, explorerUrl, names: known },
+    relayers: [...stores],
     passkeys,
     chain: { name: `Chain ${manifest.chainId}`, currency: 'ETH', ...chain },
   }

@@ -93,6 +93,8 @@ const manifestSchema = z.strictObject({
   disputeBond: address.optional(),
   /** Contracts without a field of their own, by name. */
   contracts: z.record(z.string(), address).optional(),
+  /** Base URLs where strangers read evidence packs with their receipts. Nothing that they serve is trusted. */
+  publicStores: z.array(z.url({ protocol: /^https?$/ })).optional(),
   /** Absent where nobody has handed the powers over. */
   governance: governanceSchema.optional(),
 })

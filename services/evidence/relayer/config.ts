@@ -16,6 +16,7 @@ import {
 import { coverContractsSchema } from '@nexus/runtime/unpaid/config'
 import { z } from 'zod'
 import { resolveSources, type Sources, sourcesSchema } from '../packs/sources-config.ts'
+import { publishSchema, resolvePublish } from './publish/config.ts'
 
 const peerSchema = z.strictObject({
   operator: address,
@@ -51,6 +52,8 @@ export const relayerSchema = z.strictObject({
   /** Packs of models; without it those of this checkout. */
   packsDir: z.string().optional(),
   storeDir: z.string(),
+  /** Where strangers read this operator's packs and refusals. Left out, the relayer publishes nothing. */
+  publish: publishSchema.optional(),
   databaseFile: z.string(),
   /** The database was made with the keys: if it is missing, it was lost, and what it knew of signatures with it. */
   expectDatabase: z.boolean().optional(),
@@ -114,6 +117,7 @@ export function readRelayerConfig(file: string): RelayerConfig {
     },
     ...resolveTls(config, at),
     ...resolveAlerts(config, at),
+    ...resolvePublish(config, at),
     ...(config.packsDir === undefined ? {} : { packsDir: at(config.packsDir) }),
     sources: resolveSources(sources, at),
     storeDir: at(config.storeDir),

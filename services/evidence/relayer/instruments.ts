@@ -5,7 +5,7 @@ const STEPS = [
   ...['pack-received', 'pack-kept', 'pack-accepted', 'pack-refused', 'pack-archived', 'anchor-gathered'],
   ...['call-stored', 'transaction-stored', 'transaction-sent', 'transaction-mined', 'call-confirmed'],
 ]
-const LOOPS = ['chain', 'decide', 'anchor', 'send', 'complete', 'pull', 'repair', 'balance', 'dispute']
+const LOOPS = ['chain', 'decide', 'anchor', 'send', 'complete', 'pull', 'repair', 'balance', 'dispute', 'publish']
 
 /** The metrics of a relayer. @param missed how many packs others anchored without it */
 export function createInstruments(missed: () => number = () => 0) {

@@ -1,7 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { readChain, requireChainId } from '@nexus/runtime/chain'
 import { permanentBlock } from '@nexus/runtime/finality'
-import { startLoop } from '@nexus/runtime/loop'
+import { type LoopOptions, startLoop } from '@nexus/runtime/loop'
 import { formatEther } from 'viem'
 import { peersAgree } from './ask-peers.ts'
 import { completePacks } from './complete.ts'
@@ -12,6 +12,7 @@ import { tryReceivePack } from './intake.ts'
 import { createLeader } from './lead.ts'
 import { tellMembership } from './membership.ts'
 import type { LoopName, Parts } from './parts.ts'
+import { createPublisher } from './publish/publisher.ts'
 import { pullPacks } from './pull.ts'
 import { isInDoubt } from './recovery.ts'
 import { repairPacks } from './repair.ts'
@@ -30,7 +31,7 @@ export function startLoops(parts: Parts): void {
   const { config, identity, instruments, loops, sender, state, store, registry, peers, intake } = parts
   const { clock, random, log, life } = identity
   const loopDeps = { clock, random, log, onError: (loop: string) => instruments.failures.inc({ loop }) }
-  const add = (name: LoopName, idleMs: number, step: () => Promise<number | undefined>) => {
+  const add = (name: LoopName, idleMs: number, step: LoopOptions['step']) => {
     const loop = startLoop(loopDeps, { name, idleMs, step })
     loops[name] = loop
     life.add(`${name} loop`, () => loop.stop())
@@ -52,6 +53,7 @@ export function startLoops(parts: Parts): void {
   })
   add('complete', config.packs.pullMs, async () => {
     const lacking = await completePacks({ log, state, store, registry, peers })
+    loops.publish?.wake()
     return lacking > 0 ? Math.min(config.packs.pullMs, config.attestation.roundMs * 2) : undefined
   })
   let repairedUpTo = 0
@@ -66,6 +68,10 @@ export function startLoops(parts: Parts): void {
     repairedUpTo = await repairPacks({ log, state, store, peers, keepFrom }, repairedUpTo)
     return repairedUpTo === 0 ? undefined : 1_000
   })
+  if (config.publish) {
+    const publisher = createPublisher({ clock, log, database: parts.database, state, store }, config.publish)
+    add('publish', config.packs.pullMs, publisher)
+  }
   const { disputes } = config
   if (disputes) add('dispute', disputes.checkMs, createDisputes(disputeDeps(parts, disputes)))
   add('pull', config.packs.pullMs, async () => {

@@ -65,7 +65,17 @@ export interface Identity {
   operator: Hex
 }
 
-export type LoopName = 'dispute' | 'balance' | 'repair' | 'chain' | 'decide' | 'anchor' | 'send' | 'complete' | 'pull'
+export type LoopName =
+  | 'dispute'
+  | 'balance'
+  | 'repair'
+  | 'chain'
+  | 'decide'
+  | 'anchor'
+  | 'send'
+  | 'complete'
+  | 'pull'
+  | 'publish'
 export type Parts = ReturnType<typeof openParts>
 
 /** Opens the database, the pack store and the chain, and makes the parts that work on them. Nothing runs yet. */

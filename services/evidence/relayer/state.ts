@@ -6,6 +6,7 @@ import { registryMigration } from '@nexus/runtime/registry'
 import type { Store } from '@nexus/runtime/sqlite'
 import { unpaidMigration } from '@nexus/runtime/unpaid/events'
 import type { PackReport } from '../aep/build.ts'
+import { publishedMigration } from './publish/ledger.ts'
 import { recoveryHourMigration, recoveryMigration, recoverySlotMigration } from './recovery.ts'
 
 /** One thing on which this operator and a pack disagree. */
@@ -86,6 +87,7 @@ export const migrations: readonly string[] = [
   alertsMigration,
   recoverySlotMigration,
   unpaidMigration,
+  publishedMigration,
 ]
 
 interface PackRow {

@@ -58,7 +58,13 @@ export const evidenceFactsOf = ({ packs, ...deps }: EvidenceDeps): EvidenceFacts
 export function withPack<F extends ChainFacts>(facts: F, packs: PackSource): F & EvidenceFacts {
   const { aepId, anchor } = facts
   const pack = once(async (): Promise<PackFact> => {
-    const zip = await packs.zip(aepId)
+    const zip = await packs.zip(
+      aepId,
+      await anchor().then(
+        ({ receiptsRoot }) => receiptsRoot,
+        () => undefined,
+      ),
+    )
     if (!zip) throw verificationError('no-pack', `the store has no pack ${aepId}`, { aepId })
     const verification = verifyPack(zip, { aepId })
     const isZip = verification.checks.every(({ check, ok }) => check !== 'zip' || ok)

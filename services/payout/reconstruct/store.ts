@@ -1,13 +1,20 @@
 import { readFile, stat } from 'node:fs/promises'
 import path from 'node:path'
+import { receiptName, receiptsRoot } from '@nexus/evidence/aep/receipt'
+import { verifyPack } from '@nexus/evidence/aep/verify'
+import { unzipPack } from '@nexus/evidence/aep/zip'
+import type { Hex } from '@nexus/kit/canonical'
 import { ExitCode, inputError, NexusError, tryAgainError, verificationError } from '@nexus/kit/errors'
 
 const MOST_BYTES = 256 * 2 ** 20
 
-/** Where packs come from: a folder of `<aepId>.zip`, or an operator that serves `/packs/<aepId>.zip`. */
+/** Where packs come from: a folder of `<aepId>.zip`, or a web host that serves `/packs/<aepId>.zip`. */
 export interface PackSource {
-  /** Null when it answers that it has no such pack. */
-  zip(aepId: string): Promise<Uint8Array | null>
+  /**
+   * Null when it answers that it has no such pack.
+   * @param anchoredReceipts the root of the receipts that the caller hopes to find in it
+   */
+  zip(aepId: string, anchoredReceipts?: Hex): Promise<Uint8Array | null>
 }
 
 export const packSource = (store: string): PackSource =>
@@ -55,23 +62,47 @@ export async function fetchFile(file: string): Promise<Uint8Array | null> {
   }
 }
 
+const Quality = { wrong: 0, damaged: 1, withoutReceipts: 2, complete: 3 } as const
+
+/** Receipts are not under a pack's root, so a store can drop or damage them and still serve the right pack. */
+function qualityOf(zip: Uint8Array, aepId: string, anchoredReceipts: Hex | undefined): number {
+  const { ok, aepId: root, receipts } = verifyPack(zip)
+  if (root !== aepId.toLowerCase()) return Quality.wrong
+  if (!ok) return Quality.damaged
+  if (anchoredReceipts === undefined) return Quality.complete
+  const files = unzipPack(zip)
+  const held = receipts.map(({ operator }) => ({
+    operator,
+    bytes: files.get(receiptName(operator)) ?? new Uint8Array(),
+  }))
+  return held.length > 0 && receiptsRoot(held) === anchoredReceipts ? Quality.complete : Quality.withoutReceipts
+}
+
 /**
- * Asks one after the other; the first that has a pack gives it. One that cannot be reached is passed over, and told of only when no
- * other has the pack: it might have it.
+ * Asks the stores in turn until one has the complete pack, and otherwise returns the best copy. A store that is down, lacks the pack
+ * or serves wrong bytes is skipped. Its failure is thrown only if no other has the pack.
  */
-export const firstOf = (sources: readonly PackSource[]): PackSource => ({
-  async zip(aepId) {
-    let unreachable: unknown
-    for (const source of sources) {
-      try {
-        const zip = await source.zip(aepId)
-        if (zip) return zip
-      } catch (error) {
-        if (!(error instanceof NexusError) || error.exitCode !== ExitCode.tryAgain) throw error
-        unreachable ??= error
+export function firstOf(sources: readonly PackSource[]): PackSource {
+  let order = sources
+  return {
+    async zip(aepId, anchoredReceipts) {
+      let failure: unknown
+      let best: { zip: Uint8Array; quality: number } | undefined
+      for (const source of order) {
+        try {
+          const zip = await source.zip(aepId, anchoredReceipts)
+          if (!zip) continue
+          const quality = qualityOf(zip, aepId, anchoredReceipts)
+          if (quality === Quality.complete) return zip
+          if (!best || quality > best.quality) best = { zip, quality }
+        } catch (error) {
+          if (!(error instanceof NexusError) || error.exitCode === ExitCode.input) throw error
+          if (failure === undefined || error.exitCode === ExitCode.tryAgain) failure = error
+          order = [...order.filter(other => other !== source), source] // the next pack does not wait for it first
+        }
       }
-    }
-    if (unreachable) throw unreachable
-    return null
-  },
-})
+      if (failure !== undefined && (best?.quality ?? Quality.wrong) === Quality.wrong) throw failure
+      return best?.zip ?? null
+    },
+  }
+}

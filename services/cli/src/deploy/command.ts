@@ -12,6 +12,7 @@ import { type JoinOptions, joinChain } from './join.ts'
 import { makeKey } from './key.ts'
 import { announceOperators } from './operators.ts'
 import { presetNames } from './parameters.ts'
+import { stores } from './stores.ts'
 import { verifyDeployment } from './verify.ts'
 
 /** Writes signed transactions to a chain, and addresses to a file. */
@@ -81,6 +82,7 @@ export function command(): Command {
     .argument('<file...>', 'operator.json of each, as `nexus operator init` wrote it')
     .option('--active-from <time>', 'When they begin, such as 2027-03-01T00:00:00Z (default: as soon as possible)')
     .action(announceOperators)
+  deploy.addCommand(stores())
   withExample(
     withTarget(deploy.command('hand-over')),
     'deploy hand-over seats.json --rpc $RPC_URL --keystore key.json --passphrase passphrase',

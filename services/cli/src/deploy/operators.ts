@@ -1,9 +1,11 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { readRegistrations } from '@nexus/evidence/relayer/operator/registration'
+import { publicStoresOf, readRegistrations } from '@nexus/evidence/relayer/operator/registration'
 import { leastQuorum } from '@nexus/kit/report'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { act, type WriteOptions } from '../shared/act-by-role.ts'
+import { lastRun } from '../shared/last-run.ts'
 import { listed } from '../shared/output.ts'
+import { addPublicStores } from './stores.ts'
 
 /** Time for the transaction, and for clocks that differ. */
 const SPARE_SECONDS = 3_600
@@ -16,6 +18,7 @@ export async function announceOperators(
   const registrations = readRegistrations(files)
   const operators = registrations.map(({ operator }) => operator)
   const quorum = leastQuorum(operators.length)
+  const stores = publicStoresOf(registrations)
   await act(
     options,
     async ({ client, manifest }) => {
@@ -33,7 +36,9 @@ export async function announceOperators(
           ...listed('operators', operators),
           ['quorum', `${quorum} of ${operators.length}`],
           ['from', formatUtcSeconds(from)],
+          ...listed('public stores', stores.length > 0 ? stores : ['none: strangers cannot check payouts']),
         ],
+        before: async () => void addPublicStores(options.manifest ?? lastRun.manifest, stores),
         calls: [
           manifest.operatorBonds
             ? // the number of a committee is when it takes over

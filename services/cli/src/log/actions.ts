@@ -59,7 +59,11 @@ async function refusedBy(relayer: string): Promise<LogEntry[]> {
   const bytes = await fetchFile(`${relayer.replace(/\/+$/, '')}/refusals`)
   const entries = refusalsIn(Buffer.from(bytes ?? '').toString('utf8'))
   if (entries) return entries
-  throw inputError('no-relayer', `${relayer} is no relayer: it does not list the packs that it refused`, { relayer })
+  throw inputError(
+    'no-relayer',
+    `${relayer} lists no refused packs: give the URL of an operator's public store, or of a relayer without TLS`,
+    { relayer },
+  )
 }
 
 function refusalsIn(text: string): LogEntry[] | null {

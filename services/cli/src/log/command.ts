@@ -31,11 +31,15 @@ export function command(): Command {
       .argument('<folder>', 'Folder of the log. A web server can publish it as it is')
       .requiredOption('--key <file>', 'Secret key of the log')
       .option('--block', 'Add the newest final block of the chain: it stands for all before it')
-      .option('--refused <url>', 'Add the packs that this relayer did not sign. Can be given again', collect)
+      .option(
+        '--refused <url>',
+        'Add the packs that an operator did not sign, from its public store or its relayer. Can be given again',
+        collect,
+      )
       .option('--episodes <file>', "Add the last episode of an AI agent's mandate. Can be given again", collect)
       .option('--release <file>', 'Add the hash of a package that people install. Can be given again', collect)
       .action(add),
-    'log add public/log --key log.key --block --refused http://relayer.example:8080 --rpc $RPC_URL',
+    'log add public/log --key log.key --block --refused https://packs.example.org --rpc $RPC_URL',
   )
   withExample(
     log

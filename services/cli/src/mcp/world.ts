@@ -34,7 +34,11 @@ export function openWorld(options: WorldOptions): World & { close(): void } {
       }, kept).catch(reject)
     })
   const network = once(() => (rpc ? openNetwork({ ...addresses, rpc }) : lastChain()))
-  const stores = once(async () => (store ? [store] : await lastStores(kept)))
+  const stores = once(async () => {
+    if (store) return [store]
+    const listed = rpc ? ((await network()).manifest.publicStores ?? []) : []
+    return listed.length > 0 ? listed : lastStores(kept)
+  })
   const packs = once(async () => firstOf((await stores()).map(packSource)))
   return {
     onChain: use => asVerdict(async () => reading(async () => use(await network()))),

@@ -8,7 +8,7 @@ export const committee = (): Command =>
   withExample(
     new Command('committee')
       .description(
-        'Print the call that announces a committee, for `nexus nvm open --calls`. It replaces the whole committee, so give the file of each member.',
+        'Print the call that announces a committee, for `nexus nvm open --calls`. It replaces the whole committee, so give the file of each member. Then list their stores with `nexus deploy stores`.',
       )
       .argument('<file...>', 'operator.json of each member, as `nexus operator init` wrote it')
       .requiredOption(

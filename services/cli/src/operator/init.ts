@@ -2,14 +2,16 @@ import path from 'node:path'
 import { createInterface } from 'node:readline/promises'
 import { createOperator } from '@nexus/evidence/relayer/operator/create'
 import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
+import { publicStoresOf } from '@nexus/evidence/relayer/operator/registration'
 import { inputError } from '@nexus/kit/errors'
 import { Command } from 'commander'
 import { withExample } from '../shared/example.ts'
 import { manifestOf, type NetworkOptions, withNetwork } from '../shared/network.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
 import { readSource } from '../shared/source.ts'
+import { type PublishOptions, parsePublishing, withPublishing } from './publish-options.ts'
 
-interface Options extends NetworkOptions {
+interface Options extends NetworkOptions, PublishOptions {
   dir: string
   url?: string
   listen?: string
@@ -23,7 +25,7 @@ interface Options extends NetworkOptions {
 
 export const init = (): Command =>
   withExample(
-    withNetwork(new Command('init'))
+    withPublishing(withNetwork(new Command('init')))
       .description(
         'Make the keys and the configuration of a new operator in a new folder, and print what the committee registers. On a terminal, it asks for what is missing.',
       )
@@ -67,6 +69,7 @@ async function run(options: Options): Promise<void> {
     sources: Object.fromEntries(await Promise.all(options.source.map(readSource))),
     device: deviceOf(options),
     keysOf: options.keysOf,
+    ...parsePublishing(options, folder),
   })
   const { operator, pqPublicKeyHash, certificate } = registration
   const registrationFile = path.join(folder, operatorFiles.registration)
@@ -77,6 +80,7 @@ async function run(options: Options): Promise<void> {
       ['post-quantum key', `${pqPublicKeyHash} (SHA-256)`],
       ['URL', registration.url],
       ['certificate', certificate ? `in ${registrationFile}` : 'none: the relayer serves plain HTTP'],
+      ['public packs', publicStoresOf([registration])[0] ?? 'none: strangers cannot read your packs (see --publish)'],
     ]
     return [
       rows('New operator. The committee registers:', registered),

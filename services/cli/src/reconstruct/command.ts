@@ -1,19 +1,28 @@
-import { readManifest } from '@nexus/chain/manifest'
-import { ExitCode } from '@nexus/kit/errors'
+import { type Manifest, readManifest } from '@nexus/chain/manifest'
+import { ExitCode, inputError } from '@nexus/kit/errors'
 import { reconstruct, trustedBooks } from '@nexus/payout/reconstruct/reconstruct'
 import { firstOf, packSource } from '@nexus/payout/reconstruct/store'
 import { renderReconstruction } from '@nexus/payout/reconstruct/text'
-import { Command } from 'commander'
+import { Command, Option } from 'commander'
 import { withExample } from '../shared/example.ts'
 import { lastManifest, lastStores, runAt, withLastChain } from '../shared/last-run.ts'
 import { emit } from '../shared/output.ts'
 
 interface Options {
   rpc?: string
-  store?: string
+  store?: string[]
   manifest?: string
   dir?: string
   json?: true
+}
+
+/** A run that has ended serves nothing, so its stores are read from its folder. */
+async function defaultStores(manifest: Manifest | null, run: ReturnType<typeof runAt>): Promise<string[]> {
+  if (manifest?.publicStores?.length) return manifest.publicStores
+  return lastStores(run).catch(error => {
+    if (!manifest) throw error
+    throw inputError('no-last-run', 'the manifest lists no "publicStores": give a folder or URL with --store')
+  })
 }
 
 export function command(): Command {
@@ -22,15 +31,28 @@ export function command(): Command {
       'Recompute a payout of a policy or cover from the chain and its evidence packs, and compare it with what was paid. Exit status 3 if they differ.',
     )
     .argument('<payout-tx>', 'Hash of the transaction that paid')
-    .option('--rpc <url>', 'JSON-RPC URL of the chain (default: the chain of the last `nexus up` run)')
-    .option('--store <dir|url>', 'Folder with evidence packs, or URL of an operator (default: from the last run)')
-    .option('--manifest <file>', 'File with the contract addresses to trust; without it, any contract is accepted')
+    .addOption(
+      new Option('--rpc <url>', 'JSON-RPC URL of the chain (default: the chain of the last `nexus up` run)').env(
+        'NEXUS_RPC',
+      ),
+    )
+    .option(
+      '--store <dir|url>',
+      'Folder or URL with evidence packs; can be repeated (default: the public stores of the manifest, or those of the last run)',
+      (value: string, all: string[] = []) => [...all, value],
+    )
+    .addOption(
+      new Option(
+        '--manifest <file>',
+        'File with the contract addresses to trust; without it, any contract is accepted',
+      ).env('NEXUS_MANIFEST'),
+    )
     .option('--dir <folder>', 'Use the `nexus up` run in this folder (default: the last run in .nexus/last-run)')
     .option('--json', 'Print the result as one JSON document')
     .action(async (tx: string, { rpc, store, manifest: file, dir, json }: Options) => {
       const kept = runAt(dir)
       const manifest = file ? readManifest(file) : rpc ? null : lastManifest(kept)
-      const packs = store ? packSource(store) : firstOf((await lastStores(kept)).map(packSource))
+      const packs = firstOf((store ?? (await defaultStores(rpc ? manifest : null, kept))).map(packSource))
       const trusted = manifest && {
         book: trustedBooks(manifest),
         firstBlock: BigInt(manifest.deployedAtBlock),

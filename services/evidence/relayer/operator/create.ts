@@ -9,6 +9,7 @@ import { type CoversManifest, coverContractsOf } from '@nexus/runtime/unpaid/con
 import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts'
 import { pqKeyHashOf } from '../../aep/receipt.ts'
 import { readRelayerConfig } from '../config.ts'
+import type { PublishConfig } from '../publish/config.ts'
 import { markFirst } from '../recovery.ts'
 import { migrations } from '../state.ts'
 import { selfSigned } from './certificate.ts'
@@ -32,6 +33,10 @@ export interface NewOperator {
   device?: KeystoreFiles | undefined
   /** Folder of the same operator on another chain, whose keys it takes. */
   keysOf?: string | undefined
+  /** Where strangers read this operator's packs. */
+  publicUrl?: string | undefined
+  /** Where the relayer copies them for that. */
+  publish?: PublishConfig | undefined
 }
 
 /**
@@ -75,6 +80,7 @@ async function fill(folder: string, options: NewOperator): Promise<Registration>
   database.close()
   writeJson(operatorFiles.config, {
     ...configurationOf(options, isSecure),
+    publish: options.publish,
     ...(elsewhere ? { ownRelayers: [elsewhere.url] } : {}),
   })
   const registration: Registration = {
@@ -84,6 +90,7 @@ async function fill(folder: string, options: NewOperator): Promise<Registration>
     pqPublicKeyHash: pqKeyHashOf(pqPublicKey),
     url: options.url,
     certificate: own?.certificate ?? null,
+    ...(options.publicUrl === undefined ? {} : { publicUrl: options.publicUrl }),
   }
   writeJson(operatorFiles.registration, registration)
   return registration

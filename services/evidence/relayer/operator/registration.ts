@@ -6,6 +6,7 @@ import { leastQuorum } from '@nexus/kit/report'
 import { address, hash, parseConfig, readConfig, url } from '@nexus/runtime/config'
 import { z } from 'zod'
 import { pqKeyHashOf } from '../../aep/receipt.ts'
+import { publicUrlSchema } from '../publish/config.ts'
 
 const certificate = z.string().refine(text => {
   try {
@@ -27,6 +28,8 @@ const registrationSchema = z
     url,
     /** Of the relayer's HTTPS server; null where it serves HTTP. */
     certificate: certificate.nullable(),
+    /** Where strangers read this operator's packs. */
+    publicUrl: publicUrlSchema.optional(),
   })
   .refine(({ pqPublicKey, pqPublicKeyHash }) => pqKeyHashOf(Buffer.from(pqPublicKey, 'base64')) === pqPublicKeyHash, {
     path: ['pqPublicKeyHash'],
@@ -49,6 +52,13 @@ export function readRegistrations(files: readonly string[]): Registration[] {
     })
   return sorted
 }
+
+/** Where strangers can read the packs of these operators. A relayer without TLS asks for no certificate, so it is a store itself. */
+export const publicStoresOf = (members: readonly Registration[]): string[] =>
+  members.flatMap(({ publicUrl, url, certificate }) => {
+    const isOpen = certificate === null && publicUrlSchema.safeParse(url).success
+    return publicUrl ?? (isOpen ? url : [])
+  })
 
 const [MIN_OPERATORS, MAX_OPERATORS] = [4, 31]
 

@@ -1,0 +1,142 @@
+import { type Hex, sha256Hex } from '@nexus/kit/canonical'
+import { tryAgainError } from '@nexus/kit/errors'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
+import type { Clock } from '@nexus/runtime/clock'
+import { errorFields, type Log } from '@nexus/runtime/log'
+import type { Store } from '@nexus/runtime/sqlite'
+import type { State } from '../state.ts'
+import type { PackStore } from '../store.ts'
+import type { PublishConfig } from './config.ts'
+import { openLedger } from './ledger.ts'
+import { openSite, type PublicFile } from './site.ts'
+
+export interface PublisherDeps {
+  clock: Pick<Clock, 'nowMs'>
+  log: Log
+  database: Store
+  state: Pick<State, 'refused'>
+  store: Pick<PackStore, 'zip'>
+}
+
+/** A file that should be public. */
+interface Job {
+  name: string
+  contentType: string
+  version: string
+  /** Undefined if this operator no longer has the file. */
+  read(): Uint8Array | undefined
+}
+
+const LATE = 'publishing-late'
+const MINUTE_MS = 60_000
+const HOUR_MS = 60 * MINUTE_MS
+const LATE_MS = 5 * MINUTE_MS
+const MIN_RETRY_MS = 2_000
+const MAX_RETRY_MS = 10 * MINUTE_MS
+/** Packs are read back again after this time. The small list of refusals is read back every hour. */
+const RECHECK_MS = 7 * 24 * HOUR_MS
+const MAX_PER_PASS = 20
+const MAX_REFUSALS = 100
+const REFUSALS = 'refusals'
+
+/**
+ * Copies anchored packs with their receipts, and the list of refusals, to the operator's public store. A file counts as published
+ * once it was read back from the public URL.
+ * @returns one pass, which says in how many milliseconds the next one is needed
+ */
+export function createPublisher(deps: PublisherDeps, config: PublishConfig) {
+  const { clock, log, database, state, store } = deps
+  const { publicUrl } = config
+  const site = openSite(config)
+  const ledger = openLedger(database, `${publicUrl} ${config.folder ?? config.s3?.url}`)
+  const failures = new Map<string, { sinceMs: number; retryAtMs: number; error: string }>()
+  /** Packs that `keepDays` removed or the disk lost. A lost pack has its own alarm, and a new version after its repair. */
+  const absent = new Set<string>()
+
+  function dueJobs(): Job[] {
+    const packs = ledger.duePacks(clock.nowMs() - RECHECK_MS).map(({ aepId, version }) => packJob(aepId, version))
+    const refusals = refusalsJob()
+    const known = ledger.find(REFUSALS)
+    const isFresh = known?.version === refusals.version && clock.nowMs() - known.checkedAtMs < HOUR_MS
+    return [...(isFresh ? [] : [refusals]), ...packs].filter(({ name, version }) => !absent.has(`${name} ${version}`))
+  }
+
+  const packJob = (aepId: Hex, version: string): Job => ({
+    name: `packs/${aepId}.zip`,
+    contentType: 'application/zip',
+    version,
+    read: () => store.zip(aepId),
+  })
+
+  /** Leaves out the reasons: they quote the pack's author and this operator's own data source. */
+  function refusalsJob(): Job {
+    const refusals = state.refused(MAX_REFUSALS).map(({ aepId, report, decidedAtMs }) => ({
+      aepId,
+      outcome: 'refused',
+      feedId: report.feedId,
+      from: report.from,
+      to: report.to,
+      sequence: report.sequence,
+      value: report.value.toString(),
+      decidedAt: decidedAtMs === null ? null : new Date(decidedAtMs).toISOString(),
+    }))
+    const bytes = new TextEncoder().encode(JSON.stringify({ refusals }))
+    return { name: REFUSALS, contentType: 'application/json', version: sha256Hex(bytes), read: () => bytes }
+  }
+
+  async function publish({ name, contentType, version, read }: Job, signal: AbortSignal): Promise<void> {
+    const bytes = read()
+    if (!bytes) return void absent.add(`${name} ${version}`)
+    const file: PublicFile = { name, contentType, bytes }
+    const wasPublished = ledger.find(name)?.version === version
+    if (!wasPublished || !(await site.serves(file, signal))) {
+      // If the list is gone, the whole store may have been emptied.
+      if (wasPublished && name === REFUSALS) ledger.expireAll()
+      await site.write(file, signal)
+      if (!(await site.serves(file, signal)))
+        throw tryAgainError('not-served', 'it was written, but the public URL does not serve it')
+      log.info({ name, bytes: bytes.length }, 'published')
+    }
+    ledger.record(name, version, clock.nowMs())
+  }
+
+  async function attempt(job: Job, signal: AbortSignal): Promise<void> {
+    try {
+      await publish(job, signal)
+      failures.delete(job.name)
+    } catch (error) {
+      signal.throwIfAborted()
+      const nowMs = clock.nowMs()
+      const sinceMs = failures.get(job.name)?.sinceMs ?? nowMs
+      const retryMs = Math.min(MAX_RETRY_MS, Math.max(MIN_RETRY_MS, nowMs - sinceMs))
+      const fields = errorFields(error)
+      const reason = fields.cause ? `${fields.error}: ${fields.cause}` : fields.error
+      failures.set(job.name, { sinceMs, retryAtMs: nowMs + retryMs, error: reason })
+      log.warn({ name: job.name, retryMs, ...fields }, 'publishing failed, will retry')
+    }
+  }
+
+  function updateAlarm(): void {
+    const [oldest] = failures
+    if (!oldest || clock.nowMs() - oldest[1].sinceMs < LATE_MS) return void clearAlarm(LATE, publicUrl)
+    const [name, { error }] = oldest
+    const message = `strangers cannot read ${name}: ${error}. Check "publish" in the configuration, and the web host or bucket`
+    const details = { failedFiles: failures.size }
+    if (raiseAlarm({ code: LATE, subject: publicUrl, message, details })) log.error(details, message)
+  }
+
+  return async (signal: AbortSignal): Promise<number | undefined> => {
+    const jobs = dueJobs()
+    const names = new Set(jobs.map(({ name }) => name))
+    for (const name of failures.keys()) if (!names.has(name)) failures.delete(name)
+    const ready = jobs.filter(({ name }) => (failures.get(name)?.retryAtMs ?? 0) <= clock.nowMs())
+    // Files that failed go last, so that they hold up no other.
+    ready.sort((a, b) => (failures.get(a.name)?.retryAtMs ?? 0) - (failures.get(b.name)?.retryAtMs ?? 0))
+    for (const job of ready.slice(0, MAX_PER_PASS)) {
+      await attempt(job, signal)
+      updateAlarm()
+    }
+    updateAlarm()
+    return ready.length > MAX_PER_PASS || failures.size > 0 ? MIN_RETRY_MS : undefined
+  }
+}
