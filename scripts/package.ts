@@ -7,12 +7,13 @@
  * tenth of their size, and every user runs the versions in package-lock.json. `on-demand.ts` fetches the few that cannot be built in.
  */
 import { execFileSync } from 'node:child_process'
-import { cpSync, existsSync, globSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { cpSync, existsSync, globSync, readFileSync, rmSync } from 'node:fs'
 import { createRequire, stripTypeScriptTypes } from 'node:module'
 import path from 'node:path'
 import ts from 'typescript'
 import { onDemand } from '../services/runtime/src/on-demand.ts'
 import { bundlePackages, packageOf, readPackage, write } from './bundle.ts'
+import { replaceFiles } from './replace-files.ts'
 
 const { dirname, join, relative } = path.posix
 
@@ -107,15 +108,4 @@ const parts = new Set([
 ])
 write(join(next, 'package.json'), JSON.stringify({ type: 'module', version, fetched, parts: [...parts].sort() }))
 
-// Running services import packages from `dist/`, see built-packages.ts: each file is replaced in one step, and is never missing.
-const filesIn = (folder: string) =>
-  readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter(entry => !entry.isDirectory())
-    .map(({ parentPath, name }) => path.relative(folder, path.join(parentPath, name)))
-const built = new Set(filesIn(next))
-for (const file of built) {
-  mkdirSync(path.dirname(path.join('dist', file)), { recursive: true })
-  renameSync(path.join(next, file), path.join('dist', file))
-}
-for (const file of filesIn('dist')) if (!built.has(file)) rmSync(path.join('dist', file))
-rmSync(next, { recursive: true })
+replaceFiles('dist', next)

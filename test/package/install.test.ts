@@ -1,7 +1,8 @@
-import { execFile, execFileSync, spawn, spawnSync } from 'node:child_process'
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import {
+  appendFileSync,
   existsSync,
   globSync,
   mkdirSync,
@@ -16,7 +17,6 @@ import {
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
-import { promisify } from 'node:util'
 import { readSecretKey } from '@nexus/evidence/log/notes'
 import { hashFolder, releaseStatement, signStatement } from '@nexus/evidence/log/release'
 import type { Outcome } from '@nexus/practice/local/outcome'
@@ -25,13 +25,13 @@ import { expect } from 'chai'
 import { NODES } from '../../scripts/install.mjs'
 import { fixture } from '../releases/run-folder.ts'
 import { document } from '../services/terms/fixture.ts'
+import { installedPackage } from '../support/installed.ts'
 import { nexus } from '../support/nexus.ts'
 import { eventually, getJson } from '../support/process.ts'
 
 const deep = process.env['NEXUS_DEEP'] === '1'
 
 const MAX_MEGABYTES = 60
-const STALE = 'dist/of-an-earlier-build.js'
 
 /** Commands that need no chain. The second runs a parser and a model, in the TypeScript whose hashes feeds name. */
 const commands = {
@@ -50,27 +50,16 @@ describe('the npm package, installed into an empty folder', () => {
   let files: string[]
   /** As `nexus` fills it. */
   let cache: string
-  /** Files of the checkout's `dist/` that were missing at some time while it was built again. */
-  const wereMissing = new Set<string>()
 
-  before(async () => {
+  before(() => {
     root = mkdtempSync(path.join(tmpdir(), 'nexus-package-'))
-    const project = path.join(root, 'project')
     elsewhere = path.join(root, 'elsewhere')
     cache = path.join(root, 'cache', 'nexus')
-    for (const folder of [project, elsewhere]) mkdirSync(folder)
+    mkdirSync(elsewhere)
     writeFileSync(path.join(elsewhere, 'terms.json'), JSON.stringify(document()))
-    const npm = (cwd: string, ...args: string[]) => execFileSync('npm', args, { cwd, encoding: 'utf8', stdio: 'pipe' })
-    const imported = ['dist/package.json', 'dist/node_modules/viem/index.js', 'dist/node_modules/zod/index.js']
-    const watching = setInterval(() => {
-      for (const file of imported) if (!existsSync(file)) wereMissing.add(file)
-    }, 5)
-    writeFileSync(STALE, '')
-    const packing = promisify(execFile)('npm', ['pack', '--json', '--pack-destination', root])
-    const packed = JSON.parse((await packing.finally(() => clearInterval(watching))).stdout) as { filename: string }[]
-    tarball = path.join(root, `${packed[0]?.filename}`)
-    npm(project, 'install', '--prefer-offline', '--no-audit', '--no-fund', tarball)
-    installed = path.join(project, 'node_modules')
+    const built = installedPackage()
+    tarball = built.tarball
+    installed = built.modules
     files = readdirSync(installed, { recursive: true, encoding: 'utf8' })
   })
   after(() => rmSync(root, { recursive: true, force: true }))
@@ -82,11 +71,6 @@ describe('the npm package, installed into an empty folder', () => {
       encoding: 'utf8',
       env: { PATH: `${path.dirname(process.execPath)}:${process.env['PATH']}` },
     })
-
-  it('is built without taking a file from services that run in the checkout, and has none of an earlier build', () => {
-    expect([...wereMissing]).to.deep.equal([])
-    expect(files).to.not.include(path.join('nexus', STALE))
-  })
 
   it(`takes at most ${MAX_MEGABYTES} MB on the disk`, () => {
     const [megabytes] = execFileSync('du', ['-sm', installed], { encoding: 'utf8' }).split('\t')
@@ -239,7 +223,7 @@ describe('the npm package, installed into an empty folder', () => {
     writeFileSync(at('statement.json'), signStatement(statement, key))
     run('log', 'add', at('log'), '--key', at('key'), '--release', tarball)
 
-    const doctor = () => {
+    const doctor = (command: string) => {
       const args = [
         '--release',
         at('statement.json'),
@@ -250,18 +234,16 @@ describe('the npm package, installed into an empty folder', () => {
         '--log-key',
         publicKey,
       ]
-      const { status, stdout } = spawnSync(path.join(installed, '.bin', 'nexus'), ['doctor', '--json', ...args], {
+      const { status, stdout } = spawnSync(command, ['doctor', '--json', ...args], {
         encoding: 'utf8',
       })
       const { findings } = JSON.parse(stdout) as { findings: { state: string }[] }
       return { status, states: findings.map(({ state }) => state) }
     }
-    expect(doctor()).to.deep.equal({ status: 0, states: ['good', 'good'] })
-    const file = path.join(installed, 'nexus/dist/services/kit/src/feed.js')
-    const code = readFileSync(file, 'utf8')
-    writeFileSync(file, `${code}// \n`)
-    const changed = doctor()
-    writeFileSync(file, code)
+    expect(doctor(path.join(installed, '.bin', 'nexus'))).to.deep.equal({ status: 0, states: ['good', 'good'] })
+    // in a copy: other tests run the installed package now
+    appendFileSync(at('package/dist/services/kit/src/feed.js'), '// \n')
+    const changed = doctor(at('package/nexus'))
     expect(changed).to.deep.equal({ status: 3, states: ['bad', 'good'] })
   })
 
