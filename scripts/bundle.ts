@@ -62,12 +62,22 @@ async function bundle(specifiers: ReadonlySet<string>, folder: string): Promise<
         resolveId: id => (entries.has(id) ? id : undefined),
         load: id => entries.get(id),
       },
+      {
+        name: 'own-files',
+        transform: { filter: { code: 'import.meta.url' }, handler: inlineOwnFiles },
+      },
     ],
     platform: 'node',
   })
   const { output } = await build.write({ dir: folder, chunkFileNames: 'shared/[name]-[hash].js' })
   return output.flatMap(part => (part.type === 'chunk' ? part.moduleIds : []))
 }
+
+const OWN_FILE = /\bfs\.readFileSync\(fileURLToPath\(new URL\('(\.[^']+)', import\.meta\.url\)\), 'utf8'\)/g
+
+/** A file beside a module is not beside its bundle, so its text goes in. ssh2-sftp-client reads its package.json while it loads. */
+const inlineOwnFiles = (code: string, id: string): string =>
+  code.replace(OWN_FILE, (_, file: string) => JSON.stringify(readFileSync(join(dirname(id), file), 'utf8')))
 
 /** The folders of the packages that these files belong to. */
 const foldersOf = (files: readonly string[]): string[] =>
