@@ -1,5 +1,6 @@
 import '@nexus/runtime/no-maglev'
 import { ExitCode, inputError } from '@nexus/kit/errors'
+import { version } from '@nexus/runtime/version'
 import { Command, CommanderError } from 'commander'
 import { commands } from './commands.ts'
 import { reportError } from './shared/output.ts'
@@ -46,6 +47,8 @@ export async function run(args: readonly string[]): Promise<void> {
     .configureOutput({ outputError: () => {} })
     .showHelpAfterError(false)
   const [name = ''] = args
+  // Only without a command: the parser would take it from `charter show --version 2` too.
+  if (!Object.hasOwn(commands, name)) program.version(version, '-V, --version', 'Show the version')
   try {
     requireNode(process.versions.node)
     // Only the command that runs is loaded: the others stay names, so that help is instant.

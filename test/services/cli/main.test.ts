@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect } from 'chai'
 
@@ -17,6 +18,12 @@ describe('nexus', () => {
       expect(stderr).to.include(`Usage: ${['nexus', ...args].join(' ')} [options]`)
       expect(error().message).to.equal('no command given: choose one from the list above')
     })
+
+  it('prints its version, and leaves --version to a command that has that option', () => {
+    const { version } = JSON.parse(readFileSync('package.json', 'utf8'))
+    expect(nexus('--version')).to.include({ status: 0, stdout: `${version}\n` })
+    expect(nexus('charter', 'show', '--version').error().message).to.equal("option '--version <n>' argument missing")
+  })
 
   it('exits 0 for its help and 2 for a command it does not have', () => {
     expect(nexus('--help').status).to.equal(0)
