@@ -25,6 +25,7 @@ const ENTRY = 'services/cli/src/main.ts'
 const LIBRARY = 'services/lib/src/index.ts'
 /** Files that are read at run time. Models and parsers stay TypeScript: feeds name the hashes of these files. */
 const DATA = [
+  'deploy/network/released-code.json',
   'node_modules/@ethereum-attestation-service/eas-contracts/{LICENSE,package.json}',
   'node_modules/@ethereum-attestation-service/eas-contracts/artifacts/contracts/*.sol/{EAS,SchemaRegistry}.json',
   'node_modules/@safe-global/safe-singleton-factory/{LICENSE,package.json,dist/index.js,artifacts/*/*.json}',

@@ -1,6 +1,7 @@
 import { type Compilation, readCompiler } from '@nexus/chain/compiler'
 import { ownArtifact } from '@nexus/runtime/create2'
 import { bytesToHex, type Hex, hexToBytes } from 'viem'
+import { matchReleased, releasedContracts } from './released-code.ts'
 
 const WORD = 32
 
@@ -26,20 +27,27 @@ export interface Recognised {
   /** As its artifact is called. */
   artifact: string
   immutables: Hex[]
+  /** The newest release that has this code, if the package's own contract differs from it. */
+  release?: string
 }
 
-/** Finds out which contract of the package some code is. */
+/** Finds out which contract of the package, or of an earlier release, some code is. */
 export function codeBook(): (deployed: Hex) => Recognised | null {
   const known = Object.entries(readCompiler().contracts).map(([artifact, compilation]) => ({
     artifact,
     compilation,
     creation: hexToBytes(ownArtifact(artifact).bytecode),
   }))
+  const released = releasedContracts().reverse()
   return deployed => {
     const code = hexToBytes(deployed)
     for (const { artifact, compilation, creation } of known) {
       const immutables = matchCode(creation, compilation, code)
       if (immutables) return { artifact, immutables }
+    }
+    for (const contract of released) {
+      const immutables = matchReleased(contract, code)
+      if (immutables) return { artifact: contract.artifact, immutables, release: contract.release }
     }
     return null
   }

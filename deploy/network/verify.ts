@@ -10,6 +10,8 @@ export interface VerifiedContract {
   address: Address
   /** Which contract of the package it is. */
   artifact: string | null
+  /** The release that has this code, such as `second`, if the package's own contract differs from it. */
+  release?: string
   /** Why no code of the package is expected there. */
   foreign?: string
 }
@@ -29,7 +31,7 @@ async function foreignOf(client: PublicClient, { name, address }: Named): Promis
 }
 
 /**
- * Compares the code of all contracts of a suite with the package's: those that the manifest names, and those whose addresses are built
+ * Compares the code of all contracts of a suite with the package's and that of all releases: those that the manifest names, and those whose addresses are built
  * into their code.
  */
 export async function verifyCode(client: PublicClient, contracts: readonly Named[]): Promise<VerifiedContract[]> {
@@ -45,7 +47,13 @@ export async function verifyCode(client: PublicClient, contracts: readonly Named
     if (!match && !name) continue // an account, or a contract of others
     const artifact = match?.artifact ?? null
     const foreign = contract && !match ? await foreignOf(client, contract) : undefined
-    found.set(address, { name, address, artifact, ...(foreign ? { foreign } : {}) })
+    found.set(address, {
+      name,
+      address,
+      artifact,
+      ...(match?.release ? { release: match.release } : {}),
+      ...(foreign ? { foreign } : {}),
+    })
     for (const value of match?.immutables ?? []) {
       const isAddress = size(trim(value)) > 16 && size(trim(value)) <= 20
       if (isAddress) queue.push({ name: null, address: getAddress(slice(value, 12)) }) // the loop comes to it

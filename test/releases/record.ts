@@ -1,11 +1,12 @@
 /**
  * Records a release: `node test/releases/record.ts NAME CHECKOUT`, where CHECKOUT has the release, installed, and `npm start` has run in it.
- * Commands and modules that are looked at are that release's own. More arguments, such as `abis`, record these kinds only.
+ * Commands and modules that are looked at are that release's own. More arguments, such as `abis` or `contracts`, record these kinds only.
  */
 import { spawn } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
+import { recordContractCode } from './contract-code.ts'
 import { recordEvidenceCode } from './evidence-code.ts'
 import { keepRunFolder } from './run-folder.ts'
 import { recordStoredRun } from './stored-run.ts'
@@ -28,6 +29,7 @@ const nexus: Run = async (args, cwd) => {
 
 mkdirSync(path.join(folder, 'surface'), { recursive: true })
 if (only.length === 0) await recordEvidenceCode(name, root)
+if (only.length === 0 || only.includes('contracts')) recordContractCode(name, root)
 for (const [kind, { factsOf }] of Object.entries(kinds)) {
   if (only.length > 0 && !only.includes(kind)) continue
   const facts = Object.entries(await factsOf({ root, nexus }))

@@ -125,7 +125,7 @@ for (const release of releases)
       }
     })
 
-    it('the chain goes on: its payouts are computed again, and a keeper pays what is due', async () => {
+    it('the chain goes on: its contracts are recognised, its payouts are computed again, and a keeper pays what is due', async () => {
       const { chain: port } = JSON.parse(readFileSync(at('ports.json'), 'utf8'))
       const chain = await spawnLocalChain({ journal: at('chain.jsonl'), port })
       try {
@@ -133,6 +133,10 @@ for (const release of releases)
         const events = chainEvents(rpc, readManifest(at('manifest.json')))
         const paid = async () => (await events.settlements()).map(({ paidAssets }) => `${paidAssets}`)
         const before = await paid()
+        const verified = await nexus(['deploy', 'verify', '--rpc', chain.url, '--manifest', at('manifest.json')])
+        expect(verified.status, verified.stdout + verified.stderr).to.equal(0)
+        expect(verified.stdout).to.match(/0x\w{40} is (Evidence|Window)Registry\b/)
+        if (release.name === 'second') expect(verified.stdout).to.contain('is CoverBook of the second release')
         for (const { tx, paidAssets } of payouts) {
           const args = ['reconstruct', tx, '--rpc', chain.url, '--store', at('operators/0/packs'), '--json']
           const { status, stdout, stderr } = await nexus(args)

@@ -13,7 +13,7 @@ import { emit, type Row, rows } from '../shared/output.ts'
 /** Beside the compiler's inputs. */
 const FORMS = 'contracts.json'
 
-/** Checks that the code on chain is this package's, and writes the sources for those who want to check that too. */
+/** Checks that the code on chain is this package's or a release's, and writes the sources for those who want to check that too. */
 export async function verifyDeployment({ sources, ...options }: LookOptions & { sources?: string }): Promise<void> {
   const { contracts, given } = await look(options, async network => {
     const client = network.client as PublicClient
@@ -36,20 +36,27 @@ export async function verifyDeployment({ sources, ...options }: LookOptions & { 
     [
       rows('code on chain', contracts.map(rowOf)),
       ...(sources ? [`${artifacts.length} inputs of the compiler are in ${sources}`] : []),
+      ...(sources ? sourcesLeftOut(contracts) : []),
     ].join('\n'),
   )
   const others = contracts.filter(({ artifact, foreign }) => !artifact && !foreign)
   if (others.length > 0)
     throw verificationError(
       'other-code',
-      `the code of ${others.map(({ name, address }) => `${name} (${address})`).join(', ')} is not this package's: compare it with the version that deployed it`,
+      `the code of ${others.map(({ name, address }) => `${name} (${address})`).join(', ')} is neither this package's nor an earlier release's: compare it with the version that deployed it`,
       { contracts: others },
     )
   if (given instanceof NexusError) throw given
 }
 
 type OwnContract = VerifiedContract & { artifact: string }
-const isOwn = (contract: VerifiedContract): contract is OwnContract => contract.artifact !== null
+const isOwn = (contract: VerifiedContract): contract is OwnContract => contract.artifact !== null && !contract.release
+
+/** The package has only hashes of the code of earlier releases. */
+const sourcesLeftOut = (contracts: readonly VerifiedContract[]): string[] =>
+  [...new Set(contracts.flatMap(({ release }) => release ?? []))].map(
+    release => `the contracts of the ${release} release are left out: their sources are in a checkout of that release`,
+  )
 
 /** @returns the error if the endpoint does not know them: everything else can be done without */
 const argumentsOf = (client: PublicClient, contracts: readonly OwnContract[], from: bigint) =>
@@ -68,7 +75,7 @@ const formOf = ({ address, artifact }: OwnContract, given: ConstructorArguments 
   decoded: given ? JSON.parse(stringify(given.values)) : null,
 })
 
-const rowOf = ({ name, address, artifact, foreign }: VerifiedContract): Row => [
-  name ?? `(${artifact})`,
-  `${address} ${artifact ? `is ${artifact}` : (foreign ?? 'is something else')}`,
-]
+function rowOf({ name, address, artifact, release, foreign }: VerifiedContract): Row {
+  const known = release ? `is ${artifact} of the ${release} release` : `is ${artifact}`
+  return [name ?? `(${artifact})`, `${address} ${artifact ? known : (foreign ?? 'is something else')}`]
+}
