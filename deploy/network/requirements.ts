@@ -1,6 +1,6 @@
 import { headOf, readChain } from '@nexus/runtime/chain'
 import { isDeployed, SINGLETON_FACTORY } from '@nexus/runtime/create2'
-import { isAnswer } from '@nexus/runtime/failures'
+import { isAnswer, isMissingBlock } from '@nexus/runtime/failures'
 import { readMarket } from '@nexus/runtime/fees'
 import { type Address, formatEther, formatGwei, type Hex, hexToBytes, type PublicClient, size } from 'viem'
 import type { Plan } from './plan.ts'
@@ -157,10 +157,23 @@ async function checkPasskeys(client: PublicClient): Promise<Finding> {
 /** How many blocks the time between two is measured over. */
 const MEASURED_BLOCKS = 100n
 
+/** So many blocks before the head, or fewer where the chain is shorter or the node has dropped them. */
+async function blockBefore(
+  client: PublicClient,
+  head: bigint,
+  blocks: bigint,
+): Promise<{ number: bigint; timestamp: bigint }> {
+  const span = head < blocks ? head : blocks
+  return client.getBlock({ blockNumber: head - span }).catch(error => {
+    if (span === 0n || !isMissingBlock(error)) throw error
+    return blockBefore(client, head, span / 2n)
+  })
+}
+
 async function checkDraws({ client, draws }: RequirementsOptions): Promise<Finding[]> {
   const head = await readChain(() => client.getBlock())
-  const span = head.number < MEASURED_BLOCKS ? head.number : MEASURED_BLOCKS
-  const before = await readChain(() => client.getBlock({ blockNumber: head.number - span }))
+  const before = await readChain(() => blockBefore(client, head.number, MEASURED_BLOCKS))
+  const span = head.number - before.number
   const seconds = span === 0n ? 0 : Number(head.timestamp - before.timestamp) / Number(span)
   const found = `${Math.round(seconds * 10) / 10} s between blocks`
   if (draws.by === 'time') {

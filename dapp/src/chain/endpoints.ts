@@ -1,5 +1,6 @@
 import { isTimeOut, isTooFast, revertDataOf } from '@nexus/runtime/failures'
 import { custom, http, type Transport } from 'viem'
+import { type Ask, type RpcRequest, withEvents } from './events.ts'
 
 /** After this time without an answer, the next endpoint is asked too. */
 const PATIENCE_MS = 3_000
@@ -7,14 +8,8 @@ const TIMEOUT_MS = 10_000
 const MOST_TOGETHER = 50
 const FEW_BLOCKS = 1_000
 
-interface Request {
-  method: string
-  params?: unknown
-}
-type Ask = (request: Request) => Promise<unknown>
-
 /** Events of many blocks take long, and nothing else waits for them. */
-function isLong({ method, params }: Request): boolean {
+function isLong({ method, params }: RpcRequest): boolean {
   if (method !== 'eth_getLogs') return false
   const [{ fromBlock, toBlock }] = params as [{ fromBlock: string; toBlock: string }] // as `readLogs` asks
   return Number(toBlock) - Number(fromBlock) > FEW_BLOCKS
@@ -46,8 +41,8 @@ const FEW_BEHIND = 5
 /**
  * Asks the endpoint that answered last. The next one is asked at once if that fails or does not have something, and soon if it hangs.
  */
-export function endpoints(urls: readonly string[]): Transport {
-  const all = urls.map(askOf)
+export function endpoints(urls: readonly string[], deployedAtBlock?: number): Transport {
+  const all = urls.map(url => withEvents(askOf(url), url, deployedAtBlock))
   let preferred = 0
   let comparedAt = 0
   async function compare(): Promise<void> {
@@ -56,7 +51,7 @@ export function endpoints(urls: readonly string[]): Transport {
     const newest = Math.max(...numbers)
     if (newest - (numbers[preferred] ?? 0) > FEW_BEHIND) preferred = numbers.indexOf(newest)
   }
-  const request = (wanted: Request) => {
+  const request = (wanted: RpcRequest) => {
     const isDue = wanted.method === 'eth_blockNumber' && Date.now() - comparedAt > COMPARE_EVERY_MS
     if (all.length > 1 && isDue) void compare()
     return new Promise<unknown>((resolve, reject) => {

@@ -63,7 +63,7 @@ interface Policy {
 
 /** The covers that were sold last; null where the chain has to be asked. */
 export async function coversOfSubgraph(suite: Suite, since: bigint, count: number): Promise<CoverItem[] | null> {
-  const { timestamp } = await suite.client.getBlock({ blockNumber: since })
+  const { timestamp } = await suite.client.getBlock({ blockNumber: since || 1n }) // not every node has block 0
   const data = await askSubgraph<{ policies: Policy[] }>(
     suite,
     `policies(first: ${count}, orderBy: boundAt, orderDirection: desc, where: { boundAt_gte: "${timestamp}" }) {

@@ -53,8 +53,13 @@ const grievanceSchema = z.strictObject({
 
 const manifestSchema = z.strictObject({
   chainId: z.int().positive(),
-  /** Hash of block 0: a local chain that was started anew is another chain. */
+  /** Hash of block 0: a local chain that was started anew is another chain. If the deployer's node had no block 0, of a later block. */
   genesis: hash,
+  /**
+   * A block that was final at the deployment: it identifies the chain on nodes that have dropped block 0. Null if the deployer's node
+   * had neither block 0 nor a final block.
+   */
+  checkpoint: z.strictObject({ number: z.int().nonnegative(), hash }).nullable().optional(),
   /** Nothing of the suite happened before this block. */
   deployedAtBlock: z.int().nonnegative(),
   accessManager: address,

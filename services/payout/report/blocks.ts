@@ -14,10 +14,10 @@ const blockAt = async ({ client }: Chain, number?: bigint): Promise<Block> => {
   return { number: block.number, hash, timestamp }
 }
 
-/** The last block before a time; null if the chain began later. */
-async function lastBefore(chain: Chain, time: number, newest: Block): Promise<Block | null> {
+/** The last block before a time; null if the oldest one is not before it. */
+async function lastBefore(chain: Chain, time: number, oldest: Block, newest: Block): Promise<Block | null> {
   if (newest.timestamp < time) return newest
-  let before = await blockAt(chain, 0n)
+  let before = oldest
   if (before.timestamp >= time) return null
   let after = newest
   while (after.number - before.number > 1n) {
@@ -34,8 +34,16 @@ async function lastBefore(chain: Chain, time: number, newest: Block): Promise<Bl
  * @param lastBlock of a report that is made again: nothing later is read
  */
 export async function blocksOf(chain: Chain, from: number, to: number, lastBlock?: bigint): Promise<Blocks> {
-  const newest = await blockAt(chain, lastBlock)
-  const [start, last] = await Promise.all([lastBefore(chain, from, newest), lastBefore(chain, to, newest)])
-  if (last) return { first: start ? start.number + 1n : 0n, last }
+  const [deployed, newest] = await Promise.all([
+    blockAt(chain, BigInt(Math.max(1, chain.manifest.deployedAtBlock))), // no contract is deployed in block 0
+    blockAt(chain, lastBlock),
+  ])
+  // Nodes may have dropped the blocks before the deployment. Only a period that ends before it needs them.
+  const oldest = deployed.timestamp < to ? deployed : await blockAt(chain, 0n)
+  const [start, last] = await Promise.all([
+    lastBefore(chain, from, oldest, newest),
+    lastBefore(chain, to, oldest, newest),
+  ])
+  if (last) return { first: start ? start.number + 1n : oldest.number, last }
   throw inputError('before-chain', `the chain began after ${formatUtcSeconds(to)}: choose a later period`)
 }

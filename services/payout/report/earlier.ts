@@ -67,16 +67,17 @@ export async function factsOfEarlier(chain: Chain, blocks: Blocks): Promise<Fact
     }
   }
   const known = new Set(money.map(({ tx }) => tx))
-  const pools = await Promise.all(
-    Object.entries(manifest.pools).map(async ([name, address]) => {
-      const pool = { name, address, asset: await assetOf(address) }
-      const moved = await movementsOf(chain, blocks, pool)
-      money.push(...moved.filter(({ tx }) => !known.has(tx)))
-      const held = (facts: readonly MoneyFact[]) => facts.reduce((sum, one) => sum + changeOf(one), 0n)
-      const heldBefore = held(moved.filter(({ block }) => block < blocks.first))
-      return { pool: name, asset: pool.asset, heldBefore, heldAssets: held(moved) }
-    }),
+  const listed = await Promise.all(
+    Object.entries(manifest.pools).map(async ([name, address]) => ({ name, address, asset: await assetOf(address) })),
   )
+  const movements = await movementsOf(chain, blocks, listed)
+  const held = (facts: readonly MoneyFact[]) => facts.reduce((sum, one) => sum + changeOf(one), 0n)
+  const pools = listed.map(({ name, asset }) => {
+    const moved = movements.filter(({ pool }) => pool === name)
+    money.push(...moved.filter(({ tx }) => !known.has(tx)))
+    const heldBefore = held(moved.filter(({ block }) => block < blocks.first))
+    return { pool: name, asset, heldBefore, heldAssets: held(moved) }
+  })
   const covers = await Promise.all(
     [...sold].map(([id, policy]) => factOf(chain, id, policy, nameOf, assetOf, subjectOf)),
   )
@@ -108,29 +109,36 @@ function assetsOfPools(chain: Chain): (pool: Address) => Promise<Asset> {
 async function movementsOf(
   { client, manifest }: Chain,
   { last }: Blocks,
-  { name, address, asset }: { name: string; address: Address; asset: Asset },
+  pools: readonly { name: string; address: Address; asset: Asset }[],
 ): Promise<MoneyFact[]> {
-  const idle = manifest.seasonPools?.[name]?.idleCapital
-  const transfers = async (kind: 'deposit' | 'capital returned', args: { from?: Address; to?: Address }) => {
+  if (pools.length === 0) return []
+  // All pools share a scan of the chain for each side of a transfer.
+  const transfers = async (kind: 'deposit' | 'capital returned', side: 'to' | 'from') => {
     const logs = await readEvents(client, {
-      ...{ address: asset.address, abi: erc20Abi, eventName: 'Transfer', args, strict: true },
-      ...{ fromBlock: BigInt(manifest.deployedAtBlock), toBlock: last.number },
-    } as const)
-    return logs
-      .filter(log => !idle || (!isAddressEqual(log.args.from, idle) && !isAddressEqual(log.args.to, idle)))
-      .map(log => ({
-        kind,
-        pool: name,
-        asset,
-        assets: log.args.value,
-        block: log.blockNumber,
-        tx: log.transactionHash,
-      }))
+      address: [...new Set(pools.map(({ asset }) => asset.address))],
+      abi: erc20Abi,
+      eventName: 'Transfer',
+      args: { [side]: pools.map(({ address }) => address) },
+      fromBlock: BigInt(manifest.deployedAtBlock),
+      toBlock: last.number,
+      strict: true,
+    })
+    return pools.flatMap(({ name, address, asset }) => {
+      const idle = manifest.seasonPools?.[name]?.idleCapital
+      return logs
+        .filter(log => isAddressEqual(log.address, asset.address) && isAddressEqual(log.args[side], address))
+        .filter(log => !idle || (!isAddressEqual(log.args.from, idle) && !isAddressEqual(log.args.to, idle)))
+        .map(log => ({
+          kind,
+          pool: name,
+          asset,
+          assets: log.args.value,
+          block: log.blockNumber,
+          tx: log.transactionHash,
+        }))
+    })
   }
-  const both = await Promise.all([
-    transfers('deposit', { to: address }),
-    transfers('capital returned', { from: address }),
-  ])
+  const both = await Promise.all([transfers('deposit', 'to'), transfers('capital returned', 'from')])
   return both.flat()
 }
 

@@ -18,6 +18,9 @@ const ever = ({ manifest }: Chain, { last }: Blocks) =>
   ({ fromBlock: BigInt(manifest.deployedAtBlock), toBlock: last.number, strict: true }) as const
 const inPeriod = ({ first, last }: Blocks) => ({ fromBlock: first, toBlock: last.number, strict: true }) as const
 
+/** Lists share a scan of the chain. Nodes limit the values in a filter: Geth to 1,000. */
+const LISTS_PER_QUERY = 200
+
 /** Payments to holders of covers. A list of households can hold one: then the payments to its households follow. */
 export async function paymentsIn(chain: Chain, blocks: Blocks, money: readonly MoneyFact[]): Promise<Payment[]> {
   const lists = await listsOf(chain, blocks)
@@ -37,7 +40,9 @@ export async function paymentsIn(chain: Chain, blocks: Blocks, money: readonly M
       : [],
   )
   const paidLists = lists.filter(({ holder }) => toHolders.some(({ account }) => isAddressEqual(account, holder)))
-  const toHouseholds = await Promise.all(paidLists.map(list => householdsOf(chain, blocks, list)))
+  const toHouseholds: Payment[][] = []
+  for (let first = 0; first < paidLists.length; first += LISTS_PER_QUERY)
+    toHouseholds.push(await householdsOf(chain, blocks, paidLists.slice(first, first + LISTS_PER_QUERY)))
   return [...toHolders, ...toHouseholds.flat()]
 }
 
@@ -65,22 +70,38 @@ async function listsOf(chain: Chain, blocks: Blocks): Promise<List[]> {
 }
 
 /** Money that nobody claims goes to the commons, which is nobody's household. */
-async function householdsOf(chain: Chain, blocks: Blocks, { address, asset }: List): Promise<Payment[]> {
-  const [transfers, rest, token] = await Promise.all([
+async function householdsOf(chain: Chain, blocks: Blocks, lists: readonly List[]): Promise<Payment[]> {
+  const addresses = lists.map(({ address }) => address)
+  const [transfers, rest] = await Promise.all([
     readEvents(chain.client, {
-      ...{ address: asset, abi: erc20Abi, eventName: 'Transfer', args: { from: address } },
+      address: [...new Set(lists.map(({ asset }) => asset))],
+      abi: erc20Abi,
+      eventName: 'Transfer',
+      args: { from: addresses },
       ...inPeriod(blocks),
-    } as const),
-    readEvents(chain.client, { address, abi: distributionAbi, eventName: 'RestSent', ...inPeriod(blocks) }),
-    assetAt(chain, asset),
+    }),
+    readEvents(chain.client, { address: addresses, abi: distributionAbi, eventName: 'RestSent', ...inPeriod(blocks) }),
   ])
-  const unclaimed = new Set(rest.map(({ transactionHash }) => transactionHash))
-  return transfers
-    .filter(({ transactionHash }) => !unclaimed.has(transactionHash))
-    .map(({ args, blockNumber, transactionHash }) => ({
-      ...{ what: 'to a household', asset: token, assets: args.value, account: args.to },
-      ...{ block: blockNumber, tx: transactionHash },
-    }))
+  const payments = lists.map(async list => {
+    const asset = await assetAt(chain, list.asset)
+    const unclaimed = new Set(
+      rest.filter(({ address }) => isAddressEqual(address, list.address)).map(({ transactionHash }) => transactionHash),
+    )
+    return transfers
+      .filter(({ address, args }) => isAddressEqual(address, list.asset) && isAddressEqual(args.from, list.address))
+      .filter(({ transactionHash }) => !unclaimed.has(transactionHash))
+      .map(
+        ({ args, blockNumber, transactionHash }): Payment => ({
+          what: 'to a household',
+          asset,
+          assets: args.value,
+          account: args.to,
+          block: blockNumber,
+          tx: transactionHash,
+        }),
+      )
+  })
+  return (await Promise.all(payments)).flat()
 }
 
 /** A payment to a bank account or phone. */

@@ -1,4 +1,9 @@
+import path from 'node:path'
+import { addressAt, placed } from '@nexus/chain/contracts'
+import type { Manifest } from '@nexus/chain/manifest'
 import { createEndpoints, type Endpoints } from './endpoints.ts'
+import type { EventCacheOptions } from './event-cache.ts'
+import { eventFiles } from './event-files.ts'
 import type { Log } from './log.ts'
 import type { LogProgress } from './logs.ts'
 
@@ -27,13 +32,45 @@ const onStderr = (fields: object, message: string) => {
 const ignore = () => {}
 const commandLog: Log = { debug: ignore, info: ignore, warn: onStderr, error: onStderr }
 
-/** One endpoint as commands use it: history in as many requests as it wants, and nothing left out without a word. */
-export const commandEndpoint = (url: string): Endpoints['transport'] =>
+/** The deployment's own contracts. Tokens and the attestation service have the events of many others too. */
+function ownContracts(manifest: Manifest): string[] {
+  const all = [
+    ...placed.flatMap(([, place]) => addressAt(manifest, place) ?? []),
+    ...Object.values(manifest.pools),
+    ...Object.values(manifest.seasonPools ?? {}).flatMap(pool => [pool.juniorShares, pool.idleCapital]),
+  ]
+  return all.filter(address => address !== manifest.funding?.attestations)
+}
+
+/** `NEXUS_EVENT_CACHE` is `off` or a folder. A user without a cache folder gets a cache in memory. */
+function cacheOptions(manifest: Manifest | undefined): EventCacheOptions | undefined {
+  const { NEXUS_EVENT_CACHE: chosen, XDG_CACHE_HOME, HOME, LOCALAPPDATA } = process.env
+  if (chosen === 'off') return undefined
+  const caches = XDG_CACHE_HOME || (HOME && path.join(HOME, '.cache')) || LOCALAPPDATA
+  const folder = chosen || (caches && path.join(caches, 'nexus', 'events'))
+  const onUnwritable = ({ message }: Error) =>
+    process.stderr.write(
+      `cannot write the event cache (${message}): set NEXUS_EVENT_CACHE to another folder or to off\n`,
+    )
+  return {
+    store: folder ? eventFiles(folder, onUnwritable) : undefined,
+    contracts: manifest && ownContracts(manifest),
+    deployedAtBlock: manifest?.deployedAtBlock,
+  }
+}
+
+/**
+ * One endpoint as commands use it: history in as many requests as it wants, nothing left out without a word, and final blocks from the
+ * event cache.
+ * @param manifest with it, all queries for events of the deployment's contracts share one scan of the chain
+ */
+export const commandEndpoint = (url: string, manifest?: Manifest): Endpoints['transport'] =>
   createEndpoints({
     rpcUrls: [url],
     timeoutMs: 10_000,
     logBlocks: 10_000,
     log: commandLog,
     checksEvents: true,
+    cache: cacheOptions(manifest),
     onProgress: progressOnStderr(),
   }).transport

@@ -2,11 +2,12 @@ import { tryAgainError } from '@nexus/kit/errors'
 import { createTransport, type EIP1193RequestFn, http, type Transport } from 'viem'
 import { type Clock, systemClock } from './clock.ts'
 import { codeOf, type Endpoint, watchHealth } from './endpoint-health.ts'
+import { createEventCache, type EventCacheOptions, type ReadCached } from './event-cache.ts'
 import { isAnswer, isTimeOut, isTooFast, revertDataOf } from './failures.ts'
 import { createCompletion, type EventFilter, type RpcEvent } from './late-events.ts'
 import { localFetch } from './local-fetch.ts'
 import { type Log, silentLog } from './log.ts'
-import { type Blocks, type LogProgress, newPace, readLogs } from './logs.ts'
+import { askForLogs, type Blocks, type LogProgress, newPace, readLogs } from './logs.ts'
 import { hostOf, keepSecret, scrubError } from './secrets.ts'
 
 export interface EndpointsOptions {
@@ -24,6 +25,8 @@ export interface EndpointsOptions {
    * them again and again instead.
    */
   checksEvents?: boolean | undefined
+  /** Keeps the events of final blocks, for each endpoint apart. Services have cursors instead. */
+  cache?: EventCacheOptions | undefined
   /** Told while events are read. */
   onProgress?: ((progress: LogProgress) => void) | undefined
 }
@@ -111,11 +114,12 @@ function paced(send: Endpoint['send'], clock: Clock, isOnly: boolean): Endpoint[
  */
 export function createEndpoints(options: EndpointsOptions): Endpoints {
   const { rpcUrls, chainId, timeoutMs, logBlocks, clock = systemClock, log = silentLog, onProgress } = options
-  const endpoints = rpcUrls.map((url): Endpoint => {
+  const caches = new Map<Endpoint, ReadCached>()
+  const endpoints = rpcUrls.map(url => {
     keepSecret(url)
     const [host, send] = [hostOf(url), paced(sender(url, timeoutMs), clock, rpcUrls.length === 1)]
     const onLate = () => log.warn({ endpoint: host }, 'gives the last events late: reading them from receipts')
-    return {
+    const endpoint: Endpoint = {
       host,
       send,
       pace: newPace(logBlocks),
@@ -127,6 +131,9 @@ export function createEndpoints(options: EndpointsOptions): Endpoints {
       restsUntilMs: 0,
       problem: null,
     }
+    const source = { host, send, pace: endpoint.pace, scan: scan.bind(null, endpoint) }
+    if (options.cache) caches.set(endpoint, createEventCache(source, options.cache))
+    return endpoint
   })
   const health = watchHealth(endpoints, { chainId, clock, log })
 
@@ -134,20 +141,32 @@ export function createEndpoints(options: EndpointsOptions): Endpoints {
     const [filter] = params as [LogFilter]
     const blocks = await blocksOf(filter, () => health.askHead(endpoint))
     if (!blocks) return endpoint.send('eth_getLogs', params)
+    if (options.checksEvents && blocks.from === 0n && blocks.to > 0n) blocks.from = 1n // block 0 has no events, and not every node has it
+    const { address, topics } = filter
+    const cached = caches.get(endpoint)
+    return cached ? cached({ address, topics }, blocks) : scan(endpoint, { address, topics }, blocks)
+  }
+
+  /** @param whole for the report of progress: the scan that these blocks are a step of */
+  async function scan(endpoint: Endpoint, filter: EventFilter, blocks: Blocks, whole = blocks) {
     const events = await readLogs(blocks, {
       host: endpoint.host,
       clock,
       pace: endpoint.pace,
-      onProgress,
-      ask: ({ from, to }) =>
-        endpoint.send('eth_getLogs', [{ ...filter, fromBlock: hex(from), toBlock: hex(to) }]) as Promise<unknown[]>,
+      onProgress: ({ host, doneBlocks }) =>
+        onProgress?.({
+          host,
+          doneBlocks: doneBlocks + Number(blocks.from - whole.from),
+          allBlocks: Number(whole.to - whole.from) + 1,
+        }),
+      ask: piece => askForLogs<RpcEvent>(endpoint.send, filter, piece),
       isThere: () =>
         endpoint.send('eth_blockNumber', []).then(
           () => true,
           () => false,
         ),
     })
-    return endpoint.complete ? endpoint.complete(filter, blocks, events as RpcEvent[]) : events
+    return endpoint.complete ? endpoint.complete(filter, blocks, events) : events
   }
 
   async function request(call: RpcCall): Promise<unknown> {
@@ -223,8 +242,6 @@ interface LogFilter extends EventFilter {
   toBlock?: string
   blockHash?: string
 }
-
-const hex = (block: bigint) => `0x${block.toString(16)}`
 
 /** Undefined for a filter that names no range that could be cut. */
 async function blocksOf(filter: LogFilter, head: () => Promise<bigint>): Promise<Blocks | undefined> {

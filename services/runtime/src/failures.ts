@@ -56,6 +56,13 @@ const TOO_FAST = /too many requests|rate.?limit|per second|request limit|throttl
 /** Whether the endpoint wants fewer requests, not other ones. */
 export const isTooFast = (error: unknown): boolean => statusOf(error) === 429 || TOO_FAST.test(wordsOf(error))
 
+/** Whether the endpoint answered that it will not serve this request, however slowly it is asked. */
+export const isRefusal = (error: unknown): boolean => isAnswer(error) && !isTooFast(error)
+
+/** Whether a request for a block failed because the node does not have it. Nodes answer with null, or refuse in their own words. */
+export const isMissingBlock = (error: unknown): boolean =>
+  isRefusal(error) || causeOf(error, (at): at is Error => at.name === 'BlockNotFoundError') !== undefined
+
 /** The endpoint's own words, which viem keeps in `details`; else what the failure is called. */
 export function wordsOf(error: unknown): string {
   if (isTimeOut(error)) return 'no answer in time'

@@ -1,10 +1,11 @@
 import { tryAgainError } from '@nexus/kit/errors'
+import { isRefusal, wordsOf } from './failures.ts'
 import type { Blocks } from './logs.ts'
 
 /** As nodes take it: nothing, or one of several, at each place. */
 export interface EventFilter {
-  address?: string | readonly string[]
-  topics?: readonly (string | readonly string[] | null)[]
+  address?: string | readonly string[] | undefined
+  topics?: readonly (string | readonly string[] | null)[] | undefined
 }
 
 export interface RpcEvent {
@@ -44,12 +45,34 @@ const max = (a: bigint, b: bigint) => (a > b ? a : b)
 const min = (a: bigint, b: bigint) => (a < b ? a : b)
 const range = (from: bigint, to: bigint) => Array.from({ length: Number(to - from) + 1 }, (_, n) => from + BigInt(n))
 
-/** One first: on a busy chain it has events, and no other is needed. */
-async function* headersOf({ send }: EventsCheck, blocks: readonly bigint[]): AsyncGenerator<Header> {
+/** @throws NexusError `block-missing` when the node does not have the block */
+async function headerOf({ host, send }: EventsCheck, block: bigint): Promise<Header> {
+  let words = 'no such block'
+  const header = await send('eth_getBlockByNumber', [hex(block), false]).catch(error => {
+    if (!isRefusal(error)) throw error
+    words = wordsOf(error)
+  })
+  if (header) return header as Header // as the method is specified
+  throw tryAgainError(
+    'block-missing',
+    `${host} does not have block ${block} (${words}): name an endpoint that keeps all blocks since the deployment, and the manifest, which says when that was`,
+    { host, block: Number(block) },
+  )
+}
+
+/** One first: on a busy chain it has events, and no other is needed. A header that is never reached may be missing. */
+async function* headersOf(check: EventsCheck, blocks: readonly bigint[]): AsyncGenerator<Header> {
   for (let first = 0, atOnce = 1; first < blocks.length; first += atOnce, atOnce = HEADERS_AT_ONCE) {
     const some = blocks.slice(first, first + atOnce)
-    yield* (await Promise.all(some.map(block => send('eth_getBlockByNumber', [hex(block), false])))) as Header[]
+    for (const header of await Promise.allSettled(some.map(block => headerOf(check, block)))) {
+      if (header.status === 'rejected') throw header.reason
+      yield header.value
+    }
   }
+}
+
+const unlessMissing = (error: { code?: unknown }): undefined => {
+  if (error.code !== 'block-missing') throw error
 }
 
 /** The first of these blocks whose header says that it has events. */
@@ -81,19 +104,37 @@ async function requireEvents(check: EventsCheck, blocks: readonly bigint[]): Pro
 const requireFirstEvents = (check: EventsCheck, { from, to }: Blocks): Promise<void> =>
   requireEvents(check, range(from, min(to, from + FIRST_BLOCKS - 1n)))
 
+/**
+ * Whether the endpoint is seen to have the events of all blocks from the last of these starts on. Nodes prune the oldest events first,
+ * so it is enough that it gives those of the first block with events after any start. False where the blocks there have none.
+ */
+export async function keepsEventsFrom(check: EventsCheck, starts: readonly bigint[], last: bigint): Promise<boolean> {
+  for (const start of starts) {
+    const header = await firstWithEvents(check, range(start, min(last, start + FIRST_BLOCKS - 1n))).catch(unlessMissing)
+    if (header) return givesEvents(check, header)
+  }
+  return false
+}
+
 /** The last blocks, if the endpoint does not give the events of all of them yet. */
 async function lateBlocks(check: EventsCheck, to: bigint): Promise<Blocks | undefined> {
   const from = max(0n, to - LATE_BLOCKS + 1n)
-  const newest = await firstWithEvents(check, range(from, to).reverse())
+  // The search goes backwards, and may reach the blocks that the node has dropped.
+  const unlessDropped = (error: { code?: unknown; details?: { block?: number } }) => {
+    if (error.details?.block === Number(to)) throw error
+    return unlessMissing(error)
+  }
+  const newest = await firstWithEvents(check, range(from, to).reverse()).catch(unlessDropped)
   if (!newest || (await givesEvents(check, newest))) return undefined
-  if (from > 0n) await requireEvents(check, range(max(0n, from - FIRST_BLOCKS), from - 1n).reverse())
+  if (from > 0n)
+    await requireEvents(check, range(max(0n, from - FIRST_BLOCKS), from - 1n).reverse()).catch(unlessDropped)
   return { from, to }
 }
 
 const isOneOf = (value: string | undefined, wanted: string | readonly string[] | null | undefined): boolean =>
-  wanted === null || wanted === undefined || [wanted].flat().some(one => one.toLowerCase() === value?.toLowerCase())
+  !wanted?.length || [wanted].flat().some(one => one.toLowerCase() === value?.toLowerCase())
 
-const matches = ({ address, topics = [] }: EventFilter, event: RpcEvent): boolean =>
+export const matches = ({ address, topics = [] }: EventFilter, event: RpcEvent): boolean =>
   isOneOf(event.address, address) && topics.every((wanted, n) => isOneOf(event.topics[n], wanted))
 
 async function receiptsOf({ send }: EventsCheck, { number, transactions }: Header): Promise<{ logs: RpcEvent[] }[]> {
@@ -131,12 +172,16 @@ export function createCompletion(check: EventsCheck, onLate: () => void): Comple
   }
 
   return async (filter, blocks, events) => {
+    if (blocks.from === blocks.to && events.length > 0) return events // the endpoint has indexed this block
     if (firstGiven === undefined || blocks.from < firstGiven) {
       await requireFirstEvents(check, blocks)
       firstGiven = blocks.from
     }
     if (last?.to !== blocks.to) last = { to: blocks.to, late: lookFor(blocks.to) }
-    const late = await last.late
+    const late = await last.late.catch(error => {
+      last = undefined // the next query looks again
+      throw error
+    })
     if (!late) return events
     const isLate = ({ blockNumber }: RpcEvent) => BigInt(blockNumber) >= late.blocks.from
     const isWanted = (event: RpcEvent) => BigInt(event.blockNumber) >= blocks.from && matches(filter, event)

@@ -1,6 +1,7 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { passOnTo, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
 import { expect } from 'chai'
 import { privateKeyToAccount } from 'viem/accounts'
 import { nexus } from '../../support/nexus.ts'
@@ -36,6 +37,26 @@ describe('nexus deploy', () => {
     expect(message).to.match(/EIP-2537/)
     expect(message).to.contain(`ether to ${address}`)
     expect(await node.client.getTransactionCount({ address })).to.equal(0)
+  })
+
+  it('identifies the chain by a final block on a node without block 0', async () => {
+    node = await startPlainNode({ rich: [address], blockTime: 1 })
+    await node.request('evm_setIntervalMining', 0)
+    await node.request('anvil_mine', 80, 2)
+    const whole = passOnTo(node.url)
+    const pruned = await startFaultyEndpoint(async (method, params) => {
+      if (method !== 'eth_getBlockByNumber' || !(Number(params[0]) < 10)) return whole(method, params)
+      throw Object.assign(new Error('pruned history unavailable'), { code: 4444 })
+    })
+    const args = ['deploy', '--preset', 'testnet', '--dry-run', '--json', '--rpc', pruned.url, '--key-env', 'KEY']
+    const { status, stdout, stderr } = await nexus(args, { cwd: folder, env: { ...process.env, KEY } })
+    await pruned.close()
+    expect(status, stderr).to.equal(0)
+    const { number, hash } = await node.client.getBlock({ blockTag: 'finalized' })
+    expect(JSON.parse(stdout).effects.manifest).to.deep.include({
+      genesis: hash,
+      checkpoint: { number: Number(number), hash },
+    })
   })
 
   it('refuses parameters that a contract would refuse, before anything is sent', async () => {

@@ -9,6 +9,7 @@ import { carryOut, contractsThere } from '@nexus/deploy/network/carry-out'
 import { rehearse } from '@nexus/deploy/network/rehearse'
 import { checkRequirements, etherText, FEE_MARGIN, type Finding } from '@nexus/deploy/network/requirements'
 import { inputError } from '@nexus/kit/errors'
+import { hasSameBlocks, identifyChain } from '@nexus/runtime/chain-identity'
 import { systemClock } from '@nexus/runtime/clock'
 import { ensureSingletonFactory, ownArtifact } from '@nexus/runtime/create2'
 import type { Address, PublicClient } from 'viem'
@@ -149,18 +150,16 @@ async function begun(
   file: string,
   { settings, attestations, isNew }: { settings: Settings; attestations: Address; isNew: boolean },
 ): Promise<Manifest> {
-  const genesis = await reading(() => client.getBlock({ blockNumber: 0n }))
+  const identity = await reading(() => identifyChain(client))
   // where the file of an earlier run is lost, events are looked for in all blocks
   const deployedAtBlock = isNew ? Number(await reading(() => client.getBlockNumber())) : 0
-  const manifest = manifestOf(settings, attestations, {
-    chainId: client.chain.id,
-    genesis: genesis.hash,
-    deployedAtBlock,
-  })
+  const manifest = manifestOf(settings, attestations, { chainId: client.chain.id, ...identity, deployedAtBlock })
   const earlier = [file, unfinished(file)].find(one => existsSync(one))
   if (!earlier) return manifest
   const known = readManifest(earlier)
-  const isSame = known.genesis === manifest.genesis && known.accessManager === manifest.accessManager
+  const isOtherChain =
+    known.chainId !== manifest.chainId || (await reading(() => hasSameBlocks(client, known))) === false
+  const isSame = !isOtherChain && known.accessManager === manifest.accessManager
   if (isSame) return withNewContracts(known, manifest)
   throw inputError(
     'manifest-exists',
@@ -181,7 +180,7 @@ function withNewContracts(known: Manifest, { registry, termsStore, contracts, fu
 function manifestOf(
   { plan, asset, assetAddress, pool }: Settings,
   attestations: Address,
-  chain: Pick<Manifest, 'chainId' | 'genesis' | 'deployedAtBlock'>,
+  chain: Pick<Manifest, 'chainId' | 'genesis' | 'checkpoint' | 'deployedAtBlock'>,
 ): Manifest {
   const at = (name: string): Address => {
     const found = plan.contracts.find(one => one.name === name)

@@ -1,6 +1,7 @@
 import { type Manifest, readManifest } from '@nexus/chain/manifest'
 import { reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
+import { isChainOf } from '@nexus/runtime/chain-identity'
 import { commandEndpoint } from '@nexus/runtime/command-endpoint'
 import { hostOf } from '@nexus/runtime/secrets'
 import { type Chain, createPublicClient, defineChain, type PublicClient, type Transport } from 'viem'
@@ -22,7 +23,7 @@ export interface Network {
 /** Local chains make a block at once; others take seconds, for which asking this often costs little. */
 const POLL_MS = 250
 
-const clientOf = (url: string, chainId: number) =>
+const clientOf = (url: string, chainId: number, manifest?: Manifest) =>
   createPublicClient({
     chain: defineChain({
       id: chainId,
@@ -30,7 +31,7 @@ const clientOf = (url: string, chainId: number) =>
       nativeCurrency: { name: 'Ether', symbol: 'ETH', decimals: 18 },
       rpcUrls: { default: { http: [url] } },
     }),
-    transport: commandEndpoint(url),
+    transport: commandEndpoint(url, manifest),
     pollingInterval: POLL_MS,
     cacheTime: 0,
   })
@@ -53,18 +54,16 @@ export async function openNetwork(options: NetworkOptions): Promise<Network> {
   if (!options.rpc) throw inputError('no-rpc', 'no chain given: add --rpc URL')
   const manifest = manifestOf(options)
   const rpc = requireRpc(options)
-  const client = clientOf(rpc, manifest.chainId)
-  const [chainId, genesis] = await reading(() =>
-    Promise.all([client.getChainId(), client.getBlock({ blockNumber: 0n })]),
+  const client = clientOf(rpc, manifest.chainId, manifest)
+  const [chainId, isSame] = await reading(() => Promise.all([client.getChainId(), isChainOf(client, manifest)]))
+  if (chainId === manifest.chainId && isSame) return { manifest, client }
+  const genesis = await client.getBlock({ blockNumber: 0n }).catch(() => undefined)
+  throw inputError(
+    'wrong-chain',
+    `${hostOf(rpc)} serves chain ${chainId}, but the manifest is for ${chainId === manifest.chainId ? 'another chain with the same ID' : `chain ${manifest.chainId}`}: check --rpc and --manifest`,
+    {
+      expected: { chainId: manifest.chainId, genesis: manifest.genesis },
+      actual: { chainId, genesis: genesis?.hash ?? null },
+    },
   )
-  if (chainId !== manifest.chainId || genesis.hash !== manifest.genesis)
-    throw inputError(
-      'wrong-chain',
-      `${hostOf(rpc)} serves chain ${chainId}, but the manifest is for ${chainId === manifest.chainId ? 'another chain with the same ID' : `chain ${manifest.chainId}`}: check --rpc and --manifest`,
-      {
-        expected: { chainId: manifest.chainId, genesis: manifest.genesis },
-        actual: { chainId, genesis: genesis.hash },
-      },
-    )
-  return { manifest, client }
 }
