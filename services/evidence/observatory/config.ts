@@ -3,6 +3,7 @@ import { inputError } from '@nexus/kit/errors'
 import { type FeedSpec, feedIdOf, feedSpecSchema } from '@nexus/kit/feed'
 import type { Window } from '@nexus/kit/observation'
 import { parseUtcSeconds } from '@nexus/kit/time'
+import { channelsSchema, resolveAlerts } from '@nexus/runtime/alerts/config'
 import {
   address,
   chainSchema,
@@ -12,11 +13,14 @@ import {
   readConfig,
   resolveFrom,
   resolveTls,
+  type TlsFiles,
   tlsSchema,
   url,
 } from '@nexus/runtime/config'
+import { coverContractsSchema } from '@nexus/runtime/unpaid/config'
 import { z } from 'zod'
 import { resolveSources, type Sources, sourcesSchema } from '../packs/sources-config.ts'
+import { readRelayerConfig } from '../relayer/config.ts'
 
 const jobSchema = z
   .strictObject({
@@ -32,15 +36,23 @@ const jobSchema = z
   })
   .refine(job => (job.feed === undefined) !== (job.feedFile === undefined), 'give either feed or feedFile')
 
-const registryChain = chainSchema.extend({ registry: address, fromBlock: z.int().min(0).default(0) })
+const registryChain = chainSchema.extend({
+  ...coverContractsSchema.shape,
+  registry: address,
+  fromBlock: z.int().min(0).default(0),
+})
 
 export const observatorySchema = z.strictObject({
+  /** The `relayer.json` of the operator that runs this observatory: its relayer, peers, sources and certificate are used too. */
+  relayerConfig: z.string().optional(),
+  /** With `coverPools`, the jobs follow from the covers that are sold. */
   chain: registryChain,
   listen: listenSchema,
   tls: tlsSchema.optional(),
-  jobs: z.array(jobSchema).max(10_000),
+  /** Windows to measure although no sold cover needs them. */
+  jobs: z.array(jobSchema).max(10_000).default([]),
   /** Where packs are delivered: every one of them gets every pack. */
-  relayers: z.array(url).min(1).max(31),
+  relayers: z.array(url).max(31).default([]),
   /** Other chains where the same packs are anchored, each with its relayers. None waits for another. */
   alsoOn: z
     .array(z.strictObject({ chain: registryChain, relayers: z.array(url).min(1).max(31) }))
@@ -60,6 +72,8 @@ export const observatorySchema = z.strictObject({
     .prefault({}),
   /** Between two attempts at data that are not there yet. */
   sourceRetryMs: milliseconds.default(600_000),
+  /** Who is told of alarms, and how. */
+  alerts: channelsSchema.optional(),
   logLevel: logLevelSchema,
 })
 
@@ -69,11 +83,25 @@ export interface Job {
   feedId: `0x${string}`
   window: Window
   chains?: readonly number[] | undefined
+  /** The sold cover that it follows from; left out if it was written by hand. */
+  coverId?: string
 }
 
 export type ObservatoryConfig = Omit<z.infer<typeof observatorySchema>, 'sources' | 'jobs'> & {
   sources: Sources
   jobs: Job[]
+  /** The certificate that it shows to relayers, if its own server has no `tls`. */
+  clientTls?: TlsFiles | undefined
+  /** False: the operator allows no dataset of the catalogue. */
+  usesCatalogue?: boolean | undefined
+}
+
+/** What an observatory takes from the relayer beside it. */
+function fromRelayer(file: string) {
+  const { listen, tls, peers, sources, scope, packsDir } = readRelayerConfig(file)
+  const host = { '0.0.0.0': '127.0.0.1', '::': '::1' }[listen.host] ?? listen.host
+  const own = `${tls ? 'https' : 'http'}://${host.includes(':') ? `[${host}]` : host}:${listen.port}`
+  return { relayers: [own, ...peers.map(peer => peer.url)], sources, tls, usesCatalogue: scope?.catalogue, packsDir }
 }
 
 /** @throws NexusError `bad-config` */
@@ -100,11 +128,18 @@ export function readObservatoryConfig(file: string): ObservatoryConfig {
   const twice = keys.findIndex((key, index) => keys.indexOf(key) !== index)
   if (twice >= 0)
     throw inputError('bad-config', `${file}: job "${jobs[twice]?.name}" has the feed and window of another`, { file })
+  const operator = config.relayerConfig === undefined ? undefined : fromRelayer(at(config.relayerConfig))
+  const relayers = [...new Set([...(operator?.relayers ?? []), ...config.relayers])]
+  if (relayers.length === 0)
+    throw inputError('bad-config', `${file}: relayers: name at least one, or give relayerConfig`, { file })
   return {
     ...config,
     jobs,
-    sources: resolveSources(config.sources, at),
+    relayers,
+    sources: { ...operator?.sources, ...resolveSources(config.sources, at) },
+    ...(operator && { clientTls: operator.tls, usesCatalogue: operator.usesCatalogue, packsDir: operator.packsDir }),
     ...resolveTls(config, at),
+    ...resolveAlerts(config, at),
     ...(config.packsDir === undefined ? {} : { packsDir: at(config.packsDir) }),
     storeDir: at(config.storeDir),
     databaseFile: at(config.databaseFile),

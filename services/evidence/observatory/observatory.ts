@@ -1,27 +1,36 @@
 import type { Hex } from '@nexus/kit/canonical'
+import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { type Chain, connectChain, requireChainId } from '@nexus/runtime/chain'
 import { type Clock, type Random, systemClock } from '@nexus/runtime/clock'
 import { type Frame, startService } from '@nexus/runtime/frame'
 import { createLog, errorFields, type Log } from '@nexus/runtime/log'
 import { createLooks, idleMsOf, type Looks } from '@nexus/runtime/looks'
-import { createMetrics } from '@nexus/runtime/metrics'
+import { createMetrics, type Metrics } from '@nexus/runtime/metrics'
 import { watchChain } from '@nexus/runtime/problems'
 import { createRegistry, type Registry, readStates } from '@nexus/runtime/registry'
 import { createServer } from '@nexus/runtime/server'
-import { openStore } from '@nexus/runtime/sqlite'
+import { openStore, type Store } from '@nexus/runtime/sqlite'
 import { httpTransport, type Transport } from '@nexus/runtime/transport'
-import { loadCatalogue } from '../packs/catalogue.ts'
+import { type UnpaidWatch, watchUnpaid } from '@nexus/runtime/unpaid/watch'
+import { type Catalogue, loadCatalogue } from '../packs/catalogue.ts'
 import { computeIndex } from '../packs/compute.ts'
 import { fallbackOf } from '../packs/fetch.ts'
 import { parseOnce } from '../packs/parse-once.ts'
+import { scopeConfigSchema } from '../scope/config.ts'
+import { scopeOf } from '../scope/scope.ts'
 import { stationReader } from '../stations/records/reader.ts'
+import { type PassState, watchJobs } from './alarms.ts'
 import { type ChainWork, createUptime, oneAtATime, otherChains } from './chains.ts'
 import type { Job, ObservatoryConfig } from './config.ts'
+import { jobKey, type Skipped } from './derive.ts'
+import { followCovers } from './follow-covers.ts'
 import { createLines } from './lines.ts'
+import { operatorScopes } from './operators.ts'
 import type { JobReport } from './outcome.ts'
 import { renderJobs } from './page.ts'
 import { createPause } from './pause.ts'
 import { type Compute, type Obtain, produceAep } from './produce.ts'
+import { publishedFeeds } from './published-feeds.ts'
 import { zipFile } from './seal.ts'
 import { migrations, openState } from './state.ts'
 import { type JobOutcome, type ObservatoryStep, type WorkDeps, work } from './work.ts'
@@ -40,6 +49,8 @@ export interface ObservatoryDeps {
 
 export type { JobReport }
 
+const MAX_SCOPE_AGE_MS = 30_000
+
 export interface RunningObservatory {
   url: string
   stop(): Promise<void>
@@ -50,18 +61,40 @@ interface ChainParts {
   chain: Chain
   registry: Registry
   registryAddress: Hex
+  database: Store
+  /** The tokens that matter. */
+  assets: readonly Hex[] | undefined
+  /** The jobs of the configuration. */
+  written: readonly Job[]
+  /** Those, and the jobs that the sold covers needed at the last pass. */
   jobs: readonly Job[]
+  skipped: readonly Skipped[]
+  /** Left out where the configuration names no `coverPools`. */
+  covers?: { unpaid: UnpaidWatch; follow(): ReturnType<typeof followCovers> }
   deps: WorkDeps
   uptime: ReturnType<typeof createUptime>
   looks: Looks
 }
 
+interface Shared {
+  log: Log
+  keep: Frame['keep']
+  catalogue: Catalogue
+  metrics: Metrics
+}
+
 /** @returns the work for each chain; the first one is `chain` of the configuration */
-function assemble(config: ObservatoryConfig, deps: ObservatoryDeps, log: Log, keep: Frame['keep']): ChainParts[] {
+function assemble(
+  config: ObservatoryConfig,
+  deps: ObservatoryDeps,
+  { log, keep, catalogue, metrics }: Shared,
+): ChainParts[] {
   const { clock = systemClock, onStep = () => {} } = deps
-  const transport = keep('transport', deps.transport ?? httpTransport(config.tls, { acceptsMoved: true }))
+  const transport = keep(
+    'transport',
+    deps.transport ?? httpTransport(config.tls ?? config.clientTls, { acceptsMoved: true }),
+  )
   const firstChain = deps.chain ?? connectChain(config.chain)
-  const catalogue = loadCatalogue(config.packsDir)
   const { fromBlock } = config.chain
   const readStations = stationReader({
     client: firstChain.client,
@@ -75,7 +108,7 @@ function assemble(config: ObservatoryConfig, deps: ObservatoryDeps, log: Log, ke
     },
   })
   const parse = parseOnce()
-  const produce: WorkDeps['produce'] = ({ feed, window }, sequence, revises) =>
+  const produce: WorkDeps['produce'] = ({ feed, window, coverId }, sequence, revises) =>
     produceAep({
       catalogue,
       feed,
@@ -89,6 +122,10 @@ function assemble(config: ObservatoryConfig, deps: ObservatoryDeps, log: Log, ke
       readStations,
       obtain: deps.obtain,
       compute: deps.compute ?? ((_, __, inputs) => computeIndex({ catalogue, feed, window, inputs, parse })),
+    }).catch((error: unknown) => {
+      if (coverId === undefined || (error instanceof NexusError && error.exitCode !== ExitCode.bug)) throw error
+      // Strangers write the feeds of covers. One that breaks its model must not stop the others.
+      throw inputError('bad-feed', `the feed cannot be computed: ${errorFields(error).error}`, { coverId }, error)
     })
   const alone = oneAtATime()
   const shared = { clock, transport, produce, onStep }
@@ -109,11 +146,29 @@ function assemble(config: ObservatoryConfig, deps: ObservatoryDeps, log: Log, ke
             zipFile: aepId => zipFile(config, aepId),
           })
         : undefined
+    const looks = createLooks(settings, clock)
+    const written = config.jobs.filter(job => job.chains?.includes(chainId) ?? true)
+    const coversOf = (coverPools: Hex): NonNullable<ChainParts['covers']> => {
+      const gauges = isFirst ? metrics : createMetrics('nexus_observatory') // the metrics have no label for the chain
+      const unpaid = watchUnpaid({ chain, store: database, registry, looks, clock, log, metrics: gauges }, settings)
+      keep('sold covers', { close: unpaid.stop })
+      const scope = scopeConfigSchema.parse({ catalogue: config.usesCatalogue })
+      const own = scopeOf({ sources: config.sources, chain: settings, scope }, catalogue)
+      const refreshMs = Math.min(MAX_SCOPE_AGE_MS, config.sourceRetryMs)
+      const scopes = operatorScopes({ transport, clock, relayers, chain: settings, refreshMs })
+      const readFeed = publishedFeeds(chain, coverPools)
+      return { unpaid, follow: () => followCovers({ clock, database, registry, unpaid, readFeed, scopes, own }) }
+    }
     return {
       ...{ chain, registry, uptime },
       registryAddress: settings.registry,
-      looks: createLooks(settings, clock),
-      jobs: config.jobs.filter(job => job.chains?.includes(chainId) ?? true),
+      database,
+      assets: settings.assets,
+      looks,
+      written,
+      jobs: written,
+      skipped: [],
+      ...(settings.coverPools && { covers: coversOf(settings.coverPools) }),
       deps: {
         ...shared,
         ...{ state: openState(database), registry, others },
@@ -135,13 +190,42 @@ const workOf = ({ jobs, registry, deps }: ChainParts): ChainWork => ({
   relayers: deps.config.relayers,
 })
 
+/** Brings the jobs up to date. If the covers cannot be read, the last jobs go on, and `/ready` says so. */
+async function updateJobs(parts: ChainParts): Promise<void> {
+  const { covers, written, deps } = parts
+  if (covers)
+    try {
+      const { jobs, skipped } = await covers.follow()
+      const keys = new Set(written.map(jobKey))
+      parts.jobs = [...written, ...jobs.filter(job => !keys.has(jobKey(job)))]
+      parts.skipped = skipped.filter(({ cover, window }) => !keys.has(jobKey({ feedId: cover.feedId, window })))
+    } catch (error) {
+      if (error instanceof NexusError && error.code === 'covers-unknown') return
+      throw error
+    }
+  // A sealed pack holds up the other windows of its feed, also if its cover was closed meanwhile.
+  const wanted = new Set(parts.jobs.map(jobKey))
+  for (const job of deps.state.sealed()) if (!wanted.has(jobKey(job))) deps.state.release(job, 0, [])
+}
+
+const skippedReport = ({ name, cover, window, reasons }: Skipped): JobReport => ({
+  name,
+  feedId: cover.feedId,
+  ...window,
+  outcome: { kind: 'skipped' },
+  waitingFor: reasons,
+})
+
 /**
  * Moves every job as far as it goes. Windows of one feed go one after the other, since their sequences do; feeds do not wait for each
  * other, nor for a relayer that one of them cannot reach.
+ * @returns a report for each job, in their order, and then one for each skipped cover
  */
 async function pass(parts: ChainParts): Promise<JobReport[]> {
-  const { registry, deps, jobs, uptime } = parts
+  const { registry, deps, uptime } = parts
   await registry.sync()
+  await updateJobs(parts)
+  const { jobs, skipped } = parts
   uptime.saw(registry.head()?.timestamp ?? 0)
   const outcomes = new Map<Job, JobOutcome>()
   const passDeps = {
@@ -157,12 +241,13 @@ async function pass(parts: ChainParts): Promise<JobReport[]> {
     }),
   )
   for (const result of results) if (result.status === 'rejected') throw result.reason
-  return jobs.map(job => {
+  const reports = jobs.map((job): JobReport => {
     const { name, feedId, window } = job
     const { waitingFor } = deps.state.job(job)
     const outcome = outcomes.get(job) ?? { kind: 'postponed' }
     return { name, feedId, ...window, outcome, ...(waitingFor.length === 0 ? {} : { waitingFor }) }
   })
+  return [...reports, ...skipped.map(skippedReport)]
 }
 
 /** Each job asks for the state of its anchor until that is final. With hundreds of jobs, they are read together. */
@@ -183,9 +268,11 @@ const withChain = ({ alsoOn }: ObservatoryConfig, { chain }: ChainParts, reports
 /** One pass over all jobs: what is due is sealed and offered to the relayers once. */
 export async function observeOnce(config: ObservatoryConfig, deps: ObservatoryDeps = {}): Promise<JobReport[]> {
   const log = deps.log ?? createLog('observatory', config.logLevel)
+  const catalogue = loadCatalogue(config.packsDir)
+  const metrics = createMetrics('nexus_observatory')
   const { reports, stop } = await startService({ log }, async ({ keep }) => ({
     reports: await Promise.allSettled(
-      assemble(config, deps, log, keep).map(async chain => {
+      assemble(config, deps, { log, keep, catalogue, metrics }).map(async chain => {
         await requireChainId(chain.chain)
         return withChain(config, chain, await pass(chain))
       }),
@@ -213,8 +300,12 @@ export async function startObservatory(
     steps.inc({ step })
     deps.onStep?.(step, subject)
   }
-  return startService({ log, clock, random: deps.random, failures }, async ({ keep, serve, repeat }) => {
-    const chains = assemble(config, { ...deps, onStep }, log, keep)
+  return startService({ log, clock, random: deps.random, failures }, async ({ life, keep, serve, repeat, tell }) => {
+    const catalogue = loadCatalogue(config.packsDir)
+    const chains = assemble(config, { ...deps, onStep }, { log, keep, catalogue, metrics })
+    const passes = new Map<ChainParts, PassState>()
+    const raiseAlarms = watchJobs(catalogue, log)
+    life.add('alarms', async () => raiseAlarms([]))
     const last = new Map<ChainParts, JobReport[]>()
     const reports = () => chains.flatMap(chain => last.get(chain) ?? [])
     const watched = chains.map(({ chain, looks, registry }) => ({
@@ -226,13 +317,17 @@ export async function startObservatory(
       mostBodyBytes: 1_024,
       requestTimeoutMs: 10_000,
       mostConnections: 64,
-      problems: () => watched.flatMap(({ problemsOf, registry }) => problemsOf(registry.missing())),
+      problems: () => [
+        ...watched.flatMap(({ problemsOf, registry }) => problemsOf(registry.missing())),
+        ...chains.flatMap(({ covers }) => covers?.unpaid.problems() ?? []),
+      ],
       readiness() {
         const isFresh = ({ looks }: ChainParts) =>
           looks.lastAtMs() > 0 &&
           clock.nowMs() - looks.lastAtMs() < idleMsOf(config.chain) + 60_000 + 5 * config.delivery.retryMs
         // a chain that is down holds up no other
-        return { ready: chains.some(isFresh), jobs: config.jobs.length }
+        const jobs = new Set(chains.flatMap(chain => chain.jobs.map(jobKey))).size
+        return { ready: chains.some(isFresh), jobs, ...chains[0]?.covers?.unpaid.status() }
       },
     })
     server.get('/jobs', async () => ({ jobs: reports() }))
@@ -249,12 +344,26 @@ export async function startObservatory(
           return pass(chain)
         })
         last.set(chain, withChain(config, chain, done))
+        passes.set(chain, {
+          now: chain.registry.head()?.timestamp ?? 0,
+          jobs: chain.jobs.flatMap((job, n) => (done[n] ? { job, report: done[n] } : [])),
+          skipped: chain.skipped,
+          assets: chain.assets,
+        })
+        raiseAlarms([...passes.values()])
         passedAt.set(clock.nowMs() / 1000)
         jobs.reset()
         for (const { outcome } of reports()) jobs.inc({ state: outcome.kind })
         return pauseAfter(done)
       })
     }
+    const [first] = chains
+    if (first)
+      await tell(config.alerts, {
+        store: first.database,
+        about: 'Observatory',
+        sender: `observatory-${config.chain.registry}`,
+      })
     log.info({ url, jobs: config.jobs.length, relayers: config.relayers.length }, 'observatory serves')
     return { url }
   })

@@ -3,13 +3,14 @@ import { html, Markup, nothing } from '../aep/html.ts'
 import { STYLE } from '../aep/page-style.ts'
 import type { JobOutcome, JobReport } from './outcome.ts'
 
-const STATES: Record<JobOutcome['kind'], string> = {
+export const STATES: Record<JobOutcome['kind'], string> = {
   'window-open': 'The window is not over yet',
   queued: 'Waits for another window of the same feed',
   'no-index': 'Nothing is sealed yet',
   'source-failed': 'The source did not answer',
   capped: 'The feed is capped below the level of this evidence',
   postponed: 'Waits for the next look at the source',
+  skipped: 'Not measured',
   sealed: 'Sealed; operators are checking it',
   anchored: 'Anchored',
 }
@@ -36,7 +37,7 @@ export function renderJobs(jobs: readonly JobReport[]): string {
 <h1>Readings</h1>
 <table><thead><tr><th scope="col">reading</th><th scope="col">window, end exclusive</th><th scope="col">state</th></tr></thead>
 <tbody>${rows}</tbody></table>
-${rows.length === 0 ? html`<p>No pass over the readings is done yet.</p>` : nothing}
+${rows.length === 0 ? html`<p>No cover is sold, or the first pass has not ended.</p>` : nothing}
 </body>
 </html>
 `.text

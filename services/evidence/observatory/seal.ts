@@ -10,11 +10,12 @@ import { SIGNED_SOURCE } from '../aep/eql.ts'
 import { readDocument } from '../aep/pack.ts'
 import { unzipPack } from '../aep/zip.ts'
 import { retryAfterMs } from '../packs/fetch.ts'
-import { isInReach } from '../relayer/sequences.ts'
+import { isInReach, slotOf } from '../relayer/sequences.ts'
 import { commonSequence, type SealedPack } from './chains.ts'
 import type { Job } from './config.ts'
 import type { JobOutcome, WorkDeps } from './outcome.ts'
 import type { Produced } from './produce.ts'
+import { isSequenceLost } from './refusals.ts'
 import { sequenceAfterRestoration } from './restored.ts'
 import type { JobRecord } from './state.ts'
 
@@ -67,6 +68,7 @@ async function newsOfSource(
   state.compareAgain(job, nowMs + config.sourceRetryMs)
   if ((await sequenceAfterRestoration(deps, record)) !== undefined)
     return 'too many operators were restored to sign this sequence: the feed goes on with the number of the current ten minutes'
+  if (await isSequenceLost(deps, record.aepId)) return 'too many operators have signed another pack for this sequence'
   if (deps.others?.isAnchored(record.aepId)) return null // all chains get what one has, whatever the source says later
   const produced = await produce(job, record.sequence, revises).catch((error: unknown) => {
     if (error instanceof NexusError && error.exitCode !== ExitCode.bug) return null // asked again later
@@ -100,9 +102,11 @@ export async function seal(
   const [latest, mostEql] = [await registry.latestSequence(feedId), await registry.capOf(feedId)] // INV-REL-14
   const next = Math.max(latest, state.lastSequence(feedId)) + 1
   const restart = await restartOf(deps, record)
-  if (!others) return sealUnder(deps, job, restart ?? next, mostEql, corrected)
+  const nowSeconds = registry.head()?.timestamp ?? 0
+  // After 64 packs that were never anchored, operators take only the number of the current ten minutes.
+  const usable = [next, Math.max(next, slotOf(nowSeconds))].find(one => isInReach(one, latest, nowSeconds)) ?? next
+  if (!others) return sealUnder(deps, job, restart ?? usable, mostEql, corrected)
   return others.alone(feedId, async () => {
-    const nowSeconds = registry.head()?.timestamp ?? 0
     const revises = corrected?.anchor.aepId ?? null
     const known = (await others.packsOf(job)).find(
       ({ claims }) =>

@@ -1,7 +1,9 @@
 import type { Hex } from '@nexus/kit/canonical'
+import { alertsMigration } from '@nexus/runtime/alerts/journal'
 import { followMigration } from '@nexus/runtime/follow'
 import { registryMigration } from '@nexus/runtime/registry'
 import type { Store } from '@nexus/runtime/sqlite'
+import { unpaidMigration } from '@nexus/runtime/unpaid/events'
 import type { Job } from './config.ts'
 
 /**
@@ -41,6 +43,15 @@ export const migrations: readonly string[] = [
   ) STRICT;
   `,
   `ALTER TABLE jobs ADD COLUMN waiting_for TEXT NOT NULL DEFAULT '[]'`,
+  unpaidMigration,
+  alertsMigration,
+  `
+  -- Windows of unlisted covers that were counted against the daily limit.
+  CREATE TABLE admitted (
+    feed_id TEXT NOT NULL, from_s INTEGER NOT NULL, to_s INTEGER NOT NULL, at_ms INTEGER NOT NULL, PRIMARY KEY (feed_id, from_s, to_s)
+  ) STRICT;
+  CREATE INDEX admitted_at ON admitted (at_ms);
+  `,
 ]
 
 type JobKey = Pick<Job, 'feedId' | 'window'>
@@ -59,6 +70,10 @@ export interface State {
   compareAgain(key: JobKey, atMs: number): void
   /** The window is anchored: no more is to be delivered, and the feed is free for its next window. */
   settle(key: JobKey, state: 'anchored' | 'final', aepId: Hex): void
+  /** Jobs whose pack is sealed and not anchored. */
+  sealed(): JobKey[]
+  /** Gives up a sealed pack, so that the feed is free for other windows. Its sequence is used again if every relayer turned it away. */
+  release(key: JobKey, untilMs: number, waitingFor: readonly string[]): void
   deliveries(aepId: Hex): Delivery[]
   setDelivery(aepId: Hex, delivery: Delivery): void
 }
@@ -136,6 +151,23 @@ export function openState(store: Store): State {
         state,
         aepId,
       ),
+    sealed: () =>
+      store
+        .all<{ feed_id: Hex; from_s: number; to_s: number }>(`SELECT * FROM jobs WHERE state = 'sealed'`)
+        .map(row => ({ feedId: row.feed_id, window: { from: row.from_s, to: row.to_s } })),
+    release: (key, untilMs, waitingFor) =>
+      store.atomically(() => {
+        const aepId = store.get<JobRow>(`SELECT * FROM jobs WHERE ${where}`, ...keyed(key))?.aep_id ?? ''
+        const maybeSigned = store.get(`SELECT 1 FROM deliveries WHERE aep_id = ? AND state <> 'refused'`, aepId)
+        store.run('DELETE FROM deliveries WHERE aep_id = ?', aepId)
+        store.run(
+          `UPDATE jobs SET state = 'waiting', aep_id = NULL, sequence = ${maybeSigned ? 'sequence' : 'nullif(sequence - 1, 0)'},
+             next_attempt_at_ms = ?, waiting_for = ? WHERE ${where}`,
+          untilMs,
+          JSON.stringify(waitingFor),
+          ...keyed(key),
+        )
+      }),
     deliveries: aepId =>
       store.all<Delivery & Record<string, never>>(
         'SELECT relayer, state, detail FROM deliveries WHERE aep_id = ? ORDER BY relayer',

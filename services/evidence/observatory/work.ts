@@ -5,6 +5,7 @@ import type { AnchorRecord } from '@nexus/runtime/registry'
 import { jsonOf } from '@nexus/runtime/transport'
 import type { Job } from './config.ts'
 import type { JobOutcome, WorkDeps } from './outcome.ts'
+import { blockingRefusals } from './refusals.ts'
 import { isStillGood, seal, zipFile } from './seal.ts'
 import type { Delivery, JobRecord } from './state.ts'
 
@@ -28,7 +29,11 @@ export async function work(deps: WorkDeps, job: Job): Promise<JobOutcome> {
       : await seal(deps, job, record, anchor && { anchor, stands: standing === true })
   if (typeof sealed !== 'string') return standing ? anchored(anchor.aepId) : sealed
   await deliver(deps, sealed)
-  return { kind: 'sealed', aepId: sealed, deliveries: state.deliveries(sealed) }
+  const deliveries = state.deliveries(sealed)
+  const refusals = blockingRefusals(deps, deliveries)
+  if (!refusals) return { kind: 'sealed', aepId: sealed, deliveries }
+  state.release(job, deps.clock.nowMs() + deps.config.sourceRetryMs, refusals)
+  return { kind: 'postponed' }
 }
 
 /** When a reorganisation of the chain takes an anchor back, relayers send the same report again. So the pack stays, and no other is made. */

@@ -16,6 +16,7 @@ import {
 import { coverContractsSchema } from '@nexus/runtime/unpaid/config'
 import { z } from 'zod'
 import { resolveSources, type Sources, sourcesSchema } from '../packs/sources-config.ts'
+import { scopeConfigSchema } from '../scope/config.ts'
 import { publishSchema, resolvePublish } from './publish/config.ts'
 
 const peerSchema = z.strictObject({
@@ -47,6 +48,8 @@ export const relayerSchema = z.strictObject({
   sources: sourcesSchema,
   /** The feeds to attest; without it every feed whose model is in the catalogue and whose dataset is in `sources`. */
   feeds: z.array(hash).optional(),
+  /** The covers and windows that are signed, and how many packs strangers can cause. */
+  scope: scopeConfigSchema.optional(),
   /** Feeds that another service signs with this operator's key, such as those of a payment committee. This relayer never does. */
   signedElsewhere: z.array(hash).default([]),
   /** Packs of models; without it those of this checkout. */

@@ -1,7 +1,10 @@
 import type { Hex } from '@nexus/kit/canonical'
+import type { FeedSpec } from '@nexus/kit/feed'
 import type { Clock } from '@nexus/runtime/clock'
 import { errorFields, type Log } from '@nexus/runtime/log'
 import type { Registry } from '@nexus/runtime/registry'
+import type { PackReport } from '../aep/build.ts'
+import { readDocument } from '../aep/pack.ts'
 import type { ReceiptSigner } from '../aep/receipt.ts'
 import { retryAfterMs } from '../packs/fetch.ts'
 import { type EvaluateDeps, evaluate } from './evaluate.ts'
@@ -26,6 +29,8 @@ export interface DecideDeps {
   recovery?: Pick<Recovery, 'objection'>
   /** Whether peers show that this operator has signed no other pack for the sequence. It settles an objection. */
   peersAgree?(pack: PackRecord): Promise<boolean>
+  /** Why the operator does not sign this window. It is asked again here, since a restart may have changed the scope. */
+  windowObjection?(report: PackReport, feed: FeedSpec): Promise<string | undefined>
   /** Shortest time between two looks at a pack that cannot be judged yet. */
   retryMs: number
   onStep: (step: DecideStep, aepId: Hex) => void
@@ -47,6 +52,11 @@ export async function decide(deps: DecideDeps, pack: PackRecord): Promise<void> 
   await registry.sync()
   if (registry.anchor(aepId)) {
     await archive(deps, aepId)
+    return
+  }
+  const objection = await deps.windowObjection?.(pack.report, readDocument(files, 'claims.json').feed)
+  if (objection !== undefined) {
+    refuse(deps, pack, [{ check: 'window', mine: objection, theirs: '' }])
     return
   }
   const verdict = await evaluate(deps.evaluation, pack, files)

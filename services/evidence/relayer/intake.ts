@@ -29,14 +29,16 @@ export interface IntakeDeps {
   mostPending: number
   /** Packs that are being taken, by their files. The observatory, the leader and other peers all send a pack to a relayer that has just started. */
   arriving?: Map<string, Promise<PackRecord>>
+  /** Throws for a window or an expense that the operator's scope leaves out. Left out, it takes all. */
+  admit?(report: PackReport, feed: FeedSpec): Promise<void>
   onReceived(aepId: Hex): void
 }
 
 /**
  * Takes a pack from anybody: checks its form and root, and whether this operator could ever sign it, and puts it on the disk to be
  * evaluated. Sending it again changes nothing.
- * @throws NexusError, exit 3 `bad-pack`, `zip-…`; exit 2 `foreign-feed`, `unknown-model`, `code-differs`, `no-access`, `eql-too-low`;
- * exit 75 `window-not-over`, `busy`, `chain-unavailable`
+ * @throws NexusError, exit 3 `bad-pack`, `zip-…`; exit 2 `foreign-feed`, `unknown-model`, `code-differs`, `no-access`, `eql-too-low`,
+ * `window-not-allowed`, `over-budget`; exit 75 `covers-unknown`, `window-not-over`, `busy`, `chain-unavailable`
  */
 export async function receivePack(deps: IntakeDeps, zip: Uint8Array): Promise<PackRecord> {
   const files = new Map([...unzipPack(zip)].filter(([name]) => !name.startsWith('signatures/')))
@@ -54,6 +56,7 @@ async function take(deps: IntakeDeps, files: ReadonlyMap<string, Uint8Array>): P
   if (known) return known
   requireOurs(deps, report, claims.feed)
   await requireOver(deps, report)
+  await deps.admit?.(report, claims.feed)
   if (state.received().length >= mostPending && !dropDoubted(deps))
     throw tryAgainError('busy', `${mostPending} packs are waiting to be checked`, { mostPending })
   await store.receive(aepId, files)

@@ -3,6 +3,7 @@ import { readChain, requireChainId } from '@nexus/runtime/chain'
 import { permanentBlock } from '@nexus/runtime/finality'
 import { type LoopOptions, startLoop } from '@nexus/runtime/loop'
 import { formatEther } from 'viem'
+import { statementPath } from '../scope/statement.ts'
 import { peersAgree } from './ask-peers.ts'
 import { completePacks } from './complete.ts'
 import { decide } from './decide.ts'
@@ -69,7 +70,8 @@ export function startLoops(parts: Parts): void {
     return repairedUpTo === 0 ? undefined : 1_000
   })
   if (config.publish) {
-    const publisher = createPublisher({ clock, log, database: parts.database, state, store }, config.publish)
+    const statement = async () => ({ name: statementPath(identity.operator), bytes: await parts.scope.statement() })
+    const publisher = createPublisher({ clock, log, database: parts.database, state, store, statement }, config.publish)
     add('publish', config.packs.pullMs, publisher)
   }
   const { disputes } = config
@@ -162,6 +164,7 @@ async function decideNext(parts: Parts): Promise<number | undefined> {
       evaluation,
       recovery,
       peersAgree: askPeers,
+      windowObjection: parts.scope.windowObjection,
       retryMs,
       onStep,
     },

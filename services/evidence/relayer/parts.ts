@@ -33,6 +33,7 @@ import { ownReceipts } from './own-receipts.ts'
 import { createPeers } from './peers.ts'
 import { makeReceipt } from './receipts.ts'
 import { openRecovery, requireFirst } from './recovery.ts'
+import { openScope } from './scope.ts'
 import { migrations, openState, type PackRecord, type StoredReceipt } from './state.ts'
 import { openPackStore } from './store.ts'
 import { createVerdicts } from './verdicts.ts'
@@ -148,6 +149,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
 
   const checked = { transport, signer, log, timeoutMs: config.attestation.peerTimeoutMs }
   const signedElsewhere = new Set(config.signedElsewhere)
+  const scope = openScope({ config, catalogue, database, state, registry, unpaid, identity })
   const intake: IntakeDeps = {
     clock,
     log,
@@ -160,6 +162,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
     signedElsewhere,
     mostPending: config.packs.mostPending,
     arriving: new Map(),
+    admit: scope.admit,
     onReceived(aepId) {
       onStep('pack-received', aepId)
       loops.decide?.wake()
@@ -187,6 +190,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
     } satisfies Sender,
     peers,
     intake,
+    scope,
     loops,
     domain: { chainId: config.chain.chainId, registry: config.chain.registry },
     evaluation: {

@@ -5,6 +5,7 @@ import { attest } from './attest.ts'
 import { receivePack } from './intake.ts'
 import type { Parts } from './parts.ts'
 import { isInDoubt } from './recovery.ts'
+import { addScopeRoutes } from './scope.ts'
 import { addRoutes } from './server.ts'
 
 /** The answer at `/ready`. */
@@ -77,6 +78,7 @@ export async function serve(parts: Parts): Promise<string> {
       log[level]({ code, error: message, ...details }, 'attestation refused')
     },
   })
+  addScopeRoutes(server, parts.scope, operator, () => parts.loops.publish?.wake())
   const url = await listen(server, config.listen)
   life.add('server', () => server.close())
   if (config.probes) {

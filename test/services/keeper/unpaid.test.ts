@@ -116,6 +116,19 @@ describe('the oldest cover that is due and unpaid', () => {
       expect(await check()).to.deep.equal(NONE)
     })
 
+    it('names a cover whose window has had no evidence for four days, until there is some', async () => {
+      const { cover, window } = await sold()
+      const late = () => listAlarms().flatMap(({ code, subject }) => (code === 'evidence-late' ? subject : []))
+      const id = ethers.toBeHex(cover, 32)
+      const check = await watchPools()
+      await time.increaseTo(window.to + 4 * DAY - 1)
+      expect([await check(), late()]).to.deep.equal([NONE, []])
+      await time.increaseTo(window.to + 20 * DAY)
+      expect([(await check()).text, late()]).to.deep.equal([`cover ${id} has waited for evidence for 20 days`, [id]])
+      await pools.anchorPack(w, 640n, window)
+      expect([await check(), late()]).to.deep.equal([NONE, []])
+    })
+
     it('is the one that waits longest, also if only its premium is due', async () => {
       const { buyer, holder } = await pools.people()
       const early = { from: w.startsAt + 3 * DAY, to: w.startsAt + 4 * DAY }
@@ -142,7 +155,9 @@ describe('the oldest cover that is due and unpaid', () => {
       await w.pools.settle(cover, [{ aepId, listedAt: 0 }])
       await pools.anchorPack(w, 200n, hour(1))
       await time.increase(CHALLENGE)
-      expect(await check()).to.deep.equal(NONE)
+      const { seconds, text } = await check()
+      expect(seconds).to.equal(0)
+      expect(text).to.match(/has waited for evidence for 10 days/) // since the third hour
       await pools.anchorPack(w, 500n, hour(2))
       await time.increase(CHALLENGE + 9)
       expect((await check()).seconds).to.equal(9)

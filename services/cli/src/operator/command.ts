@@ -1,4 +1,5 @@
 import { Command } from 'commander'
+import { allow } from './allow.ts'
 import { backup, restore } from './backup.ts'
 import { accuse } from './bonds/accuse.ts'
 import { claim } from './bonds/claim.ts'
@@ -17,7 +18,7 @@ export function command(): Command {
     'Become an operator, an institution that checks and signs evidence, and look after its relayer. docs/operate.md has the steps.',
   )
   for (const subcommand of [
-    ...[init, bond, committee, peers, doctor, status, backup, restore],
+    ...[init, bond, committee, peers, allow, doctor, status, backup, restore],
     ...[leave, list, stakes, accuse, claim],
   ])
     operator.addCommand(subcommand())

@@ -8,15 +8,14 @@ import { Command } from 'commander'
 import { withExample } from '../shared/example.ts'
 import { manifestOf, type NetworkOptions, withNetwork } from '../shared/network.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
-import { readSource } from '../shared/source.ts'
+import { readSources, type SourceOptions, withSources } from '../shared/source.ts'
 import { type PublishOptions, parsePublishing, withPublishing } from './publish-options.ts'
 
-interface Options extends NetworkOptions, PublishOptions {
+interface Options extends NetworkOptions, SourceOptions, PublishOptions {
   dir: string
   url?: string
   listen?: string
   feeds?: string[]
-  source: string[]
   device?: string
   pin?: string
   keysOf?: string
@@ -25,20 +24,14 @@ interface Options extends NetworkOptions, PublishOptions {
 
 export const init = (): Command =>
   withExample(
-    withPublishing(withNetwork(new Command('init')))
+    withPublishing(withSources(withNetwork(new Command('init'))))
       .description(
         'Make the keys and the configuration of a new operator in a new folder, and print what the committee registers. On a terminal, it asks for what is missing.',
       )
       .option('--dir <folder>', 'New folder for the keys, the configuration and the data', 'operator')
       .option('--url <url>', 'Where other operators reach your relayer, such as https://relayer.example.org:7420')
       .option('--listen <host:port>', 'Where the relayer listens, if that is not the port of --url on all addresses')
-      .option('--feeds <id...>', 'Feeds to sign (default: all that can be recomputed; anyone can publish such a feed)')
-      .option(
-        '--source <name=file>',
-        'File with the data of a dataset that is not in the catalogue; can be repeated',
-        (value: string, all: string[]) => [...all, value],
-        [],
-      )
+      .option('--feeds <id...>', 'Feeds to sign (default: all on your datasets, up to 100 packs a day)')
       .option(
         '--device <file>',
         'Use a key that is in a device, such as an HSM, instead of a new one: docs/operate.md describes the file. Needs --pin',
@@ -66,7 +59,7 @@ async function run(options: Options): Promise<void> {
     rpcUrls: [rpc.href],
     manifest,
     feeds,
-    sources: Object.fromEntries(await Promise.all(options.source.map(readSource))),
+    sources: await readSources(options),
     device: deviceOf(options),
     keysOf: options.keysOf,
     ...parsePublishing(options, folder),

@@ -3,6 +3,7 @@ import type { Manifest } from '@nexus/chain/manifest'
 import { type Asset, amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import { buyCall, collectCall, depositCapitalCall } from '@nexus/cover/onchain/pools/calls'
 import { isBelowBonds, isOfPlan, planExposure } from '@nexus/cover/onchain/pools/exposure'
+import { checkMeasurement } from '@nexus/cover/onchain/pools/measurement'
 import {
   assetOfPool,
   capitalIdsOf,
@@ -20,6 +21,7 @@ import { isKnown, planTerms } from '../policy/actions.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { type Deps, type Plan, type PlannedCall, simulate } from '../shared/write.ts'
 import { planComplaintBond } from './complaint-bond.ts'
+import { measurementAdvice, measurementText } from './measurement-text.ts'
 import { readOffersFile } from './offers-file.ts'
 
 function bondsOf({ operatorBonds }: Manifest): Address {
@@ -59,18 +61,31 @@ export async function planOffers(deps: Deps, file: string): Promise<Plan> {
   if (opened === zeroAddress) calls.set(open.label, calls.size ? { ...open, afterOthers: true } : open)
   const planned = [...bond, ...calls.values()]
   if (planned[0] && !planned[0].afterOthers) await simulate(deps, planned[0])
-  const text = rows(planned.length ? 'Open a pool with fixed offers' : 'This pool is already open; nothing to do', [
+  const measurements = await checkMeasurement(deps.network, {
+    poolId,
+    asset: terms.asset,
+    offers: offers.map(({ document: { terms: insured, feed }, product }) => ({
+      feed,
+      feedId: product.feedId,
+      from: insured.from,
+      to: insured.to,
+      paysAnyReading: product.paysAnyReading,
+    })),
+  })
+  const measured = measurements.map(measurementText)
+  const table = rows(planned.length ? 'Open a pool with fixed offers' : 'This pool is already open; nothing to do', [
     ['pool', tokenIdText(poolId)],
     ['deposits', `until ${formatUtcSeconds(terms.startsAt)}`],
     ...offers.map(
       ({ document: { terms: insured } }, i): Row => [
         `offer ${i}`,
-        `${formatUtcSeconds(insured.from)} to ${formatUtcSeconds(insured.to)}`,
+        `${formatUtcSeconds(insured.from)} to ${formatUtcSeconds(insured.to)}; ${measured[i]}`,
       ],
     ),
     ...planned.map(({ label }, n): Row => [`call ${n + 1}`, label]),
   ])
-  return { calls: planned, effects: { poolId: tokenIdText(poolId), calls: planned.length }, text }
+  const text = [table, ...measurementAdvice(measurements)].join('\n')
+  return { calls: planned, effects: { poolId: tokenIdText(poolId), calls: planned.length, measurements }, text }
 }
 
 /** Allows the contract to take the money, then calls it. */

@@ -2,7 +2,10 @@ import { stat } from 'node:fs/promises'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { inputError } from '@nexus/kit/errors'
-import { formatUtcSeconds } from '@nexus/kit/time'
+import type { Command } from 'commander'
+
+/** Evidence with it reaches level 2 at most. */
+const NO_LICENCE = 'none'
 
 /** A file with the data of a dataset, such as `village-rain=rain.csv`, as the configuration of a relayer has it. */
 export async function readSource(text: string) {
@@ -14,6 +17,35 @@ export async function readSource(text: string) {
       `invalid --source "${text}": expected the name of a dataset and a file that exists, such as village-rain=rain.csv`,
     )
   const url = pathToFileURL(file).href
-  const retrievedAt = formatUtcSeconds(Math.floor(found.mtimeMs / 1000))
-  return [dataset, { kind: 'pinned', path: path.resolve(file), url, licence: 'none', retrievedAt }] as const
+  // Without `retrievedAt`, the time of the file counts: it grows.
+  return [dataset, { kind: 'pinned', path: path.resolve(file), url, licence: NO_LICENCE }] as const
+}
+
+export interface SourceOptions {
+  source: string[]
+  licence?: string
+}
+
+export const withSources = (command: Command): Command =>
+  command
+    .option(
+      '--source <name=file>',
+      'File or https URL with the data of a dataset that is not in the catalogue; can be repeated',
+      (value: string, all: string[]) => [...all, value],
+      [],
+    )
+    .option(
+      '--licence <id>',
+      'Licence of these data, such as CC-BY-4.0. Evidence reaches level 3 only with an open one',
+    )
+
+/** The datasets of `withSources`, by name. */
+export async function readSources({ source, licence = NO_LICENCE }: SourceOptions): Promise<Record<string, object>> {
+  const sources = source.map(async text => {
+    const [, name, baseUrl = ''] = /^([\w-]+)=(https?:\/\/.+)$/.exec(text) ?? []
+    if (name && URL.canParse(baseUrl)) return [name, { kind: 'http', baseUrl, licence }] as const
+    const [dataset, access] = await readSource(text)
+    return [dataset, { ...access, licence }] as const
+  })
+  return Object.fromEntries(await Promise.all(sources))
 }

@@ -8,6 +8,7 @@ import { openStore } from '@nexus/runtime/sqlite'
 import { type CoversManifest, coverContractsOf } from '@nexus/runtime/unpaid/config'
 import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts'
 import { pqKeyHashOf } from '../../aep/receipt.ts'
+import { DEFAULT_MAX_PACKS_PER_DAY } from '../../scope/config.ts'
 import { readRelayerConfig } from '../config.ts'
 import type { PublishConfig } from '../publish/config.ts'
 import { markFirst } from '../recovery.ts'
@@ -146,6 +147,7 @@ const configurationOf = ({ listen, rpcUrls, manifest, feeds, sources }: NewOpera
   peers: [],
   feeds,
   sources,
+  scope: { maxPacksPerDay: DEFAULT_MAX_PACKS_PER_DAY },
   storeDir: operatorFiles.packs,
   disputes: manifest.disputeBond ? { contract: manifest.disputeBond } : undefined,
   databaseFile: operatorFiles.database,

@@ -16,6 +16,8 @@ export interface PublisherDeps {
   database: Store
   state: Pick<State, 'refused'>
   store: Pick<PackStore, 'zip'>
+  /** The operator's signed statement of what it measures, for sellers. */
+  statement?(): Promise<{ name: string; bytes: Uint8Array }>
 }
 
 /** A file that should be public. */
@@ -53,13 +55,23 @@ export function createPublisher(deps: PublisherDeps, config: PublishConfig) {
   /** Packs that `keepDays` removed or the disk lost. A lost pack has its own alarm, and a new version after its repair. */
   const absent = new Set<string>()
 
-  function dueJobs(): Job[] {
+  async function dueJobs(): Promise<Job[]> {
     const packs = ledger.duePacks(clock.nowMs() - RECHECK_MS).map(({ aepId, version }) => packJob(aepId, version))
-    const refusals = refusalsJob()
-    const known = ledger.find(REFUSALS)
-    const isFresh = known?.version === refusals.version && clock.nowMs() - known.checkedAtMs < HOUR_MS
-    return [...(isFresh ? [] : [refusals]), ...packs].filter(({ name, version }) => !absent.has(`${name} ${version}`))
+    const statement = await deps.statement?.()
+    const small = [refusalsJob(), ...(statement ? [jsonJob(statement.name, statement.bytes)] : [])]
+    const isStale = ({ name, version }: Job) => {
+      const known = ledger.find(name)
+      return known?.version !== version || clock.nowMs() - known.checkedAtMs >= HOUR_MS
+    }
+    return [...small.filter(isStale), ...packs].filter(({ name, version }) => !absent.has(`${name} ${version}`))
   }
+
+  const jsonJob = (name: string, bytes: Uint8Array): Job => ({
+    name,
+    contentType: 'application/json',
+    version: sha256Hex(bytes),
+    read: () => bytes,
+  })
 
   const packJob = (aepId: Hex, version: string): Job => ({
     name: `packs/${aepId}.zip`,
@@ -80,8 +92,7 @@ export function createPublisher(deps: PublisherDeps, config: PublishConfig) {
       value: report.value.toString(),
       decidedAt: decidedAtMs === null ? null : new Date(decidedAtMs).toISOString(),
     }))
-    const bytes = new TextEncoder().encode(JSON.stringify({ refusals }))
-    return { name: REFUSALS, contentType: 'application/json', version: sha256Hex(bytes), read: () => bytes }
+    return jsonJob(REFUSALS, new TextEncoder().encode(JSON.stringify({ refusals })))
   }
 
   async function publish({ name, contentType, version, read }: Job, signal: AbortSignal): Promise<void> {
@@ -126,7 +137,7 @@ export function createPublisher(deps: PublisherDeps, config: PublishConfig) {
   }
 
   return async (signal: AbortSignal): Promise<number | undefined> => {
-    const jobs = dueJobs()
+    const jobs = await dueJobs()
     const names = new Set(jobs.map(({ name }) => name))
     for (const name of failures.keys()) if (!names.has(name)) failures.delete(name)
     const ready = jobs.filter(({ name }) => (failures.get(name)?.retryAtMs ?? 0) <= clock.nowMs())

@@ -25,10 +25,40 @@ export interface Question {
   isOwed?(results: readonly unknown[]): boolean
 }
 
+/** The pool of CoverPools that sold a cover. */
+export interface SellingPool {
+  /** 32 bytes, as commands take it. */
+  id: Hex
+  /** Lower case. */
+  asset: Hex
+  openedInBlock: number
+}
+
+/** A window of a sold cover that is still open. */
+export interface SoldWindow {
+  /** As commands take it: hexadecimal for a cover of a pool, decimal for one of the earlier books. */
+  coverId: string
+  feedId: Hex
+  /** unix seconds, half-open */
+  from: number
+  to: number
+  paysAnyReading: boolean
+  /** Evidence that comes later cannot count, however the registry was paused. Unix seconds. */
+  expiresAt: number
+  /** Since when the cover waits for evidence that it accepts; undefined if it does not. */
+  waitsSince: number | undefined
+  /** Of all holders, in base units; 0 for the earlier books. */
+  soldAssets: bigint
+  /** Undefined for the earlier books. */
+  pool?: SellingPool | undefined
+}
+
 /** A cover that the contract's state calls open. */
 export interface OpenCover {
   id: bigint
   parts: readonly Part[]
+  /** For a cover of CoverPools. */
+  sale?: { pool: SellingPool; soldAssets: bigint }
   /** For a cover that each final reading can pay. */
   onReading?(aepId: Hex): Question
   /** For a cover that is settled with all packs of its windows. */

@@ -5,6 +5,7 @@ import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import type { Hex } from '@nexus/kit/canonical'
 import { erc20Abi, getAbiItem, type Log } from 'viem'
 import { type Chain, readChain } from '../chain.ts'
+import { readEvents } from '../events.ts'
 import type { Store } from '../sqlite.ts'
 import type { CoverContracts } from './config.ts'
 
@@ -80,7 +81,7 @@ export function openCoverEvents({ client, config }: Chain, store: Store, options
     }
   }
   const logsOf = (range: { fromBlock: bigint; toBlock: bigint }) =>
-    readChain(() => client.getLogs({ address, events, ...range, strict: true }))
+    readChain(() => readEvents(client, { address, abi: events, ...range, strict: true }))
 
   return {
     /** Reads up to a block. @param again so many blocks before it are read again, since a reorganisation may have changed them */
@@ -106,12 +107,15 @@ export function openCoverEvents({ client, config }: Chain, store: Store, options
     },
     /** Finds tokens that somebody sent to a contract without calling it. They belong to no pool. */
     async addGifts(first: number, last: number, tokens: readonly Hex[], to: Hex): Promise<void> {
-      const event = getAbiItem({ abi: erc20Abi, name: 'Transfer' })
+      const transfers = { abi: erc20Abi, eventName: 'Transfer', args: { to } } as const
       for (const range of ranges(first, last)) {
         const sent = await readChain(() =>
-          client.getLogs({ address: [...tokens], event, args: { to }, ...range, strict: true }),
+          readEvents(client, { ...transfers, address: [...tokens], ...range, strict: true }),
         )
-        const own = sent.length === 0 ? [] : await readChain(() => client.getLogs({ address: to, ...range }))
+        const own =
+          sent.length === 0
+            ? []
+            : await readChain(() => readEvents(client, { address: to, abi: coverPoolsAbi, ...range }))
         const calls = new Set(own.map(({ transactionHash }) => transactionHash))
         for (const log of sent.filter(({ transactionHash }) => !calls.has(transactionHash))) {
           // The receipt decides: an endpoint may have left out events.
@@ -124,6 +128,13 @@ export function openCoverEvents({ client, config }: Chain, store: Store, options
       store
         .all<{ id: string }>('SELECT DISTINCT id FROM cover_events WHERE contract = ? AND kind = ?', contract, kind)
         .map(({ id }) => id),
+    firstBlock: (contract: Hex, kind: Kind, id: string): number =>
+      store.get<{ n: number | null }>(
+        'SELECT min(block_number) AS n FROM cover_events WHERE contract = ? AND kind = ? AND id = ?',
+        contract,
+        kind,
+        id,
+      )?.n ?? Number.MAX_SAFE_INTEGER,
     /** In the order of the chain. */
     values: (contract: Hex, kind: Kind, id: string): string[] =>
       store

@@ -3,12 +3,19 @@ import { anchorStateOf, isFinal } from '@nexus/chain/states'
 import type { Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
 import { ReportFlag } from '@nexus/kit/report'
-import { type ContractFunctionReturnType, encodeAbiParameters, keccak256, parseAbiParameters, zeroHash } from 'viem'
+import {
+  type ContractFunctionReturnType,
+  encodeAbiParameters,
+  keccak256,
+  parseAbiParameters,
+  toHex,
+  zeroHash,
+} from 'viem'
 import type { Chain, Head } from '../chain.ts'
 import type { Registry } from '../registry.ts'
 import { readTogether, tryTogether } from '../together.ts'
 import { coverBookReader, policyBookReader } from './books.ts'
-import type { Holdings, ListedPack, OpenCover, Part, Question, ReadAll } from './cover.ts'
+import type { Holdings, ListedPack, OpenCover, Part, Question, ReadAll, SoldWindow } from './cover.ts'
 import { type CoverEvents, type EventsOptions, windowKey } from './events.ts'
 import { poolsReader } from './pools.ts'
 
@@ -22,6 +29,8 @@ export interface Found {
   surplus: Hex[]
   /** The IDs of the open covers, by contract. */
   open: Map<Hex, bigint[]>
+  /** Their windows. */
+  sold: SoldWindow[]
 }
 
 export interface OldestDeps {
@@ -115,6 +124,36 @@ export function createOldestFinder({ chain, events, anchors, contracts }: Oldest
     return [...claims, { contract, id, key, since: Math.max(...times), question: () => onHistories(histories) }]
   }
 
+  /** When the evidence that a part lacks could first have been made. After a reading inside it, another one as long is expected. */
+  function evidenceDueAt(part: Part): number | undefined {
+    const { feedId, from, to, acceptsParts } = part
+    const readings = anchors
+      .anchorsWithin(feedId, from, to)
+      .filter(one => (acceptsParts || (one.from === from && one.to === to)) && isAccepted(part, one.aepId))
+    if (readings.length === 0) return to
+    const latest = readings.reduce((a, b) => (b.to > a.to ? b : a))
+    const next = latest.to + (latest.to - latest.from)
+    return next <= to ? next : undefined
+  }
+
+  function windowsOf({ id, parts, sale, deadlineOf }: OpenCover, { now, pausedSeconds }: Time): SoldWindow[] {
+    return parts.map((part, n) => {
+      const dueAt = evidenceDueAt(part)
+      const expiresAt = deadlineOf(n, pausedSeconds) + pausedSeconds
+      return {
+        coverId: sale ? toHex(id, { size: 32 }) : `${id}`,
+        feedId: part.feedId,
+        from: part.from,
+        to: part.to,
+        paysAnyReading: part.acceptsParts,
+        expiresAt,
+        waitsSince: dueAt !== undefined && dueAt <= now && now < expiresAt ? dueAt : undefined,
+        soldAssets: sale?.soldAssets ?? 0n,
+        pool: sale?.pool,
+      }
+    })
+  }
+
   /** Reads the state of the covers' evidence. @returns the windows of which the registry has other packs than the known ones */
   async function readEvidence(readAll: ReadAll, all: readonly OpenCover[], now: number): Promise<string[]> {
     const withHistory = all.flatMap(({ onReading, parts }) => (onReading ? [] : parts))
@@ -186,6 +225,7 @@ export function createOldestFinder({ chain, events, anchors, contracts }: Oldest
       doubts,
       refusals,
       surplus: holdings.flatMap(one => one.surplus ?? []),
+      sold: all.flatMap(cover => windowsOf(cover, time)),
       open: new Map(holdings.map(one => [one.contract, one.covers.map(({ id }) => id)])),
     }
   }

@@ -1,8 +1,8 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import type { Hex } from '@nexus/kit/canonical'
-import { type ContractFunctionReturnType, erc20Abi } from 'viem'
-import { type CoverReader, type OpenCover, type ReadAll, sum } from './cover.ts'
+import { type ContractFunctionReturnType, erc20Abi, toHex } from 'viem'
+import { type CoverReader, type OpenCover, type ReadAll, type SellingPool, sum } from './cover.ts'
 import type { CoverEvents } from './events.ts'
 
 type Pool = ContractFunctionReturnType<typeof coverPoolsAbi, 'view', 'poolOf'>
@@ -36,13 +36,14 @@ export function poolsReader(address: Hex, events: CoverEvents, assets: readonly 
 
   const coverCall = (id: bigint) => ({ ...pools, functionName: 'coverOf', args: [id] })
 
-  function openCover(id: bigint, { offer }: Cover, at: Hex): OpenCover {
+  function openCover(id: bigint, { offer, soldAssets }: Cover, at: Hex, pool: SellingPool): OpenCover {
     const { productId, from, to } = offer
     const product = products.get(productId) as Product // the caller has read it
     const { feedId, minEql, acceptsProvisional, paysAnyReading, reportSeconds } = product
     const answerOf = { address: at, abi: coverProductsAbi, functionName: 'answerOf' }
     return {
       id,
+      sale: { pool, soldAssets },
       parts: [{ feedId, from, to, minEql, acceptsProvisional, acceptsParts: paysAnyReading }],
       // The earliest: the contract does not say how long the registry has paused since the pool was opened.
       deadlineOf: () => to + reportSeconds + (paysAnyReading ? SETTLING_SECONDS : 0),
@@ -58,9 +59,9 @@ export function poolsReader(address: Hex, events: CoverEvents, assets: readonly 
   }
 
   /** The covers of a pool have the IDs that follow its own. The first one without a window ends the list. */
-  async function coversOf(readAll: ReadAll, poolId: bigint, expected: number) {
+  async function coversOf(readAll: ReadAll, pool: SellingPool, expected: number) {
     const all: Cover[] = []
-    const idOf = (n: number) => poolId + FIRST_COVER + BigInt(n)
+    const idOf = (n: number) => BigInt(pool.id) + FIRST_COVER + BigInt(n)
     for (let more = expected + 1; more > 0; ) {
       const found = await readAll<Cover>(Array.from({ length: more }, (_, n) => coverCall(idOf(all.length + n))))
       const offered = found.filter(({ offer }) => offer.to > 0)
@@ -75,7 +76,7 @@ export function poolsReader(address: Hex, events: CoverEvents, assets: readonly 
       unread.map(id => ({ address: at, abi: coverProductsAbi, functionName: 'productOf', args: [id] })),
     )
     for (const [n, product] of found.entries()) products.set(unread[n] ?? '0x', product)
-    const covers = all.flatMap((cover, n) => (isOpen(cover) ? openCover(idOf(n), cover, at) : []))
+    const covers = all.flatMap((cover, n) => (isOpen(cover) ? openCover(idOf(n), cover, at, pool) : []))
     return { covers, count: all.length, assets: sum(all.map(assetsOf)) }
   }
 
@@ -87,15 +88,27 @@ export function poolsReader(address: Hex, events: CoverEvents, assets: readonly 
       if (BigInt(asset) === 0n) continue // a reorganisation took it back
       const [id = '', state, token] = [ids[n], `${freeAssets} ${earnedAssets}`, asset.toLowerCase() as Hex] // still hex
       let pool = known.get(id)
-      if (pool?.state !== state) pool = { state, ...(await coversOf(readAll, BigInt(id), pool?.count ?? 3)) }
+      if (pool?.state !== state) {
+        const openedInBlock = events.firstBlock(address, 'pool', id)
+        const selling = { id: toHex(BigInt(id), { size: 32 }), asset: token, openedInBlock }
+        pool = { state, ...(await coversOf(readAll, selling, pool?.count ?? 3)) }
+      }
       known.set(id, pool)
       const collected = sum(events.values(address, 'collected', id))
       explained.set(token, (explained.get(token) ?? 0n) + freeAssets + pool.assets - collected)
     }
     const tokens = assets ?? [...explained.keys()]
-    const balances = await readAll<bigint>(
-      tokens.map(token => ({ address: token, abi: erc20Abi, functionName: 'balanceOf', args: [address] })),
-    )
+    const covers = ids.flatMap(id => known.get(id)?.covers ?? [])
+    let balances: bigint[]
+    try {
+      balances = await readAll<bigint>(
+        tokens.map(token => ({ address: token, abi: erc20Abi, functionName: 'balanceOf', args: [address] })),
+      )
+    } catch (error) {
+      if (assets) throw error
+      // A stranger can open a pool in a token that does not answer. That must not hide the covers of other pools.
+      return { covers, doubts: [`${(error as Error).message}: list the tokens that matter in chain.assets`] }
+    }
     const unexplained = tokens
       .map((token, n) => {
         const expected = (explained.get(token) ?? 0n) + sum(events.values(token, 'gift', ''))
@@ -103,7 +116,7 @@ export function poolsReader(address: Hex, events: CoverEvents, assets: readonly 
       })
       .filter(({ expected, actual }) => expected !== actual)
     return {
-      covers: ids.flatMap(id => known.get(id)?.covers ?? []),
+      covers,
       doubts: unexplained.map(
         ({ token, expected, actual }) =>
           `${address} holds ${actual} of token ${token}, and its known pools explain ${expected}`,

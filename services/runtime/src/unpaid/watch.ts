@@ -1,3 +1,4 @@
+import { tryAgainError } from '@nexus/kit/errors'
 import { clearAlarm, raiseAlarm } from '../alarms.ts'
 import type { Chain, Head } from '../chain.ts'
 import type { Clock } from '../clock.ts'
@@ -6,7 +7,9 @@ import { idleMsOf, type Looks } from '../looks.ts'
 import type { Metrics } from '../metrics.ts'
 import type { Registry } from '../registry.ts'
 import type { Store } from '../sqlite.ts'
+import type { SoldWindow } from './cover.ts'
 import { type EventsOptions, openCoverEvents } from './events.ts'
+import { lateEvidence, lateText, watchLateEvidence } from './late-evidence.ts'
 import { createOldestFinder, type Found } from './oldest.ts'
 
 /** As `/ready` shows it. */
@@ -33,6 +36,12 @@ export interface UnpaidDeps {
 export interface UnpaidWatch {
   /** Checks at this head if it is time for that. It never fails, and nobody has to wait for it. */
   look(head: Head): Promise<void>
+  /**
+   * The windows of all open covers. A cover is sold before its window starts, so a list of the time `since` has every cover that had
+   * started by then. It checks at this head if its last list is older.
+   * @throws NexusError `covers-unknown`, retryable
+   */
+  sold(head: Head, since: number): Promise<readonly SoldWindow[]>
   status(): Unpaid
   /** Says that covers could not be checked, where that is so. */
   problems(): string[]
@@ -68,6 +77,9 @@ export function watchUnpaid(deps: UnpaidDeps, contracts: EventsOptions): UnpaidW
   let nextAtMs = 0
   let sureAtMs = clock.nowMs()
   let search = { atMs: 0, waitMs: idleMs }
+
+  const late = watchLateEvidence(log)
+  const lateNow = () => (last ? lateEvidence(last.found.sold, last.head.timestamp, contracts.assets) : [])
 
   async function find(head: Head, { isAfresh }: { isAfresh: boolean }): Promise<Found> {
     stopping.signal.throwIfAborted()
@@ -120,9 +132,10 @@ export function watchUnpaid(deps: UnpaidDeps, contracts: EventsOptions): UnpaidW
 
   function status(): Unpaid {
     const [why, oldest] = [doubt(), last?.found.oldest]
+    const [unmeasured] = lateNow()
     if (!last || !oldest)
       return why === undefined
-        ? { oldestUnpaidSeconds: 0, unpaid: 'no cover is due and unpaid' }
+        ? { oldestUnpaidSeconds: 0, unpaid: unmeasured ? lateText(unmeasured) : 'no cover is due and unpaid' }
         : { oldestUnpaidSeconds: null, unpaid: `unpaid covers could not be checked: ${why}` }
     const seconds = last.head.timestamp - oldest.since
     const unpaid = `cover ${oldest.id} of ${oldest.contract} is due and unpaid for ${spanOf(seconds)}`
@@ -138,6 +151,7 @@ export function watchUnpaid(deps: UnpaidDeps, contracts: EventsOptions): UnpaidW
       const details = { policyId: `${last?.found.oldest?.id}`, hours }
       if (raiseAlarm({ code: UNPAID, subject, message, details })) log.error(details, message)
     } else if (seconds !== null) clearAlarm(UNPAID, subject)
+    late.raise(lateNow())
     if (why === undefined) sureAtMs = clock.nowMs()
     const message = `unpaid covers could not be checked for an hour: ${why}. Name another endpoint in chain.rpcUrls`
     if (clock.nowMs() - sureAtMs < HOUR * 1_000) clearAlarm(UNCHECKED, subject)
@@ -159,6 +173,13 @@ export function watchUnpaid(deps: UnpaidDeps, contracts: EventsOptions): UnpaidW
     raiseAlarms()
   }
 
+  function lookOnce(head: Head): Promise<void> {
+    running ??= look(head).finally(() => {
+      running = undefined
+    })
+    return running
+  }
+
   metrics.gauge(
     'oldest_unpaid_seconds',
     'For how long the contracts would have paid the oldest open cover; NaN if that could not be checked.',
@@ -173,14 +194,23 @@ export function watchUnpaid(deps: UnpaidDeps, contracts: EventsOptions): UnpaidW
     },
     async look(head) {
       if (!isNamed || stopping.signal.aborted || clock.nowMs() < nextAtMs) return
-      running ??= look(head).finally(() => {
-        running = undefined
-      })
-      await running
+      await lookOnce(head)
+    },
+    async sold(head, since) {
+      if (!isNamed) return []
+      const isOld = () => !last || last.head.timestamp < Math.min(since, head.timestamp)
+      if (isOld()) await running // it may be of an older head
+      if (isOld()) await lookOnce(head)
+      if (last && !isOld()) return last.found.sold
+      throw tryAgainError(
+        'covers-unknown',
+        `the sold covers could not be read: ${failure ?? 'the check has not ended'}`,
+      )
     },
     async stop() {
       stopping.abort()
       await running
+      late.raise([])
       for (const code of [UNPAID, UNCHECKED]) clearAlarm(code, contracts.registry)
     },
   }

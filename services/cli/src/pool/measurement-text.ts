@@ -1,0 +1,35 @@
+import type { Measurement } from '@nexus/cover/onchain/pools/measurement'
+import { printable } from '@nexus/kit/printable'
+
+/** A few words for the row of an offer. */
+export function measurementText({ verdict, operators, quorum }: Measurement): string {
+  const count = `${operators.length} operators agree, ${quorum} are needed`
+  if (verdict === 'yes') return `will be measured: ${count}`
+  return verdict === 'no' ? 'will NOT be measured' : `not checked whether it will be measured: ${count}`
+}
+
+/** What to ask for, once for all offers that need it. Empty if every offer will be measured. */
+export function measurementAdvice(measurements: readonly Measurement[]): string[] {
+  const lacking = measurements.filter(({ verdict }) => verdict !== 'yes')
+  if (lacking.length === 0) return []
+  const requests = lacking.flatMap(({ objections }) =>
+    objections.map(({ reason, remedy, operators }) =>
+      [`- ${reason}.`, `  ${remedy}`, ...(operators.length > 0 ? [`  Ask ${operators.join(', ')}`] : [])]
+        .map(printable)
+        .join('\n'),
+    ),
+  )
+  const silent = [...new Set(lacking.flatMap(one => one.silent))]
+  return [
+    '',
+    'Warning: a cover that is not measured pays nothing, and its premium goes back. Before you sell:',
+    ...new Set(requests),
+    ...(silent.length > 0
+      ? [
+          `- The publicStores of the manifest have no recent statement of ${silent.join(', ')}.`,
+          '  Ask these operators to run their relayer with "publish", or to confirm the offers themselves.',
+        ]
+      : []),
+    'Run this command again with --dry-run to check.',
+  ]
+}

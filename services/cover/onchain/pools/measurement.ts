@@ -1,0 +1,144 @@
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { fetchStatements } from '@nexus/evidence/scope/fetch-statements'
+import { type Poll, pollOperators } from '@nexus/evidence/scope/quorum'
+import type { CoverWindow } from '@nexus/evidence/scope/rules'
+import type { Statement } from '@nexus/evidence/scope/statement'
+import type { FeedSpec } from '@nexus/kit/feed'
+import { readEvents } from '@nexus/runtime/events'
+import type { Hex } from 'viem'
+import { publishedFeed, unlessUnreadable } from '../feed.ts'
+import { type Readable, reading } from '../reading.ts'
+import { poolIdOf } from './audit.ts'
+import { coverAt, coverPoolsOf, productAt, tokenIdText } from './read.ts'
+import { soldOn } from './sold.ts'
+
+const OPEN = 0
+
+export interface OfferedWindow extends Omit<CoverWindow, 'pool'> {
+  /** Null if it is published already. */
+  feed: FeedSpec | null
+}
+
+/** Whether an offer will be measured. It is `unknown` while the operators who stated nothing could complete a quorum. */
+export interface Measurement {
+  verdict: 'yes' | 'no' | 'unknown'
+  /** Operators who have stated that they measure it. */
+  operators: Hex[]
+  quorum: number
+  /** What to ask operators for. */
+  objections: Poll['objections']
+  /** Operators of whom no recent statement was found. */
+  silent: Hex[]
+}
+
+/** The committee that was announced last: it will be in force when the windows end. */
+async function readCommittee({ client, manifest }: Readable): Promise<{ operators: Hex[]; quorum: number }> {
+  const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
+  const announced = await readEvents(client, {
+    ...registry,
+    eventName: 'ConfigurationAnnounced',
+    fromBlock: BigInt(manifest.deployedAtBlock),
+    strict: true,
+  })
+  const { operators = [], quorum = 1 } = announced.at(-1)?.args ?? {}
+  return { operators: operators.map(operator => operator.toLowerCase() as Hex), quorum } // still hex
+}
+
+/** A pool that is not open yet ranks after all others. */
+async function openedInBlock({ client, manifest }: Readable, poolId: bigint): Promise<number> {
+  const [opened] = await readEvents(client, {
+    address: coverPoolsOf(manifest).address,
+    abi: coverPoolsAbi,
+    eventName: 'PoolOpened',
+    args: { poolId },
+    fromBlock: BigInt(manifest.deployedAtBlock),
+    strict: true,
+  })
+  return opened ? Number(opened.blockNumber) : Number.MAX_SAFE_INTEGER
+}
+
+/** The open covers of a feed that pay on any reading. They limit which windows operators sign. */
+async function anyReadingCovers(network: Readable, feedId: Hex): Promise<CoverWindow[]> {
+  const covers: CoverWindow[] = []
+  for (const { coverId, from, to } of await soldOn(network, feedId)) {
+    const { offer, status, soldAssets } = await coverAt(network, tokenIdText(coverId))
+    if (status !== OPEN || soldAssets === 0n) continue
+    if (!(await productAt(network, offer.productId)).product.paysAnyReading) continue
+    const poolId = poolIdOf(coverId)
+    const pool = { id: tokenIdText(poolId), asset: '0x', openedInBlock: await openedInBlock(network, poolId) } as const
+    covers.push({ feedId, from, to, paysAnyReading: true, pool })
+  }
+  return covers
+}
+
+const NO_COMMITTEE = {
+  reason: 'the network has no operators',
+  remedy: 'Name a committee first: nexus deploy operators',
+}
+const NO_FEED = {
+  reason: 'the published feed is not a valid specification',
+  remedy: 'Put the whole specification into the terms, in place of its ID',
+  operators: [],
+}
+const NO_OBSERVATORY = {
+  reason: 'no observatory follows the sold covers, so nobody builds the evidence',
+  remedy: 'One operator runs: nexus observatory init --operator FOLDER, and starts it',
+}
+
+function judge(
+  committee: { operators: Hex[]; quorum: number },
+  statements: readonly Statement[],
+  poll: Poll,
+): Measurement {
+  const { operators, quorum } = committee
+  const silent = operators.filter(operator => !statements.some(one => one.operator === operator))
+  const agreeing = poll.agreeing.map(({ operator }) => operator)
+  // An observatory calls every relayer, so a single statement that knows of one is enough.
+  const isUnobserved = statements.length > 0 && !statements.some(({ hasObservatory }) => hasObservatory)
+  const isPossible = agreeing.length + silent.length >= quorum && !isUnobserved
+  return {
+    verdict: !isPossible ? 'no' : agreeing.length >= quorum ? 'yes' : 'unknown',
+    operators: agreeing,
+    quorum,
+    objections: [
+      ...(operators.length === 0 ? [{ ...NO_COMMITTEE, operators }] : []),
+      ...poll.objections,
+      ...(isUnobserved ? [{ ...NO_OBSERVATORY, operators: statements.map(({ operator }) => operator) }] : []),
+    ],
+    silent,
+  }
+}
+
+/**
+ * Says for each offer of a pool whether a quorum of operators will measure it. It reads their signed statements from the public stores
+ * of the manifest, so the seller needs no certificate. The pool need not be open.
+ */
+export async function checkMeasurement(
+  network: Readable,
+  { poolId, asset, offers }: { poolId: bigint; asset: Hex; offers: readonly OfferedWindow[] },
+): Promise<Measurement[]> {
+  const { manifest } = network
+  return reading(async () => {
+    const committee = await readCommittee(network)
+    const statements = await fetchStatements(manifest.publicStores ?? [], committee.operators, manifest)
+    const pool = {
+      id: tokenIdText(poolId),
+      asset: asset.toLowerCase() as Hex, // still hex
+      openedInBlock: await openedInBlock(network, poolId),
+    }
+    const own = offers.map(offer => ({ ...offer, pool }))
+    const sold: CoverWindow[] = [...own]
+    // Without statements there is nothing to hold the sold covers against.
+    for (const feedId of new Set(statements.length > 0 ? offers.map(offer => offer.feedId) : []))
+      sold.push(...(await anyReadingCovers(network, feedId)))
+    const measurements: Measurement[] = []
+    for (const offer of own) {
+      const feed = offer.feed ?? (await publishedFeed(network, offer.feedId).catch(unlessUnreadable))?.spec
+      if (feed) measurements.push(judge(committee, statements, pollOperators(statements, feed, offer, sold)))
+      else
+        measurements.push({ verdict: 'no', operators: [], quorum: committee.quorum, objections: [NO_FEED], silent: [] })
+    }
+    return measurements
+  })
+}

@@ -1,0 +1,57 @@
+import type { Hex } from '@nexus/kit/canonical'
+import { durationText } from '@nexus/kit/time'
+import { createAlarmGroup } from '@nexus/runtime/alarm-group'
+import type { Log } from '@nexus/runtime/log'
+import type { Catalogue } from '../packs/catalogue.ts'
+import { PLAN } from '../packs/fetch.ts'
+import type { Job } from './config.ts'
+import type { Skipped } from './derive.ts'
+import type { JobReport } from './outcome.ts'
+import { STATES } from './page.ts'
+
+/** An early-action plan must pay before the event. */
+const PLAN_LATE_SECONDS = 3 * 3_600
+const LATE_SECONDS = 86_400
+
+/** The state of one chain after a pass. */
+export interface PassState {
+  /** By the chain's clock. */
+  now: number
+  jobs: readonly { job: Job; report: JobReport }[]
+  skipped: readonly Skipped[]
+  /** The tokens that matter. Anyone can sell covers in a token of their own, and nobody is woken for those. */
+  assets: readonly Hex[] | undefined
+}
+
+/** Raises an alarm for each sold cover that will not be measured, and for each window that should have evidence by now. */
+export function watchJobs(catalogue: Catalogue, log: Log): (chains: readonly PassState[]) => void {
+  const setSkipped = createAlarmGroup('cover-not-measured', log)
+  const setLate = createAlarmGroup('window-late', log)
+  const sources = catalogue.packs().flatMap(pack => pack.sources)
+
+  function lateAfterSeconds({ feed: { source } }: Job): number {
+    if (source.adapter === PLAN) return PLAN_LATE_SECONDS
+    const hours = sources.filter(({ adapter }) => adapter === source.adapter).map(one => one.settlesAfterHours ?? 0)
+    const ofDataset = catalogue.datasets().find(({ id }) => id === source.dataset)?.settlesAfterHours
+    return LATE_SECONDS + 3_600 * (ofDataset ?? Math.max(0, ...hours))
+  }
+
+  const skippedIn = ({ skipped, assets }: PassState) =>
+    skipped
+      .filter(({ cover: { pool } }) => !pool || !assets || assets.includes(pool.asset))
+      .map(({ name, reasons }) => ({ subject: name, message: `${name} is not measured: ${reasons.join('; ')}` }))
+
+  const lateIn = ({ now, jobs }: PassState) =>
+    jobs
+      .filter(({ job, report }) => report.outcome.kind !== 'anchored' && now - job.window.to >= lateAfterSeconds(job))
+      .sort((a, b) => b.job.window.to - a.job.window.to)
+      .map(({ report: { name, to, outcome, waitingFor = [STATES[outcome.kind]] } }) => ({
+        subject: name,
+        message: `${name} has no evidence ${durationText(now - to)} after its window: ${waitingFor.join('; ')}`,
+      }))
+
+  return chains => {
+    setSkipped(chains.flatMap(skippedIn))
+    setLate(chains.flatMap(lateIn))
+  }
+}

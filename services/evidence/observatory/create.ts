@@ -1,0 +1,75 @@
+import { writeFileSync } from 'node:fs'
+import path from 'node:path'
+import type { Manifest } from '@nexus/chain/manifest'
+import { inputError } from '@nexus/kit/errors'
+import { type CoversManifest, coverContractsOf } from '@nexus/runtime/unpaid/config'
+import { readRelayerConfig } from '../relayer/config.ts'
+import { newFolder } from '../relayer/operator/new-folder.ts'
+import type { Registration } from '../relayer/operator/registration.ts'
+
+export interface NewObservatory {
+  /** Must not exist, or be empty. */
+  folder: string
+  rpcUrls: readonly string[]
+  manifest: Pick<Manifest, 'chainId' | 'registry' | 'deployedAtBlock'> & CoversManifest
+  port: number
+  /** The `relayer.json` of the operator that runs it. The observatory then shares its sources, peers and certificate. */
+  relayerConfig?: string | undefined
+  /** Operators to send packs to, beside those. */
+  operators: readonly Pick<Registration, 'url'>[]
+  /** Its own datasets, by name, as the configuration has them. */
+  sources: Readonly<Record<string, object>>
+}
+
+/**
+ * Writes the configuration of an observatory that measures every sold cover.
+ * @throws NexusError `folder-not-empty`, `no-relayers`, `no-certificate`, `no-pools`
+ */
+export async function createObservatory(options: NewObservatory): Promise<{ folder: string; config: string }> {
+  const { rpcUrls, manifest, port, relayerConfig, operators, sources } = options
+  const contracts = coverContractsOf(manifest)
+  if (!contracts.coverPools)
+    throw inputError(
+      'no-pools',
+      'the manifest has no CoverPools, so there are no covers to follow: write the jobs by hand',
+    )
+  if (relayerConfig) requireSameRegistry(relayerConfig, manifest)
+  else if (operators.length === 0)
+    throw inputError(
+      'no-relayers',
+      'name the folder of your operator with --operator, or give the operator.json of each operator',
+    )
+  else if (operators.some(({ url }) => url.startsWith('https:')))
+    throw inputError(
+      'no-certificate',
+      'relayers with https take packs only from an operator: name the folder of yours with --operator',
+    )
+  const config = {
+    relayerConfig: relayerConfig && path.relative(path.resolve(options.folder), relayerConfig),
+    chain: {
+      chainId: manifest.chainId,
+      rpcUrls,
+      registry: manifest.registry,
+      fromBlock: manifest.deployedAtBlock,
+      ...contracts,
+    },
+    listen: { port },
+    relayers: operators.length > 0 ? operators.map(({ url }) => url) : undefined,
+    sources,
+    storeDir: 'packs',
+    databaseFile: 'observatory.db',
+  }
+  const [folder] = await newFolder(options.folder, temporary =>
+    writeFileSync(path.join(temporary, 'observatory.json'), `${JSON.stringify(config, null, 2)}\n`, { mode: 0o644 }),
+  )
+  return { folder, config: path.join(folder, 'observatory.json') }
+}
+
+function requireSameRegistry(relayerConfig: string, { chainId, registry }: NewObservatory['manifest']): void {
+  const { chain } = readRelayerConfig(relayerConfig)
+  if (chain.chainId !== chainId || chain.registry !== registry.toLowerCase())
+    throw inputError(
+      'wrong-chain',
+      `${relayerConfig} is for another network than the manifest: use the operator's manifest`,
+    )
+}

@@ -1,0 +1,95 @@
+import type { Hex } from '@nexus/kit/canonical'
+import type { FeedSpec } from '@nexus/kit/feed'
+import type { Window } from '@nexus/kit/observation'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
+import { byImportance } from '@nexus/runtime/unpaid/late-evidence'
+import { DEFAULT_MAX_PACKS_PER_DAY } from '../scope/config.ts'
+import { type Member, pollOperators } from '../scope/quorum.ts'
+import { budgetRemedy, feedObjections, isListed, objectionText } from '../scope/rules.ts'
+import type { Scope } from '../scope/scope.ts'
+import { windowsUntil } from '../scope/windows.ts'
+import type { Job } from './config.ts'
+
+/** A sold cover that is not measured, or one window of it. */
+export interface Skipped {
+  name: string
+  cover: SoldWindow
+  window: Window
+  /** Each with its remedy. */
+  reasons: string[]
+}
+
+export interface DeriveInput {
+  sold: readonly SoldWindow[]
+  /** A text in place of a specification says why it could not be read. */
+  feeds: ReadonlyMap<Hex, FeedSpec | string>
+  /** The observatory's own sources and code. */
+  own: Scope
+  members: readonly Member[]
+  quorum: number
+  /** By the chain's clock. */
+  now: number
+  /** Whether a window of an unlisted cover may be measured, with this limit for 24 hours. Called for the largest sum insured first. */
+  admit(job: Job, maxPerDay: number): boolean
+}
+
+export const jobKey = ({ feedId, window }: Pick<Job, 'feedId' | 'window'>): string =>
+  `${feedId} ${window.from} ${window.to}`
+
+/** The highest limit that a quorum allows. */
+function maxPerDayOf(members: readonly Member[], quorum: number): number {
+  const limits = members.map(({ scope }) => scope.maxPacksPerDay ?? DEFAULT_MAX_PACKS_PER_DAY)
+  return limits.sort((a, b) => b - a)[quorum - 1] ?? 0
+}
+
+/** The jobs that follow from the sold covers: every window that a quorum of operators signs, and that is due or comes next. */
+export function deriveJobs(input: DeriveInput): { jobs: Job[]; skipped: Skipped[] } {
+  const { sold, feeds, own, members, quorum, now, admit } = input
+  const byFeed = Map.groupBy(sold, ({ feedId }) => feedId)
+  const jobs = new Map<string, Job>()
+  const skipped: Skipped[] = []
+  const overBudget: Skipped[] = []
+
+  for (const cover of sold.filter(({ expiresAt }) => now < expiresAt).sort(byImportance)) {
+    const { coverId, feedId, from, to } = cover
+    const name = `cover ${coverId}`
+    const skip = (reasons: string[]) => skipped.push({ name, cover, window: { from, to }, reasons })
+    const feed = feeds.get(feedId) ?? 'its feed has not been read'
+    if (typeof feed === 'string') {
+      skip([feed])
+      continue
+    }
+    const { agreeing, schedule, objections } = pollOperators(members, feed, cover, byFeed.get(feedId) ?? [])
+    if (agreeing.length < quorum) {
+      const reasons = objections.map(
+        one => `${one.operators.length} of ${members.length} operators: ${objectionText(one)}`,
+      )
+      skip(reasons.length > 0 ? reasons : ['the chain has no committee of operators'])
+      continue
+    }
+    const ownObjections = feedObjections(own, feedId, feed)
+    if (ownObjections.length > 0) {
+      skip(
+        ownObjections.map(
+          ({ reason }) => `this observatory: ${reason}. Add it to "sources" in its configuration, or upgrade`,
+        ),
+      )
+      continue
+    }
+    const isFree = agreeing.filter(({ scope }) => isListed(scope, cover)).length >= quorum
+    const maxPerDay = maxPerDayOf(agreeing, quorum)
+    let waiting: Window | undefined
+    for (const window of schedule ? windowsUntil(schedule, cover, now) : [{ from, to }]) {
+      const job = { name: schedule ? `${name}, ${formatUtcSeconds(window.from)}` : name, feed, feedId, window, coverId }
+      if (jobs.has(jobKey(job))) continue
+      if (window.to > now || isFree || admit(job, maxPerDay)) jobs.set(jobKey(job), job)
+      else waiting ??= window
+    }
+    const reason = `the operators measure ${maxPerDay} windows of unlisted covers in 24 hours, the largest sums first, so this one waits`
+    if (waiting) overBudget.push({ name, cover, window: waiting, reasons: [`${reason}. ${budgetRemedy(cover)}`] })
+  }
+  // A listed cover of the same window serves an unlisted one too.
+  const waits = overBudget.filter(({ cover, window }) => !jobs.has(jobKey({ feedId: cover.feedId, window })))
+  return { jobs: [...jobs.values()], skipped: [...skipped, ...waits] }
+}

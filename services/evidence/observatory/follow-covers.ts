@@ -1,0 +1,71 @@
+import type { Hex } from '@nexus/kit/canonical'
+import { NexusError } from '@nexus/kit/errors'
+import type { FeedSpec } from '@nexus/kit/feed'
+import type { Clock } from '@nexus/runtime/clock'
+import type { Registry } from '@nexus/runtime/registry'
+import type { Store } from '@nexus/runtime/sqlite'
+import type { UnpaidWatch } from '@nexus/runtime/unpaid/watch'
+import type { Scope } from '../scope/scope.ts'
+import type { Job } from './config.ts'
+import { deriveJobs } from './derive.ts'
+import type { ReadFeed } from './published-feeds.ts'
+
+const DAY_MS = 86_400_000
+/** By the chain's clock. A cover is sold before its window starts, so a list of this age misses only windows that are shorter. */
+const MAX_LIST_AGE_SECONDS = 600
+
+export interface FollowCoversDeps {
+  clock: Pick<Clock, 'nowMs'>
+  database: Store
+  registry: Pick<Registry, 'head' | 'configuration' | 'anchorsOfWindow'>
+  unpaid: Pick<UnpaidWatch, 'look' | 'sold'>
+  readFeed: ReadFeed
+  /** By operator. */
+  scopes(): Promise<ReadonlyMap<Hex, Scope>>
+  own: Scope
+}
+
+/** Finds the jobs that the sold covers need now. @throws NexusError `covers-unknown`, retryable */
+export async function followCovers(deps: FollowCoversDeps): Promise<ReturnType<typeof deriveJobs>> {
+  const { registry, unpaid, own } = deps
+  const head = registry.head()
+  if (!head) return { jobs: [], skipped: [] }
+  await unpaid.look(head)
+  const sold = await unpaid.sold(head, head.timestamp - MAX_LIST_AGE_SECONDS)
+  const feeds = new Map<Hex, FeedSpec | string>()
+  for (const feedId of new Set(sold.map(cover => cover.feedId))) feeds.set(feedId, await feedOrReason(deps, feedId))
+  const scopes = await deps.scopes()
+  const { operators = [], quorum = 1 } = registry.configuration() ?? {}
+  // An operator that has stated nothing is taken to have our sources, and to list nothing. If that is wrong, it refuses the pack.
+  const members = operators.map(operator => ({ operator, scope: scopes.get(operator) ?? own }))
+  return deriveJobs({
+    sold,
+    feeds,
+    own,
+    members,
+    quorum,
+    now: head.timestamp,
+    admit: (job, max) => admit(deps, job, max),
+  })
+}
+
+async function feedOrReason({ readFeed }: FollowCoversDeps, feedId: Hex): Promise<FeedSpec | string> {
+  try {
+    return (await readFeed(feedId)) ?? `feed ${feedId} is not a valid feed specification, so nobody can measure it`
+  } catch (error) {
+    if (!(error instanceof NexusError)) throw error
+    return `its feed could not be read, and is read again: ${error.message}`
+  }
+}
+
+/** Counts a window against the budget, once and durably. */
+function admit({ database, registry, clock }: FollowCoversDeps, { feedId, window }: Job, maxPerDay: number): boolean {
+  const key = [feedId, window.from, window.to] as const
+  if (database.get('SELECT 1 FROM admitted WHERE feed_id = ? AND from_s = ? AND to_s = ?', ...key)) return true
+  if (registry.anchorsOfWindow(...key).length > 0) return true // somebody else has paid for it
+  const nowMs = Math.round(clock.nowMs())
+  const used = database.get<{ n: number }>('SELECT count(*) AS n FROM admitted WHERE at_ms > ?', nowMs - DAY_MS)
+  if ((used?.n ?? 0) >= maxPerDay) return false
+  database.run('INSERT INTO admitted VALUES (?, ?, ?, ?)', ...key, nowMs)
+  return true
+}

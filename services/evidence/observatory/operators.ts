@@ -1,0 +1,43 @@
+import type { Hex } from '@nexus/kit/canonical'
+import type { Clock } from '@nexus/runtime/clock'
+import type { Transport } from '@nexus/runtime/transport'
+import type { Scope } from '../scope/scope.ts'
+import { MAX_STATEMENT_BYTES, readStatement, type Statement } from '../scope/statement.ts'
+
+const TIMEOUT_MS = 5_000
+
+export interface OperatorScopesDeps {
+  transport: Pick<Transport, 'request'>
+  clock: Pick<Clock, 'nowMs'>
+  relayers: readonly string[]
+  chain: Pick<Statement, 'chainId' | 'registry'>
+  refreshMs: number
+}
+
+/**
+ * Asks the relayers what they sign. A relayer that is down keeps its last statement; one of an earlier release has none.
+ * @returns the scopes by operator
+ */
+export function operatorScopes(deps: OperatorScopesDeps): () => Promise<ReadonlyMap<Hex, Scope>> {
+  const { transport, clock, relayers, chain, refreshMs } = deps
+  const statements = new Map<Hex, Statement>()
+  let askedAtMs: number | undefined
+
+  async function ask(relayer: string): Promise<void> {
+    const url = `${relayer}/scope`
+    const request = { method: 'GET', url, timeoutMs: TIMEOUT_MS, mostBytes: MAX_STATEMENT_BYTES } as const
+    const answer = await transport.request(request).catch(() => undefined)
+    const statement = answer?.status === 200 ? await readStatement(answer.bytes, chain) : undefined
+    // One relayer could replay an old statement of another operator.
+    if (statement && statement.statedAt >= (statements.get(statement.operator)?.statedAt ?? 0))
+      statements.set(statement.operator, statement)
+  }
+
+  return async () => {
+    if (askedAtMs === undefined || Math.abs(clock.nowMs() - askedAtMs) >= refreshMs) {
+      await Promise.all(relayers.map(ask))
+      askedAtMs = clock.nowMs()
+    }
+    return new Map([...statements].map(([operator, { scope }]) => [operator, scope]))
+  }
+}

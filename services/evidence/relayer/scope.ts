@@ -1,0 +1,130 @@
+import type { Hex } from '@nexus/kit/canonical'
+import { inputError, tryAgainError } from '@nexus/kit/errors'
+import type { FeedSpec } from '@nexus/kit/feed'
+import type { Clock } from '@nexus/runtime/clock'
+import type { SignDigest } from '@nexus/runtime/device-key'
+import type { Registry } from '@nexus/runtime/registry'
+import type { FastifyInstance } from '@nexus/runtime/server'
+import type { Store } from '@nexus/runtime/sqlite'
+import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
+import type { UnpaidWatch } from '@nexus/runtime/unpaid/watch'
+import type { PackReport } from '../aep/build.ts'
+import type { Catalogue } from '../packs/catalogue.ts'
+import { budgetRemedy, feedObjections, isListed, objectionText, windowObjection } from '../scope/rules.ts'
+import { scopeOf } from '../scope/scope.ts'
+import { signStatement, statementPath } from '../scope/statement.ts'
+import { contains, type FeedWindow } from '../scope/windows.ts'
+import type { RelayerConfig } from './config.ts'
+import type { State } from './state.ts'
+
+const HOUR_MS = 3_600_000
+const DAY_MS = 24 * HOUR_MS
+/** When an observatory last asked for the scope, in unix milliseconds. */
+const OBSERVATORY_CURSOR = 'observatory-seen'
+
+export interface ScopeDeps {
+  config: Pick<RelayerConfig, 'sources' | 'chain' | 'feeds' | 'scope'>
+  catalogue: Catalogue
+  database: Store
+  state: Pick<State, 'cursor' | 'setCursor'>
+  registry: Pick<Registry, 'head' | 'anchor'>
+  unpaid: Pick<UnpaidWatch, 'sold'>
+  identity: { clock: Clock; operator: Hex; privateKey: Hex | SignDigest }
+}
+
+export interface RelayerScope {
+  /** @throws NexusError `no-access`, `window-not-allowed`, `over-budget`; `covers-unknown`, retryable */
+  admit(report: PackReport, feed: FeedSpec): Promise<void>
+  /** Why this window is not signed; undefined if it is. @throws NexusError `covers-unknown`, retryable */
+  windowObjection(report: PackReport, feed: FeedSpec): Promise<string | undefined>
+  /** The signed statement. Its bytes change once a day, and when an observatory appears or goes. */
+  statement(): Promise<Uint8Array>
+  /** @returns whether the statement may have changed */
+  observatoryCalled(): boolean
+}
+
+/** Holds a relayer to the scope of its configuration, and states that scope to others. */
+export function openScope({ config, catalogue, database, state, registry, unpaid, identity }: ScopeDeps): RelayerScope {
+  const { clock, operator, privateKey } = identity
+  const scope = scopeOf(config, catalogue)
+  let signed: { hasObservatory: boolean; atMs: number; bytes: Uint8Array } | undefined
+
+  /** Policies of the first book are left out: its underwriters were approved, and their packs were always made by hand. */
+  async function soldCovers({ to }: FeedWindow): Promise<SoldWindow[]> {
+    if (!config.chain.coverPools) return []
+    const head = registry.head()
+    if (!head)
+      throw tryAgainError('covers-unknown', 'the sold covers could not be read: the chain has not answered yet')
+    return (await unpaid.sold(head, to)).filter(({ pool }) => pool !== undefined)
+  }
+
+  function requireBudget(report: PackReport, sold: readonly SoldWindow[]): void {
+    const { maxPacksPerDay } = scope
+    const listedCovers = sold.filter(cover => isListed(scope, cover))
+    const isFree = (window: FeedWindow) => isListed(scope, window) || listedCovers.some(one => paysOn(one, window))
+    if (maxPacksPerDay === null || isFree(report)) return
+    const recent = database.all<FeedWindow>(
+      `SELECT feed_id AS feedId, from_s AS "from", to_s AS "to" FROM packs
+       WHERE state IN ('received', 'accepted') AND received_at_ms > ?`,
+      clock.nowMs() - DAY_MS,
+    )
+    if (recent.filter(window => !isFree(window)).length < maxPacksPerDay) return
+    const remedy = budgetRemedy(sold.find(cover => paysOn(cover, report)) ?? {})
+    const message = `this operator has taken its ${maxPacksPerDay} unlisted packs of the last 24 hours. ${remedy}`
+    throw inputError('over-budget', message, { maxPacksPerDay })
+  }
+
+  return {
+    async admit(report, feed) {
+      if (registry.anchor(report.aepRoot)) return // it is only archived, which costs no gas
+      const [unlisted] = config.scope?.catalogue === false ? feedObjections(scope, report.feedId, feed) : []
+      if (unlisted) throw inputError('no-access', objectionText(unlisted), { dataset: feed.source.dataset })
+      const sold = await soldCovers(report)
+      const objection = windowObjection(scope, feed, report, sold)
+      if (objection) throw inputError('window-not-allowed', objectionText(objection), { feedId: report.feedId })
+      requireBudget(report, sold)
+    },
+    async windowObjection(report, feed) {
+      return windowObjection(scope, feed, report, await soldCovers(report))?.reason
+    },
+    async statement() {
+      const nowMs = clock.nowMs()
+      const hasObservatory = nowMs - (state.cursor(OBSERVATORY_CURSOR) ?? -Infinity) < 2 * HOUR_MS
+      if (signed?.hasObservatory !== hasObservatory || Math.abs(nowMs - signed.atMs) >= DAY_MS) {
+        const { chainId, registry } = config.chain
+        const fields = { chainId, registry, operator, statedAt: Math.floor(nowMs / 1_000), hasObservatory, scope }
+        signed = { hasObservatory, atMs: nowMs, bytes: await signStatement(fields, privateKey) }
+      }
+      return signed.bytes
+    },
+    observatoryCalled() {
+      const nowMs = Math.round(clock.nowMs())
+      const seenAtMs = state.cursor(OBSERVATORY_CURSOR) ?? -Infinity
+      if (Math.abs(nowMs - seenAtMs) < HOUR_MS / 2) return false
+      state.setCursor(OBSERVATORY_CURSOR, nowMs)
+      return true
+    },
+  }
+}
+
+const paysOn = (cover: SoldWindow, window: FeedWindow): boolean =>
+  contains(cover, window) && (cover.paysAnyReading || contains(window, cover))
+
+/** `/scope` is for observatories. The other path is that of a public store, for networks whose relayers are their stores. */
+export function addScopeRoutes(
+  server: FastifyInstance,
+  scope: RelayerScope,
+  operator: Hex,
+  onChange: () => void,
+): void {
+  server.get('/scope', async (_, reply) => {
+    if (scope.observatoryCalled()) onChange()
+    return reply.type('application/json').send(Buffer.from(await scope.statement()))
+  })
+  server.get(`/${statementPath(operator)}`, async (_, reply) =>
+    reply
+      .type('application/json')
+      .header('access-control-allow-origin', '*')
+      .send(Buffer.from(await scope.statement())),
+  )
+}

@@ -1,0 +1,47 @@
+import type { Hex } from '@nexus/kit/canonical'
+import { MAX_STATEMENT_BYTES, readStatement, type Statement, statementPath } from './statement.ts'
+
+const TIMEOUT_MS = 10_000
+/** A running relayer renews its statement every day. */
+const MAX_AGE_SECONDS = 3 * 86_400
+
+/** Undefined for anything but a whole answer of a statement's size. */
+async function download(url: string): Promise<Uint8Array | undefined> {
+  try {
+    const response = await fetch(url, { signal: AbortSignal.timeout(TIMEOUT_MS) })
+    if (response.status !== 200) return void (await response.body?.cancel())
+    const parts: Uint8Array[] = []
+    let length = 0
+    for await (const part of response.body ?? []) {
+      length += part.length
+      if (length > MAX_STATEMENT_BYTES) return undefined
+      parts.push(part)
+    }
+    return Buffer.concat(parts)
+  } catch {
+    return undefined
+  }
+}
+
+/** The newest statement of each operator that any of the stores has. Operators without a valid and recent one are left out. */
+export async function fetchStatements(
+  stores: readonly string[],
+  operators: readonly Hex[],
+  chain: Pick<Statement, 'chainId' | 'registry'>,
+  nowSeconds = Date.now() / 1_000,
+): Promise<Statement[]> {
+  async function newestOf(operator: Hex): Promise<Statement[]> {
+    const copies = await Promise.all(
+      stores.map(async store => {
+        const bytes = await download(`${store.replace(/\/+$/, '')}/${statementPath(operator)}`)
+        return (bytes && (await readStatement(bytes, chain))) ?? []
+      }),
+    )
+    return copies
+      .flat()
+      .filter(one => one.operator === operator && nowSeconds - one.statedAt <= MAX_AGE_SECONDS)
+      .sort((a, b) => b.statedAt - a.statedAt)
+      .slice(0, 1)
+  }
+  return (await Promise.all(operators.map(newestOf))).flat()
+}

@@ -1,0 +1,73 @@
+import type { Hex } from '@nexus/kit/canonical'
+import { parseUtcSeconds } from '@nexus/kit/time'
+import { address, hash } from '@nexus/runtime/config'
+import { z } from 'zod'
+import type { Catalogue } from '../packs/catalogue.ts'
+import type { SourceAccess } from '../packs/fetch.ts'
+import type { Sources } from '../packs/sources-config.ts'
+import { MAX_POOLS, MAX_SCHEDULES, type ScheduleConfig, type ScopeConfig } from './config.ts'
+
+const HOUR = 3_600
+const seconds = z.int().min(0)
+
+/** Times are unix seconds. The first window starts at `from`, and the last one ends at `to` or before. */
+const scheduleSchema = z.object({
+  feedId: hash,
+  from: seconds,
+  to: seconds,
+  windowSeconds: seconds.min(HOUR),
+  stepSeconds: seconds.min(HOUR),
+})
+export type Schedule = z.infer<typeof scheduleSchema>
+
+/** The work that an operator does. It is public, so it has no paths, URLs or secrets. */
+export const scopeSchema = z.object({
+  /** `host` is null for a file, and for field stations. */
+  datasets: z.array(z.object({ name: z.string(), host: z.string().nullable() })),
+  /** Hashes of the models and parsers that the operator has installed. */
+  code: z.array(hash),
+  /** Null: any feed on these datasets. */
+  feeds: z.array(hash).nullable(),
+  /** Tokens whose covers are measured without being listed. Null: any token. */
+  assets: z.array(address).nullable(),
+  pools: z.array(hash).max(MAX_POOLS),
+  schedules: z.array(scheduleSchema).max(MAX_SCHEDULES),
+  maxPacksPerDay: z.int().min(0).nullable(),
+})
+export type Scope = z.infer<typeof scopeSchema>
+
+export interface ScopeSettings {
+  sources: Sources
+  chain: { assets?: readonly Hex[] | undefined }
+  feeds?: readonly Hex[] | undefined
+  scope?: ScopeConfig | undefined
+}
+
+export const toSchedule = ({ feed, from, to, windowHours, stepHours = windowHours }: ScheduleConfig): Schedule => ({
+  feedId: feed,
+  from: parseUtcSeconds(from),
+  to: parseUtcSeconds(to),
+  windowSeconds: windowHours * HOUR,
+  stepSeconds: stepHours * HOUR,
+})
+
+const hostOf = (access: { kind: SourceAccess['kind']; baseUrl?: string | null }): string | null =>
+  access.baseUrl ? new URL(access.baseUrl).host : null
+
+/** The scope that a service's configuration gives it. */
+export function scopeOf({ sources, chain, feeds, scope }: ScopeSettings, catalogue: Catalogue): Scope {
+  const builtIn = scope?.catalogue === false ? [] : catalogue.datasets()
+  const hosts = new Map([
+    ...builtIn.map(({ id, access }) => [id, hostOf(access)] as const),
+    ...Object.entries(sources).map(([name, access]) => [name, hostOf(access)] as const),
+  ])
+  return {
+    datasets: [...hosts].map(([name, host]) => ({ name, host })),
+    code: catalogue.packs().flatMap(pack => [...pack.models, ...pack.sources].map(({ codeHash }) => codeHash)),
+    feeds: feeds ? [...feeds] : null,
+    assets: chain.assets ? [...chain.assets] : null,
+    pools: scope?.pools ?? [],
+    schedules: (scope?.schedules ?? []).map(toSchedule),
+    maxPacksPerDay: scope?.maxPacksPerDay ?? null,
+  }
+}

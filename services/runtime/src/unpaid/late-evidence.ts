@@ -1,0 +1,46 @@
+import type { Hex } from '@nexus/kit/canonical'
+import { durationText } from '@nexus/kit/time'
+import { createAlarmGroup } from '../alarm-group.ts'
+import type { Log } from '../log.ts'
+import type { SoldWindow } from './cover.ts'
+
+/** Field stations report within three days. The shortest reporting deadline is 30. */
+export const LATE_EVIDENCE_SECONDS = 4 * 86_400
+
+export interface LateEvidence {
+  coverId: string
+  waitedSeconds: number
+}
+
+/** The largest sum insured first. Covers of the earlier books come before all: no stranger can sell one. */
+export const byImportance = (a: SoldWindow, b: SoldWindow): number =>
+  Number(a.pool !== undefined) - Number(b.pool !== undefined) || Number(b.soldAssets - a.soldAssets)
+
+/**
+ * The covers that have waited too long for evidence, the most important first.
+ * @param assets the tokens that matter; anyone can sell covers in a token of their own
+ */
+export function lateEvidence(sold: readonly SoldWindow[], now: number, assets?: readonly Hex[]): LateEvidence[] {
+  return sold
+    .filter(({ pool }) => !pool || !assets || assets.includes(pool.asset))
+    .filter(({ waitsSince = now }) => now - waitsSince >= LATE_EVIDENCE_SECONDS)
+    .sort(byImportance)
+    .map(({ coverId, waitsSince = now }) => ({ coverId, waitedSeconds: now - waitsSince }))
+}
+
+export const lateText = ({ coverId, waitedSeconds }: LateEvidence): string =>
+  `cover ${coverId} has waited for evidence for ${durationText(waitedSeconds)}`
+
+/** Keeps one alarm for each late cover. */
+export function watchLateEvidence(log: Log): { raise(late: readonly LateEvidence[]): void } {
+  const setAlarms = createAlarmGroup('evidence-late', log)
+  return {
+    raise: late =>
+      setAlarms(
+        late.map(one => ({
+          subject: one.coverId,
+          message: `${lateText(one)}. Without it, the holders get no payout: make sure that an observatory runs, and see why with "nexus observatory doctor"`,
+        })),
+      ),
+  }
+}
