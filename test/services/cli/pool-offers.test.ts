@@ -56,7 +56,8 @@ describe('pools with fixed offers', () => {
     const { poolId } = opened.json().effects
     expect(await world.read('grievance', 'bonds', 'show', governor.address)).to.match(/bond +300 nxUSD/)
     const again = await world.nexus(keeper, 'pool', 'offer', world.file('pool.json'), ...key)
-    expect(again.json()).to.deep.include({ effects: { poolId, calls: 0 }, sent: false })
+    expect(again.json().effects).to.include({ poolId, calls: 0 })
+    expect(again.json().sent).to.equal(false)
 
     await world.act(alice, 'pool', 'deposit', poolId, '--amount', '5000 nxUSD')
     await world.clock.moveTo(seconds('2018-01-01') + 60)
