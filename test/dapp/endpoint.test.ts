@@ -61,5 +61,17 @@ describe('an endpoint', () => {
     expect(ranges.length).to.be.above(10)
   })
 
+  it('is asked for fewer blocks at the next visit: the browser keeps the events of final ones', async () => {
+    const askedBlocks = async () => {
+      await page.locator('.checks ol:not(:has(.checking))').waitFor()
+      return ranges.splice(0).reduce((sum, blocks) => sum + blocks, 0)
+    }
+    ranges.length = 0
+    await open([url])
+    const first = await askedBlocks()
+    await page.reload()
+    expect(await askedBlocks()).to.be.below(first * 0.8)
+  })
+
   it('that fails is replaced by the next one', () => open([`${url}${BROKEN}`, session.run.rpcUrl]))
 })

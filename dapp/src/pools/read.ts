@@ -13,6 +13,7 @@ import {
 } from '@nexus/cover/onchain/pools/read'
 import { payoutOf } from '@nexus/cover/onchain/pools/shares'
 import type { FeedSpec } from '@nexus/kit/feed'
+import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
 import { atLeast } from '../chain/newest.ts'
 import type { Suite } from '../chain/open.ts'
@@ -34,7 +35,7 @@ function keepingTerms(suite: Suite): Suite {
       ? keepOnce(`${call.address} ${call.functionName} ${call.args}`, () => client.readContract(call))
       : client.readContract(call)
   async function getContractEvents(wanted: Parameters<typeof client.getContractEvents>[0]) {
-    const read = () => client.getContractEvents(wanted)
+    const read = () => readEvents(client, wanted)
     const { poolId } = (wanted.args ?? {}) as { poolId?: bigint }
     const isOpening = wanted.eventName === 'PoolOpened' && poolId !== undefined
     const kept = isOpening ? await keepOnce(`${wanted.address} opened ${poolId}`, read) : []
@@ -132,7 +133,7 @@ export async function boughtCovers(
 ): Promise<PoolItem[]> {
   if (!suite.manifest.contracts?.['CoverPools']) return []
   const bought = await atLeast(suite, { since: fromBlock, count }, from =>
-    suite.client.getContractEvents({
+    readEvents(suite.client, {
       ...{ ...coverPoolsOf(suite.manifest), eventName: 'CoverBought', strict: true, fromBlock: from },
       args: holder ? { holder } : {},
     } as const),
@@ -151,7 +152,7 @@ export async function paidCovers(suite: Suite, fromBlock: bigint, count: number)
   if (!suite.manifest.contracts?.['CoverPools']) return []
   const pools = coverPoolsOf(suite.manifest)
   const paying = await atLeast(suite, { since: fromBlock, count }, async from => {
-    const counted = await suite.client.getContractEvents({
+    const counted = await readEvents(suite.client, {
       ...pools,
       eventName: 'ReadingCounted',
       strict: true,

@@ -5,6 +5,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import { ReportFlag, unpackHeader } from '@nexus/kit/report'
 import { getAbiItem, type Log, toFunctionSelector } from 'viem'
 import { type Chain, type Head, headOf, readChain, revertDataOf } from './chain.ts'
+import { readEvents } from './events.ts'
 import { createFollower, type Followed } from './follow.ts'
 import type { Log as ServiceLog } from './log.ts'
 import { oneAtATime } from './one-at-a-time.ts'
@@ -150,7 +151,7 @@ export function createRegistry(
     name: 'registry',
     fromBlock,
     read: (from: bigint, to: bigint) =>
-      readChain(() => client.getLogs({ address, events, fromBlock: from, toBlock: to, strict: true })),
+      readChain(() => readEvents(client, { address, abi: events, fromBlock: from, toBlock: to, strict: true })),
     forget(from: number) {
       store.run('DELETE FROM anchors WHERE block_number >= ?', from)
       store.run('DELETE FROM configurations WHERE block_number >= ?', from)

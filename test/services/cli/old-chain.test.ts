@@ -10,7 +10,7 @@ import { releaseNamed } from '../../releases/releases.ts'
 import { layRunFolder } from '../../releases/run-folder.ts'
 import { nexus } from '../../support/nexus.ts'
 
-/** Ten days of Base, which makes a block every two seconds. */
+/** Empty blocks after the demo: 44 requests for a scan. */
 const BLOCKS = 432_000
 const REPORT = ['report', 'donor', '--from', '2010-01-01', '--to', '2100-01-01']
 
@@ -85,8 +85,9 @@ describe('commands on an old chain', () => {
     const uncached = await outputOf(REPORT, 'off')
     const withoutCache = scans.length
     expect(await outputOf(REPORT, '')).to.deep.equal(uncached)
+    console.log(`      requests for events: ${withoutCache} without the cache, ${scans.length} with an empty one`)
     // One scan for the deployment's contracts, and two for the lists of households and their tokens.
-    expect(scans.length).to.be.at.most(3 * 44)
+    expect(scans.length).to.equal(3 * 44)
     expect(withoutCache).to.be.above(4 * scans.length)
     expect(await outputOf(REPORT, '')).to.deep.equal(uncached)
     expect(scans).to.deep.equal([])

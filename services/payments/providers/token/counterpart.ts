@@ -1,12 +1,11 @@
 import { scaleDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { systemClock } from '@nexus/runtime/clock'
 import { address } from '@nexus/runtime/config'
+import { readEvents } from '@nexus/runtime/events'
 import { isAnswer, revertDataOf } from '@nexus/runtime/failures'
 import { withGasMargin } from '@nexus/runtime/gas-margin'
 import { type OpenKey, openKey } from '@nexus/runtime/keystore'
-import { type Blocks, newPace, readLogs } from '@nexus/runtime/logs'
 import { jsonOf } from '@nexus/runtime/transport'
 import {
   BaseError,
@@ -15,17 +14,12 @@ import {
   createWalletClient,
   custom,
   defineChain,
-  encodeEventTopics,
-  formatLog,
   getAddress,
   type Hex,
   isAddress,
-  pad,
   parseEventLogs,
   parseSignature,
-  type RpcLog,
   RpcRequestError,
-  toHex,
 } from 'viem'
 import { z } from 'zod'
 import { type Ask, type Counterpart, fileIdOf, unclear } from '../../src/counterpart.ts'
@@ -65,7 +59,6 @@ interface Row {
 }
 
 /** Blocks in one question for events. */
-const MOST_BLOCKS = 10_000
 const SAID = ['AuthorizationUsed', 'AuthorizationCanceled'] as const
 
 /** Payments sent before the first of them is awaited. */
@@ -209,26 +202,17 @@ export function tokenPayments(ask: Ask, settings: TokenSettings, clock: () => nu
   /** The token's answers from final blocks, by the number of the payment. They do not change. */
   const said = new Map<Hex, Awaited<ReturnType<typeof eventsIn>>[number]>()
   let next = BigInt(fromBlock)
-  const pace = newPace(MOST_BLOCKS)
 
-  async function eventsIn({ from, to }: Blocks) {
-    const topics = [SAID.map(name => encodeEventTopics({ abi: tokenAbi, eventName: name })[0]), [pad(payer)]]
-    const where = { address: asset, topics, fromBlock: toHex(from), toBlock: toHex(to) }
-    const logs = (await client.request({ method: 'eth_getLogs', params: [where as never] })) as RpcLog[]
-    return parseEventLogs({ abi: tokenAbi, eventName: [...SAID], logs: logs.map(log => formatLog(log)) })
+  function eventsIn(fromBlock: bigint, toBlock: bigint, eventName: (typeof SAID)[number]) {
+    return readEvents(client, { ...token, eventName, args: { authorizer: payer }, fromBlock, toBlock, strict: true })
   }
 
-  /** Reads on to the last final block. Endpoints give the events of some thousand blocks at once. */
+  /** Reads on to the last final block. */
   async function look(): Promise<void> {
     const to = await finalBlock()
     if (to < next) return
-    const isThere = () =>
-      client.getBlockNumber().then(
-        () => true,
-        () => false,
-      )
-    const options = { host: `chain ${chainId}`, ask: eventsIn, isThere, clock: systemClock, pace }
-    for (const event of await readLogs({ from: next, to }, options)) said.set(event.args.nonce, event)
+    const events = await Promise.all(SAID.map(eventName => eventsIn(next, to, eventName)))
+    for (const event of events.flat()) said.set(event.args.nonce, event)
     next = to + 1n
   }
 
