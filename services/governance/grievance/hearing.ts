@@ -133,7 +133,8 @@ export async function deciderOf(
   return isSignedAgain ? 'panel' : 'institutions'
 }
 
-async function awaitedRound(chain: SmallChainReader, drawAt: bigint): Promise<HearingView['awaited']> {
+/** The round of drand that a draw waits for. Null if it is published, or if panels are drawn by blocks. */
+export async function awaitedRound(chain: SmallChainReader, drawAt: bigint): Promise<HearingView['awaited']> {
   const panels = { address: grievanceContracts(chain).panels.address, abi: timedPanelsAbi } as const
   // panels that draw by blocks have no such function
   const beacon = await unlessRefused(() => chain.client.readContract({ ...panels, functionName: 'beacon' }))

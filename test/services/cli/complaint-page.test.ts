@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
+import { formatUtcSeconds } from '@nexus/kit/time'
 import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { type ComplaintWorld, startComplaints, UNIT } from './complaint-world.ts'
@@ -48,7 +49,9 @@ describe('the page for somebody who did not get a payout (long)', () => {
   const events: Record<string, () => Promise<unknown>> = {
     'after 14 days': toDeadline,
     'after 28 days': async () => {
-      for (let i = 0; i < 40; i++) await world.rpc.request('evm_mine')
+      const time = formatUtcSeconds((await world.clock.nowSeconds()) + 14 * 86_400)
+      const { status, stderr } = await world.nexus(world.household, 'clock', time, ...world.on)
+      expect(status, stderr).to.equal(0)
     },
     'when the arbiters have voted': () => world.decide('1'),
     'after 14 more days': toDeadline,

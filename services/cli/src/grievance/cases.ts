@@ -17,6 +17,7 @@ import { emit } from '../shared/output.ts'
 import { parseHash } from '../shared/release.ts'
 import { parseAddress, parseAepId, parsePolicyId } from '../shared/suite.ts'
 import type { SentCall } from '../shared/write.ts'
+import { advance } from './advance.ts'
 import {
   AMOUNT,
   afterwards,
@@ -80,6 +81,9 @@ export function caseCommands(grievance: Command): void {
         planOn(network, text, title, { contract: 'GrievanceRail', function: functionName, args: [parseCase(text)] }),
       ),
     )
+  onCase(grievance, 'advance', 'Move a case to its next state once its deadline has passed. Anyone can do this.')
+    .option('--signature <hex>', 'For a draw by time: the signature of the round of drand, unless it is on chain')
+    .action(advance)
   onCase(
     grievance,
     'cite',
@@ -113,12 +117,6 @@ const simple = [
     'withdraw',
     'Withdraw a case before its panel is drawn, and get the bond back. Only the complaining side can do this.',
     'Withdraw a case',
-  ],
-  [
-    'advance',
-    'advance',
-    'Move a case to its next state once its deadline has passed. Anyone can do this.',
-    'Advance a case',
   ],
 ] as const
 
