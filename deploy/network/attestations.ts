@@ -2,7 +2,7 @@ import { isSchemaRegistered, readAttestationService, registerSchemaCall } from '
 import { inputError } from '@nexus/kit/errors'
 import { readChain } from '@nexus/runtime/chain'
 import { isDeployed, mined, placed, SINGLETON_FACTORY, type Wiring } from '@nexus/runtime/create2'
-import { type Address, encodeFunctionData, type Hex, type PublicClient } from 'viem'
+import { type Address, encodeFunctionData, type Hex, isAddressEqual, type PublicClient } from 'viem'
 import { type EasContract, easArtifact, officialEas } from '../eas.ts'
 import type { Plan, PlannedContract } from './plan.ts'
 
@@ -58,6 +58,18 @@ export const schemaRegistration = (registry: Address): { to: Address; data: Hex 
   to: registry,
   data: encodeFunctionData(registerSchemaCall(registry)),
 })
+
+/** Says where the EAS at an address comes from; undefined if there is none. */
+export async function originOfAttestations(client: PublicClient, address: Address): Promise<string | undefined> {
+  const service = await readChain(() => readAttestationService(client, address))
+  if (service.kind !== 'eas') return undefined
+  // the factory derives the address from the code and its arguments
+  if (isAddressEqual(address, bundledAttestations().address)) return 'EAS as its authors ship it'
+  const official = officialEas.get(await readChain(() => client.getChainId()))
+  return official && isAddressEqual(address, official)
+    ? "the chain's own EAS"
+    : 'an EAS of somebody else; its code is not checked'
+}
 
 /** Deploys and registers what is missing of a service, on its own. Anyone can, and it is safe to repeat. */
 export async function ensureAttestations(wiring: Wiring, attestations: AttestationsPlan): Promise<void> {

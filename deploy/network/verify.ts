@@ -2,6 +2,7 @@ import type { Named } from '@nexus/governance/contracts'
 import { readChain } from '@nexus/runtime/chain'
 import { placed, safeArtifact } from '@nexus/runtime/create2'
 import { type Address, getAddress, isAddressEqual, type PublicClient, size, slice, trim } from 'viem'
+import { originOfAttestations } from './attestations.ts'
 import { codeBook } from './code.ts'
 
 export interface VerifiedContract {
@@ -19,6 +20,7 @@ export interface VerifiedContract {
 /** Facts about contracts that are not the package's own. */
 async function foreignOf(client: PublicClient, { name, address }: Named): Promise<string | undefined> {
   if (name.startsWith('Asset:')) return 'a token of somebody else'
+  if (name === 'EAS') return originOfAttestations(client, address)
   if (name === 'MultiSendCallOnly') {
     const { address: expected } = placed(safeArtifact('libraries/MultiSendCallOnly.sol/MultiSendCallOnly'))
     return isAddressEqual(address, expected) ? 'as Safe ships it' : undefined

@@ -51,6 +51,7 @@ export function readerOf(node: PlainNode, folder: string) {
 
   return {
     names,
+    env,
     file,
     manifest: () => readManifest(file('manifest.json')),
     /** Writes a file of a section, with the names filled in. */

@@ -114,6 +114,10 @@ export const commands: Record<string, Entry> = {
     summary: 'File a complaint, answer it, settle it, rule on it or appeal',
     load: () => import('./grievance/command.ts'),
   },
+  credential: {
+    summary: 'Issue and revoke the credentials that arbiters need, and appoint their issuers',
+    load: () => import('./credential/command.ts'),
+  },
   reconstruct: {
     summary: 'Recompute a payout from public data to check that it was correct',
     load: () => import('./reconstruct/command.ts'),
@@ -131,7 +135,7 @@ export const commands: Record<string, Entry> = {
     load: () => import('./log/command.ts'),
   },
   doctor: {
-    summary: 'Check that this is the software that was released, and that chains have the same rules',
+    summary: 'Say what a network still needs; check the software, and that chains have the same rules',
     load: () => import('./doctor/command.ts'),
   },
   mcp: {

@@ -151,7 +151,14 @@ export const classTable: readonly ClassEntry[] = [
   },
   {
     contract: 'CompetenceCredentials',
-    functions: { ratification: ['setIssuer(address,bytes32,bool)', 'revokeFor(uint256,bytes32)'] },
+    functions: {
+      ratification: [
+        'setIssuer(address,bytes32,bool)',
+        'revokeFor(uint256,bytes32)',
+        // the Safe as an issuer: no more than it can let another account do
+        'issue(address,bytes32,uint8,uint40,bytes32)',
+      ],
+    },
   },
   {
     contract: 'RoundFactory',

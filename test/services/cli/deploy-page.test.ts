@@ -8,7 +8,8 @@ import { safeAbi } from '@nexus/governance/safe'
 import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { AbiCoder } from 'ethers'
-import { erc20Abi } from 'viem'
+import { erc20Abi, keccak256, stringToHex } from 'viem'
+import { privateKeyToAddress } from 'viem/accounts'
 import { readerOf } from '../../support/deploy-page.ts'
 import { appointOperators, sellFirstCover, TODAY } from '../../support/first-cover.ts'
 import { type PlainNode, startPlainNode } from '../../support/plain-node.ts'
@@ -54,6 +55,33 @@ describe('the page on deploying, on a node without accounts (long)', () => {
     return node.client.readContract({ address: ASSET, abi: erc20Abi, functionName: 'balanceOf', args: [HOLDER] })
   }
 
+  /** The section on rounds and complaints. Then a complaint about the cover goes to the pool's manager. */
+  async function prepareRoundsAndComplaints(): Promise<void> {
+    const title = 'Rounds and complaints'
+    const keys = Array.from({ length: 9 }, (_, n) => keccak256(stringToHex(`key ${n}`)))
+    const [issuer, ...arbiters] = keys.map(key => ({ key, address: privateKeyToAddress(key) }))
+    for (const key of keys) await node.request('anvil_setBalance', privateKeyToAddress(key), '0xde0b6b3a7640000')
+    const ARBITERS = arbiters.map(({ address }) => address).join(' ')
+    Object.assign(reader.names, { ATTESTER: accounts.attester.address, ISSUER: issuer?.address, ARBITERS })
+    reader.env['ISSUER_KEY'] = issuer?.key
+    await reader.follow(title, 0, 5)
+    for (const { key } of arbiters) {
+      reader.env['ARBITER_KEY'] = key
+      await reader.follow(title, 5, 6)
+    }
+    await node.moveTo(Number((await node.client.getBlock()).timestamp) + 14 * DAY)
+    for (const { address } of arbiters) {
+      reader.names['ARBITER'] = address
+      await reader.follow(title, 6)
+    }
+    await writeFile(reader.file('claim.txt'), 'It paid too little.\n')
+    await reader.run('nexus deploy mint $ISSUER --amount "10 nxUSD"')
+    const complain =
+      'nexus grievance open --about policy:$COVER --for $HOLDER --claim-file claim.txt --key-env ISSUER_KEY'
+    const { effects } = JSON.parse(await reader.run(`${complain} --json`))
+    expect(effects.respondent).to.equal(reader.names['DEPLOYER'])
+  }
+
   it('leads from nothing to a cover that pays, and to six institutions that hold every power', async () => {
     const deployer = await sellFirstCover(node, reader)
     const { contracts, accessManager, pools } = reader.manifest()
@@ -67,6 +95,8 @@ describe('the page on deploying, on a node without accounts (long)', () => {
     await appointOperators(node, reader)
     expect(await payOut()).to.equal(1_000_000_000n)
 
+    await prepareRoundsAndComplaints()
+
     for (const [seat, { address }] of accounts.seats.entries()) reader.names[`SEAT_${seat}`] = address
     await reader.write('6. The six institutions', 'json', 'seats.json')
     const { publicKey: slhDsa } = JSON.parse(await reader.run('nexus nvm key seat-5 --json'))
@@ -78,6 +108,7 @@ describe('the page on deploying, on a node without accounts (long)', () => {
     )
     const sent = () => node.client.getTransactionCount({ address: deployer })
     await reader.follow('6. The six institutions')
+    await reader.follow('Is it complete?')
     const { governance } = reader.manifest()
     const isAdmin = async (account: `0x${string}` | undefined) => {
       const args = [0n, account ?? expect.fail('there is no Safe')] as const
@@ -97,13 +128,16 @@ describe('the page on deploying, on a node without accounts (long)', () => {
     const before = await sent()
     // again: everything is there, and a manifest of an earlier version gets the contracts that it does not know
     const complete = reader.manifest()
-    writeManifest(reader.file('manifest.json'), { ...complete, contracts: {} })
+    const gate = complete.contracts?.['AttestationGate'] ?? expect.fail('no gate was saved')
+    writeManifest(reader.file('manifest.json'), { ...complete, contracts: { AttestationGate: gate } })
     await reader.run('nexus deploy --preset testnet')
     expect(reader.manifest()).to.deep.equal(complete)
     await reader.run('nexus deploy hand-over seats.json')
     expect(await sent()).to.equal(before)
     const [codes] = await reader.follow('Check the code')
     expect(codes).to.match(/NexusValidationModule +0x\w{40} is NexusValidationModule/)
+    expect(codes).to.match(/EAS +0x\w{40} EAS as its authors ship it/)
+    expect(codes).to.match(/AttestationGate +0x\w{40} is AttestationGate/)
     expect(codes).to.match(/Safe +0x\w{40} a Safe 1\.5/)
     await reader.run('nexus deploy verify --sources sources')
     const forms = JSON.parse(await readFile(reader.file('sources/contracts.json'), 'utf8')) as Form[]

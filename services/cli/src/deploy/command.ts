@@ -1,4 +1,5 @@
 import { Command, Option } from 'commander'
+import { withWrite } from '../shared/act.ts'
 import { withRole } from '../shared/act-by-role.ts'
 import { sending, withExample } from '../shared/example.ts'
 import { withLook } from '../shared/look.ts'
@@ -10,6 +11,7 @@ import { handOver } from './hand-over.ts'
 import { deployHearings } from './hearings.ts'
 import { type JoinOptions, joinChain } from './join.ts'
 import { makeKey } from './key.ts'
+import { mintTestToken } from './mint.ts'
 import { announceOperators } from './operators.ts'
 import { presetNames } from './parameters.ts'
 import { stores } from './stores.ts'
@@ -110,5 +112,13 @@ export function command(): Command {
     )
     .option('--address <address>', 'Use this EAS contract')
     .action(deployAttestations)
+  withExample(
+    withWrite(deploy.command('mint')),
+    `deploy mint 0x70997970C51812dc3A010C7d01b50e0d17dc79C8 --amount "500 nxUSD" ${sending}`,
+  )
+    .description('On a test network: give accounts the test token. Anyone can do this.')
+    .argument('<address...>', 'Accounts that get it')
+    .requiredOption('--amount <amount>', 'What each gets, such as "500 nxUSD"')
+    .action(mintTestToken)
   return deploy
 }

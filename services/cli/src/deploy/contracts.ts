@@ -13,7 +13,9 @@ import { hasSameBlocks, identifyChain } from '@nexus/runtime/chain-identity'
 import { systemClock } from '@nexus/runtime/clock'
 import { ensureSingletonFactory, ownArtifact } from '@nexus/runtime/create2'
 import type { Address, PublicClient } from 'viem'
+import { examineNetwork } from '../doctor/network/examine.ts'
 import { span } from '../rail/text.ts'
+import { findingsText } from '../shared/findings.ts'
 import { type Network, openChain, reading } from '../shared/network.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
 import { type SignerOptions, signerOf } from '../shared/signer.ts'
@@ -34,8 +36,13 @@ export interface DeployOptions extends SignerOptions, ConsentOptions {
 /** Deploys the whole suite to a chain, or what is missing of it, and writes its manifest. */
 export async function deployContracts(options: DeployOptions, isFeeChosen = false): Promise<void> {
   const placed = await placeContracts(options, isFeeChosen)
-  emit(options.json === true, placed, () =>
-    placed.sent ? `deployed; the addresses are in ${options.manifest}` : 'nothing was sent',
+  if (!placed.sent) return emit(options.json === true, placed, () => 'nothing was sent')
+  const missing = (await examineNetwork(options)).filter(({ state }) => state !== 'good')
+  const steps = `\n\nWhat the network still needs; \`nexus doctor\` checks it again:\n${findingsText(missing)}`
+  emit(
+    options.json === true,
+    { ...placed, missing },
+    () => `deployed; the addresses are in ${options.manifest}${missing.length > 0 ? steps : ''}`,
   )
 }
 

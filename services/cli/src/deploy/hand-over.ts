@@ -16,6 +16,7 @@ import { emit, type Row, rows } from '../shared/output.ts'
 import { signerOf } from '../shared/signer.ts'
 import { commandWallet } from '../shared/wallet.ts'
 import { consent } from '../shared/write.ts'
+import { planIssuers } from './issuers.ts'
 import { readSeatsFile, type SeatsFile } from './seats-file.ts'
 
 const ADMIN = 0n
@@ -50,10 +51,14 @@ export async function handOverSeats(seats: SeatsFile, options: WriteOptions & { 
       { admins },
     )
   const underwrites = await poolsUnderwritten(network, account.address)
-  const left = underwrites.map(name => `underwriter of the pool ${name}, until the institutions remove it`)
+  const issuers = await reading(() => planIssuers(network, account.address))
+  const left = [
+    ...underwrites.map(name => `underwriter of the pool ${name}, until the institutions remove it`),
+    ...issuers.left,
+  ]
   const text = [
     rows('the six seats', seatRows(seats)),
-    rows('powers', powerRows(holders, safe)),
+    rows('powers', [...powerRows(holders, safe), ...issuers.rows]),
     rows(`what ${account.address} keeps`, left.length > 0 ? left.map((one): Row => ['', one]) : [['', 'nothing']]),
     'This cannot be undone: from then on, only the six institutions can change anything.',
   ].join('\n')
@@ -73,12 +78,13 @@ export async function handOverSeats(seats: SeatsFile, options: WriteOptions & { 
       : 'nothing was sent',
   }
 
-  function run() {
+  async function run() {
     const wiring = {
       client,
       wallet: commandWallet(network.client, account),
       say: (line: string) => process.stderr.write(`${line}\n`),
     }
+    await issuers.removeDeployer(wiring)
     return handOverTo({
       ...{ wiring, manifest, bond },
       formerHolders: [{ name: 'whoever deployed it', address: account.address, abi: [] }],

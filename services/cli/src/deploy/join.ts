@@ -46,6 +46,7 @@ export async function joinChain(options: JoinOptions, isFeeChosen: boolean): Pro
     [
       `the contracts are there, with the ${committee.operators.length} operators of the first chain; their addresses are in ${options.manifest}`,
       handed?.text ?? 'the first chain has not handed over its powers yet: do both with `nexus deploy hand-over`',
+      'each chain has its own arbiters, gate and commons: `nexus doctor` names what this one still needs',
     ].join('\n'),
   )
 }

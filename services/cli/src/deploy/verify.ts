@@ -1,11 +1,13 @@
 import { mkdir } from 'node:fs/promises'
 import path from 'node:path'
+import type { Manifest } from '@nexus/chain/manifest'
 import { type ConstructorArguments, constructorArguments } from '@nexus/deploy/network/creation'
 import { compiledAs, standardInput } from '@nexus/deploy/network/sources'
 import { type VerifiedContract, verifyCode } from '@nexus/deploy/network/verify'
-import { contractsOf } from '@nexus/governance/contracts'
+import { contractsOf, type Named } from '@nexus/governance/contracts'
 import { NexusError, verificationError } from '@nexus/kit/errors'
 import { type PublicClient, stringify } from 'viem'
+import { defaultGate } from '../round/chain.ts'
 import { writeJson } from '../shared/files.ts'
 import { type LookOptions, look } from '../shared/look.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
@@ -17,7 +19,7 @@ const FORMS = 'contracts.json'
 export async function verifyDeployment({ sources, ...options }: LookOptions & { sources?: string }): Promise<void> {
   const { contracts, given } = await look(options, async network => {
     const client = network.client as PublicClient
-    const found = await verifyCode(client, contractsOf(network.manifest))
+    const found = await verifyCode(client, [...contractsOf(network.manifest), ...identityContracts(network.manifest)])
     const from = BigInt(network.manifest.deployedAtBlock)
     return { contracts: found, given: sources ? await argumentsOf(client, found.filter(isOwn), from) : new Map() }
   })
@@ -48,6 +50,12 @@ export async function verifyDeployment({ sources, ...options }: LookOptions & { 
     )
   if (given instanceof NexusError) throw given
 }
+
+/** The contracts that say who counts as a person in a round. */
+const identityContracts = (manifest: Manifest): Named[] =>
+  Object.entries({ EAS: manifest.funding?.attestations, AttestationGate: defaultGate(manifest) }).flatMap(
+    ([name, address]) => (address ? [{ name, address, abi: [] }] : []),
+  )
 
 type OwnContract = VerifiedContract & { artifact: string }
 const isOwn = (contract: VerifiedContract): contract is OwnContract => contract.artifact !== null && !contract.release

@@ -1,14 +1,21 @@
 import { Command } from 'commander'
 import { withExample } from '../shared/example.ts'
 import { emitFindings } from '../shared/findings.ts'
+import { type NetworkOptions, withNetwork } from '../shared/network-options.ts'
 import { compareChains } from './chains.ts'
+import { examineNetwork } from './network/examine.ts'
 import { examineRelease, type ReleaseOptions } from './release.ts'
+
+interface DoctorOptions extends ReleaseOptions, NetworkOptions {
+  chain: readonly string[]
+  json?: true
+}
 
 export const command = (): Command =>
   withExample(
-    new Command('doctor')
+    withNetwork(new Command('doctor'))
       .description(
-        'Check that the software on this computer is what was released, and say where chains of the same institutions differ. It changes nothing; exit status 3 if something is wrong. A relayer, a keeper and a gateway have a doctor of their own.',
+        'Say what a network still needs before covers, rounds and complaints work. It also checks that the software on this computer is what was released, and says where chains of the same institutions differ. It changes nothing; exit status 3 if something is wrong, 75 if a part of the network could not be checked. A relayer, a keeper and a gateway have a doctor of their own.',
       )
       .option('--release <file>', 'Signed statement of the release, NAME.intoto.json: a file or a web address')
       .option('--release-key <key>', 'Public key of who released it')
@@ -21,8 +28,18 @@ export const command = (): Command =>
         [],
       )
       .option('--json', 'Print the result as one JSON document')
-      .action(async ({ json, chain, ...options }: ReleaseOptions & { chain: readonly string[]; json?: true }) =>
-        emitFindings(json === true, [...(await examineRelease(options)), ...(await compareChains(chain))]),
-      ),
-    'doctor --release https://example.org/nexus-0.1.0.intoto.json --release-key $RELEASE_KEY --log https://example.org/log --log-key $LOG_KEY',
+      .action(examine),
+    'doctor --rpc $RPC_URL --manifest manifest.json',
   )
+
+async function examine(options: DoctorOptions, self: Command): Promise<void> {
+  const isTyped = ['rpc', 'manifest'].some(name => self.getOptionValueSource(name) === 'cli')
+  // NEXUS_RPC alone does not add the network to a question about something else
+  const isOnlySubject = options.rpc !== undefined && options.chain.length === 0 && options.release === undefined
+  const release = await examineRelease(options)
+  const network = isTyped || isOnlySubject ? await examineNetwork(options) : []
+  const chains = await compareChains(options.chain)
+  emitFindings(options.json === true, [...release, ...network, ...chains], {
+    isComplete: network.every(({ state }) => state !== 'unknown'),
+  })
+}

@@ -18,6 +18,9 @@ export function fundingOf({ funding }: Manifest): Funding {
   throw inputError('no-funding', 'funding rounds are not available on this chain: its manifest has no round factory')
 }
 
+/** The gate of rounds whose terms name none: `nexus round gate --save` writes it. */
+export const defaultGate = ({ contracts }: Manifest): Address | undefined => contracts?.['AttestationGate']
+
 export const roundsOn = ({ client, manifest }: Network): RoundsOnChain => ({
   client,
   factory: fundingOf(manifest).factory,

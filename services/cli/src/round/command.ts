@@ -105,6 +105,7 @@ function addOpening(round: Command): void {
       .requiredOption('--threshold <score>', 'Lowest score that a person needs in their attestation')
       .option('--schema <hash>', "Schema of the attestations (default: the ID of 'bytes32 identity,uint256 score')")
       .option('--attestations <address>', 'Ethereum Attestation Service (EAS) contract (default: from the manifest)')
+      .option('--save', 'Write it into the manifest, as the gate of rounds whose terms name none')
       .action(deployGate),
     `round gate --attester ${exampleAccount} --threshold 20000 ${sending}`,
   )

@@ -1,4 +1,5 @@
 import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
+import { writeManifest } from '@nexus/chain/manifest'
 import {
   readAttestationService,
   registerSchemaCall,
@@ -7,8 +8,9 @@ import {
 } from '@nexus/funding/chain/eas'
 import { inputError } from '@nexus/kit/errors'
 import { ownArtifact } from '@nexus/runtime/create2'
-import { type Address, zeroAddress, zeroHash } from 'viem'
+import { type Address, getAddress, zeroAddress, zeroHash } from 'viem'
 import type { WriteOptions } from '../shared/act.ts'
+import { lastRun } from '../shared/last-run.ts'
 import { openNetwork, reading } from '../shared/network.ts'
 import { emit, rows } from '../shared/output.ts'
 import { parseHash } from '../shared/release.ts'
@@ -23,6 +25,7 @@ interface GateOptions extends WriteOptions {
   threshold: string
   schema?: string
   attestations?: string
+  save?: true
 }
 
 /** Deploys the contract that decides who counts as a person. It has no privileges and cannot be changed. */
@@ -80,6 +83,11 @@ export async function deployGate(options: GateOptions): Promise<void> {
     })
     return (await client.waitForTransactionReceipt({ hash: tx })).contractAddress ?? null
   })
+  if (gate && options.save) {
+    const { manifest } = network
+    const contracts = { ...manifest.contracts, AttestationGate: getAddress(gate) }
+    writeManifest(options.manifest ?? lastRun.manifest, { ...manifest, contracts })
+  }
   emit(options.json === true, { effects, sent: go, gate }, () =>
     gate ? `identity check deployed at ${gate}` : 'nothing was sent',
   )

@@ -71,6 +71,12 @@ export async function open(file: string, options: WriteOptions): Promise<void> {
         ...{ title: 'Open a round', calls: [call], effects: { terms } },
         rows: termsRows({ address: terms.asset, terms, tokens }),
         result: round => ({ effects: { round }, rows: [['round', `${round}`]] }),
+        // the simulation's address is wrong if another round was opened in between
+        after: async sent => {
+          const opened = sent.flatMap(({ events }) => events).find(({ event }) => event === 'RoundOpened')
+          if (!opened) throw new Error('the transaction opened no round')
+          return `round: ${opened.args['round']}`
+        },
       }
     },
     { restricted: true },

@@ -7,7 +7,7 @@ import { z } from 'zod'
 import { assetOf } from '../commons/options.ts'
 import { readJson } from '../shared/files.ts'
 import type { Network } from '../shared/network.ts'
-import { fundingOf } from './chain.ts'
+import { defaultGate, fundingOf } from './chain.ts'
 
 const address = z.string().refine(text => isAddress(text), 'an address')
 const time = z.string().regex(/^\d{4}-\d\d-\d\d/, 'a UTC time such as 2026-02-01T00:00:00Z')
@@ -26,7 +26,8 @@ const schema = z.strictObject({
   reviewUntil: time,
   payoutUntil: time,
   reviewer: address,
-  gate: address,
+  /** Left out: the gate in the manifest. */
+  gate: address.optional(),
   /** Of `pairwise`: M, in base units. */
   parameter: whole.optional(),
   milestoneBps: z.array(bps).min(1).max(6).default([10_000]),
@@ -60,6 +61,11 @@ export async function readTermsFile(network: Network, file: string): Promise<Rou
   const sum = milestoneBps.reduce((a, b) => a + b, 0)
   if (sum !== 10_000)
     throw inputError('bad-terms', `${file}: milestoneBps add up to ${sum}, expected 10000`, { file, sum })
+  const gate = parsed.data.gate ?? defaultGate(network.manifest)
+  if (!gate)
+    throw inputError('bad-terms', `${file}: gate is missing: give its address, or run \`nexus round gate --save\``, {
+      file,
+    })
   const { address: asset } = await assetOf(network, { asset: parsed.data.asset })
   const at = (name: 'applyUntil' | 'contributeFrom' | 'contributeUntil' | 'reviewUntil' | 'payoutUntil') =>
     parseUtcSeconds(parsed.data[name])
@@ -68,7 +74,7 @@ export async function readTermsFile(network: Network, file: string): Promise<Rou
     ...{ applyUntil: at('applyUntil'), contributeFrom: at('contributeFrom'), reviewUntil: at('reviewUntil') },
     ...{ contributeUntil: at('contributeUntil'), payoutUntil: at('payoutUntil') },
     reviewer: checksum(parsed.data.reviewer),
-    gate: checksum(parsed.data.gate),
+    gate: checksum(gate),
     results: isPosted(variant) ? fundingOf(network.manifest).posts : zeroAddress,
     postedParameter: BigInt(parameter ?? 0),
     others: others.map(one => ({ token: checksum(one.token), unitsWad: BigInt(one.unitsWad) })),

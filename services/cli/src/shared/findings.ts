@@ -5,17 +5,22 @@ import { emit } from './output.ts'
 
 const marks = { good: '✓', bad: '✗', unknown: '?' } as const
 
-/** Prints what a doctor found; exit status 3 if something is wrong. */
-export function emitFindings(json: boolean, findings: readonly Finding[]): void {
-  const ok = findings.every(({ state }) => state !== 'bad')
-  emit(json, { ok, findings }, () =>
-    findings
-      .flatMap(({ check, state, found, remedy }) => [
-        `${marks[state]} ${check.padEnd(10)} ${found}`,
-        ...(remedy ? [`  ${''.padEnd(10)} → ${remedy}`] : []),
-      ])
-      .map(printable)
-      .join('\n'),
-  )
-  if (!ok) process.exitCode = ExitCode.verification
+export const findingsText = (findings: readonly Finding[]): string =>
+  findings
+    .flatMap(({ check, state, found, remedy }) => [
+      `${marks[state]} ${check.padEnd(10)} ${found}`,
+      ...(remedy ? [`  ${''.padEnd(10)} → ${remedy}`] : []),
+    ])
+    .map(printable)
+    .join('\n')
+
+/**
+ * Prints what a doctor found; exit status 3 if something is wrong.
+ * @param isComplete false if a check that matters could not be made: then the result is not ok either
+ */
+export function emitFindings(json: boolean, findings: readonly Finding[], { isComplete = true } = {}): void {
+  const isWrong = findings.some(({ state }) => state === 'bad')
+  emit(json, { ok: isComplete && !isWrong, findings }, () => findingsText(findings))
+  if (isWrong) process.exitCode = ExitCode.verification
+  else if (!isComplete) process.exitCode = ExitCode.tryAgain
 }

@@ -1,0 +1,109 @@
+import { amountText, assetAt } from '@nexus/cover/onchain/asset'
+import { viewAsset } from '@nexus/governance/commons/fund'
+import { fieldId, listCredentials, listIssuers } from '@nexus/governance/credentials'
+import { grievanceAssets } from '@nexus/governance/grievance/accounts'
+import { listArbiters } from '@nexus/governance/grievance/case'
+import { deskTerms } from '@nexus/governance/grievance/terms'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import { bad, type Finding, good } from '@nexus/runtime/finding'
+import type { PublicClient } from 'viem'
+import type { Network } from '../../shared/network.ts'
+import { byRole } from './remedy.ts'
+
+const ARBITRATION = fieldId('arbitration')
+
+export async function checkIssuer(network: Network): Promise<Finding> {
+  const issuers = (await listIssuers(network)).filter(({ field }) => field === ARBITRATION)
+  if (issuers.length > 0)
+    return good('issuer', `${issuers.map(({ issuer }) => issuer).join(', ')} can give arbiters their credential`)
+  return bad(
+    'issuer',
+    'nobody is appointed to give arbiters their credential',
+    byRole(network, 'nexus credential issuer add ADDRESS'),
+  )
+}
+
+export async function checkArbiters(network: Network): Promise<Finding> {
+  const { terms } = await deskTerms(network)
+  return countArbiters(network, {
+    check: 'arbiters',
+    needed: terms.panelSize,
+    minLevel: terms.leastLevel,
+    purpose: 'a panel',
+  })
+}
+
+/** The first panel is barred from the appeal. A hearing on evidence has a panel of the same size as an appeal. */
+export async function checkAppeals(network: Network): Promise<Finding> {
+  const { terms } = await deskTerms(network)
+  return countArbiters(network, {
+    check: 'appeals',
+    needed: terms.panelSize + terms.appealPanelSize,
+    minLevel: terms.leastLevel,
+    purpose: 'a panel and its appeal',
+  })
+}
+
+interface Need {
+  check: string
+  needed: number
+  minLevel: number
+  purpose: string
+}
+
+async function countArbiters(network: Network, { check, needed, minLevel, purpose }: Need): Promise<Finding> {
+  const [arbiters, credentials] = await Promise.all([
+    listArbiters(network),
+    listCredentials(network, { field: ARBITRATION }),
+  ])
+  const valid = credentials.filter(({ state, level }) => state === 'valid' && level >= minLevel)
+  const qualified = new Set(valid.map(({ holder }) => holder))
+  const joined = arbiters.filter(({ arbiter, leftAt }) => leftAt === 0 && qualified.has(arbiter))
+  const ready = joined.filter(({ listed }) => listed).length
+  const found = `${ready} arbiters can be drawn; ${needed} are needed for ${purpose}`
+  if (ready >= needed) return good(check, found)
+
+  // who has resigned cannot join again until the bond is released
+  const candidates = qualified.size - arbiters.filter(one => one.leftAt !== 0 && qualified.has(one.arbiter)).length
+  const steps: string[] = []
+  if (candidates < needed)
+    steps.push(
+      `an issuer runs \`nexus credential issue ADDRESS… --until DATE --reason TEXT\` for ${needed - candidates} more`,
+    )
+  if (joined.length < needed) steps.push(`${needed - joined.length} more run \`nexus grievance arbiters join\``)
+  steps.push('a week after an arbiter joined, anyone runs `nexus grievance arbiters enlist ADDRESS`')
+  return bad(check, found, steps.join('; '))
+}
+
+/** The commons in the token of complaints. */
+async function readCommons(network: Network) {
+  const { asset } = await grievanceAssets(network)
+  const [view, token] = await Promise.all([
+    viewAsset({ client: network.client as PublicClient, manifest: network.manifest }, asset),
+    assetAt(network, asset),
+  ])
+  return { view, text: (assets: string | bigint) => amountText(BigInt(assets), token) }
+}
+
+export async function checkLimit(network: Network): Promise<Finding> {
+  const { view, text } = await readCommons(network)
+  const { current = '0', next } = view.settings.find(({ setting }) => setting === 'compensation-limit') ?? {}
+  if (current !== '0') return good('limit', `the commons can award ${text(current)} of compensation in 30 days`)
+  const found = 'the compensation limit of the commons is 0'
+  if (next && next.assets !== '0')
+    return bad('limit', `${found}; ${text(next.assets)} is announced`, `wait until ${formatUtcSeconds(next.from)}`)
+  const { terms } = await deskTerms(network)
+  const command = `nexus commons announce compensation-limit "${text(terms.mostClaimAssets)}" --reason TEXT`
+  return bad('limit', found, `${byRole(network, command)}; it is in force two weeks later`)
+}
+
+export async function checkCommons(network: Network): Promise<Finding> {
+  const { view, text } = await readCommons(network)
+  if (view.free !== '0') return good('commons', `${text(view.free)} is free for compensation`)
+  const { terms } = await deskTerms(network)
+  return bad(
+    'commons',
+    'the commons have no money for compensation',
+    `anyone runs \`nexus commons fund AMOUNT --origin TEXT\`; one complaint can ask for ${text(terms.mostClaimAssets)}`,
+  )
+}

@@ -1,0 +1,43 @@
+import { NexusError } from '@nexus/kit/errors'
+import { type Finding, unknown } from '@nexus/runtime/finding'
+import { type Network, type NetworkOptions, openNetwork, reading } from '../../shared/network.ts'
+import { asVerdict } from '../../shared/refusal.ts'
+import { checkAppeals, checkArbiters, checkCommons, checkIssuer, checkLimit } from './complaints.ts'
+import { checkBonds, checkCommittee, checkStores } from './evidence.ts'
+import { checkHandOver } from './hand-over.ts'
+import { checkAttestations, checkGate } from './rounds.ts'
+
+/** In the order of the steps that mend them. */
+const checks: Readonly<Record<string, (network: Network) => Promise<Finding>>> = {
+  bonds: checkBonds,
+  committee: checkCommittee,
+  stores: checkStores,
+  EAS: checkAttestations,
+  gate: checkGate,
+  issuer: checkIssuer,
+  arbiters: checkArbiters,
+  appeals: checkAppeals,
+  limit: checkLimit,
+  commons: checkCommons,
+  'hand-over': checkHandOver,
+}
+
+/** What a network still needs before a cover, a round and a complaint work. A check that fails holds up no other. */
+export async function examineNetwork(options: NetworkOptions): Promise<Finding[]> {
+  let network: Network
+  try {
+    network = await openNetwork(options)
+  } catch (error) {
+    return [notChecked('network', error)]
+  }
+  return Promise.all(
+    Object.entries(checks).map(([name, check]) =>
+      asVerdict(() => reading(() => check(network))).catch((error: unknown) => notChecked(name, error)),
+    ),
+  )
+}
+
+function notChecked(check: string, error: unknown): Finding {
+  if (error instanceof NexusError) return unknown(check, `not checked: ${error.message}`)
+  throw error
+}

@@ -1,0 +1,20 @@
+import { holdersOf } from '@nexus/governance/powers/powers'
+import { bad, type Finding, good } from '@nexus/runtime/finding'
+import type { PublicClient } from 'viem'
+import type { Network } from '../../shared/network.ts'
+
+const ADMIN = 0n
+
+/** The admin gives every other role, so the chain's answer counts, whatever the manifest says. */
+export async function checkHandOver({ client, manifest }: Network): Promise<Finding> {
+  const holders = await holdersOf(client as PublicClient, manifest.accessManager, BigInt(manifest.deployedAtBlock))
+  const admins = holders.get(ADMIN) ?? []
+  const safe = manifest.governance?.safe
+  if (admins.length === 1 && admins[0] === safe)
+    return good('hand-over', `the institutions govern, with the Safe ${safe}`)
+  return bad(
+    'hand-over',
+    `${admins.join(', ') || 'nobody'} can give every role, and the manifest names ${safe ? `the Safe ${safe}` : 'no institutions'}`,
+    'whoever deployed the network runs `nexus deploy hand-over seats.json`, after the other steps',
+  )
+}

@@ -1,0 +1,49 @@
+import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import { readAttestationService } from '@nexus/funding/chain/eas'
+import { readGate } from '@nexus/funding/chain/gate'
+import { readEvents } from '@nexus/runtime/events'
+import { bad, type Finding, good } from '@nexus/runtime/finding'
+import type { Address } from 'viem'
+import { defaultGate, fundingOf } from '../../round/chain.ts'
+import type { Network } from '../../shared/network.ts'
+
+const ADD_SERVICE = '`nexus deploy attestations`'
+const ADD_GATE = '`nexus round gate --attester ADDRESS --threshold 1 --save`'
+
+export async function checkAttestations({ client, manifest }: Network): Promise<Finding> {
+  const { attestations } = fundingOf(manifest)
+  if (!attestations) return bad('EAS', 'the manifest names no attestation service, which rounds need', ADD_SERVICE)
+  const service = await readAttestationService(client, attestations)
+  if (service.kind === 'no-contract') return bad('EAS', `${attestations} has no code on this chain`, ADD_SERVICE)
+  if (service.kind === 'no-registry') return good('EAS', `${attestations}, a service without a schema registry`)
+  if (service.isRegistered) return good('EAS', `${attestations}, with the schema of residents`)
+  return bad(
+    'EAS',
+    `the schema of residents is not registered with ${attestations}`,
+    `\`nexus deploy attestations --address ${attestations}\``,
+  )
+}
+
+export async function checkGate(network: Network): Promise<Finding> {
+  const address = defaultGate(network.manifest) ?? (await lastGate(network))
+  if (!address) return bad('gate', 'no gate says who counts as a person in a round', ADD_GATE)
+  const { attestations, schema, attester } = await readGate(network, address)
+  const service = await readAttestationService(network.client, attestations, schema)
+  if (service.kind === 'no-contract')
+    return bad('gate', `${address} reads ${attestations}, which has no code`, ADD_GATE)
+  if (service.kind === 'eas' && !service.isRegistered)
+    return bad('gate', `${address} asks for the schema ${schema}, which its EAS does not know`, ADD_GATE)
+  return good('gate', `${address} accepts the attestations of ${attester}`)
+}
+
+/** The gate of the newest round. */
+async function lastGate({ client, manifest }: Network): Promise<Address | undefined> {
+  const opened = await readEvents(client, {
+    address: fundingOf(manifest).factory,
+    abi: roundFactoryAbi,
+    eventName: 'RoundOpened',
+    fromBlock: BigInt(manifest.deployedAtBlock),
+    strict: true,
+  })
+  return opened.at(-1)?.args.gate
+}

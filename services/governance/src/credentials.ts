@@ -1,0 +1,94 @@
+import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
+import { competenceCredentialsAbi } from '@nexus/chain/abi/CompetenceCredentials'
+import type { Manifest } from '@nexus/chain/manifest'
+import { inputError } from '@nexus/kit/errors'
+import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
+import { type Address, type Hex, isHash, keccak256, stringToHex, toFunctionSelector } from 'viem'
+import { railsOf } from './contracts.ts'
+
+/** The fields that contracts of a network ask for, and what a credential allows there. A rail can ask for others. */
+export const knownFields: ReadonlyMap<string, string> = new Map([
+  ['arbitration', 'decide complaints as an arbiter'],
+  ['equity', 'complain without a bond'],
+  ['instruments', 'test field stations'],
+])
+
+export const MAX_LEVEL = 5
+
+/** @param field its name, or its ID. @throws NexusError `bad-field` */
+export function fieldId(field: string): Hex {
+  if (isHash(field)) return field.toLowerCase() as Hex // still a hash
+  if (/^\S(.{0,62}\S)?$/.test(field) && !field.startsWith('0x')) return keccak256(stringToHex(field))
+  const names = [...knownFields.keys()].join(', ')
+  throw inputError('bad-field', `invalid field "${field}": expected a name such as ${names}, or an ID of 32 bytes`)
+}
+
+/** The name of a known field; otherwise its ID. */
+export const fieldName = (id: Hex): string => [...knownFields.keys()].find(name => fieldId(name) === id) ?? id
+
+export const competenceAt = (manifest: Manifest) =>
+  ({ address: railsOf(manifest).competence, abi: competenceCredentialsAbi }) as const
+
+export interface Issuer {
+  issuer: Address
+  field: Hex
+}
+
+/** Who may issue credentials now, in the order of their appointment. */
+export async function listIssuers({ client, manifest }: SmallChainReader): Promise<Issuer[]> {
+  const events = await readEvents(client, {
+    ...competenceAt(manifest),
+    eventName: 'IssuerSet',
+    fromBlock: BigInt(manifest.deployedAtBlock),
+    strict: true,
+  })
+  const issuers = new Map<string, Issuer>()
+  for (const { args } of events) {
+    const key = `${args.issuer} ${args.field}`
+    if (args.allowed) issuers.set(key, { issuer: args.issuer, field: args.field })
+    else issuers.delete(key)
+  }
+  return [...issuers.values()]
+}
+
+/** Whether an account has the role that appoints issuers and revokes any credential. */
+export async function managesIssuers({ client, manifest }: SmallChainReader, account: Address): Promise<boolean> {
+  const [isAllowed] = await client.readContract({
+    address: manifest.accessManager,
+    abi: accessManagerAbi,
+    functionName: 'canCall',
+    args: [account, competenceAt(manifest).address, toFunctionSelector('function setIssuer(address,bytes32,bool)')],
+  })
+  return isAllowed
+}
+
+export interface CredentialView {
+  id: bigint
+  holder: Address
+  field: Hex
+  level: number
+  issuer: Address
+  /** Unix seconds, exclusive. */
+  expiresAt: number
+  state: 'valid' | 'expired' | 'revoked'
+}
+
+/** All credentials, or those of some holders or of one field; oldest first. */
+export async function listCredentials(
+  { client, manifest }: SmallChainReader,
+  filter: { holder?: Address[]; field?: Hex } = {},
+): Promise<CredentialView[]> {
+  const range = { ...competenceAt(manifest), fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
+  const [issued, revoked, { timestamp }] = await Promise.all([
+    readEvents(client, { ...range, eventName: 'CredentialIssued', args: filter }),
+    readEvents(client, { ...range, eventName: 'CredentialRevoked' }),
+    client.getBlock(),
+  ])
+  const revokedIds = new Set(revoked.map(({ args }) => args.credentialId))
+  return issued.map(({ args: { credentialId, holder, field, level, issuer, expiresAt } }) => {
+    const unlessRevoked = timestamp < expiresAt ? 'valid' : 'expired'
+    const state = revokedIds.has(credentialId) ? 'revoked' : unlessRevoked
+    return { id: credentialId, holder, field, level, issuer, expiresAt, state }
+  })
+}
