@@ -348,6 +348,50 @@ describe('an observatory at work on a job', () => {
     expect(made).to.deep.equal([2, 2])
   })
 
+  describe('with two operators, who both must sign', () => {
+    const other: Job = { ...job, name: 'other', window: { from: WINDOW.from + 1, to: WINDOW.to } }
+    beforeEach(() => {
+      registry.fake.configuration = { version: 1, quorum: 2, operators: ['0x01', '0x02'], pqKeyHashes: [] }
+    })
+
+    it('frees the feed when they turn a pack away, says why, and spends no sequence on it', async () => {
+      for (const url of RELAYERS) answers.set(url, answer(422, { code: 'over-budget', message: 'not today' }))
+      expect(await pass()).to.deep.equal({ kind: 'postponed' })
+      expect(openState(store).job(job).waitingFor).to.deep.equal(['operators refuse the pack: over-budget: not today'])
+      expect(openState(store).isFeedBusy(other)).to.equal(false)
+      for (const url of RELAYERS) answers.set(url, taken)
+      expect(await pass()).to.deep.equal({ kind: 'postponed' })
+      time.pass(600_000)
+      expect([(await pass()).kind, made, sent.length]).to.deep.equal(['sealed', [1, 1], 4])
+    })
+
+    it('never uses a sequence again that one of them may have signed', async () => {
+      answers.set('http://b', answer(422, { code: 'over-budget', message: 'not today' }))
+      await pass()
+      time.pass(600_000)
+      await pass()
+      expect(made).to.deep.equal([1, 2])
+    })
+
+    it('takes the next sequence when another observatory has split them', async () => {
+      const outcome = await pass()
+      if (outcome.kind !== 'sealed') return expect.fail(outcome.kind)
+      const split = { outcome: 'refused', differences: [{ check: 'root for this sequence' }] }
+      answers.set(`http://b/packs/${outcome.aepId}/outcome`, answer(200, split))
+      time.pass(600_000)
+      await pass()
+      expect(made).to.deep.equal([1, 2])
+    })
+
+    it('goes on with the number of the current ten minutes after 64 packs that were never anchored', async () => {
+      registry.fake.timestamp = 1_800_000_000
+      openState(store).seal(job, { aepId: `0x${'33'.repeat(32)}`, sequence: 64 }, [], time.clock.nowMs())
+      time.pass(86_400_000)
+      await pass()
+      expect(made).to.deep.equal([3_000_000])
+    })
+  })
+
   for (const step of ['pack-stored', 'pack-sealed', 'pack-delivered'] as const)
     it(`killed -9 right after ${step}, delivers one pack to every relayer when it comes back`, async () => {
       await passUntilKilled(step)

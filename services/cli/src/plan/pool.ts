@@ -66,6 +66,7 @@ export async function writePool(file: string, { year, asset, manager, out, json 
       maxPercent: Number((budget.assets * 10_000n + total - 1n) / total) / 100,
     })),
   })
+  // For observatories of earlier releases, which do not follow the sold covers.
   // a reading for each day: what was known when it ended, with the forecast that was issued then
   const jobs = phases.flatMap(({ name, feed }) =>
     Array.from({ length: end - first }, (_, n) => ({
