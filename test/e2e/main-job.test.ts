@@ -393,7 +393,10 @@ describe('the main job', () => {
       const client = new Client({ name: 'stranger', version: '1.0.0' })
       const args = ['mcp', '--rpc', chain.url, '--manifest', layout.manifest, '--store', store]
       const options = { timeout: WITHIN_MS }
-      await client.connect(new StdioClientTransport({ command: path.resolve('nexus'), args }), options)
+      await client.connect(
+        new StdioClientTransport({ command: path.resolve('nexus'), args, env: { NEXUS_EVENT_CACHE: 'off' } }),
+        options,
+      )
       try {
         const { settleTx } = policy('Seattle driest 90 days')
         const call = { name: 'explain_payout', arguments: { transaction: settleTx } }

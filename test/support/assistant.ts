@@ -13,7 +13,7 @@ export async function openAssistant(args: readonly string[], env: Readonly<Recor
   const transport = new StdioClientTransport({
     command: process.execPath,
     args: ['--disable-warning=ExperimentalWarning', main, 'mcp', ...args],
-    env: { PATH: process.env['PATH'] ?? '', ...env },
+    env: { PATH: process.env['PATH'] ?? '', NEXUS_EVENT_CACHE: 'off', ...env }, // the transport adds the real HOME
   })
   await client.connect(transport, { timeout: WITHIN_MS })
   return {

@@ -11,7 +11,9 @@ const task = process.env['TASK'] ?? ''
 const { mcpServers } = JSON.parse(readFileSync(process.env['MCP_CONFIG'] ?? '', 'utf8'))
 
 const client = new Client({ name: 'scripted', version: '1.0.0' })
-await client.connect(new StdioClientTransport(mcpServers.nexus))
+await client.connect(
+  new StdioClientTransport({ ...mcpServers.nexus, env: { ...mcpServers.nexus.env, NEXUS_EVENT_CACHE: 'off' } }),
+)
 // biome-ignore lint/suspicious/noExplicitAny: answers are looked at field by field
 async function ask(name: string, given: Record<string, unknown> = {}): Promise<any> {
   const { content } = await client.callTool({ name, arguments: given }, { timeout: 600_000 })
