@@ -2,6 +2,7 @@ import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import type { Hex } from '@nexus/kit/canonical'
 import { type Chain, type Head, readChain } from '@nexus/runtime/chain'
 import { blockTimes } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
 import { permanentBlock } from '@nexus/runtime/finality'
 import { type Followed, follow } from '@nexus/runtime/follow'
 import type { Store } from '@nexus/runtime/sqlite'
@@ -138,7 +139,7 @@ export function createBook(chain: Chain, store: Store, { address, fromBlock, pro
     fromBlock,
     async read(from, to) {
       const logs = await readChain(() =>
-        chain.client.getContractEvents({ address, abi: fiatOrdersAbi, fromBlock: from, toBlock: to, strict: true }),
+        readEvents(chain.client, { address, abi: fiatOrdersAbi, fromBlock: from, toBlock: to, strict: true }),
       )
       return Promise.all(logs.map(async log => ({ ...log, at: await readChain(() => timeOf(log.blockNumber)) })))
     },
@@ -166,7 +167,7 @@ export function createBook(chain: Chain, store: Store, { address, fromBlock, pro
       const last = [permanent, seen, oldest].reduce((a, b) => (a > b ? a : b))
       if (last >= toBlock) return []
       const logs = await readChain(() =>
-        chain.client.getContractEvents({
+        readEvents(chain.client, {
           ...{ address, abi: fiatOrdersAbi, eventName: 'OrderOpened', fromBlock: last + 1n, toBlock, strict: true },
         } as const),
       )

@@ -3,6 +3,7 @@ import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { policyStatusOf } from '@nexus/chain/states'
 import type { Hex } from '@nexus/kit/canonical'
 import { type Chain, type Head, readChain } from '@nexus/runtime/chain'
+import { readEvents } from '@nexus/runtime/events'
 import { createFollower, type Followed } from '@nexus/runtime/follow'
 import type { Log as ServiceLog } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
@@ -88,7 +89,7 @@ export function createBook(chain: Chain, store: Store, options: BookOptions): Bo
       fromBlock,
       read: (from, to) =>
         readChain(() =>
-          client.getLogs({ address: policyBook, event: poolListed, fromBlock: from, toBlock: to, strict: true }),
+          readEvents(client, { address: policyBook, abi: [poolListed], fromBlock: from, toBlock: to, strict: true }),
         ),
       forget: from => void store.run('DELETE FROM pools WHERE block_number >= ?', from),
       apply: ({ args, blockNumber }) =>
@@ -104,7 +105,9 @@ export function createBook(chain: Chain, store: Store, options: BookOptions): Bo
     name: 'policy-book',
     fromBlock,
     read: (from, to) =>
-      readChain(() => client.getLogs({ address: policyBook, events, fromBlock: from, toBlock: to, strict: true })),
+      readChain(() =>
+        readEvents(client, { address: policyBook, abi: events, fromBlock: from, toBlock: to, strict: true }),
+      ),
     forget(from) {
       for (const table of ['bound', 'closed', 'holds']) store.run(`DELETE FROM ${table} WHERE block_number >= ?`, from)
     },

@@ -15,6 +15,7 @@ import { MAX_SIMULATED } from './covers/settling.ts'
 import { createCoverWork } from './covers/work.ts'
 import { createEquivocations } from './equivocations.ts'
 import { createHearingsWork } from './hearings.ts'
+import type { Jobs } from './jobs/jobs.ts'
 import { createRoundsWork } from './rounds.ts'
 import { createSeasonWork } from './seasons.ts'
 
@@ -27,6 +28,8 @@ export interface Chores {
   /** When to look at covers again, in unix seconds, if no event comes before; Infinity if none will be due. */
   nextDueAt(nowSeconds: number): number
   missing(): readonly string[]
+  /** Whether the endpoint has lost events. */
+  isDoubted(): boolean
 }
 
 export interface ChoresDeps {
@@ -40,6 +43,8 @@ export interface ChoresDeps {
   transport: Transport
   /** Whether the endpoint has lost events of the registry. */
   lacksAnchors?(): boolean
+  /** Shares one follower and the gas budgets with the keeper's jobs. */
+  jobs?: Pick<Jobs, 'follower' | 'enqueueSettlements'>
 }
 
 /** Before what could not be settled is tried again. */
@@ -51,7 +56,9 @@ export function createChores(deps: ChoresDeps): Chores {
   const packs = createPacks(chain, store, { registry, fromBlock, log })
   const covers = addresses && createCovers(chain, store, { ...addresses, registry, fromBlock, packs, log })
   const isDoubted = () => packs.missing().length > 0 || deps.lacksAnchors?.() === true
-  const poolCovers = pools && createPoolCovers(chain, store, { pools, registry, fromBlock, packs, isDoubted, log })
+  const { follower, enqueueSettlements: enqueue } = deps.jobs ?? {}
+  const poolCovers =
+    pools && createPoolCovers(chain, store, { pools, registry, fromBlock, packs, isDoubted, log, follower })
   const settling = {
     chain,
     submit,
@@ -60,7 +67,7 @@ export function createChores(deps: ChoresDeps): Chores {
   }
   const atEachPass = [
     ...(addresses && covers ? [createCoverWork({ ...settling, ...addresses, covers })] : []),
-    ...(pools && poolCovers ? [createPoolsWork({ ...settling, pools, covers: poolCovers })] : []),
+    ...(pools && poolCovers ? [createPoolsWork({ ...settling, pools, covers: poolCovers, enqueue })] : []),
   ]
   const atEachHead = [
     createSeasonWork({ chain, submit, pools: seasonPools }),
@@ -89,6 +96,7 @@ export function createChores(deps: ChoresDeps): Chores {
       seen = head
       return queued
     },
+    isDoubted,
     activeCovers: () => (covers?.active() ?? 0) + (poolCovers?.active() ?? 0),
     nextDueAt(nowSeconds) {
       const times = [covers, poolCovers].flatMap(each => {

@@ -1,7 +1,19 @@
 import { channelsSchema, resolveAlerts } from '@nexus/runtime/alerts/config'
-import { address, chainSchema, payingServiceSchema, readPayingConfig, resolveFrom } from '@nexus/runtime/config'
+import { address, chainSchema, payingServiceSchema, readPayingConfig, resolveFrom, url } from '@nexus/runtime/config'
 import { coverContractsSchema } from '@nexus/runtime/unpaid/config'
 import { z } from 'zod'
+
+const gasPerDay = z.int().min(0)
+
+/** Limits what strangers can make the keeper spend. */
+const gasSchema = z.strictObject({
+  /** The size of each daily budget. */
+  maxPerDay: gasPerDay.default(50_000_000),
+  /** The keeper sends no smaller payment, in whole tokens. */
+  minTokens: z.number().min(0).max(1e9).default(0.1),
+  /** Pools that have a daily budget of their own, by ID. */
+  pools: z.record(z.string().regex(/^0x[0-9a-f]{60}0000$/, 'the ID of a pool, in lower case'), gasPerDay).default({}),
+})
 
 export const keeperSchema = payingServiceSchema.extend({
   chain: chainSchema.extend({
@@ -17,7 +29,28 @@ export const keeperSchema = payingServiceSchema.extend({
     seasonPools: z.array(address).optional(),
     /** IndexRounds contracts, each of one feed, in which final evidence is recorded. */
     indexRounds: z.array(address).optional(),
+    /** The DistributionFactory, for the lists in `listsDir`. */
+    distributions: address.optional(),
+    /** The FiatOrders contract, for lists whose households are paid by bank or phone. */
+    fiatOrders: address.optional(),
+    /** The contracts of complaints. Hearings need `panels` for draws by time. */
+    grievance: z
+      .strictObject({ rail: address, panels: address, ledger: address, orders: address, register: address })
+      .optional(),
+    /** The RoundFactory of funding rounds. */
+    fundingRounds: address.optional(),
+    /** The EvidenceBonds contract, which pays compensation for false evidence. */
+    bonds: address.optional(),
   }),
+  /** The folder of lists. Left out, "lists" beside the configuration. */
+  listsDir: z.string().optional(),
+  /** Distributions that other keepers serve: the keeper raises no alarm for their missing file. */
+  ignoredLists: z.array(address).default([]),
+  /** How each officer of a list is told of payments that wait for them, by account. */
+  officers: z.record(z.string().regex(/^0x[0-9a-fA-F]{40}$/, 'a 20-byte address'), channelsSchema).optional(),
+  /** Servers of the drand network that draws by time use, each with the network's hash in its path. */
+  drandUrls: z.array(url).max(8).default([]),
+  gas: gasSchema.prefault({}),
   /** Accuses operators whose report contradicts its pack. Without it, the keeper accuses nobody. */
   accuse: z
     .strictObject({
@@ -40,5 +73,15 @@ export type KeeperConfig = z.infer<typeof keeperSchema>
 /** @throws NexusError `bad-config` */
 export function readKeeperConfig(file: string): KeeperConfig {
   const config = readPayingConfig(file, keeperSchema)
-  return { ...config, ...resolveAlerts(config, resolveFrom(file)) }
+  const at = resolveFrom(file)
+  const officers = Object.entries(config.officers ?? {}).map(([account, alerts]) => [
+    account,
+    resolveAlerts({ alerts }, at).alerts,
+  ])
+  return {
+    ...config,
+    ...resolveAlerts(config, at),
+    ...(config.officers && { officers: Object.fromEntries(officers) }),
+    listsDir: at(config.listsDir ?? 'lists'),
+  }
 }

@@ -1,11 +1,15 @@
 import { randomBytes } from 'node:crypto'
-import { writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Manifest } from '@nexus/chain/manifest'
 import { newFolder } from '@nexus/evidence/relayer/operator/new-folder'
 import { encryptKey } from '@nexus/runtime/keystore'
 import { coverContractsOf } from '@nexus/runtime/unpaid/config'
 import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts'
+
+/** Public servers of drand's quicknet, the network that `nexus deploy` gives to draws by time. */
+const QUICKNET = '52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971'
+const DRAND_URLS = ['api', 'api2', 'api3'].map(host => `https://${host}.drand.sh/${QUICKNET}`)
 
 export interface NewKeeper {
   /** Must not exist, or be empty. */
@@ -31,19 +35,33 @@ export async function createKeeper(options: NewKeeper): Promise<{ folder: string
     write('keystore.json', keystore, 0o600)
     write('passphrase', `${passphrase}\n`, 0o600)
     write('keeper.json', `${JSON.stringify(configurationOf(options), null, 2)}\n`, 0o644)
+    mkdirSync(path.join(temporary, 'lists'), { mode: 0o700 })
   })
   return { folder, address: privateKeyToAddress(privateKey), config: path.join(folder, 'keeper.json') }
 }
 
 function configurationOf({ rpcUrls, manifest, port, relayers }: NewKeeper) {
-  const { chainId, registry, termsStore, deployedAtBlock, contracts, pools, operatorBonds } = manifest
+  const { chainId, registry, termsStore, deployedAtBlock, contracts, pools, operatorBonds, grievance } = manifest
   const seasonPools = Object.keys(manifest.seasonPools ?? {}).flatMap(name => pools[name] ?? [])
   return {
     account: { keystoreFile: 'keystore.json', passphraseFile: 'passphrase' },
     chain: {
       ...{ chainId, rpcUrls, registry, termsStore, fromBlock: deployedAtBlock, ...coverContractsOf(manifest) },
       ...{ hearings: contracts?.['EvidenceHearings'], seasonPools },
+      distributions: manifest.distributions,
+      fiatOrders: manifest.fiatOrders,
+      grievance: grievance && {
+        rail: grievance.rail,
+        panels: grievance.panels,
+        ledger: grievance.ledger,
+        orders: grievance.orders,
+        register: grievance.register,
+      },
+      fundingRounds: manifest.funding?.factory,
+      // The first release has OperatorBonds, which pays no compensation.
+      bonds: manifest.compensation && operatorBonds,
     },
+    ...(grievance ? { drandUrls: DRAND_URLS } : {}),
     ...(operatorBonds && relayers.length > 0 ? { accuse: { bonds: operatorBonds, packs: relayers } } : {}),
     listen: { port },
     databaseFile: 'keeper.db',

@@ -29,14 +29,17 @@ import { watchUnpaid } from '@nexus/runtime/unpaid/watch'
 import { formatEther } from 'viem'
 import { accusationsMigration } from './accusations.ts'
 import { bookMigration, createBook, poolsMigration } from './book.ts'
-import { createChores } from './chores.ts'
+import { type Chores, createChores } from './chores.ts'
 import type { KeeperConfig } from './config.ts'
 import { coversMigration } from './covers/book.ts'
 import { addPoolCovers, poolCoversMigration } from './covers/pools.ts'
 import { createInstruments } from './instruments.ts'
+import { createJobs, jobErrors } from './jobs/jobs.ts'
 import { createNextChange } from './next-change.ts'
 import { createPasses } from './passes.ts'
 import { roundsMigration } from './rounds.ts'
+import { gasLimitOf } from './tasks/queue.ts'
+import { tasksMigration } from './tasks/tables.ts'
 import { isFinalAnswer, work } from './work.ts'
 
 /** Everything a keeper takes from outside; what is left out is the real thing. */
@@ -68,6 +71,7 @@ export const migrations = [
   poolCoversMigration,
   alertsMigration,
   unpaidMigration,
+  tasksMigration,
 ]
 
 /** Names what contracts refuse with. */
@@ -81,6 +85,7 @@ const errors = [
   ...seasonPoolAbi,
   ...indexRoundsAbi,
   ...evidenceBondsAbi,
+  ...jobErrors,
 ]
 
 const BALANCE_EVERY_MS = 600_000
@@ -106,6 +111,7 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       log,
       config: config.transactions,
       errors,
+      gasLimitOf: key => gasLimitOf(database, key),
       onStep(step, key) {
         steps.inc({ step })
         deps.onStep?.(step, key)
@@ -113,13 +119,28 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
     })
     const retries = createRetries(clock, config.retryMs, isFinalAnswer)
     const transport = keep('transport', httpTransport())
-    const chores = createChores({
+    const submit = createSubmit(sender, retries)
+    const jobs = createJobs({
+      config,
+      chain,
+      store: database,
+      account: account.address,
+      calls,
+      submit,
+      errors,
+      transport,
+      isDoubted: () => chores.isDoubted(),
+      log,
+    })
+    life.add('jobs', jobs.stop)
+    const chores: Chores = createChores({
+      jobs,
       transport,
       config,
       chain,
       store: database,
       calls,
-      submit: createSubmit(sender, retries),
+      submit,
       lacksAnchors: () => registry.missing().length > 0,
       log,
     })
@@ -151,7 +172,7 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       async nextAt() {
         const now = registry.head()?.timestamp ?? 0
         const checkAt = unpaid.status().oldestUnpaidSeconds ? now + 60 : Number.POSITIVE_INFINITY
-        return Math.min(await nextChange(now), chores.nextDueAt(now), checkAt)
+        return Math.min(await nextChange(now), chores.nextDueAt(now), jobs.nextAt(), checkAt)
       },
       headSeconds: () => registry.head()?.timestamp ?? 0,
       isMissing: () => missing().length > 0,
@@ -174,7 +195,7 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       mostBodyBytes: 1_024,
       requestTimeoutMs: 10_000,
       mostConnections: 64,
-      problems: () => [...problemsOf(missing()), ...unpaid.problems()],
+      problems: () => [...problemsOf(missing()), ...unpaid.problems(), ...jobs.problems()],
       readiness() {
         return {
           ready: passes.isCurrent() && !standsStill(chain),
@@ -183,6 +204,7 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
           policies: book.active().length,
           covers: chores.activeCovers(),
           ...unpaid.status(),
+          ...jobs.status(),
           missing: missing(),
           endpoints: chain.endpoints?.status() ?? [],
         }
@@ -197,7 +219,9 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       isChecked = true
       if ((await work(workDeps)) > 0) send?.wake()
       const head = registry.head()
+      if (head) await jobs.sync(head)
       if (head && (await chores.run(head)) > 0) send?.wake()
+      if (head && (await jobs.run(head)) > 0) send?.wake()
       policies.set(book.active().length)
       covers.set(chores.activeCovers())
       if (head) void unpaid.look(head)
@@ -211,7 +235,10 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       balance.set(Number(formatEther(wei)))
       balanceAtMs = clock.nowMs()
     }
-    const watch = repeat('watch', config.chain.pollMs, passes.look)
+    const watch = repeat('watch', config.chain.pollMs, () => {
+      if (jobs.hasNewFiles()) passes.tellNews()
+      return passes.look()
+    })
     send = repeat('send', config.chain.pollMs, async () => {
       const pauseMs = await sender.step()
       if (pauseMs === undefined) return passes.idleMs()

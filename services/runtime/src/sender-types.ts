@@ -23,6 +23,8 @@ export interface SenderDeps {
   config: TransactionsConfig
   /** Names what contracts refuse with. */
   errors: Abi
+  /** The most gas that a call may use, if there is a limit. A call that needs more is dropped. */
+  gasLimitOf?: ((key: string) => bigint | undefined) | undefined
   onStep?: ((step: SenderStep, key: string) => void) | undefined
 }
 

@@ -37,7 +37,13 @@ export function createSigning(deps: SenderDeps, funds: ReturnType<typeof createF
   /** Gas of a call as things stand, or undefined when it cannot be sent now: dropped, set aside, or refused by the node for this time. */
   async function simulate({ key, to, data }: Call): Promise<bigint | undefined> {
     try {
-      return await client.estimateGas({ account: account.address, to, data })
+      const gas = await client.estimateGas({ account: account.address, to, data })
+      const limit = deps.gasLimitOf?.(key) ?? gas
+      if (gas <= limit) return gas
+      const reason = `it needs ${gas} gas, and may use ${limit}`
+      calls.drop(key, reason)
+      log.warn({ call: key, reason }, 'not sent: it needs too much gas')
+      return undefined
     } catch (error) {
       const revert = revertDataOf(error)
       // viem takes "gas required exceeds allowance" for a revert; the node's own words tell them apart
@@ -67,7 +73,9 @@ export function createSigning(deps: SenderDeps, funds: ReturnType<typeof createF
       log.warn({ nonce, ...asked, mostGweiPerGas: config.mostGweiPerGas }, 'waiting: gas costs more than we pay')
       return undefined
     }
-    const gasLimit = withMargin(gas, market.blockGasLimit)
+    const wanted = withMargin(gas, market.blockGasLimit)
+    const allowed = deps.gasLimitOf?.(call.key)
+    const gasLimit = allowed === undefined || wanted <= allowed ? wanted : allowed
     if (!(await funds.canPay(gasLimit * offer.feePerGas, underWay(nonce)))) return undefined
     const common = { chainId, nonce, to: call.to, data: call.data, gas: gasLimit }
     const raw = await (market.isLegacy

@@ -16,7 +16,6 @@ import { type Bonded, deploy } from '../../contracts/cover/bonded.ts'
 import {
   anchorPack,
   CHALLENGE,
-  collect,
   DAY,
   ethers,
   goTo,
@@ -34,6 +33,7 @@ import {
 } from '../../contracts/cover/world.ts'
 import { connection } from '../../contracts/evidence/world.ts'
 import { eventually, getJson } from '../../support/process.ts'
+import { receives } from './running.ts'
 
 const { time } = networkHelpers
 
@@ -133,7 +133,7 @@ describe('a keeper of pools with fixed offers', () => {
       expect((await w.pools.coverOf(cover)).status).to.equal(Status.open)
       await time.increase(60)
       await closedAs(cover, 'paid')
-      expect(await collect(w, cover, holder)).to.equal(payout * UNIT)
+      await receives(w.token, holder.address, payout * UNIT)
       await eventually('the keeper to forget the cover', async () => ((await seen())?.covers === 0 ? true : undefined))
     })
 
@@ -166,7 +166,7 @@ describe('a keeper of pools with fixed offers', () => {
     await time.increase(CHALLENGE)
     await eventually('the payout', async () => (await w.pools.coverOf(cover)).hasReading || undefined)
     expect((await w.pools.coverOf(cover)).status).to.equal(Status.open)
-    expect(await collect(w, cover, holder)).to.equal(640n * UNIT)
+    await receives(w.token, holder.address, 640n * UNIT)
     await time.increase(2 * DAY)
     await closedAs(cover, 'paid')
   })
@@ -179,7 +179,7 @@ describe('a keeper of pools with fixed offers', () => {
     expect((await w.pools.coverOf(cover)).status).to.equal(Status.open)
     await time.increase(60)
     await closedAs(cover, 'refunded')
-    expect(await collect(w, cover, holder)).to.equal(100n * UNIT)
+    await receives(w.token, holder.address, 100n * UNIT)
   })
 
   it('waits for the evidence of the product that counts instead', async () => {
@@ -207,7 +207,7 @@ describe('a keeper of pools with fixed offers', () => {
     await anchorPack(w, 500n, hour(3))
     await time.increase(CHALLENGE)
     await eventually('a higher reading', async () => ((await counted()).length > 1 ? true : undefined))
-    expect(await collect(w, cover, holder)).to.equal(500n * UNIT)
+    await receives(w.token, holder.address, 500n * UNIT)
     await goTo(window.to + REPORT + CHALLENGE + 42 * DAY)
     await closedAs(cover, 'paid')
     expect(await counted()).to.deep.equal([300n, 500n])

@@ -1,6 +1,7 @@
 import type { Order } from '@nexus/payments/fiat-bridge/order'
 import { receiptCodeOf } from '@nexus/payments/fiat-bridge/receipt-code'
 import { revertDataOf } from '@nexus/runtime/chain'
+import { readEvents } from '@nexus/runtime/events'
 import { zeroAddress } from 'viem'
 import type { Network } from '../shared/network.ts'
 import { ordersAt } from './shared.ts'
@@ -37,7 +38,7 @@ export async function knownOrders({ client, manifest }: Network, recipientId?: `
       return false
     }
   }
-  const events = await client.getContractEvents({
+  const events = await readEvents(client, {
     ...at,
     eventName: 'OrderOpened',
     strict: true,

@@ -14,7 +14,7 @@ interface Options {
 export function command(): Command {
   const keeper = new Command('keeper')
     .description(
-      'Run a keeper until it is stopped: it settles and closes each policy once its evidence is final. Anyone can run one.',
+      'Run a keeper until it is stopped: it settles covers, pays holders and lists, and moves complaints and rounds on. Anyone can run one.',
     )
     .option('--config <file>', 'Configuration (JSON), described in services/payout/keeper/README.md')
     .option('--json', 'Once it is ready, print its address and URL as one JSON document')

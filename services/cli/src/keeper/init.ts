@@ -42,6 +42,7 @@ export const init = (): Command =>
             `  1. Send some ether to ${made.address}, which pays for transactions.`,
             `  2. Check everything: nexus keeper doctor --config ${made.config}`,
             `  3. Start the keeper: nexus keeper --config ${made.config}`,
+            `  4. Copy each list of households to ${path.join(made.folder, 'lists')}, at any time.`,
           ].join('\n'),
         )
       }),

@@ -39,7 +39,7 @@ export const claimCall = (distribution: Address, { first, entries, proof }: Clai
 })
 
 /** At most so many households in one transaction: about 1.7 million gas. */
-const MAX_BATCH = 50
+export const MAX_BATCH = 50
 
 export const batchesOf = (list: DistributionList): Claim[] =>
   Array.from({ length: Math.ceil(list.entries.length / MAX_BATCH) }, (_, n) =>

@@ -2,6 +2,7 @@ import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import { splitPolicyId } from '@nexus/cover/terms/quote'
 import type { Hex } from '@nexus/kit/canonical'
 import { type Chain, type Head, readChain } from '@nexus/runtime/chain'
+import { readEvents } from '@nexus/runtime/events'
 import { createFollower, type Followed } from '@nexus/runtime/follow'
 import type { Log as ServiceLog } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
@@ -108,7 +109,7 @@ export function createCovers(chain: Chain, database: Store, options: CoversOptio
     name: 'covers',
     fromBlock,
     read: (from, to) =>
-      readChain(() => client.getLogs({ address: book, events, fromBlock: from, toBlock: to, strict: true })),
+      readChain(() => readEvents(client, { address: book, abi: events, fromBlock: from, toBlock: to, strict: true })),
     forget(from) {
       // Payments that are taken back here may be due again.
       for (const table of ['covers_closed', 'cover_payments'])

@@ -1,6 +1,7 @@
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import type { Hex } from '@nexus/kit/canonical'
 import { type Chain, type Head, readChain } from '@nexus/runtime/chain'
+import { readEvents } from '@nexus/runtime/events'
 import { createFollower, type Followed } from '@nexus/runtime/follow'
 import type { Log as ServiceLog } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
@@ -49,7 +50,9 @@ export function createPacks(chain: Chain, database: Store, { registry, fromBlock
     name: 'packs',
     fromBlock,
     read: (from, to) =>
-      readChain(() => chain.client.getLogs({ address: registry, events, fromBlock: from, toBlock: to, strict: true })),
+      readChain(() =>
+        readEvents(chain.client, { address: registry, abi: events, fromBlock: from, toBlock: to, strict: true }),
+      ),
     forget(from) {
       for (const table of ['packs', 'pack_ends']) database.run(`DELETE FROM ${table} WHERE block_number >= ?`, from)
     },

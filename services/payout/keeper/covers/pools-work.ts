@@ -14,12 +14,19 @@ export interface PoolsWorkDeps extends SettlingDeps {
   /** The CoverPools contract. */
   pools: Hex
   registry: Hex
+  /**
+   * Queues calls under a gas budget, instead of `submit`. `call` is undefined for a cover that cannot be settled now.
+   * @returns for each cover, whether its call has been waiting for gas since an earlier pass
+   */
+  enqueue?: Enqueue | undefined
 }
+
+export type Enqueue = (head: Head, covers: readonly { coverId: bigint; call: Possible['call'] }[]) => Promise<boolean[]>
 
 /** `settle` asks CoverProducts, whose errors pass through. */
 const errors = coverProductsAbi.filter(({ type }) => type === 'error')
 
-/** Settles the covers of pools with fixed offers. Their holders collect by themselves. */
+/** Settles the covers of pools with fixed offers. */
 export function createPoolsWork(deps: PoolsWorkDeps): (head: Head) => Promise<number> {
   const { chain, pools, registry } = deps
   const contract = { address: pools, abi: coverPoolsAbi } as const
@@ -83,13 +90,19 @@ export function createPoolsWork(deps: PoolsWorkDeps): (head: Head) => Promise<nu
         head,
         calls.map(({ planned }) => ({ ...planned, abi: [...planned.abi, ...errors] })),
       )
-      return calls.map(({ coverId, planned }, n): Possible => {
+      const found = calls.map(({ coverId, planned }, n): Possible => {
         const answer = answers[n]
         return {
           call: answer?.ok ? { key: `settle-pool-cover:${coverId}`, planned } : undefined,
           isNothingDue: answer?.ok === false && /^(Products_TooEarly|Pools_NotOpen)$/.test(answer.refusal ?? ''),
         }
       })
+      if (!deps.enqueue) return found
+      const waiting = await deps.enqueue(
+        head,
+        ids.map((coverId, n) => ({ coverId, call: found[n]?.call })),
+      )
+      return found.map(({ isNothingDue }, n) => ({ isNothingDue: isNothingDue || waiting[n] === true }))
     },
   })
 }

@@ -3,13 +3,15 @@ import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import type { PoolCover, Product } from '@nexus/cover/onchain/pools/settle'
 import type { Hex } from '@nexus/kit/canonical'
 import { ReportFlag, unpackHeader } from '@nexus/kit/report'
-import { type Chain, type Head, readChain } from '@nexus/runtime/chain'
-import { createFollower, type Followed } from '@nexus/runtime/follow'
+import type { Chain, Head } from '@nexus/runtime/chain'
 import type { Log as ServiceLog } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
 import { readTogether } from '@nexus/runtime/together'
 import { SETTLING_SECONDS } from '@nexus/runtime/unpaid/pools'
-import { getAbiItem, type Log, toHex } from 'viem'
+import { getAbiItem, toHex } from 'viem'
+import { createSharedFollower, type SharedFollower } from '../tasks/follower.ts'
+import { sourceOf } from '../tasks/job.ts'
+import { openTasks } from '../tasks/tables.ts'
 import type { Covers } from './book.ts'
 import type { Packs } from './packs.ts'
 import { readRegistryTime } from './registry-time.ts'
@@ -42,6 +44,8 @@ export interface PoolCoversOptions {
   /** Whether the endpoint has lost other events. The contract has no list of its covers, so only this can show that some were missed. */
   isDoubted?: () => boolean
   log?: ServiceLog | undefined
+  /** Left out, it makes its own. */
+  follower?: SharedFollower | undefined
 }
 
 const events = [
@@ -49,7 +53,6 @@ const events = [
   getAbiItem({ abi: coverPoolsAbi, name: 'ProductReplaced' }),
   getAbiItem({ abi: coverPoolsAbi, name: 'CoverClosed' }),
 ] as const
-type PoolLog = Log<bigint, number, false, undefined, true, typeof events>
 
 /** Covers whose terms are read in one pass. */
 const MAX_TERMS = 500
@@ -91,21 +94,10 @@ export function createPoolCovers(chain: Chain, database: Store, options: PoolCov
       ),
   )
 
-  const followed: Followed<PoolLog> = {
-    name: 'pool-covers',
-    fromBlock,
-    isDoubted,
-    read: (from, to) =>
-      readChain(() => chain.client.getLogs({ address: pools, events, fromBlock: from, toBlock: to, strict: true })),
-    forget(from) {
-      database.run(
-        'UPDATE pool_covers SET look_at = 0 WHERE cover_id IN (SELECT cover_id FROM pool_covers_closed WHERE block_number >= ?)',
-        from,
-      )
-      for (const table of ['pool_covers', 'pool_covers_closed', 'pool_cover_terms'])
-        database.run(`DELETE FROM ${table} WHERE block_number >= ?`, from)
-    },
-    apply({ eventName, args, blockNumber }) {
+  const follower =
+    options.follower ?? createSharedFollower(chain, database, { fromBlock, tasks: openTasks(database), isDoubted, log })
+  follower.add({
+    ...sourceOf('pool-covers', pools, events, ({ eventName, args, blockNumber }) => {
       const id = idText(args.coverId)
       const at = Number(blockNumber)
       if (eventName === 'CoverBought')
@@ -121,9 +113,17 @@ export function createPoolCovers(chain: Chain, database: Store, options: PoolCov
         database.run('INSERT INTO pool_covers_closed VALUES (?, ?) ON CONFLICT DO NOTHING', id, at)
         database.run('UPDATE pool_covers SET look_at = NULL WHERE cover_id = ?', id)
       }
+      return []
+    }),
+    forget(from) {
+      database.run(
+        'UPDATE pool_covers SET look_at = 0 WHERE cover_id IN (SELECT cover_id FROM pool_covers_closed WHERE block_number >= ?)',
+        from,
+      )
+      for (const table of ['pool_covers', 'pool_covers_closed', 'pool_cover_terms'])
+        database.run(`DELETE FROM ${table} WHERE block_number >= ?`, from)
     },
-  }
-  const follower = createFollower(chain, database, followed, { log })
+  })
 
   /** Reads the terms that the database does not have. */
   async function learnTerms(head: Head): Promise<void> {

@@ -1,0 +1,103 @@
+import path from 'node:path'
+import { distributionAbi } from '@nexus/chain/abi/Distribution'
+import type { Hex } from '@nexus/kit/canonical'
+import type { Calls } from '@nexus/runtime/calls'
+import type { Chain, Head } from '@nexus/runtime/chain'
+import type { Log } from '@nexus/runtime/log'
+import type { Store } from '@nexus/runtime/sqlite'
+import type { Submit } from '@nexus/runtime/submit'
+import type { Transport } from '@nexus/runtime/transport'
+import type { Abi } from 'viem'
+import type { KeeperConfig } from '../config.ts'
+import { createAlarmSet } from '../tasks/alarms.ts'
+import { openBudgets } from '../tasks/budgets.ts'
+import { createSharedFollower } from '../tasks/follower.ts'
+import type { Job } from '../tasks/job.ts'
+import { openQueue } from '../tasks/queue.ts'
+import { createRunner } from '../tasks/runner.ts'
+import { openTasks } from '../tasks/tables.ts'
+import { createHoldersJob, idText } from './holders.ts'
+import { openKnownLists } from './known-lists.ts'
+import { createListsJob, createOpenedListsJob } from './lists.ts'
+import { createSettlements, SETTLE } from './settlements.ts'
+import { createTokens } from './tokens.ts'
+
+export interface JobsDeps {
+  config: KeeperConfig
+  chain: Chain
+  store: Store
+  /** The keeper's own. */
+  account: Hex
+  calls: Pick<Calls, 'get' | 'inState'>
+  submit: Submit
+  /** Names what contracts revert with. */
+  errors: Abi
+  /** To drand. */
+  transport: Transport
+  /** Whether the endpoint has lost events. */
+  isDoubted(): boolean
+  log: Log
+}
+
+/** What the contracts of the jobs revert with. */
+export const jobErrors = [distributionAbi].flat().filter(({ type }) => type === 'error')
+
+export type Jobs = ReturnType<typeof createJobs>
+
+/** The steps after a settlement, and those of complaints and rounds: all that the configuration names contracts for. */
+export function createJobs(deps: JobsDeps) {
+  const { config, chain, store, calls, isDoubted, log } = deps
+  const { fromBlock, coverPools: pools, distributions: factory } = config.chain
+  const { gas } = config
+  const tasks = openTasks(store)
+  const follower = createSharedFollower(chain, store, { fromBlock, tasks, isDoubted, log })
+  const budgets = openBudgets(store, name => gas.pools[name] ?? gas.maxPerDay)
+  const budgetOf = (poolId: bigint) => (idText(poolId) in gas.pools ? idText(poolId) : 'covers')
+  const queue = openQueue({ ...deps, tasks, budgets })
+  const tokens = createTokens(config.chain.assets, gas.minTokens)
+  const lists = openKnownLists(chain, config.listsDir ?? path.join(path.dirname(config.databaseFile), 'lists'), factory)
+
+  const jobs: Job[] = []
+  if (pools) {
+    const onClosed = (id: string) => queue.cancel(SETTLE, id)
+    jobs.push(createHoldersJob({ pools, tokens, budgetOf, householdsOf: lists.householdsOf, onClosed }))
+  }
+  if (factory) {
+    const listsDeps = { factory, lists, tokens, ignored: config.ignoredLists, onClaimed: () => {} }
+    jobs.push(createListsJob(listsDeps), createOpenedListsJob(listsDeps, pools))
+  }
+  const runner = createRunner({ chain, store, tasks, queue, follower, log }, jobs)
+  const setFileAlarms = createAlarmSet(log)
+
+  return {
+    follower,
+    enqueueSettlements: pools && createSettlements({ chain, store, pools, calls, queue, tokens, budgetOf }),
+    hasNewFiles: lists.hasNews,
+    /** Reads the lists and the events up to a head. @throws NexusError `chain-unavailable`, retryable */
+    async sync(head: Head): Promise<void> {
+      await lists.sync(head)
+      setFileAlarms(lists.alarms())
+      runner.refresh()
+      await follower.sync(head)
+    },
+    run: runner.run,
+    nextAt: runner.nextAt,
+    /** For `/ready`. */
+    status() {
+      const { count, first } = runner.skipped()
+      return { lists: lists.all().length, skippedCount: count, skipped: first }
+    },
+    /** For the node's page. */
+    problems(): string[] {
+      const { count, first } = runner.skipped()
+      const shown = first
+        .slice(0, 3)
+        .map(({ what, why, command }) => `skipped: ${what}, because ${why}. Run: ${command}`)
+      return count > shown.length ? [...shown, `skipped: ${count - shown.length} more, see /ready`] : shown
+    },
+    async stop(): Promise<void> {
+      setFileAlarms([])
+      await runner.stop()
+    },
+  }
+}

@@ -1,0 +1,75 @@
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import type { PoolCover } from '@nexus/cover/onchain/pools/settle'
+import type { Hex } from '@nexus/kit/canonical'
+import type { Calls } from '@nexus/runtime/calls'
+import type { Chain } from '@nexus/runtime/chain'
+import type { Store } from '@nexus/runtime/sqlite'
+import type { Enqueue } from '../covers/pools-work.ts'
+import type { Queue } from '../tasks/queue.ts'
+import { createReader } from '../tasks/view.ts'
+import { idText, poolIdOf } from './holders.ts'
+import type { Tokens } from './tokens.ts'
+
+export interface SettlementsDeps {
+  chain: Chain
+  store: Store
+  /** The CoverPools contract. */
+  pools: Hex
+  calls: Pick<Calls, 'get'>
+  queue: Pick<Queue, 'put' | 'cancel' | 'statesOf'>
+  tokens: Tokens
+  budgetOf(poolId: bigint): string
+}
+
+export const SETTLE = 'settle'
+
+/**
+ * Queues the settlements of pools under their gas budget, ranked by the sum insured. Settling calls no token, so covers of dust and of
+ * unknown tokens are settled too, but only with gas to spare.
+ */
+export function createSettlements(deps: SettlementsDeps): Enqueue {
+  const { chain, store, pools, calls, queue, tokens, budgetOf } = deps
+  const contract = { address: pools, abi: coverPoolsAbi } as const
+  // The budgets may have changed since a settlement was left waiting.
+  store.run(
+    `UPDATE pool_covers SET look_at = 0 WHERE look_at > 0 AND cover_id IN (SELECT id FROM steps WHERE kind = ?)`,
+    SETTLE,
+  )
+  return (head, covers) => {
+    const view = createReader(chain, head)
+
+    async function weightOf(coverId: bigint): Promise<number> {
+      const [{ soldAssets }, { asset }] = await Promise.all([
+        view.read<PoolCover>({ ...contract, functionName: 'coverOf', args: [coverId] }),
+        view.read<{ asset: Hex }>({ ...contract, functionName: 'poolOf', args: [poolIdOf(coverId)] }),
+      ])
+      if (!tokens.isAllowed(asset)) return 0
+      const token = await tokens.get(view, asset)
+      return soldAssets >= token.minAssets ? token.wholeTokens(soldAssets) : 0
+    }
+
+    return Promise.all(
+      covers.map(async ({ coverId, call }) => {
+        const id = idText(coverId)
+        const wasWaiting = queue.statesOf(SETTLE, id).some(state => state === 'waiting' || state === 'too-costly')
+        if (!call) {
+          queue.cancel(SETTLE, id)
+          return false
+        }
+        const last = calls.get(call.key)
+        const isUnderWay = last !== undefined && last.state !== 'confirmed' && last.state !== 'dropped'
+        if (isUnderWay || (last?.blockNumber ?? 0) > head.number) return false
+        const step = {
+          key: call.key,
+          call: call.planned,
+          what: `settle cover ${id}`,
+          command: `nexus pool settle ${id}`,
+          budget: budgetOf(poolIdOf(coverId)),
+          weight: await weightOf(coverId),
+        }
+        queue.put(SETTLE, id, [step], head.timestamp)
+        return wasWaiting
+      }),
+    )
+  }
+}

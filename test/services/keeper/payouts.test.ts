@@ -1,0 +1,295 @@
+import { writeFileSync } from 'node:fs'
+import { structOf } from '@nexus/cover/onchain/distribution/read'
+import { distributionList, listText } from '@nexus/cover/terms/distribution/list'
+import type { Hex } from '@nexus/kit/canonical'
+import { migrations } from '@nexus/payout/keeper/keeper'
+import { openStore } from '@nexus/runtime/sqlite'
+import { expect } from 'chai'
+import { toHex } from 'viem'
+import {
+  anchorPack,
+  CHALLENGE,
+  DAY,
+  deployWith,
+  ethers,
+  goTo,
+  HOUR,
+  hash,
+  measure,
+  networkHelpers,
+  people,
+  REPORT,
+  Status,
+  termsOf,
+  UNIT,
+} from '../../contracts/cover/world.ts'
+import { receives, useKeeper } from './running.ts'
+
+const { time } = networkHelpers
+const [REVERTS, BURNS_GAS] = [0, 2]
+const accountOf = (n: number) => toHex(0xabc000 + n, { size: 20 })
+
+async function suite() {
+  const w = await deployWith('BlacklistToken')
+  const policyBook = await ethers.deployContract('PolicyBook', [w.evidence.authority, w.registry, w.store])
+  const commons = await ethers.deployContract('TestCommonsInflow')
+  const factory = await ethers.deployContract('DistributionFactory', [commons])
+  const { alice, buyer } = await people()
+  const terms = await termsOf(w, [{}, { premiumPpm: 1 }])
+  const poolId = await w.pools.poolIdOf(terms)
+  await w.pools.open(terms)
+  await w.pools.connect(alice).deposit(poolId, 1_000_000n * UNIT, alice.address)
+  const chain = {
+    registry: await w.registry.getAddress(),
+    policyBook: await policyBook.getAddress(),
+    termsStore: await w.store.getAddress(),
+    coverPools: await w.pools.getAddress(),
+    distributions: await factory.getAddress(),
+    assets: [await w.token.getAddress()],
+  }
+  await goTo(w.startsAt)
+  const cover = poolId + 2n
+  const { from, to } = (await w.pools.coverOf(cover)).offer
+  return {
+    w,
+    chain,
+    commons,
+    factory,
+    poolId,
+    cover,
+    window: { from: Number(from), to: Number(to) },
+    token: await ethers.getContractAt('BlacklistToken', w.token),
+    buy: (holder: string, assets: bigint, id = cover) => w.pools.connect(buyer).buy(id, assets, holder),
+  }
+}
+
+describe('a keeper after the settlement', () => {
+  const keeper = useKeeper()
+  let s: Awaited<ReturnType<typeof suite>>
+  beforeEach(async () => {
+    s = await networkHelpers.loadFixture(suite)
+  })
+
+  /** The formula pays a thousandth of the sum insured for each unit of the reading. */
+  async function rain(value: bigint): Promise<void> {
+    await goTo(s.window.to)
+    await anchorPack(s.w, value, s.window)
+    await time.increase(CHALLENGE)
+  }
+
+  describe('for holders', () => {
+    it('pays buyers, those who got the cover by transfer, and contracts; later their compensation; and no depositor', async () => {
+      const { w, cover, token } = s
+      const { alice, buyer, holder, carol } = await people()
+      const contract = await s.commons.getAddress()
+      await s.buy(holder.address, 1_000n * UNIT)
+      await s.buy(contract, 500n * UNIT)
+      await w.pools.connect(holder).safeTransferFrom(holder, accountOf(1), cover, 100n * UNIT, '0x')
+      const two = [[cover, cover], [100n * UNIT, 100n * UNIT], '0x'] as [bigint[], bigint[], string]
+      await w.pools.connect(holder).safeBatchTransferFrom(holder, accountOf(2), ...two)
+      await keeper.start(s.chain)
+      await rain(500n)
+      await receives(token, holder.address, 350n * UNIT)
+      await receives(token, accountOf(1), 50n * UNIT)
+      await receives(token, accountOf(2), 100n * UNIT)
+      await receives(token, contract, 250n * UNIT)
+
+      await w.pools.connect(holder).safeTransferFrom(holder, accountOf(3), cover, 700n * UNIT, '0x')
+      await w.pools.connect(buyer).compensate(cover, 150n * UNIT)
+      await receives(token, accountOf(3), 70n * UNIT)
+      await receives(token, accountOf(1), 60n * UNIT)
+      expect(await keeper.settled()).to.include({ skippedCount: 0 })
+      expect(await token.balanceOf(holder)).to.equal(350n * UNIT)
+      expect(await w.pools.collectable(s.poolId, alice)).to.be.above(0n)
+      expect(await token.balanceOf(carol)).to.equal(10_000_000n * UNIT)
+    })
+
+    it('pays the others if the token refuses one, raises an alarm after an hour, and pays it when it can', async () => {
+      for (const n of [1, 2, 3]) await s.buy(accountOf(n), 100n * UNIT)
+      await s.token.setBlacklisted(accountOf(2), true, BURNS_GAS)
+      await keeper.start(s.chain)
+      await goTo(s.window.to + REPORT) // no evidence: the premium goes back
+      for (const n of [1, 3]) await receives(s.token, accountOf(n), 10n * UNIT)
+      expect((await keeper.settled()).alarms ?? []).to.deep.equal([])
+      await time.increase(HOUR)
+      expect((await keeper.alarm('payout-late')).message).to.include(`The token refuses ${accountOf(2)}`)
+      await s.token.setBlacklisted(accountOf(2), false, REVERTS)
+      await time.increase(DAY)
+      await receives(s.token, accountOf(2), 10n * UNIT)
+      await keeper.noAlarm('payout-late')
+    })
+
+    it('pays what a released keeper has settled and left, with its database and configuration', async () => {
+      await s.buy(accountOf(1), 100n * UNIT)
+      await measure(s.w, s.cover, 1_000n)
+      await networkHelpers.mine(300)
+      const released = openStore(keeper.file('keeper.db'), migrations.slice(0, 11))
+      released.run(`INSERT INTO followed VALUES ('pool-covers', ?)`, (await ethers.provider.getBlockNumber()) - 64)
+      released.close()
+      await keeper.start({ ...s.chain, assets: undefined, distributions: undefined })
+      await receives(s.token, accountOf(1), 100n * UNIT)
+    })
+
+    it('raises an alarm if the endpoint has lost the event that names a holder', async () => {
+      await s.buy(accountOf(1), 100n * UNIT)
+      await measure(s.w, s.cover, 1_000n)
+      keeper.lose(s.w.pools.interface.getEvent('TransferSingle').topicHash)
+      await keeper.start(s.chain)
+      await keeper.settled()
+      await time.increase(HOUR)
+      expect((await keeper.alarm('payout-late')).message).to.include('holders that no event names')
+    })
+
+    it('pays again if a reorg removes the payment that somebody else made', async () => {
+      await s.buy(accountOf(1), 100n * UNIT)
+      await measure(s.w, s.cover, 1_000n)
+      const before = await networkHelpers.takeSnapshot()
+      await s.w.pools.collect(s.cover, accountOf(1), accountOf(1))
+      await keeper.start(s.chain)
+      await keeper.settled()
+      await before.restore()
+      await networkHelpers.setBalance(keeper.address, 10n ** 20n)
+      await networkHelpers.mine(10)
+      await receives(s.token, accountOf(1), 100n * UNIT)
+    })
+  })
+
+  describe('with strangers', () => {
+    it('settles dust and unknown tokens, pays neither, and shows the command that does', async () => {
+      const { w } = s
+      const { stranger } = await people()
+      const worthless = await ethers.deployContract('TestStablecoin', ['Worthless', 'W', 6])
+      await worthless.mint(stranger, 10_000n * UNIT)
+      await worthless.connect(stranger).approve(w.pools, 10_000n * UNIT)
+      const terms = await termsOf(w, [{}], { asset: await worthless.getAddress(), startsAt: w.startsAt + DAY })
+      const other = await w.pools.poolIdOf(terms)
+      await w.pools.open(terms)
+      await w.pools.connect(stranger).deposit(other, 5_000n * UNIT, stranger)
+      await goTo(w.startsAt + DAY)
+      await w.pools.connect(stranger).buy(other + 2n, 1_000n * UNIT, accountOf(1))
+      await s.buy(accountOf(2), UNIT / 11n)
+      await s.buy(accountOf(3), UNIT / 10n)
+      await keeper.start(s.chain)
+      await rain(1_000n)
+      await receives(s.token, accountOf(3), UNIT / 10n)
+      const { skipped, problems } = await keeper.shows('both', found => (found.skippedCount === 2 ? found : undefined))
+      expect(skipped.map(({ command }) => command)).to.have.members([
+        `nexus pool withdraw ${toHex(s.poolId, { size: 32 })} --account ${accountOf(2)}`,
+        `nexus pool withdraw ${toHex(other, { size: 32 })} --account HOLDER`,
+      ])
+      expect(problems.join()).to.include('is not in chain.assets').and.include('gas.minTokens')
+      expect((await w.pools.coverOf(other + 2n)).status).to.equal(Status.paid)
+      expect([await worthless.balanceOf(accountOf(1)), await s.token.balanceOf(accountOf(2))]).to.deep.equal([0n, 0n])
+    })
+
+    it('spends no more than its budget, also after a restart, and lets a real payout overtake a flood', async () => {
+      const flood = s.cover + 1n
+      await s.buy(accountOf(0), 1_000n * UNIT)
+      for (let n = 1; n <= 12; n++)
+        await s.buy(accountOf(n), n <= 4 ? UNIT / 5n : n <= 8 ? 3n * UNIT : 40n * UNIT, flood)
+      await rain(1_000n)
+      const packs = await s.w.registry.queryFilter(s.w.registry.filters.PackListed())
+      const history = packs.map(({ args }) => ({ aepId: args.aepId, listedAt: args.listedAt }))
+      await s.w.pools.settle(flood, history)
+      const first = await ethers.provider.getBlockNumber()
+      const gas = { maxPerDay: 500_000 }
+      await keeper.start(s.chain, { gas })
+      const waiting = () => keeper.shows('work that waits', ({ skipped }) => skipped[0])
+      expect((await waiting()).why).to.equal('it waits for the gas budget "covers"')
+      await keeper.settled()
+      await keeper.stop()
+      await keeper.start(s.chain, { gas })
+      await waiting()
+      await keeper.settled()
+      expect((await keeper.spent(first)).gas).to.be.within(250_000n, 501_000n)
+
+      await time.increase(HOUR)
+      expect((await keeper.alarm('payout-late')).message).to.include('the gas budget "covers" is used up')
+      await time.increase(5 * HOUR) // enough for one payment
+      await receives(s.token, accountOf(0), 1_000n * UNIT)
+      expect(await s.token.balanceOf(accountOf(5))).to.equal(0n)
+      for (const n of [5, 1]) {
+        await time.increase(DAY)
+        await receives(s.token, accountOf(n), n === 1 ? UNIT / 5n : 3n * UNIT)
+      }
+    })
+
+    it('serves a pool from its own budget when strangers get none', async () => {
+      await s.buy(accountOf(1), 100n * UNIT)
+      await rain(1_000n)
+      await keeper.start(s.chain, { gas: { maxPerDay: 0 } })
+      const { command } = await keeper.shows('the settlement', ({ skipped }) => skipped[0])
+      expect(command).to.equal(`nexus pool settle ${toHex(s.cover, { size: 32 })}`)
+      await keeper.stop()
+      await keeper.start(s.chain, { gas: { maxPerDay: 0, pools: { [toHex(s.poolId, { size: 32 })]: 1_000_000 } } })
+      await receives(s.token, accountOf(1), 100n * UNIT)
+    })
+  })
+
+  describe('for a list', () => {
+    /** Household n has the weight n. */
+    async function listOf(households: number) {
+      const entries = Array.from({ length: households }, (_, n) => ({
+        account: accountOf(n + 1),
+        weight: BigInt(n + 1),
+        salt: hash(`salt ${n}`) as Hex,
+      }))
+      const list = distributionList((await s.token.getAddress()) as Hex, s.window.to + 200 * DAY, entries)
+      const terms = structOf(list.terms)
+      const save = () => writeFileSync(keeper.file('lists', 'village.json'), listText(list))
+      return { terms, save, holder: await s.factory.holderOf(terms), address: await s.factory.addressOf(terms) }
+    }
+
+    it('opens, collects and claims in batches; again after a later payment, but not after dust; and sends the rest', async () => {
+      const { buyer } = await people()
+      const list = await listOf(60) // the weights add up to 1,830
+      await s.buy(list.holder, 3_660n * UNIT)
+      await keeper.start(s.chain)
+      await keeper.settled()
+      list.save()
+      await rain(500n)
+      for (const n of [1, 50, 51, 60]) await receives(s.token, accountOf(n), BigInt(n) * UNIT)
+      await s.token.connect(buyer).transfer(list.holder, 1_830n * UNIT)
+      for (const n of [1, 60]) await receives(s.token, accountOf(n), 2n * BigInt(n) * UNIT)
+
+      await s.token.connect(buyer).transfer(list.holder, UNIT)
+      const { command } = await keeper.shows('the dust', ({ skipped }) => skipped[0])
+      expect(command).to.equal(`nexus distribution claim --list ${keeper.file('lists', 'village.json')}`)
+      expect(await s.token.balanceOf(list.holder)).to.equal(UNIT)
+      await goTo(list.terms.claimsEndAt)
+      await receives(s.token, await s.commons.getAddress(), UNIT)
+    })
+
+    it('raises an alarm for a household that the token refuses', async () => {
+      const list = await listOf(3)
+      list.save()
+      await s.token.setBlacklisted(accountOf(2), true, REVERTS)
+      await s.token.mint(list.holder, 6n * UNIT)
+      await keeper.start(s.chain)
+      await receives(s.token, accountOf(3), 3n * UNIT)
+      await keeper.settled()
+      await time.increase(HOUR)
+      expect((await keeper.alarm('payout-late')).message).to.match(/^1 household of .*village.json/)
+      await s.token.setBlacklisted(accountOf(2), false, REVERTS)
+      await receives(s.token, accountOf(2), 2n * UNIT)
+    })
+
+    it('raises an alarm for a paid list without a file, and for a file that is cut off, until the file is there', async () => {
+      const list = await listOf(3)
+      await s.factory.open(list.terms)
+      await s.buy(list.holder, 600n * UNIT)
+      await keeper.start(s.chain)
+      await rain(1_000n)
+      await receives(s.token, list.holder, 600n * UNIT)
+      await keeper.settled()
+      await time.increase(HOUR)
+      expect((await keeper.alarm('list-missing')).message).to.include(`Copy its list.json to ${keeper.file('lists')}`)
+      writeFileSync(keeper.file('lists', 'village.json'), `{"entries":[{"account":"${accountOf(1)}`)
+      expect((await keeper.alarm('list-unreadable')).message).not.to.include(accountOf(1))
+      list.save()
+      await receives(s.token, accountOf(3), 300n * UNIT)
+      await keeper.noAlarm('list-missing')
+      await keeper.noAlarm('list-unreadable')
+    })
+  })
+})
