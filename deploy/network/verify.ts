@@ -33,8 +33,8 @@ async function foreignOf(client: PublicClient, { name, address }: Named): Promis
 }
 
 /**
- * Compares the code of all contracts of a suite with the package's and that of all releases: those that the manifest names, and those whose addresses are built
- * into their code.
+ * Compares the code of all contracts of a suite with that of the package and of all releases: those that the manifest names, and those
+ * whose addresses are built into their code.
  */
 export async function verifyCode(client: PublicClient, contracts: readonly Named[]): Promise<VerifiedContract[]> {
   const recognise = codeBook()

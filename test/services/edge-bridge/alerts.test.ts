@@ -2,7 +2,7 @@ import { generateKeyPairSync } from 'node:crypto'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { createServer as createHttpServer } from 'node:http'
-import { type AddressInfo, createServer, type Server } from 'node:net'
+import type { AddressInfo, Server } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { findingsIn } from '@nexus/edge-bridge/alerts/findings'
@@ -21,39 +21,12 @@ import { parseConfig } from '@nexus/runtime/config'
 import { silentLog } from '@nexus/runtime/log'
 import { openStore } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
+import { mailServer } from '../../support/mail-server.ts'
 import { eventually } from '../../support/process.ts'
 import { rainAt } from './gauges.ts'
 
 const HOUR = 3_600
 const START = Date.parse('2025-12-20T10:00:00Z') / 1_000
-
-/** Takes mail as any SMTP server, and refuses it while `isOpen` says so. */
-function mailServer(mails: string[], isOpen: () => boolean): Server {
-  return createServer(socket => {
-    let text = ''
-    let inData = false
-    socket.on('error', () => {}).write('220 mail\r\n')
-    socket.on('data', chunk => {
-      text += chunk
-      for (let end = text.indexOf('\r\n'); end >= 0; end = text.indexOf('\r\n')) {
-        if (inData) {
-          const last = text.indexOf('\r\n.\r\n')
-          if (last < 0) return
-          mails.push(text.slice(0, last))
-          text = text.slice(last + 5)
-          inData = false
-          socket.write('250 taken\r\n')
-          continue
-        }
-        const command = text.slice(0, 4).toUpperCase()
-        text = text.slice(end + 2)
-        inData = command === 'DATA'
-        if (command === 'RCPT' && !isOpen()) socket.write('550 ops@example.org is away\r\n')
-        else socket.write(inData ? '354 go on\r\n' : command === 'QUIT' ? '221 bye\r\n' : '250 fine\r\n')
-      }
-    })
-  })
-}
 
 describe('Alerts of a bridge', () => {
   let folder: string

@@ -1,0 +1,83 @@
+import { appendFileSync, copyFileSync } from 'node:fs'
+import { Client } from '@modelcontextprotocol/client'
+import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
+import { MAX_INPUT_BYTES } from '@nexus/evidence/packs/limits'
+import { expect } from 'chai'
+import { fixture } from '../../releases/run-folder.ts'
+import { type MadeUp, writeGeoTiff, writeNetCdf3, writeNetCdf4 } from '../../services/cli/grid/made-up.ts'
+import { WITHIN_MS } from '../../support/process.ts'
+import type { Use } from './use.ts'
+
+/** Tasks that need no chain and no server. */
+export const withFiles: readonly Use[] = [
+  {
+    title: 'verifies an evidence pack, and draws it',
+    loads: ['ajv', 'canonicalize', 'commander', 'd3-scale', '@noble/curves', 'ox', 'zod'],
+    reads: ['services/evidence/aep/sandbox.js'],
+    async run({ at, nexus, read }) {
+      copyFileSync(fixture('rain.zip'), at('rain.zip'))
+      const { ok, checks } = JSON.parse(await nexus('aep verify rain.zip --json'))
+      expect(ok).to.equal(true)
+      expect(JSON.stringify(checks)).to.contain('recompute')
+      await nexus('aep show rain.zip --html rain.html')
+      expect(read('rain.html')).to.contain('<svg')
+    },
+  },
+  {
+    title: 'cuts a place out of GeoTIFF, NetCDF 3 and NetCDF 4',
+    loads: ['geotiff', 'h5wasm', 'netcdfjs'],
+    async run({ at, nexus, read }) {
+      const rainOn = (day: number): MadeUp => ({
+        name: 'precip',
+        unit: 'mm/day',
+        times: [day],
+        since: 'days since 2024-02-29 00:00:00',
+        lats: [14, 13],
+        lons: [2, 3],
+        valueAt: (_, row, column) => 10 * day + 2 * row + column,
+      })
+      writeGeoTiff(at('rain-2024-03-01.tif'), rainOn(1), null)
+      writeNetCdf3(at('classic.nc'), rainOn(2), 1, 0)
+      await writeNetCdf4(at('hdf5.nc'), rainOn(3))
+      await nexus('grid cut rain-2024-03-01.tif classic.nc hdf5.nc --place "Kollo 13, 3" --out kollo.csv')
+      expect(read('kollo.csv')).to.match(/2024-03-01,13\r?\n.*2024-03-02,23\r?\n.*2024-03-03,33\b/)
+    },
+  },
+  {
+    title: 'backtests a large table of many stations in threads',
+    loads: [
+      'ajv-formats',
+      'services/cli/src/cover/backtest/place-thread.js',
+      'services/cli/src/cover/backtest/table-thread.js',
+    ],
+    async run({ at, nexus, write }) {
+      const stations = Array.from({ length: 24 }, (_, n) => n + 1)
+      const days = [2001, 2002, 2003].flatMap(year => Array.from({ length: 20 }, (_, n) => `${year}-01-${n + 10}`))
+      // Only a table beyond this size is split in a thread.
+      const remark = 'x'.repeat(MAX_INPUT_BYTES / stations.length / days.length)
+      write('rain.csv', 'station,date,rain (mm),remark\n')
+      for (const day of days)
+        appendFileSync(at('rain.csv'), stations.map(n => `S${n},${day},${n},${remark}\n`).join(''))
+      const cover = '--season 01-10..01-29 --pays "300 mm: 0 %, 100 mm: 100 %" --limit "200 USD"'
+      const { places } = JSON.parse(await nexus(`cover backtest rain.csv ${cover} --json`))
+      expect(places).to.have.length(stations.length)
+      expect(places[6], JSON.stringify(places[6])).to.have.nested.property('years[0].phases[0].index', '140.0')
+    },
+  },
+  {
+    title: 'answers an assistant',
+    loads: ['@modelcontextprotocol/server'],
+    async run({ at, command, defer, env, nexus, write }) {
+      write('flood.csv', 'id,name,phone,amount\nF-1,Household 1,0772123456,50000\n')
+      await nexus('pay import flood.csv --provider mobile-money --country UG --currency UGX --ledger ledger')
+      const client = new Client({ name: 'somebody-elses', version: '1.0.0' })
+      const transport = new StdioClientTransport({ command, args: ['mcp', '--ledger', 'ledger'], cwd: at(), env })
+      await client.connect(transport, { timeout: WITHIN_MS })
+      defer(() => client.close())
+      const { content } = await client.callTool({ name: 'payments_to_do', arguments: {} }, { timeout: WITHIN_MS })
+      expect(content)
+        .to.have.nested.property('[0].text')
+        .that.matches(/"importsWithTasks": ?1\b/)
+    },
+  },
+]

@@ -1,0 +1,84 @@
+import { mkdirSync, readdirSync } from 'node:fs'
+import { serveSftp } from '@nexus/practice/sandbox/sftp-server'
+import { expect } from 'chai'
+import { strToU8, zipSync } from 'fflate'
+import { startPostgres } from '../../support/postgres.ts'
+import type { Use } from './use.ts'
+
+/** An Excel workbook with one sheet of texts. */
+function workbook(rows: readonly (readonly string[])[]): Uint8Array {
+  const cells = (row: readonly string[]) => row.map(text => `<c t="inlineStr"><is><t>${text}</t></is></c>`).join('')
+  const sheet = rows.map((row, n) => `<row r="${n + 1}">${cells(row)}</row>`).join('')
+  return zipSync({
+    'xl/workbook.xml': strToU8('<workbook><sheets><sheet name="People" sheetId="1" r:id="r1"/></sheets></workbook>'),
+    'xl/_rels/workbook.xml.rels': strToU8(
+      '<Relationships><Relationship Id="r1" Target="worksheets/sheet1.xml"/></Relationships>',
+    ),
+    'xl/worksheets/sheet1.xml': strToU8(`<worksheet><sheetData>${sheet}</sheetData></worksheet>`),
+  })
+}
+
+const paidReport = (messageId: string) => `<?xml version="1.0" encoding="UTF-8"?>
+<Document xmlns="urn:iso:std:iso:20022:tech:xsd:pain.002.001.03"><CstmrPmtStsRpt>
+  <GrpHdr><MsgId>ANSWER-1</MsgId><CreDtTm>2027-01-04T09:00:00</CreDtTm></GrpHdr>
+  <OrgnlGrpInfAndSts>
+    <OrgnlMsgId>${messageId}</OrgnlMsgId><OrgnlMsgNmId>pain.001.001.09</OrgnlMsgNmId><GrpSts>ACSC</GrpSts>
+  </OrgnlGrpInfAndSts>
+</CstmrPmtStsRpt></Document>`
+
+export const withProviders: readonly Use[] = [
+  {
+    title: 'sends payments to a bank by SFTP, and reads its answer',
+    loads: ['sax', 'ssh2-sftp-client'],
+    async run({ at, defer, nexus, read, write }) {
+      for (const name of ['in', 'out']) mkdirSync(at('bank', name), { recursive: true })
+      const server = await serveSftp(at('bank'), 'secret')
+      defer(server.close)
+      write('password', 'secret\n')
+      write('connection.json', {
+        url: server.url,
+        sftp: { hostKey: server.hostKey, passwordFile: 'password', pauseSeconds: 0 },
+      })
+      write('account.json', {
+        kind: 'iso20022',
+        title: 'Rent support',
+        currency: 'EUR',
+        debtor: {
+          name: 'Town of Example',
+          account: 'DE89370400440532013000',
+          bic: 'COBADEFFXXX',
+          town: 'Bonn',
+          country: 'DE',
+        },
+      })
+      write('rent.csv', 'id,name,iban,amount\nR-1,Household 1,NL91ABNA0417164300,310.25\n')
+      await nexus('pay import rent.csv --provider account.json --by officer --ledger ledger')
+      await nexus('pay approve 1 --by manager --ledger ledger')
+      await nexus('pay send 1 --out exchange/in --ledger ledger')
+      await nexus('pay exchange exchange --connection connection.json')
+      const [file = ''] = readdirSync(at('bank/in'))
+      expect(read(`bank/in/${file}`))
+        .to.contain('<IBAN>NL91ABNA0417164300</IBAN>')
+        .and.to.contain('>310.25<')
+      write('bank/out/status.xml', paidReport(file.replace('.xml', '')))
+      await nexus('pay exchange exchange --connection connection.json')
+      expect(await nexus('pay results exchange/out/status.xml --ledger ledger --json')).to.match(/"paid": ?1\b/)
+    },
+  },
+  {
+    title: 'imports phone numbers from a workbook into PostgreSQL',
+    loads: ['fflate', 'libphonenumber-js', 'pg', 'services/runtime/src/postgres-worker.js'],
+    async run({ defer, nexus, read, write }) {
+      const database = await startPostgres()
+      defer(database.stop)
+      const people = [
+        ['id', 'name', 'phone', 'amount'],
+        ['F-1', 'Household 1', '024 123 4567', '300'],
+      ]
+      write('flood.xlsx', workbook(people))
+      await nexus(`pay import flood.xlsx --provider mobile-money --country GH --currency GHS --ledger ${database.url}`)
+      await nexus(`pay export all.csv --ledger ${database.url}`)
+      expect(read('all.csv')).to.contain('233241234567')
+    },
+  },
+]
