@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import type { Row, Tables } from '@nexus/payout/report/tables'
 import type { Fact, Facts } from './fact.ts'
 import { fileOf, importerIn, load } from './resolve.ts'
 
@@ -11,7 +12,7 @@ export async function reportsOf(root: string): Promise<Facts> {
   const tables = await load<typeof import('@nexus/payout/report/tables')>(root, '@nexus/payout/report/tables')
   if (!file || !figures || !tables) return {}
   // A figure is left out if no row counts for it, so each table gets a row for every string in the module.
-  const rows = [...readFileSync(file, 'utf8').matchAll(/'([a-z ]+)'/g)].map(([, what = '']) => ({
+  const rows: Row[] = [...readFileSync(file, 'utf8').matchAll(/'([a-z ]+)'/g)].map(([, what = '']) => ({
     what,
     amount: '1',
     before: '1',
@@ -21,7 +22,7 @@ export async function reportsOf(root: string): Promise<Facts> {
     account: 1,
     peril: 'PERIL',
   }))
-  const filled = Object.fromEntries(tables.tableNames.map(name => [name, rows]))
+  const filled = Object.fromEntries(tables.tableNames.map(name => [name, rows])) as Tables // it has every name
   const found: Record<string, Fact> = {}
   // `fromEntries` forgets that every table is there
   for (const audience of figures.audiences)

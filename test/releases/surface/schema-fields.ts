@@ -43,12 +43,12 @@ function describe(schemas: readonly Schema[], at: string, needed: boolean, found
   }
   const objects = choices.filter(({ properties }) => properties)
   for (const field of new Set(objects.flatMap(({ properties = {} }) => Object.keys(properties)))) {
-    const inner = objects.flatMap(({ properties }) => properties?.[field] ?? [])
+    const inner = objects.map(({ properties }) => properties?.[field]).filter(one => one !== undefined)
     const isNeeded = objects.every(({ required }) => required?.includes(field))
     describe(inner, `${at}.${field}`, isNeeded, found)
   }
-  const items = choices.flatMap(choice => choice.items ?? [])
+  const items = choices.map(choice => choice.items).filter(one => one !== undefined)
   describe(items, `${at}.[]`, false, found)
-  const others = choices.flatMap(({ additionalProperties: other }) => (typeof other === 'object' ? other : []))
+  const others = choices.map(choice => choice.additionalProperties).filter(one => typeof one === 'object')
   describe(others, `${at}.*`, false, found)
 }
