@@ -1,3 +1,4 @@
+import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { caseTerms } from './case.ts'
 import { casesOf } from './case-list.ts'
@@ -16,7 +17,9 @@ export async function awaitedBlocks(chain: SmallChainReader): Promise<AwaitedBlo
   const { client, manifest } = chain
   if (!manifest.grievance) return []
   const { rail, panels } = grievanceContracts(chain)
-  if (await client.readContract({ ...panels, functionName: 'isTimed' })) return []
+  // the panels of the first release have no such function, and draw by blocks
+  const isTimed = await unlessRefused(() => client.readContract({ ...panels, functionName: 'isTimed' }))
+  if ('value' in isTimed && isTimed.value) return []
   const blocks: AwaitedBlock[] = []
   for (const { standing } of await casesOf(chain)) {
     const { caseId, state, drawBlock } = standing

@@ -3,11 +3,25 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { readManifest, writeManifest } from '@nexus/chain/manifest'
 import { commands } from '@nexus/cli/commands'
+import { easArtifact } from '@nexus/deploy/eas'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { ownArtifact } from '@nexus/runtime/create2'
 import type { Finding } from '@nexus/runtime/finding'
 import { expect } from 'chai'
-import { type Address, erc20Abi, type Hex, keccak256, stringToHex } from 'viem'
-import { privateKeyToAddress } from 'viem/accounts'
+import {
+  type Abi,
+  type Address,
+  createWalletClient,
+  erc20Abi,
+  getAddress,
+  type Hex,
+  http,
+  keccak256,
+  stringToHex,
+  zeroAddress,
+  zeroHash,
+} from 'viem'
+import { privateKeyToAccount, privateKeyToAddress } from 'viem/accounts'
 import { quicknet } from '../../contracts/grievance/beacon.ts'
 import { nexus } from '../../support/nexus.ts'
 import { type PlainNode, startPlainNode } from '../../support/plain-node.ts'
@@ -133,6 +147,33 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
     expect(message).to.include('nexus deploy attestations')
     await send(office, 'deploy', 'attestations')
     expect(manifest()).to.deep.equal(complete)
+  })
+
+  it('registers the schema at an EAS of somebody else, and finds a gate with the old ID there', async () => {
+    const complete = manifest()
+    const wallet = createWalletClient({ account: privateKeyToAccount(office.key), transport: http(node.url) })
+    const create = async (artifact: { abi: Abi; bytecode: Hex }, ...args: unknown[]) => {
+      const hash = await wallet.deployContract({ abi: artifact.abi, bytecode: artifact.bytecode, args, chain: null })
+      return getAddress((await node.client.waitForTransactionReceipt({ hash })).contractAddress ?? '')
+    }
+    const attestations = await create(easArtifact('EAS'), await create(easArtifact('SchemaRegistry')))
+    const oldId = keccak256(stringToHex('bytes32 identity,uint256 score'))
+    const terms = [attestations, oldId, office.address, 1n, zeroAddress, zeroHash, 0]
+    const AttestationGate = await create(ownArtifact('AttestationGate'), ...terms)
+    const funding = { ...(complete.funding ?? expect.fail('no funding')), attestations }
+    writeManifest(file('manifest.json'), { ...complete, funding, contracts: { AttestationGate } })
+    const found = await missing()
+    expect(found['EAS']?.found).to.include('is not registered')
+    expect(found['gate']?.found).to.include('which its EAS does not know')
+
+    const gate = ['round', 'gate', '--attester', office.address, '--threshold', '1', '--save']
+    expect((await refusal(office, ...gate, '--schema', oldId)).code).to.equal('unknown-schema')
+    const deployed = JSON.parse(await send(office, ...gate, '--json'))
+    await send(office, 'round', 'attest', deployed.gate, household.address, '--person', '1')
+    expect(await missing()).not.to.have.any.keys('EAS', 'gate')
+    await send(office, 'deploy', 'attestations')
+    expect(manifest().funding?.attestations).to.equal(attestations)
+    writeManifest(file('manifest.json'), complete)
   })
 
   it('gets its arbiters: three make a panel, eight an appeal too', async () => {

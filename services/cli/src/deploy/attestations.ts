@@ -1,6 +1,6 @@
 import { writeManifest } from '@nexus/chain/manifest'
 import { chooseAttestations, ensureAttestations } from '@nexus/deploy/network/attestations'
-import { residentSchemaId } from '@nexus/funding/chain/eas'
+import { readAttestationService, residentSchemaId } from '@nexus/funding/chain/eas'
 import { ensureSingletonFactory } from '@nexus/runtime/create2'
 import type { PublicClient } from 'viem'
 import { fundingOf } from '../round/chain.ts'
@@ -23,10 +23,11 @@ export async function deployAttestations(options: AttestationsOptions): Promise<
   const { manifest } = network
   const client = network.client as PublicClient
   const funding = fundingOf(manifest)
-  const named = options.address === undefined ? undefined : parseAddress(options.address)
-  const plan = await chooseAttestations(client, named)
-  const { address } = plan
   const earlier = funding.attestations
+  const isEas = earlier && (await reading(() => readAttestationService(client, earlier))).kind === 'eas'
+  const kept = isEas ? earlier : undefined
+  const plan = await chooseAttestations(client, options.address === undefined ? kept : parseAddress(options.address))
+  const { address } = plan
   const replaced: Row[] =
     earlier && earlier !== address ? [['replaces', `${earlier}; gates that exist keep using it`]] : []
   const go = await consent(

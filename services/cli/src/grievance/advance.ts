@@ -31,15 +31,12 @@ async function randomNumberCalls(network: Network, caseId: bigint, signature = '
   const { drawBlock } = standing
   const awaited = await awaitedRound(network, drawBlock)
   const head = await network.client.getBlock()
-  if (!awaited) {
-    // the transaction is in the next block, which can read the hash of this one
-    if (head.number >= drawBlock) return []
+  if (!awaited)
     throw tryAgainError(
       'draw-not-ready',
-      `block ${drawBlock} draws the arbiters, and the chain is at block ${head.number}: try again later. On a local chain, move the time with \`nexus clock\``,
+      `the arbiters are drawn after block ${drawBlock}, and the chain is at block ${head.number}: try again later. On a local chain, move the time with \`nexus clock\``,
       { block: `${drawBlock}` },
     )
-  }
   // a draw by time has a time in place of its block
   if (head.timestamp < drawBlock) {
     const from = formatUtcSeconds(Number(drawBlock))

@@ -10,6 +10,7 @@ import {
   give,
   hash,
   networkHelpers,
+  OTHER_SCHEMA,
   personOf,
   REASON,
   revoke,
@@ -64,7 +65,7 @@ describe('A person by attestation', () => {
     const refused = (uid: string, error: string) =>
       expect(gate.identify(someone(), uid)).to.be.revertedWithCustomError(gate, error)
     await refused(hash('none'), 'Gate_Unknown')
-    await refused(await attest(r, someone(), { schema: hash('other') }), 'Gate_OtherSchema')
+    await refused(await attest(r, someone(), { schema: OTHER_SCHEMA }), 'Gate_OtherSchema')
     await refused(await attest(r, someone(), { by: r.stranger }), 'Gate_OtherAttester')
     await refused(await attest(r, personOf(r, 1).address), 'Gate_OtherRecipient')
     await refused(await attest(r, someone(), { data: '0x' }), 'Gate_Malformed')

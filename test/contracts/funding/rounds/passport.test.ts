@@ -1,18 +1,9 @@
 import { expect } from 'chai'
-import { zeroPadValue } from 'ethers'
-import {
-  DAY,
-  deploy,
-  ethers,
-  gift,
-  networkHelpers,
-  personOf,
-  SCHEMA,
-  started,
-  UNIT,
-  ZeroAddress,
-  ZeroHash,
-} from './world.ts'
+import { id, zeroPadValue } from 'ethers'
+import { DAY, deploy, ethers, gift, networkHelpers, personOf, started, UNIT, ZeroAddress, ZeroHash } from './world.ts'
+
+/** It has no schema registry, so its ID is not the one that EAS derives. */
+const SCHEMA = id('bytes32 identity,uint256 score')
 
 const { time } = networkHelpers
 /** 20, which Passport recommends, with its four decimals. */

@@ -1,7 +1,8 @@
+import { type EasContract, easArtifact } from '@nexus/deploy/eas'
 import { noLeaf } from '@nexus/funding/posted/post'
 import type { HardhatEthersSigner } from '@nomicfoundation/hardhat-ethers/types'
 import { anyValue } from '@nomicfoundation/hardhat-ethers-chai-matchers/withArgs'
-import { AbiCoder, keccak256, toUtf8Bytes, ZeroAddress, ZeroHash } from 'ethers'
+import { AbiCoder, keccak256, solidityPackedKeccak256, toUtf8Bytes, ZeroAddress, ZeroHash } from 'ethers'
 import { network } from 'hardhat'
 import type {
   AccessManager,
@@ -23,7 +24,21 @@ export const WAD = 10n ** 18n
 export const THRESHOLD = 20_000n
 export const hash = (text: string) => keccak256(toUtf8Bytes(text))
 export const REASON = hash('reason')
-export const SCHEMA = hash('bytes32 identity,uint256 score')
+const SCHEMA_TEXT = 'bytes32 identity,uint256 score'
+/** As EAS derives it: from the text, the resolver, and whether attestations can be revoked. */
+const schemaId = (text: string) => solidityPackedKeccak256(['string', 'address', 'bool'], [text, ZeroAddress, true])
+export const SCHEMA = schemaId(SCHEMA_TEXT)
+export const OTHER_SCHEMA = schemaId('bool other')
+
+/** The real EAS with both schemas. The test service has the same interface, and lends it its types. */
+async function deployEas(): Promise<TestAttestations> {
+  const factoryOf = (name: EasContract) =>
+    ethers.getContractFactory([...easArtifact(name).abi], easArtifact(name).bytecode)
+  const registry = await (await factoryOf('SchemaRegistry')).deploy()
+  for (const text of [SCHEMA_TEXT, 'bool other']) await registry.getFunction('register')(text, ZeroAddress, true)
+  const service = await (await factoryOf('EAS')).deploy(registry)
+  return ethers.getContractAt('TestAttestations', await service.getAddress())
+}
 
 export const Variant = { linear: 0, capital: 1, clr: 2, proportional: 3, pairwise: 4, cluster: 5 } as const
 export const Phase = { application: 0n, contribution: 1n, review: 2n, matching: 3n, payout: 4n, cancelled: 5n } as const
@@ -64,7 +79,7 @@ export async function deploy(): Promise<World> {
   const projects = signers.slice(14, 20)
 
   const authority = await ethers.deployContract('AccessManager', [admin.address])
-  const attestations = await ethers.deployContract('TestAttestations')
+  const attestations = await deployEas()
   const gate = await ethers.deployContract('AttestationGate', [
     attestations,
     SCHEMA,

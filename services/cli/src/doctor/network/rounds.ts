@@ -17,11 +17,7 @@ export async function checkAttestations({ client, manifest }: Network): Promise<
   if (service.kind === 'no-contract') return bad('EAS', `${attestations} has no code on this chain`, ADD_SERVICE)
   if (service.kind === 'no-registry') return good('EAS', `${attestations}, a service without a schema registry`)
   if (service.isRegistered) return good('EAS', `${attestations}, with the schema of residents`)
-  return bad(
-    'EAS',
-    `the schema of residents is not registered with ${attestations}`,
-    `\`nexus deploy attestations --address ${attestations}\``,
-  )
+  return bad('EAS', `the schema of residents is not registered with ${attestations}`, ADD_SERVICE)
 }
 
 export async function checkGate(network: Network): Promise<Finding> {
