@@ -31,6 +31,7 @@ describe('a comparison with what was recorded', () => {
 
   it('lets callers have more', () => {
     expect(changed('run --new', { is: 'option' })).to.deep.equal([])
+    expect(changed('run --of', { is: 'option, repeatable' })).to.deep.equal([])
     expect(changed('walk --new', { is: 'option', needed: true })).to.deep.equal([])
     expect(changed('Run', { fields: ['to', 'from', 'by'] })).to.deep.equal([])
     expect(changed('run --of', { least: 0, most: 3, values: ['c', 'b', 'a'] })).to.deep.equal([])

@@ -24,9 +24,8 @@ export async function reportsOf(root: string): Promise<Facts> {
   }))
   const filled = Object.fromEntries(tables.tableNames.map(name => [name, rows])) as Tables // it has every name
   const found: Record<string, Fact> = {}
-  // `fromEntries` forgets that every table is there
   for (const audience of figures.audiences)
-    for (const { id, title, unit } of figures.figuresOf(audience, filled as Parameters<typeof figures.figuresOf>[1]))
+    for (const { id, title, unit } of figures.figuresOf(audience, filled))
       found[`${audience}: ${id.replaceAll(' ', '-')}`] = { is: `"${title}"${unit && ` in ${unit}`}` }
   return found
 }
