@@ -29,7 +29,7 @@ import { erc20Abi } from 'viem'
 import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts'
 import { readerOf } from '../support/deploy-page.ts'
 import { startLocalSuite } from '../support/deployed-chain.ts'
-import { appointOperators, sellFirstCover, TODAY } from '../support/first-cover.ts'
+import { appointOperators, deployContracts, sellFirstCover, TODAY } from '../support/first-cover.ts'
 import { nexus } from '../support/nexus.ts'
 import { type PlainNode, startPlainNode } from '../support/plain-node.ts'
 import { eventually } from '../support/process.ts'
@@ -64,8 +64,9 @@ describe('one measurement on two chains', () => {
     reader = readerOf(first, folder)
     const { names, file, run } = reader
     names['SECOND_RPC_URL'] = second.url
-    const deployer = await sellFirstCover(first, reader)
+    const deployer = await deployContracts(first, reader)
     await appointOperators(first, reader)
+    await sellFirstCover(first, reader)
     for (let seat = 0; seat < 6; seat++) names[`SEAT_${seat}`] = privateKeyToAddress(generatePrivateKey())
     await reader.write('6. The six institutions', 'json', 'seats.json')
     await reader.follow('6. The six institutions')
@@ -80,7 +81,7 @@ describe('one measurement on two chains', () => {
     const asset = ofSecond.assets['nxUSD'] ?? '0x'
     const onFirst = { pool: names['POOL'], cover: names['COVER'] }
     names['ASSET'] = asset
-    await reader.write('3. The cover', 'json', 'terms.json')
+    await reader.write('4. The cover', 'json', 'terms.json')
     const idIn = (printed: string) => /0x[0-9a-f]{64}$/m.exec(printed)?.[0]
     const pool = idIn(await run(`nexus pool offer pool.json ${here}`))
     await run(`nexus pool deposit ${pool} --amount "100000 nxUSD" ${here}`)
@@ -91,6 +92,7 @@ describe('one measurement on two chains', () => {
 
     // the day is over on both, and then the first chain halts
     for (const node of [first, second]) await node.moveTo(TODAY + 2 * DAY + 120)
+    await reader.follow('5. The payout', 0, 1)
     const quick = { takeOverMs: 1_500, roundMs: 250, peerTimeoutMs: 3_000, graceMs: 100 }
     const chainOf = (config: ReturnType<typeof readRelayerConfig>['chain']) => ({
       ...{ ...config, confirmations: 1, pollMs: 400, idleMs: 400, timeoutMs: 2_000 },

@@ -1,9 +1,8 @@
-import { execFile, spawn } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { globSync, readFileSync } from 'node:fs'
-import { writeFile } from 'node:fs/promises'
+import { appendFile, writeFile } from 'node:fs/promises'
 import path from 'node:path'
-import { promisify } from 'node:util'
 import { readManifest } from '@nexus/chain/manifest'
 import { isReady } from '@nexus/practice/local/http'
 import { expect } from 'chai'
@@ -14,7 +13,7 @@ import { eventually } from './process.ts'
 const page = readFileSync('docs/deploy.md', 'utf8')
 /** These send nothing, so that there is nothing to agree to. */
 const looks =
-  /^nexus (doctor|deploy (key|verify)|nvm (key|seats)|operator (init|peers)|policy quote|aep build)\b|--dry-run/
+  /^nexus (doctor|deploy (key|verify)|nvm (key|seats)|operator (init|peers)|(observatory|keeper) init|pool audit|policy quote)\b|--dry-run/
 
 /** Words as a shell splits them; quotes keep spaces. */
 const words = (line: string) => [...line.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, word]) => quoted ?? word ?? '')
@@ -41,12 +40,20 @@ export function readerOf(node: PlainNode, folder: string) {
     return stdout
   }
 
-  async function startRelayer(line: string): Promise<void> {
+  async function startService(line: string): Promise<void> {
     const args = words(line.replace(/ &$/, '')).slice(1)
+    const configFile = file(args.at(-1) ?? '')
+    const config = JSON.parse(readFileSync(configFile, 'utf8'))
+    // Days pass in seconds here.
+    const retry = args[0] === 'observatory' && { sourceRetryMs: 1_000 }
+    await writeFile(
+      configFile,
+      JSON.stringify({ ...config, ...retry, chain: { ...config.chain, pollMs: 250, idleMs: 1_000 } }),
+    )
     const main = path.resolve('services/cli/src/main.ts')
     running.push(spawn(process.execPath, [main, ...args], { cwd: folder, env, stdio: 'ignore' }))
-    const { listen } = JSON.parse(readFileSync(file(args.at(-1) ?? ''), 'utf8'))
-    await eventually('a relayer is ready', async () => (await isReady(`http://127.0.0.1:${listen.port}`)) || undefined)
+    const { listen } = config
+    await eventually(`${args[0]} is ready`, async () => (await isReady(`http://127.0.0.1:${listen.port}`)) || undefined)
   }
 
   return {
@@ -71,9 +78,8 @@ export function readerOf(node: PlainNode, folder: string) {
                 .map(word => word.split('=')),
             ),
           )
-        else if (line.startsWith('curl '))
-          await promisify(execFile)('curl', ['--silent', '--fail', ...words(line).slice(1)], { cwd: folder })
-        else if (line.endsWith(' &')) await startRelayer(line)
+        else if (line.startsWith('echo ')) await appendFile(file(words(line)[3] ?? ''), `${words(line)[1]}\n`)
+        else if (line.endsWith(' &')) await startService(line)
         else printed.push(await runNexus(line))
       }
       return printed

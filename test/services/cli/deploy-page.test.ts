@@ -11,7 +11,7 @@ import { AbiCoder } from 'ethers'
 import { erc20Abi, keccak256, stringToHex } from 'viem'
 import { privateKeyToAddress } from 'viem/accounts'
 import { readerOf } from '../../support/deploy-page.ts'
-import { appointOperators, sellFirstCover, TODAY } from '../../support/first-cover.ts'
+import { appointOperators, deployContracts, sellFirstCover, startServices, TODAY } from '../../support/first-cover.ts'
 import { type PlainNode, startPlainNode } from '../../support/plain-node.ts'
 import { eventually } from '../../support/process.ts'
 
@@ -41,18 +41,26 @@ describe('the page on deploying, on a node without accounts (long)', () => {
 
   /** Section 5. @returns what the holder then has */
   async function payOut(): Promise<bigint> {
-    const [built = ''] = await reader.follow('5. The payout', 0, 2)
-    const [aep = ''] = /0x[0-9a-f]{64}/.exec(built) ?? []
-    reader.names['AEP'] = aep
+    await reader.follow('5. The payout', 0, 1)
     await eventually('the evidence is on chain', async () => {
-      const answer = await fetch(`http://127.0.0.1:7421/packs/${aep}/outcome`)
-      return ((await answer.json()) as { anchor: object | null }).anchor ?? undefined
+      const page = await (await fetch('http://127.0.0.1:7430')).text()
+      return page.includes('Anchored') || undefined
     })
     await node.moveTo(Number((await node.client.getBlock()).timestamp) + HOUR)
-    await reader.follow('5. The payout', 2)
-    await reader.stop()
     const { ASSET = '0x', HOLDER = '0x' } = reader.names as Record<string, `0x${string}`>
-    return node.client.readContract({ address: ASSET, abi: erc20Abi, functionName: 'balanceOf', args: [HOLDER] })
+    const paid = await eventually(
+      'the holder is paid',
+      async () =>
+        (await node.client.readContract({
+          address: ASSET,
+          abi: erc20Abi,
+          functionName: 'balanceOf',
+          args: [HOLDER],
+        })) || undefined,
+    )
+    await reader.stop()
+    expect((await reader.follow('5. The payout', 1)).join()).to.include('paid 1000 nxUSD')
+    return paid
   }
 
   /** The section on rounds and complaints. Then a complaint about the cover goes to the pool's manager. */
@@ -83,7 +91,10 @@ describe('the page on deploying, on a node without accounts (long)', () => {
   }
 
   it('leads from nothing to a cover that pays, and to six institutions that hold every power', async () => {
-    const deployer = await sellFirstCover(node, reader)
+    const deployer = await deployContracts(node, reader)
+    await appointOperators(node, reader)
+    await startServices(node, reader)
+    await sellFirstCover(node, reader)
     const { contracts, accessManager, pools } = reader.manifest()
     const { soldAssets } = await node.client.readContract({
       ...{ address: contracts?.['CoverPools'] ?? '0x', abi: coverPoolsAbi, functionName: 'coverOf' },
@@ -92,7 +103,6 @@ describe('the page on deploying, on a node without accounts (long)', () => {
     expect(soldAssets).to.equal(1_000_000_000n)
     expect(pools, 'of earlier versions').to.deep.equal({})
     await node.moveTo(TODAY + 2 * DAY + 120)
-    await appointOperators(node, reader)
     expect(await payOut()).to.equal(1_000_000_000n)
 
     await prepareRoundsAndComplaints()
