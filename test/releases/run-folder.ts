@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { globSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { brotliDecompressSync, constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib'
+import type { Manifest } from '@nexus/chain/manifest'
 import { unzipPack, zipPack } from '@nexus/evidence/aep/zip'
 import { freePorts } from '@nexus/runtime/ports'
 import type { Release } from './releases.ts'
@@ -54,6 +55,10 @@ export function runFolderFiles({ folder }: Release): ReadonlyMap<string, Uint8Ar
   read.set(folder, files)
   return files
 }
+
+/** The manifest of that run folder, as it was written. */
+export const storedManifest = (release: Release): Manifest =>
+  JSON.parse(text(runFolderFiles(release).get('manifest.json')))
 
 /** Lays that run folder down as it was; only its services listen on ports that are free now. */
 export async function layRunFolder(release: Release, folder: string): Promise<void> {

@@ -16,7 +16,7 @@ import { spawnLocalChain } from '@nexus/runtime/localchain/spawn'
 import { expect } from 'chai'
 import { encodeFunctionData, type Hex, keccak256, stringToHex, zeroHash } from 'viem'
 import { releases } from '../../releases/releases.ts'
-import { layRunFolder } from '../../releases/run-folder.ts'
+import { layRunFolder, storedManifest } from '../../releases/run-folder.ts'
 import { anchorReport } from '../../services/cli/anchor-report.ts'
 import { nexus } from '../../support/nexus.ts'
 
@@ -24,7 +24,9 @@ const DAY = 86_400
 const { keeper, operators } = accounts
 const hash = (text: string) => keccak256(stringToHex(text))
 
-for (const release of releases)
+const withoutHearings = releases.filter(release => !storedManifest(release).contracts?.['EvidenceHearings'])
+
+for (const release of withoutHearings)
   describe(`the network of the ${release.name} release`, () => {
     let folder: string
     let chain: Awaited<ReturnType<typeof spawnLocalChain>>

@@ -1,6 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import { type Manifest, readManifest } from '@nexus/chain/manifest'
 import { policyIdOf } from '@nexus/cover/terms/quote'
@@ -15,7 +16,7 @@ import type { Endpoints } from '@nexus/practice/local/stay-up'
 import { expect } from 'chai'
 import { nexus, run, type Serving, serve } from '../../e2e/support/nexus.ts'
 import { releases } from '../../releases/releases.ts'
-import { layRunFolder } from '../../releases/run-folder.ts'
+import { layRunFolder, storedManifest } from '../../releases/run-folder.ts'
 import { storedRun } from '../../releases/stored-run.ts'
 
 /** Long, for a machine that is busy. */
@@ -126,8 +127,10 @@ for (const release of releases)
         for (const { txHash } of payments) await reconstruct(txHash)
       })
 
-    it('sells a policy in the contracts of then, with the commands of now', async () => {
-      const file = (name: string) => path.join(root, name)
+    const file = (name: string) => path.join(root, name)
+
+    /** Writes terms that were sold then, for a window in 60 days. @returns the chain's time */
+    async function writeNewTerms(): Promise<number> {
       const now = await clock.nowSeconds()
       const [sold = ''] = readdirSync(path.join(layout().root, 'terms')).sort()
       const terms = JSON.parse(readFileSync(path.join(layout().root, 'terms', sold), 'utf8'))
@@ -138,26 +141,70 @@ for (const release of releases)
         reportingDeadline: isoDate(from + 365 * DAY),
       })
       writeFileSync(file('terms.json'), JSON.stringify(terms))
-      const { underwriter, sponsor } = accounts
-      const call = async (account: Account, ...args: string[]) => {
-        process.env['RELEASE_KEY'] = account.privateKey
-        const at = ['--rpc', up.document.chain, '--manifest', layout().manifest]
-        const { status, stdout, stderr } = await nexus('policy', ...args, ...at, '--key-env', 'RELEASE_KEY')
-        expect(status, stderr).to.equal(0)
-        return stdout
-      }
-      await call(underwriter, 'terms', '--terms', file('terms.json'), '--yes')
-      const offer = ['--terms', file('terms.json'), '--holder', sponsor.address, '--premium', '100 nxUSD']
-      const until = ['--pool', 'local', '--expires', isoDate(now + 10 * DAY), '--nonce', '1005']
-      writeFileSync(file('quote.json'), await call(underwriter, 'quote', ...offer, ...until))
-      const rpc = localRpc(up.document.chain)
-      const token = { address: manifest.assets['nxUSD'] as `0x${string}`, abi: testStablecoinAbi }
-      await rpc.send(sponsor, { ...token, functionName: 'mint', args: [sponsor.address, usd(100)] })
-      await call(sponsor, 'bind', '--quote', file('quote.json'), '--yes')
-      const policyId = policyIdOf(manifest.pools['local'] ?? '0x', 1005n)
-      const shown = await nexus('policy', 'show', '--policy', `${policyId}`, '--json', '--dir', layout().root)
-      expect(JSON.parse(shown.stdout)).to.include({ status: 'active' })
-    })
+      return now
+    }
+
+    async function call(account: Account, ...args: string[]): Promise<string> {
+      process.env['RELEASE_KEY'] = account.privateKey
+      const at = ['--rpc', up.document.chain, '--manifest', layout().manifest]
+      const { status, stdout, stderr } = await nexus(...args, ...at, '--key-env', 'RELEASE_KEY')
+      expect(status, stderr).to.equal(0)
+      return stdout
+    }
+
+    const mint = (account: Account, amount: number) =>
+      localRpc(up.document.chain).send(account, {
+        address: manifest.assets['nxUSD'] ?? '0x',
+        abi: testStablecoinAbi,
+        functionName: 'mint',
+        args: [account.address, usd(amount)],
+      })
+
+    if (storedManifest(release).pools['local'])
+      it('sells a policy in the contracts of then, with the commands of now', async () => {
+        const now = await writeNewTerms()
+        const { underwriter, sponsor } = accounts
+        await call(underwriter, 'policy', 'terms', '--terms', file('terms.json'), '--yes')
+        const offer = ['--terms', file('terms.json'), '--holder', sponsor.address, '--premium', '100 nxUSD']
+        const until = ['--pool', 'local', '--expires', isoDate(now + 10 * DAY), '--nonce', '1005']
+        writeFileSync(file('quote.json'), await call(underwriter, 'policy', 'quote', ...offer, ...until))
+        await mint(sponsor, 100)
+        await call(sponsor, 'policy', 'bind', '--quote', file('quote.json'), '--yes')
+        const policyId = policyIdOf(manifest.pools['local'] ?? '0x', 1005n)
+        const shown = await nexus('policy', 'show', '--policy', `${policyId}`, '--json', '--dir', layout().root)
+        expect(JSON.parse(shown.stdout)).to.include({ status: 'active' })
+      })
+
+    if (storedManifest(release).contracts?.['CoverPools'])
+      it('opens a pool and sells a cover in the contracts of then, with the commands of now', async () => {
+        const startsAt = (await writeNewTerms()) + DAY
+        const { underwriter, sponsor } = accounts
+        const offers = {
+          version: 1,
+          asset: 'nxUSD',
+          manager: underwriter.address,
+          startsAt: isoDate(startsAt),
+          complaintBond: '500 nxUSD',
+          offers: [{ terms: 'terms.json', premiumPercent: 5 }],
+        }
+        writeFileSync(file('pool.json'), JSON.stringify(offers))
+        await mint(underwriter, 10_500)
+        await mint(sponsor, 50)
+        const idIn = (printed: string, what: string) =>
+          new RegExp(`^${what}: (0x\\w{64})$`, 'm').exec(printed)?.[1] ?? printed
+        const pool = idIn(await call(underwriter, 'pool', 'offer', file('pool.json'), '--yes'), 'pool')
+        await call(underwriter, 'pool', 'deposit', pool, '--amount', '10000 nxUSD', '--yes')
+        await clock.moveTo(startsAt)
+        const order = ['--offer', '0', '--amount', '1000 nxUSD', '--holder', sponsor.address]
+        const cover = idIn(await call(sponsor, 'pool', 'buy', pool, ...order, '--yes'), 'cover')
+        const { soldAssets } = await localRpc(up.document.chain).client.readContract({
+          address: manifest.contracts?.['CoverPools'] ?? '0x',
+          abi: coverPoolsAbi,
+          functionName: 'coverOf',
+          args: [BigInt(cover)],
+        })
+        expect(soldAssets).to.equal(usd(1_000))
+      })
 
     it('ends well when it is told to stop', async () => {
       expect(await up.stop()).to.equal(0)
