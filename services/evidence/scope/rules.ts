@@ -3,6 +3,7 @@ import type { FeedSpec } from '@nexus/kit/feed'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import { partsOf } from '../../../oracles/shared/parts.ts'
+import { PUBLIC_LICENCES, SIGNED_SOURCE } from '../aep/eql.ts'
 import { fallbackOf, PLAN } from '../packs/fetch.ts'
 import type { Scope } from './scope.ts'
 import { contains, type FeedWindow, isScheduled, scheduleFor } from './windows.ts'
@@ -59,6 +60,24 @@ export function feedObjections(scope: Scope, feedId: Hex, feed: FeedSpec): Objec
       })
   }
   return objections
+}
+
+/** The objection if evidence of a feed cannot reach the level that a cover demands (standards/eql.md). */
+export function levelObjection(scopes: readonly Scope[], feed: FeedSpec, minEql: number): Objection | undefined {
+  const reason = (why: string) => `the cover pays only on evidence of level ${minEql}, and ${why}`
+  const lower = (level: number) => `Publish the design with --min-eql ${level}`
+  if (minEql > 1 && feed.uncertainty === null)
+    return { reason: reason('its feed states no uncertainty'), remedy: lower(1) }
+  if (minEql > 3 && feed.source.adapter !== SIGNED_SOURCE)
+    return { reason: reason('only signed readings of stations reach that'), remedy: lower(3) }
+  // The licence of whoever builds the pack counts, so one operator with an open one may be enough.
+  const open = scopes.flatMap(scope => scope.datasets.filter(({ licence }) => PUBLIC_LICENCES.has(licence)))
+  const closed = datasetsOf(feed).find(({ name }) => !open.some(one => one.name === name))
+  if (minEql < 3 || !closed || scopes.length === 0) return undefined
+  return {
+    reason: reason(`no operator has the dataset ${quoted(closed.name)} under an open licence`),
+    remedy: `${lower(2)}, or: ${allow(`--source ${safeName(closed.name)}=FILE --licence ID`)}`,
+  }
 }
 
 /**

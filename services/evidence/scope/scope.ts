@@ -23,7 +23,7 @@ export type Schedule = z.infer<typeof scheduleSchema>
 /** The work that an operator does. It is public, so it has no paths, URLs or secrets. */
 export const scopeSchema = z.object({
   /** `host` is null for a file, and for field stations. */
-  datasets: z.array(z.object({ name: z.string(), host: z.string().nullable() })),
+  datasets: z.array(z.object({ name: z.string(), host: z.string().nullable(), licence: z.string() })),
   /** Hashes of the models and parsers that the operator has installed. */
   code: z.array(hash),
   /** Null: any feed on these datasets. */
@@ -57,12 +57,14 @@ const hostOf = (access: { kind: SourceAccess['kind']; baseUrl?: string | null })
 /** The scope that a service's configuration gives it. */
 export function scopeOf({ sources, chain, feeds, scope }: ScopeSettings, catalogue: Catalogue): Scope {
   const builtIn = scope?.catalogue === false ? [] : catalogue.datasets()
-  const hosts = new Map([
-    ...builtIn.map(({ id, access }) => [id, hostOf(access)] as const),
-    ...Object.entries(sources).map(([name, access]) => [name, hostOf(access)] as const),
-  ])
+  const datasets = [
+    ...builtIn
+      .filter(({ id }) => !Object.hasOwn(sources, id))
+      .map(({ id, access, licence }) => ({ name: id, host: hostOf(access), licence })),
+    ...Object.entries(sources).map(([name, access]) => ({ name, host: hostOf(access), licence: access.licence })),
+  ]
   return {
-    datasets: [...hosts].map(([name, host]) => ({ name, host })),
+    datasets,
     code: catalogue.packs().flatMap(pack => [...pack.models, ...pack.sources].map(({ codeHash }) => codeHash)),
     feeds: feeds ? [...feeds] : null,
     assets: chain.assets ? [...chain.assets] : null,

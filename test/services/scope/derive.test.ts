@@ -1,5 +1,6 @@
 import { watchJobs } from '@nexus/evidence/observatory/alarms'
 import { type DeriveInput, deriveJobs } from '@nexus/evidence/observatory/derive'
+import { levelObjection } from '@nexus/evidence/scope/rules'
 import type { Scope } from '@nexus/evidence/scope/scope'
 import type { Hex } from '@nexus/kit/canonical'
 import { type FeedSpec, feedIdOf } from '@nexus/kit/feed'
@@ -141,6 +142,18 @@ describe('the jobs that follow from sold covers', () => {
     expect(jobs.map(({ coverId }) => coverId)).to.deep.equal(['3', '5', '1'])
     expect(skipped.map(({ name }) => name)).to.deep.equal(['cover 4', 'cover 2'])
     expect(reasons).to.include(`nexus operator allow --pool ${poolId(4)}`)
+  })
+})
+
+describe('the level that a cover demands', () => {
+  it('needs an uncertainty for 2, an open licence for 3, and signed readings for 4', () => {
+    const certified = { ...rain, uncertainty: { value: '±5 %', source: 'certificate of the gauge' } }
+    const open = operatorScope({}, { sources: { rain: { kind: 'http', baseUrl: null, licence: 'CC0-1.0' } } })
+    const reached = (feed: FeedSpec, scopes: Scope[]) =>
+      [1, 2, 3, 4].filter(level => !levelObjection(scopes, feed, level))
+    expect(reached(rain, [open])).to.deep.equal([1])
+    expect(reached(certified, [usual])).to.deep.equal([1, 2])
+    expect(reached(certified, [usual, open])).to.deep.equal([1, 2, 3])
   })
 })
 

@@ -129,7 +129,7 @@ describe('the statement of an operator', () => {
     const bytes = await relayer({}, []).scope.statement()
     const statement = await readStatement(bytes, expected)
     expect(statement?.operator).to.equal(operator)
-    expect(statement?.scope.datasets).to.deep.include({ name: 'river', host: 'forecasts.example' })
+    expect(statement?.scope.datasets).to.deep.include({ name: 'river', host: 'forecasts.example', licence: 'none' })
     expect(new TextDecoder().decode(bytes)).not.to.match(/secret|\/data/)
   })
 

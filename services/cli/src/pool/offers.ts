@@ -69,6 +69,7 @@ export async function planOffers(deps: Deps, file: string): Promise<Plan> {
       feedId: product.feedId,
       from: insured.from,
       to: insured.to,
+      minEql: product.minEql,
       paysAnyReading: product.paysAnyReading,
     })),
   })

@@ -2,7 +2,7 @@ import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { fetchStatements } from '@nexus/evidence/scope/fetch-statements'
 import { type Poll, pollOperators } from '@nexus/evidence/scope/quorum'
-import type { CoverWindow } from '@nexus/evidence/scope/rules'
+import { type CoverWindow, levelObjection } from '@nexus/evidence/scope/rules'
 import type { Statement } from '@nexus/evidence/scope/statement'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { readEvents } from '@nexus/runtime/events'
@@ -18,6 +18,7 @@ const OPEN = 0
 export interface OfferedWindow extends Omit<CoverWindow, 'pool'> {
   /** Null if it is published already. */
   feed: FeedSpec | null
+  minEql: number
 }
 
 /** Whether an offer will be measured. It is `unknown` while the operators who stated nothing could complete a quorum. */
@@ -79,7 +80,6 @@ const NO_COMMITTEE = {
 const NO_FEED = {
   reason: 'the published feed is not a valid specification',
   remedy: 'Put the whole specification into the terms, in place of its ID',
-  operators: [],
 }
 const NO_OBSERVATORY = {
   reason: 'no observatory follows the sold covers, so nobody builds the evidence',
@@ -135,9 +135,17 @@ export async function checkMeasurement(
     const measurements: Measurement[] = []
     for (const offer of own) {
       const feed = offer.feed ?? (await publishedFeed(network, offer.feedId).catch(unlessUnreadable))?.spec
-      if (feed) measurements.push(judge(committee, statements, pollOperators(statements, feed, offer, sold)))
-      else
-        measurements.push({ verdict: 'no', operators: [], quorum: committee.quorum, objections: [NO_FEED], silent: [] })
+      const scopes = statements.map(({ scope }) => scope)
+      const measurement = feed && judge(committee, statements, pollOperators(statements, feed, offer, sold))
+      const objection = feed ? levelObjection(scopes, feed, offer.minEql) : NO_FEED
+      const { operators = [], objections = [], silent = [] } = measurement ?? {}
+      measurements.push({
+        verdict: measurement && !objection ? measurement.verdict : 'no',
+        operators,
+        quorum: committee.quorum,
+        objections: objection ? [...objections, { ...objection, operators: [] }] : objections,
+        silent,
+      })
     }
     return measurements
   })
