@@ -126,6 +126,12 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
     const found = findings.filter(({ check, state }) => state !== 'good' && !others.includes(check))
     return Object.fromEntries(found.map(finding => [finding.check, finding]))
   }
+  async function create({ abi, bytecode }: { abi: Abi; bytecode: Hex }, ...args: unknown[]): Promise<Address> {
+    const wallet = createWalletClient({ account: privateKeyToAccount(office.key), transport: http(node.url) })
+    const hash = await wallet.deployContract({ abi, bytecode, args, chain: null })
+    return getAddress((await node.client.waitForTransactionReceipt({ hash })).contractAddress ?? '')
+  }
+  const createEas = async () => create(easArtifact('EAS'), await create(easArtifact('SchemaRegistry')))
   const credential = ['--until', '2030-01-01', '--reason', 'a mediator']
 
   it('prints the steps that are left', async () => {
@@ -151,12 +157,7 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
 
   it('registers the schema at an EAS of somebody else, and finds a gate with the old ID there', async () => {
     const complete = manifest()
-    const wallet = createWalletClient({ account: privateKeyToAccount(office.key), transport: http(node.url) })
-    const create = async (artifact: { abi: Abi; bytecode: Hex }, ...args: unknown[]) => {
-      const hash = await wallet.deployContract({ abi: artifact.abi, bytecode: artifact.bytecode, args, chain: null })
-      return getAddress((await node.client.waitForTransactionReceipt({ hash })).contractAddress ?? '')
-    }
-    const attestations = await create(easArtifact('EAS'), await create(easArtifact('SchemaRegistry')))
+    const attestations = await createEas()
     const oldId = keccak256(stringToHex('bytes32 identity,uint256 score'))
     const terms = [attestations, oldId, office.address, 1n, zeroAddress, zeroHash, 0]
     const AttestationGate = await create(ownArtifact('AttestationGate'), ...terms)
@@ -291,6 +292,21 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
   it('does not count an arbiter whose credential was revoked', async () => {
     await send(office, 'credential', 'revoke', '8', '--reason', 'retired')
     expect(await missing()).to.have.keys('appeals')
+  })
+
+  it('shares its chain with a second network, whose parameters name an EAS and a limit', async () => {
+    const attestations = await createEas()
+    const parameters = { version: 1, asset: 'test token', attestations, complaints: { compensationLimit: '7 nxUSD' } }
+    await writeFile(file('parameters.json'), JSON.stringify(parameters))
+    const deploy = ['deploy', '--parameters', 'parameters.json', '--manifest', 'second.json', '--json']
+    const printed: { missing: Finding[] } = JSON.parse(await send(deployer, ...deploy))
+    const second = readManifest(file('second.json'))
+    expect(second.funding?.attestations).to.equal(attestations)
+    expect(second.deployedAtBlock).to.be.above(manifest().deployedAtBlock)
+    const found = Object.fromEntries(printed.missing.map(({ check, found }) => [check, found]))
+    expect(found).not.to.have.any.keys('EAS')
+    expect(found['limit']).to.include('; 7 nxUSD is announced')
+    expect(found['bonds']).to.include('must post 10000 nxUSD')
   })
 
   it('calls nothing fine that it cannot read', async () => {
