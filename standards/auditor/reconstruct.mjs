@@ -3,11 +3,12 @@
 // it needs Node >= 24 and nothing else, imports nothing of Nexus and no package, and was written from the pages in standards/,
 // FIPS 202, SEC 1, EIP-712, EIP-2098, RFC 8785, RFC 9162 and the zip format, so that it errs apart from the rest.
 //
-//   node reconstruct.mjs TX --rpc URL --store URL|DIR [--book ADDRESS] [--from-block N] [--json]
+//   node reconstruct.mjs TX --rpc URL [--store URL|DIR] [--proof FILE|URL] [--book ADDRESS] [--from-block N] [--json]
 //
 // Exit: 0 every step holds, 2 wrong usage or no settlement, 3 a step does not hold, 75 chain or store out of reach.
 import { spawn } from 'node:child_process'
 import { createHash, createHmac, createPublicKey, verify } from 'node:crypto'
+import { createReadStream } from 'node:fs'
 import { mkdir, mkdtemp, readFile, realpath, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -340,15 +341,166 @@ function chainAt(url, firstBlock) {
     }
   }
   return {
+    firstBlock,
     logs,
     shape,
     chainId: async () => BigInt(await rpc('eth_chainId', [])),
     receipt: tx => rpc('eth_getTransactionReceipt', [tx]),
     transaction: tx => rpc('eth_getTransactionByHash', [tx]),
-    timeOf: async block => BigInt((await rpc('eth_getBlockByNumber', [quantity(block), false])).timestamp),
+    timeOf: onceEach(async block => BigInt((await rpc('eth_getBlockByNumber', [quantity(block), false])).timestamp)),
     newestBlock: async () => BigInt(await rpc('eth_blockNumber', [])),
     call: async (to, data, block) =>
       bytesOf(await rpc('eth_call', [{ to, data: hex(data) }, block === undefined ? 'latest' : quantity(block)])),
+  }
+}
+
+// —— the proof file ————————————————————————————————————————————————————————————————————————————————————————————————————————————————
+
+const MAX_PROOF_BYTES = 128 * 2 ** 20
+const MAX_PROOF_BLOCKS = 1000
+
+async function readProof(place) {
+  const chunks = []
+  let length = 0
+  const isUrl = /^https?:\/\//.test(place)
+  try {
+    const response = isUrl ? await fetch(place, { signal: AbortSignal.timeout(60_000) }) : null
+    if (response?.status === 404) throw wrong('bad-proof', `${place} does not exist`)
+    if (response && !response.ok) throw new Error(`HTTP ${response.status}`)
+    for await (const chunk of response?.body ?? createReadStream(place)) {
+      length += chunk.length
+      if (length > MAX_PROOF_BYTES) throw wrong('bad-proof', `${place} has more than ${MAX_PROOF_BYTES} bytes`)
+      chunks.push(chunk)
+    }
+  } catch (cause) {
+    if (cause instanceof Failure) throw cause
+    throw isUrl ? outOfReach('store-unreachable', `${place}: ${cause.message}`) : wrong('bad-proof', cause.message)
+  }
+  const {
+    version,
+    chainId,
+    payoutTx,
+    blocks,
+    toBlock,
+    packs = {},
+  } = attempt(() => JSON.parse(`${Buffer.concat(chunks)}`)) ?? {}
+  const isCount = value => Number.isSafeInteger(value) && value >= 0
+  const hasBlocks = Array.isArray(blocks) && blocks.length <= MAX_PROOF_BLOCKS && [...blocks, toBlock].every(isCount)
+  const hasPacks = packs !== null && Object.values(packs).every(text => typeof text === 'string')
+  if (version !== 1 || !hasBlocks || !hasPacks) throw wrong('bad-proof', `${place} is not a proof file of version 1`)
+  return { chainId, payoutTx, blocks: blocks.map(BigInt), toBlock: BigInt(toBlock), packs }
+}
+
+/**
+ * The same chain, read in the blocks that a proof file names. An answer counts only if the contracts' state at the newest block shows
+ * that it lacks no event. Events of which no state can show that, those of the register of stations, are scanned for.
+ */
+function chainByProof(chain, proof, payoutBlock, hasPolicies) {
+  const wanted = Object.values(EVENT).filter(event => hasPolicies || event !== EVENT.transfer)
+  const named = once(async () => {
+    const newest = await chain.newestBlock()
+    const blocks = proof.blocks.filter(block => block >= chain.firstBlock && block <= newest)
+    const logs = []
+    for (const block of ascending(new Set([payoutBlock, ...blocks])))
+      logs.push(...(await chain.logs(undefined, [wanted], block, block)))
+    return logs
+  })
+  const fits = (log, address, topics) =>
+    (!address || log.address === address) &&
+    topics.every((one, n) => one === null || [one].flat().includes(log.topics[n]))
+  const call = (address, signature, ...args) => chain.call(address, concat(selector(signature), ...args.map(bytesOf)))
+
+  /** The logs, if `isAll` accepts them. State also counts the events after the file's last block, so those are the second try. */
+  async function complete(what, address, topics, isAll, toBlock) {
+    const logs = (await named()).filter(log => fits(log, address, topics))
+    if (await isAll(logs)) return logs
+    const [from, to] = [ascending([proof.toBlock + 1n, chain.firstBlock])[1], toBlock ?? (await chain.newestBlock())]
+    const more =
+      from > to ? logs : [...logs.filter(log => log.block < from), ...(await chain.logs(address, topics, to, from))]
+    if (await isAll(more)) return more
+    throw mismatch('not-checked', `the blocks of the proof file do not show ${what}`)
+  }
+
+  const pauses = onceEach(registry =>
+    complete('all pauses', registry, [[EVENT.paused, EVENT.pauseExtended, EVENT.stopped]], async logs => {
+      const newest = await chain.newestBlock()
+      const state = async signature => number(await chain.call(registry, selector(signature), newest))
+      const until = logs.length > 0 ? number(wordAt(logs.at(-1).data, 0)) : 0n
+      const seconds = (await pausedBy(chain, logs))(await chain.timeOf(newest))
+      return seconds === (await state('pausedSeconds()')) && until === (await state('pausedUntil()'))
+    }),
+  )
+  const FLAGS = { [EVENT.disputed]: 4n, [EVENT.upheld]: 8n, [EVENT.voided]: 16n, [EVENT.extended]: 32n }
+  const flagsOf = onceEach(async key =>
+    number(wordAt(await call(key.slice(0, 42), 'anchorOf(bytes32)', key.slice(42)), 7)),
+  )
+
+  async function allLogs(address, topics, toBlock) {
+    const events = [topics[0]].flat()
+    const [event] = events
+    const [, id, ...window] = topics
+    if ([EVENT.part, EVENT.logger, EVENT.checked].includes(event)) return chain.logs(address, topics, toBlock)
+    if ([EVENT.paused, EVENT.pauseExtended, EVENT.stopped].includes(event))
+      return (await pauses(address)).filter(log => log.topics[0] === event)
+    if (event in FLAGS) {
+      const flags = await flagsOf(address + id)
+      const count = events.filter(one => flags & FLAGS[one]).length
+      return complete(`the disputes of ${id}`, address, topics, logs => logs.length === count)
+    }
+    if (event === EVENT.listed)
+      return complete('all packs of the window', address, topics, async logs => {
+        const kept = await call(address, 'historyOf(bytes32,uint40,uint40)', id, ...window)
+        return kept.equals(logs.reduce((hash, { data }) => keccak256(concat(hash, data)), word(0)))
+      })
+    if (event === EVENT.settled || event === EVENT.coverSettled)
+      return complete('all payments of the policy', address, topics, async logs => {
+        return total(logs.map(paidIn)) === number(wordAt(await call(address, 'policyOf(uint256)', id), 0))
+      })
+    if (event === EVENT.transfer)
+      return complete('all owners of the policy', address, topics, async logs => {
+        const owners = [topicOf(0), ...logs.map(log => log.topics[2])]
+        const isUnbroken = logs.every((log, n) => log.topics[1] === owners[n])
+        return isUnbroken && owners.at(-1) === hex(await call(address, 'ownerOf(uint256)', topics[3]))
+      })
+    // any other event happens once for an id, or has the text whose hash is the id
+    return complete(`the event of ${id}`, address, topics, logs => logs.length > 0, toBlock)
+  }
+
+  /** One purchase with the contract's totals stands for all purchases and cancellations: they end before the window begins. */
+  async function coverLogs(pools, coverId, holders) {
+    const [id, poolId] = [topicOf(coverId), topicOf((coverId >> 16n) << 16n)]
+    let state
+    const all = await complete('all events of the cover and of its paid holders', pools, [], async logs => {
+      const of = event => logs.filter(({ topics }) => topics[0] === event && topics[1] === id)
+      const opened = logs.find(({ topics }) => topics[0] === EVENT.poolOpened && topics[1] === poolId)
+      if (!opened) return false
+      state = words(await call(pools, 'coverOf(uint256)', id))
+      const [status, hasReading, payoutWad, , , compensation] = state.slice(7).map(number)
+      const reading = of(EVENT.reading).at(-1)
+      const productId = of(EVENT.replaced).at(-1)?.topics[2] ?? hex(offerIn(opened, coverId).offer[0])
+      if (productId !== hex(state[0]) || (status === 0n) !== (of(EVENT.poolClosed).length === 0)) return false
+      if (hasReading !== (reading ? 1n : 0n) || payoutWad !== (reading ? number(wordAt(reading.data, 1)) : 0n))
+        return false
+      if (compensation !== total(of(EVENT.compensated).map(paidIn))) return false
+      for (const holder of holders) {
+        const moved = side =>
+          total(logs.filter(log => log.topics[side] === holder).map(log => unitsIn(log, coverId) ?? 0n))
+        if (moved(3) - moved(2) !== number(await call(pools, 'balanceOf(address,uint256)', holder, id))) return false
+      }
+      return true
+    })
+    const totals = { block: 0n, index: -1n, topics: [EVENT.bought, id], data: concat(state[10], state[11]) }
+    return [totals, ...all.filter(({ topics }) => topics[0] !== EVENT.bought && topics[0] !== EVENT.cancelled)]
+  }
+
+  const constant = onceEach(key => chain.call(key.slice(0, 42), bytesOf(key.slice(42))))
+  const CONSTANTS = ['registry()', 'challengeSeconds()'].map(signature => hex(selector(signature)))
+  return {
+    ...chain,
+    coverLogs,
+    logs: async (address, topics, toBlock) =>
+      (await allLogs(address, topics, toBlock)).filter(log => log.block <= toBlock),
+    call: (to, data, block) => (CONSTANTS.includes(hex(data)) ? constant(to + hex(data)) : chain.call(to, data, block)),
   }
 }
 
@@ -357,7 +509,9 @@ function chainAt(url, firstBlock) {
 const MOST_PACK_BYTES = 256 * 2 ** 20
 
 /** Null where the store answers that it does not have the pack. */
-async function fetchPack(store, aepId) {
+async function fetchPack({ place: store, packs }, aepId) {
+  if (Object.hasOwn(packs, aepId)) return Buffer.from(packs[aepId], 'base64')
+  if (!store) return null
   if (!/^https?:\/\//.test(store)) {
     if (!(await stat(store).catch(() => null))?.isDirectory()) throw wrong('no-such-store', `${store} is no folder`)
     for (const file of [path.join(store, `${aepId}.zip`), path.join(store, 'packs', `${aepId}.zip`)]) {
@@ -838,8 +992,8 @@ function bookOf({ chain, chainId, store, pinnedBook }, settled) {
       at,
     }
   })
-  const configurations = once(async () => {
-    const logs = await logsOf(await registry(), [EVENT.configuration])
+  const announced = async (...version) => {
+    const logs = await logsOf(await registry(), [EVENT.configuration, ...version])
     const read = async log => ({
       version: Number(log.topics[1]),
       announcedAt: await chain.timeOf(log.block),
@@ -849,7 +1003,15 @@ function bookOf({ chain, chainId, store, pinnedBook }, settled) {
       pqKeyHashes: words(dynamicAt(log.data, 4)).map(hex),
     })
     return Promise.all(logs.map(read))
-  })
+  }
+  const allAnnounced = once(announced)
+  /** With a proof file only the one that signed, and only if the registry's state has it in force at the anchor's time. */
+  const configurationsFor = async anchor => {
+    if (!chain.coverLogs) return allAnnounced()
+    const { configVersion, at } = await anchor()
+    const state = await chain.call(await registry(), concat(selector('configuration(uint32)'), word(configVersion)))
+    return number(wordAt(state, 2)) <= at && at < number(wordAt(state, 3)) ? announced(topicOf(configVersion)) : []
+  }
   return {
     chain,
     chainId,
@@ -868,7 +1030,7 @@ function bookOf({ chain, chainId, store, pinnedBook }, settled) {
     formulaOf,
     anchorOf,
     registry,
-    configurations,
+    configurationsFor,
   }
 }
 
@@ -880,9 +1042,10 @@ const paidIn = log => number(log.data.subarray(-32))
  * that need it, and no others.
  */
 function evidenceOf(known, aepId, terms) {
-  const { store, preimage, configurations } = known
+  const { store, preimage } = known
   const formula = once(async () => known.formulaOf((await terms()).formulaId))
   const anchor = once(() => known.anchorOf(aepId))
+  const configurations = once(() => known.configurationsFor(anchor))
   const feed = once(async () => {
     const { feedId } = await terms()
     const read = data => ({ name: hex(keccak256(dynamicAt(data, 0, 1))), bytes: dynamicAt(data, 0, 1) })
@@ -911,7 +1074,7 @@ function evidenceOf(known, aepId, terms) {
       .map((operator, n) => ({ operator, pqKeyHash: pqKeyHashes[n] }))
       .filter((_, n) => (bits >> BigInt(n)) & 1n)
   })
-  return { ...known, aepId, terms, formula, anchor, feed, files, run, configuration, signers }
+  return { ...known, aepId, terms, formula, anchor, feed, files, run, configurations, configuration, signers }
 }
 
 /** A policy: terms of its own, settled on one pack. */
@@ -1233,6 +1396,10 @@ async function pausesUpTo({ chain, registry, logsOf }) {
   const address = await registry()
   const logs = []
   for (const event of [EVENT.paused, EVENT.pauseExtended, EVENT.stopped]) logs.push(...(await logsOf(address, [event])))
+  return pausedBy(chain, logs)
+}
+
+async function pausedBy(chain, logs) {
   const pauses = []
   // each event says anew until when the registry stands still
   for (const log of logs.sort((a, b) => (before(a, b) ? -1 : 1))) {
@@ -1450,13 +1617,36 @@ const OF_POOL_COVER = [EVENT.reading, EVENT.replaced, EVENT.poolClosed, EVENT.co
 const isOfPoolCover = ({ topics }) =>
   OF_POOL_COVER.includes(topics[0]) && topics.length > 1 && (BigInt(topics[1]) & 0xffffn) >= 2n
 
+/** The text of a pool's terms in its `PoolOpened`, and the words of one cover's offer. */
+function offerIn(log, coverId) {
+  const n = Number(coverId & 0xffffn) - 2
+  const text = dynamicAt(log.data, 0, 1)
+  const fields = text.subarray(Number(number(wordAt(text, 0)))) // a limit by bonds can stand before them
+  const offer = words(dynamicAt(fields, 6, 7 * 32).subarray(7 * 32 * n, 7 * 32 * (n + 1)))
+  if (offer.length === 0) throw mismatch('no-offer', `the pool has no offer ${n}`)
+  return { text, fields, offer }
+}
+
+/** The units of a cover that an event moved; null if it moved none. */
+function unitsIn({ topics: [event], data }, coverId) {
+  if (event !== EVENT.unitsMoved && event !== EVENT.batchMoved) return null
+  const [ids, values] = [0, 1].map(n =>
+    (event === EVENT.unitsMoved ? [wordAt(data, n)] : words(dynamicAt(data, n))).map(number),
+  )
+  return ids.includes(coverId) ? total(values.filter((_, n) => ids[n] === coverId)) : null
+}
+
 /** A cover that a pool sold. @param mine the events of the transaction about it */
 function poolCoverOf({ chain, chainId, store, pinnedBook }, mine) {
   const [{ address: pools, topics }, last] = [mine[0], mine.at(-1)]
   const coverId = BigInt(topics[1])
   const index = Number(coverId & 0xffffn)
   const poolId = hex(word(coverId - BigInt(index)))
-  const all = once(async () => (await chain.logs(pools, [], last.block)).filter(log => !before(last, log)))
+  const holders = new Set(mine.filter(log => log.topics[0] === EVENT.collected).map(log => log.topics[2]))
+  const all = once(async () => {
+    const logs = await (chain.coverLogs?.(pools, coverId, holders) ?? chain.logs(pools, [], last.block))
+    return logs.filter(log => !before(last, log))
+  })
   const products = once(async () => {
     if (pinnedBook && pinnedBook !== pools) throw mismatch('another-book', `settled by ${pools}, not by ${pinnedBook}`)
     return addressOf(await chain.call(pools, selector('products()')))
@@ -1467,13 +1657,9 @@ function poolCoverOf({ chain, chainId, store, pinnedBook }, mine) {
   const pool = once(async () => {
     await products()
     const isOpening = log => log.topics[0] === EVENT.poolOpened && log.topics[1] === poolId
-    const log = only((await all()).filter(isOpening), 'not-open', `pool ${poolId}`)
-    const text = dynamicAt(log.data, 0, 1)
-    const fields = text.subarray(Number(number(wordAt(text, 0)))) // a limit by bonds can stand before them
-    const [offer] = [dynamicAt(fields, 6, 7 * 32).subarray(7 * 32 * (index - 2))].map(rest =>
-      words(rest.subarray(0, 7 * 32)),
-    )
-    if (offer.length === 0) throw mismatch('no-offer', `the pool has no offer ${index - 2}`)
+    const logs = await (chain.coverLogs ? chain.logs(pools, [EVENT.poolOpened, poolId], last.block) : all())
+    const log = only(logs.filter(isOpening), 'not-open', `pool ${poolId}`)
+    const { text, fields, offer } = offerIn(log, coverId)
     const [from, to] = [number(offer[1]), number(offer[2])]
     const name = hex(word((number(keccak256(text)) >> 16n) << 16n))
     return {
@@ -1490,7 +1676,8 @@ function poolCoverOf({ chain, chainId, store, pinnedBook }, mine) {
     const known = await knownAt(last)
     const { name, fields } = await known.preimage(EVENT.product, productId, read, 'the preimage of product')
     const [reportSeconds, minEql, evidence, readings] = fields.slice(3).map(number)
-    return { name, feedId: hex(fields[0]), formulaId: hex(fields[1]), reportSeconds, minEql, evidence, readings }
+    const [feedId, formulaId, insteadId] = fields.map(hex)
+    return { name, feedId, formulaId, insteadId, reportSeconds, minEql, evidence, readings }
   })
   const termsOf = async productId => {
     const [{ asset, from, to }, insured] = [await pool(), await product(productId)]
@@ -1510,6 +1697,8 @@ function poolCoverOf({ chain, chainId, store, pinnedBook }, mine) {
         found.push({ log, productId, aepId: log.topics[2], value, payoutWad, earlier, isBacked })
         ;[earlier, isBacked] = [payoutWad, false]
       } else if (log.topics[0] === EVENT.replaced) {
+        if ((await product(productId)).insteadId !== log.topics[2])
+          throw mismatch('not-on-chain', `the replacement of product ${productId} is not on this chain`)
         found.push({ log, productId })
         productId = log.topics[2]
       } else if (log.topics[0] === EVENT.poolClosed) {
@@ -1550,16 +1739,12 @@ function followUnits(logs, coverId) {
   } of logs) {
     const amounts = event === EVENT.batchMoved ? [] : words(data).map(number)
     if (event === EVENT.unitsMoved || event === EVENT.batchMoved) {
-      const [ids, values] =
-        event === EVENT.unitsMoved
-          ? [[amounts[0]], [amounts[1]]]
-          : [0, 1].map(n => words(dynamicAt(data, n)).map(number))
-      const units = total(values.filter((_, n) => ids[n] === coverId))
+      const units = unitsIn({ topics: [event], data }, coverId)
       for (const [who, sign] of [
         [account, -1n],
         [to, 1n],
       ])
-        if (BigInt(who) !== 0n && ids.includes(coverId)) credited(who).units += sign * units
+        if (BigInt(who) !== 0n && units !== null) credited(who).units += sign * units
     } else if (BigInt(id ?? 0) !== coverId) {
       // of another cover, or of a depositor
     } else if (event === EVENT.bought) {
@@ -1668,9 +1853,13 @@ async function poolCoverSteps(f, mine, logs) {
 
 // —— the program ————————————————————————————————————————————————————————————————————————————————————————————————————————————————————
 
-async function audit(tx, { rpc, store, book, fromBlock }) {
-  const chain = chainAt(rpc, BigInt(fromBlock))
+async function audit(tx, { rpc, store: place, proof: proofAt, book, fromBlock }) {
+  const proof = proofAt && (await readProof(proofAt))
+  const store = { place, packs: proof ? proof.packs : {} }
+  let chain = chainAt(rpc, BigInt(fromBlock))
   const chainId = await chain.chainId()
+  if (proof && (proof.payoutTx !== tx || proof.chainId !== Number(chainId)))
+    throw wrong('wrong-proof', `${proofAt} is for another transaction or chain`)
   const receipt = await chain.receipt(tx)
   if (!receipt) throw wrong('no-such-transaction', `${tx} is not on chain ${chainId}`)
   const logs = receipt.logs.map(chain.shape)
@@ -1679,6 +1868,7 @@ async function audit(tx, { rpc, store, book, fromBlock }) {
   const settlements = logs.filter(isSettlement)
   const ofPools = Map.groupBy(logs.filter(isOfPoolCover), ({ address, topics }) => `${address} ${topics[1]}`)
   if (settlements.length + ofPools.size === 0) throw wrong('no-settlement', `${tx} settles no policy or cover`)
+  if (proof) chain = chainByProof(chain, proof, BigInt(receipt.blockNumber), settlements.length > 0)
   const pinnedBook = book && addressOf(bytesOf(book))
   const steps = []
   const derive = async (policyId, named) => {
@@ -1706,7 +1896,13 @@ async function audit(tx, { rpc, store, book, fromBlock }) {
     const cover = poolCoverOf({ chain, chainId, store, pinnedBook }, mine)
     await derive(mine[0].topics[1], await poolCoverSteps(cover, mine, logs))
   }
-  return { payoutTx: tx, chainId: Number(chainId), ok: steps.every(({ ok }) => ok), steps }
+  return {
+    payoutTx: tx,
+    chainId: Number(chainId),
+    ok: steps.every(({ ok }) => ok),
+    steps,
+    ...(proof && { byProof: true }),
+  }
 }
 
 const policySteps = (f, logs) =>
@@ -1742,6 +1938,7 @@ async function main() {
   const options = {
     rpc: { type: 'string' },
     store: { type: 'string' },
+    proof: { type: 'string' },
     book: { type: 'string' },
     'from-block': { type: 'string' },
     json: { type: 'boolean' },
@@ -1756,8 +1953,11 @@ async function main() {
     positionals: [tx = '', ...more],
     values,
   } = parsed
-  if (!/^0x[0-9a-f]{64}$/i.test(tx) || more.length || !values.rpc || !values.store)
-    throw wrong('usage', 'node reconstruct.mjs TX --rpc URL --store URL|DIR [--book ADDRESS] [--from-block N] [--json]')
+  if (!/^0x[0-9a-f]{64}$/i.test(tx) || more.length || !values.rpc || !(values.store || values.proof))
+    throw wrong(
+      'usage',
+      'node reconstruct.mjs TX --rpc URL [--store URL|DIR] [--proof FILE|URL] [--book ADDRESS] [--from-block N] [--json]: give a store, a proof file or both',
+    )
   const { book = '', 'from-block': fromBlock = '0' } = values
   if (!/^(0x[0-9a-f]{40})?$/i.test(book) || !/^\d{1,15}$/.test(fromBlock))
     throw wrong('usage', '--book is an address, --from-block a number')

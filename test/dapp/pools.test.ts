@@ -5,6 +5,7 @@ import { settleCall } from '@nexus/cover/onchain/pools/settle'
 import { feedOf } from '@nexus/cover/plan/feed'
 import { produceAep } from '@nexus/evidence/observatory/produce'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { encodeProof } from '@nexus/kit/proof-file'
 import { accounts } from '@nexus/practice/local/accounts'
 import { forecastOf, planFor } from '@nexus/practice/local/early-action/scenario'
 import { DAY, scenario } from '@nexus/practice/local/scenario'
@@ -13,6 +14,7 @@ import type { BrowserContextOptions, Page } from 'playwright-core'
 import { erc20Abi, type Hex } from 'viem'
 import { coverTexts } from '../../scripts/clear-signing/cover-texts.ts'
 import { anchorReport } from '../services/cli/anchor-report.ts'
+import { proofOf } from '../services/reconstruct/by-proof.ts'
 import { barriers, isTooWide } from './support/barriers.ts'
 import { market } from './support/market.ts'
 import { type CoverPools, deployCoverPools } from './support/pools.ts'
@@ -32,6 +34,7 @@ describe('the pages of pools and their covers', () => {
   let pool: Awaited<ReturnType<CoverPools['open']>>
   let page: Page
   let wallet: TestWallet
+  let settled: Hex
 
   before(async function () {
     session = await startSession(this)
@@ -144,7 +147,7 @@ describe('the pages of pools and their covers', () => {
     await pools.clock.moveBy(30 * DAY)
     const { client } = pools.rpc
     const packs = await readHistory({ client, manifest: pools.manifest }, { feedId, ...pool.window })
-    const settled = await pools.rpc.send(accounts.keeper, settleCall(pools.address, BigInt(pool.coverId), packs))
+    settled = await pools.rpc.send(accounts.keeper, settleCall(pools.address, BigInt(pool.coverId), packs))
 
     await open(`/payout/${settled}`)
     await page.getByRole('heading', { name: '100% of the sum insured is paid' }).waitFor()
@@ -158,6 +161,59 @@ describe('the pages of pools and their covers', () => {
     await press('Continue with Test Wallet')
     await says('2,000 nxUSD arrived in your account.')
     expect((await place.balanceOf(farmer.address)) - before).to.equal(2_000n * USD)
+  })
+
+  const verdicts = async (count: number) => {
+    await page
+      .locator('.proof li')
+      .nth(count - 1)
+      .waitFor()
+    return Promise.all((await page.locator('.proof li').all()).map(item => item.getAttribute('class')))
+  }
+  const choose = (bytes: Uint8Array) =>
+    page
+      .getByLabel('Check with a proof file')
+      .setInputFiles({ name: 'proof.json', mimeType: 'application/json', buffer: Buffer.from(bytes) })
+
+  it('check a settlement by a published proof file, by a scan, and not by a file that hides a pack', async () => {
+    const logs = await pools.rpc.client.getLogs({ fromBlock: 0n })
+    const blocks = logs.map(({ blockNumber }) => Number(blockNumber))
+    const proof = { chainId: 31337, payoutTx: settled, blocks, toBlock: Math.max(...blocks), packs: new Map() }
+    // No store has this pack: the test anchored only its ID.
+    const allButData = ['holds', 'holds', 'not-checked', 'holds', 'holds', 'holds']
+    await open(`/payout/${settled}`)
+    await says('No operator has published a usable proof file')
+    await press('Check without a proof file')
+    expect(await verdicts(6)).to.deep.equal(allButData)
+
+    run.packs.set(`proofs/${settled}.json`, encodeProof(proof))
+    await page.reload()
+    expect(await verdicts(6)).to.deep.equal(allButData)
+    expect(await barriers(page)).to.deep.equal([])
+    expect(await isTooWide(page)).to.equal(false)
+
+    const anchored = logs.findLast(({ address }) => address === run.manifest.registry.toLowerCase())
+    await choose(encodeProof({ ...proof, blocks: blocks.filter(block => block !== Number(anchored?.blockNumber)) }))
+    await says('do not show all packs of the window')
+    expect(await verdicts(6)).to.deep.equal([
+      'holds',
+      'not-checked',
+      'not-checked',
+      'not-checked',
+      'not-checked',
+      'holds',
+    ])
+    await choose(encodeProof({ ...proof, chainId: 1 }))
+    await says('the proof file is for')
+  })
+
+  it('check a payout of the first book by a proof file, with the pack in it', async () => {
+    const tx = `${run.outcome.policies[0]?.settleTx}`
+    const proof = await proofOf(tx, { url: run.rpcUrl, store: run.relayerUrl })
+    for (const aepId of proof.packs.keys()) run.packs.delete(`packs/${aepId}.zip`)
+    await open(`/payout/${tx}`)
+    await choose(encodeProof(proof))
+    expect(await verdicts(6)).to.deep.equal(Array(6).fill('holds'))
   })
 
   it('give depositors their money back once the pool has ended', async () => {

@@ -4,6 +4,8 @@ import { merkleRoot } from '@nexus/evidence/aep/merkle'
 import { unzipPack } from '@nexus/evidence/aep/zip'
 import { fromHex, type Hex, toHex } from '@nexus/kit/canonical'
 
+const MAX_PACK_BYTES = 256 * 2 ** 20
+
 export interface Pack {
   /** Where it came from. */
   url: string
@@ -28,7 +30,7 @@ export async function fetchPack(relayers: readonly string[], aepId: Hex): Promis
       const response = await fetch(url, { signal: AbortSignal.timeout(60_000) })
       if (response.status === 404) continue
       if (!response.ok) throw new Error(`${url}: HTTP ${response.status}`)
-      return openPack(url, new Uint8Array(await response.arrayBuffer()), aepId)
+      return openPack(url, await readBody(response, MAX_PACK_BYTES), aepId)
     } catch (error) {
       failure ??= error
     }
@@ -37,7 +39,23 @@ export async function fetchPack(relayers: readonly string[], aepId: Hex): Promis
   return null
 }
 
-function openPack(url: string, zip: Uint8Array, aepId: Hex): Pack {
+/** @throws if the answer is longer: a store must not fill the phone's memory */
+export async function readBody({ body, url }: Response, maxBytes: number): Promise<Uint8Array> {
+  const reader = body?.getReader()
+  const parts: Uint8Array<ArrayBuffer>[] = []
+  let length = 0
+  for (let part = await reader?.read(); part?.value; part = await reader?.read()) {
+    length += part.value.length
+    parts.push(part.value)
+    if (length <= maxBytes) continue
+    await reader?.cancel()
+    throw new Error(`${url} has more than ${maxBytes} bytes`)
+  }
+  return new Uint8Array(await new Blob(parts).arrayBuffer())
+}
+
+/** @throws if the zip is not the pack with this root */
+export function openPack(url: string, zip: Uint8Array, aepId: Hex): Pack {
   const files = unzipPack(zip)
   const bytes = (name: string) => files.get(name) ?? new Uint8Array()
   const read = <T>(name: string) => JSON.parse(new TextDecoder().decode(bytes(name))) as T

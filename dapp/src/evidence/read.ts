@@ -8,6 +8,7 @@ import { unpackHeader } from '@nexus/kit/report'
 import { type AnchorFact, bookFactsOf } from '@nexus/payout/reconstruct/book'
 import { type ChainFacts, chainFactsOf } from '@nexus/payout/reconstruct/chain-facts'
 import { signersOf } from '@nexus/payout/reconstruct/committee'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, isHash } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { loadPlaces } from '../index/places.ts'
@@ -58,7 +59,7 @@ export async function readEvidence(suite: Suite, id: string): Promise<Evidence> 
   const [{ spec }, configurations, anchors, disputes] = await Promise.all([
     facts.feed(),
     known.configurations(),
-    client.getContractEvents({
+    readEvents(client, {
       ...{ ...registry, eventName: 'AepAnchored', args: { feedId: anchor.feedId } },
       ...{ fromBlock: chain.firstBlock, strict: true },
     } as const),
@@ -90,7 +91,7 @@ async function readDisputes({ client, chain, manifest }: Suite, aepId: Hex) {
   const names = Object.keys(kinds) as (keyof typeof kinds)[]
   const range = { address: manifest.registry, abi: evidenceRegistryAbi, fromBlock: chain.firstBlock } as const
   const found = await Promise.all(
-    names.map(eventName => client.getContractEvents({ ...range, eventName, args: { aepId }, strict: true })),
+    names.map(eventName => readEvents(client, { ...range, eventName, args: { aepId }, strict: true })),
   )
   const logs = found.flat().sort((a, b) => Number(a.blockNumber - b.blockNumber) || a.logIndex - b.logIndex)
   const steps = await Promise.all(

@@ -25,6 +25,8 @@ const PoolCoverPage = lazy(() =>
 )
 const Checks = lazy(() => import('./checks.tsx').then(({ Checks }) => ({ default: Checks })))
 
+const ProofChecks = lazy(() => import('./proof-checks.tsx').then(({ ProofChecks }) => ({ default: ProofChecks })))
+
 export function PayoutPage({ tx }: { tx: string }) {
   const suite = useSuite()
   const { data, error, again } = useRead(`payout ${tx}`, () => readPayouts(suite, tx))
@@ -36,6 +38,9 @@ export function PayoutPage({ tx }: { tx: string }) {
       {data.map(payout => (
         <PayoutView key={`${payout.policyId}`} payout={payout} />
       ))}
+      <Suspense>
+        <ProofChecks key={tx} tx={tx.toLowerCase() as Hex} isOfPools={data.length === 0} />
+      </Suspense>
     </>
   )
 }

@@ -55,7 +55,7 @@ export const relayerSchema = z.strictObject({
   /** Packs of models; without it those of this checkout. */
   packsDir: z.string().optional(),
   storeDir: z.string(),
-  /** Where strangers read this operator's packs and refusals. Left out, the relayer publishes nothing. */
+  /** Where strangers read this operator's packs, proof files and refusals. Left out, the relayer publishes nothing. */
   publish: publishSchema.optional(),
   databaseFile: z.string(),
   /** The database was made with the keys: if it is missing, it was lost, and what it knew of signatures with it. */

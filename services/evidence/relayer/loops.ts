@@ -13,6 +13,7 @@ import { tryReceivePack } from './intake.ts'
 import { createLeader } from './lead.ts'
 import { tellMembership } from './membership.ts'
 import type { LoopName, Parts } from './parts.ts'
+import { openProofSource } from './publish/proof-jobs.ts'
 import { createPublisher } from './publish/publisher.ts'
 import { pullPacks } from './pull.ts'
 import { isInDoubt } from './recovery.ts'
@@ -69,17 +70,22 @@ export function startLoops(parts: Parts): void {
     repairedUpTo = await repairPacks({ log, state, store, peers, keepFrom }, repairedUpTo)
     return repairedUpTo === 0 ? undefined : 1_000
   })
-  if (config.publish) {
-    const statement = async () => ({ name: statementPath(identity.operator), bytes: await parts.scope.statement() })
-    const publisher = createPublisher({ clock, log, database: parts.database, state, store, statement }, config.publish)
-    add('publish', config.packs.pullMs, publisher)
-  }
+  if (config.publish) add('publish', config.packs.pullMs, publisherOf(parts, config.publish))
   const { disputes } = config
   if (disputes) add('dispute', disputes.checkMs, createDisputes(disputeDeps(parts, disputes)))
   add('pull', config.packs.pullMs, async () => {
     const isMore = await pullPacks({ clock, log, state, peers, receive: zip => tryReceivePack(intake, zip) })
     return isMore ? Math.min(config.packs.pullMs, CATCH_UP_MS) : undefined
   })
+}
+
+function publisherOf(parts: Parts, settings: NonNullable<Parts['config']['publish']>) {
+  const { config, identity, database, state, store } = parts
+  const { registry, coverPools, fromBlock } = config.chain
+  const proofs = coverPools && openProofSource(parts, { registry, coverPools, fromBlock })
+  const statement = async () => ({ name: statementPath(identity.operator), bytes: await parts.scope.statement() })
+  const { clock, log } = identity
+  return createPublisher({ clock, log, database, state, store, statement, proofs }, settings)
 }
 
 function disputeDeps(parts: Parts, settings: NonNullable<Parts['config']['disputes']>): DisputeDeps {

@@ -7,6 +7,7 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { unpaidMigration } from '@nexus/runtime/unpaid/events'
 import type { PackReport } from '../aep/build.ts'
 import { publishedMigration } from './publish/ledger.ts'
+import { payoutIndexMigration } from './publish/payout-index.ts'
 import { recoveryHourMigration, recoveryMigration, recoverySlotMigration } from './recovery.ts'
 
 /** One thing on which this operator and a pack disagree. */
@@ -88,6 +89,7 @@ export const migrations: readonly string[] = [
   recoverySlotMigration,
   unpaidMigration,
   publishedMigration,
+  payoutIndexMigration,
 ]
 
 interface PackRow {

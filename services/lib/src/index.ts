@@ -4,8 +4,9 @@ import { quotePayout } from '@nexus/cover/terms/payout'
 import { readTerms } from '@nexus/cover/terms/written'
 import { readPackFile } from '@nexus/evidence/aep/folder'
 import { verifyAndRecompute } from '@nexus/evidence/aep/recompute'
+import { readProofFile } from '@nexus/payout/reconstruct/proof/file'
 import { reconstruct } from '@nexus/payout/reconstruct/reconstruct'
-import { packSource } from '@nexus/payout/reconstruct/store'
+import { firstOf, packSource } from '@nexus/payout/reconstruct/store'
 
 export interface PayoutCheck {
   /** True if each step led to what is on chain. */
@@ -27,18 +28,28 @@ export interface PayoutCheck {
  * Computes a payout again from the chain and its evidence packs, and compares each step with what was paid.
  * @param tx hash of the transaction that paid
  * @param options.rpc JSON-RPC address of the chain
- * @param options.packs a folder with evidence packs, or the address of an operator
+ * @param options.packs folders or URLs with evidence packs, such as the `publicStores` of a manifest
+ * @param options.proof the path or URL of the payout's proof file; without it, one from `packs`, or else a scan of events
+ * @param options.fromBlock where a scan begins: `deployedAtBlock` of a manifest
  * @param options.books the contracts that are trusted to pay; without them, any
  */
 export async function checkPayout(
   tx: string,
-  options: { rpc: string; packs: string; books?: readonly `0x${string}`[] },
+  options: {
+    rpc: string
+    packs?: string | readonly string[]
+    proof?: string
+    books?: readonly `0x${string}`[]
+    fromBlock?: number
+  },
 ): Promise<PayoutCheck> {
-  const { rpc, packs, books } = options
+  const { rpc, packs = [], proof, books, fromBlock = 0 } = options
   const { ok, steps } = await reconstruct({
     tx,
     rpcUrl: rpc,
-    packs: packSource(packs),
+    packs: firstOf([packs].flat().map(packSource)),
+    proof: proof === undefined ? undefined : await readProofFile(proof),
+    firstBlock: BigInt(fromBlock),
     ...(books && { book: books }),
   })
   return { ok, steps: steps.map(({ step, ok, expected, actual, note }) => ({ step, ok, expected, actual, note })) }

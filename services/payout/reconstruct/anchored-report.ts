@@ -1,5 +1,6 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { inputError, verificationError } from '@nexus/kit/errors'
+import { readEvents } from '@nexus/runtime/events'
 import type { Hex, PublicClient } from 'viem'
 import { type SignedReport, signedReport } from './anchor-call.ts'
 
@@ -12,7 +13,7 @@ export async function anchoredReport(
   { registry, deployedAtBlock }: { registry: Hex; deployedAtBlock: number },
   aepId: Hex,
 ): Promise<SignedReport> {
-  const [event] = await client.getContractEvents({
+  const [event] = await readEvents(client, {
     ...{ address: registry, abi: evidenceRegistryAbi, eventName: 'AepAnchored', args: { aepId }, strict: true },
     fromBlock: BigInt(deployedAtBlock),
   })

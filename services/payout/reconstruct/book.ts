@@ -5,6 +5,7 @@ import { decodeFormula, type Formula, formulaIdOf } from '@nexus/cover/terms/for
 import { decodeTerms, type Terms, termsHash } from '@nexus/cover/terms/terms'
 import { verificationError } from '@nexus/kit/errors'
 import { unpackHeader } from '@nexus/kit/report'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, getAddress, type Hex } from 'viem'
 import type { Configuration } from './committee.ts'
 import { type ChainReader, inChunks } from './reader.ts'
@@ -33,6 +34,8 @@ export interface BookFacts {
   registry(): Promise<Address>
   /** All that were announced up to the settlement, in order. */
   configurations(): Promise<readonly Configuration[]>
+  /** The configuration that signed an anchor, if the registry's state has it in force at that time. It needs no other announcement. */
+  signingConfiguration(anchor: AnchorFact): Promise<readonly Configuration[]>
   /** Terms by their hash. */
   termsOf(hash: Hex): Promise<Terms>
   formulaOf(formulaId: Hex): Promise<Formula>
@@ -97,25 +100,41 @@ export function bookFactsOf(
     ask('registry of the book', () => client.readContract({ address, abi: policyBookAbi, functionName: 'registry' })),
   )
 
-  const configurations = once(async () => {
+  const announced = async (args: { configVersion?: number }) => {
     const emitter = await registry()
     const found = await logs('ConfigurationAnnounced', range =>
-      client.getContractEvents({
-        ...{ address: emitter, abi: evidenceRegistryAbi, eventName: 'ConfigurationAnnounced', strict: true },
+      readEvents(client, {
+        ...{ address: emitter, abi: evidenceRegistryAbi, eventName: 'ConfigurationAnnounced', args, strict: true },
         ...range,
       }),
     )
     return Promise.all(
-      found.map(
-        async ({ args, blockNumber: block }): Promise<Configuration> => ({ ...args, announcedAt: await timeOf(block) }),
-      ),
+      found.map(async (log): Promise<Configuration> => ({ ...log.args, announcedAt: await timeOf(log.blockNumber) })),
     )
-  })
+  }
+  const configurations = once(() => announced({}))
+
+  async function signingConfiguration({ configVersion, anchoredAt }: AnchorFact) {
+    const emitter = await registry()
+    const [, , activeFrom, activeUntil] = await ask('configuration', () =>
+      client.readContract({
+        address: emitter,
+        abi: evidenceRegistryAbi,
+        functionName: 'configuration',
+        args: [configVersion],
+      }),
+    )
+    return activeFrom <= anchoredAt && anchoredAt < activeUntil ? announced({ configVersion }) : []
+  }
 
   const termsOf = onceEach(async (hash: Hex): Promise<Terms> => {
     const found = await logs('TermsPublished', range =>
-      client.getContractEvents({
-        ...{ abi: termsStoreAbi, eventName: 'TermsPublished', args: { termsHash: hash }, strict: true },
+      readEvents(client, {
+        address: chain.termsStores,
+        abi: termsStoreAbi,
+        eventName: 'TermsPublished',
+        args: { termsHash: hash },
+        strict: true,
         ...range,
       }),
     )
@@ -131,8 +150,12 @@ export function bookFactsOf(
 
   const formulaOf = onceEach(async (formulaId: Hex): Promise<Formula> => {
     const found = await logs('FormulaPublished', range =>
-      client.getContractEvents({
-        ...{ abi: termsStoreAbi, eventName: 'FormulaPublished', args: { formulaId }, strict: true },
+      readEvents(client, {
+        address: chain.termsStores,
+        abi: termsStoreAbi,
+        eventName: 'FormulaPublished',
+        args: { formulaId },
+        strict: true,
         ...range,
       }),
     )
@@ -144,7 +167,7 @@ export function bookFactsOf(
   const anchorOf = onceEach(async (aepId: Hex): Promise<AnchorFact> => {
     const emitter = await registry()
     const found = await logs('AepAnchored', range =>
-      client.getContractEvents({
+      readEvents(client, {
         ...{ address: emitter, abi: evidenceRegistryAbi, eventName: 'AepAnchored', args: { aepId }, strict: true },
         ...range,
       }),
@@ -157,5 +180,16 @@ export function bookFactsOf(
   })
 
   const settledAt = once(() => timeOf(blockNumber))
-  return { chain, logs, timeOf, settledAt, registry, configurations, termsOf, formulaOf, anchorOf }
+  return {
+    chain,
+    logs,
+    timeOf,
+    settledAt,
+    registry,
+    configurations,
+    signingConfiguration,
+    termsOf,
+    formulaOf,
+    anchorOf,
+  }
 }

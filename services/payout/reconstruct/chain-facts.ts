@@ -4,6 +4,7 @@ import { feedSpecOf } from '@nexus/cover/onchain/feed'
 import type { Formula } from '@nexus/cover/terms/formula'
 import type { Terms } from '@nexus/cover/terms/terms'
 import type { FeedSpec } from '@nexus/kit/feed'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, hexToBytes, keccak256 } from 'viem'
 import { type AnchorFact, type BookFacts, bookFactsOf, missing, once, requireTrusted } from './book.ts'
 import type { Configuration } from './committee.ts'
@@ -21,7 +22,7 @@ export interface ChainFacts {
   feed(): Promise<{ bytes: Uint8Array; spec: FeedSpec }>
   registry(): Promise<Address>
   anchor(): Promise<AnchorFact>
-  /** All that were announced up to the settlement, in order. */
+  /** All that were announced up to the settlement, in order. With a proof file, only the one that signed. */
   configurations(): Promise<readonly Configuration[]>
 }
 
@@ -41,7 +42,7 @@ export interface ChainFactsDeps {
 }
 
 export function chainFactsOf({ known, aepId, terms }: ChainFactsDeps): ChainFacts {
-  const { chain, logs, registry, configurations } = known
+  const { chain, logs, registry } = known
   const { client } = chain
 
   const formula = once(async () => known.formulaOf((await terms()).formulaId))
@@ -49,8 +50,12 @@ export function chainFactsOf({ known, aepId, terms }: ChainFactsDeps): ChainFact
   const feed = once(async () => {
     const { feedId } = await terms()
     const found = await logs('FeedPublished', range =>
-      client.getContractEvents({
-        ...{ abi: termsStoreAbi, eventName: 'FeedPublished', args: { feedId }, strict: true },
+      readEvents(client, {
+        address: chain.termsStores,
+        abi: termsStoreAbi,
+        eventName: 'FeedPublished',
+        args: { feedId },
+        strict: true,
         ...range,
       }),
     )
@@ -61,6 +66,9 @@ export function chainFactsOf({ known, aepId, terms }: ChainFactsDeps): ChainFact
   })
 
   const anchor = once(() => known.anchorOf(aepId))
+  const configurations = chain.hinted
+    ? once(async () => known.signingConfiguration(await anchor()))
+    : known.configurations
   return { chain, aepId, terms, formula, feed, registry, anchor, configurations }
 }
 
@@ -76,7 +84,7 @@ export function policyChainFactsOf(
   const bound = once(async () => {
     requireTrusted(book, trusted)
     const found = await known.logs('PolicyBound', range =>
-      chain.client.getContractEvents({
+      readEvents(chain.client, {
         ...{ address: book, abi: policyBookAbi, eventName: 'PolicyBound', args: { policyId }, strict: true },
         ...range,
       }),

@@ -2,6 +2,7 @@ import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { formulaId, paidAssetsOf, payoutAt } from '@nexus/cover/terms/formula'
 import { termsHash } from '@nexus/cover/terms/terms'
 import { feedIdOf } from '@nexus/kit/feed'
+import { readEvents } from '@nexus/runtime/events'
 import type { ChainFacts, PolicyChainFacts } from './chain-facts.ts'
 import { inForceAt, isByzantineQuorum, signersOf } from './committee.ts'
 import { objectionsTo } from './evidence.ts'
@@ -73,7 +74,7 @@ export const amount: PolicyChainStep = async facts => {
   const due = paidAssetsOf(coverAssets, payoutAt(f, value).payoutWad, f.rounding)
   const settled = await chain.ask('Settled', () =>
     inChunks(chain.firstBlock, settlement.blockNumber, range =>
-      chain.client.getContractEvents({
+      readEvents(chain.client, {
         ...{ address: settlement.book, abi: policyBookAbi, eventName: 'Settled', strict: true },
         ...{ args: { policyId: settlement.policyId } },
         ...range,

@@ -1,3 +1,4 @@
+import type { Manifest } from '@nexus/chain/manifest'
 import { NexusError, tryAgainError } from '@nexus/kit/errors'
 import { commandEndpoint } from '@nexus/runtime/command-endpoint'
 import { explainFailure } from '@nexus/runtime/failures'
@@ -5,9 +6,12 @@ import { hostOf } from '@nexus/runtime/secrets'
 import { type Address, createPublicClient, type Hex, type PublicClient } from 'viem'
 import type { ChainReader } from './reader.ts'
 
-/** @throws NexusError `rpc-unreachable`, exit 75 */
-export async function openChain(rpcUrl: string, firstBlock = 0n): Promise<ChainReader> {
-  const client = createPublicClient({ transport: commandEndpoint(rpcUrl) }) as PublicClient // no chain definition: any chain will do
+/**
+ * @param manifest lets all queries share one cached scan
+ * @throws NexusError `rpc-unreachable`, exit 75
+ */
+export async function openChain(rpcUrl: string, firstBlock = 0n, manifest?: Manifest): Promise<ChainReader> {
+  const client = createPublicClient({ transport: commandEndpoint(rpcUrl, manifest) }) as PublicClient // no chain definition: any chain will do
   const ask = async <T>(what: string, read: () => Promise<T>): Promise<T> => {
     try {
       return await read()
@@ -18,7 +22,8 @@ export async function openChain(rpcUrl: string, firstBlock = 0n): Promise<ChainR
       throw tryAgainError('rpc-unreachable', `${what}: ${message}`, { endpoint: hostOf(rpcUrl) }, error)
     }
   }
-  return { client, chainId: await ask('chain id', () => client.getChainId()), firstBlock, ask }
+  const termsStores = manifest && [manifest.termsStore, ...(manifest.covers ? [manifest.covers.store] : [])]
+  return { client, termsStores, chainId: await ask('chain id', () => client.getChainId()), firstBlock, ask }
 }
 
 export { type ChainReader, inChunks, isBefore, type Position } from './reader.ts'

@@ -1,6 +1,7 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { operatorBondsAbi } from '@nexus/chain/abi/OperatorBonds'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
 import type { Address } from 'viem'
 
 /** As in BondState. */
@@ -24,7 +25,7 @@ export async function currentCommittees({ client, manifest }: SmallChainReader):
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   const [current, announced, { timestamp }] = await Promise.all([
     client.readContract({ ...registry, functionName: 'currentConfigVersion' }),
-    client.getContractEvents({
+    readEvents(client, {
       ...{ ...registry, eventName: 'ConfigurationAnnounced', strict: true },
       fromBlock: BigInt(manifest.deployedAtBlock),
     } as const),

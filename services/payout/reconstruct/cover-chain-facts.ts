@@ -1,6 +1,7 @@
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import { coverStoreAbi } from '@nexus/chain/abi/CoverStore'
 import { type CoverPart, type CoverTerms, coverHash, decodeCover } from '@nexus/cover/terms/covers/terms'
+import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
 import { type BookFacts, bookFactsOf, missing, once, onceEach, preimage, requireTrusted } from './book.ts'
 import { type ChainFacts, chainFactsOf } from './chain-facts.ts'
@@ -33,7 +34,7 @@ export function coverChainFactsOf(
   const bound = once(async () => {
     requireTrusted(book, trusted)
     const found = await known.logs('CoverBound', range =>
-      client.getContractEvents({
+      readEvents(client, {
         ...{ address: book, abi: coverBookAbi, eventName: 'CoverBound', args: { policyId }, strict: true },
         ...range,
       }),
@@ -50,7 +51,7 @@ export function coverChainFactsOf(
       client.readContract({ address: book, abi: coverBookAbi, functionName: 'termsStore' }),
     )
     const found = await known.logs('CoverPublished', range =>
-      client.getContractEvents({
+      readEvents(client, {
         ...{ address: store, abi: coverStoreAbi, eventName: 'CoverPublished', args: { coverHash: hash }, strict: true },
         ...range,
       }),

@@ -4,6 +4,7 @@ import { coverOutlook, partOutlook } from '@nexus/cover/terms/covers/outlook'
 import { type CoverTerms, coverHash, coverMostAssets } from '@nexus/cover/terms/covers/terms'
 import { paidAssetsOf, payoutAt } from '@nexus/cover/terms/formula'
 import { termsHash } from '@nexus/cover/terms/terms'
+import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import type { ChainFacts } from './chain-facts.ts'
 import type { CoverChainFacts } from './cover-chain-facts.ts'
@@ -107,7 +108,7 @@ async function amount(facts: CoverChainFacts): Promise<Comparison> {
   const readings = (await Promise.all(parts.map((_, n) => facts.history(n)))).map(({ reading }) => reading)
   const { dueAssets, mostAssets } = coverOutlook(limits, parts, readings)
   const settled = await facts.logs('CoverSettled', range =>
-    chain.client.getContractEvents({
+    readEvents(chain.client, {
       ...{ address: settlement.book, abi: coverBookAbi, eventName: 'CoverSettled', strict: true },
       ...{ args: { policyId: settlement.policyId } },
       ...range,

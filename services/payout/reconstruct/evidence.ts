@@ -1,4 +1,5 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import type { PolicyChainFacts } from './chain-facts.ts'
 import { inChunks, isBefore, type Position } from './reader.ts'
@@ -60,7 +61,7 @@ export async function lifeOf(
   async function eventsOf(eventName: LifeEvent) {
     const logs = await chain.ask(eventName, () =>
       inChunks(chain.firstBlock, settlement.blockNumber, range =>
-        chain.client.getContractEvents({
+        readEvents(chain.client, {
           ...{ address, abi: evidenceRegistryAbi, eventName, args: { aepId }, strict: true },
           ...range,
         }),

@@ -1,6 +1,7 @@
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { historyHash, type ListedPack, type Reading, readWindow, type Window } from '@nexus/cover/terms/covers/counted'
 import type { Terms } from '@nexus/cover/terms/terms'
+import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import type { BookFacts } from './book.ts'
 import { lifeOf } from './evidence.ts'
@@ -32,7 +33,7 @@ export async function pausesOf({
   const address = await registry()
   const read = (eventName: 'Paused' | 'PauseExtended' | 'Stopped') =>
     logs(eventName, range =>
-      chain.client.getContractEvents({ address, abi: windowRegistryAbi, eventName, strict: true, ...range }),
+      readEvents(chain.client, { address, abi: windowRegistryAbi, eventName, strict: true, ...range }),
     )
   const found = [await read('Paused'), await read('PauseExtended'), await read('Stopped')].flat()
   const ends = await Promise.all(
@@ -40,8 +41,12 @@ export async function pausesOf({
       .sort((one, other) => (isBefore(one, other) ? -1 : 1))
       .map(async ({ blockNumber, args }) => ({ from: await timeOf(blockNumber), until: args.until })),
   )
-  return ends.map(({ from, until }, n) => ({ from, until: Math.min(until, ends[n + 1]?.from ?? until) }))
+  return pausesFrom(ends)
 }
+
+/** Cuts each announced pause off where the next announcement begins. */
+export const pausesFrom = (ends: readonly Pause[]): Pause[] =>
+  ends.map(({ from, until }, n) => ({ from, until: Math.min(until, ends[n + 1]?.from ?? until) }))
 
 /** As the registry's `pausedSeconds()` at a time. */
 export const pausedSecondsAt = (pauses: readonly Pause[], at: number): number =>
@@ -80,7 +85,7 @@ export async function historyOf(
   )
   const all = await ask('PackListed', () =>
     inChunks(firstBlock, blockNumber, range =>
-      client.getContractEvents({
+      readEvents(client, {
         ...{ address, abi: windowRegistryAbi, eventName: 'PackListed', args: { feedId, from, to }, strict: true },
         ...range,
       }),

@@ -2,6 +2,7 @@ import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { operatorBondsAbi } from '@nexus/chain/abi/OperatorBonds'
 import { firstToLead, unpackHeader } from '@nexus/kit/report'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
 
 /** An operator's record in the chain's events. It is no score. */
@@ -36,12 +37,12 @@ export async function operatorRecords({ client, manifest }: SmallChainReader): P
   const fromBlock = BigInt(manifest.deployedAtBlock)
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi, strict: true, fromBlock } as const
   const [announced, anchored, disputed, voided, slashed, block] = await Promise.all([
-    client.getContractEvents({ ...registry, eventName: 'ConfigurationAnnounced' }),
-    client.getContractEvents({ ...registry, eventName: 'AepAnchored' }),
-    client.getContractEvents({ ...registry, eventName: 'AepDisputed' }),
-    client.getContractEvents({ ...registry, eventName: 'AepVoided' }),
+    readEvents(client, { ...registry, eventName: 'ConfigurationAnnounced' }),
+    readEvents(client, { ...registry, eventName: 'AepAnchored' }),
+    readEvents(client, { ...registry, eventName: 'AepDisputed' }),
+    readEvents(client, { ...registry, eventName: 'AepVoided' }),
     manifest.operatorBonds
-      ? client.getContractEvents({
+      ? readEvents(client, {
           ...{ address: manifest.operatorBonds, abi: operatorBondsAbi, eventName: 'BondSlashed', fromBlock },
           strict: true,
         } as const)

@@ -5,6 +5,7 @@ import { type PoolLog, poolIdOf } from '@nexus/cover/onchain/pools/audit'
 import { type Product, productIdOf } from '@nexus/cover/onchain/pools/product'
 import { WAD } from '@nexus/cover/terms/formula'
 import type { Terms } from '@nexus/cover/terms/terms'
+import { readEvents } from '@nexus/runtime/events'
 import {
   type Address,
   type ContractFunctionArgs,
@@ -81,7 +82,7 @@ export function poolChainFactsOf<F extends ChainFacts>(
   const opened = once(async () => {
     const known = await knownAt(last.blockNumber)
     const [log] = await known.logs('PoolOpened', range =>
-      client.getContractEvents({ ...pools, eventName: 'PoolOpened', args: { poolId }, strict: true, ...range }),
+      readEvents(client, { ...pools, eventName: 'PoolOpened', args: { poolId }, strict: true, ...range }),
     )
     if (!log) throw missing('pool', toHex(poolId, { size: 32 }))
     return log
@@ -99,9 +100,14 @@ export function poolChainFactsOf<F extends ChainFacts>(
 
   const product = onceEach(async (id: Hex): Promise<Product> => {
     const known = await knownAt(last.blockNumber)
+    const address = await products()
     const found = await known.logs('ProductPublished', range =>
-      client.getContractEvents({
-        ...{ abi: coverProductsAbi, eventName: 'ProductPublished', args: { productId: id }, strict: true },
+      readEvents(client, {
+        address,
+        abi: coverProductsAbi,
+        eventName: 'ProductPublished',
+        args: { productId: id },
+        strict: true,
         ...range,
       }),
     )
@@ -117,7 +123,9 @@ export function poolChainFactsOf<F extends ChainFacts>(
 
   const allEvents = once(async () => {
     const known = await knownAt(last.blockNumber)
-    return known.logs('events of the pools', range => client.getContractEvents({ ...pools, strict: true, ...range }))
+    const holders = new Set(events.flatMap(event => (event.eventName === 'Collected' ? event.args.account : [])))
+    if (chain.hinted) return chain.hinted.coverEvents({ book, coverId, blockNumber: last.blockNumber, holders })
+    return known.logs('events of the pools', range => readEvents(client, { ...pools, strict: true, ...range }))
   })
   const eventsUpTo = async (event: Position) => (await allEvents()).filter(log => !isBefore(event, log))
 
@@ -136,8 +144,10 @@ export function poolChainFactsOf<F extends ChainFacts>(
         isBacked = false
         earlierWad = log.args.payoutWad
       } else if (log.eventName === 'ProductReplaced') {
+        const { insteadId } = await product(productId)
+        if (insteadId !== log.args.productId) throw missing('the replacement of product', productId)
         found.push(decision)
-        productId = log.args.productId
+        productId = insteadId
       } else if (log.eventName === 'CoverClosed') {
         const isWhole = !(await product(productId)).paysAnyReading
         if (!isWhole || !found.some(one => one.reading && !one.isBacked)) found.push(decision)

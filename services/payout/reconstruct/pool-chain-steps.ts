@@ -3,6 +3,7 @@ import { productIdOf } from '@nexus/cover/onchain/pools/product'
 import { coverStatuses } from '@nexus/cover/onchain/pools/settle'
 import { payoutAt } from '@nexus/cover/terms/formula'
 import { erc20Abi, getAddress, parseEventLogs, toHex } from 'viem'
+import { once } from './book.ts'
 import type { ChainFacts } from './chain-facts.ts'
 import type { SharedSteps } from './cover-chain-steps.ts'
 import { objectionsTo } from './evidence.ts'
@@ -34,7 +35,7 @@ export async function poolStepsWith<F extends ChainFacts>(
     steps.push({ step: 'history', compare: () => history(facts, decision) })
     const { reading } = decision
     if (!reading) continue
-    const evidence = () => facts.evidence(decision, reading.aepId)
+    const evidence = once(() => facts.evidence(decision, reading.aepId))
     for (const [step, compare] of shared) steps.push({ step, compare: async () => compare(await evidence()) })
     steps.push({ step: 'formula', compare: () => formula(facts, decision, reading) })
   }

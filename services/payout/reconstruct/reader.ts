@@ -1,4 +1,5 @@
-import type { PublicClient } from 'viem'
+import type { PoolLog } from '@nexus/cover/onchain/pools/audit'
+import type { Address, PublicClient } from 'viem'
 
 /** The functions by which a chain is read. Nothing here needs Node, so that a browser can read the same way. */
 export interface ChainReader {
@@ -9,8 +10,20 @@ export interface ChainReader {
   chainId: number
   /** Nothing of the suite happened before this block. */
   firstBlock: bigint
+  /** The contracts that publish terms, formulas and feeds. Left out, any emitter's text is tried, at the cost of a scan for each. */
+  termsStores?: Address[] | undefined
   /** Runs a read; a chain that does not answer, or refuses to, is a reason to try again. */
   ask<T>(what: string, read: () => Promise<T>): Promise<T>
+  /** Present if events come from the blocks that a proof file names. */
+  hinted?: {
+    /** The events of one cover and of the holders that a transaction paid. */
+    coverEvents(settlement: {
+      book: Address
+      coverId: bigint
+      blockNumber: bigint
+      holders: ReadonlySet<Address>
+    }): Promise<PoolLog[]>
+  }
 }
 
 /**

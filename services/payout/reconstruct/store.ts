@@ -5,8 +5,10 @@ import { verifyPack } from '@nexus/evidence/aep/verify'
 import { unzipPack } from '@nexus/evidence/aep/zip'
 import type { Hex } from '@nexus/kit/canonical'
 import { ExitCode, inputError, NexusError, tryAgainError, verificationError } from '@nexus/kit/errors'
+import { MAX_PUBLISHED_PROOF_BYTES, proofName } from '@nexus/kit/proof-file'
 
 const MOST_BYTES = 256 * 2 ** 20
+const PROOF_TIMEOUT_MS = 10_000
 
 /** Where packs come from: a folder of `<aepId>.zip`, or a web host that serves `/packs/<aepId>.zip`. */
 export interface PackSource {
@@ -15,13 +17,15 @@ export interface PackSource {
    * @param anchoredReceipts the root of the receipts that the caller hopes to find in it
    */
   zip(aepId: string, anchoredReceipts?: Hex): Promise<Uint8Array | null>
+  /** The proof files that the stores have for a payout. It skips those that cannot be read. */
+  proofs?(payoutTx: string): AsyncIterable<Uint8Array>
 }
 
 export const packSource = (store: string): PackSource =>
   /^https?:\/\//.test(store) ? operatorStore(store.replace(/\/+$/, '')) : folderStore(store)
 
-const tooLarge = (where: string, bytes: number) =>
-  verificationError('pack-too-large', `${where} has ${bytes} bytes, and may have ${MOST_BYTES}`, { where, bytes })
+const tooLarge = (where: string, bytes: number, maxBytes = MOST_BYTES) =>
+  verificationError('pack-too-large', `${where} has ${bytes} bytes, and may have ${maxBytes}`, { where, bytes })
 
 function folderStore(folder: string): PackSource {
   const sizeOf = async (file: string) => (await stat(file).catch(() => null))?.size ?? null
@@ -37,22 +41,38 @@ function folderStore(folder: string): PackSource {
       }
       return null
     },
+    async *proofs(payoutTx) {
+      const file = path.join(folder, proofName(payoutTx))
+      const size = await sizeOf(file)
+      const bytes = size !== null && size <= MAX_PUBLISHED_PROOF_BYTES && (await readFile(file).catch(() => null))
+      if (bytes) yield bytes
+    },
   }
 }
 
-const operatorStore = (url: string): PackSource => ({ zip: aepId => fetchFile(`${url}/packs/${aepId}.zip`) })
+const operatorStore = (url: string): PackSource => ({
+  zip: aepId => fetchFile(`${url}/packs/${aepId}.zip`),
+  async *proofs(payoutTx) {
+    const limits = { maxBytes: MAX_PUBLISHED_PROOF_BYTES, timeoutMs: PROOF_TIMEOUT_MS }
+    const bytes = await fetchFile(`${url}/${proofName(payoutTx)}`, limits).catch(() => null)
+    if (bytes) yield bytes
+  },
+})
 
 /** A file that a server publishes; null if it has none of this name. @throws NexusError `store-unreachable` (75), `pack-too-large` */
-export async function fetchFile(file: string): Promise<Uint8Array | null> {
+export async function fetchFile(
+  file: string,
+  { maxBytes = MOST_BYTES, timeoutMs = 60_000 } = {},
+): Promise<Uint8Array | null> {
   try {
-    const response = await fetch(file, { signal: AbortSignal.timeout(60_000) })
+    const response = await fetch(file, { signal: AbortSignal.timeout(timeoutMs) })
     if (response.status === 404) return null
     if (!response.ok || !response.body) throw new Error(`HTTP ${response.status}`)
     const parts: Uint8Array[] = []
     let length = 0
     for await (const part of response.body) {
       length += part.length
-      if (length > MOST_BYTES) throw tooLarge(file, length)
+      if (length > maxBytes) throw tooLarge(file, length, maxBytes)
       parts.push(part)
     }
     return new Uint8Array(Buffer.concat(parts))
@@ -103,6 +123,9 @@ export function firstOf(sources: readonly PackSource[]): PackSource {
       }
       if (failure !== undefined && (best?.quality ?? Quality.wrong) === Quality.wrong) throw failure
       return best?.zip ?? null
+    },
+    async *proofs(payoutTx) {
+      for (const source of order) yield* source.proofs?.(payoutTx) ?? []
     },
   }
 }

@@ -23,8 +23,13 @@ const cut = (text: string): string => (text.length > MOST_CHARACTERS ? `${text.s
 /** Long hashes are told by their ends. */
 const shorten = (text: string): string => text.replace(/0x([0-9a-fA-F]{8})[0-9a-fA-F]{24,}([0-9a-fA-F]{6})/g, '0x$1…$2')
 
+/** Codes of steps that lack their input. They found no fault, and they do not hold either. */
+const NOT_SHOWN = /^(not-checked|no-pack): /
+
 function lines({ chainId, step, ok, expected, actual, note }: StepResult): string[] {
   const head = `  ${ok ? '✓' : '✗'} ${step.padEnd(10)}`
+  if (expected === null && NOT_SHOWN.test(note))
+    return [`  ? ${step.padEnd(10)} not checked: ${note.replace(NOT_SHOWN, '')}`]
   const says = `chain ${chainId} says`
   if (ok) return [`${head} ${cut(shorten(fields(actual ?? {}, ' · ')))}`, ...(note ? [`               ${note}`] : [])]
   return [
@@ -47,10 +52,10 @@ const linesOf = (steps: readonly StepResult[]): string[] =>
   })
 
 /** For people: each policy, each step, what was derived and, where it differs, both. */
-export function renderReconstruction({ payoutTx, chainId, ok, steps }: Reconstruction): string {
+export function renderReconstruction({ payoutTx, chainId, ok, steps, byProof }: Reconstruction): string {
   const policies = [...new Set(steps.map(({ policyId }) => policyId))]
   return [
-    `settlement ${payoutTx} on chain ${chainId}`,
+    `settlement ${payoutTx} on chain ${chainId}${byProof ? ', read by its proof file' : ''}`,
     ...policies.flatMap(policyId => [
       '',
       `${policyId.startsWith('0x') ? 'cover' : 'policy'} ${policyId}`,
@@ -58,5 +63,6 @@ export function renderReconstruction({ payoutTx, chainId, ok, steps }: Reconstru
     ]),
     '',
     ok ? 'every step holds' : 'NOT every step holds',
+    ...(byProof && !ok ? ['A wrong proof file also causes this. To rule that out, check again with --scan.'] : []),
   ].join('\n')
 }

@@ -1,5 +1,6 @@
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, erc20Abi, getAddress, parseEventLogs } from 'viem'
 import { type ChainReader, inChunks, isBefore } from './reader.ts'
 import type { Payment, SettlementTransaction } from './settlement.ts'
@@ -15,7 +16,7 @@ export async function transferOf(
   const { book, pool, policyId, paidTo, paidAssets } = settlement
   const owners = await chain.ask('Transfer', () =>
     inChunks(chain.firstBlock, settlement.blockNumber, range =>
-      chain.client.getContractEvents({
+      readEvents(chain.client, {
         ...{ address: book, abi: policyBookAbi, eventName: 'Transfer', args: { tokenId: policyId }, strict: true },
         ...range,
       }),

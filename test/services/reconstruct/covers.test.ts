@@ -13,6 +13,7 @@ import { id } from 'ethers'
 import type { Hex } from 'viem'
 import { nexus } from '../../support/nexus.ts'
 import { auditJson } from './auditor.ts'
+import { expectSameByProof } from './by-proof.ts'
 import { openCovers } from './covers.ts'
 import { CHAIN_ID, startChain, WINDOW, type World } from './fixture.ts'
 import { settlingModule } from './module.ts'
@@ -183,6 +184,10 @@ describe('the settlement of a cover', () => {
     const seconds = await client.readContract(registry)
     expect(seconds).to.be.closeTo(4 * DAY, 60)
     expect(pausedSecondsAt(pauses, Number(timestamp))).to.equal(seconds)
+  })
+
+  it('has a proof file that both programs accept (long)', async () => {
+    await expectSameByProof(second, world)
   })
 
   it('is refused by a caller who trusts only the policy book', async () => {

@@ -2,15 +2,9 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
-import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { poolCompensationAbi } from '@nexus/chain/abi/PoolCompensation'
-import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
-import { productIdOf, productOf } from '@nexus/cover/onchain/pools/product'
-import { encodeFormula } from '@nexus/cover/terms/formula'
 import type { TermsDocument } from '@nexus/cover/terms/terms'
-import { toHex } from '@nexus/kit/canonical'
-import { feedSpecBytes } from '@nexus/kit/feed'
 import { checkPayout } from '@nexus/lib/index'
 import { type Reconstruction, reconstruct } from '@nexus/payout/reconstruct/reconstruct'
 import { packSource } from '@nexus/payout/reconstruct/store'
@@ -19,8 +13,10 @@ import { expect } from 'chai'
 import { id } from 'ethers'
 import { type Abi, erc20Abi, type Hex, zeroHash } from 'viem'
 import { auditJson } from './auditor.ts'
+import { expectSameByProof } from './by-proof.ts'
 import { startChain, WINDOW, type World } from './fixture.ts'
 import { settlingModule } from './module.ts'
+import { offerOf } from './offer.ts'
 import { type Exchange, lyingNode } from './tamper.ts'
 
 const DAY = 86_400
@@ -38,19 +34,6 @@ const compared = ({ payoutTx, ok, steps }: Reconstruction) => ({
 })
 const failing = ({ steps }: Reconstruction) => steps.filter(({ ok }) => !ok).map(({ step }) => step)
 const actualOf = ({ steps }: Reconstruction, name: string) => steps.findLast(({ step }) => step === name)?.actual
-
-/** Publishes the product of these terms. @returns its offer, at a premium of 5 % */
-async function offerOf({ rpc, termsStore, deployed }: World, document: TermsDocument): Promise<object> {
-  const publish = (address: Hex, abi: Abi, functionName: string, ...args: unknown[]) =>
-    rpc.send(underwriter, { address, abi, functionName, args })
-  const { header, words } = encodeFormula(document.formula)
-  if (document.feed) await publish(termsStore, termsStoreAbi, 'publishFeed', toHex(feedSpecBytes(document.feed)))
-  await publish(termsStore, termsStoreAbi, 'publishFormula', header, words)
-  await publish(deployed['Local#CoverProducts'] ?? '0x', coverProductsAbi, 'publish', productOf(document))
-  const { from, to, waitingSeconds } = document.terms
-  const price = { premiumPpm: 50_000, cancelFeeBps: 1_000, maxBps: 10_000 }
-  return { productId: productIdOf(productOf(document)), from, to, waitingSeconds, ...price }
-}
 
 describe('a cover from a pool with fixed offers', () => {
   let world: World
@@ -184,6 +167,10 @@ describe('a cover from a pool with fixed offers', () => {
     expect(actualOf(ofHolder, 'amount')).to.deep.equal({ account: holder.address, assets: '5000000' })
   })
 
+  it('has a proof file where any reading pays, and where the premium goes back (long)', async () => {
+    for (const tx of [reading, refunded, returned]) await expectSameByProof(tx, world)
+  })
+
   it('is found out when it paid too much, to somebody else, or on other evidence (long)', async () => {
     const listed = id('PackListed(bytes32,uint40,uint40,bytes32,uint40)')
     const replacing = (pairs: readonly (readonly [string, string])[]) => (exchange: Exchange) =>
@@ -295,6 +282,10 @@ describe('a cover that was paid during a brief dispute', () => {
   it('is re-derived by both programs, also after its evidence became void (long)', async () => {
     expect(await failingSteps(collected)).to.deep.equal({ failing: [], histories: 1 })
     expect(await failingSteps(closed)).to.deep.equal({ failing: [], histories: 2 })
+  })
+
+  it('has a proof file that both programs accept (long)', async () => {
+    for (const tx of [collected, closed]) await expectSameByProof(tx, world)
   })
 
   it('is found out if the pool did not say that bonds cover it, or the dispute was a long one (long)', async () => {

@@ -8,13 +8,15 @@ export interface Exchange {
   result: unknown
 }
 
-/** A node that lies: passes requests on and changes what comes back. A lie that throws is the node's refusal to answer. */
-export async function lyingNode(url: string, lie: (exchange: Exchange) => unknown) {
+/** A node that lies: passes requests on and changes what comes back. A lie that throws is the node's refusal to answer. `rewrite` changes what is passed on. */
+export async function lyingNode(url: string, lie: (exchange: Exchange) => unknown, rewrite = (body: string) => body) {
   const server = createServer(async (request, response) => {
     const body = await new Response(request as unknown as ReadableStream).text()
     const { method, params = [] } = JSON.parse(body) as { method: string; params?: unknown[] }
     const headers = { 'content-type': 'application/json' }
-    const answer = (await (await fetch(url, { method: 'POST', headers, body })).json()) as { result?: unknown }
+    const answer = (await (await fetch(url, { method: 'POST', headers, body: rewrite(body) })).json()) as {
+      result?: unknown
+    }
     response.writeHead(200, headers).end(JSON.stringify('result' in answer ? changed(answer) : answer))
 
     function changed(honest: { result?: unknown }) {

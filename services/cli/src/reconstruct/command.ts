@@ -1,34 +1,32 @@
 import { type Manifest, readManifest } from '@nexus/chain/manifest'
+import { writeFileDurably } from '@nexus/kit/durable'
 import { ExitCode, inputError } from '@nexus/kit/errors'
-import { reconstruct, trustedBooks } from '@nexus/payout/reconstruct/reconstruct'
+import { encodeProof } from '@nexus/kit/proof-file'
+import { readProofFile } from '@nexus/payout/reconstruct/proof/file'
+import { prove, type ReconstructOptions, reconstruct } from '@nexus/payout/reconstruct/reconstruct'
 import { firstOf, packSource } from '@nexus/payout/reconstruct/store'
 import { renderReconstruction } from '@nexus/payout/reconstruct/text'
 import { Command, Option } from 'commander'
 import { withExample } from '../shared/example.ts'
+import { requireAbsent } from '../shared/files.ts'
 import { lastManifest, lastStores, runAt, withLastChain } from '../shared/last-run.ts'
 import { emit } from '../shared/output.ts'
 
 interface Options {
   rpc?: string
-  store?: string[]
+  store?: string
   manifest?: string
+  proof?: string
+  writeProof?: string
+  scan?: true
   dir?: string
   json?: true
-}
-
-/** A run that has ended serves nothing, so its stores are read from its folder. */
-async function defaultStores(manifest: Manifest | null, run: ReturnType<typeof runAt>): Promise<string[]> {
-  if (manifest?.publicStores?.length) return manifest.publicStores
-  return lastStores(run).catch(error => {
-    if (!manifest) throw error
-    throw inputError('no-last-run', 'the manifest lists no "publicStores": give a folder or URL with --store')
-  })
 }
 
 export function command(): Command {
   const reconstructCommand = new Command('reconstruct')
     .description(
-      'Recompute a payout of a policy or cover from the chain and its evidence packs, and compare it with what was paid. Exit status 3 if they differ.',
+      'Recompute a payout of a policy or cover from the chain and its evidence packs, and compare it with what was paid. Exit status 3 if they differ, or if a step could not be checked.',
     )
     .argument('<payout-tx>', 'Hash of the transaction that paid')
     .addOption(
@@ -38,8 +36,7 @@ export function command(): Command {
     )
     .option(
       '--store <dir|url>',
-      'Folder or URL with evidence packs; can be repeated (default: the public stores of the manifest, or those of the last run)',
-      (value: string, all: string[] = []) => [...all, value],
+      'Folder or URL with evidence packs (default: the public stores of the manifest, or those of the last run)',
     )
     .addOption(
       new Option(
@@ -47,23 +44,50 @@ export function command(): Command {
         'File with the contract addresses to trust; without it, any contract is accepted',
       ).env('NEXUS_MANIFEST'),
     )
+    .option('--proof <file|url>', "The payout's proof file (default: the one that a store publishes, or else a scan)")
+    .option('--write-proof <file>', 'Write a proof file with the packs, so that others need no store and no scan')
+    .addOption(new Option('--scan', "Use no published proof file: scan the chain's events").conflicts('proof'))
     .option('--dir <folder>', 'Use the `nexus up` run in this folder (default: the last run in .nexus/last-run)')
     .option('--json', 'Print the result as one JSON document')
-    .action(async (tx: string, { rpc, store, manifest: file, dir, json }: Options) => {
-      const kept = runAt(dir)
-      const manifest = file ? readManifest(file) : rpc ? null : lastManifest(kept)
-      const packs = firstOf((store ?? (await defaultStores(rpc ? manifest : null, kept))).map(packSource))
-      const trusted = manifest && {
-        book: trustedBooks(manifest),
-        firstBlock: BigInt(manifest.deployedAtBlock),
-      }
-      const run = (rpcUrl: string) => reconstruct({ tx, rpcUrl, packs, ...trusted })
-      const result = rpc ? await run(rpc) : await withLastChain(run, kept)
-      emit(json === true, result, () => renderReconstruction(result))
-      if (!result.ok) process.exitCode = ExitCode.verification
-    })
+    .action(run)
   return withExample(
     reconstructCommand,
     'reconstruct 0x4a1c8f0b2d7e63955ce0a8b17f42d9e6c3b05a7d18f6e2945b0c7d3e8a9f1624',
   )
+}
+
+async function run(tx: string, options: Options, self: Command): Promise<void> {
+  // --dir names a chain and its contracts, so it wins over the environment.
+  const given = (name: 'rpc' | 'manifest') =>
+    options.dir && self.getOptionValueSource(name) === 'env' ? undefined : options[name]
+  const [rpc, manifestFile] = [given('rpc'), given('manifest')]
+  const kept = runAt(options.dir)
+  if (options.writeProof) await requireAbsent(options.writeProof)
+  const manifest = manifestFile ? readManifest(manifestFile) : rpc ? undefined : lastManifest(kept)
+  const proof = options.proof === undefined ? undefined : await readProofFile(options.proof)
+  const stores = options.store ? [options.store] : await defaultStores(rpc ? manifest : undefined, kept, options)
+  const check = (rpcUrl: string) => {
+    const payout = { tx, rpcUrl, packs: firstOf(stores.map(packSource)), proof, scan: options.scan, manifest }
+    return options.writeProof ? writeProof(options.writeProof, payout) : reconstruct(payout)
+  }
+  const result = rpc ? await check(rpc) : await withLastChain(check, kept)
+  emit(options.json === true, result, () => renderReconstruction(result))
+  if (!result.ok) process.exitCode = ExitCode.verification
+}
+
+/** A run that has ended serves nothing, so its stores are read from its folder. */
+async function defaultStores(manifest: Manifest | undefined, run: ReturnType<typeof runAt>, { proof }: Options) {
+  if (manifest?.publicStores?.length) return manifest.publicStores
+  return lastStores(run).catch(error => {
+    if (proof !== undefined) return []
+    if (!manifest) throw error
+    throw inputError('no-last-run', 'the manifest lists no "publicStores": give --store or --proof')
+  })
+}
+
+async function writeProof(file: string, options: ReconstructOptions) {
+  const { result, proof } = await prove(options)
+  if (proof) await writeFileDurably(file, encodeProof(proof))
+  process.stderr.write(proof ? `wrote ${file}\n` : `did not write ${file}: a step could not be checked\n`)
+  return result
 }

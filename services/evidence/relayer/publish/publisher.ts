@@ -1,4 +1,4 @@
-import { type Hex, sha256Hex } from '@nexus/kit/canonical'
+import type { Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
 import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
 import type { Clock } from '@nexus/runtime/clock'
@@ -7,7 +7,9 @@ import type { Store } from '@nexus/runtime/sqlite'
 import type { State } from '../state.ts'
 import type { PackStore } from '../store.ts'
 import type { PublishConfig } from './config.ts'
+import { type Job, jsonJob } from './job.ts'
 import { openLedger } from './ledger.ts'
+import type { ProofSource } from './proof-jobs.ts'
 import { openSite, type PublicFile } from './site.ts'
 
 export interface PublisherDeps {
@@ -18,15 +20,8 @@ export interface PublisherDeps {
   store: Pick<PackStore, 'zip'>
   /** The operator's signed statement of what it measures, for sellers. */
   statement?(): Promise<{ name: string; bytes: Uint8Array }>
-}
-
-/** A file that should be public. */
-interface Job {
-  name: string
-  contentType: string
-  version: string
-  /** Undefined if this operator no longer has the file. */
-  read(): Uint8Array | undefined
+  /** The proof files of payouts. */
+  proofs?: ProofSource | undefined
 }
 
 const LATE = 'publishing-late'
@@ -40,14 +35,16 @@ const RECHECK_MS = 7 * 24 * HOUR_MS
 const MAX_PER_PASS = 20
 const MAX_REFUSALS = 100
 const REFUSALS = 'refusals'
+/** The name under which a failure to read the payouts from the chain is kept. */
+const PROOFS = 'the proof files of new payouts'
 
 /**
- * Copies anchored packs with their receipts, and the list of refusals, to the operator's public store. A file counts as published
+ * Copies anchored packs with their receipts, proof files and the list of refusals, to the operator's public store. A file counts as published
  * once it was read back from the public URL.
  * @returns one pass, which says in how many milliseconds the next one is needed
  */
 export function createPublisher(deps: PublisherDeps, config: PublishConfig) {
-  const { clock, log, database, state, store } = deps
+  const { clock, log, database, state, store, proofs } = deps
   const { publicUrl } = config
   const site = openSite(config)
   const ledger = openLedger(database, `${publicUrl} ${config.folder ?? config.s3?.url}`)
@@ -59,19 +56,17 @@ export function createPublisher(deps: PublisherDeps, config: PublishConfig) {
     const packs = ledger.duePacks(clock.nowMs() - RECHECK_MS).map(({ aepId, version }) => packJob(aepId, version))
     const statement = await deps.statement?.()
     const small = [refusalsJob(), ...(statement ? [jsonJob(statement.name, statement.bytes)] : [])]
-    const isStale = ({ name, version }: Job) => {
-      const known = ledger.find(name)
-      return known?.version !== version || clock.nowMs() - known.checkedAtMs >= HOUR_MS
-    }
-    return [...small.filter(isStale), ...packs].filter(({ name, version }) => !absent.has(`${name} ${version}`))
+    return [
+      ...small.filter(job => isDue(job, HOUR_MS)),
+      ...packs.filter(({ name, version }) => !absent.has(`${name} ${version}`)),
+      ...(proofs?.jobs() ?? []).filter(job => isDue(job, RECHECK_MS)),
+    ]
   }
 
-  const jsonJob = (name: string, bytes: Uint8Array): Job => ({
-    name,
-    contentType: 'application/json',
-    version: sha256Hex(bytes),
-    read: () => bytes,
-  })
+  function isDue({ name, version }: Job, recheckMs: number): boolean {
+    const known = ledger.find(name)
+    return known?.version !== version || clock.nowMs() - known.checkedAtMs >= recheckMs
+  }
 
   const packJob = (aepId: Hex, version: string): Job => ({
     name: `packs/${aepId}.zip`,
@@ -111,19 +106,19 @@ export function createPublisher(deps: PublisherDeps, config: PublishConfig) {
     ledger.record(name, version, clock.nowMs())
   }
 
-  async function attempt(job: Job, signal: AbortSignal): Promise<void> {
+  async function attempt(name: string, work: () => Promise<void>, signal: AbortSignal): Promise<void> {
     try {
-      await publish(job, signal)
-      failures.delete(job.name)
+      await work()
+      failures.delete(name)
     } catch (error) {
       signal.throwIfAborted()
       const nowMs = clock.nowMs()
-      const sinceMs = failures.get(job.name)?.sinceMs ?? nowMs
+      const sinceMs = failures.get(name)?.sinceMs ?? nowMs
       const retryMs = Math.min(MAX_RETRY_MS, Math.max(MIN_RETRY_MS, nowMs - sinceMs))
       const fields = errorFields(error)
       const reason = fields.cause ? `${fields.error}: ${fields.cause}` : fields.error
-      failures.set(job.name, { sinceMs, retryAtMs: nowMs + retryMs, error: reason })
-      log.warn({ name: job.name, retryMs, ...fields }, 'publishing failed, will retry')
+      failures.set(name, { sinceMs, retryAtMs: nowMs + retryMs, error: reason })
+      log.warn({ name, retryMs, ...fields }, 'publishing failed, will retry')
     }
   }
 
@@ -137,17 +132,23 @@ export function createPublisher(deps: PublisherDeps, config: PublishConfig) {
   }
 
   return async (signal: AbortSignal): Promise<number | undefined> => {
+    const isReady = (name: string) => (failures.get(name)?.retryAtMs ?? 0) <= clock.nowMs()
+    let isBehind = false
+    const sync = async () => {
+      isBehind = (await proofs?.sync(signal)) === false
+    }
+    if (isReady(PROOFS)) await attempt(PROOFS, sync, signal)
     const jobs = await dueJobs()
-    const names = new Set(jobs.map(({ name }) => name))
+    const names = new Set([PROOFS, ...jobs.map(({ name }) => name)])
     for (const name of failures.keys()) if (!names.has(name)) failures.delete(name)
-    const ready = jobs.filter(({ name }) => (failures.get(name)?.retryAtMs ?? 0) <= clock.nowMs())
+    const ready = jobs.filter(({ name }) => isReady(name))
     // Files that failed go last, so that they hold up no other.
     ready.sort((a, b) => (failures.get(a.name)?.retryAtMs ?? 0) - (failures.get(b.name)?.retryAtMs ?? 0))
     for (const job of ready.slice(0, MAX_PER_PASS)) {
-      await attempt(job, signal)
+      await attempt(job.name, () => publish(job, signal), signal)
       updateAlarm()
     }
     updateAlarm()
-    return ready.length > MAX_PER_PASS || failures.size > 0 ? MIN_RETRY_MS : undefined
+    return isBehind || ready.length > 0 || failures.size > 0 ? MIN_RETRY_MS : undefined
   }
 }

@@ -4,6 +4,7 @@ import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { readConfig } from '@nexus/runtime/config'
 import { requirePrivate } from '@nexus/runtime/private-file'
+import { AwsV4Signer } from 'aws4fetch'
 import { z } from 'zod'
 import type { BucketConfig, PublishConfig } from './config.ts'
 
@@ -70,7 +71,6 @@ function readSecretJson(file: string): unknown {
 }
 
 async function upload(bucket: BucketConfig, file: PublicFile, signal: AbortSignal): Promise<void> {
-  const { AwsV4Signer } = await import('aws4fetch')
   const { AccessKeyId, SecretAccessKey, SessionToken } = readCredentials(bucket.credentialsFile)
   const { url, headers } = await new AwsV4Signer({
     method: 'PUT',

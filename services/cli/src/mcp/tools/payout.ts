@@ -2,7 +2,7 @@ import { type Asset, amountText, assetAt } from '@nexus/cover/onchain/asset'
 import { assetOfPool, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { findSold } from '@nexus/cover/onchain/sold'
 import { inputError } from '@nexus/kit/errors'
-import { reconstruct, type StepResult, trustedBooks } from '@nexus/payout/reconstruct/reconstruct'
+import { reconstruct, type StepResult } from '@nexus/payout/reconstruct/reconstruct'
 import { z } from 'zod'
 import type { Network } from '../../shared/network.ts'
 import { tool, type World } from '../tool.ts'
@@ -26,8 +26,7 @@ export const explainPayout = tool({
         tx: transaction,
         rpcUrl,
         packs: await world.packs(),
-        book: trustedBooks(manifest),
-        firstBlock: BigInt(manifest.deployedAtBlock),
+        manifest,
       })
       const byCover = Map.groupBy(steps, ({ policyId }) => policyId)
       const covers = [...byCover].map(([id, all]) => explained(network, world, BigInt(id), all))

@@ -1,0 +1,19 @@
+import { sha256Hex } from '@nexus/kit/canonical'
+
+/** A file that should be public. */
+export interface Job {
+  /** The path below the public URL. */
+  name: string
+  contentType: string
+  /** Changes when the file does. */
+  version: string
+  /** Undefined if this operator no longer has the file. */
+  read(): Uint8Array | undefined
+}
+
+export const jsonJob = (name: string, bytes: Uint8Array): Job => ({
+  name,
+  contentType: 'application/json',
+  version: sha256Hex(bytes),
+  read: () => bytes,
+})

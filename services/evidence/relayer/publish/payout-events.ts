@@ -1,0 +1,101 @@
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
+import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
+import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
+import { unpackHeader } from '@nexus/kit/report'
+import { decodeAbiParameters, type GetContractEventsReturnType, getAbiItem, zeroAddress } from 'viem'
+
+export const payoutEvents = [
+  getAbiItem({ abi: termsStoreAbi, name: 'FeedPublished' }),
+  getAbiItem({ abi: termsStoreAbi, name: 'FormulaPublished' }),
+  getAbiItem({ abi: coverProductsAbi, name: 'ProductPublished' }),
+  getAbiItem({ abi: windowRegistryAbi, name: 'ConfigurationAnnounced' }),
+  getAbiItem({ abi: windowRegistryAbi, name: 'AepAnchored' }),
+  getAbiItem({ abi: windowRegistryAbi, name: 'PackListed' }),
+  getAbiItem({ abi: windowRegistryAbi, name: 'AepDisputed' }),
+  getAbiItem({ abi: windowRegistryAbi, name: 'DisputeExtended' }),
+  getAbiItem({ abi: windowRegistryAbi, name: 'AepUpheld' }),
+  getAbiItem({ abi: windowRegistryAbi, name: 'AepVoided' }),
+  getAbiItem({ abi: windowRegistryAbi, name: 'Paused' }),
+  getAbiItem({ abi: windowRegistryAbi, name: 'PauseExtended' }),
+  getAbiItem({ abi: windowRegistryAbi, name: 'Stopped' }),
+  getAbiItem({ abi: coverPoolsAbi, name: 'PoolOpened' }),
+  getAbiItem({ abi: coverPoolsAbi, name: 'TransferSingle' }),
+  getAbiItem({ abi: coverPoolsAbi, name: 'TransferBatch' }),
+  getAbiItem({ abi: coverPoolsAbi, name: 'PaidDuringDispute' }),
+  getAbiItem({ abi: coverPoolsAbi, name: 'ReadingCounted' }),
+  getAbiItem({ abi: coverPoolsAbi, name: 'ProductReplaced' }),
+  getAbiItem({ abi: coverPoolsAbi, name: 'CoverClosed' }),
+  getAbiItem({ abi: coverPoolsAbi, name: 'CoverCompensated' }),
+  getAbiItem({ abi: coverPoolsAbi, name: 'Collected' }),
+] as const
+export type PayoutEvent = GetContractEventsReturnType<typeof payoutEvents, undefined, true>[number]
+
+/** An event under one key of the index. `value` has the IDs that lead to other keys, separated by spaces. */
+export interface Entry {
+  key: string
+  value?: string
+}
+
+/** The last 16 bits of a token ID: 0 and 1 are capital, the others covers. */
+const FIRST_COVER = 2n
+const isCover = (id: bigint) => (id & 0xffffn) >= FIRST_COVER
+const [poolTerms] = getAbiItem({ abi: coverPoolsAbi, name: 'open' }).inputs
+const [productText] = getAbiItem({ abi: coverProductsAbi, name: 'publish' }).inputs
+
+export function entriesOf({ eventName, args, transactionHash }: PayoutEvent): Entry[] {
+  const payout = (coverId: bigint, account = '', aepId = ''): Entry => ({
+    key: `payout ${transactionHash}`,
+    value: `${coverId} ${account} ${aepId}`,
+  })
+  switch (eventName) {
+    case 'FeedPublished':
+      return [{ key: `feed ${args.feedId}` }]
+    case 'FormulaPublished':
+      return [{ key: `formula ${args.formulaId}` }]
+    case 'ProductPublished': {
+      const [{ feedId, formulaId }] = decodeAbiParameters([productText], args.product)
+      return [{ key: `product ${args.productId}`, value: `${feedId} ${formulaId}` }]
+    }
+    case 'ConfigurationAnnounced':
+      return [{ key: `committee ${args.configVersion}` }]
+    case 'AepAnchored':
+      return [{ key: `pack ${args.aepId}`, value: `${unpackHeader(args.header).configVersion}` }]
+    case 'PackListed':
+      return [{ key: `window ${args.feedId} ${args.from} ${args.to}`, value: args.aepId }]
+    case 'AepDisputed':
+    case 'DisputeExtended':
+    case 'AepUpheld':
+    case 'AepVoided':
+      return [{ key: `pack ${args.aepId}` }]
+    case 'Paused':
+    case 'PauseExtended':
+    case 'Stopped':
+      return [{ key: 'pauses' }]
+    case 'PoolOpened':
+      return decodeAbiParameters([poolTerms], args.terms)[0].offers.map(({ productId, from, to }, n) => ({
+        key: `offer ${args.poolId + FIRST_COVER + BigInt(n)}`,
+        value: `${productId} ${from} ${to}`,
+      }))
+    case 'TransferSingle':
+    case 'TransferBatch': {
+      const covers = [...new Set('id' in args ? [args.id] : args.ids)].filter(isCover)
+      const holders = [args.from, args.to].filter(account => account !== zeroAddress)
+      return covers.flatMap(id => holders.map(account => ({ key: `holder ${id} ${account}` })))
+    }
+    case 'PaidDuringDispute':
+    case 'CoverCompensated':
+      return [{ key: `cover ${args.coverId}` }]
+    case 'ReadingCounted':
+      return [
+        { key: `reading ${args.coverId}`, value: `${args.payoutWad} ${args.aepId}` },
+        payout(args.coverId, '', args.aepId),
+      ]
+    case 'ProductReplaced':
+      return [{ key: `cover ${args.coverId}`, value: args.productId }, payout(args.coverId)]
+    case 'CoverClosed':
+      return [{ key: `cover ${args.coverId}` }, payout(args.coverId)]
+    case 'Collected':
+      return isCover(args.id) ? [{ key: `holder ${args.id} ${args.account}` }, payout(args.id, args.account)] : []
+  }
+}

@@ -1,0 +1,40 @@
+import { NexusError } from '@nexus/kit/errors'
+import { type ProofFile, parseProof } from '@nexus/kit/proof-file'
+import type { ChainReader } from '../reader.ts'
+import type { SettlementTransaction } from '../settlement.ts'
+import { hintedChain, requireProofOf } from './chain.ts'
+
+/** These steps compare a pack with its anchor, which other block numbers cannot change. */
+const PACK_STEPS = new Set(['root', 'inputs', 'index'])
+
+/**
+ * Checks a payout with the proof files that public stores have for it, until one leads to a result that stands. INV-REC-14: a store cannot make a
+ * payout fail by a wrong file: the next store's file is tried, and then the caller scans.
+ * @returns undefined if no file was good enough
+ */
+export async function checkWithPublished<R extends { steps: readonly { step: string; ok: boolean }[] }>(
+  { chain, transaction }: { chain: ChainReader; transaction: SettlementTransaction },
+  files: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+  check: (chain: ReturnType<typeof hintedChain>) => Promise<R>,
+): Promise<R | undefined> {
+  const tried = new Set<string>()
+  for await (const bytes of files) {
+    const proof = parseFor(bytes, chain, transaction.hash)
+    if (!proof || tried.has(proof.blocks.join())) continue
+    tried.add(proof.blocks.join())
+    const result = await check(hintedChain(chain, transaction, proof))
+    if (result.steps.every(({ step, ok }) => ok || PACK_STEPS.has(step))) return result
+  }
+  return undefined
+}
+
+function parseFor(bytes: Uint8Array, chain: ChainReader, tx: string): ProofFile | undefined {
+  try {
+    const proof = parseProof(bytes, 'the published file')
+    requireProofOf(proof, chain, tx)
+    return proof
+  } catch (error) {
+    if (error instanceof NexusError) return undefined
+    throw error
+  }
+}
