@@ -24,6 +24,7 @@ import { CHAIN_ID, startChain, type World } from './fixture.ts'
 import { hostedNode } from './hosted-node.ts'
 import { settlingModule } from './module.ts'
 import { offerOf } from './offer.ts'
+import { lyingNode } from './tamper.ts'
 
 const DAY = 86_400
 const { sponsor, keeper, underwriter, governor } = accounts
@@ -243,6 +244,28 @@ describe("a payout's proof file", () => {
     const packs = firstOf([`${host.url}/liar`, world.store].map(packSource))
     const result = await reconstruct({ tx: collected, rpcUrl: world.url, packs })
     expect([result.ok, result.byProof]).to.deep.equal([true, undefined])
+  })
+
+  it('is replaced by a scan if it names a block that the node refuses', async () => {
+    const published = encodeProof({ ...proof, blocks: [...proof.blocks, 2], packs: new Map() })
+    const packs = {
+      ...packSource(world.store),
+      async *proofs() {
+        yield published
+      },
+    }
+    const node = await lyingNode(world.url, ({ method, params, result }) => {
+      const [range] = params as [{ toBlock?: Hex; topics?: unknown }]
+      if (method === 'eth_getLogs' && Number(range.toBlock) === 2 && range.topics)
+        throw new Error('query returned more than 10000 results')
+      return result
+    })
+    try {
+      const result = await reconstruct({ tx: collected, rpcUrl: node.url, packs })
+      expect([result.ok, result.byProof]).to.deep.equal([true, undefined])
+    } finally {
+      await node.close()
+    }
   })
 
   /** Requests of the command, on a chain with this many empty blocks between the deployment and the cover. */

@@ -1,4 +1,4 @@
-import { NexusError } from '@nexus/kit/errors'
+import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { type ProofFile, parseProof } from '@nexus/kit/proof-file'
 import type { ChainReader } from '../reader.ts'
 import type { SettlementTransaction } from '../settlement.ts'
@@ -22,10 +22,16 @@ export async function checkWithPublished<R extends { steps: readonly { step: str
     const proof = parseFor(bytes, chain, transaction.hash)
     if (!proof || tried.has(proof.blocks.join())) continue
     tried.add(proof.blocks.join())
-    const result = await check(hintedChain(chain, transaction, proof))
-    if (result.steps.every(({ step, ok }) => ok || PACK_STEPS.has(step))) return result
+    const result = await check(hintedChain(chain, transaction, proof)).catch(skipIfRefused)
+    if (result?.steps.every(({ step, ok }) => ok || PACK_STEPS.has(step))) return result
   }
   return undefined
+}
+
+/** A file can name a block that the node refuses. If the node is down altogether, the scan says so. */
+function skipIfRefused(error: unknown): undefined {
+  if (error instanceof NexusError && error.exitCode === ExitCode.tryAgain && error.code !== 'store-unreachable') return
+  throw error
 }
 
 function parseFor(bytes: Uint8Array, chain: ChainReader, tx: string): ProofFile | undefined {
