@@ -1810,13 +1810,14 @@ const POOL_STEPS = {
       `${value} lies ${why}`,
     ]
   },
-  async amount({ all, coverId }, log) {
+  async amount({ all, coverId, decisions }, log) {
     const derived = followUnits(
       (await all()).filter(one => !before(log, one)),
       coverId,
     )
     if (log.topics[0] === EVENT.collected)
       return [{ account: addressOf(bytesOf(log.topics[2])), assets: number(wordAt(log.data, 0)) }, derived]
+    await decisions() // a status holds only if the decisions that led to it can be read
     const [status, freedAssets, earnedAssets] = words(log.data).map(number)
     return [{ status: ['open', 'paid', 'refunded'][status], freedAssets, earnedAssets }, derived]
   },

@@ -6,20 +6,29 @@ import type { TermsDocument } from '@nexus/cover/terms/terms'
 import { toHex } from '@nexus/kit/canonical'
 import { feedSpecBytes } from '@nexus/kit/feed'
 import { accounts } from '@nexus/practice/local/accounts'
-import type { Abi, Hex } from 'viem'
+import { type Abi, type Hex, zeroHash } from 'viem'
 import type { World } from './fixture.ts'
 
 const { underwriter } = accounts
 
-/** Publishes the product of these terms. @returns its offer, at a premium of 5 % */
-export async function offerOf({ rpc, termsStore, deployed }: World, document: TermsDocument): Promise<object> {
+/**
+ * Publishes the product of these terms.
+ * @param insteadId the product that counts if this one gets no evidence
+ * @returns its offer, at a premium of 5 %
+ */
+export async function offerOf(
+  { rpc, termsStore, deployed }: World,
+  document: TermsDocument,
+  insteadId: Hex = zeroHash,
+) {
+  const product = { ...productOf(document), insteadId }
   const publish = (address: Hex, abi: Abi, functionName: string, ...args: unknown[]) =>
     rpc.send(underwriter, { address, abi, functionName, args })
   const { header, words } = encodeFormula(document.formula)
   if (document.feed) await publish(termsStore, termsStoreAbi, 'publishFeed', toHex(feedSpecBytes(document.feed)))
   await publish(termsStore, termsStoreAbi, 'publishFormula', header, words)
-  await publish(deployed['Local#CoverProducts'] ?? '0x', coverProductsAbi, 'publish', productOf(document))
+  await publish(deployed['Local#CoverProducts'] ?? '0x', coverProductsAbi, 'publish', product)
   const { from, to, waitingSeconds } = document.terms
   const price = { premiumPpm: 50_000, cancelFeeBps: 1_000, maxBps: 10_000 }
-  return { productId: productIdOf(productOf(document)), from, to, waitingSeconds, ...price }
+  return { productId: productIdOf(product), from, to, waitingSeconds, ...price }
 }

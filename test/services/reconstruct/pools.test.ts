@@ -13,7 +13,7 @@ import { expect } from 'chai'
 import { id } from 'ethers'
 import { type Abi, erc20Abi, type Hex, zeroHash } from 'viem'
 import { auditJson } from './auditor.ts'
-import { expectSameByProof } from './by-proof.ts'
+import { byProof, expectSameByProof } from './by-proof.ts'
 import { startChain, WINDOW, type World } from './fixture.ts'
 import { settlingModule } from './module.ts'
 import { offerOf } from './offer.ts'
@@ -44,6 +44,7 @@ describe('a cover from a pool with fixed offers', () => {
   let reading: Hex
   let refunded: Hex
   let returned: Hex
+  let replaced: Hex[]
 
   /** By both programs, which must agree in all but words. */
   async function derive(tx: string, { rpcUrl = world.url, store = world.store } = {}): Promise<Reconstruction> {
@@ -72,6 +73,8 @@ describe('a cover from a pool with fixed offers', () => {
       await offerOf(world, world.terms('0', '100', 'any')),
       await offerOf(world, world.terms('0', '60', 'whole', NEVER)),
     ]
+    const fallback = await offerOf(world, world.terms('0', '70', 'whole', NEVER), offers[2]?.productId)
+    offers.push(await offerOf(world, world.terms('0', '80', 'whole', NEVER), fallback.productId))
     const startsAt = (await clock.nowSeconds()) + DAY
     const manager = underwriter.address
     const terms = {
@@ -117,6 +120,8 @@ describe('a cover from a pool with fixed offers', () => {
     await clock.moveTo(world.terms('0', '60').terms.reportingDeadline ?? 0)
     refunded = await onPools(keeper, 'settle', never, [])
     returned = await onPools(keeper, 'collect', never, holder.address, holder.address)
+    replaced = []
+    for (let turn = 0; turn < 3; turn++) replaced.push(await onPools(keeper, 'settle', poolId + 5n, []))
   })
   after(async () => {
     await world?.stop()
@@ -169,6 +174,14 @@ describe('a cover from a pool with fixed offers', () => {
 
   it('has a proof file where any reading pays, and where the premium goes back (long)', async () => {
     for (const tx of [reading, refunded, returned]) await expectSameByProof(tx, world)
+  })
+
+  it('has a proof file where other products counted instead, which cannot skip one of them (long)', async () => {
+    const [first = '0x', , closed = '0x'] = replaced
+    const proof = await expectSameByProof(closed, world)
+    const { blockNumber } = await world.rpc.client.getTransactionReceipt({ hash: first })
+    const blocks = proof.blocks.filter(block => block !== Number(blockNumber))
+    expect(failing(await byProof({ ...proof, blocks }, world.url))).to.include('terms')
   })
 
   it('is found out when it paid too much, to somebody else, or on other evidence (long)', async () => {
