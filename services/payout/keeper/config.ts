@@ -41,6 +41,8 @@ export const keeperSchema = payingServiceSchema.extend({
     fundingRounds: address.optional(),
     /** The EvidenceBonds contract, which pays compensation for false evidence. */
     bonds: address.optional(),
+    /** The PoolCompensation contract. With it and `bonds`, the keeper reports the losses of covers of pools. */
+    poolCompensation: address.optional(),
   }),
   /** The folder of lists. Left out, "lists" beside the configuration. */
   listsDir: z.string().optional(),

@@ -40,7 +40,8 @@ export async function createKeeper(options: NewKeeper): Promise<{ folder: string
   return { folder, address: privateKeyToAddress(privateKey), config: path.join(folder, 'keeper.json') }
 }
 
-function configurationOf({ rpcUrls, manifest, port, relayers }: NewKeeper) {
+/** The content of keeper.json. */
+export function configurationOf({ rpcUrls, manifest, port, relayers }: Omit<NewKeeper, 'folder'>) {
   const { chainId, registry, termsStore, deployedAtBlock, contracts, pools, operatorBonds, grievance } = manifest
   const seasonPools = Object.keys(manifest.seasonPools ?? {}).flatMap(name => pools[name] ?? [])
   return {
@@ -60,6 +61,7 @@ function configurationOf({ rpcUrls, manifest, port, relayers }: NewKeeper) {
       fundingRounds: manifest.funding?.factory,
       // The first release has OperatorBonds, which pays no compensation.
       bonds: manifest.compensation && operatorBonds,
+      poolCompensation: contracts?.['PoolCompensation'],
     },
     ...(grievance ? { drandUrls: DRAND_URLS } : {}),
     ...(operatorBonds && relayers.length > 0 ? { accuse: { bonds: operatorBonds, packs: relayers } } : {}),

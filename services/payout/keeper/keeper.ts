@@ -34,7 +34,8 @@ import type { KeeperConfig } from './config.ts'
 import { coversMigration } from './covers/book.ts'
 import { addPoolCovers, poolCoversMigration } from './covers/pools.ts'
 import { createInstruments } from './instruments.ts'
-import { createJobs, jobErrors } from './jobs/jobs.ts'
+import { createJobs, jobErrors, type PostedResultOf } from './jobs/jobs.ts'
+import { openOfficers } from './jobs/officers.ts'
 import { createNextChange } from './next-change.ts'
 import { createPasses } from './passes.ts'
 import { roundsMigration } from './rounds.ts'
@@ -48,6 +49,8 @@ export interface KeeperDeps {
   random?: Random
   log?: Log
   chain?: Chain
+  /** For funding rounds whose match is posted. Left out, the keeper shows their payouts as skipped. */
+  postedResultOf?: PostedResultOf
   /** Called after each step that must survive a kill. */
   onStep?: (step: SenderStep, subject: string) => void
 }
@@ -120,6 +123,7 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
     const retries = createRetries(clock, config.retryMs, isFinalAnswer)
     const transport = keep('transport', httpTransport())
     const submit = createSubmit(sender, retries)
+    const officers = await openOfficers(database, clock, config.officers ?? {}, `keeper-${account.address}`)
     const jobs = createJobs({
       config,
       chain,
@@ -129,6 +133,8 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       submit,
       errors,
       transport,
+      officers,
+      postedResultOf: deps.postedResultOf,
       isDoubted: () => chores.isDoubted(),
       log,
     })
@@ -246,6 +252,11 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       watch.wake()
       return pauseMs
     })
+    if (config.officers)
+      repeat('officers', config.chain.pollMs, async () => {
+        await officers.send()
+        return passes.idleMs()
+      })
     await tell(config.alerts, { store: database, about: 'Keeper', sender: `keeper-${account.address}` })
     log.info({ url, account: account.address, policyBook }, 'keeper serves')
     return { url, address: account.address }

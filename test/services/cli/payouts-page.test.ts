@@ -1,5 +1,9 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { once } from 'node:events'
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import path from 'node:path'
+import { text as textOf } from 'node:stream/consumers'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import { operatorBondsAbi } from '@nexus/chain/abi/OperatorBonds'
@@ -8,6 +12,8 @@ import type { Answers } from '@nexus/payments/fiat-bridge/answers'
 import { type Running, startBridge } from '@nexus/payments/fiat-bridge/bridge'
 import { readBridgeConfig, readMemberConfig } from '@nexus/payments/fiat-bridge/config'
 import { startMember } from '@nexus/payments/fiat-bridge/member'
+import { readKeeperConfig } from '@nexus/payout/keeper/config'
+import { type RunningKeeper, startKeeper } from '@nexus/payout/keeper/keeper'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { writeKeystore } from '@nexus/practice/local/keys'
 import { openBank } from '@nexus/practice/sandbox/bank/bank'
@@ -35,6 +41,13 @@ describe('payouts to bank accounts, as their page shows them (long)', () => {
       (fields: object, message: string) => said.push(`${message} ${JSON.stringify(fields)}`),
     ]),
   ) as unknown as Log // it has each level
+  let keeper: RunningKeeper | undefined
+  /** What the officers were told, each after the path of their webhook. */
+  const told: string[] = []
+  const webhooks = createServer(async (request, response) => {
+    told.push(`${request.url} ${await textOf(request)}`)
+    response.end()
+  })
   const bank = () => openBank(w.file('bank'), expect.fail)
 
   before(async () => {
@@ -53,6 +66,8 @@ describe('payouts to bank accounts, as their page shows them (long)', () => {
     })
   })
   after(async () => {
+    await keeper?.stop()
+    webhooks.close()
     for (const one of services) await one.stop()
     await w?.stop()
   })
@@ -96,6 +111,33 @@ describe('payouts to bank accounts, as their page shows them (long)', () => {
     services.push(await startBridge(readBridgeConfig(config), { log }))
   }
 
+  /** Runs a keeper as `nexus keeper init` configures it, with the list, and a webhook for each officer. */
+  async function keep(): Promise<void> {
+    const { address } = JSON.parse(await run('nexus keeper init --port 0 --json'))
+    const hash = await w.rpc.walletOf(accounts.deployer).sendTransaction({ to: address, value: 10n ** 18n })
+    await w.rpc.client.waitForTransactionReceipt({ hash })
+    copyFileSync(w.file('list.json'), w.file('keeper/lists/list.json'))
+    await once(webhooks.listen(0, '127.0.0.1'), 'listening')
+    const hook = (name: string) => ({
+      webhook: { url: `http://127.0.0.1:${(webhooks.address() as AddressInfo).port}/${name}` },
+      pauseSeconds: 0,
+    })
+    const config = readKeeperConfig(w.file('keeper/keeper.json'))
+    keeper = await startKeeper(
+      {
+        ...config,
+        chain: { ...config.chain, confirmations: 1, pollMs: 100, idleMs: 100 },
+        drandUrls: [],
+        officers: { [officer.address]: hook('officer'), [manager.address]: hook('manager') },
+      },
+      { log },
+    )
+  }
+  const alarmCodes = async () => {
+    const { alarms = [] } = (await (await fetch(`${keeper?.url}/ready`)).json()) as { alarms?: { code: string }[] }
+    return alarms.map(({ code }) => code)
+  }
+
   const env = () => ({
     PATH: process.env['PATH'] ?? '',
     HOME: w.file('.'),
@@ -137,14 +179,22 @@ describe('payouts to bank accounts, as their page shows them (long)', () => {
         if (text.startsWith('nexus fiat show')) await until('nexus fiat show', shown)
         answer = await run(text)
         if (text.startsWith('nexus distribution list')) {
-          const [, ...rows] = readFileSync(w.file('accounts.csv'), 'utf8').trim().split('\r\n')
-          for (const row of rows) await mint(row.split(',')[0] as Hex, 500) // as if their shares had been claimed
+          await keep()
+          await mint(/holder +(0x\w+)/.exec(answer)?.[1] as Hex, 1_500) // as a cover pays
+          await eventually('both officers to be told', async () => told.length === 2 || undefined)
           await run(deposit)
           await serve()
         }
       } else if (language === '' && !text.startsWith('nexus')) expect(answer).to.equal(text)
     }
     expect(readFileSync(w.file('people.csv'), 'utf8')).to.match(/R-2,460.00,EUR,returned,.*check the account/)
+
+    const [toManager, toOfficer] = told.slice(0, 2).sort()
+    expect(toOfficer).to.match(/^\/officer .*1500 nxUSD wait to be paid to 3 people.*nexus fiat order --approver/)
+    expect(toManager).to.match(/^\/manager .*1500 nxUSD.*nexus fiat approve/)
+    expect(told.join()).to.include('500 nxUSD wait to be paid to 1 person') // the payment that came back
+    await eventually('the keeper to rest', async () => (await alarmCodes()).length === 0 || undefined)
+    expect(readdirSync(w.file('keeper/orders'))).to.deep.equal([])
 
     // what the committee said is there for everybody
     const anchored = await w.rpc.client.getContractEvents({
@@ -170,6 +220,27 @@ describe('payouts to bank accounts, as their page shows them (long)', () => {
       ),
     )
     expect(entries).to.deep.equal(['460.00', '460.00', '460.00'])
+  })
+
+  it('can be checked by a stranger with the code of a receipt', async () => {
+    const rows = readFileSync(w.file('people.csv'), 'utf8').trim().split('\r\n')
+    const codeOf = (id: string) =>
+      rows
+        .find(row => row.startsWith(id))
+        ?.split(',')
+        .at(-1) ?? expect.fail()
+    const check = (code: string) =>
+      nexus(['fiat', 'receipt', code, '--rpc', w.chain.url, '--manifest', w.manifestFile, '--json'], {
+        env: { PATH: env().PATH, HOME: w.file('stranger') },
+      })
+    const paid = await check(`https://pay.example.org/#/r/${codeOf('R-1').toLowerCase()}`)
+    expect(paid.status).to.equal(0)
+    expect(JSON.parse(paid.stdout)).to.include({ state: 'paid', amount: '46000', currency: 'EUR', assets: '500000000' })
+    const returned = await check(codeOf('R-2'))
+    expect([returned.status, JSON.parse(returned.stdout).state]).to.deep.equal([3, 'returned'])
+    const mistyped = await check(codeOf('R-1').replace(/.$/, last => (last === 'A' ? 'B' : 'A')))
+    expect([mistyped.status, JSON.parse(mistyped.stderr).code]).to.deep.equal([3, 'no-such-payment'])
+    expect((await check('no!')).status).to.equal(2)
   })
 
   it('are told to people by SMS, once, in their language and with a link to the receipt', async () => {
@@ -205,6 +276,23 @@ describe('payouts to bank accounts, as their page shows them (long)', () => {
     await run('nexus fiat approve lost.json --key-env MANAGER_KEY --yes')
     expect(await run('nexus fiat approve lost.json --key-env MANAGER_KEY --yes')).to.contain('were sent already')
     expect(await run('nexus fiat show')).to.contain('1 open')
+    await w.clock.moveBy(8 * DAY)
+    await eventually('the keeper to take it back', async () => (await alarmCodes()).includes('orders-due') || undefined)
+    expect(await run('nexus fiat show')).to.contain('1 returned')
+    await w.clock.moveBy(2 * DAY)
+    await eventually(
+      'the keeper to call it late',
+      async () => (await alarmCodes()).includes('payout-late') || undefined,
+    )
+
+    // Without a keeper, anyone gets it back.
+    await keeper?.stop()
+    keeper = undefined
+    const due = `--due keeper/orders/${readdirSync(w.file('keeper/orders'))[0]}`
+    const again = (key: string) => `${order('', key, 'retry.json').replace('--approver ', due)} --retry`
+    expect(await refused(again('PROVIDER_KEY'))).to.equal('other-orders')
+    expect(await run(again('OFFICER_KEY'))).to.match(/^1 person, 90 EUR for 100 nxUSD\n/)
+    await run('nexus fiat approve retry.json --key-env MANAGER_KEY --yes')
     await w.clock.moveBy(8 * DAY)
     await run('nexus fiat recover --key-env OFFICER_KEY --yes')
     expect(await run('nexus fiat show')).to.contain('1 returned')
@@ -258,7 +346,9 @@ describe('payouts to bank accounts, as their page shows them (long)', () => {
       fromBlock: 0n,
     })
     said.push(...events.map(({ data }) => Buffer.from(data.slice(2), 'hex').toString('latin1')))
-    for (const file of ['orders.json', 'correction.json', 'accounts.csv']) said.push(readFileSync(w.file(file), 'utf8'))
+    for (const file of ['orders.json', 'correction.json', 'accounts.csv', 'list.json', 'keeper/keeper.db'])
+      said.push(readFileSync(w.file(file), 'latin1'))
+    said.push(...told)
     expect(said.length).to.be.above(50)
     const secrets = /Household|12030000000000\d{4}|1203 0000 0000/
     expect(said.filter(text => secrets.test(text)).map(text => text.slice(0, 200))).to.deep.equal([])

@@ -228,6 +228,23 @@ describe('pools with fixed offers', () => {
     expect(leftAssets).to.equal(500n * USD)
     const buy = ['pool', 'buy', poolId, '--offer', '0', '--amount']
     expect(await world.refused(sponsor, ...buy, '501 nxUSD')).to.equal('Pools_SoldOut')
-    await world.act(sponsor, ...buy, '500 nxUSD')
+    await world.act(sponsor, ...buy, '400 nxUSD')
+
+    // The rest is bought for a list of households.
+    writeFileSync(world.file('households.csv'), `account,weight\n${alice.address},1\n`)
+    const listUntil = async (day: string) => {
+      const file = world.file(`list-${day}.json`)
+      const input = ['--input', world.file('households.csv'), '--claims-end', `${day}T00:00:00Z`]
+      await world.nexus(sponsor, 'distribution', 'list', ...input, '--out', file, ...world.on)
+      return ['--list', file]
+    }
+    const key = [...world.on, '--key-env', 'THE_KEY', '--yes', '--json']
+    const early = await world.nexus(sponsor, ...buy, '100 nxUSD', ...(await listUntil('2018-11-05')), ...key)
+    expect([early.status, early.error().code]).to.deep.equal([2, 'claims-end-early'])
+    const list = await listUntil('2020-01-01')
+    await world.act(sponsor, ...buy, '100 nxUSD', ...list)
+    const { holder, isOpen } = JSON.parse(await world.read('distribution', 'show', ...list, '--json'))
+    expect(isOpen).to.equal(true)
+    expect(await world.read('pool', 'audit', poolId)).to.include(`${holder}: 100 nxUSD`)
   })
 })

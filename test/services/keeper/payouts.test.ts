@@ -130,6 +130,19 @@ describe('a keeper after the settlement', () => {
       await receives(s.token, accountOf(1), 100n * UNIT)
     })
 
+    it('reads a million empty blocks once, in the ranges that the endpoint allows (long)', async () => {
+      await s.buy(accountOf(1), 100n * UNIT)
+      await networkHelpers.mine(1_000_000, { interval: 1 })
+      await rain(1_000n)
+      const { asked } = Object.assign(keeper.endpoint(), { fault: { kind: 'few-blocks', most: 2_000 } })
+      asked.clear()
+      await keeper.start(s.chain)
+      await receives(s.token, accountOf(1), 100n * UNIT)
+      await keeper.shows('the check for unpaid covers', ({ oldestUnpaidSeconds }) => oldestUnpaidSeconds ?? undefined)
+      // 500 each: the registry, the policy book, packs, the check for unpaid covers, and all jobs together
+      expect(asked.get('eth_getLogs')).to.be.within(2_500, 3_200)
+    })
+
     it('raises an alarm if the endpoint has lost the event that names a holder', async () => {
       await s.buy(accountOf(1), 100n * UNIT)
       await measure(s.w, s.cover, 1_000n)
@@ -258,6 +271,18 @@ describe('a keeper after the settlement', () => {
       expect(await s.token.balanceOf(list.holder)).to.equal(UNIT)
       await goTo(list.terms.claimsEndAt)
       await receives(s.token, await s.commons.getAddress(), UNIT)
+    })
+
+    it('pays one list although another cannot be read, and raises an alarm for that one', async () => {
+      const list = await listOf(3)
+      list.save()
+      const entries = [{ account: accountOf(9), weight: 1n, salt: hash('salt') as Hex }]
+      const ofNoToken = distributionList(accountOf(8), s.window.to + 200 * DAY, entries)
+      writeFileSync(keeper.file('lists', 'other.json'), listText(ofNoToken))
+      await s.token.mint(list.holder, 6n * UNIT)
+      await keeper.start(s.chain)
+      await receives(s.token, accountOf(3), 3n * UNIT)
+      expect((await keeper.alarm('work-not-checked')).message).to.match(/cannot read balanceOf of 0x0+abc008/i)
     })
 
     it('raises an alarm for a household that the token refuses', async () => {

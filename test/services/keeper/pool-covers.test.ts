@@ -12,7 +12,7 @@ import { parseConfig } from '@nexus/runtime/config'
 import { openStore } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
 import type { PolicyBook } from '../../../types/ethers-contracts/index.ts'
-import { type Bonded, deploy } from '../../contracts/cover/bonded.ts'
+import { anchorLie, type Bonded, deploy, startCommittee, truth } from '../../contracts/cover/bonded.ts'
 import {
   anchorPack,
   CHALLENGE,
@@ -32,6 +32,7 @@ import {
   UNIT,
 } from '../../contracts/cover/world.ts'
 import { connection } from '../../contracts/evidence/world.ts'
+import { LIABILITY } from '../../contracts/staking/world.ts'
 import { eventually, getJson } from '../../support/process.ts'
 import { receives } from './running.ts'
 
@@ -76,7 +77,7 @@ describe('a keeper of pools with fixed offers', () => {
     lostTopic = undefined
   })
 
-  async function start(): Promise<void> {
+  async function start(more: object = {}): Promise<void> {
     const config = {
       account: { keystoreFile: path.join(folder, 'key.json'), passphraseFile: path.join(folder, 'passphrase') },
       chain: {
@@ -86,6 +87,7 @@ describe('a keeper of pools with fixed offers', () => {
         policyBook: await policyBook.getAddress(),
         termsStore: await w.store.getAddress(),
         coverPools: await w.pools.getAddress(),
+        ...more,
         confirmations: 1,
         pollMs: 50,
         idleMs: 50, // the chain makes blocks and moves in time when a test says so
@@ -169,6 +171,25 @@ describe('a keeper of pools with fixed offers', () => {
     await receives(w.token, holder.address, 640n * UNIT)
     await time.increase(2 * DAY)
     await closedAs(cover, 'paid')
+  })
+
+  it('reports what a proved lie has cost, and pays the holder from the bonds when they are divided', async () => {
+    const { cover, holder, window } = await sold()
+    await w.compensation.connect((await people()).admin).listPool(cover - 2n)
+    await start({ bonds: w.bonds.target, poolCompensation: w.compensation.target })
+    await goTo(window.to)
+    const { prove } = await anchorLie(w, 100n, window)
+    await time.increase(CHALLENGE)
+    await receives(w.token, holder.address, 100n * UNIT)
+    await truth(w, 900n, window)
+    await time.increase(CHALLENGE)
+    await prove()
+    await eventually('the report', async () => (await w.bonds.harmOf(w.compensation, cover)).assets || undefined)
+    await startCommittee(w, 2n)
+    await time.increase(LIABILITY)
+    await receives(w.token, holder.address, 900n * UNIT)
+    await eventually('the rest to go to the commons', async () => (await w.bonds.accountOf(2)).isRestPaid || undefined)
+    expect(await seen()).not.to.have.property('alarms')
   })
 
   it('gives the premium back once there can be no evidence any more', async () => {

@@ -8,13 +8,12 @@ import { accounts } from '@nexus/practice/local/accounts'
 import { writeKeystore } from '@nexus/practice/local/keys'
 import { type FaultyEndpoint, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
 import type { Alarm } from '@nexus/runtime/alarms'
-import { connection } from '../../contracts/evidence/world.ts'
+import { connection as usual } from '../../contracts/evidence/world.ts'
 import { eventually } from '../../support/process.ts'
-
-const { ethers, networkHelpers } = connection
 
 export interface Ready {
   block: number
+  oldestUnpaidSeconds: number | null
   skippedCount: number
   skipped: Skipped[]
   problems: string[]
@@ -22,7 +21,8 @@ export interface Ready {
 }
 
 /** Lets the tests of a suite run a keeper on Hardhat's chain, in a new folder for each test. */
-export function useKeeper() {
+export function useKeeper(connection = usual) {
+  const { ethers, networkHelpers } = connection
   let root: string
   let folder: string
   let endpoint: FaultyEndpoint
@@ -49,6 +49,7 @@ export function useKeeper() {
   afterEach(async () => {
     await stop()
     lostTopic = undefined
+    endpoint.fault = { kind: 'none' }
   })
   after(async () => {
     await endpoint?.close()

@@ -3,13 +3,13 @@ import path from 'node:path'
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
 import { startRelayer } from '@nexus/evidence/relayer/relayer'
 import { keeperSchema } from '@nexus/payout/keeper/config'
+import { configurationOf } from '@nexus/payout/keeper/create'
 import { startKeeper } from '@nexus/payout/keeper/keeper'
 import { accounts } from '@nexus/practice/local/accounts'
 import { writeKeystore } from '@nexus/practice/local/keys'
 import { type Answer, passOnTo, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
 import type { Clock } from '@nexus/runtime/clock'
 import { silentLog } from '@nexus/runtime/log'
-import { coverContractsOf } from '@nexus/runtime/unpaid/config'
 import { expect } from 'chai'
 import { withMulticall3 } from '../../support/multicall3.ts'
 import { manualClock } from '../runtime/support.ts'
@@ -111,25 +111,22 @@ describe('services while nothing happens (long)', () => {
       expect(cost.bytes).to.be.below(10_000_000)
     })
 
-    it(`a keeper of policies, covers and pools fits the free plan of ${plan}`, async () => {
+    it(`a keeper of all that the manifest has fits the free plan of ${plan}`, async () => {
       const { layout, manifest } = cluster
       const { keystore, passphrase, folder } = layout.keeper
       mkdirSync(folder, { recursive: true })
       await writeKeystore(accounts.keeper, keystore, passphrase)
       const cost = await costOf(plan, 2, (rpcUrl, clock) => {
         const config = keeperSchema.parse({
+          ...configurationOf({ rpcUrls: [rpcUrl], manifest, port: 0, relayers: [] }),
           account: { keystoreFile: keystore, passphraseFile: passphrase },
-          chain: {
-            ...{ chainId: manifest.chainId, rpcUrls: [rpcUrl], fromBlock: manifest.deployedAtBlock },
-            ...{ registry: manifest.registry, termsStore: manifest.termsStore, ...coverContractsOf(manifest) },
-          },
-          listen: { port: 0 },
+          drandUrls: [],
           databaseFile: path.join(folder, `${plan}.db`),
         })
         return startKeeper(config, { clock, log: silentLog })
       })
       expect(cost.share).to.be.below(1)
-      expect(cost.bytes).to.be.below(10_000_000)
+      expect(cost.bytes).to.be.below(16_000_000) // each request for logs names the events of all jobs
     })
   }
 })

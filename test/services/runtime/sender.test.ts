@@ -8,7 +8,7 @@ import { silentLog } from '@nexus/runtime/log'
 import { createSender, type Sender, type SenderStep } from '@nexus/runtime/sender'
 import { openStore, type Store } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
-import { type Hex, parseAbi, toFunctionSelector } from 'viem'
+import { type Hex, parseAbi, parseTransaction, toFunctionSelector } from 'viem'
 import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts'
 import { ACCEPTING, manualClock, refusingWith, type SimulatedChain, simulatedChain } from './support.ts'
 
@@ -70,6 +70,17 @@ describe('the durable sender of transactions', () => {
   const step = async (one: Sender, times = 1) => {
     for (let n = 0; n < times; n++) await one.step()
   }
+
+  it('signs no more gas than a call may use, and drops one that needs more', async () => {
+    const needed = await network.chain.client.estimateGas({ account: account.address, ...call('any') })
+    const limits: Record<string, bigint> = { tight: needed + 1n, over: needed - 1n }
+    const deps = { chain: network.chain, account, calls, clock: time.clock, log: silentLog, config, errors }
+    const one = createSender({ ...deps, gasLimitOf: key => limits[key] })
+    for (const key of ['tight', 'over']) one.submit(call(key))
+    await step(one)
+    expect(calls.attemptsOf('tight').map(({ raw }) => parseTransaction(raw).gas)).to.deep.equal([needed + 1n])
+    expect([one.get('over')?.state, calls.attemptsOf('over')]).to.deep.equal(['dropped', []])
+  })
 
   it('sends a call once, and takes it for permanent after its confirmations', async () => {
     const one = sender()

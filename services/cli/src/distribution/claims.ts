@@ -1,8 +1,14 @@
 import { claimCall } from '@nexus/cover/onchain/distribution/calls'
 import type { DistributionAt } from '@nexus/cover/onchain/distribution/read'
-import type { Claim } from '@nexus/cover/terms/distribution/list'
+import { type Claim, type DistributionList, readList } from '@nexus/cover/terms/distribution/list'
 import { NexusError } from '@nexus/kit/errors'
+import { parseJson, readBytes } from '../shared/files.ts'
 import { type Deps, type PlannedCall, simulate } from '../shared/write.ts'
+
+const MAX_LIST_BYTES = 256 * 1024 * 1024
+
+export const listIn = async (file: string): Promise<DistributionList> =>
+  readList(parseJson(file, (await readBytes(file, MAX_LIST_BYTES)).toString('utf8')))
 
 export interface PlannedClaims {
   calls: PlannedCall[]

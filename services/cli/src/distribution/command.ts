@@ -6,17 +6,16 @@ import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { amountText, assetAt } from '@nexus/cover/onchain/asset'
 import { batchesOf, preparation } from '@nexus/cover/onchain/distribution/calls'
 import { type DistributionAt, factoryOf, findDistribution, moneyOf } from '@nexus/cover/onchain/distribution/read'
-import { type ColumnChoice, type Household, readHouseholds } from '@nexus/cover/terms/distribution/households'
+import { readFiatRecipients } from '@nexus/cover/terms/distribution/fiat-table'
+import { type ColumnChoice, readHouseholds } from '@nexus/cover/terms/distribution/households'
 import {
   type Claim,
   claimLines,
   claimOf,
-  type DistributionList,
   type DistributionTerms,
   distributionList,
   listText,
   readClaim,
-  readList,
 } from '@nexus/cover/terms/distribution/list'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { speechAbi } from '@nexus/governance/contracts'
@@ -32,10 +31,9 @@ import { manifestOf, type Network, type NetworkOptions, openNetwork, reading, wi
 import { emit, type Row, rows } from '../shared/output.ts'
 import { asVerdict } from '../shared/refusal.ts'
 import { parseAddress } from '../shared/suite.ts'
-import { planClaims } from './claims.ts'
+import { listIn, planClaims } from './claims.ts'
 
 const MAX_TABLE_BYTES = 128 * 1024 * 1024
-const MAX_LIST_BYTES = 256 * 1024 * 1024
 const NO_SALT: Hex = `0x${'00'.repeat(32)}`
 
 const { actAsAnyone } = acting({ abi: speechAbi, requires: factoryOf, verdict: asVerdict })
@@ -79,9 +77,6 @@ export function command(): Command {
   return distribution
 }
 
-const listIn = async (file: string): Promise<DistributionList> =>
-  readList(parseJson(file, (await readBytes(file, MAX_LIST_BYTES)).toString('utf8')))
-
 interface ListOptions extends NetworkOptions {
   input: string
   claimsEnd: string
@@ -100,7 +95,7 @@ async function list(options: ListOptions): Promise<void> {
   const claimsEndAt = parseUtcSeconds(options.claimsEnd)
   const asset = assetAddress(options)
   for (const file of [out, proofs]) if (file) await requireAbsent(file)
-  const households = await householdsIn(input, {
+  const { households, fiat } = await householdsIn(input, {
     ...(accountColumn === undefined ? {} : { account: accountColumn }),
     ...(weightColumn === undefined ? {} : { weight: weightColumn }),
     equal: options.equal === true,
@@ -112,7 +107,7 @@ async function list(options: ListOptions): Promise<void> {
     households.map(household => ({ ...household, salt: saltOf() })),
   )
   const at = options.rpc ? await locate(await openNetwork(options), made.terms) : null
-  await writeLines(out, [listText(made)])
+  await writeLines(out, [listText({ ...made, fiat })])
   if (proofs) await writeLines(proofs, claimLines(made))
   const summary = {
     households: households.length,
@@ -126,6 +121,8 @@ async function list(options: ListOptions): Promise<void> {
       ['root', made.terms.root],
       ['claims end', summary.claimsEndAt],
       ['holder', at?.holder ?? 'add --rpc URL to see it'],
+      ['to buy', `nexus pool buy POOL --offer N --amount AMOUNT --list ${out}`],
+      ['to be paid', `copy ${out} to the folder "lists" of a keeper`],
     ]),
   )
 }
@@ -141,10 +138,10 @@ async function locate(network: Network, terms: DistributionTerms): Promise<Distr
   return findDistribution(network, terms)
 }
 
-async function householdsIn(file: string, choice: ColumnChoice): Promise<Household[]> {
+async function householdsIn(file: string, choice: ColumnChoice) {
   const bytes = await readBytes(file, MAX_TABLE_BYTES)
   try {
-    return readHouseholds(bytes, choice)
+    return { households: readHouseholds(bytes, choice), fiat: readFiatRecipients(bytes) }
   } catch (error) {
     throw refusalAsInputError(error, { file })
   }

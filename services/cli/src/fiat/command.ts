@@ -12,6 +12,7 @@ import { erasePerson, exportPerson } from './data.ts'
 import { deposit, withdraw } from './deposit.ts'
 import { importPayees } from './import.ts'
 import { signOrders } from './order.ts'
+import { checkReceipt } from './receipt.ts'
 import { reconcileBridge } from './reconcile.ts'
 import { recover } from './recover.ts'
 import { withVault } from './shared.ts'
@@ -65,7 +66,11 @@ export function command(): Command {
   withExample(
     withVault(withSigner(withNetwork(fiat.command('order'))))
       .description('Sign an order for everybody in the vault who is owed money. Another person approves them.')
-      .requiredOption('--approver <address>', 'Account of the person who approves, as in the import')
+      .option('--approver <address>', 'Account of the person who approves, as in the import')
+      .option(
+        '--due <file>',
+        'File from the folder "orders" of a keeper. It names the approver and the token, and only its people are paid',
+      )
       .requiredOption('--provider <address>', 'Account of the provider that pays')
       .requiredOption('--template <name>', TEMPLATE)
       .requiredOption('--rate <number>', 'Agreed rate: how much of the currency one token is worth, such as 0.92')
@@ -96,6 +101,15 @@ export function command(): Command {
       )
       .action(show),
     'fiat show --out people.csv',
+  )
+  withExample(
+    withLook(fiat.command('receipt'))
+      .description(
+        'Check one payment by the code on its receipt. Anyone can do this. Exit status 0 if it is paid, 75 if it is under way, 3 otherwise.',
+      )
+      .argument('<code>', 'Code of the receipt, or its link')
+      .action(checkReceipt),
+    'fiat receipt 2K7QW9XM4T --rpc $RPC_URL --manifest manifest.json',
   )
   withExample(
     withVault(withLook(fiat.command('sms')))

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs'
+import { FIAT_COLUMNS } from '@nexus/cover/terms/distribution/fiat-table'
 import { csvLines } from '@nexus/kit/csv'
 import { inputError } from '@nexus/kit/errors'
 import { recipientIdOf } from '@nexus/payments/fiat-bridge/order'
@@ -52,11 +53,12 @@ export async function importPayees(file: string, options: ImportOptions): Promis
           read.people.map(async ({ person, amount }) => {
             const recipientId = recipientIdOf({ ...pair, id: vault.recipientKey(person) })
             const call = { ...ordersAt(network.manifest), functionName: 'accountOf', args: [recipientId] } as const
-            return [await network.client.readContract(call), `${amount}`]
+            return [await network.client.readContract(call), `${amount}`, recipientId, pair.initiator, pair.approver]
           }),
         ),
       )
-      await writePrivate(options.accounts, csvLines([['account', 'weight'], ...rows]))
+      const [account, ...forKeepers] = FIAT_COLUMNS
+      await writePrivate(options.accounts, csvLines([[account, 'weight', ...forKeepers], ...rows]))
     }
   }
   const [problemsFile = null] = isDry || read.problems.length === 0 ? [] : await writeProblems(file, read.problems)

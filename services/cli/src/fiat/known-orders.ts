@@ -7,7 +7,7 @@ import type { Network } from '../shared/network.ts'
 import { ordersAt } from './shared.ts'
 
 /** As in OrderState. */
-const STATES = ['none', 'open', 'sent', 'paid', 'returned'] as const
+export const STATES = ['none', 'open', 'sent', 'paid', 'returned'] as const
 
 export interface KnownOrder {
   orderId: `0x${string}`

@@ -1,4 +1,5 @@
 import { amountText } from '@nexus/cover/onchain/asset'
+import { type DueOrders, readDueOrders } from '@nexus/cover/terms/distribution/fiat'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { currencyDecimals, moneyText } from '@nexus/payments/currency'
@@ -16,7 +17,7 @@ import { type OrderFile, orderFileText } from '@nexus/payments/fiat-bridge/order
 import { readTemplate } from '@nexus/payments/template'
 import { erc20Abi, zeroHash } from 'viem'
 import { count, lines, people, writePrivate } from '../pay/shared.ts'
-import { requireAbsent } from '../shared/files.ts'
+import { readJson, requireAbsent } from '../shared/files.ts'
 import { type NetworkOptions, openNetwork, reading } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { type SignerOptions, signerOf } from '../shared/signer.ts'
@@ -27,7 +28,8 @@ import { newestOf, ordersAt, tokenOf, type VaultOptions, vaultOf } from './share
 const DAY = 86_400
 
 interface OrderOptions extends VaultOptions, NetworkOptions, SignerOptions {
-  approver: string
+  approver?: string
+  due?: string
   provider: string
   template: string
   rate: string
@@ -52,10 +54,14 @@ export async function signOrders(options: OrderOptions): Promise<void> {
   const rateWad = scaleDecimal(rate, 18)
   const decimals = currencyDecimals(currency)
   await requireAbsent(out)
+  const due = options.due === undefined ? undefined : readDueOrders(options.due, await readJson(options.due))
+  const named = options.approver ?? due?.approver
+  if (named === undefined)
+    throw inputError('usage', "required option '--approver <address>' not specified; --due FILE names it too")
   const [network, account] = await Promise.all([openNetwork(options), signerOf(options)])
   const at = ordersAt(network.manifest)
-  const asset = await tokenOf(network, options.asset)
-  const [approver, provider] = [parseAddress(options.approver), parseAddress(options.provider)]
+  const asset = await tokenOf(network, options.asset ?? due?.asset)
+  const [approver, provider] = [parseAddress(named), parseAddress(options.provider)]
   if (approver === account.address)
     throw inputError('same-person', 'the approver must be another account than the one that signs the orders', {
       approver,
@@ -65,9 +71,23 @@ export async function signOrders(options: OrderOptions): Promise<void> {
   const sendBy = Number(timestamp) + daysOf(options.sendDays, '--send-days')
   const file: OrderFile = { chainId: network.manifest.chainId, contract: at.address, orders: [] }
   let isSame = 0
-  for (const { person, payee } of newestOf(vault)) {
+  const everybody = newestOf(vault).map(({ person, payee }) => {
     const recipient = { initiator: account.address, approver, id: vault.recipientKey(person) }
-    const recipientId = recipientIdOf(recipient)
+    return { payee, recipient, recipientId: recipientIdOf(recipient) }
+  })
+  if (due)
+    requireOwn(due, {
+      chainId: file.chainId,
+      contract: at.address,
+      asset: asset.address,
+      initiator: account.address,
+      approver,
+    })
+  const wanted = due && new Set(due.owed.map(({ recipientId }) => recipientId))
+  const chosen = everybody.filter(({ recipientId }) => wanted?.has(recipientId) ?? true)
+  const notInVault = wanted ? wanted.size - chosen.length : 0
+  // The keeper is not trusted: amounts are read from the chain.
+  for (const { payee, recipient, recipientId } of chosen) {
     const owed = await reading(async () => {
       const inbox = await network.client.readContract({ ...at, functionName: 'accountOf', args: [recipientId] })
       const [kept, waiting] = await Promise.all([
@@ -114,6 +134,7 @@ export async function signOrders(options: OrderOptions): Promise<void> {
     amount: sum('amount'),
     currency,
     refusedBefore: isSame,
+    ...(due && { notInVault }),
     dryRun,
   }
   emit(options.json === true, document, () =>
@@ -121,7 +142,23 @@ export async function signOrders(options: OrderOptions): Promise<void> {
       `${people(file.orders.length)}, ${moneyText(sum('amount'), currency)} for ${amountText(sum('assets'), asset)}`,
       isSame > 0 &&
         `${count(isSame, 'payment')} refused before: correct the account and import it again, or add --retry`,
+      notInVault > 0 &&
+        `${people(notInVault)} of ${options.due} not in this vault: import them, or name another --vault`,
       isWritten ? `Next, by the approver: nexus fiat approve ${out}` : 'Nothing was written',
     ),
   )
+}
+
+/** @throws NexusError `other-orders` if the keeper prepared them for another network, token or officer */
+function requireOwn(
+  due: DueOrders,
+  own: Pick<DueOrders, 'chainId' | 'contract' | 'asset' | 'initiator' | 'approver'>,
+): void {
+  for (const field of ['chainId', 'contract', 'asset', 'initiator', 'approver'] as const)
+    if (`${due[field]}` !== `${own[field]}`.toLowerCase())
+      throw inputError(
+        'other-orders',
+        `the file of --due is for the ${field} ${due[field]}, not ${own[field]}: check your key, manifest and options`,
+        { field },
+      )
 }

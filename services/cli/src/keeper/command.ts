@@ -1,10 +1,10 @@
 import { inputError } from '@nexus/kit/errors'
-import { keeper as role } from '@nexus/payout/keeper/role'
 import { Command } from 'commander'
 import { withExample } from '../shared/example.ts'
 import { emit } from '../shared/output.ts'
 import { doctor } from './doctor.ts'
 import { init } from './init.ts'
+import { postedResultOf } from './posted-results.ts'
 
 interface Options {
   config?: string
@@ -23,8 +23,11 @@ export function command(): Command {
     .action(async ({ config, json }: Options) => {
       // its subcommands do without, so the parser cannot ask for it
       if (config === undefined) throw inputError('usage', "required option '--config <file>' not specified")
-      await role.run(config, started =>
-        emit(json === true, started, () => `keeper ${started.address} is listening at ${started.url}`),
+      const { runKeeper } = await import('@nexus/payout/keeper/main')
+      await runKeeper(
+        config,
+        started => emit(json === true, started, () => `keeper ${started.address} is listening at ${started.url}`),
+        { postedResultOf },
       )
     })
   return withExample(keeper, 'keeper --config keeper.json')

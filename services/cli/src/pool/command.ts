@@ -10,6 +10,7 @@ import { emit, rows } from '../shared/output.ts'
 import { asVerdict } from '../shared/refusal.ts'
 import { parseAddress, poolOf } from '../shared/suite.ts'
 import { audit } from './audit.ts'
+import { planBuyForList } from './buy-for-list.ts'
 import { holders } from './holders.ts'
 import { list } from './list.ts'
 import { planDeposit, planLeave, planPayOut, planWithdraw } from './money.ts'
@@ -36,6 +37,7 @@ interface BuyOptions extends WriteOptions {
   offer: string
   amount: string
   holder?: string
+  list?: string
   beyondBonds?: true
 }
 
@@ -77,14 +79,18 @@ export function command(): Command {
     .requiredOption('--offer <number>', 'number of the offer, from 0')
     .requiredOption('--amount <amount>', 'sum insured, with its token, such as "1000 nxUSD", or base units')
     .option('--holder <address>', 'account that payouts go to (default: yours)')
+    .addOption(
+      new Option('--list <file>', 'buy for the households of this list, and open it on chain').conflicts('holder'),
+    )
     .option('--beyond-bonds', 'for plans: also if all of them together could pay more than the operators would lose')
-    .action((name: string, { offer, amount, holder, beyondBonds, ...options }: BuyOptions) =>
+    .action((name: string, { offer, amount, holder, list: listFile, beyondBonds, ...options }: BuyOptions) =>
       act(options, deps => {
         if (!isPoolId(name)) throw inputError('bad-pool-id', `invalid pool ID "${name}": nexus pool audit lists them`)
         if (!/^\d{1,4}$/.test(offer))
           throw inputError('bad-offer', `invalid --offer "${offer}": expected a number from 0`)
         const to = holder === undefined ? deps.account.address : parseAddress(holder)
-        return planBuy(deps, name, { offer: Number(offer), amount, holder: to, beyondBonds: beyondBonds === true })
+        const purchase = { offer: Number(offer), amount, holder: to, beyondBonds: beyondBonds === true }
+        return listFile === undefined ? planBuy(deps, name, purchase) : planBuyForList(deps, name, purchase, listFile)
       }),
     )
   withExample(withWrite(pool.command('cancel')), `pool cancel 0x0f…0002 "500 nxUSD" ${sending}`)

@@ -4,6 +4,7 @@ import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { checksum, validate } from 'ox/Address'
 import type { Address, Hex } from 'viem'
 import { z } from 'zod'
+import { type FiatRecipients, fiatSchema } from './fiat.ts'
 import { type Entry, proofOf, rootOf, type SumTree, sumTree } from './sum-tree.ts'
 
 /** As `DistributionTerms` in the contract; the distribution's address follows from them. */
@@ -19,6 +20,8 @@ export interface DistributionList {
   terms: DistributionTerms
   entries: readonly Entry[]
   tree: SumTree
+  /** With it, a keeper prepares the orders of these households. */
+  fiat?: FiatRecipients | undefined
 }
 
 export function distributionList(asset: Address, claimsEndAt: number, entries: readonly Entry[]): DistributionList {
@@ -49,8 +52,8 @@ const termsDocument = ({ asset, root, depth, claimsEndAt }: DistributionTerms) =
 const entryDocument = ({ account, weight, salt }: Entry) => ({ account, weight: `${weight}`, salt })
 
 /** The list as a JSON document, one entry a line. */
-export function listText({ terms, entries }: DistributionList): string {
-  const head = JSON.stringify(termsDocument(terms)).slice(0, -1)
+export function listText({ terms, entries, fiat }: DistributionList): string {
+  const head = JSON.stringify({ ...termsDocument(terms), fiat }).slice(0, -1)
   return `${head},"entries":[\n${entries.map(entry => JSON.stringify(entryDocument(entry))).join(',\n')}\n]}\n`
 }
 
@@ -88,7 +91,11 @@ const entry = {
     .transform(BigInt),
   salt: hash,
 }
-const listSchema = z.strictObject({ ...terms, entries: z.array(z.strictObject(entry)).min(1) })
+const listSchema = z.strictObject({
+  ...terms,
+  entries: z.array(z.strictObject(entry)).min(1),
+  fiat: fiatSchema.optional(),
+})
 const claimSchema = z.strictObject({ ...terms, place: z.int().min(0), ...entry, proof: z.array(hash).max(32) })
 
 function parse<T>(schema: z.ZodType<T>, json: unknown): T {
@@ -100,14 +107,14 @@ function parse<T>(schema: z.ZodType<T>, json: unknown): T {
 
 /** Reads a list, and checks that its root is that of its entries. @throws NexusError `bad-list` */
 export function readList(json: unknown): DistributionList {
-  const { asset, root, depth, claimsEndAt, entries } = parse(listSchema, json)
+  const { asset, root, depth, claimsEndAt, entries, fiat } = parse(listSchema, json)
   const list = distributionList(asset, parseUtcSeconds(claimsEndAt), entries)
   if (list.terms.root !== root || list.terms.depth !== depth)
     throw inputError('bad-list', 'the list was changed: its entries have another root than it says', {
       expected: root,
       actual: list.terms.root,
     })
-  return list
+  return fiat ? { ...list, fiat } : list
 }
 
 /** Reads one line of `claimLines`; the contract checks the proof. @throws NexusError `bad-list` */

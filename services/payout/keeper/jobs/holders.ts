@@ -16,7 +16,7 @@ export interface HoldersDeps {
   onClosed(id: string): void
 }
 
-const KIND = 'holders'
+export const HOLDERS = 'holders'
 const [OPEN, REFUNDED] = [0, 2]
 /** As PoolShares.ONE. */
 const ONE = (10n ** 18n) << 40n
@@ -83,7 +83,7 @@ const events = eventsOf(
 
 /** The ids of deposits are left out: depositors collect by themselves. */
 const noteOf = (id: bigint, value = ''): Note[] =>
-  id - poolIdOf(id) >= FIRST_COVER ? [{ kind: KIND, id: idText(id), value }] : []
+  id - poolIdOf(id) >= FIRST_COVER ? [{ kind: HOLDERS, id: idText(id), value }] : []
 
 /** Collects for everybody who holds a cover of a pool, or held it when it paid: payouts, refunds and compensation. */
 export function createHoldersJob(deps: HoldersDeps): Job {
@@ -97,7 +97,7 @@ export function createHoldersJob(deps: HoldersDeps): Job {
       last?.reorgs === view.reorgs
         ? last
         : { reorgs: view.reorgs, read: new Map(), refusedUntil: new Map(), paysSingly: false }
-    memory.paysSingly ||= view.hasReverted(KIND, id)
+    memory.paysSingly ||= view.hasReverted(HOLDERS, id)
     memories.set(id, memory)
     return memory
   }
@@ -178,7 +178,7 @@ export function createHoldersJob(deps: HoldersDeps): Job {
     const perUnit = perUnitOf(cover)
     if (perUnit === 0n) return { lookAt: idleAt }
 
-    const { received, collected } = readHistory(view.values(KIND, id))
+    const { received, collected } = readHistory(view.values(HOLDERS, id))
     const outstanding = (cover.soldAssets * perUnit) / ONE - collected
     if (outstanding <= 0n) return { lookAt: idleAt }
     const { asset } = await view.read<{ asset: Hex }>({
@@ -215,7 +215,7 @@ export function createHoldersJob(deps: HoldersDeps): Job {
     const [first] = owed
     const refused = owed.find(({ account }) => (memory.refusedUntil.get(account) ?? 0) > now)
     // Rounding leaves less than one base unit for each payment.
-    const unexplained = outstanding - sum(due) - sum(unread) - BigInt(view.values(KIND, id).length)
+    const unexplained = outstanding - sum(due) - sum(unread) - BigInt(view.values(HOLDERS, id).length)
     if (first) {
       const remedy = refused
         ? `The token refuses ${refused.account}: only this holder can send its money elsewhere, with collect(id, account, to) of CoverPools`
@@ -242,5 +242,5 @@ export function createHoldersJob(deps: HoldersDeps): Job {
       return args.ids.flatMap((id, n) => noteOf(id, `${args.to} ${args.values[n]} ${n}`))
     return noteOf(args.coverId)
   })
-  return { kind: KIND, sources: [source], plan }
+  return { kind: HOLDERS, sources: [source], plan }
 }

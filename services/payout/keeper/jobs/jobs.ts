@@ -1,5 +1,11 @@
 import path from 'node:path'
+import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
 import { distributionAbi } from '@nexus/chain/abi/Distribution'
+import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
+import { grievanceLedgerAbi } from '@nexus/chain/abi/GrievanceLedger'
+import { grievanceOrdersAbi } from '@nexus/chain/abi/GrievanceOrders'
+import { grievanceRailAbi } from '@nexus/chain/abi/GrievanceRail'
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import type { Hex } from '@nexus/kit/canonical'
 import type { Calls } from '@nexus/runtime/calls'
 import type { Chain, Head } from '@nexus/runtime/chain'
@@ -16,11 +22,26 @@ import type { Job } from '../tasks/job.ts'
 import { openQueue } from '../tasks/queue.ts'
 import { createRunner } from '../tasks/runner.ts'
 import { openTasks } from '../tasks/tables.ts'
-import { createHoldersJob, idText } from './holders.ts'
+import { createCompensationJob } from './compensation.ts'
+import { createComplaintsJob } from './complaints.ts'
+import { createDraws } from './draws.ts'
+import { createRoundsJob, type PostedResult } from './funding-rounds.ts'
+import { createArbitersJob, createLedgerJob } from './grievance-accounts.ts'
+import { createHearingDrawsJob } from './hearing-draws.ts'
+import { createHoldersJob, HOLDERS, idText } from './holders.ts'
 import { openKnownLists } from './known-lists.ts'
 import { createListsJob, createOpenedListsJob } from './lists.ts'
+import { createLossesJob } from './losses.ts'
+import type { Officers } from './officers.ts'
+import { createOrdersJob, ORDERS } from './orders.ts'
+import { ROUND } from './round-events.ts'
 import { createSettlements, SETTLE } from './settlements.ts'
 import { createTokens } from './tokens.ts'
+
+export type PostedResultOf = (
+  chain: { client: Chain['client']; factory: Hex; fromBlock: bigint },
+  round: Hex,
+) => Promise<PostedResult>
 
 export interface JobsDeps {
   config: KeeperConfig
@@ -36,18 +57,29 @@ export interface JobsDeps {
   transport: Transport
   /** Whether the endpoint has lost events. */
   isDoubted(): boolean
+  officers: Pick<Officers, 'notify'>
+  postedResultOf?: PostedResultOf | undefined
   log: Log
 }
 
 /** What the contracts of the jobs revert with. */
-export const jobErrors = [distributionAbi].flat().filter(({ type }) => type === 'error')
+export const jobErrors = [
+  commonsFundAbi,
+  distributionAbi,
+  fiatOrdersAbi,
+  grievanceLedgerAbi,
+  grievanceOrdersAbi,
+  grievanceRailAbi,
+  quadraticRoundAbi,
+].flatMap((abi: Abi) => abi.filter(({ type }) => type === 'error'))
 
 export type Jobs = ReturnType<typeof createJobs>
 
 /** The steps after a settlement, and those of complaints and rounds: all that the configuration names contracts for. */
 export function createJobs(deps: JobsDeps) {
-  const { config, chain, store, calls, isDoubted, log } = deps
-  const { fromBlock, coverPools: pools, distributions: factory } = config.chain
+  const { config, chain, store, calls, transport, officers, postedResultOf, isDoubted, log } = deps
+  const { chainId, fromBlock, coverPools: pools, distributions: factory, fiatOrders } = config.chain
+  const { grievance, hearings, fundingRounds, bonds, poolCompensation: book } = config.chain
   const { gas } = config
   const tasks = openTasks(store)
   const follower = createSharedFollower(chain, store, { fromBlock, tasks, isDoubted, log })
@@ -63,9 +95,39 @@ export function createJobs(deps: JobsDeps) {
     jobs.push(createHoldersJob({ pools, tokens, budgetOf, householdsOf: lists.householdsOf, onClosed }))
   }
   if (factory) {
-    const listsDeps = { factory, lists, tokens, ignored: config.ignoredLists, onClaimed: () => {} }
+    const onClaimed = () => {
+      for (const { distribution, list } of lists.all()) if (list.fiat) tasks.wake(ORDERS, distribution)
+    }
+    const listsDeps = { factory, lists, tokens, ignored: config.ignoredLists, onClaimed }
     jobs.push(createListsJob(listsDeps), createOpenedListsJob(listsDeps, pools))
   }
+  if (factory && fiatOrders) {
+    const folder = path.join(lists.folder, '..', 'orders')
+    jobs.push(createOrdersJob({ chainId, fiatOrders, folder, lists, tokens, officers }))
+  }
+  if (grievance) {
+    const awaitDraw = createDraws({ panels: grievance.panels, drandUrls: config.drandUrls, transport })
+    jobs.push(
+      createComplaintsJob(grievance, awaitDraw),
+      createLedgerJob(grievance.ledger, tokens),
+      createArbitersJob(grievance.register),
+    )
+    if (hearings) jobs.push(createHearingDrawsJob(hearings, awaitDraw))
+  }
+  if (fundingRounds) {
+    const rounds = { client: chain.client, factory: fundingRounds, fromBlock: BigInt(fromBlock) }
+    jobs.push(
+      createRoundsJob({
+        factory: fundingRounds,
+        known: () => tasks.ids(ROUND),
+        postedResultOf: postedResultOf && (round => postedResultOf(rounds, round)),
+      }),
+    )
+  }
+  // Before the division of bonds, which ends the time for reports.
+  if (bonds && book && pools)
+    jobs.push(createLossesJob({ store, bonds, book, pools, coverIds: () => tasks.ids(HOLDERS) }))
+  if (bonds) jobs.push(createCompensationJob(bonds))
   const runner = createRunner({ chain, store, tasks, queue, follower, log }, jobs)
   const setFileAlarms = createAlarmSet(log)
 
@@ -73,12 +135,11 @@ export function createJobs(deps: JobsDeps) {
     follower,
     enqueueSettlements: pools && createSettlements({ chain, store, pools, calls, queue, tokens, budgetOf }),
     hasNewFiles: lists.hasNews,
-    /** Reads the lists and the events up to a head. @throws NexusError `chain-unavailable`, retryable */
+    /** Reads the lists, before any event is read. @throws NexusError `chain-unavailable`, retryable */
     async sync(head: Head): Promise<void> {
       await lists.sync(head)
       setFileAlarms(lists.alarms())
       runner.refresh()
-      await follower.sync(head)
     },
     run: runner.run,
     nextAt: runner.nextAt,

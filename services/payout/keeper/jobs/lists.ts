@@ -18,7 +18,7 @@ export interface ListsDeps {
   /** Distributions that other keepers serve: a missing file is no alarm. */
   ignored: readonly Hex[]
   /** Told when households of a list may have been paid. */
-  onClaimed(distribution: Hex): void
+  onClaimed(): void
 }
 
 const KIND = 'list'
@@ -162,7 +162,7 @@ export function createListsJob({ factory, lists, tokens, onClaimed }: ListsDeps)
   }
 
   /** A plan without steps holds as long as the balances do. */
-  const seen = new Map<Hex, { state: string; plan: Plan }>()
+  const seen = new Map<Hex, { state: string; plan: Plan; isTold: boolean }>()
 
   async function plan(id: string, view: View): Promise<Plan> {
     const known = lists.get(id)
@@ -178,8 +178,11 @@ export function createListsJob({ factory, lists, tokens, onClaimed }: ListsDeps)
       waiting + unclaimed > 0n
         ? await planMoney(view, known, waiting, unclaimed)
         : { lookAt: hasEnded ? now + DAY : EVERY_PASS }
-    if (!result.steps?.length || last?.state === state) onClaimed(distribution)
-    seen.set(distribution, { state, plan: result })
+    // Claims are over when none is left, or when those that are left change nothing.
+    const isSame = last?.state === state
+    const isTold = isSame || !result.steps?.length
+    if (isTold && !(isSame && last.isTold)) onClaimed()
+    seen.set(distribution, { state, plan: result, isTold })
     return result
   }
 

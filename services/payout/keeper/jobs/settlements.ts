@@ -44,8 +44,9 @@ export function createSettlements(deps: SettlementsDeps): Enqueue {
         view.read<{ asset: Hex }>({ ...contract, functionName: 'poolOf', args: [poolIdOf(coverId)] }),
       ])
       if (!tokens.isAllowed(asset)) return 0
-      const token = await tokens.get(view, asset)
-      return soldAssets >= token.minAssets ? token.wholeTokens(soldAssets) : 0
+      // A stranger's token must not stop the pass.
+      const token = await tokens.get(view, asset).catch(() => undefined)
+      return token && soldAssets >= token.minAssets ? token.wholeTokens(soldAssets) : 0
     }
 
     return Promise.all(

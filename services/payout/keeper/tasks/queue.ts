@@ -134,6 +134,12 @@ export function openQueue(deps: QueueDeps) {
   return {
     /** Replaces the steps of a task. They keep the waiting time of those that were not sent. */
     put(kind: string, id: string, steps: readonly Step[], nowSeconds: number): void {
+      for (const { key, budget, gas_limit: gasLimit } of stepsOf(kind, id)) {
+        const call = calls.get(key)
+        // Somebody else was faster, and nothing was signed.
+        if (budget !== null && gasLimit !== null && call?.state === 'dropped' && call.nonce === null)
+          budgets.charge(budget, -gasLimit, nowSeconds)
+      }
       const unsent = stepsOf(kind, id).filter(
         ({ key, state }) => state !== 'submitted' || calls.get(key)?.success !== true,
       )

@@ -24,6 +24,8 @@ const MAX_TASKS = 50
 /** Alarms of one job. Strangers can cause some, and must not crowd out the others. */
 const MAX_ALARMS = 8
 const MAX_SKIPPED_SHOWN = 20
+/** After so many failures in a row, a task is an alarm, and is retried less often. */
+const QUICK_RETRIES = 5
 const RETRY_SECONDS = 300
 
 export type Runner = ReturnType<typeof createRunner>
@@ -32,8 +34,8 @@ export type Runner = ReturnType<typeof createRunner>
 export function createRunner({ chain, store, tasks, queue, follower, log }: RunnerDeps, jobs: readonly Job[]) {
   for (const source of jobs.flatMap(job => job.sources ?? [])) follower.add(source)
   const setAlarms = createAlarmSet(log)
-  /** By job, then by task: why its last plan failed. */
-  const failures = new Map(jobs.map(job => [job, new Map<string, string>()]))
+  /** By job, then by task: how often in a row it could not be planned, and why. */
+  const failures = new Map(jobs.map(job => [job, new Map<string, { count: number; error: string }>()]))
   let skipped: { count: number; first: Skipped[] } = { count: 0, first: [] }
 
   /** One task that fails stops no other. */
@@ -41,9 +43,6 @@ export function createRunner({ chain, store, tasks, queue, follower, log }: Runn
     const { timestamp: now, number } = view.head
     const due = jobs.flatMap(job => tasks.due(job.kind, now, Number(number), MAX_TASKS).map(id => ({ job, id })))
     const plans = await Promise.allSettled(due.map(({ job, id }) => job.plan(id, view)))
-    const failed = plans.flatMap(plan => (plan.status === 'rejected' ? [plan.reason] : []))
-    const outage = failed.find(error => error?.code === 'chain-unavailable')
-    if (outage) throw outage
     store.atomically(() => {
       for (const [n, { job, id }] of due.entries()) {
         const plan = plans[n]
@@ -52,8 +51,10 @@ export function createRunner({ chain, store, tasks, queue, follower, log }: Runn
           tasks.save(job.kind, id, plan.value, now, Number(number))
           queue.put(job.kind, id, plan.value.steps ?? [], now)
         } else {
-          failures.get(job)?.set(id, errorFields(plan?.reason).error)
-          tasks.postpone(job.kind, id, now + RETRY_SECONDS)
+          const count = (failures.get(job)?.get(id)?.count ?? 0) + 1
+          failures.get(job)?.set(id, { count, error: errorFields(plan?.reason).error })
+          log.warn({ job: job.kind, id, ...errorFields(plan?.reason) }, 'a task could not be planned')
+          if (count >= QUICK_RETRIES) tasks.postpone(job.kind, id, now + RETRY_SECONDS)
         }
       }
     })
@@ -69,9 +70,9 @@ export function createRunner({ chain, store, tasks, queue, follower, log }: Runn
         details: { since: formatUtcSeconds(since) },
       }
     })
-    const [failure] = failures.get(job) ?? []
+    const failure = [...(failures.get(job) ?? [])].find(([, { count }]) => count >= QUICK_RETRIES)
     if (!failure) return late
-    const message = `the keeper cannot tell what is due for ${job.kind} ${failure[0]}: ${failure[1]}. Run nexus keeper doctor`
+    const message = `the keeper cannot tell what is due for ${job.kind} ${failure[0]}: ${failure[1].error}. Run nexus keeper doctor`
     return [...late, { code: 'work-not-checked', subject: job.kind, message }]
   }
 
@@ -82,6 +83,7 @@ export function createRunner({ chain, store, tasks, queue, follower, log }: Runn
     },
     /** @returns how many calls were queued. @throws NexusError `chain-unavailable`, retryable */
     async run(head: Head): Promise<number> {
+      await follower.sync(head)
       await planAll({
         ...createReader(chain, head),
         values: tasks.values,

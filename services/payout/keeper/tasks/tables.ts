@@ -25,6 +25,7 @@ export const tasksMigration = `
   ) STRICT;
   CREATE INDEX steps_task ON steps (kind, id);
   CREATE INDEX steps_state ON steps (state, budget);
+  CREATE TABLE officers_told (list TEXT PRIMARY KEY, state TEXT NOT NULL, at INTEGER NOT NULL) STRICT;
   CREATE TABLE gas_budgets (name TEXT PRIMARY KEY, used_gas REAL NOT NULL, at INTEGER NOT NULL) STRICT;
 `
 
@@ -76,7 +77,7 @@ export function openTasks(store: Store) {
         .map(({ value }) => value),
     /** The ids of all tasks of a kind that an event has named. */
     ids: (kind: string): string[] =>
-      store.all<{ id: string }>('SELECT DISTINCT id FROM task_events WHERE kind = ?', kind).map(({ id }) => id),
+      store.all<{ id: string }>('SELECT id FROM tasks WHERE kind = ?', kind).map(({ id }) => id),
     /** Those that were looked at longest ago come first. A task waits while a call of it is not mined at this block. */
     due: (kind: string, nowSeconds: number, blockNumber: number, limit: number): string[] =>
       store

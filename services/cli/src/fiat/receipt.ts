@@ -1,0 +1,97 @@
+import { amountText, assetAt } from '@nexus/cover/onchain/asset'
+import { inputError, tryAgainError, verificationError } from '@nexus/kit/errors'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import { moneyText } from '@nexus/payments/currency'
+import { currencyCode, railName } from '@nexus/payments/fiat-bridge/order'
+import { readReceiptCode, receiptCodeOf } from '@nexus/payments/fiat-bridge/receipt-code'
+import { readEvents } from '@nexus/runtime/events'
+import { type LookOptions, look } from '../shared/look.ts'
+import type { Network } from '../shared/network.ts'
+import { emit, rows } from '../shared/output.ts'
+import { STATES } from './known-orders.ts'
+import { ordersAt } from './shared.ts'
+
+const MEANINGS = {
+  none: 'the contract does not know this order',
+  open: 'both officers have approved it, and the provider has not taken it yet',
+  sent: 'the provider has taken it, and the payment committee has not confirmed the payment yet',
+  paid: 'the payment committee has confirmed the payment, and its answer is final',
+  returned: 'it was not paid, and the money is owed to the person again',
+} as const
+
+/** The code names the block of its order, so the cost does not grow with the age of the chain. */
+async function findReceipt(network: Network, { code, blockNumber }: { code: string; blockNumber: bigint }) {
+  const { client } = network
+  const at = ordersAt(network.manifest)
+  const isOfChain = blockNumber >= network.manifest.deployedAtBlock && blockNumber <= (await client.getBlockNumber())
+  const range = { fromBlock: blockNumber, toBlock: blockNumber }
+  const opened = isOfChain ? await readEvents(client, { ...at, eventName: 'OrderOpened', strict: true, ...range }) : []
+  const found = opened.find(({ args }) => receiptCodeOf(blockNumber, args.orderId) === code)
+  if (!found)
+    throw verificationError(
+      'no-such-payment',
+      `no payment of this network has the code ${code}: check it for typing errors`,
+      { code },
+    )
+  const { order } = found.args
+  // The ID is computed from the order, so the state below is that of these amounts, whatever the endpoint's event says.
+  const orderId = await client.readContract({ ...at, functionName: 'orderIdOf', args: [order] })
+  const [[state], account, asset, { timestamp }] = await Promise.all([
+    client.readContract({ ...at, functionName: 'progressOf', args: [orderId] }),
+    client.readContract({ ...at, functionName: 'accountOf', args: [order.recipientId] }),
+    assetAt(network, order.asset),
+    client.getBlock({ blockNumber }),
+  ])
+  const approvedAt = formatUtcSeconds(Number(timestamp))
+  return {
+    orderId,
+    order,
+    account,
+    asset,
+    approvedAt,
+    state: STATES[state] ?? 'none',
+    transaction: found.transactionHash,
+  }
+}
+
+/** Shows the payment of a receipt from the chain alone. It needs no vault, and names no person. */
+export async function checkReceipt(text: string, options: LookOptions): Promise<void> {
+  const wanted = readReceiptCode(text.replace(/^.*#\/r\//s, '')) // people also paste the link
+  if (!wanted)
+    throw inputError('bad-receipt-code', `invalid receipt code "${text}": expected 9 to 20 letters and digits`, {
+      text,
+    })
+  const { code } = wanted
+  const { orderId, order, account, asset, approvedAt, state, transaction } = await look(options, network =>
+    findReceipt(network, wanted),
+  )
+  const currency = currencyCode(order.currency)
+  const { amount, assets, provider } = order
+  const rail = railName(order.rail)
+  const meaning = rail === 'token' ? 'the contract has sent the tokens to the person' : MEANINGS[state]
+  const document = {
+    code,
+    state,
+    orderId,
+    amount,
+    currency,
+    assets,
+    asset: asset.address,
+    account,
+    provider,
+    rail,
+    approvedAt,
+    transaction,
+  }
+  emit(options.json === true, document, () =>
+    rows(`${code}: ${state}`, [
+      ['payment', `${moneyText(amount, currency)} for ${amountText(assets, asset)}`],
+      ['state', meaning],
+      ['account on the list', account],
+      ['provider', `${provider}, by ${rail}`],
+      ['approved', `${approvedAt}, in ${transaction}`],
+    ]),
+  )
+  if (state === 'open' || state === 'sent') throw tryAgainError('not-paid-yet', `${code}: ${meaning}`, { code, state })
+  if (state !== 'paid') throw verificationError('not-paid', `${code}: ${meaning}`, { code, state })
+}

@@ -1,0 +1,191 @@
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import type { Hex } from '@nexus/kit/canonical'
+import { type ContractFunctionReturnType, parseAbi, zeroHash } from 'viem'
+import { DAY, HOUR, type Job, type Plan, type Step, type View } from '../tasks/job.ts'
+import { possible } from './possible.ts'
+import { ROUND, type RoundHistory, readRoundHistory, roundSources } from './round-events.ts'
+
+/** The result of a round whose match is computed off chain, as its donations give it. */
+export interface PostedResult {
+  root: Hex
+  /** The arguments of `collectMatch` that prove a project's match. */
+  lineOf(projectId: number): { leaf: unknown; path: readonly Hex[] }
+}
+
+export interface RoundsDeps {
+  /** The RoundFactory. */
+  factory: Hex
+  /** The rounds that events have named. */
+  known(): readonly string[]
+  /** The keeper is part of the core, which does not import funding. Without it, it leaves posted results to people. */
+  postedResultOf?: ((round: Hex) => Promise<PostedResult>) | undefined
+}
+
+type Terms = ContractFunctionReturnType<typeof roundFactoryAbi, 'view', 'termsOf'>
+type Project = ContractFunctionReturnType<typeof quadraticRoundAbi, 'view', 'projectOf'>
+
+const [MATCHED, CANCELLED] = [3, 4]
+const [ACCEPTED, DISQUALIFIED] = [1, 2]
+const FIRST_POSTED_VARIANT = 4
+/** Projects that one transaction adds up. */
+const TALLY_PROJECTS = 200n
+/** Calls that are simulated in one look. */
+const MAX_TRIED = 500
+const MAX_STEPS = 50
+/** Anyone can become a funder with one base unit, so projects and donors go first. */
+const [PROJECT_WEIGHT, DONOR_WEIGHT, FUNDER_WEIGHT] = [10_000, 100, 1]
+
+const resultsAbi = parseAbi(['function finalResult(address round) view returns (bytes32 root, uint256 matched)'])
+/** A round that computes its match on chain ignores the leaf. */
+const noLeaf = { project: 0n, raw: 0n, matched: 0n, before: { raw: 0n, matched: 0n, capped: 0n, cappedRaw: 0n } }
+
+/** Closes funding rounds: computes the match, pays projects, and refunds funders and donors. */
+export function createRoundsJob({ factory, known, postedResultOf }: RoundsDeps): Job {
+  const posted = new Map<string, PostedResult>()
+
+  const stepOf = (
+    round: Hex,
+    functionName: string,
+    args: readonly unknown[],
+    command: string,
+    weight: number,
+  ): Step => ({
+    key: `${functionName}-round:${round}:${args.filter(one => typeof one !== 'object').join(':')}`,
+    call: { address: round, abi: quadraticRoundAbi, functionName, args },
+    what: `${functionName} of round ${round}`,
+    command: `nexus round ${command}`,
+    budget: 'rounds',
+    weight,
+  })
+
+  /** Donations are frozen by then, so it is computed once. */
+  async function resultOf(round: Hex, view: View): Promise<PostedResult | undefined> {
+    const key = `${round} ${view.reorgs}`
+    const result = posted.get(key) ?? (await postedResultOf?.(round))
+    if (result) posted.set(key, result)
+    return result
+  }
+
+  async function planMatching(round: Hex, view: View, terms: Terms): Promise<Plan> {
+    const now = view.head.timestamp
+    if (terms.variant < FIRST_POSTED_VARIANT) {
+      const tally = stepOf(round, 'tally', [TALLY_PROJECTS], `push ${round}`, PROJECT_WEIGHT)
+      return { steps: [{ ...tally, key: `${tally.key}:${view.head.number}` }], lookAt: now + DAY }
+    }
+    const lapse = await possible(view, [stepOf(round, 'lapse', [], `lapse ${round}`, PROJECT_WEIGHT)])
+    if (lapse.length > 0) return { steps: lapse, lookAt: now + DAY }
+    const call = { address: terms.results, abi: resultsAbi, functionName: 'finalResult', args: [round] }
+    const [final] = await view.simulate<readonly [Hex, bigint]>([call])
+    const skip = (what: string, why: string, command: string): Plan => ({
+      skipped: [{ what: `${what} of round ${round}`, why, command }],
+      lookAt: now + HOUR,
+    })
+    if (!final?.ok) return skip('post and conclude the result', 'a post needs a bond', 'nexus fund watch --config FILE')
+    // The round can be cancelled until its result is adopted.
+    if ((await resultOf(round, view))?.root !== final.result[0])
+      return skip('adopt the result', 'the keeper does not compute the same', `nexus round adopt ${round}`)
+    return { steps: [stepOf(round, 'adoptResult', [], `adopt ${round}`, PROJECT_WEIGHT)], lookAt: now + DAY }
+  }
+
+  /** Donations and released milestones that events do not show as paid. */
+  async function projectSteps(
+    round: Hex,
+    view: View,
+    terms: Terms,
+    projects: readonly Project[],
+    history: RoundHistory,
+  ) {
+    const [root] = await view.read<readonly [Hex]>({ address: round, abi: quadraticRoundAbi, functionName: 'result' })
+    const result = root === zeroHash ? undefined : await resultOf(round, view)
+    const hasLines = root === zeroHash || result?.root === root
+    const steps = projects.flatMap(({ status, recipient, released, paid }, id) => {
+      if (status !== ACCEPTED) return []
+      const command = `collect ${round} ${id}`
+      const donations = Array.from({ length: terms.others.length + 1 }, (_, token) => token)
+        .filter(token => history.given.has(`${id} ${token}`) && !history.collected.has(`${id} ${token}`))
+        .map(token => stepOf(round, 'collectContributed', [id, token, recipient], command, PROJECT_WEIGHT))
+      if (!hasLines || released <= paid) return donations
+      const { leaf, path } = result?.lineOf(id) ?? { leaf: noLeaf, path: [] }
+      const match = stepOf(round, 'collectMatch', [id, recipient, leaf, path], command, PROJECT_WEIGHT)
+      return [...donations, { ...match, key: `${match.key}:${released}` }]
+    })
+    const why = 'the keeper does not compute its posted result'
+    const skipped = [{ what: `pay the match of round ${round}`, why, command: `nexus round collect ${round} PROJECT` }]
+    return { steps, skipped: hasLines ? [] : skipped }
+  }
+
+  /** By round: where the next look goes on, if there are more calls than one look tries. */
+  const cursors = new Map<Hex, number>()
+
+  async function plan(id: string, view: View): Promise<Plan> {
+    const round = id as Hex // its sources name tasks by address
+    const now = view.head.timestamp
+    const contract = { address: round, abi: quadraticRoundAbi } as const
+    const history = readRoundHistory(view.values(ROUND, id))
+    if (!history.isOpened) return {} // a reorg took it back
+    const [terms, status] = await Promise.all([
+      view.read<Terms>({ address: factory, abi: roundFactoryAbi, functionName: 'termsOf', args: [round] }),
+      view.read<number>({ ...contract, functionName: 'status' }),
+    ])
+    const late = (first: Step | undefined) => {
+      const message = `round ${round} has money that waits to be paid. Anyone can go on: ${first?.command}`
+      return first ? [{ code: 'payout-late', message, afterSeconds: HOUR }] : []
+    }
+    if (status !== MATCHED && status !== CANCELLED) {
+      if (now < terms.reviewUntil) return { lookAt: terms.reviewUntil }
+      const matching = await planMatching(round, view, terms)
+      return { ...matching, overdue: late(matching.steps?.[0]) }
+    }
+
+    const count = Number(await view.read<bigint>({ ...contract, functionName: 'projectCount' }))
+    const projects = await Promise.all(
+      Array.from({ length: count }, (_, n) =>
+        view.read<Project>({ ...contract, functionName: 'projectOf', args: [n] }),
+      ),
+    )
+    const payouts = status === MATCHED ? await projectSteps(round, view, terms, projects, history) : undefined
+    const all = [
+      ...(payouts?.steps ?? []),
+      ...[...history.gifts.values()]
+        .filter(({ projectId }) => status === CANCELLED || projects[projectId]?.status === DISQUALIFIED)
+        .map(({ projectId, contributor, token }) =>
+          stepOf(
+            round,
+            'refund',
+            [projectId, contributor, token],
+            `refund ${round} ${projectId} ${contributor}`,
+            DONOR_WEIGHT,
+          ),
+        ),
+      ...[...history.owed.values()].map(({ token, to }) =>
+        stepOf(round, 'collectOwed', [token, to, to], `owed ${round} ${to}`, DONOR_WEIGHT),
+      ),
+      stepOf(round, 'sendLeftover', [], `leftover ${round}`, DONOR_WEIGHT),
+      ...[...history.funders].map(funder =>
+        stepOf(round, 'refundPool', [funder], `refund-pool ${round} ${funder}`, FUNDER_WEIGHT),
+      ),
+    ]
+    const from = cursors.get(round) ?? 0
+    const steps = (await possible(view, all.slice(from, from + MAX_TRIED))).slice(0, MAX_STEPS)
+    const hasMore = from + MAX_TRIED < all.length
+    if (steps.length === 0) cursors.set(round, hasMore ? from + MAX_TRIED : 0)
+    // Time releases the last milestones, and ends holds. The token may accept a refused account again.
+    const times = [
+      terms.payoutUntil,
+      ...projects.map(({ heldUntil }) => heldUntil),
+      history.owed.size > 0 ? now + DAY : 0,
+    ]
+    const next = times.reduce((min, at) => (at > now ? Math.min(min, at) : min), Number.POSITIVE_INFINITY)
+    const isUnfinished = steps.length === 0 && hasMore
+    const owed = all.find(({ call }) => call.functionName === 'collectOwed')
+    return {
+      steps,
+      skipped: payouts?.skipped ?? [],
+      overdue: late(steps[0] ?? owed),
+      lookAt: isUnfinished ? now : Number.isFinite(next) ? next : undefined,
+    }
+  }
+
+  return { kind: ROUND, sources: roundSources(factory, known), plan }
+}

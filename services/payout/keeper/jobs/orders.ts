@@ -1,0 +1,214 @@
+import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
+import type { DueOrders, FiatRecipients } from '@nexus/cover/terms/distribution/fiat'
+import type { Hex } from '@nexus/kit/canonical'
+import { inputError } from '@nexus/kit/errors'
+import {
+  type ContractFunctionArgs,
+  decodeAbiParameters,
+  encodeAbiParameters,
+  encodeFunctionData,
+  getAbiItem,
+} from 'viem'
+import { DAY, eventsOf, type Job, type Overdue, type Plan, type Step, sourceOf, type View } from '../tasks/job.ts'
+import type { KnownList, KnownLists } from './known-lists.ts'
+import { type Officers, REMINDER_SECONDS } from './officers.ts'
+import { balanceCall, lower, type Token, type Tokens } from './tokens.ts'
+
+export interface OrdersDeps {
+  chainId: number
+  /** The FiatOrders contract. */
+  fiatOrders: Hex
+  /** Where the files for `nexus fiat order --due` go. */
+  folder: string
+  lists: KnownLists
+  tokens: Tokens
+  officers: Pick<Officers, 'notify'>
+}
+
+type Order = ContractFunctionArgs<typeof fiatOrdersAbi, 'nonpayable', 'giveBack'>[0]
+interface Running {
+  orderId: Hex
+  order: Order
+  isSent: boolean
+  /** From when anyone can give its money back to the person. */
+  returnableAt: number
+}
+
+export const ORDERS = 'orders'
+/** Not a job: the orders of each recipient are recorded under it. */
+const OF_RECIPIENT = 'recipient'
+const [OPEN, SENT] = [1, 2]
+/** As SILENT_SECONDS and REPORTED_SECONDS of the contract. */
+const [SILENT_SECONDS, REPORTED_SECONDS] = [30 * DAY, 90 * DAY]
+/** Both count from when the households were first owed money. */
+const [LATE_ORDER_SECONDS, LATE_PAYMENT_SECONDS] = [2 * DAY, 7 * DAY]
+const MAX_BATCH = 50
+
+const orderParameters = getAbiItem({ abi: fiatOrdersAbi, name: 'giveBack' }).inputs
+const events = eventsOf(fiatOrdersAbi, 'OrderOpened', 'OrderPaid', 'OrderReturned')
+const peopleText = (count: number) => (count === 1 ? '1 person' : `${count} people`)
+
+/**
+ * Prepares the payments of lists to banks and phones, and watches them until they are paid. It signs no order, and knows people only by
+ * salted hashes.
+ */
+export function createOrdersJob({ chainId, fiatOrders, folder, lists, tokens, officers }: OrdersDeps): Job {
+  const contract = { address: fiatOrders, abi: fiatOrdersAbi } as const
+  /** By recipient and token: the list that answers for it. One person can be on the lists of several seasons. */
+  let owners = new Map<string, Hex>()
+  /** By order: its list. */
+  const listOfOrder = new Map<Hex, Hex>()
+  const ownerKey = (recipientId: Hex, asset: Hex) => `${recipientId} ${lower(asset)}`
+
+  function refresh(): string[] {
+    if (lists.changed().length === 0) return []
+    const all = lists.all().sort((a, b) => a.list.terms.claimsEndAt - b.list.terms.claimsEndAt)
+    owners = new Map(
+      all.flatMap(({ list, distribution }) =>
+        (list.fiat?.recipients ?? []).map(({ recipientId }) => [ownerKey(recipientId, list.terms.asset), distribution]),
+      ),
+    )
+    return [...new Set([...lists.changed(), ...owners.values()])]
+  }
+
+  async function requireSameContract(view: View, { file }: KnownList, { recipients: [first] }: FiatRecipients) {
+    const account = await view.read<Hex>({ ...contract, functionName: 'accountOf', args: [first?.recipientId] })
+    if (lower(account) !== first?.account)
+      throw inputError('wrong-contract', `the accounts of ${file} are not those of chain.fiatOrders, ${fiatOrders}`)
+  }
+
+  async function runningOrders(view: View, distribution: Hex, recipientId: Hex, asset: Hex): Promise<Running[]> {
+    const found = await Promise.all(
+      view.values(OF_RECIPIENT, recipientId).map(async value => {
+        const [orderId, data] = value.split(' ') as [Hex, Hex] // as the source wrote it
+        const [order] = decodeAbiParameters(orderParameters, data)
+        if (lower(order.asset) !== lower(asset)) return []
+        listOfOrder.set(orderId, distribution)
+        const call = { ...contract, functionName: 'progressOf', args: [orderId] }
+        const [state, , isReported] = await view.read<readonly [number, boolean, boolean]>(call)
+        if (state !== OPEN && state !== SENT) return []
+        const wait = isReported ? REPORTED_SECONDS : SILENT_SECONDS
+        const returnableAt = state === OPEN ? order.sendBy : order.answerBy + wait
+        return [{ orderId, order, isSent: state === SENT, returnableAt }]
+      }),
+    )
+    return found.flat()
+  }
+
+  /** Gives the money of abandoned orders back to the people, so that it can be ordered again. */
+  async function returnSteps(view: View, running: readonly Running[], file: string): Promise<Step[]> {
+    const due = running.filter(({ returnableAt }) => returnableAt <= view.head.timestamp).slice(0, MAX_BATCH)
+    const calls = due.map(({ order }) => ({ ...contract, functionName: 'giveBack', args: [order] }) as const)
+    const answers = await view.simulate(calls) // earlier contracts give back less
+    const data = calls.filter((_, n) => answers[n]?.ok).map(call => encodeFunctionData(call))
+    if (data.length === 0) return []
+    return [
+      {
+        key: `give-back:${due.find((_, n) => answers[n]?.ok)?.orderId}`,
+        call: { ...contract, functionName: 'multicall', args: [data] },
+        what: `take back ${data.length} orders of ${file} from a provider that is late`,
+        command: 'nexus fiat recover',
+      },
+    ]
+  }
+
+  function writeDue(file: string, due: DueOrders): void {
+    mkdirSync(folder, { recursive: true, mode: 0o700 })
+    writeFileSync(`${file}.part`, `${JSON.stringify(due, null, 2)}\n`)
+    renameSync(`${file}.part`, file)
+  }
+
+  /** Writes who is owed how much, and tells both officers. @returns the same in words, if anybody is owed money */
+  function prepare(known: KnownList, fiat: FiatRecipients, token: Token, owed: Owed[], now: number) {
+    const { distribution } = known
+    const { initiator, approver } = fiat
+    const file = path.join(folder, `${distribution}.json`)
+    const total = owed.reduce((sum, { assets }) => sum + assets, 0n)
+    if (owed.length === 0) {
+      rmSync(file, { force: true })
+      officers.notify(distribution, '0', [], now)
+      return undefined
+    }
+    writeDue(file, {
+      version: 1,
+      chainId,
+      contract: fiatOrders,
+      distribution,
+      asset: lower(token.address),
+      initiator,
+      approver,
+      owed: owed.map(({ recipientId, assets }) => ({ recipientId, assets: `${assets}` })),
+    })
+    const what = `${token.text(total)} wait to be paid to ${peopleText(owed.length)} of ${path.basename(known.file)}, by bank or phone`
+    const order = `nexus fiat order --approver ${approver} --asset ${lower(token.address)} --provider PROVIDER --template TEMPLATE --rate RATE --out orders.json`
+    const approve = 'nexus fiat approve orders.json'
+    officers.notify(
+      distribution,
+      `${total}`,
+      [
+        { to: initiator, message: `${what}. Sign the orders, and give the file to ${approver}: ${order}` },
+        { to: approver, message: `${what}. When ${initiator} has signed the orders, approve them: ${approve}` },
+      ],
+      now,
+    )
+    return `${what}. The officer ${initiator} signs the orders: ${order} --due ${file}. Then the manager ${approver} runs: ${approve}`
+  }
+
+  async function plan(id: string, view: View): Promise<Plan> {
+    const known = lists.get(id)
+    const fiat = known?.list.fiat
+    if (!known || !fiat) return {}
+    const { distribution, file } = known
+    const { asset } = known.list.terms
+    const now = view.head.timestamp
+    const [token] = await Promise.all([tokens.get(view, asset), requireSameContract(view, known, fiat)])
+    const own = fiat.recipients.filter(({ recipientId }) => owners.get(ownerKey(recipientId, asset)) === distribution)
+    const people = await Promise.all(
+      own.map(async ({ account, recipientId }) => {
+        const [arrived, kept, running] = await Promise.all([
+          view.read<bigint>(balanceCall(asset, account)),
+          view.read<bigint>({ ...contract, functionName: 'owedOf', args: [recipientId, asset] }),
+          runningOrders(view, distribution, recipientId, asset),
+        ])
+        return { recipientId, assets: arrived + kept, running }
+      }),
+    )
+    // An order pays whole cents, and leaves less than one owed.
+    const owed = people.filter(({ assets }) => assets >= token.minAssets && token.wholeTokens(assets) >= 0.05)
+    const running = people.flatMap(person => person.running)
+    const due = prepare(known, fiat, token, owed, now)
+
+    const overdue: Overdue[] = []
+    if (due) overdue.push({ code: 'orders-due', message: due, afterSeconds: 0 })
+    const [first] = running
+    if (first) {
+      const isPastDeadline = running.some(({ order, isSent }) => isSent && now >= order.answerBy)
+      const message = `${running.length} approved orders of ${path.basename(file)} are not confirmed as paid. Ask the provider ${first.order.provider}; nexus fiat show says how far each is`
+      overdue.push({ code: 'payout-late', message, afterSeconds: isPastDeadline ? 0 : LATE_PAYMENT_SECONDS })
+    } else if (due) overdue.push({ code: 'payout-late', message: due, afterSeconds: LATE_ORDER_SECONDS })
+    const deadlines = running.flatMap(({ order, returnableAt }) => [order.answerBy, returnableAt])
+    const latest = now + (overdue.length > 0 ? REMINDER_SECONDS : 7 * DAY)
+    return {
+      steps: await returnSteps(view, running, file),
+      overdue,
+      lookAt: deadlines.reduce((next, at) => (at > now ? Math.min(next, at) : next), latest),
+    }
+  }
+
+  const source = sourceOf('fiat-orders', fiatOrders, events, ({ eventName, args }) => {
+    const isNew = eventName === 'OrderOpened'
+    const id = isNew ? owners.get(ownerKey(args.recipientId, args.order.asset)) : listOfOrder.get(args.orderId)
+    const wake = id ? [{ kind: ORDERS, id }] : []
+    if (!isNew) return wake
+    const value = `${args.orderId} ${encodeAbiParameters(orderParameters, [args.order])}`
+    return [...wake, { kind: OF_RECIPIENT, id: args.recipientId, value }]
+  })
+  return { kind: ORDERS, sources: [source], refresh, plan }
+}
+
+interface Owed {
+  recipientId: Hex
+  assets: bigint
+}
