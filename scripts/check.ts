@@ -133,7 +133,8 @@ function long(name: string, ...globs: string[]): Step {
 const more: Step[] = [
   ...(values.changed ? [] : [invariants]),
   long('test: long tests of services', 'test/oracles/**/*.test.ts', 'test/services/!(cli|keeper)/**/*.test.ts'),
-  mocha('test: main job with kill -9', 'test/more/*.test.ts'),
+  mocha('test: main job with kill -9', 'test/more/!(*-installed).test.ts'),
+  mocha('test: main job with the installed package', 'test/more/*-installed.test.ts'),
   mocha('test: subgraph', 'test/e2e/{indexer,subgraph*}.test.ts'),
   ...(values.changed ? [] : [pages]),
   mocha('test: end to end', 'test/e2e/!(main-job|indexer|subgraph*).test.ts'),
