@@ -23,7 +23,7 @@ export interface SenderDeps {
   config: TransactionsConfig
   /** Names what contracts refuse with. */
   errors: Abi
-  /** The most gas that a call may use, if there is a limit. A call that needs more is dropped. */
+  /** The gas limit of a call's transaction, if it has a fixed one. A call that needs more is dropped. */
   gasLimitOf?: ((key: string) => bigint | undefined) | undefined
   onStep?: ((step: SenderStep, key: string) => void) | undefined
 }

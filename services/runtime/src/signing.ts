@@ -73,9 +73,8 @@ export function createSigning(deps: SenderDeps, funds: ReturnType<typeof createF
       log.warn({ nonce, ...asked, mostGweiPerGas: config.mostGweiPerGas }, 'waiting: gas costs more than we pay')
       return undefined
     }
-    const wanted = withMargin(gas, market.blockGasLimit)
-    const allowed = deps.gasLimitOf?.(call.key)
-    const gasLimit = allowed === undefined || wanted <= allowed ? wanted : allowed
+    const allowed = deps.gasLimitOf?.(call.key) ?? withMargin(gas, market.blockGasLimit)
+    const gasLimit = allowed > market.blockGasLimit ? withMargin(gas, market.blockGasLimit) : allowed
     if (!(await funds.canPay(gasLimit * offer.feePerGas, underWay(nonce)))) return undefined
     const common = { chainId, nonce, to: call.to, data: call.data, gas: gasLimit }
     const raw = await (market.isLegacy
