@@ -1,5 +1,6 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
+import { anchorStateOf } from '@nexus/chain/states'
 import { SIGNED_SOURCE } from '@nexus/evidence/aep/eql'
 import { type LeftOutStation, stationsLeftOut } from '@nexus/evidence/aep/left-out'
 import { openPack } from '@nexus/evidence/aep/pack'
@@ -37,6 +38,14 @@ export async function leftOutOf(network: Network, packs: PackSource, sites: read
   const found: LeftOut[] = []
   for (const { args } of anchors) {
     const { aepId } = args
+    const state = await client.readContract({
+      address: manifest.registry,
+      abi: evidenceRegistryAbi,
+      functionName: 'stateOf',
+      args: [aepId],
+    })
+    // void evidence says nothing about a station, and those who forged it publish no pack
+    if (anchorStateOf(state) === 'void') continue
     const zip = await packs.zip(aepId)
     if (!zip) throw verificationError('no-pack', `the store has no pack ${aepId}: name another one`, { aepId })
     const days = leftOutIn(zip, aepId).filter(({ site }) => sites.includes(site))
