@@ -92,12 +92,11 @@ function poolText(pool: PoolAudit, balances: readonly Balance[]): string {
     kind === 'cover'
       ? [`cover ${id - pool.poolId - 2n}`, `${money(units)}, ID ${tokenIdText(id)}`]
       : [kind, money(units)],
-    ...holdings.map(
-      ({ account, units: own, collectedAssets, collectableAssets }): Row => [
-        '',
-        `${account}: ${money(own)}; paid ${money(collectedAssets)}, can collect ${money(collectableAssets)}`,
-      ],
-    ),
+    ...holdings.flatMap(({ account, units: own, collectedAssets, collectableAssets, paymentTxs }): Row[] => [
+      ['', `${account}: ${money(own)}; paid ${money(collectedAssets)}, can collect ${money(collectableAssets)}`],
+      // `nexus reconstruct` takes these
+      ...(kind === 'cover' ? paymentTxs.map((tx): Row => ['', `  paid in ${tx}`]) : []),
+    ]),
   ]
   return rows(`Pool ${tokenIdText(pool.poolId)}`, [
     ['deposits', `until ${formatUtcSeconds(pool.startsAt)}`],

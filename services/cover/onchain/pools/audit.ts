@@ -16,6 +16,8 @@ export interface Holding {
   account: Address
   units: bigint
   collectedAssets: bigint
+  /** The transactions that paid it, oldest first. */
+  paymentTxs: Hex[]
   /** The amount that it can collect now. */
   collectableAssets: bigint
 }
@@ -56,6 +58,7 @@ interface Account {
   creditedPerUnit: bigint
   credits: bigint
   collected: bigint
+  paymentTxs: Hex[]
 }
 
 interface Cover {
@@ -162,7 +165,13 @@ const coverAt = (pool: Pool, id: bigint) => pool.covers[Number(id & INDEX_MASK) 
 function accountAt(pool: Pool, id: bigint, address: Address): Account {
   const accounts = pool.accounts.get(id) ?? new Map<Address, Account>()
   pool.accounts.set(id, accounts)
-  const account = accounts.get(address) ?? { units: 0n, creditedPerUnit: 0n, credits: 0n, collected: 0n }
+  const account = accounts.get(address) ?? {
+    units: 0n,
+    creditedPerUnit: 0n,
+    credits: 0n,
+    collected: 0n,
+    paymentTxs: [],
+  }
   accounts.set(address, account)
   return account
 }
@@ -226,6 +235,7 @@ async function apply(
     expect('payment', log.args.assets, account.credits)
     account.credits = 0n
     account.collected += log.args.assets
+    account.paymentTxs.push(log.transactionHash)
     pool.heldAssets -= log.args.assets
   } else if (!cover) {
     return
@@ -273,6 +283,7 @@ function resultOf(pool: Pool, now: number): PoolAudit {
         account,
         units: found.units,
         collectedAssets: found.collected,
+        paymentTxs: found.paymentTxs,
         collectableAssets: found.credits + given(found.units, each - found.creditedPerUnit),
       }))
       return {
