@@ -15,7 +15,7 @@ const blocks = (language: string) =>
   [...page.matchAll(/^```(\w+)\n([\s\S]*?)^```$/gm)].flatMap(([, name, text = '']) => (name === language ? [text] : []))
 const words = (line: string) => [...line.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, word]) => quoted ?? word ?? '')
 /** These send transactions, and ask first. */
-const SENDS = /^nexus (cover deploy|pool (offer|deposit|buy|withdraw))/
+const SENDS = /^nexus (cover deploy|pool (offer|deposit|buy))/
 
 describe('the page for builders', () => {
   let folder: string
@@ -44,6 +44,29 @@ describe('the page for builders', () => {
     return stdout
   }
 
+  /** Waits until the keeper has paid the holder so much of a cover. @returns what the audit prints then */
+  const paid = (assets: number, insured: number): Promise<string> =>
+    until(
+      async () => {
+        const audit = await type('nexus pool audit $POOL')
+        return audit.includes(`${env['HOLDER']}: ${insured} nxUSD; paid ${assets} nxUSD, can collect 0`)
+          ? audit
+          : undefined
+      },
+      { what: `a payout of ${assets}`, withinMs: WITHIN_MS },
+    )
+  /** Waits until the page of the observatory shows the readings that begin on these days as anchored. */
+  const anchored = (...days: string[]) =>
+    until(
+      async () => {
+        const rows = (await (await fetch(run.observatoryUrl)).text()).split('<tr>')
+        const isAnchored = (day: string) =>
+          rows.some(row => row.includes(`>${day}T00:00:00Z<br>`) && row.includes('Anchored'))
+        return days.every(isAnchored) || undefined
+      },
+      { what: `the readings of ${days.join(' and ')}`, withinMs: WITHIN_MS },
+    )
+
   it('leads from a rain gauge to its payout, which is computed again', async () => {
     const [rain = '', [design = '', pool = '']] = [blocks('csv')[0], blocks('json')]
     writeFileSync(path.join(folder, 'rain.csv'), rain)
@@ -65,12 +88,11 @@ describe('the page for builders', () => {
       else if (who) env['NEXUS_KEY_ENV'] = `${who}_KEY`
       else if (added) appendFileSync(path.join(folder, to), `${added}\n`)
       else if (line.startsWith('nexus pool audit')) {
-        const due = async () =>
-          (await type(line)).includes(`${env['HOLDER']}: 1000 nxUSD; paid 0 nxUSD, can collect 1000`)
-        await until(async () => (await due()) || undefined, { what: 'the payout', withinMs: WITHIN_MS })
+        const audit = await paid(1000, 1000)
+        env['TRANSACTION'] = /paid in (0x[0-9a-f]{64})/.exec(audit)?.[1]
       } else answers.push(await type(line))
       if (line.startsWith('nexus pool offer')) env['POOL'] = poolIn(answers.at(-1))
-      if (line.startsWith('nexus pool withdraw')) env['TRANSACTION'] = /0x[0-9a-f]{64}/.exec(answers.at(-1) ?? '')?.[0]
+      if (line.startsWith('nexus clock 2027-03-03')) await anchored('2027-03-02')
     }
     expect(answers.at(-1)).to.include('every step holds')
     expect(await type('nexus clock')).to.match(/^It is 2027-03-06T/)
@@ -107,27 +129,10 @@ describe('the page for builders', () => {
       rainOf(2020, 2028, date => (lost.includes(date) ? '10' : wet(date))),
     )
     await type('nexus clock 2028-06-02T00:00:00Z')
-    const source = '--url https://met.example/rain.csv --licence CC-BY-4.0 --retrieved-at 2028-06-01T12:00:00Z'
-    const data = `--input kisumu.csv --input chirps-v3.csv ${source}`
-    const built = [
-      await type(
-        `nexus aep build --feed ${cover}-sowing.json ${data} --from 2028-03-01 --to 2028-04-16 --out sowing.zip`,
-      ),
-      await type(
-        `nexus aep build --feed ${cover}-flowering.json ${data} --from 2028-04-16 --to 2028-06-01 --sequence 2 --out flowering.zip`,
-      ),
-    ]
-    expect(built.map(pack => /index +(\S+)/.exec(pack)?.[1])).to.deep.equal(['80.0', '0.0'])
-    for (const name of ['sowing', 'flowering']) await type(`nexus aep send ${name}.zip`)
+    await anchored('2028-03-01', '2028-04-16')
     await type('nexus clock 2028-06-05T00:00:00Z')
     // half of 200 USD for 80 mm, and all of it for none
-    for (const due of [100, 200]) {
-      const text = `${env['HOLDER']}: 200 nxUSD; paid 0 nxUSD, can collect ${due} nxUSD`
-      await until(async () => (await type('nexus pool audit $POOL')).includes(text) || undefined, {
-        what: `a payout of ${due}`,
-        withinMs: WITHIN_MS,
-      })
-    }
+    for (const due of [100, 200]) await paid(due, 200)
   })
 })
 

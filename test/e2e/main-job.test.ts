@@ -5,19 +5,30 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { Client } from '@modelcontextprotocol/client'
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio'
+import { arbiterRegisterAbi } from '@nexus/chain/abi/ArbiterRegister'
+import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { distributionAbi } from '@nexus/chain/abi/Distribution'
+import { distributionFactoryAbi } from '@nexus/chain/abi/DistributionFactory'
+import { grievanceRailAbi } from '@nexus/chain/abi/GrievanceRail'
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
+import { readManifest } from '@nexus/chain/manifest'
 import { openPack } from '@nexus/evidence/aep/pack'
 import { unzipPack } from '@nexus/evidence/aep/zip'
 import { openRecords } from '@nexus/evidence/stations/records/verify'
+import { accounts } from '@nexus/practice/local/accounts'
 import { runLayout } from '@nexus/practice/local/layout'
 import { conserves, type Outcome } from '@nexus/practice/local/outcome'
 import { household, members } from '@nexus/practice/local/payments/lists'
 import { until } from '@nexus/practice/local/poll'
 import { localRpc } from '@nexus/practice/local/rpc'
 import type { Endpoints } from '@nexus/practice/local/stay-up'
+import { fiveResults } from '@nexus/practice/local/summary'
 import { type LocalChain, spawnLocalChain } from '@nexus/runtime/localchain/spawn'
 import { reserve } from '@nexus/runtime/ports'
 import { expect } from 'chai'
+import { type Abi, erc20Abi, type Hex } from 'viem'
 import { openSuite } from '../../dapp/src/chain/open.ts'
 import { readConfig } from '../../dapp/src/config.ts'
 import { moneyOf, readReceipt } from '../../dapp/src/receipt/read.ts'
@@ -103,6 +114,22 @@ describe('the main job', () => {
     expect(await fetch(shown.chain).catch(() => 'gone')).to.equal('gone')
   })
 
+  async function balanceOf(rpcUrl: string, owner: Hex): Promise<string> {
+    const [address = '0x'] = Object.values(readManifest(layout.manifest).assets)
+    const { client } = localRpc(rpcUrl)
+    return `${await client.readContract({ address, abi: erc20Abi, functionName: 'balanceOf', args: [owner] })}`
+  }
+
+  it('ends with the five results that the README shows', () => {
+    const results = fiveResults(outcome)
+    expect(results).to.have.length(5)
+    expect(readFileSync('README.md', 'utf8')).to.include(results.join('\n'))
+  })
+
+  it('runs the observatory without a list of jobs', () => {
+    expect(JSON.parse(readFileSync(layout.observatory.config, 'utf8'))).to.not.have.property('jobs')
+  })
+
   const policy = (name: string) => {
     const found = outcome.policies.find(each => each.name === name)
     if (!found) throw new Error(`no policy ${name}`)
@@ -158,9 +185,10 @@ describe('the main job', () => {
     expect(Date.parse(floodAt) - Date.parse(sirenAt)).to.be.within(24 * 3_600_000, 25 * 3_600_000)
   })
 
-  it('ends with the powers handed over, a dissent, a stop that lapsed and a proposal that died with its evidence', () => {
+  it('ends with the powers handed over, a dissent, a stop that lapsed, a proposal that paid and one that died with its evidence', () => {
     const { powers, decision, emergency, rail } = outcome.governance
     expect(powers.heldByDeployer).to.equal(0)
+    expect(rail.executed).to.include({ membersFor: 3, membersAgainst: 1, paidAssets: usd(800) })
     expect(powers.restrictedFunctions).to.be.greaterThan(50)
     expect(decision).to.include({ yes: 4, dissents: 1, delaySeconds: (2 * 24 + 12) * 3_600 })
     expect(emergency).to.include({ pausedSeconds: 72 * 3_600, renewal: 'refused' })
@@ -292,7 +320,7 @@ describe('the main job', () => {
       chain = await spawnLocalChain({ journal })
       // Gone: the observatory and its store, the keeper, six operators, the manifest. Left: one store of packs.
       mkdirSync(store)
-      for (const { aepId } of outcome.aeps)
+      for (const aepId of [...outcome.aeps.map(aep => aep.aepId), outcome.lie.trueAep])
         copyFileSync(path.join(layout.operator(3).store, `${aepId}.zip`), path.join(store, `${aepId}.zip`))
       copyFileSync(auditor, path.join(strangers, 'reconstruct.mjs'))
     })
@@ -355,23 +383,69 @@ describe('the main job', () => {
       expect(status).to.equal(3)
     })
 
-    it('the household that complained finishes its case and gets its money, as docs/complaint.md says', async () => {
-      const { caseId, complainant } = outcome.commons.grievance.practice
-      const commands = [...readFileSync('docs/complaint.md', 'utf8').matchAll(/^\.\/nexus (.*)$/gm)]
-      const answers = []
-      for (const [, text = ''] of commands) {
-        const args = text.replace(' --rpc CHAIN', '').replaceAll('.nexus/last-run', layout.root).split(' ')
-        const more = args.includes('--keystore') ? ['--yes'] : []
-        const on = ['--rpc', chain.url, '--manifest', layout.manifest, '--json']
-        const { status, stdout, stderr } = await nexus(...args, ...on, ...more)
-        expect(status, `${text}: ${stderr}`).to.equal(0)
-        answers.push(JSON.parse(stdout))
+    it('shows each of the five results with the command that the summary names', async () => {
+      const show = async (...args: string[]) => {
+        const { status, stdout, stderr } = await nexus(
+          ...args,
+          '--rpc',
+          chain.url,
+          '--manifest',
+          layout.manifest,
+          '--json',
+        )
+        expect(status, stderr).to.equal(0)
+        return JSON.parse(stdout)
       }
-      const [listed, , collected] = answers
-      expect(listed.cases).to.have.length(1)
-      expect(listed.cases[0]).to.include({ caseId, complainant, state: 'appealable', waitsFor: 'anyone' })
-      // three quarters of 1,000, and the bond
-      expect(collected.effects).to.include({ owner: complainant, assets: usd(760), missingAssets: '0' })
+      const { governance, commons } = outcome
+      const decision = await show('nvm', 'show', '--decision', governance.decision.id)
+      expect(decision.state).to.equal('executed')
+      expect(decision.tally).to.deep.include({ yes: [0, 1, 2, 4], no: [3] })
+
+      const rail = await show('rail', 'show')
+      expect(rail.proposals.map(({ state }: { state: string }) => state)).to.deep.equal(['executed', 'canceled'])
+      const balances = [rail.treasury, accounts.supplier.address].map(owner => balanceOf(chain.url, owner))
+      expect(await Promise.all(balances), 'of 1,000 of dues').to.deep.equal([usd(200), usd(800)])
+
+      expect(JSON.stringify(await show('round', 'show', commons.round.round))).to.include(`"${usd(3_500)}"`)
+      const { operators } = await show('operator', 'list')
+      expect(operators.map(({ slashedBonds }: { slashedBonds: number }) => slashedBonds)).to.have.members([
+        1, 1, 1, 1, 1, 0, 0,
+      ])
+    })
+
+    it('is a network that `nexus doctor` finds complete, with the code of this package', async () => {
+      for (const command of [['doctor'], ['deploy', 'verify']]) {
+        const { status, stdout, stderr } = await nexus(...command, '--rpc', chain.url, '--manifest', layout.manifest)
+        expect(status, stdout + stderr).to.equal(0)
+      }
+    })
+
+    it('had the keeper take every step that anyone may take', async () => {
+      const { client } = localRpc(chain.url)
+      const { address } = JSON.parse(readFileSync(layout.keeper.keystore, 'utf8'))
+      const { contracts, distributions, grievance, commons } = readManifest(layout.manifest)
+      const steps = [
+        [contracts?.['CoverPools'], coverPoolsAbi, ['ReadingCounted', 'CoverClosed']],
+        [distributions, distributionFactoryAbi, ['DistributionOpened']],
+        [undefined, distributionAbi, ['PaymentCollected']],
+        [
+          outcome.commons.round.round,
+          quadraticRoundAbi,
+          ['RoundMatched', 'ContributedPaid', 'MatchPaid', 'PoolRefunded'],
+        ],
+        [grievance?.register, arbiterRegisterAbi, ['ArbiterListed']],
+        [grievance?.rail, grievanceRailAbi, ['CaseAdvanced', 'PanelRuled', 'CaseClosed']],
+        [commons, commonsFundAbi, ['AwardPaid']],
+      ] as const
+      const sent = outcome.policies.map(({ name, settleTx }) => ({ what: name, hash: settleTx }))
+      for (const [at, abi, names] of steps)
+        for (const eventName of names) {
+          const logs = await client.getContractEvents({ address: at, abi: abi as Abi, eventName, fromBlock: 0n })
+          expect(logs, eventName).to.not.have.length(0)
+          sent.push(...logs.map(({ transactionHash }) => ({ what: eventName, hash: transactionHash })))
+        }
+      for (const { what, hash } of sent)
+        expect((await client.getTransaction({ hash })).from.toLowerCase(), what).to.equal(`0x${address}`)
     })
 
     it('nexus reconstruct says the same', async () => {
@@ -447,6 +521,38 @@ describe('the main job', () => {
         serving.process.kill(signal)
         expect((await gone)[0]).to.equal(signal === 'SIGTERM' ? 0 : null)
       }
+    }
+  })
+
+  it('pays the household that complained once the time for an appeal is over, as docs/complaint.md says', async () => {
+    const { caseId, complainant } = outcome.commons.grievance.practice
+    const serving = await serve<Endpoints>('up', '--resume', '--json', '--dir', layout.root)
+    try {
+      const { chain } = serving.document
+      const before = BigInt(await balanceOf(chain, complainant))
+      const type = async (line = '') => {
+        const { status, stdout, stderr } = await nexus(
+          ...line.split(' '),
+          '--rpc',
+          chain,
+          '--manifest',
+          layout.manifest,
+          '--json',
+        )
+        expect(status, `${line}: ${stderr}`).to.equal(0)
+        return JSON.parse(stdout)
+      }
+      const [list, clock, show] = [...readFileSync('docs/complaint.md', 'utf8').matchAll(/^\.\/nexus (.*)$/gm)]
+      const { cases } = await type(list?.[1])
+      expect(cases).to.have.length(1)
+      expect(cases[0]).to.include({ caseId, complainant, state: 'appealable' })
+      await type(clock?.[1])
+      // three quarters of 1,000, and the bond
+      const isPaid = async () => `${BigInt(await balanceOf(chain, complainant)) - before}` === usd(760) || undefined
+      await until(isPaid, { what: 'the compensation', withinMs: WITHIN_MS })
+      expect(await type(show?.[1])).to.include({ state: 'closed' })
+    } finally {
+      await serving.stop()
     }
   })
 

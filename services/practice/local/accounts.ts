@@ -36,8 +36,12 @@ export const accounts = {
   /** The last of the people once more, and nobody. */
   pretenders: [account(37), account(38)],
   arbiters: [39, 40, 41, 42, 43].map(account),
+  /** An appeal needs five arbiters who were not on the first panel. */
+  moreArbiters: [46, 47, 48].map(account),
   /** May open funding rounds. */
   city: account(44),
+  /** Sells the rail a river gauge. */
+  supplier: account(45),
   /** Of a relief programme: one signs payments, the other approves them. */
   officer: account(50),
   manager: account(51),
@@ -48,3 +52,5 @@ export const accounts = {
   /** In ascending order of address, as a committee lists them. */
   operators: [11, 12, 13, 14, 15, 16, 17].map(account).sort((a, b) => (BigInt(a.address) < BigInt(b.address) ? -1 : 1)),
 } as const
+
+export const allArbiters: readonly Account[] = [...accounts.arbiters, ...accounts.moreArbiters]

@@ -1,4 +1,5 @@
 import { auditPools } from '@nexus/cover/onchain/pools/audit'
+import { readEvents } from '@nexus/runtime/events'
 import type { Conservation } from './outcome.ts'
 import type { CoverPools } from './pools.ts'
 import type { LocalRpc } from './rpc.ts'
@@ -12,7 +13,7 @@ export async function readConservation(
   { contract }: CoverPools,
   poolId: bigint,
 ): Promise<Conservation> {
-  const logs = await client.getContractEvents({ ...contract, fromBlock: 0n, strict: true })
+  const logs = await readEvents(client, { ...contract, fromBlock: 0n, strict: true })
   const { timestamp } = await client.getBlock()
   const timeOf = async (blockNumber: bigint) => Number((await client.getBlock({ blockNumber })).timestamp)
   const pool = (await auditPools(logs, timeOf, Number(timestamp))).find(one => one.poolId === poolId)

@@ -4,7 +4,7 @@ import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { accounts } from './accounts.ts'
 import { chainClock } from './clock.ts'
 import { endow } from './commons/endow.ts'
-import { coverPools } from './pools.ts'
+import { type CoverPools, coverPools } from './pools.ts'
 import type { LocalRpc } from './rpc.ts'
 import { DAY, scenario, USD } from './scenario.ts'
 import { ASSET, suite } from './suite.ts'
@@ -13,7 +13,11 @@ const CAPITAL = 200_000n * USD
 const PURSE = 20_000n * USD
 
 /** Prepares the chain for docs/build.md: a holder, an investor and an underwriter with money, and seats that can pay gas. Also a pool whose covers are on sale. */
-export async function welcomeBuilders(rpc: LocalRpc, manifest: Manifest): Promise<void> {
+export async function welcomeBuilders(
+  rpc: LocalRpc,
+  manifest: Manifest,
+  openPool: CoverPools['open'] = coverPools(rpc, manifest, suite(rpc, manifest)).open,
+): Promise<void> {
   const { [ASSET]: asset } = manifest.assets
   if (!asset) throw new Error('the manifest has no stablecoin')
   const {
@@ -30,8 +34,13 @@ export async function welcomeBuilders(rpc: LocalRpc, manifest: Manifest): Promis
   const startsAt = Number(timestamp) + DAY
   const year = new Date(startsAt * 1000).getUTCFullYear()
   const insured = scenario(loadCatalogue()).covers.hualien
-  const seasons = [year + 1, year + 2].map(next => ({ ...insured, from: `${next}-02-01`, to: `${next}-02-07` }))
-  const pool = await coverPools(rpc, manifest, suite(rpc, manifest)).open(seasons, startsAt)
+  const seasons = [year + 1, year + 2].map(next => ({
+    ...insured,
+    name: `${insured.name} ${next}`,
+    from: `${next}-02-01`,
+    to: `${next}-02-07`,
+  }))
+  const pool = await openPool(seasons, startsAt)
   await pool.deposit('junior', investor, CAPITAL)
   await chainClock(rpc.request).moveTo(startsAt)
 }

@@ -1,11 +1,11 @@
-import { accounts } from './accounts.ts'
+import { accounts, allArbiters } from './accounts.ts'
 import { welcomeCity } from './commons/city.ts'
 import { grantPowers } from './commons/decide.ts'
 import { endow } from './commons/endow.ts'
 import { type Complaints, hearCase } from './commons/hear-case.ts'
 import { fundProjects } from './commons/round.ts'
 import type { GovernanceDeps } from './governance/deps.ts'
-import { seats } from './nvm.ts'
+import { institutions } from './institutions.ts'
 import type { CommonsOutcome, Outcome } from './outcome.ts'
 import type { Progress } from './progress.ts'
 
@@ -15,26 +15,21 @@ export async function share(
 ): Promise<CommonsOutcome> {
   const { progress, rpc } = deps
   progress.chapter('The commons: a funding round and a complaint')
-  const voters = seats(rpc, deps.nvm)
-  const { round, terms } = await progress.step(
-    'the institutions open a quadratic funding round, and allow compensation from the shared fund',
-    async () => {
-      await endow(rpc, [
-        ...[accounts.attester, accounts.reviewer, ...accounts.projects, ...accounts.people],
-        ...[...accounts.pretenders, ...accounts.arbiters],
-      ])
-      return grantPowers(deps, voters)
-    },
-  )
+  const voters = institutions(deps)
+  const opened = await progress.step('the institutions open a quadratic funding round', async () => {
+    const { attester, projects, people, pretenders } = accounts
+    await endow(rpc, [attester, ...projects, ...people, ...pretenders, ...allArbiters])
+    return grantPowers(deps, voters)
+  })
   const funded = await progress.step('six people donate to three projects; fake identities are refused', say =>
-    fundProjects(deps, { round, terms }, say),
+    fundProjects(deps, opened, say),
+  )
+  await progress.step('the institutions let a city open rounds of its own, which docs/rounds.md tries out', () =>
+    welcomeCity(deps, voters),
   )
   const grievance = await progress.step(
     'a household that received no payout files a complaint and wins compensation',
     say => hearCase(deps, say),
-  )
-  await progress.step('the institutions let a city open rounds of its own, which docs/rounds.md tries out', () =>
-    welcomeCity(deps, voters),
   )
   return { round: funded, grievance }
 }

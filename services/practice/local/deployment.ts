@@ -7,13 +7,13 @@ import type { Hex } from '@nexus/kit/canonical'
 import { accounts } from './accounts.ts'
 import type { RunLayout } from './layout.ts'
 import type { LocalRpc } from './rpc.ts'
-import { DAY } from './scenario.ts'
+import { CHALLENGE_SECONDS } from './scenario.ts'
 import { ASSET } from './suite.ts'
 
-/** Two days: long enough for people to look, short enough for households to wait. */
-export const CHALLENGE_SECONDS = 2 * DAY
+export { CHALLENGE_SECONDS }
+
 /**
- * Deploys the suite on a fresh local chain and writes its manifest.
+ * For tests: deploys the suite on a fresh local chain with Ignition, and writes its manifest. `nexus up` runs `nexus deploy` instead.
  * @param more parameters of the modules, by their names, beside those that every local chain has or in their place
  */
 export async function deployLocally(

@@ -3,6 +3,7 @@ import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import type { Manifest } from '@nexus/chain/manifest'
 import type { Hex } from '@nexus/kit/canonical'
 import { unpackHeader } from '@nexus/kit/report'
+import { readEvents } from '@nexus/runtime/events'
 import { until } from './poll.ts'
 import type { LocalRpc } from './rpc.ts'
 
@@ -28,7 +29,7 @@ export function chainEvents({ client }: LocalRpc, manifest: Manifest) {
   const book = { address: manifest.policyBook, abi: policyBookAbi, fromBlock }
 
   const anchors = async (): Promise<Anchored[]> =>
-    (await client.getContractEvents({ ...registry, eventName: 'AepAnchored', strict: true })).map(
+    (await readEvents(client, { ...registry, eventName: 'AepAnchored', strict: true })).map(
       ({ args, transactionHash }) => ({
         ...unpackHeader(args.header),
         aepId: args.aepId,
@@ -38,11 +39,12 @@ export function chainEvents({ client }: LocalRpc, manifest: Manifest) {
       }),
     )
   const settlements = async (): Promise<Settlement[]> =>
-    (await client.getContractEvents({ ...book, eventName: 'Settled', strict: true })).map(
-      ({ args, transactionHash }) => ({ ...args, txHash: transactionHash }),
-    )
+    (await readEvents(client, { ...book, eventName: 'Settled', strict: true })).map(({ args, transactionHash }) => ({
+      ...args,
+      txHash: transactionHash,
+    }))
   const closings = async () =>
-    (await client.getContractEvents({ ...book, eventName: 'PolicyClosed', strict: true })).map(({ args }) => args)
+    (await readEvents(client, { ...book, eventName: 'PolicyClosed', strict: true })).map(({ args }) => args)
 
   return {
     anchors,

@@ -1,60 +1,61 @@
-import type { Powers } from '@nexus/governance/powers/powers'
+import { readManifest } from '@nexus/chain/manifest'
+import { holdersOf } from '@nexus/governance/powers/powers'
 import { type Hex, isAddressEqual } from 'viem'
 import { accounts } from './accounts.ts'
 import type { GovernanceDeps } from './governance/deps.ts'
 import { stopAnchoring } from './governance/emergency.ts'
-import { handOver } from './governance/hand-over.ts'
 import { openRail } from './governance/open-rail.ts'
+import { payFromTreasury } from './governance/treasury.ts'
 import { voidedEvidence } from './governance/voided-evidence.ts'
-import { seats } from './nvm.ts'
+import { handOverPowers, institutions } from './institutions.ts'
 import type { GovernanceOutcome } from './outcome.ts'
 import type { Progress } from './progress.ts'
 
-/** How many roles an account holds. */
-const rolesOf = ({ holders }: Powers, account: Hex): number =>
-  [...holders.values()].filter(holding => holding.some(holder => isAddressEqual(holder, account))).length
+/** How many roles the deployer holds. */
+async function deployerRoles({ rpc, manifest }: GovernanceDeps): Promise<number> {
+  const holders = await holdersOf(rpc.client, manifest.accessManager, BigInt(manifest.deployedAtBlock))
+  return [...holders.values()].filter(all => all.some(one => isAddressEqual(one, accounts.deployer.address))).length
+}
 
 /**
- * The last chapter: no key of whoever deployed it rules anything any more, and what six seats and a rail's members can do with it is done
- * once.
+ * The deployer gives up every power. Six institutions and the members of a rail then use theirs.
+ * @param deps `floodAep` is final evidence that the rail's proposal cites
  */
-export async function govern(deps: GovernanceDeps & { progress: Progress }): Promise<GovernanceOutcome> {
-  const { progress, rpc } = deps
+export async function govern(
+  deps: GovernanceDeps & { progress: Progress; floodAep?: Hex },
+): Promise<GovernanceOutcome> {
+  const { progress, layout, floodAep } = deps
   progress.chapter('Governance: six institutions, and a local DAO (a rail)')
-  const { established, disputeBond, powers, conditions } = await progress.step(
-    'six institutions form a Safe and take over every privilege',
-    async say => {
-      const handed = await handOver(deps)
-      const { powers: read, conditions: held } = handed
-      say(
-        `${read.functions.length} restricted functions; no decision may break ${held.length} conditions, such as: ${held[0]?.reads}`,
-      )
-      return handed
-    },
-  )
-  const nvm = seats(rpc, established.nvm)
-  const rail = await progress.step(
+  const handed = await progress.step('six institutions form a Safe and take over every privilege', async say => {
+    const result = await handOverPowers(deps)
+    say(`${result.restrictedFunctions} restricted functions; no decision may break ${result.conditions} conditions`)
+    return result
+  })
+  const { disputeBond } = readManifest(layout.manifest)
+  if (!disputeBond) throw new Error('the hand-over left no contract for disputes')
+  const nvm = institutions(deps)
+  const { governor, timelock, decision } = await progress.step(
     'four of six institutions vote to open a rail; one votes no, which adds a delay of twelve hours',
     say => openRail(deps, nvm, say),
   )
-  const stop = await progress.step(
+  const executed = await progress.step('after the flood, the rail votes to buy a fourth river gauge', say =>
+    payFromTreasury(deps, nvm, { governor, cite: floodAep ? [floodAep] : [] }, say),
+  )
+  const emergency = await progress.step(
     'two institutions pause new evidence; the pause ends by itself after 72 hours',
     say => stopAnchoring(deps, nvm, say),
   )
-  const proposal = await progress.step(
-    'a proposal of the rail is cancelled, because the evidence it cites is ruled void',
-    say => voidedEvidence(deps, nvm, { governor: rail.governor, disputeBond }, say),
+  const canceled = await progress.step(
+    'another proposal of the rail is cancelled, because the evidence it cites is ruled void',
+    say => voidedEvidence(deps, nvm, { governor, disputeBond }, say),
   )
   return {
-    safe: established.safe,
-    nvm: established.nvm,
-    powers: {
-      restrictedFunctions: powers.functions.length,
-      heldByDeployer: rolesOf(powers, accounts.deployer.address),
-    },
-    constitution: { conditions: conditions.length },
-    decision: rail.decision,
-    emergency: stop,
-    rail: { governor: rail.governor, timelock: rail.timelock, ...proposal },
+    safe: handed.safe,
+    nvm: handed.nvm,
+    powers: { restrictedFunctions: handed.restrictedFunctions, heldByDeployer: await deployerRoles(deps) },
+    constitution: { conditions: handed.conditions },
+    decision,
+    emergency,
+    rail: { governor, timelock, ...canceled, executed },
   }
 }

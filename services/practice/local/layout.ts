@@ -1,6 +1,7 @@
 import path from 'node:path'
 
-const slug = (name: string) => name.toLowerCase().replace(/[^a-z0-9]+/g, '-')
+/** A name for people, as the name of a file. */
+export const slug = (name: string) => name.toLowerCase().replace(/[^a-z0-9]+/g, '-')
 
 /** Where everything of one run is kept: `.nexus/last-run`, or a folder of one's own. */
 export function runLayout(root: string) {
@@ -18,6 +19,8 @@ export function runLayout(root: string) {
     page: (name: string) => at('pages', `${slug(name)}.html`),
     /** Terms documents, one per cover. */
     terms: (name: string) => at('terms', `${slug(name)}.json`),
+    /** What the people of a story write for their commands. */
+    files: (...parts: string[]) => at('files', ...parts),
     log: (name: string) => at('logs', `${name}.log`),
     operator: (index: number) => {
       const folder = at('operators', String(index))

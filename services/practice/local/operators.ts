@@ -11,15 +11,33 @@ import { writeKeystore, writePqKey } from './keys.ts'
 import type { RunLayout } from './layout.ts'
 
 /** How often services look at a chain whose blocks come when they are asked for. */
-export const localChain = (rpcUrl: string, chainId: number) => ({
-  chainId,
-  rpcUrls: [rpcUrl],
+export const localPolling = {
   confirmations: 1,
   pollMs: 250,
   idleMs: 250, // its time jumps
-})
+}
+export const localChain = (rpcUrl: string, chainId: number) => ({ chainId, rpcUrls: [rpcUrl], ...localPolling })
 /** A local chain mines at once: what is not mined soon was lost with its process. */
 export const localTransactions = { rebroadcastMs: 500, stuckMs: 10_000 }
+
+/** The waits of a relayer whose peers are on the same machine. */
+export const fastRelayer = {
+  chain: { ...localPolling, idleMs: 2_000 }, // a relayer looks by itself when a pack arrives
+  attestation: { takeOverMs: 1_500, roundMs: 250, peerTimeoutMs: 3_000, graceMs: 250 },
+  packs: { pullMs: 4_000, sourceRetryMs: 500 },
+  transactions: localTransactions,
+}
+
+/** The same for an observatory. */
+export const fastObservatory = {
+  chain: localPolling,
+  delivery: { timeoutMs: 20_000, retryMs: 500 },
+  sourceRetryMs: 1_000,
+}
+
+/** The payment committee signs these feeds with the operators' keys. */
+export const paymentFeeds = ({ chainId, fiatOrders }: Manifest): Hex[] =>
+  Object.values(accounts.providers).flatMap(({ address }) => (fiatOrders ? [feedOf(chainId, fiatOrders, address)] : []))
 
 /** A service's own copy of every dataset that comes with the machine, as its configuration names them. */
 export function ownCopies(catalogue: Catalogue, datasets: readonly string[], folder: string) {
@@ -60,11 +78,6 @@ export function configureRelayers(
   { layout, catalogue, datasets, sources = {} }: OperatorsOptions,
   { rpcUrl, manifest, ports }: { rpcUrl: string; manifest: Manifest; ports: readonly number[] },
 ): void {
-  const { chainId, fiatOrders } = manifest
-  // The payment committee signs them with the same keys.
-  const paymentFeeds = Object.values(accounts.providers).flatMap(({ address }) =>
-    fiatOrders ? [feedOf(chainId, fiatOrders, address)] : [],
-  )
   const urls = accounts.operators.map((_, index) => `http://127.0.0.1:${ports[index]}`)
   for (const [index] of accounts.operators.entries()) {
     const own = layout.operator(index)
@@ -73,10 +86,11 @@ export function configureRelayers(
       peer === index ? [] : [{ operator: address, url: urls[peer] }],
     )
     const config = {
+      ...fastRelayer,
       operator: { keystoreFile: near(own.keystore), passphraseFile: near(own.passphrase), pqKeyFile: near(own.pqKey) },
       chain: {
         ...localChain(rpcUrl, manifest.chainId),
-        idleMs: 2_000, // a relayer looks by itself when a pack arrives
+        ...fastRelayer.chain,
         registry: manifest.registry,
         components: manifest.registries?.component,
         fromBlock: manifest.deployedAtBlock,
@@ -87,10 +101,7 @@ export function configureRelayers(
       sources: { ...ownCopies(catalogue, datasets, path.join(own.folder, 'sources')), ...sources },
       storeDir: near(own.store),
       databaseFile: near(own.database),
-      attestation: { takeOverMs: 1_500, roundMs: 250, peerTimeoutMs: 3_000, graceMs: 250 },
-      packs: { pullMs: 4_000, sourceRetryMs: 500 },
-      signedElsewhere: paymentFeeds,
-      transactions: localTransactions,
+      signedElsewhere: paymentFeeds(manifest),
     }
     writeFileSync(own.config, `${JSON.stringify(config, null, 2)}\n`)
   }

@@ -38,7 +38,20 @@ export interface GovernanceOutcome {
     /** The error with which it could not be queued. */
     whileDisputed: string
     ended: 'canceled'
+    /** The proposal that passed; earlier releases have none. The fields above are about the one that was cancelled. */
+    executed?: ExecutedProposal
   }
+}
+
+/** A proposal of a rail that paid from its treasury. */
+export interface ExecutedProposal {
+  proposalId: string
+  description: string
+  membersFor: number
+  membersAgainst: number
+  paidAssets: string
+  recipient: Hex
+  tx: Hex
 }
 
 /** A quorum of operators signed a false value. */
@@ -81,8 +94,8 @@ export interface CommonsOutcome {
     budget: string
     capBps: number
     /** As the contract matched them, and as they were computed again from what was given. */
-    projects: { project: string; contributed: string; sqrtSum: string; matched: string }[]
-    /** Went to the commons. */
+    projects: { project: string; donors?: number; contributed: string; sqrtSum: string; matched: string }[]
+    /** Went back to the sponsor, who gave it to the commons. */
     leftover: string
     /** The errors with which who should not count was refused. */
     refused: { secondWallet: string; belowThreshold: string }
@@ -93,7 +106,7 @@ export interface CommonsOutcome {
     arbiters: Hex[]
     ruling: string
     claimedAssets: string
-    /** By the commons. */
+    /** From the underwriter's bond, and the rest from the commons. */
     paidAssets: string
     openSeconds: number
     /** A case that was won and is not final yet: for whoever follows docs/complaint.md. */

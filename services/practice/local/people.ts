@@ -1,4 +1,4 @@
-import { type Account, accounts } from './accounts.ts'
+import { type Account, accounts, allArbiters } from './accounts.ts'
 
 export interface Person {
   /** As docs and shells name the account. */
@@ -39,7 +39,7 @@ export const people: readonly Person[] = [
   { name: 'UNDERWRITER', account: accounts.underwriter, may: 'opens pools, and publishes what they insure' },
   { name: 'INVESTOR', account: accounts.depositors[0], may: 'puts money into pools' },
   ...numbered('SEAT', accounts.seats, 'votes for one of the six institutions', 0),
-  ...numbered('ARBITER', accounts.arbiters, 'decides complaints'),
+  ...numbered('ARBITER', allArbiters, 'decides complaints'),
   ...numbered('OPERATOR', accounts.operators, 'signs evidence'),
   { name: 'OFFICER', account: accounts.officer, may: 'signs payments to people by bank or phone' },
   { name: 'MANAGER', account: accounts.manager, may: 'approves these payments' },

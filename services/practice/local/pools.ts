@@ -4,6 +4,7 @@ import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import type { Manifest } from '@nexus/chain/manifest'
 import { productIdOf, productOf } from '@nexus/cover/onchain/pools/product'
 import type { Hex } from '@nexus/kit/canonical'
+import { readEvents } from '@nexus/runtime/events'
 import { type Account, accounts } from './accounts.ts'
 import { until } from './poll.ts'
 import type { LocalRpc } from './rpc.ts'
@@ -96,6 +97,21 @@ export function coverPools({ send, client }: LocalRpc, manifest: Manifest, { ass
         (await client.readContract({ ...pools, functionName: 'coverOf', args: [coverId] })).status !== OPEN || undefined
       await until(isClosed, { what: `cover ${coverId} to be settled`, withinMs })
     },
+    /**
+     * Waits until a keeper has sent the holder all that a cover pays. A cover on any reading stays open after its payout.
+     * @returns that amount
+     */
+    paidTo(coverId: bigint, holder: Hex, withinMs: number): Promise<bigint> {
+      const paid = async () => {
+        const { status } = await client.readContract({ ...pools, functionName: 'coverOf', args: [coverId] })
+        if ((await client.readContract({ ...pools, functionName: 'collectable', args: [coverId, holder] })) > 0n)
+          return undefined
+        const own = (await this.eventsOf(coverId)).payments.filter(({ args }) => args.account === holder)
+        if (status === OPEN && own.length === 0) return undefined
+        return own.reduce((sum, { args }) => sum + args.assets, 0n)
+      }
+      return until(paid, { what: `the keeper to settle a cover and pay ${holder}`, withinMs, everyMs: 100 })
+    },
     /** Sends an account what it was given for its capital or cover, if anything. @param by any account */
     async collect(id: bigint, account: Hex, by: Account): Promise<bigint> {
       const assets = await client.readContract({ ...pools, functionName: 'collectable', args: [id, account] })
@@ -106,9 +122,9 @@ export function coverPools({ send, client }: LocalRpc, manifest: Manifest, { ass
     async eventsOf(coverId: bigint) {
       const range = { ...pools, fromBlock, strict: true } as const
       const [readings, closings, payments] = await Promise.all([
-        client.getContractEvents({ ...range, eventName: 'ReadingCounted', args: { coverId } }),
-        client.getContractEvents({ ...range, eventName: 'CoverClosed', args: { coverId } }),
-        client.getContractEvents({ ...range, eventName: 'Collected', args: { id: coverId } }),
+        readEvents(client, { ...range, eventName: 'ReadingCounted', args: { coverId } }),
+        readEvents(client, { ...range, eventName: 'CoverClosed', args: { coverId } }),
+        readEvents(client, { ...range, eventName: 'Collected', args: { id: coverId } }),
       ])
       return { readings, closings, payments }
     },

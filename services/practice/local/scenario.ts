@@ -9,6 +9,8 @@ const HALF = '500000000000000000'
 
 export const seconds = (date: string): number => Date.parse(`${date}T00:00:00Z`) / 1000
 export const DAY = 86_400
+/** Two days: long enough for people to look, short enough for households to wait. */
+export const CHALLENGE_SECONDS = 2 * DAY
 
 export interface Reading {
   name: string
@@ -124,7 +126,7 @@ export function scenario(catalogue: Catalogue) {
     knots: step('550'),
     expectedPaid: 0n,
   }
-  /** Its evidence is false at first: most operators lie. */
+  /** @deprecated The story lies about `floodScenario().liedAbout`. */
   const liedAbout: Cover = {
     ...hualien,
     ...{ name: 'Hualien, four days', from: '2018-02-03' },

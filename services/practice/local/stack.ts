@@ -16,7 +16,14 @@ import { accounts } from './accounts.ts'
 import { isReady } from './http.ts'
 import { writeKeystore } from './keys.ts'
 import type { RunLayout } from './layout.ts'
-import { configureRelayers, localChain, localTransactions, ownCopies, prepareOperators } from './operators.ts'
+import {
+  configureRelayers,
+  fastObservatory,
+  localChain,
+  localTransactions,
+  ownCopies,
+  prepareOperators,
+} from './operators.ts'
 import type { RunPorts } from './ports.ts'
 import { localRpc } from './rpc.ts'
 import type { Reading } from './scenario.ts'
@@ -48,7 +55,7 @@ export interface Stack {
     /** A quorum of operators puts a value on chain that is wrong by so much. */
     collude(reading: Reading, by: string): Promise<void>
   }
-  /** An honest observatory beside the other, for one more reading. */
+  /** @deprecated The observatory measures every sold cover. */
   lateObservatory(reading: Reading): Supervised
   stop(): Promise<void>
 }
@@ -60,6 +67,10 @@ export interface StackOptions {
   /** Data sets that no operator has a copy of, by name, as configurations have them. */
   sources?: Readonly<Record<string, object>>
 }
+
+/** The data sets of the readings that every service has its own copy of. */
+export const datasetsOf = ({ readings, sources = {} }: Pick<StackOptions, 'readings' | 'sources'>): string[] =>
+  [...new Set(readings.map(({ feed }) => feed.source.dataset))].filter(dataset => !Object.hasOwn(sources, dataset))
 
 const json = (file: string, value: unknown) => {
   mkdirSync(path.dirname(file), { recursive: true })
@@ -91,8 +102,8 @@ export async function prepareKeys(layout: RunLayout): Promise<Hex[]> {
 }
 
 /**
- * Configures the services around a running chain; nothing is started yet. What an earlier run was configured with stays: its covers
- * are on those feeds, and this release may read others.
+ * The services around a running chain; nothing is started yet. Configurations that exist stay as they are: those of `configureServices`,
+ * or of an earlier run. A folder without any, as tests have it, gets a hand-written job for each reading.
  */
 export function configureStack(
   { layout, catalogue, readings, sources = {} }: StackOptions,
@@ -101,12 +112,12 @@ export function configureStack(
   const url = (port: number) => `http://127.0.0.1:${port}`
   const relayerUrls = ports.relayers.map(url)
   const [observatoryUrl, keeperUrl] = [url(ports.observatory), url(ports.keeper)]
-  const named = new Set(readings.map(({ feed }) => feed.source.dataset))
-  const datasets = [...named].filter(dataset => !Object.hasOwn(sources, dataset))
+  const datasets = datasetsOf({ readings, sources })
   const common = {
     chain: { ...localChain(rpcUrl, manifest.chainId), fromBlock: manifest.deployedAtBlock },
   }
   const observatoryConfig = (observed: readonly Reading[], folder: string, port = ports.observatory) => ({
+    ...fastObservatory,
     chain: { ...common.chain, registry: manifest.registry },
     listen: { port },
     jobs: observed.map(({ name, feed, from, to }) => ({
@@ -118,8 +129,6 @@ export function configureStack(
     sources: { ...ownCopies(catalogue, datasets, path.join(folder, 'sources')), ...sources },
     storeDir: 'packs',
     databaseFile: 'observatory.db',
-    delivery: { timeoutMs: 20_000, retryMs: 500 },
-    sourceRetryMs: 1_000,
   })
   if (!existsSync(layout.keeper.config)) {
     configureRelayers({ layout, catalogue, datasets, sources }, { rpcUrl, manifest, ports: ports.relayers })
@@ -173,13 +182,14 @@ export function configureStack(
     },
     async collude(reading: Reading, by: string) {
       const liars = relayers.slice(0, leastQuorum(relayers.length))
-      await Promise.all(liars.map(relayer => relayer.stop()))
+      const running = liars.filter(({ pid }) => pid !== undefined)
+      await Promise.all(running.map(relayer => relayer.stop()))
       await collude({
         by,
         observatory: observatoryOf(reading, layout.forgingObservatory),
         operators: liars.map((_, index) => readRelayerConfig(layout.operator(index).config)),
       })
-      await Promise.all(liars.map(relayer => relayer.start()))
+      await Promise.all(running.map(relayer => relayer.start()))
     },
   }
   const late: Supervised[] = []

@@ -6,7 +6,9 @@ import { accounts } from './accounts.ts'
 import type { Anchored } from './events.ts'
 import { type FloodDeps, type FloodTold, tellFlood } from './flood/story.ts'
 import { getJson } from './http.ts'
+import type { NetworkDeps } from './network.ts'
 import type { Fault, HouseholdsOutcome } from './outcome.ts'
+import { submitReading } from './own-reading.ts'
 import { until } from './poll.ts'
 import { DAY, seconds } from './scenario.ts'
 import {
@@ -37,9 +39,9 @@ export interface Told {
 export async function tell(deps: StoryDeps & FloodDeps): Promise<Told> {
   const teller = tellerOf(deps)
   await forgedValue(teller)
-  await crashedOperator(teller)
-  const { households, liedAbout } = await forgedSource(teller)
-  const flood = await tellFlood(teller, deps)
+  await crashedOperator(teller, deps)
+  const households = await forgedSource(teller)
+  const { liedAbout, ...flood } = await tellFlood(teller, deps)
   const { bound, faults, timings } = teller
   return { bound, liedAbout, faults, households, timings, flood }
 }
@@ -77,8 +79,9 @@ async function forgedValue(teller: Teller): Promise<void> {
   })
 }
 
-async function crashedOperator(teller: Teller): Promise<void> {
-  const { progress, clock, scenario, relayers, relayerUrls, faults, operator, step, bind, anchorOf, settle } = teller
+async function crashedOperator(teller: Teller, network: NetworkDeps): Promise<void> {
+  const { progress, clock, events, scenario, relayers, relayerUrls, faults, operator, step, bind, anchorOf, settle } =
+    teller
   const { wet } = teller.scenario.covers
   const [, wetHolder] = accounts.holders
   progress.chapter('Seattle 2015: the wettest day, and an operator that crashes')
@@ -91,14 +94,12 @@ async function crashedOperator(teller: Teller): Promise<void> {
   await step(`kill operator ${leader + 1}, whose turn it is to send the next transaction`, async () => {
     await relayers[leader]?.kill9({ stayDown: true })
   })
-  const [wetAnchor, spiAnchor] = await step('2016-01-02: another operator takes over', async say => {
+  const wetAnchor = await step('2016-01-02: another operator takes over', async say => {
     await clock.moveTo(seconds(wet.to) + DAY)
     began = performance.now()
-    const anchors = await Promise.all([anchorOf(wet, began), anchorOf(scenario.spi, began)])
-    say(
-      `${indexOf(anchors[0], wet)} mm; SPI-3 ${indexOf(anchors[1], scenario.spi)} at EQL${anchors[1].eql}, which no cover accepts`,
-    )
-    return anchors
+    const anchor = await anchorOf(wet, began)
+    say(`${indexOf(anchor, wet)} mm`)
+    return anchor
   })
   await step(`operator ${leader + 1} restarts and fetches what it missed`, async say => {
     await relayers[leader]?.start()
@@ -108,10 +109,16 @@ async function crashedOperator(teller: Teller): Promise<void> {
     faults.push({ operator: operator(leader), kind: 'killed', outcome: 'taken-over', detail })
     say('it has every evidence pack')
   })
-  await settle([wet], [wetAnchor, spiAnchor], began)
+  await settle([wet], [wetAnchor], began)
+  await step('a researcher sends the operators a drought index of her own', async say => {
+    const { spi } = scenario
+    await submitReading(network, spi, relayerUrls)
+    const anchor = await events.anchorOf(spi.feedId, ANCHORED_WITHIN_MS)
+    say(`SPI-3 ${indexOf(anchor, spi)} at EQL${anchor.eql}, which no cover accepts`)
+  })
 }
 
-async function forgedSource(teller: Teller): Promise<Pick<Told, 'households' | 'liedAbout'>> {
+async function forgedSource(teller: Teller): Promise<HouseholdsOutcome> {
   const {
     progress,
     clock,
@@ -123,7 +130,6 @@ async function forgedSource(teller: Teller): Promise<Pick<Told, 'households' | '
     faults,
     operator,
     step,
-    buy,
     bind,
     refusalsOf,
     anchorOf,
@@ -135,7 +141,6 @@ async function forgedSource(teller: Teller): Promise<Pick<Told, 'households' | '
   progress.chapter('Hualien and Tokyo 2018: a forged data source, and three operators down')
   await bind(hualien, hualienHolder)
   await bind(tokyo, tokyoHolder)
-  const liedAbout = await buy(teller.scenario.liedAbout, hualienHolder)
   await step(`${tokyo.boundAt}: insure six households on one list, on both earthquake indices`, say => {
     say('their covers are parts of the same two')
     return households.buy([hualien, tokyo])
@@ -188,8 +193,7 @@ async function forgedSource(teller: Teller): Promise<Pick<Told, 'households' | '
     await Promise.all(down.slice(1).map(index => relayers[index]?.start()))
   })
   await settle([hualien, tokyo], quakeAnchors, began)
-  const shared = await step('the six households get their shares of one payout', () => households.share(PAID_WITHIN_MS))
-  return { households: shared, liedAbout }
+  return step('the keeper pays each of the six households its share', () => households.share(PAID_WITHIN_MS))
 }
 
 export const signersOf = ({ signers }: Pick<Anchored, 'signers'>): Hex[] =>

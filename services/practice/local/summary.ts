@@ -33,6 +33,11 @@ function powersText(
     `  Privileges   ${powers.restrictedFunctions} restricted functions belong to the Safe of six institutions, ${safe.slice(0, 8)}…; the deployer keeps ${powers.heldByDeployer || 'none'}`,
     `  Constitution ${constitution.conditions} conditions that no decision may break were checked with every decision`,
     `  Decision     ${decision.yes} of 6 institutions voted to open a rail, ${decision.dissents} against; it was executed after ${hours(decision.delaySeconds)}`,
+    ...(rail.executed
+      ? [
+          `  Rail         proposal ${rail.executed.proposalId.slice(0, 6)}… won its vote, got the institutions' consent and paid ${money(rail.executed.paidAssets, decimals)} to ${rail.executed.recipient.slice(0, 8)}…`,
+        ]
+      : []),
     `  Emergency    two institutions paused new evidence for ${hours(emergency.pausedSeconds)}; a second pause right after it was ${emergency.renewal}`,
     `  Void proof   rail proposal ${rail.proposalId.slice(0, 6)}… was ${rail.ended}, because the evidence it cited was ruled void`,
     `  Worst case   ${lie.slashedBonds} operators lied together and lost a bond of ${money(lie.bondAssets, decimals)} each; the household was paid ${money(lie.paidAssets, decimals)} on the true reading, and ${money(lie.rewardAssets, decimals)} for accusing them`,
@@ -72,13 +77,50 @@ function paymentsText({ payments }: Outcome): string[] {
   ]
 }
 
+const donorsText = (donors?: number) => (donors === 1 ? '1 donor' : `${donors ?? 'its'} donors`)
+
+/** One result of each of the five things that Nexus does. Every figure was read from the chain. */
+export function fiveResults({ governance, policies, commons, lie }: Outcome): string[] {
+  const amount = (assets: string | bigint) => money(`${assets}`, policies[0]?.assetDecimals ?? 0)
+  const { decision, rail } = governance
+  const paid = policies.filter(({ status }) => status === 'paid')
+  const paidAssets = paid.reduce((sum, policy) => sum + BigInt(policy.paidAssets), 0n)
+  const byDonors = commons.round.projects.toSorted((a, b) => (b.donors ?? 0) - (a.donors ?? 0))
+  const matches = [byDonors[0], byDonors.at(-1)].flatMap(one =>
+    one ? `${amount(one.contributed)} from ${donorsText(one.donors)} got a match of ${amount(one.matched)}` : [],
+  )
+  const results: [name: string, text: string][] = [
+    [
+      'NVM decision',
+      `${decision.yes} of 6 institutions voted to open a rail, ${decision.dissents} against; executed after ${decision.delaySeconds / 3_600} hours`,
+    ],
+    [
+      'Rail DAO',
+      rail.executed
+        ? `"${rail.executed.description}" passed ${rail.executed.membersFor} to ${rail.executed.membersAgainst}; the rail's treasury paid ${amount(rail.executed.paidAssets)}`
+        : 'no proposal was executed',
+    ],
+    [
+      'Parametric payouts',
+      `${paid.length} of ${policies.length} covers paid ${amount(paidAssets)}; nobody filed a claim`,
+    ],
+    ['Quadratic funding', matches.join('; ')],
+    [
+      'Staking, slashing',
+      `${lie.slashedBonds} operators signed a false reading and lost ${amount(lie.bondAssets)} each; the true one paid ${amount(lie.paidAssets)}`,
+    ],
+  ]
+  return results.map(([name, text]) => `${name.padEnd(20)}${text}`)
+}
+
 /** The main line of a run, for somebody who sees Nexus for the first time. */
 export function shortSummary(
-  { policies, households, aeps, reconstructions, faults, flood, payments }: Outcome,
+  outcome: Outcome,
   rows: readonly CoverRow[],
   unexpected: readonly string[],
   next: readonly string[],
 ): string {
+  const { policies, households, aeps, reconstructions, faults, flood, payments } = outcome
   const covers = rows.flatMap(({ policyId, name, trigger, index }) => {
     const policy = policies.find(one => one.policyId === policyId)
     if (!policy) return []
@@ -98,6 +140,8 @@ export function shortSummary(
     `${payments.paid} people got their money on a phone or in a bank account, each once, though one account was wrong and one answer of the bank was lost.`,
     `At least ${signed} independent operators computed and signed each measurement; they refused ${forged} forged ones.`,
     `${equal} of ${reconstructions.length} payouts were computed again from public data, with the same result to the last unit.`,
+    '',
+    ...fiveResults(outcome),
     ...(unexpected.length > 0 ? ['', 'Some results are not as expected:', ...unexpected.map(line => `  ${line}`)] : []),
     '',
     'Next',
@@ -167,6 +211,8 @@ export function summary(
     `Gas            ${group(`${Math.min(...gas)}`)}–${group(`${Math.max(...gas)}`)} for the first measurement of a feed`,
     `Time           ${seconds(totalMs)}; a measurement was on chain after ${seconds(readingToAnchoredMs)} at most, paid after ${seconds(readingToPaidMs)}` +
       ` (without ${challengeSecondsSkipped / 3600} h for disputes, which the local clock skipped)`,
+    '',
+    ...fiveResults(outcome),
     '',
     ...(outcome.ok
       ? ['All results are as expected.']

@@ -2,7 +2,6 @@ import type { Hex } from '@nexus/kit/canonical'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { type Account, accounts } from './accounts.ts'
 import type { ChainClock } from './clock.ts'
-import { CHALLENGE_SECONDS } from './deployment.ts'
 import type { Anchored, ChainEvents } from './events.ts'
 import type { Households } from './households.ts'
 import { getJson } from './http.ts'
@@ -10,7 +9,7 @@ import type { Fault } from './outcome.ts'
 import { until } from './poll.ts'
 import type { CoverPools, Pool } from './pools.ts'
 import type { Progress } from './progress.ts'
-import { type Cover, type Reading, type Scenario, seconds } from './scenario.ts'
+import { CHALLENGE_SECONDS, type Cover, type Reading, type Scenario, seconds } from './scenario.ts'
 import type { Stack } from './stack.ts'
 import type { Suite } from './suite.ts'
 
@@ -60,6 +59,7 @@ export function tellerOf(deps: StoryDeps) {
   const step = async <T>(title: string, work: (say: (detail: string) => void) => Promise<T>): Promise<T> => {
     const result = await progress.step(title, work)
     await deps.onStep?.(title)
+    await stack.chain.ready() // a test may have killed it
     return result
   }
 
@@ -94,15 +94,12 @@ export function tellerOf(deps: StoryDeps) {
     await clock.moveTo(Math.max(...anchors.map(({ finalAt }) => finalAt)))
     timings.challengeSecondsSkipped += CHALLENGE_SECONDS
   }
-  /** Moves past the challenge window, waits until the keeper has settled the covers, and has their holders collect. */
+  /** Moves past the challenge window, and waits until the keeper has settled the covers and paid their holders. */
   const settle = (covers: readonly Cover[], anchors: readonly Anchored[], began: number) =>
-    step('nobody disputes the measurement; the keeper settles what is due, and the holders collect', async say => {
+    step('nobody disputes the measurement; the keeper settles what is due, and pays the holders', async say => {
       await passChallenge(anchors)
       const due = bound.filter(({ cover }) => covers.includes(cover))
-      for (const { policyId, holder } of due) {
-        await pools.closed(policyId, PAID_WITHIN_MS)
-        await pools.collect(policyId, holder.address, holder)
-      }
+      for (const { policyId, holder } of due) await pools.paidTo(policyId, holder.address, PAID_WITHIN_MS)
       timings.readingToPaidMs = Math.max(timings.readingToPaidMs, performance.now() - began)
       say(`${due.length} settled`)
     })

@@ -1,41 +1,50 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import module from 'node:module'
 import path from 'node:path'
+import { readManifest } from '@nexus/chain/manifest'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
-import { reconstruct, trustedBooks } from '@nexus/payout/reconstruct/reconstruct'
+import { reconstruct } from '@nexus/payout/reconstruct/reconstruct'
 import { firstOf, packSource } from '@nexus/payout/reconstruct/store'
 import { toHex } from 'viem'
 import { accounts } from './accounts.ts'
 import { readConservation } from './books.ts'
 import { welcomeBuilders } from './builders.ts'
 import { chainClock } from './clock.ts'
+import { stopCommandWorker } from './command-worker.ts'
 import { share } from './commons.ts'
-import { deployLocally } from './deployment.ts'
+import { appointIssuer } from './credentials.ts'
 import { chainEvents } from './events.ts'
 import { paymentSurprises, surprises } from './expectations.ts'
 import { floodOutcome } from './flood/outcome.ts'
 import { openRiver } from './flood/river.ts'
 import { floodScenario } from './flood/scenario.ts'
+import { floodAgain } from './flood/story.ts'
 import { coverRows, gatherAeps, gatherPolicies } from './gather.ts'
 import { lyingOperators } from './governance/lying-operators.ts'
 import { govern } from './governance.ts'
 import { households as makeHouseholds } from './households.ts'
+import { institutions } from './institutions.ts'
 import { runLayout } from './layout.ts'
 import { lockFolder } from './lock.ts'
-import { seats } from './nvm.ts'
+import { configureServices, deployNetwork, formCommittee } from './network.ts'
 import type { Outcome } from './outcome.ts'
 import { addOwnSources, type OwnSources } from './own-sources.ts'
 import { openPacks, writePages } from './pages.ts'
-import { payPeople, preparePayments } from './payments/pay-people.ts'
+import { passPayoutOn, payPeople, preparePayments } from './payments/pay-people.ts'
 import { coverPools } from './pools.ts'
 import { choosePorts } from './ports.ts'
 import type { Progress } from './progress.ts'
 import { localRpc } from './rpc.ts'
-import { scenario as makeScenario, seconds } from './scenario.ts'
-import { chainProcess, clearRun, configureStack, prepareKeys, type Stack } from './stack.ts'
+import { offerCovers } from './sales.ts'
+import { CHALLENGE_SECONDS, DAY, scenario as makeScenario, seconds } from './scenario.ts'
+import { openShell } from './shell.ts'
+import { chainProcess, clearRun, configureStack, type Stack } from './stack.ts'
 import { type Told, tell } from './story.ts'
-import { suite as makeSuite, termsOf } from './suite.ts'
+import { suite as makeSuite } from './suite.ts'
 import type { CoverRow } from './summary.ts'
+
+/** The defaults of a public network, but for the draw of arbiters: the random beacon did not exist in the years of the story. */
+const PARAMETERS = { challengeWindow: `${CHALLENGE_SECONDS} seconds`, draws: 'blocks', blockTime: '1 day' }
 
 export interface RunOptions {
   /** Folder of the run; what an earlier run left there is replaced. */
@@ -82,63 +91,72 @@ export async function runMainJob({ folder, progress, sources = {}, onConfigured,
       say(rpcUrl)
     })
     const rpc = localRpc(rpcUrl)
-    const manifest = await progress.step('deploy the contracts', () => deployLocally(rpcUrl, rpc, layout))
+    const clock = chainClock(rpc.request)
+    stops.push(stopCommandWorker)
+    const manifest = await progress.step('deploy the contracts with `nexus deploy`', async () => {
+      await clock.moveBy(DAY) // the command compares `blockTime` with the chain's blocks
+      return deployNetwork({ rpc, layout }, PARAMETERS)
+    })
     if (!manifest.devices) throw new Error('the manifest has no register of stations')
+    const network = { rpc, layout, manifest }
     const flood = floodScenario(catalogue, manifest.devices)
     const covers = [...Object.values(scenario.covers), flood.cover]
     const readings = [...covers, scenario.spi]
     const suite = makeSuite(rpc, manifest)
     const pools = coverPools(rpc, manifest, suite)
-    const clock = chainClock(rpc.request)
     const events = chainEvents(rpc, manifest)
     const river = await openRiver(layout, flood.stations)
     stops.push(() => river.stop())
     const stack = await progress.step('form the committee: seven operators, of whom five must agree', async () => {
-      await suite.announceCommittee(await prepareKeys(layout))
-      await clock.moveBy(61)
-      return configureStack({ layout, catalogue, readings, sources: river.sources }, { rpcUrl, chain, manifest, ports })
+      const options = { layout, catalogue, readings, sources: river.sources }
+      await formCommittee(network, ports)
+      await configureServices(network, options, ports)
+      return configureStack(options, { rpcUrl, chain, manifest, ports })
     })
     addOwnSources(layout, sources)
     stops.push(() => stack.stop())
     await onConfigured?.(rpcUrl)
+    await progress.step('start the services: seven relayers, the observatory and the keeper', async say => {
+      const services = [...stack.relayers, stack.observatory, stack.keeper]
+      await Promise.all([...services.map(service => service.start()), appointIssuer(network)])
+      say(`${services.length} processes`)
+    })
     const pool = await progress.step(
       'the underwriter opens a pool with its offers; two investors fund it',
       async () => {
-        for (const reading of readings) await suite.publishFeed(reading)
-        for (const cover of covers) writeTerms(layout.terms(cover.name), termsOf(cover, suite.asset))
-        const opened = await pools.open([...covers, scenario.liedAbout], seconds(scenario.covers.dry.boundAt))
+        const opened = await offerCovers(network, [...covers, flood.liedAbout], seconds(scenario.covers.dry.boundAt))
         for (const [index, assets] of scenario.deposits.entries())
           await opened.deposit('junior', accounts.depositors[index] ?? accounts.depositors[0], assets)
         return opened
       },
     )
-    await progress.step('start the services: seven relayers, the observatory and the keeper', async say => {
-      const services = [...stack.relayers, stack.observatory, stack.keeper]
-      await Promise.all(services.map(service => service.start()))
-      say(`${services.length} processes`)
-    })
 
     const told = await tell({
       stack,
       suite,
       pools,
       pool,
-      households: makeHouseholds({ rpc, manifest, suite, pools, pool }),
+      households: makeHouseholds({ rpc, manifest, layout, suite, pools, pool }),
       clock,
       events,
       progress,
       scenario,
       rpc,
       manifest,
+      layout,
       river,
       flood,
       onStep: onStep && (title => onStep(title, stack)),
     })
     const { results, rows, pages, unexpected } = await conclude(told)
     const deps = { stack, railsUrl: stack.railsUrl, rpc, manifest, layout, clock, events, scenario, progress }
-    const governance = await govern(deps)
-    const lie = await progress.step('the worst case: five of the seven operators lie about one more measurement', say =>
-      lyingOperators({ ...deps, pools }, seats(rpc, governance.nvm), told.liedAbout, say),
+    const governance = await govern({ ...deps, floodAep: results.flood.aepId })
+    const lie = await progress.step(
+      'the worst case: five of the seven operators lie about a second flood',
+      async say => {
+        await floodAgain(river)
+        return lyingOperators({ ...deps, pools }, institutions(network), told.liedAbout, say)
+      },
     )
     const tokyo = results.policies.find(({ status }) => status === 'zero')
     const inPart = results.policies.findLast(
@@ -149,11 +167,13 @@ export async function runMainJob({ folder, progress, sources = {}, onConfigured,
     const prepared = await preparePayments(paymentDeps)
     stops.push(() => prepared.services.stop())
     const commons = await share({ ...deps, nvm: governance.nvm, complaint: tokyo, practice: inPart })
+    await passPayoutOn(paymentDeps, prepared.list.holder)
     const payments = await payPeople(paymentDeps, prepared)
     unexpected.push(...paymentSurprises(payments))
     await progress.step('prepare accounts and a pool for covers of your own: docs/build.md', () =>
-      welcomeBuilders(rpc, manifest),
+      welcomeBuilders(rpc, manifest, (offered, startsAt) => offerCovers(network, offered, startsAt)),
     )
+    await stopCommandWorker()
     const totalMs = Math.round(performance.now() - began)
     const outcome: Outcome = {
       ok: unexpected.length === 0,
@@ -170,31 +190,26 @@ export async function runMainJob({ folder, progress, sources = {}, onConfigured,
     async function conclude({ bound, faults, households, timings, flood: flooded }: Told) {
       progress.chapter('Check the accounts, and compute every payout again')
       await progress.step('the investors collect what no open cover can take', async () => {
-        for (const investor of accounts.depositors) await pools.collect(pool.poolId, investor.address, investor)
+        for (const investor of accounts.depositors)
+          await openShell(network).send(investor, `pool withdraw ${toHex(pool.poolId, { size: 32 })}`)
       })
       const aeps = await gatherAeps(rpc, events, readings)
       const policies = await gatherPolicies(pools, bound, suite.asset)
       await Promise.all(stack.relayers.map(relayer => relayer.ready()))
-      const store = firstOf(stack.relayerUrls.map(packSource))
+      const store = firstOf((readManifest(layout.manifest).publicStores ?? []).map(packSource))
       const payouts = [
         ...policies.map(({ settleTx, name }) => ({ tx: settleTx, name })),
         { tx: households.payoutTx, name: 'the households' },
       ]
       const reconstructions = await progress.step(
-        `compute ${payouts.length} payouts again from the chain and one operator's evidence packs`,
+        `compute ${payouts.length} payouts again from the chain and the published evidence packs`,
         async say => {
           const results: Outcome['reconstructions'] = []
           const waiting = payouts.entries()
           const takeNext = async () => {
             for (const [at, { tx, name }] of waiting) {
               say(name)
-              const { payoutTx, ok, steps } = await reconstruct({
-                tx,
-                rpcUrl,
-                packs: store,
-                book: trustedBooks(manifest),
-                firstBlock: BigInt(manifest.deployedAtBlock),
-              })
+              const { payoutTx, ok, steps } = await reconstruct({ tx, rpcUrl, packs: store, manifest })
               results[at] = { payoutTx, ok, steps: steps.map(each => ({ step: each.step, ok: each.ok })) }
             }
           }
@@ -241,9 +256,4 @@ export async function runMainJob({ folder, progress, sources = {}, onConfigured,
 async function compileServices(): Promise<void> {
   await Promise.all([import('@nexus/evidence/relayer/main'), import('@nexus/payout/keeper/main')])
   module.flushCompileCache()
-}
-
-function writeTerms(file: string, terms: unknown): void {
-  mkdirSync(path.dirname(file), { recursive: true })
-  writeFileSync(file, `${JSON.stringify(terms, null, 2)}\n`)
 }

@@ -6,6 +6,7 @@ import { computeIndex } from '@nexus/evidence/packs/compute'
 import type { RelayerConfig } from '@nexus/evidence/relayer/config'
 import { signReport } from '@nexus/evidence/relayer/signatures'
 import { migrations } from '@nexus/evidence/relayer/state'
+import { stationReader } from '@nexus/evidence/stations/records/reader'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { packAttestation, packHeader, type Report } from '@nexus/kit/report'
@@ -13,6 +14,7 @@ import { connectChain } from '@nexus/runtime/chain'
 import { withGasMargin } from '@nexus/runtime/gas-margin'
 import { openKey } from '@nexus/runtime/keystore'
 import { openStore } from '@nexus/runtime/sqlite'
+import { httpTransport } from '@nexus/runtime/transport'
 import { createWalletClient, http, zeroHash } from 'viem'
 import { forgeResult } from './forge.ts'
 
@@ -37,6 +39,11 @@ export async function collude({ operators, observatory, by }: Collusion): Promis
   const catalogue = loadCatalogue(first.packsDir)
   const produced = await produceAep({
     ...{ catalogue, feed: job.feed, window: job.window, access: observatory.sources[job.feed.source.dataset] },
+    readStations: stationReader({
+      client,
+      fromBlock: first.chain.fromBlock,
+      sharing: { transport: httpTransport(), relayers: [], onRefused() {} }, // they ask no other operator
+    }),
     sequence: await nextSequence(),
     clock: { nowSeconds: () => Math.floor(Date.now() / 1_000) },
     async compute(feed, window, inputs) {

@@ -187,7 +187,13 @@ describe('the local stack', () => {
   })
 
   it('ends a short report with what each cover paid, and what is not as expected', () => {
-    const policy = { policyId: '1', assetDecimals: 6, paidAssets: '142000000000', coverAssets: '200000000000' }
+    const policy = {
+      policyId: '1',
+      status: 'paid',
+      assetDecimals: 6,
+      paidAssets: '142000000000',
+      coverAssets: '200000000000',
+    }
     const outcome = {
       policies: [policy],
       households: { paidAssets: '21000000000', households: [{}, {}, {}] },
@@ -201,12 +207,34 @@ describe('the local stack', () => {
         floodAt: '2018-03-17T01:00:00Z',
       },
       payments: { paid: 41 },
+      governance: {
+        decision: { yes: 5, dissents: 0, delaySeconds: 172_800 },
+        rail: { executed: { description: 'Dig a well', membersFor: 7, membersAgainst: 2, paidAssets: '1500000' } },
+      },
+      commons: {
+        round: {
+          projects: [
+            { donors: 1, contributed: '9000000', matched: '0' },
+            { donors: 3, contributed: '3000000', matched: '6000000' },
+          ],
+        },
+      },
+      lie: { slashedBonds: 3, bondAssets: '2000000000', paidAssets: '7000000' },
     } as unknown as Outcome
     const row = { policyId: '1', name: 'Dry', trigger: 'under 60 mm', index: '17.4 mm' } as CoverRow
     const text = shortSummary(outcome, [row, { ...row, policyId: '2' }], ['one thing'], ['nexus help'])
     expect(text.split('\n').filter(line => line.startsWith('Dry'))).to.deep.equal([
       'Dry    under 60 mm   17.4 mm  142,000 of 200,000',
     ])
+    expect(text).to.include(
+      [
+        'NVM decision        5 of 6 institutions voted to open a rail, 0 against; executed after 48 hours',
+        'Rail DAO            "Dig a well" passed 7 to 2; the rail\'s treasury paid 1.5',
+        'Parametric payouts  1 of 1 covers paid 142,000; nobody filed a claim',
+        'Quadratic funding   3 from 3 donors got a match of 6; 9 from 1 donor got a match of 0',
+        'Staking, slashing   3 operators signed a false reading and lost 2,000 each; the true one paid 7',
+      ].join('\n'),
+    )
     expect(text).to.include('paid 21,000 for a list of 3 households')
     expect(text).to.include('41 people got their money on a phone or in a bank account')
     expect(text).to.include('At least 2 independent operators').and.to.include('refused 1 forged')

@@ -1,6 +1,7 @@
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { ExitCode, inputError } from '@nexus/kit/errors'
+import { runLayout } from '@nexus/practice/local/layout'
 import type { Outcome } from '@nexus/practice/local/outcome'
 import { silentProgress, terminalProgress } from '@nexus/practice/local/progress'
 import { shortSummary, summary } from '@nexus/practice/local/summary'
@@ -41,7 +42,7 @@ export function command(): Command {
       [],
     )
     .option('--dir <folder>', 'Folder to keep the run in', lastRun.root)
-    .option('--short', 'Print only the covers and what they paid')
+    .option('--short', 'Print only the main results')
     .option('--quiet', 'Print no progress')
     .option('--json', 'Print the result as one JSON document')
     .action(async ({ once, resume, story, source, dir, short, quiet, json }: Options) => {
@@ -73,10 +74,7 @@ export function command(): Command {
       const next = nextCommands(folder, outcome, pages)
       emit(json === true, outcome, () =>
         short
-          ? shortSummary(outcome, rows, unexpected, [
-              ...next,
-              `${program} up --once   # the whole report, with governance`,
-            ])
+          ? shortSummary(outcome, rows, unexpected, [...next, `${program} up --once   # the whole report`])
           : summary(outcome, rows, unexpected, next),
       )
       if (!outcome.ok) process.exitCode = ExitCode.verification
@@ -101,10 +99,10 @@ const program = import.meta.url.includes('/node_modules/')
     ? checkout
     : `./${checkout}`
 
-/** Commands to try next, ready to paste. */
+/** Commands to try next, ready to paste. The first five show the five results of the summary. */
 function nextCommands(
   folder: string,
-  { aeps, policies, commons, payments }: Outcome,
+  { aeps, policies, governance, commons, payments }: Outcome,
   pages: readonly string[],
 ): string[] {
   const relative = (...parts: string[]) => path.relative(process.cwd(), path.join(...parts))
@@ -112,9 +110,14 @@ function nextCommands(
   const pack = aeps.find(({ feed }) => feed === paid?.feed)
   const dir = folder === path.resolve(lastRun.root) ? '' : ` --dir ${relative(folder)}`
   return [
+    `${program} nvm show --decision ${governance.decision.id}${dir}`,
+    `${program} rail show${dir}`,
     `${program} reconstruct ${paid?.settleTx}${dir}`,
+    `${program} round show ${commons.round.round}${dir}`,
+    `${program} operator list${dir}`,
     `${program} aep verify ${relative(folder, 'operators', '0', 'packs', `${pack?.aepId}.zip`)}`,
     `open in a browser: ${relative(pages[0] ?? folder)}`,
+    `read what the people of the story typed: ${relative(runLayout(folder).log('commands'))}`,
     `${program} up --resume${dir}   # see this run in a browser, and the receipt of a household (${payments.household.receipt}): prints links`,
     `${program} grievance list --account ${commons.grievance.practice.complainant}${dir}   # a household's complaint: docs/complaint.md`,
   ]

@@ -39,8 +39,12 @@ export function forecastOf(issue: string): object {
 }
 
 /** @param address of the forecast service */
-export function planFor(address: string): Plan {
-  const plan: WrittenPlan = {
+export const planFor = (address: string): Plan =>
+  readPlan(JSON.stringify(writtenPlan(address)), 'the plan of this story')
+
+/** The plan as its file has it. */
+export function writtenPlan(address: string): WrittenPlan {
+  return {
     version: 1,
     ...{ name: 'Karnali floods', place: 'Bardiya, Nepal', season: `${SEASON.from}..${SEASON.to}` },
     sources: {
@@ -66,5 +70,4 @@ export function planFor(address: string): Plan {
       { name: 'activation', when: 'flood-likely', payees: 'people.csv', budget: `${BUDGETS.activation} USD` },
     ],
   }
-  return readPlan(JSON.stringify(plan), 'the plan of this story')
 }

@@ -1,35 +1,37 @@
-import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { readManifest } from '@nexus/chain/manifest'
 import { feedOf } from '@nexus/cover/plan/feed'
 import { planText } from '@nexus/cover/plan/words'
 import { openPack } from '@nexus/evidence/aep/pack'
 import { unzipPack } from '@nexus/evidence/aep/zip'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { feedIdOf } from '@nexus/kit/feed'
-import { reconstruct, trustedBooks } from '@nexus/payout/reconstruct/reconstruct'
-import { packSource } from '@nexus/payout/reconstruct/store'
+import { reconstruct } from '@nexus/payout/reconstruct/reconstruct'
+import { firstOf, packSource } from '@nexus/payout/reconstruct/store'
 import { formatDay, parseDay } from '../../../../oracles/shared/calendar.ts'
 import { accounts } from '../accounts.ts'
 import { chainClock } from '../clock.ts'
-import { deployLocally } from '../deployment.ts'
+import { stopCommandWorker } from '../command-worker.ts'
 import { type Anchored, chainEvents } from '../events.ts'
 import { runLayout } from '../layout.ts'
 import { lockFolder } from '../lock.ts'
+import { configureServices, deployNetwork, formCommittee } from '../network.ts'
 import { payPeople, preparePayments } from '../payments/pay-people.ts'
 import { until } from '../poll.ts'
 import { coverPools } from '../pools.ts'
 import { choosePorts } from '../ports.ts'
 import type { Progress } from '../progress.ts'
 import { localRpc } from '../rpc.ts'
-import { DAY, type Reading, seconds, USD } from '../scenario.ts'
-import { chainProcess, clearRun, configureStack, prepareKeys } from '../stack.ts'
+import { DAY, seconds, USD } from '../scenario.ts'
+import { openShell } from '../shell.ts'
+import { chainProcess, clearRun, configureStack } from '../stack.ts'
 import { suite as makeSuite } from '../suite.ts'
-import { type FundedPhase, fundSeason } from './donor.ts'
 import { serveForecasts } from './forecast-service.ts'
-import { BUDGETS, FLOOD_ON, planFor, SEASON, YEARS } from './scenario.ts'
+import { BUDGETS, FLOOD_ON, planFor, SEASON, writtenPlan, YEARS } from './scenario.ts'
+import { buySeason, type Phase } from './season.ts'
 import { openWarning } from './warning.ts'
 
 /** An hour for disputes: the shortest that a registry takes. */
-const CHALLENGE_SECONDS = 3_600
+const PARAMETERS = { challengeWindow: '1 hour' }
 const WITHIN_MS = 900_000
 /** Weather services need hours for a forecast: it is published so long after the day that it begins with. */
 const PUBLISHED_AFTER = 10 * 3_600
@@ -79,16 +81,6 @@ export async function runEarlyAction({
     const forecasts = await serveForecasts()
     stops.push(() => forecasts.stop())
     const plan = planFor(forecasts.url)
-    const readings = plan.phases.flatMap(phase => {
-      const feed = feedOf(plan, phase, catalogue)
-      return Object.values(YEARS).flatMap(year =>
-        daysOf(year).map((from): Reading => {
-          const to = formatDay((parseDay(from) ?? 0) + 1)
-          const common = { sourceName: 'GEOGLOWS', feed, feedId: feedIdOf(feed), expected: { value: '', eql: 1 } }
-          return { ...common, name: `${phase.name} ${from}`, from, to }
-        }),
-      )
-    })
 
     progress.chapter('Set up a local chain with an hour for disputes, and seven operators')
     const ports = await choosePorts(layout)
@@ -97,35 +89,43 @@ export async function runEarlyAction({
     await progress.step('start the chain', () => chain.start())
     const rpc = localRpc(rpcUrl)
     const clock = chainClock(rpc.request)
-    const manifest = await progress.step('deploy the contracts', async () => {
+    stops.push(stopCommandWorker)
+    const deployed = await progress.step('deploy the contracts with `nexus deploy`', async () => {
       await clock.moveTo(seconds(`${YEARS.flood}-06-01`))
-      return deployLocally(rpcUrl, rpc, layout, { Nexus: { challengeSeconds: CHALLENGE_SECONDS } })
+      return deployNetwork({ rpc, layout }, PARAMETERS)
     })
-    const suite = makeSuite(rpc, manifest)
-    const events = chainEvents(rpc, manifest)
-    const pools = coverPools(rpc, manifest, suite)
-    const contract = { address: pools.contract.address, abi: coverPoolsAbi } as const
-    const stack = await progress.step('start seven relayers, the observatory and the keeper', async () => {
-      await suite.announceCommittee(await prepareKeys(layout))
-      await clock.moveBy(61)
+    await progress.step('start seven relayers, the observatory and the keeper', async () => {
       const sources = { geoglows: { kind: 'http', baseUrl: forecasts.url, licence: 'CC-BY-4.0' } }
-      const configured = configureStack({ layout, catalogue, readings, sources }, { rpcUrl, chain, manifest, ports })
+      const options = { layout, catalogue, readings: [], sources }
+      await formCommittee({ rpc, layout, manifest: deployed }, ports)
+      await configureServices({ rpc, layout, manifest: deployed }, options, ports)
+      const configured = configureStack(options, { rpcUrl, chain, manifest: deployed, ports })
       stops.push(() => configured.stop())
       const services = [...configured.relayers, configured.observatory, configured.keeper]
       await Promise.all(services.map(service => service.start()))
-      return configured
     })
-    const [cooperative, , helpers] = accounts.holders
-    const phases = plan.phases.map(({ name }, n): FundedPhase & { name: string } => {
-      const feed = readings.find(reading => reading.name.startsWith(name)) ?? readings[0]
-      if (feed === undefined) throw new Error('the plan has no reading')
-      return n === 0
-        ? { name, feed, budget: BUDGETS.readiness, holder: helpers.address }
-        : { name, feed, budget: BUDGETS.activation, holder: cooperative.address }
+    const manifest = readManifest(layout.manifest) // now with the operators' stores of packs
+    const network = { rpc, layout, manifest }
+    const events = chainEvents(rpc, manifest)
+    const pools = coverPools(rpc, manifest, makeSuite(rpc, manifest))
+    const paymentDeps = { ...network, rpcUrl, clock, events, progress, purpose: 'Money before the flood' }
+    const prepared = await progress.step(`an officer puts ${PEOPLE} people on the list of the plan`, () =>
+      preparePayments(paymentDeps),
+    )
+    stops.push(() => prepared.services.stop())
+    const [, , helpers] = accounts.holders
+    const phases = plan.phases.map((phase): Phase => {
+      const isReadiness = phase.name === 'readiness'
+      return {
+        name: phase.name,
+        feedId: feedIdOf(feedOf(plan, phase, catalogue)),
+        assets: (isReadiness ? BUDGETS.readiness : BUDGETS.activation) * USD,
+        holder: isReadiness ? helpers.address : prepared.list.holder,
+      }
     })
-    for (const { feed } of phases) await suite.publishFeed(feed)
+    const planFile = openShell(network).write('karnali.json', writtenPlan(forecasts.url))
 
-    const packs = packSource(stack.relayerUrls[0] ?? '')
+    const packs = firstOf((manifest.publicStores ?? []).map(packSource))
     const whyOf = async ({ aepId }: Anchored): Promise<readonly string[]> => {
       const zip = await until(async () => (await packs.zip(aepId)) ?? undefined, {
         ...{ what: 'an evidence pack', withinMs: WITHIN_MS },
@@ -134,15 +134,10 @@ export async function runEarlyAction({
     }
     /** As the donor does, who trusts nobody. */
     const recompute = async (coverId: bigint, name: string): Promise<void> => {
-      const [counted] = (await pools.eventsOf(coverId)).readings
-      const { ok } = await reconstruct({
-        ...{ tx: counted?.transactionHash ?? '0x', rpcUrl, packs, book: trustedBooks(manifest) },
-        firstBlock: BigInt(manifest.deployedAtBlock),
-      })
+      const [payment] = (await pools.eventsOf(coverId)).payments
+      const { ok } = await reconstruct({ tx: payment?.transactionHash ?? '0x', rpcUrl, packs, manifest })
       if (!ok) throw new Error(`${name} was paid another amount than the evidence says`)
     }
-    const collectable = (coverId: bigint, holder: `0x${string}`) =>
-      rpc.client.readContract({ ...contract, functionName: 'collectable', args: [coverId, holder] })
 
     const paid = new Set<bigint>()
     /** When the newest forecast came, by the clock of the chain. */
@@ -154,7 +149,7 @@ export async function runEarlyAction({
       forecasts.publish(formatDay((parseDay(day) ?? 0) + 1))
       publishedAt = await clock.nowSeconds()
       const anchors = await Promise.all(
-        phases.map(({ feed: { feedId } }) =>
+        phases.map(({ feedId }) =>
           until(async () => (await events.anchors()).find(one => one.feedId === feedId && one.to === end), {
             ...{ what: `the reading of ${day}`, withinMs: WITHIN_MS },
           }),
@@ -162,19 +157,13 @@ export async function runEarlyAction({
       )
       await clock.moveTo(Math.max(...anchors.map(({ finalAt }) => finalAt)) + 1)
       const released: ReleasedPhase[] = []
-      for (const [n, { name, holder, budget }] of phases.entries()) {
+      for (const [n, { name, holder, assets: budget }] of phases.entries()) {
         const [anchor, coverId] = [anchors[n], covers[n]]
         if (anchor?.value !== 1n || coverId === undefined) continue
-        if (paid.has(coverId)) {
-          if ((await collectable(coverId, holder)) > 0n) throw new Error(`${name} is paid twice in a season`)
-          continue
-        }
-        await until(async () => (await collectable(coverId, holder)) || undefined, {
-          ...{ what: `the keeper to pay ${name}`, withinMs: WITHIN_MS },
-        })
+        const assets = await pools.paidTo(coverId, holder, WITHIN_MS)
+        if (assets !== budget) throw new Error(`${name} got ${assets} in this season, not ${budget}`)
+        if (paid.has(coverId)) continue
         paid.add(coverId)
-        const assets = await pools.collect(coverId, holder, accounts.sponsor)
-        if (assets !== budget * USD) throw new Error(`${name} got ${assets}`)
         await recompute(coverId, name)
         const leadDays = flood === null ? null : (seconds(flood) - end) / DAY
         released.push({ phase: name, day, leadDays, paid: `${assets / USD} nxUSD`, why: await whyOf(anchor) })
@@ -188,9 +177,8 @@ export async function runEarlyAction({
 
     progress.chapter(`${YEARS.flood}: the forecast sees a flood`)
     const budget = BUDGETS.readiness + BUDGETS.activation
-    const deps = { rpc, manifest, suite, clock }
     const covers = await progress.step(`the donor puts ${budget} nxUSD behind the plan`, () =>
-      fundSeason(deps, YEARS.flood, phases),
+      buySeason(network, planFile, YEARS.flood, phases),
     )
     const released: ReleasedPhase[] = []
     let payments: Awaited<ReturnType<typeof payPeople>> | undefined
@@ -209,19 +197,18 @@ export async function runEarlyAction({
       stops.push(() => warning.stop())
       await progress.step(`the mayor approves the warning, and ${PEOPLE} people get it`, async () => {
         await warning.start()
-        const reason = ['--feed', phases[1]?.feed.feedId ?? '', '--at-least', '1']
+        const reason = ['--feed', phases[1]?.feedId ?? '', '--at-least', '1']
         alert = await warning.warn([...reason, '--rpc', rpcUrl, '--manifest', layout.manifest])
       })
-      const paymentDeps = { rpcUrl, rpc, manifest, layout, clock, events, progress, purpose: 'Money before the flood' }
-      const prepared = await preparePayments(paymentDeps)
-      stops.push(() => prepared.services.stop())
       payments = await payPeople(paymentDeps, prepared)
       minutesToPhone = Math.ceil((payments.household.paidAt - publishedAt) / 60)
       hoursBeforeFlood = Math.floor((seconds(FLOOD_ON) - (await clock.nowSeconds())) / 3_600)
     }
 
     progress.chapter(`${YEARS.falseAlarm}: the forecast is wrong`)
-    const next = await progress.step('the donor funds the plan again', () => fundSeason(deps, YEARS.falseAlarm, phases))
+    const next = await progress.step('the donor funds the plan again', () =>
+      buySeason(network, planFile, YEARS.falseAlarm, phases),
+    )
     for (const day of daysOf(YEARS.falseAlarm))
       released.push(
         ...(await progress.step(`${day} ends`, async say => {

@@ -48,7 +48,7 @@ export async function openGauge(folder: string, port: number, station: Station) 
     url,
     receiverFolder,
     receiverKey,
-    /** Announces the place, the logger and the sensor. */
+    /** @deprecated The story uses `registerGauge`. */
     async register({ send }: LocalRpc, { devices: address }: Manifest): Promise<void> {
       if (!address) throw new Error('the manifest has no register of stations')
       const register = { address, abi: deviceRegistryAbi }

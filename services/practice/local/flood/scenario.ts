@@ -29,6 +29,9 @@ export interface Station {
 const FROM = '2018-03-10'
 const TO = '2018-03-19'
 
+/** All gauges show these levels, in metres for each day. */
+export const SECOND_FLOOD = { from: '2018-04-20', to: '2018-04-22', levels: ['3.70', '4.40'] } as const
+
 const [, ...owners] = accounts.holders
 /** By owner. The first gauge is washed on the second day. The third does not show the flood. */
 const levels = [
@@ -45,7 +48,7 @@ const stations = owners.map((owner, index): Station => {
   return { ...place, name, owner, details, site, levels: levels[index] ?? [] }
 })
 
-/** A cover on three gauges of a long river. The readings are invented. */
+/** Two covers on three gauges of a long river. The readings are invented. */
 export function floodScenario(catalogue: Catalogue, register: Hex) {
   const feed = feedSpecFor({
     ...{ catalogue, model: 'river-level', params: { days: 1 }, adapter: 'stations' },
@@ -61,7 +64,19 @@ export function floodScenario(catalogue: Catalogue, register: Hex) {
     ...{ trigger: `${FLOOD_LEVEL} m or more`, unit: 'm', expectedPaid: 50_000n * USD },
     knots: [{ x: FLOOD_LEVEL.replace('.', ''), below: '0', at: all, above: all }],
   }
-  return { cover, stations }
+  /** Its evidence is false at first: most operators lie. */
+  const liedAbout: Cover = {
+    ...cover,
+    name: 'Second river flood',
+    from: SECOND_FLOOD.from,
+    to: SECOND_FLOOD.to,
+    waitingDays: 30, // investors can collect only when every sale has ended
+    expected: { value: '440', eql: 4 },
+    coverAssets: 20_000n * USD,
+    premiumAssets: 600n * USD,
+    expectedPaid: 20_000n * USD,
+  }
+  return { cover, liedAbout, stations }
 }
 export type FloodScenario = ReturnType<typeof floodScenario>
 

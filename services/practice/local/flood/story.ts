@@ -1,12 +1,14 @@
 import type { Manifest } from '@nexus/chain/manifest'
 import type { Hex } from '@nexus/kit/canonical'
 import { accounts } from '../accounts.ts'
+import type { RunLayout } from '../layout.ts'
 import type { LocalRpc } from '../rpc.ts'
-import { indexOf, type Teller } from '../teller.ts'
+import { DAY, seconds } from '../scenario.ts'
+import { type BoundCover, indexOf, type Teller } from '../teller.ts'
 import type { Gauge, Level } from './gauge.ts'
-import { qualify, testGauge } from './gauge-test.ts'
+import { checkGauge, qualifyTesters, registerGauge } from './register.ts'
 import type { River } from './river.ts'
-import { dayAt, days, type FloodScenario, type Station, WARNING_LEVEL } from './scenario.ts'
+import { dayAt, days, type FloodScenario, SECOND_FLOOD, type Station, WARNING_LEVEL } from './scenario.ts'
 
 const HOUR = 3_600
 
@@ -14,6 +16,7 @@ export interface FloodDeps {
   river: River
   rpc: LocalRpc
   manifest: Manifest
+  layout: RunLayout
   flood: FloodScenario
 }
 
@@ -29,34 +32,40 @@ export interface FloodTold {
 }
 
 /** Every hour. Midnight ends a day, so the first reading of all is that of the midnight before. */
-const levelsOf = ({ levels }: Station, from: number, to: number): Level[] => [
-  ...(from === 0 ? [{ at: dayAt(0), value: levels[0] ?? '' }] : []),
+const levelsOf = ({ levels }: Pick<Station, 'levels'>, from: number, to: number, beginsAt = dayAt(0)): Level[] => [
+  ...(from === 0 ? [{ at: beginsAt, value: levels[0] ?? '' }] : []),
   ...levels
     .slice(from, to)
     .flatMap((value, day) =>
-      Array.from({ length: 24 }, (_, hour) => ({ at: dayAt(from + day) + (hour + 1) * HOUR, value })),
+      Array.from({ length: 24 }, (_, hour) => ({ at: beginsAt + (from + day) * DAY + (hour + 1) * HOUR, value })),
     ),
 ]
 
 /** A cover on three gauges, of which one lies, one is washed and one is cut off; and a siren that sounds before the water comes. */
-export async function tellFlood(teller: Teller, { river, rpc, manifest, flood }: FloodDeps): Promise<FloodTold> {
-  const { progress, clock, step, bind, anchorOf, settle } = teller
+export async function tellFlood(
+  teller: Teller,
+  { river, rpc, manifest, layout, flood }: FloodDeps,
+): Promise<FloodTold & { liedAbout: BoundCover }> {
+  const { progress, clock, step, buy, bind, anchorOf, settle } = teller
   const { cover } = flood
+  const network = { rpc, manifest, layout }
   const { washed, cutOff, lying } = river.gauges
   const gauges = [washed, cutOff, lying]
   const measure = (gauge: Gauge, from: number, to: number) => gauge.measure(levelsOf(gauge.station, from, to))
 
   progress.chapter('A flood in 2018: three river gauges, and a village downstream')
   await step('three people register their river gauges', async () => {
-    await Promise.all([qualify(rpc, manifest, dayAt(0)), ...gauges.map(gauge => gauge.register(rpc, manifest))])
+    for (const gauge of gauges) await registerGauge(network, gauge)
+    await qualifyTesters(network, dayAt(0))
   })
   await bind(cover, accounts.holders[0])
+  const liedAbout = await buy(flood.liedAbout, accounts.holders[2])
   await step('a gauge is washed, and shows a wave that was none; a test puts its readings in doubt', async () => {
     const { site } = washed.station
     await clock.moveTo(dayAt(days.washed) + 8 * HOUR)
-    await testGauge(rpc, manifest, { site, measured: 40n, testedAt: await clock.nowSeconds() })
+    await checkGauge(network, { site, measured: '0.40', testedAt: await clock.nowSeconds() })
     await clock.moveBy(HOUR)
-    await testGauge(rpc, manifest, { site, measured: 100n, testedAt: await clock.nowSeconds() })
+    await checkGauge(network, { site, measured: '1.00', testedAt: await clock.nowSeconds() })
     await Promise.all([washed, lying].map(gauge => measure(gauge, 0, days.siren)))
     await measure(cutOff, 0, days.cutOff)
   })
@@ -87,5 +96,11 @@ export async function tellFlood(teller: Teller, { river, rpc, manifest, flood }:
     return found
   })
   await settle([cover], [anchor], began)
-  return { highGauges, sirenAt, floodAt: dayAt(days.flood) + HOUR }
+  return { highGauges, sirenAt, floodAt: dayAt(days.flood) + HOUR, liedAbout }
+}
+
+/** The river rises again, and all gauges show it. */
+export async function floodAgain({ gauges }: River): Promise<void> {
+  const levels = levelsOf(SECOND_FLOOD, 0, SECOND_FLOOD.levels.length, seconds(SECOND_FLOOD.from))
+  await Promise.all(Object.values(gauges).map(gauge => gauge.measure(levels)))
 }

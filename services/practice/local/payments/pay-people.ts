@@ -1,32 +1,32 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
-import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import type { Manifest } from '@nexus/chain/manifest'
-import { distributionList } from '@nexus/cover/terms/distribution/list'
 import type { Hex } from '@nexus/kit/canonical'
 import { moneyText } from '@nexus/payments/currency'
-import { feedOf, recipientIdOf } from '@nexus/payments/fiat-bridge/order'
+import { feedOf } from '@nexus/payments/fiat-bridge/order'
 import { receiptCodeOf } from '@nexus/payments/fiat-bridge/receipt-code'
 import { readTemplate } from '@nexus/payments/template'
-import { zeroHash } from 'viem'
-import { type Account, accounts } from '../accounts.ts'
+import { readEvents } from '@nexus/runtime/events'
+import { accounts } from '../accounts.ts'
 import type { ChainClock } from '../clock.ts'
 import { endow } from '../commons/endow.ts'
-import { distribute, holderOf } from '../distribute.ts'
 import type { ChainEvents } from '../events.ts'
+import { testToken } from '../faucet.ts'
 import type { RunLayout } from '../layout.ts'
 import type { PaymentsOutcome } from '../outcome.ts'
 import { until } from '../poll.ts'
 import type { Progress } from '../progress.ts'
 import type { LocalRpc } from '../rpc.ts'
 import { DAY, USD } from '../scenario.ts'
+import { openShell } from '../shell.ts'
 import { correctAccount, household, members } from './lists.ts'
+import { programme } from './programme.ts'
 import { type PaymentServices, type Provider, paymentServices } from './services.ts'
-import { contractsOf, type Payee, staffOf } from './staff.ts'
 
 const HOUSEHOLD_ASSETS = 450n * USD
 const MEMBER_ASSETS = 300n * USD
+const PROVIDER_BONDS = 20_000n * USD
 const WITHIN_MS = 900_000
 
 export interface PaymentsDeps {
@@ -43,8 +43,9 @@ export interface PaymentsDeps {
 
 type EventName = 'OrderOpened' | 'PaymentReported' | 'OrderPaid' | 'OrderReturned'
 
-/** Prepares the payments and starts their services. They get ready while something else goes on. */
-export async function preparePayments({ rpcUrl, rpc, manifest, layout, purpose }: PaymentsDeps) {
+/** Makes the list of people and starts the services that pay them. They get ready while something else goes on. */
+export async function preparePayments(deps: PaymentsDeps) {
+  const { rpcUrl, rpc, manifest, layout, purpose } = deps
   const { bank, phones } = accounts.providers
   const byPhone: Provider = { name: 'phones', account: phones, template: 'mobile-money', rate: '129' }
   const byBank: Provider = { name: 'bank', account: bank, template: layout.payments('our-bank.json'), rate: '0.92' }
@@ -54,54 +55,58 @@ export async function preparePayments({ rpcUrl, rpc, manifest, layout, purpose }
   await endow(rpc, [accounts.manager, bank, phones])
   const started = services.start()
   started.catch(() => {}) // whoever waits for it learns of it
-  return { byPhone, byBank, services: { ...services, start: () => started } satisfies PaymentServices }
+  try {
+    const list = await enrolEverybody(deps, byPhone, byBank)
+    return { byPhone, byBank, list, services: { ...services, start: () => started } satisfies PaymentServices }
+  } catch (error) {
+    await services.stop()
+    throw error
+  }
 }
 
-/** A payout reaches people: a household on its phone, and the forty members of a cooperative in their bank accounts. */
-export async function payPeople(
-  { rpc, manifest, layout, clock, events, progress }: PaymentsDeps,
-  { byPhone, byBank, services }: Awaited<ReturnType<typeof preparePayments>>,
-): Promise<PaymentsOutcome> {
-  const { register, sign, approve } = staffOf({ rpc, manifest, layout, clock })
+/** The providers deposit their bonds, and the officer puts everybody on one list. */
+async function enrolEverybody(deps: PaymentsDeps, byPhone: Provider, byBank: Provider) {
+  for (const { account } of [byPhone, byBank]) {
+    await testToken(deps).mint(account.address, PROVIDER_BONDS)
+    await openShell(deps).send(account, `fiat deposit ${PROVIDER_BONDS}`)
+  }
+  const groups = [
+    { provider: byPhone, people: [household], assets: HOUSEHOLD_ASSETS },
+    { provider: byBank, people: members, assets: MEMBER_ASSETS },
+  ]
+  return programme(deps).enrol(groups, (await deps.clock.nowSeconds()) + 730 * DAY)
+}
+
+/** The cooperative passes a part of its payout on to the list. */
+export async function passPayoutOn(deps: PaymentsDeps, holder: Hex): Promise<void> {
   const [cooperative] = accounts.holders
-  const { chainId } = manifest
-  const { fiatOrders, distributions, asset } = contractsOf(manifest)
+  const { address, abi } = testToken(deps)
+  const assets = HOUSEHOLD_ASSETS + BigInt(members.length) * MEMBER_ASSETS
+  await deps.rpc.send(cooperative, { address, abi, functionName: 'transfer', args: [holder, assets] })
+}
+
+/** Money that was sent to the list reaches people: a household on its phone, and forty members of a cooperative in their bank accounts. */
+export async function payPeople(
+  deps: PaymentsDeps,
+  { byPhone, byBank, list, services }: Awaited<ReturnType<typeof preparePayments>>,
+): Promise<PaymentsOutcome> {
+  const { rpc, manifest, layout, clock, events, progress } = deps
+  const { importPeople, dueOrders, order } = programme(deps)
+  const { chainId, fiatOrders } = manifest
+  if (!fiatOrders) throw new Error('the manifest has no payments to banks and phones')
   const orders = { address: fiatOrders, abi: fiatOrdersAbi } as const
-  const token = { address: asset, abi: testStablecoinAbi } as const
+  const feeds = [byPhone, byBank].map(({ account }) => feedOf(chainId, fiatOrders, account.address))
   const everybody = 1 + members.length
   const eventsNamed = async (eventName: EventName) =>
-    rpc.client.getContractEvents({ ...orders, eventName, fromBlock: BigInt(manifest.deployedAtBlock), strict: true })
+    readEvents(rpc.client, { ...orders, eventName, fromBlock: BigInt(manifest.deployedAtBlock), strict: true })
   const reach = (eventName: EventName, count: number) =>
     until(async () => (await eventsNamed(eventName)).length >= count || undefined, {
       what: `${count} × ${eventName}`,
       withinMs: WITHIN_MS,
     })
 
-  /** The cooperative passes a part of its payout on. */
-  async function share(entries: readonly (Payee & { weight: bigint })[]): Promise<void> {
-    const salted = await Promise.all(
-      entries.map(async ({ recipient, weight }) => {
-        const args = [recipientIdOf(recipient)] as const
-        const account = await rpc.client.readContract({ ...orders, functionName: 'accountOf', args })
-        return { account: account.toLowerCase() as Hex, weight, salt: zeroHash } // still hex
-      }),
-    )
-    const list = distributionList(asset, (await clock.nowSeconds()) + 365 * DAY, salted)
-    const assets = entries.reduce((sum, { weight }) => sum + weight, 0n)
-    const args = [await holderOf(rpc, distributions, list), assets]
-    await rpc.send(cooperative, { ...token, functionName: 'transfer', args })
-    await distribute(rpc, distributions, list, cooperative)
-  }
-
-  async function depositBonds(provider: Account, assets: bigint): Promise<void> {
-    await rpc.send(provider, { ...token, functionName: 'mint', args: [provider.address, assets] })
-    await rpc.send(provider, { ...token, functionName: 'approve', args: [fiatOrders, assets] })
-    await rpc.send(provider, { ...orders, functionName: 'deposit', args: [asset, provider.address, assets] })
-  }
-
   /** Waits until the payment committee has answered for everybody. @returns when nobody can dispute it any more */
   async function answered(): Promise<number> {
-    const feeds = [byPhone, byBank].map(({ account }) => feedOf(chainId, fiatOrders, account.address))
     return until(
       async () => {
         const anchors = (await events.anchors()).filter(({ feedId }) => feeds.includes(feedId))
@@ -113,20 +118,13 @@ export async function payPeople(
   }
 
   progress.chapter('Payments: from tokens to a phone and forty bank accounts')
+  const due = await progress.step('the keeper claims the share of everybody on the list, and prepares the orders', () =>
+    dueOrders(list, everybody, WITHIN_MS),
+  )
   const [toPhone] = await progress.step(
     'an officer signs payments to a household and to the members of a cooperative; a manager approves them',
     async say => {
-      await Promise.all([depositBonds(byBank.account, 20_000n * USD), depositBonds(byPhone.account, 1_000n * USD)])
-      const [family, farmers] = [await register(byPhone, [household]), await register(byBank, members)]
-      await share([
-        ...family.map(payee => ({ ...payee, weight: HOUSEHOLD_ASSETS })),
-        ...farmers.map(payee => ({ ...payee, weight: MEMBER_ASSETS })),
-      ])
-      const signed = [
-        ...(await sign(byPhone, family, HOUSEHOLD_ASSETS)),
-        ...(await sign(byBank, farmers, MEMBER_ASSETS)),
-      ]
-      await approve(signed)
+      const signed = [...(await order(byPhone, 'orders-phones', due)), ...(await order(byBank, 'orders-bank', due))]
       say(`${signed.length} people; the chain knows no name and no number`)
       return signed
     },
@@ -137,11 +135,9 @@ export async function payPeople(
     await reach('PaymentReported', everybody - 2)
     await services.passDay()
     await reach('OrderReturned', 1)
-    const [returned] = await eventsNamed('OrderReturned')
-    const [first] = members
-    if (!returned || !first) throw new Error('no payment came back')
-    const corrected = await register(byBank, [{ ...first, to: correctAccount }])
-    await approve(await sign(byBank, corrected, MEMBER_ASSETS, returned.args.orderId))
+    const corrected = members.slice(0, 1).map(first => ({ ...first, to: correctAccount }))
+    await importPeople({ provider: byBank, people: corrected, assets: MEMBER_ASSETS })
+    await order(byBank, 'correction')
   })
   await progress.step(
     'the bank’s answer to another payment is lost: its statement shows that it was made',

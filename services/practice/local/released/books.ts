@@ -1,4 +1,5 @@
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
+import { readEvents } from '@nexus/runtime/events'
 import type { Conservation } from '../outcome.ts'
 import type { LocalRpc } from '../rpc.ts'
 
@@ -8,10 +9,10 @@ export async function readConservation({ client }: LocalRpc, pool: `0x${string}`
   const sum = (amounts: readonly bigint[]) => amounts.reduce((total, amount) => total + amount, 0n)
   const all = { ...capital, fromBlock: 0n, strict: true } as const
   const [deposits, locks, payouts, withdrawals, free, locked, unearned] = await Promise.all([
-    client.getContractEvents({ ...all, eventName: 'Deposit' }),
-    client.getContractEvents({ ...all, eventName: 'CapacityLocked' }),
-    client.getContractEvents({ ...all, eventName: 'PayoutSettled' }),
-    client.getContractEvents({ ...all, eventName: 'Withdraw' }),
+    readEvents(client, { ...all, eventName: 'Deposit' }),
+    readEvents(client, { ...all, eventName: 'CapacityLocked' }),
+    readEvents(client, { ...all, eventName: 'PayoutSettled' }),
+    readEvents(client, { ...all, eventName: 'Withdraw' }),
     client.readContract({ ...capital, functionName: 'freeAssets' }),
     client.readContract({ ...capital, functionName: 'lockedAssets' }),
     client.readContract({ ...capital, functionName: 'unearnedAssets' }),

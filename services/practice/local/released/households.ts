@@ -10,14 +10,15 @@ import { type CoverTerms, coverHash, coverStruct } from '@nexus/cover/terms/cove
 import { distributionList } from '@nexus/cover/terms/distribution/list'
 import { policyIdOf } from '@nexus/cover/terms/quote'
 import type { Hex } from '@nexus/kit/canonical'
+import { readEvents } from '@nexus/runtime/events'
 import { zeroHash } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { accounts } from '../accounts.ts'
-import { distribute, holderOf } from '../distribute.ts'
 import type { HouseholdsOutcome } from '../outcome.ts'
 import { until } from '../poll.ts'
 import type { LocalRpc } from '../rpc.ts'
 import { type Cover, DAY, seconds, USD } from '../scenario.ts'
+import { distribute, holderOf } from './distribute.ts'
 import { ASSET, SEASON_POOL, type Suite } from './suite.ts'
 
 /** The largest payout of each part of the cover. */
@@ -134,11 +135,11 @@ export function households(rpc: LocalRpc, manifest: Manifest, suite: Suite) {
       const { policyId, list, holder } = bound
       const fromBlock = BigInt(manifest.deployedAtBlock)
       const events = { ...book, fromBlock, args: { policyId }, strict: true } as const
-      await until(async () => (await client.getContractEvents({ ...events, eventName: 'CoverClosed' }))[0], {
+      await until(async () => (await readEvents(client, { ...events, eventName: 'CoverClosed' }))[0], {
         what: `cover ${policyId} to be closed`,
         withinMs,
       })
-      const settled = await client.getContractEvents({ ...events, eventName: 'CoverSettled' })
+      const settled = await readEvents(client, { ...events, eventName: 'CoverSettled' })
       const [payout] = settled
       if (!payout) throw new Error('the cover of the households paid nothing')
       await distribute(rpc, distributions, list, sponsor)

@@ -21,10 +21,10 @@ import { privateKeyToAccount } from 'viem/accounts'
 import { accounts } from '../accounts.ts'
 import type { ChainClock } from '../clock.ts'
 import type { RunLayout } from '../layout.ts'
+import type { Listed } from '../payments/lists.ts'
+import { type Provider, vaultOf } from '../payments/services.ts'
 import type { LocalRpc } from '../rpc.ts'
 import { DAY } from '../scenario.ts'
-import type { Listed } from './lists.ts'
-import { type Provider, vaultOf } from './services.ts'
 
 const ASSET_DECIMALS = 6
 

@@ -8,10 +8,10 @@ import { encodeFormula, formula, formulaId } from '@nexus/cover/terms/formula'
 import { zeroHash } from 'viem'
 import { accounts } from '../accounts.ts'
 import type { ChainClock } from '../clock.ts'
+import { SEASON } from '../early-action/scenario.ts'
 import type { LocalRpc } from '../rpc.ts'
 import { DAY, type Reading, seconds, USD } from '../scenario.ts'
 import type { Suite } from '../suite.ts'
-import { SEASON } from './scenario.ts'
 
 const WAD = 10n ** 18n
 const REPORT_SECONDS = 30 * DAY

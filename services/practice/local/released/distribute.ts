@@ -2,8 +2,8 @@ import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { distributionFactoryAbi } from '@nexus/chain/abi/DistributionFactory'
 import { claimOf, type DistributionList } from '@nexus/cover/terms/distribution/list'
 import type { Hex } from '@nexus/kit/canonical'
-import type { Account } from './accounts.ts'
-import type { LocalRpc } from './rpc.ts'
+import type { Account } from '../accounts.ts'
+import type { LocalRpc } from '../rpc.ts'
 
 /** A list of people, as the factory of distributions takes it. */
 const argsOf = ({ terms }: DistributionList) => [{ ...terms, root: BigInt(terms.root) }] as const

@@ -1,0 +1,133 @@
+import path from 'node:path'
+import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
+import { type Manifest, readManifest } from '@nexus/chain/manifest'
+import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
+import type { Hex } from '@nexus/kit/canonical'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import { accounts } from './accounts.ts'
+import { chainClock } from './clock.ts'
+import { editConfig } from './edit-config.ts'
+import { sendEther, testToken } from './faucet.ts'
+import { writeKeystore } from './keys.ts'
+import type { RunLayout } from './layout.ts'
+import { fastObservatory, fastRelayer, localPolling, localTransactions, ownCopies, paymentFeeds } from './operators.ts'
+import type { RunPorts } from './ports.ts'
+import type { LocalRpc } from './rpc.ts'
+import { openShell } from './shell.ts'
+import { datasetsOf, type StackOptions } from './stack.ts'
+
+export interface NetworkDeps {
+  rpc: LocalRpc
+  layout: RunLayout
+  manifest: Manifest
+}
+
+/** Time for the bonds and the announcement of the first committee. */
+const FIRST_COMMITTEE_SECONDS = 3_600
+
+/** The deployer runs `nexus deploy`. @param parameters fields of the parameters file, see docs/deploy.md */
+export async function deployNetwork(deps: Omit<NetworkDeps, 'manifest'>, parameters: object): Promise<Manifest> {
+  const shell = openShell(deps)
+  const file = shell.write('parameters.json', { version: 1, asset: 'test token', ...parameters })
+  await shell.send(accounts.deployer, 'deploy', { parameters: file })
+  return readManifest(deps.layout.manifest)
+}
+
+/** The `operator.json` of every operator, as arguments of a command. */
+export const registrationFiles = (layout: RunLayout): string =>
+  accounts.operators
+    .map((_, index) => path.relative(layout.root, path.join(layout.operator(index).folder, operatorFiles.registration)))
+    .join(' ')
+
+/** Each operator posts its bond for a committee. @param activeFrom unix seconds */
+export async function postBonds(deps: NetworkDeps, activeFrom: number): Promise<void> {
+  const { rpc, layout, manifest } = deps
+  if (!manifest.operatorBonds) throw new Error('the manifest has no bonds of operators')
+  const bondAssets = await rpc.client.readContract({
+    address: manifest.operatorBonds,
+    abi: evidenceBondsAbi,
+    functionName: 'bondAssets',
+  })
+  const shell = openShell(deps)
+  for (const operator of accounts.operators) {
+    await testToken(deps).mint(operator.address, bondAssets)
+    await shell.send(operator, `operator bond ${registrationFiles(layout)}`, {
+      'active-from': formatUtcSeconds(activeFrom),
+    })
+  }
+}
+
+/** Seven operators set themselves up and post their bonds, and the deployer announces them. Their keys are the well-known ones. */
+export async function formCommittee(deps: NetworkDeps, ports: RunPorts): Promise<void> {
+  const { rpc, layout } = deps
+  const shell = openShell(deps)
+  const clock = chainClock(rpc.request)
+  for (const [index, operator] of accounts.operators.entries()) {
+    const keystore = layout.files(`operator-${index + 1}`, 'keystore.json')
+    const passphrase = layout.files(`operator-${index + 1}`, 'passphrase')
+    await writeKeystore(operator, keystore, passphrase)
+    await shell.run('operator init', {
+      dir: shell.relative(layout.operator(index).folder),
+      url: `http://127.0.0.1:${ports.relayers[index]}`,
+      device: shell.relative(keystore),
+      pin: shell.relative(passphrase),
+    })
+  }
+  for (const index of accounts.operators.keys())
+    await shell.run(`operator peers ${registrationFiles(layout)}`, {
+      config: shell.relative(layout.operator(index).config),
+    })
+  const activeFrom = (await clock.nowSeconds()) + FIRST_COMMITTEE_SECONDS
+  await postBonds(deps, activeFrom)
+  await shell.send(accounts.deployer, `deploy operators ${registrationFiles(layout)}`, {
+    'active-from': formatUtcSeconds(activeFrom),
+  })
+  await clock.moveTo(activeFrom)
+}
+
+/**
+ * Sets up the observatory and the keeper with their `init` commands. Then everybody edits the configuration as users do: where the data
+ * are, and shorter waits, since a year of the local chain passes in a second.
+ */
+export async function configureServices(
+  deps: NetworkDeps,
+  options: Omit<StackOptions, 'layout'>,
+  ports: RunPorts,
+): Promise<void> {
+  const { rpc, layout, manifest } = deps
+  const shell = openShell(deps)
+  const sourcesIn = (folder: string) => ({
+    ...ownCopies(options.catalogue, datasetsOf(options), path.join(folder, 'sources')),
+    ...options.sources,
+  })
+  for (const index of accounts.operators.keys()) {
+    const { config, folder } = layout.operator(index)
+    editConfig(config, {
+      ...fastRelayer,
+      sources: sourcesIn(folder),
+      signedElsewhere: paymentFeeds(manifest),
+    })
+  }
+
+  await shell.run(`observatory init ${registrationFiles(layout)}`, {
+    dir: shell.relative(layout.observatory.folder),
+    port: ports.observatory,
+  })
+  editConfig(layout.observatory.config, {
+    ...fastObservatory,
+    sources: sourcesIn(layout.observatory.folder),
+  })
+
+  const keeper = await shell.run<{ address: Hex }>('keeper init', {
+    dir: shell.relative(layout.keeper.folder),
+    port: ports.keeper,
+    relayers: ports.relayers.map(port => `http://127.0.0.1:${port}`),
+  })
+  await sendEther(rpc, keeper.address, '10')
+  editConfig(layout.keeper.config, {
+    chain: localPolling,
+    drandUrls: [], // a run on this machine asks no outside service
+    retryMs: 500,
+    transactions: localTransactions,
+  })
+}
