@@ -158,7 +158,8 @@ export async function setUpNodes(network: Network, { bondedFrom }: { bondedFrom?
   )
   const files = OPERATORS.map(n => `node-${n}/relayer/operator.json`).join(' ')
   const start = bondedFrom ? `--active-from ${bondedFrom}` : ''
-  if (bondedFrom) await nexus(`operator bond ${files} ${start} --yes`, 'deployer')
+  for (const n of bondedFrom ? OPERATORS : [])
+    await nexus(`operator bond ${files} ${start} --operator ${addressIn(`node-${n}/relayer`)} --yes`, 'deployer')
   await nexus(`deploy operators ${files} ${start} --yes`, 'deployer')
   if (bondedFrom) await network.moveTo(bondedFrom)
   await Promise.all(OPERATORS.map(n => nexus(`operator peers ${files} --config node-${n}/relayer/relayer.json`)))
