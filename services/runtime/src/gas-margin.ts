@@ -1,8 +1,11 @@
 import { type EIP1193RequestFn, MethodNotSupportedRpcError, type Transport } from 'viem'
 import { withMargin } from './fees.ts'
 
-/** Estimates with room: what a call costs may change until it is mined. */
-export function withGasMargin(endpoint: Transport): Transport {
+/**
+ * Estimates with room: what a call costs may change until it is mined.
+ * @param minMargin gas that is added at least, for small calls
+ */
+export function withGasMargin(endpoint: Transport, minMargin = 0n): Transport {
   return parameters => {
     const connection = endpoint(parameters)
     const request = async (args: { method: string; params?: unknown }) => {
@@ -13,7 +16,9 @@ export function withGasMargin(endpoint: Transport): Transport {
       if (args.method !== 'eth_estimateGas') return answer
       const latest = await connection.request({ method: 'eth_getBlockByNumber', params: ['latest', false] })
       const { gasLimit } = latest as { gasLimit: string }
-      return `0x${withMargin(BigInt(answer as string), BigInt(gasLimit)).toString(16)}`
+      const gas = BigInt(answer as string)
+      const allowed = gas / 4n < minMargin ? gas + minMargin : withMargin(gas, BigInt(gasLimit))
+      return `0x${allowed.toString(16)}`
     }
     return { ...connection, request: request as EIP1193RequestFn }
   }

@@ -27,4 +27,11 @@ describe('the gas of a wallet', () => {
     const { gas } = await node.client.getTransaction({ hash })
     expect(Number(gas) / Number(gasUsed)).to.be.within(1.24, 1.3)
   })
+
+  it('has a fixed margin where a quarter would not pay for a new storage slot', async () => {
+    const wallet = createWalletClient({ account, chain: foundry, transport: withGasMargin(http(node.url), 50_000n) })
+    const estimate = await node.client.estimateGas({ account, to: TARGET })
+    const hash = await wallet.sendTransaction({ to: TARGET })
+    expect((await node.client.getTransaction({ hash })).gas).to.equal(estimate + 50_000n)
+  })
 })
