@@ -100,3 +100,27 @@ describe('packages', () => {
     expect(circles(new Map(packages.map(({ name, imported }) => [name, imported])))).to.deep.equal([])
   })
 })
+
+describe('events', () => {
+  /** The reader and what is below it. The others test or imitate an endpoint, or check us without our code. */
+  const allowed = [
+    'dapp/src/chain/endpoints.ts',
+    'dapp/src/chain/events.ts',
+    'services/evidence/relayer/operator/doctor/chain.ts',
+    'services/practice/sandbox/faulty-endpoint.ts',
+    'services/runtime/src/endpoints.ts',
+    'services/runtime/src/events.ts',
+    'services/runtime/src/late-events.ts',
+    'services/runtime/src/logs.ts',
+    'standards/auditor/reconstruct.mjs',
+  ]
+
+  it('are read through readEvents', () => {
+    const files = globSync('{dapp,deploy,oracles,scripts,services,standards}/**/*.{ts,tsx,mjs}', {
+      exclude: ['**/node_modules', '**/generated', '**/dist'],
+    })
+    const asksItself =
+      /(?<!function )\b(getLogs|getContractEvents|watchEvent|watchContractEvent)[(<]|\.getEvents\.|'eth_getLogs'/
+    expect(files.filter(file => asksItself.test(readFileSync(file, 'utf8'))).sort()).to.deep.equal(allowed)
+  })
+})
