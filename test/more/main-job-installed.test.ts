@@ -36,6 +36,8 @@ describe('the main job, with the installed package and no script', () => {
   let households: Awaited<ReturnType<typeof enrolHouseholds>>
   let seller: Address
   let holder: Address
+  /** The options that list the windows of the cover on any reading, without their length. */
+  let schedule: string
   const pools = { drought: '', anyDay: '', attacker: '' }
 
   before(async () => {
@@ -91,7 +93,7 @@ describe('the main job, with the installed package and no script', () => {
     const remedies = before.objections.map(({ remedy }: { remedy: string }) => remedy).join('\n')
     expect(before.verdict).to.equal('no')
     expect(remedies).to.include('nexus operator allow --source kisumu=FILE')
-    const [, schedule] = /nexus operator allow (--feed .* --window-hours) HOURS/.exec(remedies) ?? []
+    schedule = /nexus operator allow (--feed .* --window-hours) HOURS/.exec(remedies)?.[1] ?? ''
     await nodes.allow(`--source kisumu=kisumu.csv ${schedule} 24`)
     await nodes.start()
 
@@ -113,7 +115,10 @@ describe('the main job, with the installed package and no script', () => {
     await network.moveTo('2027-02-02T00:00:00Z')
     await nexus(`pool buy ${pools.drought} --offer 0 --amount "800 nxUSD" --yes`, 'holder')
     await nexus(`pool buy ${pools.anyDay} --offer 0 --amount "190 nxUSD" --yes`, 'holder')
-    await nexus(`pool buy ${pools.attacker} --offer 0 --amount "10 nxUSD" --yes`, 'holder')
+    const warned = await network.attempt(`pool buy ${pools.attacker} --offer 0 --amount "10 nxUSD" --yes`, 'holder')
+    expect(warned.stderr).to.include('operators have not agreed to measure this')
+    const listing = await network.attempt(`operator allow ${schedule} 24 --config node-1/relayer/relayer.json`)
+    expect(listing.stderr).to.include('covers-excluded').and.include(pools.attacker.slice(0, -1))
     await nexus(`pool buy ${pools.drought} --offer 0 --amount "1200 nxUSD" --list list.json --yes`, 'deployer')
     expect(await network.balanceOf(holder)).to.equal(0n)
   })

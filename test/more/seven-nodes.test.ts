@@ -108,7 +108,7 @@ if (deep)
       for (const node of relayers) node.start()
       const finalAt = Math.min(...(await network.anchors()).map(anchor => anchor.finalAt))
       const hours = Math.floor(((await network.clock.nowSeconds()) - finalAt) / 3_600)
-      const text = new RegExp(`<li>cover \\d+ of 0x\\w+ is due and unpaid for (${hours}|${hours + 1}) h`)
+      const text = new RegExp(`<li>cover \\w+ of 0x\\w+ is due and unpaid for (${hours}|${hours + 1}) h`)
       await named('the unpaid covers', text, relayers)
     })
 

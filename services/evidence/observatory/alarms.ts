@@ -5,6 +5,7 @@ import type { Log } from '@nexus/runtime/log'
 import type { Catalogue } from '../packs/catalogue.ts'
 import { PLAN } from '../packs/fetch.ts'
 import type { Job } from './config.ts'
+import type { Correction } from './corrections.ts'
 import type { Skipped } from './derive.ts'
 import type { JobReport } from './outcome.ts'
 import { STATES } from './page.ts'
@@ -19,14 +20,16 @@ export interface PassState {
   now: number
   jobs: readonly { job: Job; report: JobReport }[]
   skipped: readonly Skipped[]
+  corrections: readonly Correction[]
   /** The tokens that matter. Anyone can sell covers in a token of their own, and nobody is woken for those. */
   assets: readonly Hex[] | undefined
 }
 
-/** Raises an alarm for each sold cover that will not be measured, and for each window that should have evidence by now. */
+/** Raises an alarm for each sold cover that will not be measured, each window that should have evidence by now, and each corrected source. */
 export function watchJobs(catalogue: Catalogue, log: Log): (chains: readonly PassState[]) => void {
   const setSkipped = createAlarmGroup('cover-not-measured', log)
   const setLate = createAlarmGroup('window-late', log)
+  const setCorrected = createAlarmGroup('source-corrected', log)
   const sources = catalogue.packs().flatMap(pack => pack.sources)
 
   function lateAfterSeconds({ feed: { source } }: Job): number {
@@ -53,5 +56,8 @@ export function watchJobs(catalogue: Catalogue, log: Log): (chains: readonly Pas
   return chains => {
     setSkipped(chains.flatMap(skippedIn))
     setLate(chains.flatMap(lateIn))
+    setCorrected(
+      chains.flatMap(({ corrections }) => corrections.map(({ aepId, message }) => ({ subject: aepId, message }))),
+    )
   }
 }

@@ -72,7 +72,8 @@ export function deriveJobs(input: DeriveInput): { jobs: Job[]; skipped: Skipped[
     if (ownObjections.length > 0) {
       skip(
         ownObjections.map(
-          ({ reason }) => `this observatory: ${reason}. Add it to "sources" in its configuration, or upgrade`,
+          ({ reason }) =>
+            `this observatory: ${reason}. Restart it if its operator has allowed that since; otherwise add it to "sources", or upgrade`,
         ),
       )
       continue

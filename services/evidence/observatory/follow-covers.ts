@@ -8,6 +8,7 @@ import type { UnpaidWatch } from '@nexus/runtime/unpaid/watch'
 import type { Scope } from '../scope/scope.ts'
 import type { Job } from './config.ts'
 import { deriveJobs } from './derive.ts'
+import type { operatorScopes } from './operators.ts'
 import type { ReadFeed } from './published-feeds.ts'
 
 const DAY_MS = 86_400_000
@@ -20,8 +21,7 @@ export interface FollowCoversDeps {
   registry: Pick<Registry, 'head' | 'configuration' | 'anchorsOfWindow'>
   unpaid: Pick<UnpaidWatch, 'look' | 'sold'>
   readFeed: ReadFeed
-  /** By operator. */
-  scopes(): Promise<ReadonlyMap<Hex, Scope>>
+  scopes: ReturnType<typeof operatorScopes>
   own: Scope
 }
 
@@ -34,11 +34,11 @@ export async function followCovers(deps: FollowCoversDeps): Promise<ReturnType<t
   const sold = await unpaid.sold(head, head.timestamp - MAX_LIST_AGE_SECONDS)
   const feeds = new Map<Hex, FeedSpec | string>()
   for (const feedId of new Set(sold.map(cover => cover.feedId))) feeds.set(feedId, await feedOrReason(deps, feedId))
-  const scopes = await deps.scopes()
+  const { scopes, isStarting } = await deps.scopes()
   const { operators = [], quorum = 1 } = registry.configuration() ?? {}
   // An operator that has stated nothing is taken to have our sources, and to list nothing. If that is wrong, it refuses the pack.
   const members = operators.map(operator => ({ operator, scope: scopes.get(operator) ?? own }))
-  return deriveJobs({
+  const derived = deriveJobs({
     sold,
     feeds,
     own,
@@ -47,6 +47,8 @@ export async function followCovers(deps: FollowCoversDeps): Promise<ReturnType<t
     now: head.timestamp,
     admit: (job, max) => admit(deps, job, max),
   })
+  // A cover is not called skipped for what operators have had no time to say.
+  return isStarting && scopes.size < quorum ? { ...derived, skipped: [] } : derived
 }
 
 async function feedOrReason({ readFeed }: FollowCoversDeps, feedId: Hex): Promise<FeedSpec | string> {

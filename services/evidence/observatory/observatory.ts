@@ -22,6 +22,7 @@ import { stationReader } from '../stations/records/reader.ts'
 import { type PassState, watchJobs } from './alarms.ts'
 import { type ChainWork, createUptime, oneAtATime, otherChains } from './chains.ts'
 import type { Job, ObservatoryConfig } from './config.ts'
+import { watchCorrections } from './corrections.ts'
 import { jobKey, type Skipped } from './derive.ts'
 import { followCovers } from './follow-covers.ts'
 import { createLines } from './lines.ts'
@@ -336,6 +337,7 @@ export async function startObservatory(
     for (const chain of chains) {
       const pauseAfter = createPause(config, { clock, registry: chain.registry })
       const name = config.alsoOn.length === 0 ? 'jobs' : `jobs on chain ${chain.chain.config.chainId}`
+      const findCorrections = watchCorrections(chain.deps)
       let isChecked = false
       repeat(name, Math.min(config.delivery.retryMs, config.chain.pollMs), async () => {
         const done = await chain.looks.look(async () => {
@@ -348,6 +350,7 @@ export async function startObservatory(
           now: chain.registry.head()?.timestamp ?? 0,
           jobs: chain.jobs.flatMap((job, n) => (done[n] ? { job, report: done[n] } : [])),
           skipped: chain.skipped,
+          corrections: await findCorrections(chain.jobs),
           assets: chain.assets,
         })
         raiseAlarms([...passes.values()])

@@ -5,6 +5,9 @@ import type { Scope } from '../scope/scope.ts'
 import { MAX_STATEMENT_BYTES, readStatement, type Statement } from '../scope/statement.ts'
 
 const TIMEOUT_MS = 5_000
+/** Relayers often start together with the observatory. It asks again sooner until all have answered once, for so long. */
+const START_MS = 60_000
+const START_RETRY_MS = 2_000
 
 export interface OperatorScopesDeps {
   transport: Pick<Transport, 'request'>
@@ -16,17 +19,23 @@ export interface OperatorScopesDeps {
 
 /**
  * Asks the relayers what they sign. A relayer that is down keeps its last statement; one of an earlier release has none.
- * @returns the scopes by operator
+ * @returns the scopes by operator, and whether more are expected soon
  */
-export function operatorScopes(deps: OperatorScopesDeps): () => Promise<ReadonlyMap<Hex, Scope>> {
+export function operatorScopes(
+  deps: OperatorScopesDeps,
+): () => Promise<{ scopes: ReadonlyMap<Hex, Scope>; isStarting: boolean }> {
   const { transport, clock, relayers, chain, refreshMs } = deps
   const statements = new Map<Hex, Statement>()
+  const answered = new Set<string>()
+  const startedAtMs = clock.nowMs()
+  const isStarting = () => answered.size < relayers.length && clock.nowMs() - startedAtMs < START_MS
   let askedAtMs: number | undefined
 
   async function ask(relayer: string): Promise<void> {
     const url = `${relayer}/scope`
     const request = { method: 'GET', url, timeoutMs: TIMEOUT_MS, mostBytes: MAX_STATEMENT_BYTES } as const
     const answer = await transport.request(request).catch(() => undefined)
+    if (answer) answered.add(relayer)
     const statement = answer?.status === 200 ? await readStatement(answer.bytes, chain) : undefined
     // One relayer could replay an old statement of another operator.
     if (statement && statement.statedAt >= (statements.get(statement.operator)?.statedAt ?? 0))
@@ -34,10 +43,14 @@ export function operatorScopes(deps: OperatorScopesDeps): () => Promise<Readonly
   }
 
   return async () => {
-    if (askedAtMs === undefined || Math.abs(clock.nowMs() - askedAtMs) >= refreshMs) {
+    if (
+      askedAtMs === undefined ||
+      Math.abs(clock.nowMs() - askedAtMs) >= (isStarting() ? Math.min(START_RETRY_MS, refreshMs) : refreshMs)
+    ) {
       await Promise.all(relayers.map(ask))
       askedAtMs = clock.nowMs()
     }
-    return new Map([...statements].map(([operator, { scope }]) => [operator, scope]))
+    const scopes = new Map([...statements].map(([operator, { scope }]) => [operator, scope]))
+    return { scopes, isStarting: isStarting() }
   }
 }

@@ -58,17 +58,21 @@ export function openScope({ config, catalogue, database, state, registry, unpaid
     return (await unpaid.sold(head, to)).filter(({ pool }) => pool !== undefined)
   }
 
+  /** Counts a pack when it arrives: its cover is no longer known once it has closed. */
   function requireBudget(report: PackReport, sold: readonly SoldWindow[]): void {
     const { maxPacksPerDay } = scope
-    const listedCovers = sold.filter(cover => isListed(scope, cover))
-    const isFree = (window: FeedWindow) => isListed(scope, window) || listedCovers.some(one => paysOn(one, window))
-    if (maxPacksPerDay === null || isFree(report)) return
-    const recent = database.all<FeedWindow>(
-      `SELECT feed_id AS feedId, from_s AS "from", to_s AS "to" FROM packs
-       WHERE state IN ('received', 'accepted') AND received_at_ms > ?`,
-      clock.nowMs() - DAY_MS,
+    const isFree = isListed(scope, report) || sold.some(cover => paysOn(cover, report) && isListed(scope, cover))
+    if (maxPacksPerDay === null || isFree) return
+    const nowMs = Math.round(clock.nowMs())
+    database.run('DELETE FROM unlisted_packs WHERE at_ms <= ?', nowMs - DAY_MS)
+    // Packs that were refused or only archived have cost nothing.
+    const used = database.get<{ n: number }>(
+      `SELECT count(*) AS n FROM unlisted_packs JOIN packs USING (aep_id) WHERE state IN ('received', 'accepted')`,
     )
-    if (recent.filter(window => !isFree(window)).length < maxPacksPerDay) return
+    if ((used?.n ?? 0) < maxPacksPerDay) {
+      database.run('INSERT OR REPLACE INTO unlisted_packs VALUES (?, ?)', report.aepRoot, nowMs)
+      return
+    }
     const remedy = budgetRemedy(sold.find(cover => paysOn(cover, report)) ?? {})
     const message = `this operator has taken its ${maxPacksPerDay} unlisted packs of the last 24 hours. ${remedy}`
     throw inputError('over-budget', message, { maxPacksPerDay })

@@ -90,6 +90,8 @@ export const migrations: readonly string[] = [
   unpaidMigration,
   publishedMigration,
   payoutIndexMigration,
+  // Packs that were counted against `scope.maxPacksPerDay`.
+  'CREATE TABLE unlisted_packs (aep_id TEXT PRIMARY KEY, at_ms INTEGER NOT NULL) STRICT',
 ]
 
 interface PackRow {

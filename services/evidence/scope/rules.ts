@@ -27,6 +27,8 @@ const quoted = (text: string) => JSON.stringify(text.slice(0, 64))
 export const budgetRemedy = ({ pool }: Pick<CoverWindow, 'pool'>): string =>
   allow(pool ? `--pool ${pool.id}` : '--max-packs-per-day NUMBER')
 
+const OWN_FEED = 'A cover on other windows needs a feed of its own: give it another datasetVersion (--edition)'
+
 const allowSchedule = ({ feedId, from, to }: FeedWindow) =>
   `${allow(`--feed ${feedId} --from ${formatUtcSeconds(from)} --to ${formatUtcSeconds(to)} --window-hours HOURS`)}, with the length of one reading as the cover was priced`
 
@@ -98,7 +100,7 @@ export function windowObjection(
   if (broken)
     return {
       reason: `in this period, the feed is signed only for windows of ${durationText(broken.windowSeconds)}, every ${durationText(broken.stepSeconds)} from ${formatUtcSeconds(broken.from)}`,
-      remedy: 'A cover on other windows needs a feed of its own: give it another datasetVersion (--edition)',
+      remedy: `${OWN_FEED}. If it is sold already, operators choose between the two, and can take the list back with nexus operator allow --remove`,
     }
   if (schedules.length > 0) return undefined
   // Nobody has listed these covers. They must not be paid on a window that was offered after them, nor stop one that was offered before.
@@ -129,7 +131,10 @@ export function coverObjections(
   const objections = feedObjections(scope, cover.feedId, feed)
   const { pool } = cover
   if (pool && scope.assets && !scope.assets.includes(pool.asset) && !scope.pools.includes(pool.id))
-    objections.push({ reason: `the pool's token ${pool.asset} is not listed`, remedy: allow(`--pool ${pool.id}`) })
+    objections.push({
+      reason: `the pool's token ${pool.asset} is not listed`,
+      remedy: `Keepers add the token to chain.assets. ${allow(`--pool ${pool.id}`)}`,
+    })
   else if (scope.maxPacksPerDay === 0 && !isListed(scope, cover))
     objections.push({
       reason: 'only listed pools are measured',
@@ -138,12 +143,19 @@ export function coverObjections(
   if (!cover.paysAnyReading) {
     const objection = windowObjection(scope, feed, cover, [...sold, cover])
     if (objection) objections.push(objection)
-  } else if (!scheduleFor(scope, feed, cover))
-    objections.push({
-      reason: 'the cover pays on any reading, and its windows are not listed',
-      remedy: allowSchedule(cover),
-    })
+  } else if (!scheduleFor(scope, feed, cover)) objections.push(unlistedObjection(cover, sold))
   return objections
+}
+
+/** A list of windows would stop the older covers of the same feed and period, so nobody is told to make one then. */
+function unlistedObjection(cover: CoverWindow, sold: readonly CoverWindow[]): Objection {
+  const reason = 'the cover pays on any reading, and its windows are not listed'
+  const older = sold.find(
+    one => !one.paysAnyReading && contains(cover, one) && openedInBlock(one) < openedInBlock(cover),
+  )
+  if (!older) return { reason, remedy: allowSchedule(cover) }
+  const owner = older.pool ? `pool ${older.pool.id}` : 'a policy'
+  return { reason: `${reason}. Listing them would leave ${owner} without evidence`, remedy: OWN_FEED }
 }
 
 /**

@@ -19,6 +19,10 @@ export const isScheduled = (schedule: Schedule, window: FeedWindow): boolean =>
   window.to - window.from === schedule.windowSeconds &&
   (window.from - schedule.from) % schedule.stepSeconds === 0
 
+/** Whether a schedule leaves a cover on one whole window without evidence. */
+export const isExcluded = (schedule: Schedule, cover: FeedWindow & { paysAnyReading: boolean }): boolean =>
+  !cover.paysAnyReading && contains(schedule, cover) && !isScheduled(schedule, cover)
+
 /**
  * The windows that count for a cover that pays on any reading: those that the operator has listed, or the UTC days if it is an
  * early-action plan. Undefined if nobody has said which.

@@ -77,7 +77,11 @@ export async function settlementsOf(chain: ChainReader, hash: Hex): Promise<Sett
   const settlements = [...ofPolicies, ...coverSettlementsIn(logs)].sort((a, b) => a.logIndex - b.logIndex)
   const ofPools = poolSettlementsIn(logs)
   if (settlements.length + ofPools.length === 0)
-    throw inputError('no-settlement', `${hash} settles no policy or cover`, { hash })
+    throw inputError(
+      'no-settlement',
+      `${hash} settles no policy or cover. For a household of a list, check the payout to the list: "nexus pool audit" prints its transaction`,
+      { hash },
+    )
   return { hash, blockNumber, logs, settlements, ofPools }
 }
 

@@ -108,7 +108,7 @@ describe('the oldest cover that is due and unpaid', () => {
       await time.increaseTo(finalAt + HOUR - 1)
       expect([(await check()).seconds, alarms()]).to.deep.equal([HOUR - 1, []])
       await time.increaseTo(finalAt + 40 * DAY)
-      const text = `cover ${cover} of ${await at(w.pools)} is due and unpaid for 960 h`
+      const text = `cover ${ethers.toBeHex(cover, 32)} of ${await at(w.pools)} is due and unpaid for 960 h`
       expect([await check(), alarms()]).to.deep.equal([{ seconds: 40 * DAY, text, problems: [] }, ['covers-not-paid']])
       await pools.settle(w, cover)
       expect([await check(), alarms()]).to.deep.equal([NONE, []])

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import type { Job } from '@nexus/evidence/observatory/config'
+import { watchCorrections } from '@nexus/evidence/observatory/corrections'
 import type { Produced } from '@nexus/evidence/observatory/produce'
 import { migrations, openState } from '@nexus/evidence/observatory/state'
 import { type ObservatoryStep, type WorkDeps, work } from '@nexus/evidence/observatory/work'
@@ -346,6 +347,24 @@ describe('an observatory at work on a job', () => {
     time.pass(6 * 3_600_000)
     await pass()
     expect(made).to.deep.equal([2, 2])
+  })
+
+  it('says when the source no longer bears out the evidence of a sold cover, until that is final', async () => {
+    const sold = { ...job, coverId: '1' }
+    const { report } = (await sealed({ sequence: 1 })).pack
+    registry.fake.anchors.push(anchorOf(report, { value: 690n }))
+    registry.fake.states.set(report.aepRoot, 'anchored')
+    await pass()
+    const find = watchCorrections(deps())
+    expect(await find([sold])).to.deep.equal([])
+    time.pass(600_000)
+    const [found] = await find([sold])
+    expect(found?.message)
+      .to.include('will be paid on 6.90, and its source now gives 6.40')
+      .and.include(`dispute open ${report.aepRoot}`)
+    registry.fake.states.set(report.aepRoot, 'final')
+    await pass()
+    expect(await find([sold])).to.deep.equal([])
   })
 
   describe('with two operators, who both must sign', () => {

@@ -97,6 +97,14 @@ describe('the jobs that follow from sold covers', () => {
     expect([windows, skipped.map(({ name }) => name)]).to.deep.equal([[], ['cover 1', 'cover 2']])
   })
 
+  it('never ask for a list of windows that would leave an older cover without evidence', () => {
+    const { windows, reasons } = derive([cover(1, days(4, 17)), anyDayOfMarch(2)])
+    expect(windows).to.deep.equal([[4, 17]])
+    expect(reasons)
+      .to.include(`would leave pool ${poolId(1)} without evidence`)
+      .and.not.include('operator allow')
+  })
+
   const strangers: Record<string, [FeedSpec | string, RegExp]> = {
     'a dataset that is not listed': [withSource({ dataset: 'snow' }), /"snow" is not listed.*--source snow=FILE/],
     'a dataset named like a method': [withSource({ dataset: 'constructor' }), /"constructor" is not listed/],
@@ -165,7 +173,7 @@ describe('the alarms of an observatory', () => {
     const { jobs, skipped } = derive(sold, undefined, { now })
     const outcome = kind === 'anchored' ? { kind, aepId: RAIN } : { kind }
     const reports = jobs.map(job => ({ job, report: { name: job.name, feedId: job.feedId, ...job.window, outcome } }))
-    raise([{ now, jobs: reports, skipped, assets: [TOKEN] }])
+    raise([{ now, jobs: reports, skipped, corrections: [], assets: [TOKEN] }])
     return listAlarms().flatMap(({ code, subject }) => (/^(window|cover)-/.test(code) ? `${code} ${subject}` : []))
   }
 

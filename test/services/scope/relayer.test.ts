@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
-import { allow } from '@nexus/evidence/relayer/operator/allow'
+import { allow, disallow } from '@nexus/evidence/relayer/operator/allow'
 import { openScope } from '@nexus/evidence/relayer/scope'
 import { migrations, openState } from '@nexus/evidence/relayer/state'
 import { scopeConfigSchema } from '@nexus/evidence/scope/config'
@@ -114,6 +114,14 @@ describe('the packs that strangers can make a relayer pay for (INV-REL-18)', () 
     expect(await offer(days(3, 4))).to.equal('taken')
   })
 
+  it('do not include those of a listed cover that has closed since', async () => {
+    const sold = [cover(1, days(9, 10))]
+    const { offer } = relayer({ maxPacksPerDay: 1, pools: [poolId(1)] }, sold)
+    await offer(days(9, 10))
+    sold.pop()
+    expect([await offer(days(1, 2)), await offer(days(2, 3))]).to.deep.equal(['taken', 'over-budget'])
+  })
+
   it('leave out the datasets of the catalogue, if the operator says so', async () => {
     const seattle = { ...rain, source: { ...rain.source, dataset: 'vega-seattle-weather' } }
     const window = days(1, 2, feedIdOf(seattle))
@@ -186,5 +194,7 @@ describe('allowing more', () => {
     const config = readRelayerConfig(file)
     expect(config.scope).to.deep.equal({ pools: [poolId(1)], schedules: [DAILY], catalogue: true })
     expect([config.feeds, Object.keys(config.sources)]).to.deep.equal([[DAILY.feed], ['rain']])
+    await disallow(file, allowance)
+    expect(readRelayerConfig(file).scope).to.deep.include({ pools: [], schedules: [] })
   })
 })

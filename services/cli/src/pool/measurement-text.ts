@@ -9,7 +9,7 @@ export function measurementText({ verdict, operators, quorum }: Measurement): st
 }
 
 /** What to ask for, once for all offers that need it. Empty if every offer will be measured. */
-export function measurementAdvice(measurements: readonly Measurement[]): string[] {
+export function measurementAdvice(measurements: readonly Measurement[], act: 'sell' | 'buy'): string[] {
   const lacking = measurements.filter(({ verdict }) => verdict !== 'yes')
   if (lacking.length === 0) return []
   const requests = lacking.flatMap(({ objections }) =>
@@ -22,7 +22,7 @@ export function measurementAdvice(measurements: readonly Measurement[]): string[
   const silent = [...new Set(lacking.flatMap(one => one.silent))]
   return [
     '',
-    'Warning: a cover that is not measured pays nothing, and its premium goes back. Before you sell:',
+    `Warning: operators have not agreed to measure this. A cover without evidence pays nothing, and its premium goes back. Before you ${act}:`,
     ...new Set(requests),
     ...(silent.length > 0
       ? [

@@ -3,7 +3,7 @@ import type { Manifest } from '@nexus/chain/manifest'
 import { type Asset, amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import { buyCall, collectCall, depositCapitalCall } from '@nexus/cover/onchain/pools/calls'
 import { isBelowBonds, isOfPlan, planExposure } from '@nexus/cover/onchain/pools/exposure'
-import { checkMeasurement } from '@nexus/cover/onchain/pools/measurement'
+import { checkCoverMeasurement, checkMeasurement } from '@nexus/cover/onchain/pools/measurement'
 import {
   assetOfPool,
   capitalIdsOf,
@@ -85,7 +85,7 @@ export async function planOffers(deps: Deps, file: string): Promise<Plan> {
     ),
     ...planned.map(({ label }, n): Row => [`call ${n + 1}`, label]),
   ])
-  const text = [table, ...measurementAdvice(measurements)].join('\n')
+  const text = [table, ...measurementAdvice(measurements, 'sell')].join('\n')
   return { calls: planned, effects: { poolId: tokenIdText(poolId), calls: planned.length, measurements }, text }
 }
 
@@ -163,7 +163,9 @@ export async function planBuy(
   const call = buyCall(manifest, coverId, coverAssets, holder)
   const title = `Insure ${amountText(coverAssets, asset)} for ${holder}`
   const plan = await planPaid(deps, title, asset, premium, call, [['cover', coverId]])
-  return { ...plan, effects: { ...plan.effects, coverId } }
+  const measurements = manifest.publicStores ? await checkCoverMeasurement(deps.network, coverId, asset.address) : []
+  const text = [plan.text, ...measurementAdvice(measurements, 'buy')].join('\n')
+  return { ...plan, text, effects: { ...plan.effects, coverId, measurements } }
 }
 
 /** Collects all that an account was given in a pool with fixed offers. It goes to that account, whoever sends this. */

@@ -9,11 +9,8 @@ import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import { publishedFeed, unlessUnreadable } from '../feed.ts'
 import { type Readable, reading } from '../reading.ts'
-import { poolIdOf } from './audit.ts'
-import { coverAt, coverPoolsOf, productAt, tokenIdText } from './read.ts'
-import { soldOn } from './sold.ts'
-
-const OPEN = 0
+import { offersOnFeed } from './offers-on-feed.ts'
+import { coverAt, coverPoolsOf, poolIdOf, productAt, tokenIdText } from './read.ts'
 
 export interface OfferedWindow extends Omit<CoverWindow, 'pool'> {
   /** Null if it is published already. */
@@ -57,20 +54,6 @@ async function openedInBlock({ client, manifest }: Readable, poolId: bigint): Pr
     strict: true,
   })
   return opened ? Number(opened.blockNumber) : Number.MAX_SAFE_INTEGER
-}
-
-/** The open covers of a feed that pay on any reading. They limit which windows operators sign. */
-async function anyReadingCovers(network: Readable, feedId: Hex): Promise<CoverWindow[]> {
-  const covers: CoverWindow[] = []
-  for (const { coverId, from, to } of await soldOn(network, feedId)) {
-    const { offer, status, soldAssets } = await coverAt(network, tokenIdText(coverId))
-    if (status !== OPEN || soldAssets === 0n) continue
-    if (!(await productAt(network, offer.productId)).product.paysAnyReading) continue
-    const poolId = poolIdOf(coverId)
-    const pool = { id: tokenIdText(poolId), asset: '0x', openedInBlock: await openedInBlock(network, poolId) } as const
-    covers.push({ feedId, from, to, paysAnyReading: true, pool })
-  }
-  return covers
 }
 
 const NO_COMMITTEE = {
@@ -119,6 +102,7 @@ export async function checkMeasurement(
   { poolId, asset, offers }: { poolId: bigint; asset: Hex; offers: readonly OfferedWindow[] },
 ): Promise<Measurement[]> {
   const { manifest } = network
+  const coverPools = coverPoolsOf(manifest).address
   return reading(async () => {
     const committee = await readCommittee(network)
     const statements = await fetchStatements(manifest.publicStores ?? [], committee.operators, manifest)
@@ -131,7 +115,7 @@ export async function checkMeasurement(
     const sold: CoverWindow[] = [...own]
     // Without statements there is nothing to hold the sold covers against.
     for (const feedId of new Set(statements.length > 0 ? offers.map(offer => offer.feedId) : []))
-      sold.push(...(await anyReadingCovers(network, feedId)))
+      sold.push(...(await offersOnFeed(network.client, { coverPools, fromBlock: manifest.deployedAtBlock, feedId })))
     const measurements: Measurement[] = []
     for (const offer of own) {
       const feed = offer.feed ?? (await publishedFeed(network, offer.feedId).catch(unlessUnreadable))?.spec
@@ -149,4 +133,12 @@ export async function checkMeasurement(
     }
     return measurements
   })
+}
+
+/** The same for one cover of an open pool. */
+export async function checkCoverMeasurement(network: Readable, coverId: Hex, asset: Hex): Promise<Measurement[]> {
+  const { productId, from, to } = (await coverAt(network, coverId)).offer
+  const { feedId, minEql, paysAnyReading } = (await productAt(network, productId)).product
+  const offers = [{ feed: null, feedId, from, to, minEql, paysAnyReading }]
+  return checkMeasurement(network, { poolId: BigInt(poolIdOf(coverId)), asset, offers })
 }

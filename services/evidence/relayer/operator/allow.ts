@@ -23,6 +23,8 @@ const conflicts = (a: Schedule, b: Schedule): boolean =>
   b.from < a.to &&
   (a.windowSeconds !== b.windowSeconds || a.stepSeconds !== b.stepSeconds || (a.from - b.from) % a.stepSeconds !== 0)
 
+const isSamePeriod = (a: Schedule, b: Schedule): boolean => a.feedId === b.feedId && a.from === b.from && a.to === b.to
+
 function withSchedule(listed: readonly ScheduleConfig[], added: ScheduleConfig): ScheduleConfig[] {
   const schedule = toSchedule(added)
   const other = listed.find(one => conflicts(toSchedule(one), schedule))
@@ -31,9 +33,25 @@ function withSchedule(listed: readonly ScheduleConfig[], added: ScheduleConfig):
       'schedule-conflict',
       `from ${other.from} to ${other.to}, this feed is listed with other windows, of ${other.windowHours} hours. Covers on both would pay on each other's readings: the new one needs a feed of its own`,
     )
-  const isSame = (one: Schedule) =>
-    one.feedId === schedule.feedId && one.from === schedule.from && one.to === schedule.to
-  return [...listed.filter(one => !isSame(toSchedule(one))), added]
+  return [...listed.filter(one => !isSamePeriod(toSchedule(one), schedule)), added]
+}
+
+async function writeConfig(configFile: string, config: object): Promise<void> {
+  await writeFileDurably(configFile, new TextEncoder().encode(`${JSON.stringify(config, null, 2)}\n`))
+}
+
+/** Takes pools, and the schedule of a feed and period, off the lists. @throws NexusError `bad-config`, `not-listed` */
+export async function disallow(configFile: string, { pools, schedule }: Allowance): Promise<ScopeConfig> {
+  const { scope: before = scopeConfigSchema.parse({}) } = readRelayerConfig(configFile)
+  const scope = {
+    ...before,
+    pools: before.pools.filter(id => !pools.includes(id)),
+    schedules: before.schedules.filter(one => !schedule || !isSamePeriod(toSchedule(one), toSchedule(schedule))),
+  }
+  if (scope.pools.length + scope.schedules.length === before.pools.length + before.schedules.length)
+    throw inputError('not-listed', `${configFile} lists no such pool or period: see "scope" in that file`)
+  await writeConfig(configFile, { ...JSON.parse(readFileSync(configFile, 'utf8')), scope })
+  return scope
 }
 
 /** Widens the scope in a relayer's configuration. Repeating it changes nothing. @throws NexusError `bad-config`, `schedule-conflict` */
@@ -51,6 +69,6 @@ export async function allow(configFile: string, allowance: Allowance): Promise<S
   config.scope = parseConfig(scope, scopeConfigSchema, configFile)
   config.sources = { ...config.sources, ...sources }
   if (feed && feeds) config.feeds = [...new Set([...feeds, feed])]
-  await writeFileDurably(configFile, new TextEncoder().encode(`${JSON.stringify(config, null, 2)}\n`))
+  await writeConfig(configFile, config)
   return scope
 }

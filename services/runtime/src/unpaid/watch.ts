@@ -1,4 +1,5 @@
 import { tryAgainError } from '@nexus/kit/errors'
+import { toHex } from 'viem'
 import { clearAlarm, raiseAlarm } from '../alarms.ts'
 import type { Chain, Head } from '../chain.ts'
 import type { Clock } from '../clock.ts'
@@ -138,7 +139,8 @@ export function watchUnpaid(deps: UnpaidDeps, contracts: EventsOptions): UnpaidW
         ? { oldestUnpaidSeconds: 0, unpaid: unmeasured ? lateText(unmeasured) : 'no cover is due and unpaid' }
         : { oldestUnpaidSeconds: null, unpaid: `unpaid covers could not be checked: ${why}` }
     const seconds = last.head.timestamp - oldest.since
-    const unpaid = `cover ${oldest.id} of ${oldest.contract} is due and unpaid for ${spanOf(seconds)}`
+    const id = oldest.contract === contracts.coverPools ? toHex(oldest.id, { size: 32 }) : oldest.id
+    const unpaid = `cover ${id} of ${oldest.contract} is due and unpaid for ${spanOf(seconds)}`
     return { oldestUnpaidSeconds: seconds, unpaid }
   }
 

@@ -95,7 +95,8 @@ export async function planDesign(file: string, options: DeployOptions): Promise<
         ...plans.map(plan => plan.text),
         rows('Files', [
           ['folder', folder],
-          ['sell', `nexus cover quote --terms ${join(folder, covers[0]?.files.at(-1)?.name ?? '')} …`],
+          ['sell', 'write a pool file with the terms of each phase (docs/cover.md), then: nexus pool offer FILE'],
+          ['or quote', `nexus cover quote --terms ${join(folder, covers[0]?.files.at(-1)?.name ?? '')} …`],
         ]),
       ].join('\n'),
       before: save,

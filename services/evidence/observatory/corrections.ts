@@ -1,0 +1,46 @@
+import type { Hex } from '@nexus/kit/canonical'
+import { unscaleDecimal } from '@nexus/kit/decimal'
+import { NexusError } from '@nexus/kit/errors'
+import type { Job } from './config.ts'
+import type { WorkDeps } from './outcome.ts'
+
+const MIN_PAUSE_MS = 5_000
+
+/** Evidence that can still be disputed, and that the source no longer bears out. */
+export interface Correction {
+  aepId: Hex
+  message: string
+}
+
+/** Compares anchored evidence with its source until it is final, once every `sourceRetryMs`. A wrong value would be paid, so people must know. */
+export function watchCorrections(deps: WorkDeps): (jobs: readonly Job[]) => Promise<Correction[]> {
+  const { state, registry, clock, config, produce } = deps
+  const pauseMs = Math.max(MIN_PAUSE_MS, config.sourceRetryMs)
+  let checks = new Map<Hex, { nextAtMs: number; message?: string | undefined }>()
+
+  return async jobs => {
+    const next: typeof checks = new Map()
+    for (const job of jobs.filter(one => one.coverId !== undefined && state.job(one).state === 'anchored')) {
+      const anchor = registry.anchorsOfWindow(job.feedId, job.window.from, job.window.to).at(-1)
+      if (!anchor || anchor.provisional) continue // the observatory revises provisional evidence by itself
+      const { aepId, sequence, value } = anchor
+      const check = checks.get(aepId) ?? { nextAtMs: clock.nowMs() + pauseMs }
+      next.set(aepId, check)
+      if (clock.nowMs() < check.nextAtMs) continue
+      check.nextAtMs = clock.nowMs() + pauseMs
+      const produced = await produce(job, sequence, null).catch((error: unknown) => {
+        if (error instanceof NexusError) return undefined // a source that fails says nothing about the value
+        throw error
+      })
+      if (produced?.kind !== 'aep') continue
+      const now = BigInt(produced.pack.claims.index.scaled)
+      const [anchored, corrected] = [value, now].map(one => unscaleDecimal(one, job.feed.decimals))
+      check.message =
+        now === value
+          ? undefined
+          : `${job.name} will be paid on ${anchored}, and its source now gives ${corrected}. If that is right, dispute the evidence before it is final: nexus dispute open ${aepId} --reason "The source was corrected to ${corrected}"`
+    }
+    checks = next
+    return [...checks].flatMap(([aepId, { message }]) => (message ? { aepId, message } : []))
+  }
+}
