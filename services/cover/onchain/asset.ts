@@ -14,7 +14,7 @@ export type Unit = Pick<Asset, 'symbol' | 'decimals'>
 
 /** The manifest names the tokens of the suite. Of others, we show the symbol that they give themselves if it is plain text. */
 export async function assetAt(
-  { client, manifest }: Pick<Readable, 'client'> & Partial<Pick<Readable, 'manifest'>>,
+  { client, manifest }: { client: Pick<Readable['client'], 'readContract'> } & Partial<Pick<Readable, 'manifest'>>,
   address: Address,
 ): Promise<Asset> {
   const token = { address, abi: erc20Abi } as const

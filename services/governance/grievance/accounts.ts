@@ -16,6 +16,13 @@ export async function owedTo(chain: SmallChainReader, owner: Address): Promise<b
   return chain.client.readContract({ ...ledger, functionName: 'balanceOf', args: [account] })
 }
 
+/** The reserve that pays arbiters where the bonds of a case do not. Base units. */
+export async function reserveAssets(chain: SmallChainReader): Promise<bigint> {
+  const { ledger } = grievanceContracts(chain)
+  const account = await chain.client.readContract({ ...ledger, functionName: 'reserve' })
+  return chain.client.readContract({ ...ledger, functionName: 'balanceOf', args: [account] })
+}
+
 /** A respondent's bond. `releasableAt`: unix seconds; 0 without a notice. */
 export async function viewBond(chain: SmallChainReader, respondent: Address) {
   const { respondents } = grievanceContracts(chain)

@@ -1,7 +1,9 @@
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
-import type { CaseStanding } from './case.ts'
+import { type CaseStanding, caseTerms } from './case.ts'
+import { closedText, outcomeText } from './closed.ts'
 import { grievanceContracts } from './contracts.ts'
+import { type Shortage, shortageOf, shortageText } from './shortage.ts'
 
 /** Who has to act next. `anyone`: the case can be moved on with `advance` now. */
 export type Turn = 'respondent' | 'parties' | 'draw' | 'arbiters' | 'anyone' | 'nobody'
@@ -24,10 +26,43 @@ export interface Progress {
   isReady: boolean
 }
 
+/** What a case's own deadline does not tell. */
+interface Details {
+  /** Of a hearing, whose deadline is that of the reveals. */
+  commits?: { until: number; areOver: boolean }
+  /** Before the draw: its deadline has passed already. */
+  isDrawMissed?: boolean
+  /** Before the first draw: it will fail. */
+  shortage?: Shortage | null
+}
+
 /** Reads whether a case can be moved on now, and says what happens next. */
 export async function nextStep(chain: SmallChainReader, one: Case): Promise<NextStep> {
-  if (one.state === 'closed') return { turn: 'nobody', text: closedText(one) }
-  return describe(one, await progressOf(chain, one))
+  if (one.state === 'closed') return { turn: 'nobody', text: await closedText(chain, one) }
+  const [progress, details] = await Promise.all([progressOf(chain, one), detailsOf(chain, one)])
+  return describe(one, { ...progress, ...details })
+}
+
+async function detailsOf(chain: SmallChainReader, { caseId, state, instance }: Case): Promise<Details> {
+  const { client } = chain
+  const { rail, panels } = grievanceContracts(chain)
+  if (state === 'hearing') {
+    const args = [caseId, instance] as const
+    const [{ commitBy }, areOver] = await Promise.all([
+      client.readContract({ ...panels, functionName: 'panelOf', args }),
+      client.readContract({ ...panels, functionName: 'areCommitsOver', args }),
+    ])
+    return { commits: { until: commitBy, areOver } }
+  }
+  if (state === 'appealable' || instance !== 1) return {}
+  const [{ filedAt }, terms, { timestamp }, shortage] = await Promise.all([
+    client.readContract({ ...rail, functionName: 'grievanceOf', args: [caseId] }),
+    caseTerms(chain, caseId),
+    client.getBlock(),
+    shortageOf(chain, caseId),
+  ])
+  const drawBy = filedAt + terms.answerSeconds + terms.mediationSeconds + terms.drawSeconds
+  return { isDrawMissed: state !== 'drawing' && timestamp >= drawBy, shortage }
 }
 
 /** Whether an open case can be moved on now. */
@@ -51,24 +86,37 @@ export async function progressOf(
   return { isLate, isReady }
 }
 
-export function describe(one: Case, { isLate, isReady }: Progress): NextStep {
+export function describe(
+  one: Case,
+  { isLate, isReady, commits, isDrawMissed, shortage }: Progress & Details,
+): NextStep {
   const until = formatUtcSeconds(one.deadline)
   const type = `\`nexus grievance advance ${one.caseId}\``
   const anyone = (text: string): NextStep => ({ turn: 'anyone', text })
+  if (isDrawMissed)
+    return anyone(
+      `No arbiters were drawn in time, and it is too late now. Anyone can close the case, which returns the bond: run ${type} twice.`,
+    )
+  const unheard = shortage && `the case ends without a ruling: ${shortageText(shortage)}`
+  const warning = unheard ? ` Then ${unheard}.` : ''
   switch (one.state) {
     case 'answering':
       return isLate
-        ? anyone(`There was no answer in time. Anyone can move the case on to the draw of arbiters now: ${type}.`)
+        ? anyone(
+            `There was no answer in time. Anyone can move the case on to the draw of arbiters now: ${type}.${warning}`,
+          )
         : {
             turn: 'respondent',
-            text: `The respondent can answer until ${until}. Without an answer, arbiters decide all the same.`,
+            text: `The respondent can answer until ${until}. ${unheard ? `Without a settlement, ${unheard}` : 'Without an answer, arbiters decide all the same'}.`,
           }
     case 'mediating':
       return isLate
-        ? anyone(`The time to settle is over. Anyone can move the case on to the draw of arbiters now: ${type}.`)
+        ? anyone(
+            `The time to settle is over. Anyone can move the case on to the draw of arbiters now: ${type}.${warning}`,
+          )
         : {
             turn: 'parties',
-            text: `The respondent has answered. Both sides can agree on a settlement until ${until}. Without one, arbiters decide.`,
+            text: `The respondent has answered. Both sides can agree on a settlement until ${until}. Without one, ${unheard || 'arbiters decide'}.`,
           }
     case 'drawing':
       if (isLate)
@@ -78,15 +126,15 @@ export function describe(one: Case, { isLate, isReady }: Progress): NextStep {
             : `No arbiters were drawn for the appeal in time. Anyone can make the first ruling final now: ${type}.`,
         )
       return isReady
-        ? anyone(`The arbiters can be drawn by lot now, until ${until}. Anyone can do this: ${type}.`)
+        ? anyone(`The arbiters can be drawn by lot now, until ${until}. Anyone can do this: ${type}.${warning}`)
         : {
             turn: 'draw',
-            text: `The number that draws the arbiters is not there yet. Try ${type} again later, by ${until}.`,
+            text: `The number that draws the arbiters is not there yet. Try ${type} again later, by ${until}.${warning}`,
           }
     case 'hearing':
       return isLate || isReady
         ? anyone(`The arbiters have had their time. Anyone can have their votes counted now: ${type}.`)
-        : { turn: 'arbiters', text: `The arbiters decide until ${until}.` }
+        : { turn: 'arbiters', text: hearingText(one, commits) }
     case 'appealable':
       return isLate
         ? anyone(
@@ -97,19 +145,15 @@ export function describe(one: Case, { isLate, isReady }: Progress): NextStep {
             text: `The arbiters have ruled (${one.ruling}). Anybody can appeal until ${until}. Without an appeal, the ruling becomes final.`,
           }
     default:
-      return { turn: 'nobody', text: closedText(one) }
+      return { turn: 'nobody', text: outcomeText(one) }
   }
 }
 
-function closedText({ outcome, ruling, complainant, filer }: Case): string {
-  const returned = `The bond is returned: \`nexus grievance collect ${filer}\` pays it out.`
-  const collect = `\`nexus grievance collect ${complainant}\``
-  return {
-    none: 'Nothing happens any more.',
-    withdrawn: `The complaint was withdrawn. ${returned}`,
-    settled: `Both sides agreed. ${collect} pays out what the complainant gets.`,
-    dismissed: 'The arbiters dismissed the complaint. The bond is lost.',
-    upheld: `The complainant won (${ruling}). ${collect} pays out the money.`,
-    unheard: `The case ended without a ruling, because too few arbiters took part. ${returned} The same complaint can be made again.`,
-  }[outcome]
+function hearingText({ caseId, deadline }: Case, commits: Details['commits']): string {
+  const commit = `\`nexus grievance commit ${caseId}\``
+  const reveal = `before ${formatUtcSeconds(deadline)}: \`nexus grievance reveal ${caseId}\``
+  if (!commits) return `The arbiters commit to their votes with ${commit}, and then reveal them ${reveal}.`
+  if (commits.areOver)
+    return `The commits are over. Each arbiter who committed must reveal the vote now, ${reveal}. Not revealing costs a penalty.`
+  return `Each arbiter must commit to a vote before ${formatUtcSeconds(commits.until)}: ${commit}. From then on, or once all have committed, each must reveal it ${reveal}. Missing either costs a penalty.`
 }

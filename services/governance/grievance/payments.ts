@@ -1,4 +1,6 @@
 import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
+import { type Asset, amountText } from '@nexus/cover/onchain/asset'
+import { formatUtcSeconds } from '@nexus/kit/time'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, pad, toHex } from 'viem'
@@ -16,6 +18,25 @@ export interface PaymentCall {
   args: readonly unknown[]
 }
 
+/** Compensation of a case that cannot be collected now. */
+export interface Unpaid {
+  caseId: bigint
+  assets: bigint
+  /** Unix seconds, exclusive: the commons can award it until then. */
+  until: number
+  /** `empty` and `limit`: it is still due. `missed`: its time is over. */
+  reason: 'empty' | 'limit' | 'missed'
+}
+
+export function unpaidText({ assets, until, reason }: Unpaid, token: Asset): string {
+  const amount = amountText(assets, token)
+  const time = formatUtcSeconds(until)
+  if (reason === 'missed')
+    return `${amount} was never paid: the commons did not award it by ${time}, and it cannot be collected any more.`
+  const why = reason === 'empty' ? 'has no money for it now' : 'has reached its limit of compensation for 30 days'
+  return `${amount} is still due: the commons ${why}. Collect it later, before ${time}; then the claim ends.`
+}
+
 export interface Payments {
   asset: Address
   /** From bonds: returned ones, and what respondents bonded. */
@@ -24,6 +45,8 @@ export interface Payments {
   commonsAssets: bigint
   /** The amount for which the commons has no money now. */
   missingAssets: bigint
+  /** What is missing, and what was missed, by case. */
+  unpaid: Unpaid[]
   /** The calls that pay all of it, in this order. */
   calls: PaymentCall[]
 }
@@ -44,16 +67,18 @@ async function compensationFor(
   network: SmallChainReader,
   owner: Address,
   asset: Address,
-): Promise<Pick<Payments, 'commonsAssets' | 'missingAssets' | 'calls'>> {
+): Promise<Pick<Payments, 'commonsAssets' | 'missingAssets' | 'unpaid' | 'calls'>> {
   const { client, manifest } = network
   const { orders } = grievanceContracts(network)
   let [commonsAssets, missingAssets] = [0n, 0n]
   const calls: PaymentCall[] = []
-  if (!manifest.commons) return { commonsAssets, missingAssets, calls }
+  const unpaid: Unpaid[] = []
+  if (!manifest.commons) return { commonsAssets, missingAssets, unpaid, calls }
   const fund = { address: manifest.commons, abi: commonsFundAbi } as const
-  const [{ timestamp }, compensable, issued] = await Promise.all([
+  const [{ timestamp }, compensable, inFund, issued] = await Promise.all([
     client.getBlock(),
     client.readContract({ ...fund, functionName: 'compensableAssets', args: [asset] }),
+    client.readContract({ ...fund, functionName: 'freeAssets', args: [asset] }),
     readEvents(client, {
       ...{ ...orders, eventName: 'OrderIssued', args: { kind: COMPENSATION, subject: pad(owner) } },
       ...{ fromBlock: BigInt(manifest.deployedAtBlock), strict: true },
@@ -70,6 +95,8 @@ async function compensationFor(
     const next = due < free ? due : free
     free -= next
     missingAssets += due - next
+    const shortage = inFund > compensable ? 'limit' : 'empty'
+    if (dueAssets > next) unpaid.push({ caseId, assets: dueAssets - next, until, reason: isOpen ? shortage : 'missed' })
     if (next > 0n) calls.push({ contract: 'GrievanceOrders', function: 'award', args: [caseId] })
     const awardId: Hex = compensationIdOf(orders.address, toHex(caseId, { size: 32 }), asset, owner)
     const awarded =
@@ -79,5 +106,5 @@ async function compensationFor(
     if (awarded + next > 0n) calls.push({ contract: 'CommonsFund', function: 'collect', args: [awardId] })
     commonsAssets += awarded + next
   }
-  return { commonsAssets, missingAssets, calls }
+  return { commonsAssets, missingAssets, unpaid, calls }
 }

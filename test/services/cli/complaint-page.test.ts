@@ -78,5 +78,6 @@ describe('the page for somebody who did not get a payout (long)', () => {
     }
     // three quarters of 800; the bond of 10 is back
     expect(await world.balance(world.household)).to.equal(atFirst + 600n * UNIT)
+    expect(await run('nexus grievance list --account $YOU')).to.include('nothing is left to collect')
   })
 })

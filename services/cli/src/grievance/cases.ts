@@ -5,6 +5,7 @@ import { nextStep } from '@nexus/governance/grievance/next'
 import { remediesOf, remedyNames } from '@nexus/governance/grievance/ruling'
 import { sellerOf } from '@nexus/governance/grievance/seller'
 import { saltedHash } from '@nexus/governance/grievance/settlement'
+import { shortageNow, shortageText } from '@nexus/governance/grievance/shortage'
 import { inputError } from '@nexus/kit/errors'
 import type { Command } from 'commander'
 import { toHex, zeroHash } from 'viem'
@@ -179,6 +180,10 @@ async function open(options: OpenOptions): Promise<void> {
     const { bondAssets, waived, asset, spender } = await filingCost(network, filer)
     const token = await assetAt(network, asset)
     const claimedAssets = parseAmount(options.compensation, token)
+    const shortage = await shortageNow(network, [complainant, filer, respondent])
+    const warning =
+      shortage &&
+      `${shortageText(shortage)}. Arbiters who are listed later do not count. Without a settlement, this case ends without a ruling`
     const filing = {
       ...{ complainant, respondent, railId: parseRail(options.rail), subjectKind, subjectId, claimHash },
       ...{ claimedAssets, remedies },
@@ -186,7 +191,13 @@ async function open(options: OpenOptions): Promise<void> {
     return {
       title: 'Open a case',
       calls: [...approval(asset, spender, bondAssets), { contract: 'GrievanceRail', function: 'open', args: [filing] }],
-      effects: { ...(plain(filing) as object), remedies: remedyNames(remedies), bondAssets: `${bondAssets}`, waived },
+      effects: {
+        ...(plain(filing) as object),
+        remedies: remedyNames(remedies),
+        bondAssets: `${bondAssets}`,
+        waived,
+        ...(warning ? { warning } : {}),
+      },
       rows: [
         ['complainant', complainant],
         ['respondent', respondent],
@@ -198,6 +209,7 @@ async function open(options: OpenOptions): Promise<void> {
         ],
         ['claim', `${options.claimFile}; keep it and ${saltFile}, because the arbiters need both`],
         ['bond', waived ? 'waived' : `${amountText(bondAssets, token)}; returned unless the case is dismissed`],
+        ...(warning ? [['warning', warning] as const] : []),
       ],
       // without it the claim could not be shown
       before: () => keep(saltFile, `${salt}\n`),

@@ -1,6 +1,7 @@
 import { amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
 import { grievanceAssets } from '@nexus/governance/grievance/accounts'
-import { paymentsTo } from '@nexus/governance/grievance/payments'
+import { paymentsTo, unpaidText } from '@nexus/governance/grievance/payments'
+import { inputError, tryAgainError } from '@nexus/kit/errors'
 import type { Command } from 'commander'
 import { withWrite } from '../shared/act.ts'
 import { act, type WriteOptions } from '../shared/act-by-role.ts'
@@ -30,9 +31,15 @@ export function moneyCommands(grievance: Command): void {
 async function collect(text: string, options: WriteOptions): Promise<void> {
   const owner = parseAddress(text)
   await act(options, async network => {
-    const { asset, bondAssets, commonsAssets, missingAssets, calls } = await paymentsTo(network, owner)
+    const { asset, bondAssets, commonsAssets, missingAssets, unpaid, calls } = await paymentsTo(network, owner)
     const token = await assetAt(network, asset)
     const assets = bondAssets + commonsAssets
+    const notes = unpaid.map(one => `Case ${one.caseId}: ${unpaidText(one, token)}`)
+    if (assets === 0n && notes.length > 0) {
+      const message = `nothing can be paid out now. ${notes.join(' ')}`
+      if (missingAssets === 0n) throw inputError('compensation-missed', message, { owner })
+      throw tryAgainError('still-due', message, { owner, missingAssets: `${missingAssets}` })
+    }
     return {
       title: 'Pay an account what grievance cases owe it',
       calls,
@@ -40,16 +47,9 @@ async function collect(text: string, options: WriteOptions): Promise<void> {
       rows: [
         ['recipient', owner],
         ['amount', amountText(assets, token)],
-        ...(missingAssets === 0n
-          ? []
-          : [
-              [
-                'still due',
-                `${amountText(missingAssets, token)}: the commons has no money for it now. Try again later`,
-              ] as const,
-            ]),
+        ...(missingAssets === 0n ? [] : [['still due', amountText(missingAssets, token)] as const]),
       ],
-      after: async () => `${owner} got ${amountText(assets, token)}.`,
+      after: async () => [`${owner} got ${amountText(assets, token)}.`, ...notes].join('\n'),
     }
   })
 }

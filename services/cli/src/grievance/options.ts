@@ -67,12 +67,14 @@ export async function planOn(
 ): Promise<RecordPlan> {
   const view = await caseStanding(network, parseCase(text))
   const until = view.deadline === 0 ? null : formatUtcSeconds(view.deadline)
+  // the commits of a hearing end earlier
+  const ends = view.state === 'hearing' ? ', with reveals until' : ' until'
   return {
     ...{ title, calls },
     effects: { caseId: `${view.caseId}`, state: view.state, until },
     rows: [
       ['case', `${view.caseId}, ${view.complainant} against ${view.respondent}`],
-      ['status now', `${view.state}${until ? ` until ${until}` : ''}`],
+      ['status now', `${view.state}${until ? `${ends} ${until}` : ''}`],
     ],
     after: () => afterwards(network, view.caseId),
   }

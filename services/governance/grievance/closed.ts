@@ -1,0 +1,73 @@
+import { amountText, assetAt } from '@nexus/cover/onchain/asset'
+import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
+import { owedTo } from './accounts.ts'
+import type { CaseStanding } from './case.ts'
+import { grievanceContracts } from './contracts.ts'
+import { paymentsTo, unpaidText } from './payments.ts'
+
+type Closed = Pick<CaseStanding, 'caseId' | 'outcome' | 'instance' | 'ruling' | 'complainant' | 'filer'>
+
+/** How a case ended. */
+export const outcomeText = ({ outcome, ruling }: Closed): string =>
+  ({
+    none: 'Nothing happens any more.',
+    withdrawn: 'The complaint was withdrawn.',
+    settled: 'Both sides agreed.',
+    dismissed: 'The arbiters dismissed the complaint. The bond is lost.',
+    upheld: `The complainant won (${ruling}).`,
+    unheard: 'The case ended without a ruling.',
+  })[outcome]
+
+/** How a case ended, and where its money is now. */
+export async function closedText(chain: SmallChainReader, one: Closed): Promise<string> {
+  const outcome = outcomeText(one)
+  switch (one.outcome) {
+    case 'withdrawn':
+      return `${outcome} ${await bondText(chain, one)}`
+    case 'unheard':
+      return `${outcome} ${await whyUnheard(chain, one)} ${await bondText(chain, one)} The same complaint can be made again.`
+    case 'settled':
+    case 'upheld':
+      return `${outcome} ${await moneyText(chain, one)}`
+    default:
+      return outcome
+  }
+}
+
+async function bondText(chain: SmallChainReader, { filer }: Closed): Promise<string> {
+  return (await owedTo(chain, filer)) === 0n
+    ? 'No bond is left to collect.'
+    : `The bond is returned: \`nexus grievance collect ${filer}\` pays it out.`
+}
+
+async function whyUnheard(chain: SmallChainReader, { caseId, instance }: Closed): Promise<string> {
+  const { client, manifest } = chain
+  const { panels } = grievanceContracts(chain)
+  const { size } = await client.readContract({ ...panels, functionName: 'panelOf', args: [caseId, instance] })
+  if (size > 0) return 'No arbiter revealed a vote.'
+  const [failed] = await readEvents(client, {
+    ...panels,
+    eventName: 'PanelTooSmall',
+    args: { caseId },
+    fromBlock: BigInt(manifest.deployedAtBlock),
+    strict: true,
+  } as const)
+  const draw = failed
+    ? `Only ${failed.args.free} of ${failed.args.size} arbiters were free.`
+    : 'Nobody drew the arbiters in time.'
+  return instance === 1 ? draw : `The first panel revealed no vote, so a second was needed. ${draw}`
+}
+
+/** The ledger keeps one balance for all cases of an account, so the amount to collect is that of the account. */
+async function moneyText(chain: SmallChainReader, { caseId, complainant }: Closed): Promise<string> {
+  const { asset, bondAssets, commonsAssets, unpaid } = await paymentsTo(chain, complainant)
+  const token = await assetAt(chain, asset)
+  const ready = bondAssets + commonsAssets
+  const sentences = unpaid.filter(one => one.caseId === caseId).map(one => unpaidText(one, token))
+  if (ready > 0n)
+    sentences.unshift(
+      `\`nexus grievance collect ${complainant}\` pays out ${amountText(ready, token)} now, for all cases of the complainant.`,
+    )
+  return sentences.join(' ') || 'Nothing is due any more, and nothing is left to collect.'
+}

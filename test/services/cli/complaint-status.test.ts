@@ -1,0 +1,103 @@
+import { writeFile } from 'node:fs/promises'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import { accounts } from '@nexus/practice/local/accounts'
+import { expect } from 'chai'
+import { type ComplaintWorld, startComplaints } from './complaint-world.ts'
+
+const DAY = 86_400
+
+// The tests follow the same cases, so each needs those before it.
+describe('what `nexus grievance` says of deadlines and money (long)', () => {
+  const { governor, underwriter, arbiters } = accounts
+  let world: ComplaintWorld
+  const does = (...args: string[]) => world.act(world.household, 'grievance', ...args)
+  const show = async (caseId: string) => (await world.look('grievance', 'show', caseId)).json()
+  const next = async (caseId: string): Promise<string> => (await show(caseId)).nextStep
+  const lastEventAt = async (caseId: string) => Date.parse((await show(caseId)).timeline.at(-1).at) / 1000
+  async function wait(days: number): Promise<void> {
+    const time = formatUtcSeconds((await world.clock.nowSeconds()) + days * DAY)
+    const { status, stderr } = await world.nexus(governor, 'clock', time, ...world.on)
+    expect(status, stderr).to.equal(0)
+  }
+  function open(salt: string) {
+    const files = ['--claim-file', world.file('claim.txt'), '--salt-file', world.file(salt)]
+    return does('open', '--respondent', underwriter.address, '--compensation', '800 nxUSD', ...files)
+  }
+  async function refusedCollect() {
+    const args = ['grievance', 'collect', world.household.address, '--key-env', 'THE_KEY', '--yes', '--json']
+    return (await world.nexus(governor, ...args, ...world.on)).error()
+  }
+
+  before(async () => {
+    world = await startComplaints()
+    await writeFile(world.file('claim.txt'), 'No payout.\n')
+    await world.act(governor, 'commons', 'announce', 'compensation-limit', '250 nxUSD', '--reason', 'for households')
+    await world.act(governor, 'commons', 'fund', '200 nxUSD', '--origin', 'a gift')
+  })
+  after(() => world?.stop())
+
+  it('names the end of the commits, then that of the reveals', async () => {
+    expect((await open('1.salt')).json().effects).not.to.have.property('warning')
+    await open('2.salt')
+    await wait(29)
+    await does('advance', '1')
+    await does('advance', '1')
+    const drawnAt = await lastEventAt('1')
+    const revealBy = `before ${formatUtcSeconds(drawnAt + 10 * DAY)}: \`nexus grievance reveal 1\``
+    expect(await next('1'))
+      .to.include(`before ${formatUtcSeconds(drawnAt + 7 * DAY)}: \`nexus grievance commit 1\``)
+      .and.to.include(revealBy)
+    const [seat] = (await show('1')).seats
+    const arbiter = arbiters.find(one => one.address === seat.arbiter) ?? expect.fail('no panel')
+    const vote = ['1', '--file', world.file('vote.json')]
+    await world.act(arbiter, 'grievance', 'commit', ...vote, '--uphold', '3', '--reasons-file', world.file('claim.txt'))
+    await wait(7)
+    expect(await next('1'))
+      .to.include(`now, ${revealBy}`)
+      .and.not.to.include('grievance commit')
+    await world.act(arbiter, 'grievance', 'reveal', ...vote)
+    await does('advance', '1')
+  })
+
+  it('offers no draw after its deadline, and says that nobody drew', async () => {
+    expect(await next('2'))
+      .to.include('too late')
+      .and.not.to.include('on to the draw')
+    await does('advance', '2')
+    await does('advance', '2')
+    expect(await next('2')).to.include('Nobody drew the arbiters in time')
+  })
+
+  it('says how much is still due, why and until when, and then that it was missed', async () => {
+    await wait(14)
+    await does('advance', '1')
+    const until = formatUtcSeconds((await lastEventAt('1')) + 90 * DAY)
+    // 200 from the commons, and the bonds of 10 and 20
+    expect(await next('1'))
+      .to.include('pays out 230 nxUSD now')
+      .and.to.include('400 nxUSD is still due')
+    await does('collect', world.household.address)
+    const due = await refusedCollect()
+    expect(due.code).to.equal('still-due')
+    expect(due.message).to.include('400 nxUSD is still due: the commons has no money').and.to.include(until)
+    expect(await next('2')).not.to.include('grievance collect')
+
+    await world.act(governor, 'commons', 'fund', '500 nxUSD', '--origin', 'a gift')
+    await does('collect', world.household.address)
+    expect(await next('1')).to.include('350 nxUSD is still due: the commons has reached its limit')
+    await world.clock.moveBy(90 * DAY)
+    expect(await next('1'))
+      .to.include('350 nxUSD was never paid')
+      .and.not.to.include('grievance collect')
+    expect((await refusedCollect()).code).to.equal('compensation-missed')
+  })
+
+  it('promises no ruling where too few arbiters are listed', async () => {
+    for (const arbiter of arbiters.slice(2)) await world.act(arbiter, 'grievance', 'arbiters', 'resign')
+    const shortage = 'a panel needs 3 arbiters, and 2 can be drawn'
+    expect((await open('3.salt')).json().effects.warning).to.include(shortage)
+    expect(await next('3'))
+      .to.include(shortage)
+      .and.not.to.include('arbiters decide')
+  })
+})
