@@ -132,6 +132,10 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
     return getAddress((await node.client.waitForTransactionReceipt({ hash })).contractAddress ?? '')
   }
   const createEas = async () => create(easArtifact('EAS'), await create(easArtifact('SchemaRegistry')))
+  function writeSeats(): Promise<void> {
+    const written = seats.map(({ address }, n) => ({ name: `seat ${n}`, owner: address, until: `2025-0${n + 1}-01` }))
+    return writeFile(file('seats.json'), JSON.stringify({ version: 1, disputeBond: '500 nxUSD', seats: written }))
+  }
   const credential = ['--until', '2030-01-01', '--reason', 'a mediator']
 
   it('prints the steps that are left', async () => {
@@ -139,9 +143,22 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
     for (const command of ['deploy operators', 'deploy stores', 'round gate', 'credential issue', 'commons fund'])
       expect(printed).to.include(`nexus ${command} `)
     const found = await missing()
-    expect(found).to.have.keys('gate', 'issuer', 'arbiters', 'appeals', 'limit', 'commons', 'hand-over')
+    expect(found).to.have.keys('gate', 'issuer', 'arbiters', 'appeals', 'reserve', 'limit', 'commons', 'hand-over')
+    expect(found['reserve']).to.include({ state: 'warning' })
+    expect(found['reserve']?.remedy).to.include('nexus grievance give "400 nxUSD"')
+    expect(found['arbiters']?.remedy).to.include('a bond of 500 nxUSD').and.to.include('nexus deploy mint')
     expect(found['limit']?.found).to.include('50000 nxUSD is announced')
     expect((await attempt(deployer, 'doctor')).status).to.equal(3)
+  })
+
+  it('warns before a complaint that nobody can hear, and before a hand-over that comes too early', async () => {
+    await writeFile(file('early.txt'), 'No payout.\n')
+    const open = ['grievance', 'open', '--respondent', insurer.address, '--claim-file', 'early.txt', '--dry-run']
+    expect((await attempt(deployer, ...open)).stderr).to.match(/warning +a panel needs 3 arbiters, and 0 can be drawn/)
+    await writeSeats()
+    const { stderr } = await attempt(deployer, 'deploy', 'hand-over', 'seats.json', '--dry-run')
+    expect(stderr).to.match(/takes a vote of the institutions.*✗ committee +no operators.*✗ issuer +nobody/s)
+    expect(stderr, 'announced already').not.to.include('✗ limit')
   })
 
   it('adds the attestation service to a manifest of an earlier release', async () => {
@@ -234,14 +251,14 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
 
   it('leaves the deployer no say over credentials but its own, and is complete then', async () => {
     await send(deployer, 'commons', 'fund', '5000 nxUSD', '--origin', 'a gift')
-    const written = seats.map(({ address }, n) => ({ name: `seat ${n}`, owner: address, until: `2025-0${n + 1}-01` }))
-    await writeFile(file('seats.json'), JSON.stringify({ version: 1, disputeBond: '500 nxUSD', seats: written }))
+    await send(deployer, 'grievance', 'give', '400 nxUSD')
     const { effects } = JSON.parse(await send(deployer, 'deploy', 'hand-over', 'seats.json', '--json'))
     expect(effects.left).to.deep.equal(['the right to revoke the 2 credentials that it issued'])
     expect((await look('credential', 'show')).issuers).to.deep.equal([{ issuer: office.address, field: 'arbitration' }])
     const { message } = await refusal(deployer, 'credential', 'issue', latecomer.address, ...credential)
     expect(message).to.include(`sign as ${office.address}, or add --as-calls`)
     expect(await missing()).to.deep.equal({})
+    expect((await attempt(deployer, 'doctor')).stdout).to.match(/nvm open .*nvm vote .*nvm execute /)
   })
 
   it('lets the institutions issue a credential, by four seats', async () => {
@@ -291,7 +308,8 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
 
   it('does not count an arbiter whose credential was revoked', async () => {
     await send(office, 'credential', 'revoke', '8', '--reason', 'retired')
-    expect(await missing()).to.have.keys('appeals')
+    // the case before took 150 from the reserve
+    expect(await missing()).to.have.keys('appeals', 'reserve')
   })
 
   it('shares its chain with a second network, whose parameters name an EAS and a limit', async () => {

@@ -10,7 +10,9 @@ import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { systemClock } from '@nexus/runtime/clock'
 import { type Address, getAddress, type PublicClient } from 'viem'
+import { examineBeforeHandOver } from '../doctor/network/examine.ts'
 import type { WriteOptions } from '../shared/act.ts'
+import { findingsText } from '../shared/findings.ts'
 import { type Network, openNetwork, reading } from '../shared/network.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
 import { signerOf } from '../shared/signer.ts'
@@ -56,10 +58,13 @@ export async function handOverSeats(seats: SeatsFile, options: WriteOptions & { 
     ...underwrites.map(name => `underwriter of the pool ${name}, until the institutions remove it`),
     ...issuers.left,
   ]
+  const missing = admins.includes(account.address) ? await examineBeforeHandOver(network, account.address) : []
+  const warning = `Warning: mend this first. After the hand-over, each step takes a vote of the institutions.\n${findingsText(missing)}`
   const text = [
     rows('the six seats', seatRows(seats)),
     rows('powers', [...powerRows(holders, safe), ...issuers.rows]),
     rows(`what ${account.address} keeps`, left.length > 0 ? left.map((one): Row => ['', one]) : [['', 'nothing']]),
+    ...(missing.length > 0 ? [warning] : []),
     'This cannot be undone: from then on, only the six institutions can change anything.',
   ].join('\n')
   const go = await consent(options, text)
@@ -72,7 +77,7 @@ export async function handOverSeats(seats: SeatsFile, options: WriteOptions & { 
     conditions: handed.conditions.length,
   }
   return {
-    document: { effects: { ...seats, bond, left }, sent: go, ...summary },
+    document: { effects: { ...seats, bond, left, missing }, sent: go, ...summary },
     text: summary
       ? `${summary.restrictedFunctions} restricted functions are with the Safe ${summary.safe} and the contracts of the suite, and with nobody else; ${options.manifest} names them`
       : 'nothing was sent',

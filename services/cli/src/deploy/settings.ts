@@ -11,12 +11,12 @@ import { canonicalBytes, sha256Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
 import type { WrittenParameters } from './parameters.ts'
+import { testToken } from './test-token.ts'
 
 const HOUR = 3_600
 const DAY = 24 * HOUR
 
-/** The token that a test deployment brings: anyone can mint it. */
-export const testToken = { symbol: 'nxUSD', decimals: 6 }
+export { testToken }
 
 /** Times and limits that a file does not name. On a test network they are as short as the contracts allow. */
 const presets = {

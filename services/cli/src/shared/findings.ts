@@ -3,7 +3,7 @@ import { printable } from '@nexus/kit/printable'
 import type { Finding } from '@nexus/runtime/finding'
 import { emit } from './output.ts'
 
-const marks = { good: '✓', bad: '✗', unknown: '?' } as const
+const marks = { good: '✓', warning: '!', bad: '✗', unknown: '?' } as const
 
 export const findingsText = (findings: readonly Finding[]): string =>
   findings

@@ -1,24 +1,28 @@
 import { amountText, assetAt } from '@nexus/cover/onchain/asset'
 import { viewAsset } from '@nexus/governance/commons/fund'
 import { fieldId, listCredentials, listIssuers } from '@nexus/governance/credentials'
-import { grievanceAssets } from '@nexus/governance/grievance/accounts'
-import { listArbiters } from '@nexus/governance/grievance/case'
+import { grievanceAssets, reserveAssets } from '@nexus/governance/grievance/accounts'
+import { arbiterBond, listArbiters } from '@nexus/governance/grievance/case'
 import { deskTerms } from '@nexus/governance/grievance/terms'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { bad, type Finding, good } from '@nexus/runtime/finding'
-import type { PublicClient } from 'viem'
+import { bad, type Finding, good, warning } from '@nexus/runtime/finding'
+import type { Address, PublicClient } from 'viem'
+import { testToken } from '../../deploy/test-token.ts'
 import type { Network } from '../../shared/network.ts'
-import { byRole } from './remedy.ts'
+import { byRole, WAIT } from './remedy.ts'
 
 const ARBITRATION = fieldId('arbitration')
 
-export async function checkIssuer(network: Network): Promise<Finding> {
-  const issuers = (await listIssuers(network)).filter(({ field }) => field === ARBITRATION)
+/** @param leaving an account that does not count, because the hand-over removes it */
+export async function checkIssuer(network: Network, leaving?: Address): Promise<Finding> {
+  const issuers = (await listIssuers(network)).filter(
+    ({ field, issuer }) => field === ARBITRATION && issuer !== leaving,
+  )
   if (issuers.length > 0)
     return good('issuer', `${issuers.map(({ issuer }) => issuer).join(', ')} can give arbiters their credential`)
   return bad(
     'issuer',
-    'nobody is appointed to give arbiters their credential',
+    `nobody ${leaving ? 'who stays after the hand-over ' : ''}is appointed to give arbiters their credential`,
     byRole(network, 'nexus credential issuer add ADDRESS'),
   )
 }
@@ -70,9 +74,35 @@ async function countArbiters(network: Network, { check, needed, minLevel, purpos
     steps.push(
       `an issuer runs \`nexus credential issue ADDRESS… --until DATE --reason TEXT\` for ${needed - candidates} more`,
     )
-  if (joined.length < needed) steps.push(`${needed - joined.length} more run \`nexus grievance arbiters join\``)
+  if (joined.length < needed) steps.push(await joinStep(network, needed - joined.length))
   steps.push('a week after an arbiter joined, anyone runs `nexus grievance arbiters enlist ADDRESS`')
   return bad(check, found, steps.join('; '))
+}
+
+async function joinStep(network: Network, count: number): Promise<string> {
+  const { bondAssets, asset } = await arbiterBond(network)
+  const bond = amountText(bondAssets, await assetAt(network, asset))
+  const step = `${count} more run \`nexus grievance arbiters join\`, each with some ether and a bond of ${bond}`
+  const isTestToken = network.manifest.assets[testToken.symbol] === asset
+  return isTestToken ? `${step} (\`nexus deploy mint ADDRESS… --amount "${bond}"\` gives it)` : step
+}
+
+/** Cases are decided without a reserve too, so a small one is only a warning. */
+export async function checkReserve(network: Network): Promise<Finding> {
+  const [{ terms }, { asset }, reserve] = await Promise.all([
+    deskTerms(network),
+    grievanceAssets(network),
+    reserveAssets(network),
+  ])
+  const token = await assetAt(network, asset)
+  const needed = terms.rewardAssets * BigInt(terms.panelSize + terms.appealPanelSize)
+  const found = `the reserve for arbiters has ${amountText(reserve, token)}; a panel and its appeal earn ${amountText(needed, token)}`
+  if (reserve >= needed) return good('reserve', found)
+  return warning(
+    'reserve',
+    `${found}, so arbiters may go unpaid`,
+    `anyone runs \`nexus grievance give "${amountText(needed - reserve, token)}"\`, or gives more`,
+  )
 }
 
 /** The commons in the token of complaints. */
@@ -91,7 +121,7 @@ export async function checkLimit(network: Network): Promise<Finding> {
   if (current !== '0') return good('limit', `the commons can award ${text(current)} of compensation in 30 days`)
   const found = 'the compensation limit of the commons is 0'
   if (next && next.assets !== '0')
-    return bad('limit', `${found}; ${text(next.assets)} is announced`, `wait until ${formatUtcSeconds(next.from)}`)
+    return bad('limit', `${found}; ${text(next.assets)} is announced`, `${WAIT} ${formatUtcSeconds(next.from)}`)
   const { terms } = await deskTerms(network)
   const command = `nexus commons announce compensation-limit "${text(terms.mostClaimAssets)}" --reason TEXT`
   return bad('limit', found, `${byRole(network, command)}; it is in force two weeks later`)

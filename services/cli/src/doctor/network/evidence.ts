@@ -3,7 +3,7 @@ import { formatUtcSeconds } from '@nexus/kit/time'
 import { bondSize, currentCommittees } from '@nexus/payout/reconstruct/committees'
 import { bad, type Finding, good } from '@nexus/runtime/finding'
 import type { Network } from '../../shared/network.ts'
-import { byRole } from './remedy.ts'
+import { byRole, WAIT } from './remedy.ts'
 
 const FILES = 'operator-*/operator.json'
 
@@ -17,7 +17,7 @@ export async function checkCommittee(network: Network): Promise<Finding> {
     )
   const size = `${committee.quorum} of ${committee.members.length} operators`
   if (committee.isInForce) return good('committee', `${size} sign evidence`)
-  return bad('committee', `${size} are announced`, `wait until ${formatUtcSeconds(committee.activeFrom)}`)
+  return bad('committee', `${size} are announced`, `${WAIT} ${formatUtcSeconds(committee.activeFrom)}`)
 }
 
 export async function checkBonds(network: Network): Promise<Finding> {

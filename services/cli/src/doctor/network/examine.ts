@@ -1,10 +1,12 @@
 import { NexusError } from '@nexus/kit/errors'
 import { type Finding, unknown } from '@nexus/runtime/finding'
+import type { Address } from 'viem'
 import { type Network, type NetworkOptions, openNetwork, reading } from '../../shared/network.ts'
 import { asVerdict } from '../../shared/refusal.ts'
-import { checkAppeals, checkArbiters, checkCommons, checkIssuer, checkLimit } from './complaints.ts'
+import { checkAppeals, checkArbiters, checkCommons, checkIssuer, checkLimit, checkReserve } from './complaints.ts'
 import { checkBonds, checkCommittee, checkStores } from './evidence.ts'
 import { checkHandOver } from './hand-over.ts'
+import { WAIT } from './remedy.ts'
 import { checkAttestations, checkGate } from './rounds.ts'
 
 /** In the order of the steps that mend them. */
@@ -17,6 +19,7 @@ const checks: Readonly<Record<string, (network: Network) => Promise<Finding>>> =
   issuer: checkIssuer,
   arbiters: checkArbiters,
   appeals: checkAppeals,
+  reserve: checkReserve,
   limit: checkLimit,
   commons: checkCommons,
   'hand-over': checkHandOver,
@@ -30,8 +33,23 @@ export async function examineNetwork(options: NetworkOptions): Promise<Finding[]
   } catch (error) {
     return [notChecked('network', error)]
   }
+  return runChecks(network, checks)
+}
+
+/** The findings whose remedy needs a role: after the hand-over, each takes a decision of the institutions. */
+export async function examineBeforeHandOver(network: Network, deployer: Address): Promise<Finding[]> {
+  const findings = await runChecks(network, {
+    committee: checkCommittee,
+    issuer: () => checkIssuer(network, deployer),
+    limit: checkLimit,
+  })
+  // what is announced needs only time
+  return findings.filter(({ state, remedy }) => state !== 'good' && !remedy?.startsWith(WAIT))
+}
+
+function runChecks(network: Network, chosen: typeof checks): Promise<Finding[]> {
   return Promise.all(
-    Object.entries(checks).map(([name, check]) =>
+    Object.entries(chosen).map(([name, check]) =>
       asVerdict(() => reading(() => check(network))).catch((error: unknown) => notChecked(name, error)),
     ),
   )
