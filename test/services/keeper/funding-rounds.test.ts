@@ -4,6 +4,7 @@ import { connectChain } from '@nexus/runtime/chain'
 import { chainSchema } from '@nexus/runtime/config'
 import { expect } from 'chai'
 import {
+  attest,
   connection,
   deploy,
   ethers,
@@ -14,6 +15,8 @@ import {
   personOf,
   projectOf,
   REASON,
+  revoke,
+  type Started,
   Status,
   started,
   to,
@@ -35,6 +38,13 @@ async function suite() {
     fundingRounds: w.factory.target,
   }
   return { w, chain }
+}
+
+/** @returns from when the person can be refunded */
+async function strike(r: Started, person: number): Promise<number> {
+  await revoke(r, r.uids[person] ?? '')
+  await r.round.strike(personOf(r, person))
+  return Number(await r.round.refundableFrom(personOf(r, person)))
 }
 
 describe('a keeper of funding rounds (long)', () => {
@@ -64,6 +74,49 @@ describe('a keeper of funding rounds (long)', () => {
     await receives(r.usd, await r.round.getAddress(), 0n)
     expect(await r.usd.balanceOf(project)).to.equal(6_200n * UNIT)
     expect(await keeper.settled()).not.to.have.property('alarms')
+  })
+
+  for (const variant of ['linear', 'pairwise'] as const)
+    it(`refunds a removed donor during the review of a ${variant} round, but not one who came back`, async () => {
+      const results = await (await ethers.deployContract('TestMatchResult')).getAddress()
+      const posted = { variant: Variant.pairwise, results, postedParameter: 1_000n * UNIT }
+      const r = await started(s.w, variant === 'pairwise' ? posted : {})
+      const [removed, back, late] = [personOf(r, 0).address, personOf(r, 1).address, personOf(r, 2).address]
+      const [usd, euro] = [await r.usd.balanceOf(removed), await r.euro.balanceOf(removed)]
+      await give(r, 0, gift(0, 100n * UNIT), gift(1, 1n), gift(1, 7n * WAD, 1))
+      await give(r, 1, gift(0, 9n * UNIT))
+      await give(r, 2, gift(0, 4n * UNIT))
+      await to(r.terms.contributeUntil)
+      await keeper.start(s.chain)
+      await strike(r, 0)
+      const from = await strike(r, 1)
+      await keeper.settled()
+      await r.round.renewAttestation(back, await attest(r, back))
+      await keeper.settled()
+      await to(from)
+      await receives(r.usd, removed, usd)
+      await receives(r.euro, removed, euro)
+      expect(await r.round.tallyOf(0)).to.deep.equal([3_000n + 2_000n, 13n * UNIT, 2n])
+
+      await strike(r, 2) // in the second half of the review
+      const { what, why } = await keeper.shows('the late removal', ({ skipped }) => skipped[0])
+      expect(what).to.include(late)
+      expect(why).to.include('count in the match')
+      await networkHelpers.time.increase(3_600)
+      expect(await keeper.settled()).not.to.have.property('alarms')
+    })
+
+  it('raises an alarm if its budget holds back the refund of a removed donor', async () => {
+    const r = await started(s.w)
+    await give(r, 0, gift(1, 7n * WAD, 1))
+    await to(await strike(r, 0))
+    await keeper.start(s.chain, { gas: { maxPerDay: 30_000 } })
+    await keeper.shows('the refund', ({ skipped }) => skipped[0])
+    await networkHelpers.time.increase(600)
+    const { message } = await keeper.alarm('removal-late')
+    expect(message)
+      .to.include(`1 ${personOf(r, 0).address} --token 1`)
+      .and.to.include('budget "removals"')
   })
 
   it('refunds everybody in a round that is cancelled', async () => {

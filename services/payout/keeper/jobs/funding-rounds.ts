@@ -4,6 +4,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import { type ContractFunctionReturnType, parseAbi, zeroHash } from 'viem'
 import { DAY, HOUR, type Job, type Plan, type Step, type View } from '../tasks/job.ts'
 import { possible } from './possible.ts'
+import { planRemovals, refundCommand } from './removed-donors.ts'
 import { ROUND, type RoundHistory, readRoundHistory, roundSources } from './round-events.ts'
 
 /** The result of a round whose match is computed off chain, as its donations give it. */
@@ -133,7 +134,7 @@ export function createRoundsJob({ factory, known, postedResultOf }: RoundsDeps):
       return first ? [{ code: 'payout-late', message, afterSeconds: HOUR }] : []
     }
     if (status !== MATCHED && status !== CANCELLED) {
-      if (now < terms.reviewUntil) return { lookAt: terms.reviewUntil }
+      if (now < terms.reviewUntil) return planRemovals(round, view, history, terms.reviewUntil)
       const matching = await planMatching(round, view, terms)
       return { ...matching, overdue: late(matching.steps?.[0]) }
     }
@@ -149,12 +150,12 @@ export function createRoundsJob({ factory, known, postedResultOf }: RoundsDeps):
       ...(payouts?.steps ?? []),
       ...[...history.gifts.values()]
         .filter(({ projectId }) => status === CANCELLED || projects[projectId]?.status === DISQUALIFIED)
-        .map(({ projectId, contributor, token }) =>
+        .map(gift =>
           stepOf(
             round,
             'refund',
-            [projectId, contributor, token],
-            `refund ${round} ${projectId} ${contributor}`,
+            [gift.projectId, gift.contributor, gift.token],
+            refundCommand(round, gift),
             DONOR_WEIGHT,
           ),
         ),

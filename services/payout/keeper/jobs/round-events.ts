@@ -6,11 +6,19 @@ import { lower } from './tokens.ts'
 
 export const ROUND = 'round'
 
+export interface Gift {
+  projectId: number
+  contributor: string
+  token: number
+}
+
 /** What a round's events say about who may be owed money. Its state decides. */
 export interface RoundHistory {
   isOpened: boolean
   /** Donations that were not refunded. */
-  gifts: Map<string, { projectId: number; contributor: string; token: number }>
+  gifts: Map<string, Gift>
+  /** Accounts that were struck, and have not registered again. */
+  removed: Set<string>
   /** "project token" that was ever given to, and that was paid out. */
   given: Set<string>
   collected: Set<string>
@@ -26,6 +34,8 @@ const roundEvents = eventsOf(
   'Contributed',
   'ContributionRefunded',
   'ContributedPaid',
+  'PersonStruck',
+  'PersonRegistered',
   'PoolFunded',
   'PoolRefunded',
   'PaymentOwed',
@@ -56,6 +66,10 @@ function valuesOf({ eventName, args }: EventLog<typeof roundEvents>): string[] {
       return [`taken ${args.projectId} ${args.token} ${args.contributor}`]
     case 'ContributedPaid':
       return [`collected ${args.projectId} ${args.token}`]
+    case 'PersonStruck':
+      return [`removed ${args.account}`]
+    case 'PersonRegistered':
+      return [`registered ${args.account}`]
     case 'PoolFunded':
       return [`funded ${args.funder}`]
     case 'PoolRefunded':
@@ -73,6 +87,7 @@ export function readRoundHistory(values: readonly string[]): RoundHistory {
   const history: RoundHistory = {
     isOpened: false,
     gifts: new Map(),
+    removed: new Set(),
     given: new Set(),
     collected: new Set(),
     funders: new Set(),
@@ -86,6 +101,8 @@ export function readRoundHistory(values: readonly string[]): RoundHistory {
       history.given.add(`${a} ${b}`)
     } else if (what === 'taken') history.gifts.delete(`${a} ${b} ${c}`)
     else if (what === 'collected') history.collected.add(`${a} ${b}`)
+    else if (what === 'removed') history.removed.add(a)
+    else if (what === 'registered') history.removed.delete(a)
     else if (what === 'funded') history.funders.add(a)
     else if (what === 'refunded') history.funders.delete(a)
     else if (what === 'owed') history.owed.set(`${a} ${b}`, { token: a, to: b })
