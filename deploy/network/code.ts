@@ -29,6 +29,8 @@ export interface Recognised {
   immutables: Hex[]
   /** The newest release that has this code, if the package's own contract differs from it. */
   release?: string
+  /** The contract of the package whose constructor builds this code, with its own compiler settings. */
+  builtBy?: string
 }
 
 /** Finds out which contract of the package, or of an earlier release, some code is. */
@@ -47,7 +49,12 @@ export function codeBook(): (deployed: Hex) => Recognised | null {
     }
     for (const contract of released) {
       const immutables = matchReleased(contract, code)
-      if (immutables) return { artifact: contract.artifact, immutables, release: contract.release }
+      if (!immutables) continue
+      const blanked = Buffer.from(code)
+      for (const place of contract.immutables.flat()) blanked.fill(0, place, place + WORD)
+      const parent = known.find(({ creation }) => Buffer.from(creation).includes(blanked))
+      if (parent) return { artifact: contract.artifact, immutables, builtBy: parent.artifact }
+      return { artifact: contract.artifact, immutables, release: contract.release }
     }
     return null
   }

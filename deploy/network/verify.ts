@@ -13,6 +13,8 @@ export interface VerifiedContract {
   artifact: string | null
   /** The release that has this code, such as `second`, if the package's own contract differs from it. */
   release?: string
+  /** The contract of the package whose constructor builds this code, with its own compiler settings. */
+  builtBy?: string
   /** Why no code of the package is expected there. */
   foreign?: string
 }
@@ -54,6 +56,7 @@ export async function verifyCode(client: PublicClient, contracts: readonly Named
       address,
       artifact,
       ...(match?.release ? { release: match.release } : {}),
+      ...(match?.builtBy ? { builtBy: match.builtBy } : {}),
       ...(foreign ? { foreign } : {}),
     })
     for (const value of match?.immutables ?? []) {

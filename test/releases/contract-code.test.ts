@@ -1,4 +1,5 @@
 import { readCompiler } from '@nexus/chain/compiler'
+import { codeBook } from '@nexus/deploy/network/code'
 import { matchReleased, type ReleasedContract, releasedContracts } from '@nexus/deploy/network/released-code'
 import { ownArtifact } from '@nexus/runtime/create2'
 import { expect } from 'chai'
@@ -21,6 +22,18 @@ describe('the code of released contracts', () => {
         runtimeBytes,
         immutables,
       })
+  })
+
+  it('is not named for code that a constructor of this package builds', () => {
+    const parent = hexToBytes(ownArtifact('NexusValidationModule').bytecode)
+    const { runtimeAt, runtimeBytes } = layoutOf(parent)
+    const child = parent.subarray(runtimeAt + runtimeBytes)
+    const layout = layoutOf(child)
+    const deployed = child.slice(layout.runtimeAt, layout.runtimeAt + layout.runtimeBytes)
+    for (const place of layout.immutables.flat()) deployed.fill(9, place, place + 32)
+    expect(codeBook()(bytesToHex(deployed)))
+      .to.include({ artifact: 'LostSeats', builtBy: 'NexusValidationModule' })
+      .and.not.to.have.property('release')
   })
 
   it('matches with any value of an immutable, and with no other change', () => {

@@ -149,6 +149,9 @@ describe('the page on deploying, on a node without accounts (long)', () => {
     expect(codes).to.match(/EAS +0x\w{40} EAS as its authors ship it/)
     expect(codes).to.match(/AttestationGate +0x\w{40} is AttestationGate/)
     expect(codes).to.match(/Safe +0x\w{40} a Safe 1\.5/)
+    expect(codes)
+      .to.match(/ is LostSeats$/m)
+      .and.not.to.match(/of the \w+ release/)
     await reader.run('nexus deploy verify --sources sources')
     const forms = JSON.parse(await readFile(reader.file('sources/contracts.json'), 'utf8')) as Form[]
     const formOf = (address: string | undefined) => forms.find(one => one.address === address)
@@ -161,8 +164,11 @@ describe('the page on deploying, on a node without accounts (long)', () => {
     })
     // created by the Safe, in a batch
     expect(formOf(governance?.nvmGuard)?.decoded).to.deep.equal([governance?.nvm])
-    // its factory builds it, so no transaction has its arguments
-    expect(forms.filter(one => one.decoded === null).map(({ input }) => input)).to.deep.equal(['Distribution.json'])
+    // A factory builds Distribution, and the NVM builds LostSeats, so no transaction has their arguments.
+    expect(forms.filter(one => one.decoded === null).map(({ input }) => input)).to.have.members([
+      'Distribution.json',
+      'NexusValidationModule.json',
+    ])
 
     await reader.write('Parameters', 'json', 'parameters.json')
     const written = await readFile(reader.file('parameters.json'), 'utf8')

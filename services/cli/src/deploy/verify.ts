@@ -24,7 +24,7 @@ export async function verifyDeployment({ sources, ...options }: LookOptions & { 
     return { contracts: found, given: sources ? await argumentsOf(client, found.filter(isOwn), from) : new Map() }
   })
   const own = contracts.filter(isOwn)
-  const artifacts = [...new Set(own.map(({ artifact }) => artifact))]
+  const artifacts = [...new Set(own.map(({ artifact, builtBy }) => builtBy ?? artifact))]
   if (sources) {
     await mkdir(sources, { recursive: true })
     for (const artifact of artifacts) await writeJson(path.join(sources, `${artifact}.json`), standardInput(artifact))
@@ -74,9 +74,9 @@ const argumentsOf = (client: PublicClient, contracts: readonly OwnContract[], fr
   })
 
 /** Fields in the form of an explorer, beside the compiler's input. */
-const formOf = ({ address, artifact }: OwnContract, given: ConstructorArguments | undefined) => ({
+const formOf = ({ address, artifact, builtBy }: OwnContract, given: ConstructorArguments | undefined) => ({
   address,
-  input: `${artifact}.json`,
+  input: `${builtBy ?? artifact}.json`,
   ...compiledAs(artifact),
   // null: another contract built this one, so that no transaction has them
   constructorArguments: given?.encoded.slice(2) ?? null,
