@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { checkBalance, checkChain, checkLogRange, checkRegistry } from '@nexus/evidence/relayer/operator/doctor/chain'
+import { checkChain, checkEther, checkLogRange, checkRegistry } from '@nexus/evidence/relayer/operator/doctor/chain'
 import { type Probe, probe } from '@nexus/evidence/relayer/operator/doctor/endpoint'
 import { checkClock, checkDisk } from '@nexus/evidence/relayer/operator/doctor/machine'
 import type { Alarm } from '@nexus/runtime/alarms'
@@ -9,6 +9,9 @@ import { httpTransport, jsonOf } from '@nexus/runtime/transport'
 import type { KeeperConfig } from './config.ts'
 import { openListFiles } from './jobs/list-files.ts'
 import type { Skipped } from './tasks/job.ts'
+
+/** Only a yardstick: the keeper's transactions differ in size. */
+const TRANSACTION_GAS = 200_000n
 
 interface Ready {
   ready?: boolean
@@ -33,7 +36,9 @@ export async function examineKeeper(config: KeeperConfig): Promise<Finding[]> {
     ...(endpoint
       ? [(await checkRegistry(endpoint, chain.registry)).finding, await checkContracts(endpoint, chain)]
       : []),
-    ...(endpoint && !(key instanceof Error) ? [await checkBalance(endpoint, key.account.address)] : []),
+    ...(endpoint && !(key instanceof Error)
+      ? [await checkEther(endpoint, key.account.address, TRANSACTION_GAS, `transactions of ${TRANSACTION_GAS} gas`)]
+      : []),
     ...(await Promise.all(working.map(one => checkLogRange(one, chain.registry, chain.logBlocks)))),
     ...checkLists(config),
     ...(await checkService(config)),

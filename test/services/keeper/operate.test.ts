@@ -52,6 +52,7 @@ describe('somebody who runs a keeper', () => {
     await rpc.client.waitForTransactionReceipt({ hash })
     const ready = await doctor()
     expect([ready.ok, ofState(ready, 'unknown')]).to.deep.equal([true, ['keeper']])
+    expect(JSON.stringify(ready.findings)).to.match(/1 ether, enough for about \d+ transactions/)
 
     const keeper = await startKeeper(readKeeperConfig(made.config), { log: silentLog })
     try {

@@ -89,16 +89,20 @@ export async function checkMembership(
 
 /** The first anchor of a window by seven operators, as docs/benchmarks.md has it. */
 const ANCHOR_GAS = 110_000n
-const MIN_ANCHORS = 10n
+const MIN_TRANSACTIONS = 10n
 
-export async function checkBalance(endpoint: Probe, operator: Hex): Promise<Finding> {
+export const checkBalance = (endpoint: Probe, operator: Hex): Promise<Finding> =>
+  checkEther(endpoint, operator, ANCHOR_GAS, 'anchors')
+
+/** Whether an account can pay for some transactions of this much gas. @param what their name, in the plural */
+export async function checkEther(endpoint: Probe, account: Hex, gas: bigint, what: string): Promise<Finding> {
   const [balance, price] = (
-    await Promise.all([endpoint.ask('eth_getBalance', [operator, 'latest']), endpoint.ask('eth_gasPrice')])
+    await Promise.all([endpoint.ask('eth_getBalance', [account, 'latest']), endpoint.ask('eth_gasPrice')])
   ).map(text => BigInt(text as string)) as [bigint, bigint]
-  const anchors = price === 0n ? MIN_ANCHORS : balance / (price * ANCHOR_GAS)
-  const found = `${operator} has ${formatEther(balance)} ether, enough for about ${anchors} anchors`
-  if (balance > 0n && anchors >= MIN_ANCHORS) return good('balance', found)
-  return bad('balance', found, `Send some ether to ${operator}.`)
+  const count = price === 0n ? MIN_TRANSACTIONS : balance / (price * gas)
+  const found = `${account} has ${formatEther(balance)} ether, enough for about ${count} ${what}`
+  if (balance > 0n && count >= MIN_TRANSACTIONS) return good('balance', found)
+  return bad('balance', found, `Send some ether to ${account}.`)
 }
 
 const isAccepted = (endpoint: Probe, address: Hex, head: number, blocks: number) =>
