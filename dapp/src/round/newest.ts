@@ -1,9 +1,9 @@
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { phases } from '@nexus/funding/chain/round'
-import { readTerms } from '@nexus/funding/chain/terms'
+import { isPosted, readTerms } from '@nexus/funding/chain/terms'
 import { readEvents } from '@nexus/runtime/events'
-import { type Address, getAddress, zeroAddress } from 'viem'
+import { type Address, getAddress, zeroAddress, zeroHash } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { askSubgraph } from '../chain/subgraph.ts'
 import { roundsOn } from './read.ts'
@@ -41,7 +41,11 @@ export async function newestRounds(suite: Suite) {
         readTerms(chain, address),
         client.readContract({ address, abi: quadraticRoundAbi, functionName: 'phase' }),
       ])
-      return { address, terms, phase: phases[phase] ?? 'application', timestamp: Number(timestamp) }
+      const hasLapsed =
+        phases[phase] === 'payout' &&
+        isPosted(terms.variant) &&
+        (await client.readContract({ address, abi: quadraticRoundAbi, functionName: 'result' }))[0] === zeroHash
+      return { address, terms, phase: phases[phase] ?? 'application', timestamp: Number(timestamp), hasLapsed }
     }),
   )
 }

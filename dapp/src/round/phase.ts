@@ -5,8 +5,9 @@ import type { useRoundWords } from './words.ts'
 /** The steps that are possible now, and until when. */
 export function phaseText(
   { say, locale }: ReturnType<typeof useRoundWords>,
-  { phase, terms, timestamp }: Pick<RoundOnChain, 'phase' | 'terms' | 'timestamp'>,
+  { phase, terms, timestamp, hasLapsed }: Pick<RoundOnChain, 'phase' | 'terms' | 'timestamp' | 'hasLapsed'>,
 ): string {
+  if (hasLapsed) return say('round.lapsed')
   const time = (seconds: number) => formats.moment(locale, seconds)
   switch (phase) {
     case 'application':

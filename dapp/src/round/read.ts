@@ -1,11 +1,11 @@
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { matchDifferences } from '@nexus/funding/chain/compare'
-import { type Difference, type Forecast, forecast, tallyDifferences } from '@nexus/funding/chain/forecast'
+import { type Difference, type Forecast, forecast, isPostRight, tallyDifferences } from '@nexus/funding/chain/forecast'
 import { type RoundOnChain, readRound } from '@nexus/funding/chain/round'
 import type { RoundsOnChain } from '@nexus/funding/chain/terms'
 import { inputError } from '@nexus/kit/errors'
 import { revertDataOf } from '@nexus/runtime/failures'
-import { type Address, zeroAddress, zeroHash } from 'viem'
+import { type Address, zeroAddress } from 'viem'
 import type { Suite } from '../chain/open.ts'
 
 export interface RoundState {
@@ -43,9 +43,6 @@ export async function readRoundState(suite: Suite, address: Address): Promise<Ro
   return {
     ...{ round, asset, tokens: [asset, ...others], said },
     differences: [...tallyDifferences(round), ...(await matchDifferences(suite, round, said))],
-    isPostRight:
-      said.posted === null || round.resultRoot === zeroHash
-        ? null
-        : said.posted.posting.resultRoot === round.resultRoot,
+    isPostRight: isPostRight(round, said),
   }
 }

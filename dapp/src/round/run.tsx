@@ -225,7 +225,7 @@ function Payout({ state: { round, tokens }, project, changed }: Omit<OfProject, 
             return say('run.paid', { amount: new Intl.ListFormat(locale).format(paid) })
           }}
         />
-        {released < round.terms.milestoneBps.length && !forfeited && (
+        {released < round.terms.milestoneBps.length && !forfeited && !round.hasLapsed && (
           <>
             <Review
               {...{ round, changed, name: `release.${projectId}` }}

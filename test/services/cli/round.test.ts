@@ -1,11 +1,13 @@
 import { writeFile } from 'node:fs/promises'
+import { matchPostsAbi } from '@nexus/chain/abi/MatchPosts'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { parseCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { decodeFunctionData, type Hex } from 'viem'
-import { type RoundsWorld, startRounds, UNIT } from './rounds-world.ts'
+import { posterOn } from '../funding/watch/liar.ts'
+import { closedPostedRound, type RoundsWorld, startRounds, UNIT } from './rounds-world.ts'
 
 const DAY = 86_400
 const { governor, keeper: stranger, reviewer, people, projects, attester, pretenders, sponsor } = accounts
@@ -179,6 +181,10 @@ describe('nexus round', () => {
     const refund = ['round', 'refund', round, '0', cem.address]
     expect(await world.refused(stranger, ...refund), 'there is time to come back').to.equal('Rounds_NotRefundable')
     const { refundableFrom } = (await world.look('round', 'person', round, cem.address)).json()
+    expect(await world.read('round', 'person', round, cem.address)).to.match(/project 0 +9(\.0+)? nxUSD/)
+    expect(await world.read('round', 'show', round))
+      .to.include(`${cem.address}: removal pending, its donations to projects 0, 1 count`)
+      .and.to.include(`from ${time(refundableFrom)} until`)
     await world.clock.moveTo(refundableFrom)
     const before = await world.balance(cem.address)
     await world.act(stranger, ...refund)
@@ -187,6 +193,7 @@ describe('nexus round', () => {
     await world.act(stranger, 'round', 'refund', round, '1', ben.address)
     const shown = await show(round)
     expect(shown.differences).to.deep.equal([])
+    expect(shown.removed).to.deep.equal([])
     expect(shown.projects.map((one: { contributors: number }) => one.contributors)).to.deep.equal([1, 2, 0])
     expect(await world.read('round', 'show', round)).to.match(
       /disqualified[\s\S]*totals in the contract match its events/,
@@ -196,9 +203,11 @@ describe('nexus round', () => {
   it('cancels, and everything goes back', async () => {
     const round = await opened()
     await give(round, ana, '0=16 nxUSD')
+    await give(round, ben, '0=16 nxUSD')
     const [had, funded] = [await world.balance(ana.address), await world.balance(governor.address)]
     expect(await world.refused(stranger, 'round', 'cancel', round, ...why)).to.equal('AccessManagedUnauthorized')
     await world.act(governor, 'round', 'cancel', round, ...why)
+    expect((await show(round)).projects[0].matchedAssets).to.equal('0')
     await world.act(stranger, 'round', 'refund', round, '0', ana.address)
     await world.act(stranger, 'round', 'refund-pool', round, governor.address)
     expect(await world.balance(ana.address)).to.equal(had + 16n * UNIT)
@@ -273,6 +282,7 @@ describe('nexus round', () => {
     const renewed = ['--attestation', await world.attest(cem), '--account', cem.address]
     await world.act(stranger, 'round', 'register', round, ...renewed)
     expect((await world.look('round', 'person', round, cem.address)).json()).to.include({ isRegistered: true })
+    expect((await show(round)).removed).to.deep.equal([])
     expect(await world.refused(stranger, 'round', 'leave', round, '1')).to.equal('Rounds_NotRecipient')
     await world.act(projects[1] as Account, 'round', 'leave', round, '1')
     await world.act(reviewer, 'round', 'propose-recipient', round, '0', sponsor.address, ...why)
@@ -297,5 +307,30 @@ describe('nexus round', () => {
     await world.act(stranger, 'round', 'lapse', round)
     const { effects } = (await world.act(stranger, 'round', 'refund-pool', round, governor.address)).json()
     expect(effects.assets).to.equal(`${900n * UNIT}`)
+    const shown = await show(round)
+    expect(shown.hasLapsed).to.equal(true)
+    expect(shown.projects.map((one: { matchedAssets: string }) => one.matchedAssets)).to.deep.equal(['0', '0', '0'])
+    expect(await world.read('round', 'show', round))
+      .to.include('lapsed: no result became final in time, so every match is 0')
+      .and.to.include('the pool was returned to its funders')
+      .and.not.to.include('paid by milestone')
+    expect(await world.read('round', 'list')).to.match(new RegExp(`${round} +pairwise, lapsed`))
+  })
+
+  it('fails the check of a round that has adopted a wrong result (long)', async () => {
+    const { round, known } = await closedPostedRound(world, { variant: 'pairwise', parameter: '25000000' })
+    await world.mint(governor, 20_000n * UNIT)
+    const postId = await posterOn(world, governor).post(round, { ...known.right.posting, resultRoot: HASH as Hex })
+    await world.clock.moveBy(8 * DAY)
+    await world.rpc.send(governor, {
+      address: world.posts,
+      abi: matchPostsAbi,
+      functionName: 'conclude',
+      args: [postId],
+    })
+    await world.rpc.send(stranger, { address: round, abi: quadraticRoundAbi, functionName: 'adoptResult', args: [] })
+    const { status, stdout } = await world.nexus(stranger, 'round', 'show', round, ...world.on)
+    expect(status).to.equal(3)
+    expect(stdout).to.include('Check FAILED: the round has adopted a result that its donations do not give')
   })
 })

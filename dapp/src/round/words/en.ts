@@ -11,6 +11,8 @@ export const en = {
   'round.review': 'People can no longer give. The projects are checked until {until}.',
   'round.matching': 'People can no longer give. The shares of the projects are computed next.',
   'round.payout': 'The shares of the projects are final, and are paid out.',
+  'round.lapsed':
+    'No result was final in time, so the projects get no share. They get only what people gave. The rest goes back to where it came from.',
   'round.cancelled': 'This round was cancelled. All money goes back to where it came from.',
 
   'rules.title': 'Dates and rules',

@@ -12,6 +12,8 @@ export const es: RoundMessages = {
   'round.review': 'Ya no se puede dar. Los proyectos se revisan hasta el {until}.',
   'round.matching': 'Ya no se puede dar. Lo siguiente es calcular las partes de los proyectos.',
   'round.payout': 'Las partes de los proyectos son definitivas y se están pagando.',
+  'round.lapsed':
+    'Ningún resultado quedó firme a tiempo, así que los proyectos no reciben ninguna parte. Solo reciben lo que dio la gente. El resto vuelve a quien lo puso.',
   'round.cancelled': 'Esta ronda se canceló. Todo el dinero vuelve a quien lo dio.',
 
   'rules.title': 'Fechas y reglas',

@@ -12,6 +12,8 @@ export const fr: RoundMessages = {
   'round.review': 'On ne peut plus donner. Les projets sont vérifiés jusqu’au {until}.',
   'round.matching': 'On ne peut plus donner. Les parts des projets sont calculées ensuite.',
   'round.payout': 'Les parts des projets sont définitives et sont versées.',
+  'round.lapsed':
+    'Aucun résultat n’est devenu définitif à temps. Les projets n’ont donc pas de part et ne reçoivent que les dons. Le reste retourne à ceux qui l’ont versé.',
   'round.cancelled': 'Cet appel a été annulé. Tout l’argent retourne à ceux qui l’ont donné.',
 
   'rules.title': 'Dates et règles',

@@ -12,6 +12,8 @@ export const sw: RoundMessages = {
   'round.review': 'Muda wa kuchangia umeisha. Miradi inakaguliwa hadi {until}.',
   'round.matching': 'Muda wa kuchangia umeisha. Sasa sehemu za miradi zinahesabiwa.',
   'round.payout': 'Sehemu za miradi ni za mwisho, na zinalipwa.',
+  'round.lapsed':
+    'Hakuna matokeo yaliyothibitishwa kwa wakati, kwa hiyo miradi haipati sehemu. Inapata tu michango ya watu. Pesa zilizobaki zinarudi zilikotoka.',
   'round.cancelled': 'Awamu hii ilifutwa. Pesa zote zinarudi zilikotoka.',
 
   'rules.title': 'Tarehe na kanuni',

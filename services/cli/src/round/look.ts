@@ -1,7 +1,8 @@
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import { amountText } from '@nexus/cover/onchain/asset'
 import { matchDifferences } from '@nexus/funding/chain/compare'
-import { type Difference, type Forecast, forecast, tallyDifferences } from '@nexus/funding/chain/forecast'
+import { type Difference, type Forecast, forecast, isPostRight, tallyDifferences } from '@nexus/funding/chain/forecast'
 import { readRound } from '@nexus/funding/chain/round'
 import { verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -9,8 +10,8 @@ import { readEvents } from '@nexus/runtime/events'
 import { type LookOptions, look } from '../shared/look.ts'
 import { emit, rows } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
-import { personAt, type RoundView, roundAt, roundsOn, tokensAt } from './chain.ts'
-import { phaseOf, roundText } from './text.ts'
+import { personAt, type RoundView, roundAt, roundsOn, tokenOf, tokensAt } from './chain.ts'
+import { LAPSED, phaseOf, roundText, WRONG_RESULT } from './text.ts'
 
 export async function list(options: LookOptions): Promise<void> {
   const found = await look(options, async network => {
@@ -25,6 +26,7 @@ export async function list(options: LookOptions): Promise<void> {
       const { address, terms, projects, poolAssets } = round
       return {
         ...{ round: address, variant: terms.variant, phase, until: until === null ? null : formatUtcSeconds(until) },
+        hasLapsed: round.hasLapsed,
         ...{
           projects: projects.length,
           poolAssets: `${poolAssets}`,
@@ -39,9 +41,9 @@ export async function list(options: LookOptions): Promise<void> {
       ? 'no rounds'
       : rows(
           'Rounds',
-          found.map(({ round, variant, phase, until, projects }) => [
+          found.map(({ round, variant, phase, until, projects, hasLapsed }) => [
             round,
-            `${variant}, ${phase}${until ? ` until ${until}` : ''}, ${projects} projects`,
+            `${variant}, ${hasLapsed ? `lapsed (${LAPSED})` : phase}${until ? ` until ${until}` : ''}, ${projects} projects`,
           ]),
         ),
   )
@@ -55,6 +57,8 @@ const documentOf = ({ round }: RoundView, said: Forecast, differences: readonly 
     round: round.address,
     ...{ phase, what, until: until === null ? null : formatUtcSeconds(until), status: round.status },
     terms: { ...terms, ...Object.fromEntries(times.map(name => [name, formatUtcSeconds(terms[name])])) },
+    hasLapsed: round.hasLapsed,
+    isPostRight: isPostRight(round, said),
     poolAssets: round.poolAssets,
     leftoverAssets: round.status === 'matched' ? round.leftoverAssets : said.leftoverAssets,
     unmatchedAssets: round.unmatchedAssets,
@@ -65,6 +69,7 @@ const documentOf = ({ round }: RoundView, said: Forecast, differences: readonly 
       matchedAssets: said.matched[project.projectId] ?? 0n,
     })),
     given: round.given.map(({ projectId, contributor, units }) => ({ projectId, contributor, units })),
+    removed: round.removed,
     differences,
   }
 }
@@ -80,6 +85,7 @@ export async function show(text: string, options: LookOptions): Promise<void> {
   emit(options.json === true, documentOf(view, said, differences), () => roundText(view, said, differences))
   if (differences.length > 0)
     throw verificationError('differs', 'totals in the contract differ from what its events add up to', { differences })
+  if (isPostRight(view.round, said) === false) throw verificationError('differs', WRONG_RESULT)
 }
 
 export async function person(text: string, account: string, options: LookOptions): Promise<void> {
@@ -116,9 +122,10 @@ export async function person(text: string, account: string, options: LookOptions
             ] as const,
           ]),
       ['next nonce', `${nonce}`],
-      ...gifts.map(
-        ({ projectId, units }) => [`project ${projectId}`, `${units} base units of ${tokens.terms.asset}`] as const,
-      ),
+      ...given.map(({ projectId, byToken }) => {
+        const amounts = [...byToken].map(([token, assets]) => amountText(assets, tokenOf(tokens, token)))
+        return [`project ${projectId}`, amounts.join(' and ')] as const
+      }),
     ]),
   )
 }

@@ -1,7 +1,7 @@
 import { amountText } from '@nexus/cover/onchain/asset'
 import { bar, percent } from '@nexus/funding/bars'
-import type { Difference, Forecast } from '@nexus/funding/chain/forecast'
-import type { RoundOnChain } from '@nexus/funding/chain/round'
+import { type Difference, type Forecast, isPostRight } from '@nexus/funding/chain/forecast'
+import type { RemovedDonor, RoundOnChain } from '@nexus/funding/chain/round'
 import { isPosted } from '@nexus/funding/chain/terms'
 import { largest } from '@nexus/funding/share'
 import { printable } from '@nexus/kit/printable'
@@ -14,13 +14,22 @@ const BAR = 32
 const MOST_ROWS = 40
 const PUSHED = 'anyone can calculate the match with `nexus round push`'
 const POSTED = 'anyone can post the result with `nexus fund post`, and apply the final one with `nexus round adopt`'
+export const LAPSED = 'no result became final in time, so every match is 0'
+export const WRONG_RESULT =
+  'the round has adopted a result that its donations do not give, and pays other matches than these'
 
 /** The steps that are possible in a phase, and until when; unix seconds. */
-export function phaseOf({ phase, terms, timestamp }: RoundOnChain): {
+export function phaseOf({ phase, terms, timestamp, hasLapsed }: RoundOnChain): {
   phase: string
   what: string
   until: number | null
 } {
+  if (hasLapsed)
+    return {
+      phase,
+      what: `${LAPSED}. Projects get only their donations, and the pool goes back to its funders`,
+      until: null,
+    }
   const isApplying = timestamp < terms.applyUntil
   switch (phase) {
     case 'application':
@@ -70,10 +79,27 @@ function leftoverNote(view: RoundView): string {
   if (unmatchedAssets === null) return ', for the commons'
   if (status !== 'matched') return ', for the funders of the pool'
   const forfeited = leftoverAssets - unmatchedAssets
-  if (leftoverAssets === 0n) return ''
+  if (leftoverAssets === 0n) return view.round.hasLapsed ? ', the pool was returned to its funders' : ''
   return forfeited === 0n
     ? ', for the funders of the pool'
     : `, of which ${amountText(forfeited, tokenOf(view, 0))} was forfeited and goes to the commons`
+}
+
+function removalText({ address, terms, timestamp }: RoundOnChain, donor: RemovedDonor): string {
+  const { account, projectIds } = donor
+  const from = donor.refundableFrom ?? timestamp
+  const donations = `its donations to ${projectIds.length === 1 ? 'project' : 'projects'} ${projectIds.join(', ')}`
+  if (Math.max(from, timestamp) >= terms.reviewUntil)
+    return `${account}: ${donations} count in the match, because no refund is possible after the review`
+  const when = `${from > timestamp ? `from ${formatUtcSeconds(from)} ` : ''}until ${formatUtcSeconds(terms.reviewUntil)}`
+  return `${account}: removal pending, ${donations} count until they are refunded. Unless it registers again, a keeper or anyone can do that ${when}: nexus round refund ${address} ${projectIds[0]} ${account}`
+}
+
+function checkText(round: RoundOnChain, said: Forecast, differences: readonly Difference[]): string {
+  if (differences.length > 0)
+    return `Check FAILED: totals in the contract differ from its events: ${differences.map(differenceText).join('; ')}`
+  if (isPostRight(round, said) === false) return `Check FAILED: ${WRONG_RESULT}.`
+  return 'Check passed: the totals in the contract match its events.'
 }
 
 /** A round for people: where it stands, and the match as bars, as large as they would be now. */
@@ -90,12 +116,21 @@ export function roundText(view: RoundView, said: Forecast, differences: readonly
   const people = new Set(round.given.map(one => one.contributor)).size
   return [
     rows(`Round ${round.address}`, [
-      ['phase', `${phase}: ${what}${until === null ? '' : ` until ${formatUtcSeconds(until)}`}`],
+      [
+        'phase',
+        `${round.hasLapsed ? 'lapsed' : phase}: ${what}${until === null ? '' : ` until ${formatUtcSeconds(until)}`}`,
+      ],
       ['matching pool', text(round.poolAssets)],
       [
         'donated',
         `${people === 1 ? '1 person' : `${people} people`}, ${text(round.given.reduce((sum, one) => sum + one.units, 0n))}`,
       ],
+      ...round.removed
+        .slice(0, MOST_ROWS)
+        .map((donor, n): Row => [n === 0 ? 'removed' : '', removalText(round, donor)]),
+      ...(round.removed.length > MOST_ROWS
+        ? [['', `… and ${round.removed.length - MOST_ROWS} more; use --json to see all`] as const]
+        : []),
       [
         isStanding ? 'left over' : 'left over (estimate)',
         text(isStanding ? round.leftoverAssets : said.leftoverAssets) + leftoverNote(view),
@@ -137,9 +172,7 @@ export function roundText(view: RoundView, said: Forecast, differences: readonly
       ? [`… and ${round.projects.length - shown.length} more; use --json to see all`]
       : []),
     '',
-    differences.length === 0
-      ? 'Check passed: the totals in the contract match its events.'
-      : `Check FAILED: totals in the contract differ from its events: ${differences.map(differenceText).join('; ')}`,
+    checkText(round, said, differences),
   ]
     .map(line => line.split('\n').map(printable).join('\n'))
     .join('\n')

@@ -34,6 +34,10 @@ export function indexedOf({ terms, poolAssets, projects, given }: RoundOnChain):
 
 export function forecast(round: RoundOnChain): Forecast {
   const { terms, poolAssets, projects, given } = round
+  if (round.hasLapsed || round.status === 'cancelled') {
+    const matched = projects.map(({ contributed }) => (terms.variant === 'clr-fund' ? contributed : 0n))
+    return { matched, leftoverAssets: poolAssets, posted: null }
+  }
   if (isPosted(terms.variant)) {
     const posted = computePost(indexedOf(round))
     return {
@@ -63,6 +67,10 @@ export function forecast(round: RoundOnChain): Forecast {
     return { matched: tallies.map(tally => tally.contributed), leftoverAssets: poolAssets, posted: null }
   }
 }
+
+/** Whether the round has adopted the result that its gifts give; null if it has adopted none. */
+export const isPostRight = ({ status, resultRoot }: RoundOnChain, { posted }: Forecast): boolean | null =>
+  posted === null || status !== 'matched' ? null : posted.posting.resultRoot === resultRoot
 
 /** Where the contract's count differs from what the events say; nothing, if all is well. */
 export interface Difference {

@@ -6,13 +6,14 @@ import type { RoundOnChain } from './round.ts'
 import type { RoundsOnChain } from './terms.ts'
 
 /** From when the donations of a removed account can be refunded, in unix seconds; null if it was not removed. */
-async function refundableFrom(
+export async function refundableFrom(
   client: RoundsOnChain['client'],
   address: Address,
   account: Address,
+  blockNumber?: bigint,
 ): Promise<number | null> {
   const from = await client
-    .readContract({ address, abi: quadraticRoundAbi, functionName: 'refundableFrom', args: [account] })
+    .readContract({ address, abi: quadraticRoundAbi, functionName: 'refundableFrom', args: [account], blockNumber })
     .catch(error => {
       if (revertDataOf(error) !== undefined) return 0n // a round of the first release, which sets no time
       throw error

@@ -4,7 +4,8 @@ import { revertDataOf } from '@nexus/runtime/failures'
 import { type Address, type Hex, zeroAddress, zeroHash } from 'viem'
 import { type GiftEvent, type Given, ledgerOf } from './ledger.ts'
 import { inPieces } from './logs.ts'
-import { type RoundsOnChain, type RoundTerms, readTerms } from './terms.ts'
+import { refundableFrom } from './person.ts'
+import { isPosted, type RoundsOnChain, type RoundTerms, readTerms } from './terms.ts'
 
 export const phases = ['application', 'contribution', 'review', 'matching', 'payout', 'cancelled'] as const
 export type PhaseName = (typeof phases)[number]
@@ -44,6 +45,15 @@ export interface Application {
   uri: string
 }
 
+/** A donor who was removed, has not registered again, and whose donations still count. */
+export interface RemovedDonor {
+  account: Address
+  /** Unix seconds; null in rounds of the first release, which refund at once. */
+  refundableFrom: number | null
+  /** The accepted projects that it donates to. */
+  projectIds: readonly number[]
+}
+
 /** A round as it is at one block. */
 export interface RoundOnChain {
   address: Address
@@ -58,6 +68,9 @@ export interface RoundOnChain {
   projects: readonly ProjectOnChain[]
   /** By the round's own events. */
   given: readonly Given[]
+  removed: readonly RemovedDonor[]
+  /** No posted result became final in time, so nothing is matched. The phase is then `payout`. */
+  hasLapsed: boolean
   resultRoot: Hex
   /** Money that nobody was matched, or that a project forfeited, and the round still has. */
   leftoverAssets: bigint
@@ -94,6 +107,29 @@ export async function readRound(chain: RoundsOnChain, address: Address, blockNum
     const read = await Promise.all(ids.map(projectId => readProject(chain, at, projectId)))
     projects.push(...read.map(one => ({ ...nothingSaid, ...one, ...said.get(one.projectId) })))
   }
+  const given = ledgerOf(
+    events.flatMap((event): GiftEvent[] =>
+      event.eventName === 'Contributed' || event.eventName === 'ContributionRefunded' ? [event] : [],
+    ),
+    terms.others,
+  )
+  const struck = new Set<Address>()
+  for (const event of events) {
+    if (event.eventName === 'PersonStruck') struck.add(event.args.account)
+    else if (event.eventName === 'PersonRegistered') struck.delete(event.args.account)
+  }
+  const stillCounted = given.filter(
+    ({ contributor, projectId }) => struck.has(contributor) && projects[projectId]?.status === 'accepted',
+  )
+  const removed: RemovedDonor[] = []
+  if (roundStatuses[status] !== 'cancelled')
+    for (const account of new Set(stillCounted.map(one => one.contributor)))
+      removed.push({
+        account,
+        refundableFrom: await refundableFrom(client, address, account, block.number),
+        projectIds: stillCounted.filter(one => one.contributor === account).map(one => one.projectId),
+      })
+  const matchedNothing = events.some(event => event.eventName === 'RoundMatched' && event.args.matchedAssets === 0n)
   return {
     ...{ address, terms, atBlock: block.number, timestamp: Number(block.timestamp) },
     phase: phases[phase] ?? 'application',
@@ -101,12 +137,9 @@ export async function readRound(chain: RoundsOnChain, address: Address, blockNum
     ...{ poolAssets, resultRoot, projects, unmatchedAssets },
     leftoverAssets: forCommons + (unmatchedAssets ?? 0n),
     applications: openApplications(events),
-    given: ledgerOf(
-      events.flatMap((event): GiftEvent[] =>
-        event.eventName === 'Contributed' || event.eventName === 'ContributionRefunded' ? [event] : [],
-      ),
-      terms.others,
-    ),
+    given,
+    removed,
+    hasLapsed: isPosted(terms.variant) && matchedNothing && resultRoot === zeroHash,
   }
 }
 
