@@ -113,13 +113,14 @@ if (deep)
     })
 
     it('pay everything once, through endpoints with every fault', async () => {
+      const paying = network.covers.filter(({ dueAssets }) => dueAssets > 0n)
       await withFaults(async () => {
         for (const node of network.nodes) if (node.hasKeeper) node.start()
         await untilAll('covers to be settled', network.closings, 2 * FEEDS)
+        await untilAll('the holder to be paid', network.payments, paying.length)
       })
       expect(await network.closings()).to.have.members(network.covers.map(({ coverId }) => coverId))
-      for (const { coverId, dueAssets } of network.covers)
-        expect(await network.collectable(coverId), `cover ${coverId}`).to.equal(dueAssets)
+      expect(await network.payments()).to.have.deep.members(paying)
       expect(await network.anchors()).to.have.length(FEEDS)
     })
 

@@ -43,7 +43,7 @@ const obtainAt =
 /** The files of an operator of the first release: the same keys, a configuration without later fields, and no database yet. */
 function asReleased({ folder }: OperatorNode): string {
   const file = path.join(folder, 'relayer.json')
-  const { expectDatabase: _, ...config } = JSON.parse(readFileSync(file, 'utf8'))
+  const { expectDatabase: _, scope: __, ...config } = JSON.parse(readFileSync(file, 'utf8'))
   const attestation = { takeOverMs: 1_500, roundMs: 250, peerTimeoutMs: 5_000, graceMs: 100 }
   const packs = { pullMs: 500, sourceRetryMs: 200 }
   const later = Object.keys(coverContractsSchema.shape)

@@ -150,6 +150,8 @@ export async function startNetwork(folder: string, feeds: number) {
       if (WITH_KEEPER.includes(index)) {
         const network = ['--rpc', chain.url, '--manifest', layout.manifest]
         await run('node', 'add', 'keeper', '--dir', node.dir, ...network, '--port', `${otherPort}`)
+        // A thousand covers fall due on one day.
+        writeJson(at('keeper', 'keeper.json'), { ...readJson(at('keeper', 'keeper.json')), gas: { maxPerDay: 2e9 } })
         const to = `0x${readJson(at('keeper', 'keystore.json')).address}` as const
         await rpc.walletOf(accounts.deployer).sendTransaction({ to, value: 10n ** 20n })
       }
@@ -180,8 +182,12 @@ export async function startNetwork(folder: string, feeds: number) {
       anchors: chainEvents(rpc, manifest).anchors,
       /** The covers that were settled, once for each time. */
       closings: async () => (await rpc.client.getContractEvents(closed)).map(({ args }) => args.coverId),
-      collectable: (coverId: bigint) =>
-        rpc.client.readContract({ ...pools.contract, functionName: 'collectable', args: [coverId, holder.address] }),
+      /** The payments to the holder. */
+      payments: async () =>
+        (await rpc.client.getContractEvents({ ...closed, eventName: 'Collected' })).map(({ args }) => ({
+          coverId: args.id,
+          dueAssets: args.assets,
+        })),
       halt: () => mining.stop(),
       goOn() {
         mining = keepMining(rpc, BLOCK_MS)
