@@ -74,7 +74,7 @@ describe('approving a token as commands do', () => {
     const estimated = await network.rpc('eth_estimateGas', { from: account.address, to: TOKEN, data })
     const [sent] = await send(deps, [approve(1n)])
     const { gas } = (await network.rpc('eth_getTransactionByHash', sent?.tx)) as { gas: Hex }
-    expect(Number(gas)).to.equal(Math.floor(Number(estimated) * 1.25))
+    expect(Number(gas)).to.equal(Number(estimated) + 50_000)
   })
 
   it('names the account that has no ether, and does not blame the chain', async () => {
