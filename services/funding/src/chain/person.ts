@@ -2,8 +2,7 @@ import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { revertDataOf } from '@nexus/runtime/failures'
 import { type Address, zeroAddress, zeroHash } from 'viem'
-import type { RoundOnChain } from './round.ts'
-import type { RoundsOnChain } from './terms.ts'
+import type { RoundsOnChain, RoundTerms } from './terms.ts'
 
 /** From when the donations of a removed account can be refunded, in unix seconds; null if it was not removed. */
 export async function refundableFrom(
@@ -24,7 +23,7 @@ export async function refundableFrom(
 /** Whether an account counts as a person in a round, and by which attestation. */
 export async function personAt(
   { client }: Pick<RoundsOnChain, 'client'>,
-  { address, terms }: Pick<RoundOnChain, 'address' | 'terms'>,
+  { address, terms }: { address: Address; terms: RoundTerms },
   account: Address,
 ) {
   const attestation = await client.readContract({
