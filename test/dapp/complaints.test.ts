@@ -42,6 +42,11 @@ describe('complaints on the web pages', () => {
   const rail = () => ({ address: session.run.manifest.grievance?.rail ?? '0x', abi: grievanceRailAbi }) as const
   const sent = () => wallet.asked.filter(method => method === 'eth_sendTransaction').length
   const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
+  /** Waits for the page: on a busy machine, the next address would otherwise find the old form still filled in. */
+  async function backToLink(): Promise<void> {
+    await phone.goto(link)
+    await phone.getByRole('heading', { name: 'Your complaint is written, but not filed yet' }).waitFor()
+  }
 
   it('are written on a phone or a desktop, from the payout that did not arrive, without a wallet', async () => {
     for (const page of [office, phone]) {
@@ -63,7 +68,7 @@ describe('complaints on the web pages', () => {
   it('keep the words when they are changed', async () => {
     await phone.getByRole('link', { name: 'Change it' }).click()
     expect(await phone.getByLabel('What happened?').inputValue()).to.equal(WORDS)
-    await phone.goto(link)
+    await backToLink()
   })
 
   it('say at each field what is missing, in the language of the page, until it is answered', async () => {
@@ -80,7 +85,7 @@ describe('complaints on the web pages', () => {
     await press(phone, 'Continuer')
     await phone.getByText('Écrivez un nombre entier').waitFor()
     await phone.getByRole('combobox').selectOption('en')
-    await phone.goto(link)
+    await backToLink()
   })
 
   it('ask for no more than a complaint can win', async () => {
