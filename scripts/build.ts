@@ -14,7 +14,7 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import * as delegationBytecodes from '@metamask/delegation-abis/bytecode'
 import { contracts } from '../services/chain/src/contracts.ts'
-import { enforcers } from '../services/governance/agents/enforcers.ts'
+import { enforcers } from '../services/governance/src/agents/enforcers.ts'
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..')
 const target = path.join(root, 'services', 'chain', 'generated')

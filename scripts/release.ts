@@ -9,8 +9,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
-import { readSecretKey } from '../services/evidence/log/notes.ts'
-import { hashFolder, releaseStatement, signStatement } from '../services/evidence/log/release.ts'
+import { readSecretKey } from '../services/evidence/src/log/notes.ts'
+import { hashFolder, releaseStatement, signStatement } from '../services/evidence/src/log/release.ts'
 import { partsOf } from './parts.ts'
 
 const { values } = parseArgs({ options: { key: { type: 'string' }, out: { type: 'string', default: 'release' } } })

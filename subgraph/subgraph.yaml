@@ -1,4 +1,4 @@
-# The addresses are zero here and in `built/`: `services/practice/indexer` fills in those of a chain's deployment manifest
+# The addresses are zero here and in `built/`: `services/practice/src/indexer` fills in those of a chain's deployment manifest
 # (`npm run address -w @nexus/subgraph -- MANIFEST` prints the result for a node elsewhere).
 specVersion: 1.3.0
 description: Evidence, policies, settlements and pools of Nexus, and who decides about them

@@ -16,7 +16,7 @@ import { runAsUser } from './uses/user.ts'
 const uses = [...withFiles, ...withProviders, gateway, ...withChains]
 
 /** Only `nexus up` starts the programs that this folder names. install.test.ts runs it with NEXUS_DEEP=1. */
-const DEMO = 'services/practice/local/**'
+const DEMO = 'services/practice/src/local/**'
 
 /** All packages that are built in, copied in or fetched later, and the modules that run as a thread or a process. */
 function partsOf(dist: string): string[] {

@@ -13,7 +13,7 @@ export const withFiles: readonly Use[] = [
   {
     title: 'verifies an evidence pack, and draws it',
     loads: ['ajv', 'canonicalize', 'commander', 'd3-scale', '@noble/curves', 'ox', 'zod'],
-    reads: ['services/evidence/aep/sandbox.js'],
+    reads: ['services/evidence/src/aep/sandbox.js'],
     async run({ at, nexus, read }) {
       copyFileSync(fixture('rain.zip'), at('rain.zip'))
       const { ok, checks } = JSON.parse(await nexus('aep verify rain.zip --json'))

@@ -26,10 +26,10 @@ function reachedFrom(entry: string): Set<string> {
 describe('the operators that lie', () => {
   it('are out of reach of every service that runs in earnest', () => {
     const entries = [
-      'services/evidence/relayer/main.ts',
-      'services/evidence/observatory/main.ts',
-      'services/payout/keeper/main.ts',
-      'services/payout/reconstruct/reconstruct.ts',
+      'services/evidence/src/relayer/main.ts',
+      'services/evidence/src/observatory/main.ts',
+      'services/payout/src/keeper/main.ts',
+      'services/payout/src/reconstruct/reconstruct.ts',
       ...globSync(
         'services/cli/src/{relayer,operator,observatory,keeper,aep,policy,payout,index,reconstruct}/command.ts',
         {
@@ -42,18 +42,18 @@ describe('the operators that lie', () => {
       const reached = [...reachedFrom(entry)]
       expect(reached.length, `files that ${entry} reaches`).to.be.greaterThan(3)
       expect(
-        reached.filter(file => file.startsWith('services/practice/sandbox/')),
+        reached.filter(file => file.startsWith('services/practice/src/sandbox/')),
         entry,
       ).to.deep.equal([])
     }
   })
 
   it('reach the real services, of which each is one with one thing replaced', () => {
-    expect([...reachedFrom('services/practice/sandbox/run-forging-relayer.ts')]).to.include(
-      'services/evidence/relayer/relayer.ts',
+    expect([...reachedFrom('services/practice/src/sandbox/run-forging-relayer.ts')]).to.include(
+      'services/evidence/src/relayer/relayer.ts',
     )
-    expect([...reachedFrom('services/practice/sandbox/run-forging-observatory.ts')]).to.include(
-      'services/evidence/observatory/observatory.ts',
+    expect([...reachedFrom('services/practice/src/sandbox/run-forging-observatory.ts')]).to.include(
+      'services/evidence/src/observatory/observatory.ts',
     )
   })
 })

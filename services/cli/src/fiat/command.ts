@@ -118,7 +118,7 @@ export function command(): Command {
       )
       .requiredOption('--pages <url>', 'Your web pages, such as https://pay.example.org: messages link to the receipt')
       .option('--out <file>', 'New table (CSV) of numbers and messages, to upload to a gateway')
-      .option('--gateway <file>', 'Gateway that sends them (JSON), described in services/payments/sms/README.md')
+      .option('--gateway <file>', 'Gateway that sends them (JSON), described in services/payments/src/sms/README.md')
       .option('--payer <name>', 'Who pays, as people know it. Without it, messages look like those of strangers')
       .option('--ask <phone>', 'Phone number or place where people can ask')
       .option(
@@ -215,7 +215,10 @@ export function command(): Command {
       fiat
         .command(name)
         .description(description)
-        .requiredOption('--config <file>', 'Configuration (JSON), described in services/payments/fiat-bridge/README.md')
+        .requiredOption(
+          '--config <file>',
+          'Configuration (JSON), described in services/payments/src/fiat-bridge/README.md',
+        )
         .option('--json', 'Once it is ready, print its address and URL as one JSON document')
         .action(async ({ config, json }: { config: string; json?: true }) => {
           await (name === 'bridge' ? payments : paymentMember).run(config, started =>

@@ -49,7 +49,7 @@ export function command(): Command {
     .description(
       'Run an indexer until it is stopped: graph-node with the subgraph of Nexus and its own database. It needs Linux with an x64 processor.',
     )
-    .option('--config <file>', 'Configuration (JSON), described in services/practice/indexer/README.md')
+    .option('--config <file>', 'Configuration (JSON), described in services/practice/src/indexer/README.md')
     .option('--json', 'Once it runs, print its URLs as one JSON document')
     .addCommand(withExample(create, 'indexer init --rpc $RPC_URL --manifest manifest.json'))
     .action(async ({ config, json }: { config?: string; json?: true }) => {

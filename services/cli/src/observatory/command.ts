@@ -18,7 +18,7 @@ export function command(): Command {
     .description(
       'Run an observatory until it is stopped: when the window of a sold cover ends, it builds an evidence pack from the measurements and sends it to the relayers',
     )
-    .option('--config <file>', 'Configuration (JSON), described in services/evidence/observatory/README.md')
+    .option('--config <file>', 'Configuration (JSON), described in services/evidence/src/observatory/README.md')
     .option('--once', 'Run each job once and stop; exit status 75 if a job that was due could not be done')
     .option('--json', 'Print one JSON document: the jobs with --once, otherwise the URL once it is ready')
     .addCommand(init())

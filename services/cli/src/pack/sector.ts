@@ -52,7 +52,7 @@ function codeFindings({ models, sources }: PackManifest, codeDir: string): Findi
   ]
   return entries.map(({ name, entry, codeHash, schema }) => {
     const remedy =
-      'Name the folder with its code (--code). If the code has changed, give it a new version and run services/evidence/packs/pin.ts.'
+      'Name the folder with its code (--code). If the code has changed, give it a new version and run services/evidence/src/packs/pin.ts.'
     const read = attempt(name, remedy, () => {
       const actual = codeHashOf(codeClosure(codeDir, entry))
       if (actual !== codeHash) throw new Error(`its code hashes to ${actual}, and the manifest says ${codeHash}`)

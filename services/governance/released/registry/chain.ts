@@ -1,2 +1,2 @@
 export * from '@nexus/runtime/chain-reader'
-export * from '../../registry/contracts.ts'
+export * from '../../src/registry/contracts.ts'

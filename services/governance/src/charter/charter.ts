@@ -6,9 +6,9 @@ import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { type AbiFunction, type Address, type Hex, isAddressEqual, isHash, keccak256, stringToBytes } from 'viem'
 import { toFunctionSelector } from 'viem/utils'
-import { modelOfFeed } from '../../registry/component.ts'
 import { type Contract, gateOf, holdersOf, titleOf } from '../powers/powers.ts'
 import { roles } from '../powers/roles.ts'
+import { modelOfFeed } from '../registry/component.ts'
 import { type Carrier, charterOf, charterRegistryOf, openedCharters, readClauses } from './clauses.ts'
 
 /** As in CarrierKind. */

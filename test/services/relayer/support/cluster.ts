@@ -35,7 +35,9 @@ export interface Outcome {
 type PackOptions = Partial<Pick<Parameters<typeof produceAep>[0], 'catalogue' | 'obtain' | 'compute' | 'revises'>>
 
 const crashing = fileURLToPath(new URL('./crashing.ts', import.meta.url))
-const forging = fileURLToPath(new URL('../../../../services/practice/sandbox/run-forging-relayer.ts', import.meta.url))
+const forging = fileURLToPath(
+  new URL('../../../../services/practice/src/sandbox/run-forging-relayer.ts', import.meta.url),
+)
 
 function relayerNode(index: number, operator: Hex, url: string, configFile: string, logFile: string): Node {
   const service = serviceProcess({

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect } from 'chai'
 
-const folder = 'services/evidence/stations/board'
+const folder = 'services/evidence/src/stations/board'
 
 /** Prints what becomes of readings: time, metric, value, decimals. */
 const TRIALS = `#include <stdio.h>

@@ -1,0 +1,208 @@
+import { stat } from 'node:fs/promises'
+import { createRequire } from 'node:module'
+import { dirname, join } from 'node:path'
+import { type Hex, sha256Hex } from '@nexus/kit/canonical'
+import { inputError, NexusError, verificationError } from '@nexus/kit/errors'
+import type { FeedSpec } from '@nexus/kit/feed'
+import type { Window } from '@nexus/kit/observation'
+import { partsOf } from '../../../../oracles/shared/parts.ts'
+import type { Catalogue, CatalogueSource } from './catalogue.ts'
+import type { NamedInput } from './compute.ts'
+import { type Answer, type Document, download } from './http.ts'
+import { readInputFile } from './input-file.ts'
+import { MAX_INPUT_BYTES } from './limits.ts'
+import type { DatasetEntry } from './manifest.ts'
+import { refusalAsInputError } from './refusal.ts'
+import { documentsOf } from './window-parts.ts'
+
+export { retryAfterMs } from './retry-after.ts'
+
+/** Where a dataset is obtained from. */
+export type SourceAccess =
+  | {
+      kind: 'pinned'
+      path: string
+      url: string
+      licence: string
+      /** RFC 3339; without it, when the file was written: a table that grows has new data. */
+      retrievedAt?: string
+      sha256?: Hex
+    }
+  | { kind: 'http'; baseUrl: string | null; licence: string }
+  | StationAccess
+
+/** Signed readings of field stations. Receivers need not be trusted. */
+export interface StationAccess {
+  kind: 'stations'
+  receivers: readonly string[]
+  licence: string
+}
+
+/** The source that reads several others. */
+export const PLAN = 'plan'
+
+/** Reads the register on chain and the receivers. */
+export type ReadStations = (feed: FeedSpec, window: Window, receivers: readonly string[]) => Promise<Uint8Array>
+
+export interface ObtainedInput extends NamedInput {
+  url: string
+  licence: string
+  retrievedAt: string
+}
+
+export interface ObtainOptions {
+  catalogue: Catalogue
+  feed: FeedSpec
+  window: Window
+  /** Default: as the catalogue says of the feed's dataset. */
+  access?: SourceAccess | undefined
+  /** The same for the dataset that stands in for it, if the feed has one. */
+  fallbackAccess?: SourceAccess | undefined
+  /** The same for the sources of a plan, by their names. */
+  sources?: { readonly [dataset: string]: SourceAccess } | undefined
+  clock: { nowSeconds(): number }
+  /** Needed for access of the kind `stations`. */
+  readStations?: ReadStations | undefined
+  timeoutMs?: number
+  maxBytes?: number
+  fetch?: typeof globalThis.fetch
+}
+
+/** The dataset that stands in for the feed's own; null if the feed has none. */
+export const fallbackOf = ({ source }: FeedSpec): string | null =>
+  typeof source.options['fallback'] === 'string' ? source.options['fallback'] : null
+
+/** Both datasets of a feed with a fallback, the station's first; all sources of a plan; else the only one. @throws NexusError as `obtainDataset` */
+export async function obtainSource(options: ObtainOptions): Promise<{ inputs: readonly ObtainedInput[] }> {
+  const { feed, fallbackAccess } = options
+  if (feed.source.adapter === PLAN) return obtainPlan(options)
+  const fallback = fallbackOf(feed)
+  if (fallback === null) return obtainDataset(options)
+  const source = { ...feed.source, dataset: fallback }
+  const ofFallback = await obtainDataset({ ...options, feed: { ...feed, source }, access: fallbackAccess })
+  const ofStation = await obtainOrGone(options)
+  const inputs = [...ofStation.inputs, ...ofFallback.inputs]
+  // a pack has its inputs in the order of their names
+  return { inputs: inputs.map((input, n) => ({ ...input, name: `${n + 1}-${input.name}` })) }
+}
+
+/** Each source of a plan is an input with its name. */
+async function obtainPlan(options: ObtainOptions): Promise<{ inputs: readonly ObtainedInput[] }> {
+  const { feed, sources = {} } = options
+  const parts = [...partsOf(feed.source.options)]
+  const obtained = await Promise.all(
+    parts.map(([dataset, { kind: _, ...own }]) => {
+      const source = { ...feed.source, dataset, options: own }
+      return obtainOrGone({ ...options, feed: { ...feed, source }, access: sources[dataset] })
+    }),
+  )
+  return { inputs: obtained.flatMap(({ inputs }) => inputs) }
+}
+
+/** As `obtainDataset`; a document that is gone has no bytes. */
+async function obtainOrGone(options: ObtainOptions): Promise<{ inputs: readonly ObtainedInput[] }> {
+  const { feed, catalogue, clock } = options
+  try {
+    return await obtainDataset(options)
+  } catch (error) {
+    const { url, status } = error instanceof NexusError ? error.details : {}
+    if (typeof url !== 'string' || !ENDED.has(Number(status))) throw error
+    const { licence } = options.access ?? accessOf(catalogue.dataset(feed.source.dataset))
+    const retrievedAt = new Date(clock.nowSeconds() * 1000).toISOString()
+    const name = `${feed.source.dataset}${catalogue.source(feed.source.adapter).extension}`
+    return { inputs: [{ name, bytes: new Uint8Array(), url, licence, retrievedAt }] }
+  }
+}
+
+/** Answers that say that a document is gone, not that the service has a problem. */
+const ENDED: ReadonlySet<number> = new Set([404, 410])
+
+/**
+ * The raw bytes of a feed's dataset, whole or not at all. Several inputs where the service gives a window only in parts; their names
+ * are then in the order of time. A failure that may pass (time-out, connection, 429, 5xx) exits 75.
+ * @throws NexusError `input-too-large`, `source-unavailable`, `source-refused`, `pinned-copy-differs`, …
+ */
+async function obtainDataset(options: ObtainOptions): Promise<{ inputs: readonly ObtainedInput[] }> {
+  const { catalogue, feed } = options
+  const maxBytes = options.maxBytes ?? MAX_INPUT_BYTES
+  const source = catalogue.source(feed.source.adapter, feed.source.codeHash)
+  const access = options.access ?? accessOf(catalogue.dataset(feed.source.dataset))
+  const name = `${feed.source.dataset}${source.extension}`
+  const { licence } = access
+  if (access.kind === 'pinned') {
+    const bytes = await readInputFile(access.path, maxBytes)
+    const actual = sha256Hex(bytes)
+    if (access.sha256 !== undefined && access.sha256 !== actual)
+      throw verificationError('pinned-copy-differs', `${access.path} is not the pinned edition of ${name}`, {
+        path: access.path,
+        expected: access.sha256,
+        actual,
+      })
+    const retrievedAt = access.retrievedAt ?? (await stat(access.path)).mtime.toISOString()
+    return { inputs: [{ name, bytes, url: access.url, licence, retrievedAt }] }
+  }
+  if (access.kind === 'stations') {
+    const { receivers } = access
+    if (!options.readStations)
+      throw inputError('no-register', `${name} needs the register of stations: only services with a chain can read it`)
+    const bytes = await options.readStations(feed, options.window, receivers)
+    const retrievedAt = new Date(options.clock.nowSeconds() * 1000).toISOString()
+    return { inputs: [{ name, bytes, url: receivers.join(' '), licence, retrievedAt }] }
+  }
+  const documents = await downloadAll(source, access.baseUrl, maxBytes, options)
+  const digits = String(documents.length).length
+  const inputs = documents.map(({ url, bytes, retrievedAt }, i) => {
+    const part = documents.length === 1 ? '' : `-${String(i + 1).padStart(digits, '0')}`
+    return { name: `${feed.source.dataset}${part}${source.extension}`, bytes, url, licence, retrievedAt }
+  })
+  return { inputs }
+}
+
+/** How the catalogue says that a dataset is obtained. @throws NexusError `dataset-not-installed` */
+export function accessOf(dataset: DatasetEntry): SourceAccess {
+  const { access, licence } = dataset
+  if (access.kind === 'http') return { kind: 'http', baseUrl: access.baseUrl, licence }
+  const { url, retrievedAt, sha256 } = access
+  return { kind: 'pinned', path: join(packageFolder(access.package), access.path), url, licence, retrievedAt, sha256 }
+}
+
+const require = createRequire(import.meta.url)
+
+/** Packages may hide their package.json; the folder is the one named like the package above its main file. */
+function packageFolder(name: string): string {
+  try {
+    let folder = dirname(require.resolve(name))
+    while (!folder.endsWith(join('node_modules', name)) && folder !== dirname(folder)) folder = dirname(folder)
+    return folder
+  } catch (cause) {
+    throw inputError('dataset-not-installed', `npm package ${name} is not installed`, { package: name }, cause)
+  }
+}
+
+/** One document, or several where the service gives the window only in parts. */
+async function downloadAll(
+  source: CatalogueSource,
+  baseUrl: string | null,
+  maxBytes: number,
+  { feed, window, clock, timeoutMs = 60_000, fetch = globalThis.fetch }: ObtainOptions,
+): Promise<readonly Document[]> {
+  const { request, tooMany } = await source.loadRequest()
+  const { params } = feed
+  const { options } = feed.source
+  let bytesBefore = 0
+  const ask = async (part: Window): Promise<Answer> => {
+    const asked = refusing(() => request({ params, options, window: part, baseUrl }))
+    const answer = await download(asked, { fetch, timeoutMs, maxBytes, bytesBefore, clock })
+    if (answer.kind === 'document') bytesBefore += answer.bytes.length
+    return answer
+  }
+  return documentsOf(window, ask, tooMany)
+}
+
+function refusing<T>(work: () => T): T {
+  try {
+    return work()
+  } catch (error) {
+    throw refusalAsInputError(error)
+  }
+}

@@ -1,0 +1,136 @@
+import { ExitCode, NexusError } from '@nexus/kit/errors'
+import type { FeedSpec } from '@nexus/kit/feed'
+import type { IndexResult, Window } from '@nexus/kit/observation'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import { parseInstant, SECONDS_PER_DAY } from '../../../../oracles/shared/calendar.ts'
+import type { Catalogue } from './catalogue.ts'
+import { type Computed, type NamedInput, runCode } from './compute.ts'
+import { isProvisional } from './provisional.ts'
+
+export interface WaitingInput {
+  catalogue: Catalogue
+  feed: FeedSpec
+  window: Window
+  /** `retrievedAt`: RFC 3339; null where nobody knows. */
+  inputs: readonly (NamedInput & { retrievedAt: string | null })[]
+  computed: Pick<Computed, 'dataset' | 'result'>
+}
+
+export interface Review {
+  /**
+   * Why the reading must not be sealed yet, one sentence a reason; empty when it can be. A source may still add to its answer, or an
+   * event that does not count yet may change the index.
+   */
+  waitingFor: readonly string[]
+  /** How the newest code reads these data otherwise, for a feed of older code. They never hold a reading back. */
+  objections: readonly string[]
+  /** The index is wrong by a known mistake of the feed's code. It is provisional for good: covers do not pay on it. */
+  isWrong: boolean
+}
+
+export const waitingFor = async (input: WaitingInput): Promise<readonly string[]> => (await review(input)).waitingFor
+
+/**
+ * Looks at a reading before it is sealed. A cover is measured by the code that it was sold with, so newer code never stops its feed: it can
+ * only make it wait for what is still to come, and for a limited time.
+ */
+export async function review(input: WaitingInput): Promise<Review> {
+  const { result } = input.computed
+  const own = [...stillGrowing(input), ...reasonsOf(result)]
+  if (own.length > 0 || result.index.scaled === null) return { waitingFor: own, objections: [], isWrong: false }
+  return askNewerCode(input)
+}
+
+/** A model's reasons for giving no index. */
+export const reasonsOf = (result: IndexResult): readonly string[] =>
+  'waitingFor' in result && Array.isArray(result.waitingFor) ? result.waitingFor.map(String) : []
+
+/**
+ * So long after a window, newer code can make a feed of older code wait. Covers accept evidence for at least 180 days, of which it needs up to
+ * 30 to become final, and 14 more if somebody disputes it.
+ */
+export const MAX_HOLD_SECONDS = 90 * SECONDS_PER_DAY
+
+function stillGrowing(input: WaitingInput): string[] {
+  const { catalogue, feed, window } = input
+  const { adapter, codeHash, dataset } = feed.source
+  const known = catalogue.datasets().find(({ id }) => id === dataset)
+  // The newest version speaks for the service, also to feeds of older code.
+  const ofSource = Math.max(
+    catalogue.source(adapter).settlesAfterSeconds,
+    catalogue.source(adapter, codeHash).settlesAfterSeconds,
+  )
+  const settlesAfter = known?.settlesAfterHours === undefined ? ofSource : known.settlesAfterHours * 3600
+  if (settlesAfter === 0) return []
+  const settledAt = window.to + settlesAfter
+  const earliest = asOfSeconds(input)
+  if (earliest >= settledAt) return []
+  const asOf = formatUtcSeconds(Math.floor(earliest))
+  return [`${dataset} can still add to this window until ${formatUtcSeconds(settledAt)}; the answer is as of ${asOf}`]
+}
+
+/** When the source gave these data. Infinite if nobody knows: such evidence has level 0 and is never anchored, so there is nothing to protect. */
+function asOfSeconds({ inputs, computed }: WaitingInput): number {
+  const { generatedAt } = computed.dataset.coverage
+  const askedAt = generatedAt === null ? inputs.map(({ retrievedAt }) => retrievedAt) : [generatedAt]
+  return Math.min(...askedAt.flatMap(time => (time === null ? [] : [seconds(time)])))
+}
+
+const seconds = (time: string): number => (parseInstant(time) ?? Date.parse(time)) / 1000
+
+async function askNewerCode(input: WaitingInput): Promise<Review> {
+  const { catalogue, feed, window, inputs, computed } = input
+  const [source, model] = [catalogue.source(feed.source.adapter), catalogue.model(feed.model)]
+  const nothing: Review = { waitingFor: [], objections: [], isWrong: false }
+  if (source.codeHash === feed.source.codeHash && model.codeHash === feed.modelCodeHash) return nothing
+  const newest = `${model.id} ${model.version} with ${source.adapter} ${source.version}`
+  const objects = (what: string): Review => ({ ...nothing, objections: [`${newest} ${what}`] })
+  let newer: Computed
+  try {
+    newer = await runCode({ source, options: feed.source.options, model, params: feed.params, window, inputs })
+  } catch (error) {
+    if (!(error instanceof NexusError) || error.exitCode === ExitCode.bug) throw error
+    return objects(`refuses these data: ${error.message}`)
+  }
+  const { index, quality } = newer.result
+  const isEarly = isProvisional(newer.dataset, newer.result) && !isProvisional(computed.dataset, computed.result)
+  const awaited = [
+    ...reasonsOf(newer.result),
+    ...(isEarly ? ['the source will still replace readings that decide the index'] : []),
+  ]
+  if (awaited.length > 0 && asOfSeconds(input) < window.to + MAX_HOLD_SECONDS)
+    return { ...nothing, waitingFor: awaited }
+  if (index.scaled === null)
+    return objects(`gives no index: ${[...reasonsOf(newer.result), ...quality.flags].join('; ')}`)
+  const own = computed.result.index
+  if (index.scaled === own.scaled) return nothing
+  const doubt = objects(`gives ${index.value}, the code of this feed ${own.value}`)
+  const mistakes = await mistakesIn(input, index.scaled)
+  return { ...doubt, objections: [...doubt.objections, ...mistakes], isWrong: mistakes.length > 0 }
+}
+
+/** Known mistakes in the code of a feed that decide this index: with the newest code for all other parts, it is still not the newest one. */
+async function mistakesIn({ catalogue, feed, window, inputs }: WaitingInput, newest: string): Promise<string[]> {
+  const { adapter, codeHash, options } = feed.source
+  const [source, model] = [catalogue.source(adapter, codeHash), catalogue.model(feed.model, feed.modelVersion)]
+  const parts = [
+    { name: adapter, part: source, code: { source, model: catalogue.model(feed.model) } },
+    { name: feed.model, part: model, code: { source: catalogue.source(adapter), model } },
+  ]
+  const mistakes: string[] = []
+  for (const { name, part, code } of parts) {
+    if (part.mistake === null) continue
+    try {
+      const { result } = await runCode({ ...code, options, params: feed.params, window, inputs })
+      const { scaled } = result.index
+      if (scaled !== null && scaled !== newest)
+        mistakes.push(
+          `${name} ${part.version} is wrong here: ${part.mistake}. So this evidence stays provisional, and covers that want final evidence do not pay on it`,
+        )
+    } catch (error) {
+      // an old part may not fit new ones
+      if (!(error instanceof NexusError) || error.exitCode === ExitCode.bug) throw error
+    }
+  }
+  return mistakes
+}

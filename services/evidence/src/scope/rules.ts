@@ -1,0 +1,167 @@
+import type { Hex } from '@nexus/kit/canonical'
+import type { FeedSpec } from '@nexus/kit/feed'
+import { durationText, formatUtcSeconds } from '@nexus/kit/time'
+import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
+import { partsOf } from '../../../../oracles/shared/parts.ts'
+import { PUBLIC_LICENCES, SIGNED_SOURCE } from '../aep/eql.ts'
+import { fallbackOf, PLAN } from '../packs/fetch.ts'
+import type { Scope } from './scope.ts'
+import { contains, type FeedWindow, isScheduled, scheduleFor } from './windows.ts'
+
+/** Why an operator does not do some work, and how it can. */
+export interface Objection {
+  reason: string
+  remedy: string
+}
+
+export const objectionText = ({ reason, remedy }: Objection): string => `${reason}. ${remedy}`
+
+/** A cover, sold or about to be offered. */
+export type CoverWindow = Pick<SoldWindow, 'feedId' | 'from' | 'to' | 'paysAnyReading' | 'pool'>
+
+const allow = (options: string) => `Operators run: nexus operator allow ${options}`
+/** Strangers write feeds. Their text never gets into a command that an operator may paste. */
+const safeName = (name: string) => (/^\w[\w-]{0,63}$/.test(name) ? name : 'NAME')
+const quoted = (text: string) => JSON.stringify(text.slice(0, 64))
+
+export const budgetRemedy = ({ pool }: Pick<CoverWindow, 'pool'>): string =>
+  allow(pool ? `--pool ${pool.id}` : '--max-packs-per-day NUMBER')
+
+const OWN_FEED = 'A cover on other windows needs a feed of its own: give it another datasetVersion (--edition)'
+
+const allowSchedule = ({ feedId, from, to }: FeedWindow) =>
+  `${allow(`--feed ${feedId} --from ${formatUtcSeconds(from)} --to ${formatUtcSeconds(to)} --window-hours HOURS`)}, with the length of one reading as the cover was priced`
+
+/** The datasets that a feed reads, each with the address that the feed names for it. */
+function datasetsOf(feed: FeedSpec): { name: string; address: unknown }[] {
+  const { adapter, dataset, options } = feed.source
+  if (adapter === PLAN) return [...partsOf(options)].map(([name, own]) => ({ name, address: own['address'] }))
+  const fallback = fallbackOf(feed)
+  return [{ name: dataset, address: options['address'] }, ...(fallback ? [{ name: fallback, address: null }] : [])]
+}
+
+/** Objections to computing a feed at all: its code, its datasets and their hosts. */
+export function feedObjections(scope: Scope, feedId: Hex, feed: FeedSpec): Objection[] {
+  const objections: Objection[] = []
+  if (scope.feeds && !scope.feeds.includes(feedId))
+    objections.push({ reason: 'the feed is not on the list of feeds', remedy: allow(`--feed ${feedId}`) })
+  if (!scope.code.includes(feed.modelCodeHash) || !scope.code.includes(feed.source.codeHash))
+    objections.push({
+      reason: `model ${quoted(feed.model)} ${feed.modelVersion.slice(0, 16)} or its parser is not installed`,
+      remedy: 'Operators upgrade to the version of Nexus that the cover was designed with',
+    })
+  for (const { name, address } of datasetsOf(feed)) {
+    const dataset = scope.datasets.find(one => one.name === name)
+    const host = typeof address === 'string' ? URL.parse(address)?.host : undefined
+    const remedy = allow(`--source ${safeName(name)}=${host ? 'URL' : 'FILE'}`)
+    if (!dataset) objections.push({ reason: `the dataset ${quoted(name)} is not listed`, remedy })
+    else if (host && dataset.host && host !== dataset.host)
+      objections.push({
+        reason: `the dataset ${quoted(name)} is read from ${dataset.host}, not ${quoted(host)}`,
+        remedy,
+      })
+  }
+  return objections
+}
+
+/** The objection if evidence of a feed cannot reach the level that a cover demands (standards/eql.md). */
+export function levelObjection(scopes: readonly Scope[], feed: FeedSpec, minEql: number): Objection | undefined {
+  const reason = (why: string) => `the cover pays only on evidence of level ${minEql}, and ${why}`
+  const lower = (level: number) => `Publish the design with --min-eql ${level}`
+  if (minEql > 1 && feed.uncertainty === null)
+    return { reason: reason('its feed states no uncertainty'), remedy: lower(1) }
+  if (minEql > 3 && feed.source.adapter !== SIGNED_SOURCE)
+    return { reason: reason('only signed readings of stations reach that'), remedy: lower(3) }
+  // The licence of whoever builds the pack counts, so one operator with an open one may be enough.
+  const open = scopes.flatMap(scope => scope.datasets.filter(({ licence }) => PUBLIC_LICENCES.has(licence)))
+  const closed = datasetsOf(feed).find(({ name }) => !open.some(one => one.name === name))
+  if (minEql < 3 || !closed || scopes.length === 0) return undefined
+  return {
+    reason: reason(`no operator has the dataset ${quoted(closed.name)} under an open licence`),
+    remedy: `${lower(2)}, or: ${allow(`--source ${safeName(closed.name)}=FILE --licence ID`)}`,
+  }
+}
+
+/**
+ * The objection to signing one window. A cover that pays on any reading pays on every signed window inside its own, so whoever picks
+ * the window picks the payout (INV-REL-17).
+ * @param sold open covers; those on other feeds are ignored
+ */
+export function windowObjection(
+  scope: Scope,
+  feed: Pick<FeedSpec, 'model'>,
+  window: FeedWindow,
+  sold: readonly CoverWindow[],
+): Objection | undefined {
+  const exposed = sold.filter(cover => cover.paysAnyReading && contains(cover, window))
+  const listed = scope.schedules.filter(schedule => contains(schedule, window))
+  const schedules = listed.length > 0 ? listed : exposed.flatMap(cover => scheduleFor(scope, feed, cover) ?? [])
+  const broken = schedules.find(schedule => !isScheduled(schedule, window))
+  if (broken)
+    return {
+      reason: `in this period, the feed is signed only for windows of ${durationText(broken.windowSeconds)}, every ${durationText(broken.stepSeconds)} from ${formatUtcSeconds(broken.from)}`,
+      remedy: `${OWN_FEED}. If it is sold already, operators choose between the two, and can take the list back with nexus operator allow --remove`,
+    }
+  if (schedules.length > 0) return undefined
+  // Nobody has listed these covers. They must not be paid on a window that was offered after them, nor stop one that was offered before.
+  const buyers = sold.filter(cover => !cover.paysAnyReading && contains(cover, window) && contains(window, cover))
+  if (buyers.some(({ pool }) => pool && scope.pools.includes(pool.id))) return undefined
+  const offeredIn = buyers.reduce((min, cover) => Math.min(min, openedInBlock(cover)), Number.POSITIVE_INFINITY)
+  const older = exposed.find(cover => offeredIn === Number.POSITIVE_INFINITY || openedInBlock(cover) <= offeredIn)
+  if (!older) return undefined
+  const pool = buyers.find(cover => cover.pool)?.pool
+  return {
+    reason: 'a cover on this feed pays on any reading of this period, and its windows are not listed',
+    remedy: pool
+      ? `If that cover is a stranger's, and may be paid on this window too: ${allow(`--pool ${pool.id}`)}`
+      : allowSchedule(older),
+  }
+}
+
+/** Covers of the earlier books were bound by an approved underwriter: they rank before every pool. */
+const openedInBlock = ({ pool }: CoverWindow): number => pool?.openedInBlock ?? -1
+
+/** All objections to measuring a cover. @param sold open covers, with or without this one */
+export function coverObjections(
+  scope: Scope,
+  feed: FeedSpec,
+  cover: CoverWindow,
+  sold: readonly CoverWindow[],
+): Objection[] {
+  const objections = feedObjections(scope, cover.feedId, feed)
+  const { pool } = cover
+  if (pool && scope.assets && !scope.assets.includes(pool.asset) && !scope.pools.includes(pool.id))
+    objections.push({
+      reason: `the pool's token ${pool.asset} is not listed`,
+      remedy: `Keepers add the token to chain.assets. ${allow(`--pool ${pool.id}`)}`,
+    })
+  else if (scope.maxPacksPerDay === 0 && !isListed(scope, cover))
+    objections.push({
+      reason: 'only listed pools are measured',
+      remedy: budgetRemedy(cover),
+    })
+  if (!cover.paysAnyReading) {
+    const objection = windowObjection(scope, feed, cover, [...sold, cover])
+    if (objection) objections.push(objection)
+  } else if (!scheduleFor(scope, feed, cover)) objections.push(unlistedObjection(cover, sold))
+  return objections
+}
+
+/** A list of windows would stop the older covers of the same feed and period, so nobody is told to make one then. */
+function unlistedObjection(cover: CoverWindow, sold: readonly CoverWindow[]): Objection {
+  const reason = 'the cover pays on any reading, and its windows are not listed'
+  const older = sold.find(
+    one => !one.paysAnyReading && contains(cover, one) && openedInBlock(one) < openedInBlock(cover),
+  )
+  if (!older) return { reason, remedy: allowSchedule(cover) }
+  const owner = older.pool ? `pool ${older.pool.id}` : 'a policy'
+  return { reason: `${reason}. Listing them would leave ${owner} without evidence`, remedy: OWN_FEED }
+}
+
+/**
+ * Whether the operator has agreed to this work, so that it does not count against `maxPacksPerDay`. A listed feed is not enough:
+ * strangers can sell any number of windows on it.
+ */
+export const isListed = (scope: Scope, work: FeedWindow & Pick<CoverWindow, 'pool'>): boolean =>
+  (work.pool !== undefined && scope.pools.includes(work.pool.id)) ||
+  scope.schedules.some(schedule => contains(schedule, work))

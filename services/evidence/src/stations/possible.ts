@@ -1,0 +1,1 @@
+export { possibleRain } from '../../../../oracles/sources/stations/v3/possible.ts'

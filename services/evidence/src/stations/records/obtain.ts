@@ -1,0 +1,104 @@
+import { canonicalBytes, type Hex } from '@nexus/kit/canonical'
+import { ExitCode, inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
+import { httpTransport, type Transport } from '@nexus/runtime/transport'
+import type { PublicClient } from 'viem'
+import type { SignedBatch, Station, StationRecords } from '../../../../../oracles/sources/stations/records.ts'
+import { METRICS, type Metric } from '../signed/reading.ts'
+import { fetchBatches } from './fetch.ts'
+import { devicesIn, type RecordsWindow } from './history.ts'
+import { withHistories } from './join.ts'
+import { type Register, type RegisteredStation, readStation } from './register.ts'
+
+export interface RecordsWanted {
+  /** As the options of the source `stations` say it. */
+  register: Hex
+  sites: readonly Hex[]
+  metric: Metric
+  window: RecordsWindow
+}
+
+export interface RecordsDeps {
+  client: Register['client'] & Pick<PublicClient, 'getBlock'>
+  /** No event of the register is older. */
+  fromBlock: number
+  receivers: readonly string[]
+  /** Told which readings are left out because they are wrongly signed. */
+  warn?: (message: string) => void
+}
+
+/** As long as a receiver may only be cut off, its readings are awaited. The sector packs have the same time for the source. */
+export const PATIENCE_SECONDS = 72 * 3_600
+
+/**
+ * The records of stations, from the register and the receivers. Whatever a receiver keeps back or a device signs wrongly is left out.
+ * @throws NexusError `unknown-site`, and `receiver-unreachable`, which can be tried again
+ */
+export async function obtainRecords(
+  { client, fromBlock, receivers, warn = () => {} }: RecordsDeps,
+  { register: address, sites, metric, window }: RecordsWanted,
+): Promise<StationRecords> {
+  const transport = httpTransport()
+  try {
+    const { number, timestamp } = await client.getBlock()
+    const asOf = Number(timestamp)
+    const register = { client, address, fromBlock: BigInt(fromBlock) }
+    const stations: Station[] = []
+    for (const site of sites) {
+      const station = await readStation(register, site, METRICS[metric].code, number)
+      const batches: SignedBatch[] = []
+      for (const device of devicesIn(station, window))
+        batches.push(...(await allOf({ transport, receivers, asOf, warn }, station, device, window)))
+      stations.push(withHistories({ ...station, batches: [] }, batches, window))
+    }
+    return { version: 1, register: address, block: Number(number), asOf, ...window, metric, stations }
+  } finally {
+    transport.close()
+  }
+}
+
+/** Their bytes in an evidence pack. */
+export const recordsBytes = (records: StationRecords): Uint8Array => canonicalBytes(records)
+
+/** @throws NexusError `unknown-metric` */
+export function metricOf(name: string): Metric {
+  if (Object.hasOwn(METRICS, name)) return name as Metric // one of its keys
+  throw inputError('unknown-metric', `unknown metric "${name}"; use one of: ${Object.keys(METRICS).join(', ')}`)
+}
+
+interface Receivers {
+  transport: Transport
+  receivers: readonly string[]
+  asOf: number
+  warn: (message: string) => void
+}
+
+/** The receivers' readings of a device. Each has only a part, or the same. */
+async function allOf(
+  { transport, receivers, asOf, warn }: Receivers,
+  station: RegisteredStation,
+  device: Hex,
+  window: RecordsWindow,
+): Promise<SignedBatch[]> {
+  const all: SignedBatch[] = []
+  let isWhole = false
+  let unreachable: NexusError | undefined
+  for (const receiver of receivers)
+    try {
+      const deps = { transport, receiver: receiver.replace(/\/+$/, ''), warn }
+      const found = await fetchBatches(deps, station, device, window)
+      all.push(...found)
+      isWhole ||= (found.at(-1)?.readings.at(-1)?.at ?? 0) >= window.to
+    } catch (error) {
+      if (!(error instanceof NexusError) || error.exitCode === ExitCode.bug) throw error
+      if (error.exitCode === ExitCode.tryAgain) unreachable = error
+    }
+  // an owner who switches a receiver off must not hold up an index for ever
+  if (unreachable && !isWhole && asOf < window.to + PATIENCE_SECONDS)
+    throw tryAgainError(
+      'receiver-unreachable',
+      `readings of station ${station.site} are missing, and a receiver does not answer: ${unreachable.message}`,
+      { site: station.site },
+      unreachable,
+    )
+  return all
+}

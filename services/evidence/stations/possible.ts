@@ -1,1 +1,0 @@
-export { possibleRain } from '../../../oracles/sources/stations/v3/possible.ts'

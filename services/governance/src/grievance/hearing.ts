@@ -1,0 +1,161 @@
+import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
+import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
+import { timedPanelsAbi } from '@nexus/chain/abi/TimedPanels'
+import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
+import { type Address, type Hex, isAddressEqual } from 'viem'
+import { roleId } from '../powers/roles.ts'
+import { grievanceContracts } from './contracts.ts'
+
+/** As in HearingState. */
+const hearingStates = ['none', 'drawing', 'sitting', 'found-false', 'found-true', 'undecided'] as const
+/** As in SeatState. */
+const seatStates = ['seated', 'committed', 'revealed', 'recused'] as const
+
+/** A hearing has one panel. */
+export const HEARING_INSTANCE = 1
+/** An arbiter's vote, as a ruling of the panels. */
+export const hearingVotes = { void: 1, uphold: 0 } as const
+export type HearingVote = keyof typeof hearingVotes
+
+export interface HearingSeat {
+  arbiter: Address
+  state: (typeof seatStates)[number]
+  /** Both are null until the arbiter has published them. */
+  vote: HearingVote | null
+  reasons: string | null
+}
+
+export interface HearingView {
+  aepId: Hex
+  /** Its number at the panels. */
+  caseId: bigint
+  state: Exclude<(typeof hearingStates)[number], 'none'>
+  opener: Address
+  seats: HearingSeat[]
+  /** The panel is done, and waits for somebody to have its votes counted. */
+  isCountDue: boolean
+  /** The random number that a draw by time waits for. Null otherwise. */
+  awaited: { beacon: Address; round: bigint } | null
+  /** The next step, its deadline and who can take it, in words. */
+  next: string
+}
+
+/** The contract for hearings, or null where the network has none or has not given it the power to rule yet. */
+export async function hearingsOf({ client, manifest }: SmallChainReader) {
+  const address = manifest.contracts?.['EvidenceHearings']
+  if (!address) return null
+  const [canRule] = await client.readContract({
+    address: manifest.accessManager,
+    abi: accessManagerAbi,
+    functionName: 'hasRole',
+    args: [roleId('ADJUDICATOR'), address],
+  })
+  return canRule ? ({ address, abi: evidenceHearingsAbi } as const) : null
+}
+
+/** @returns null if the evidence has no hearing */
+export async function viewHearing(chain: SmallChainReader, aepId: Hex): Promise<HearingView | null> {
+  const { client, manifest } = chain
+  const hearings = await hearingsOf(chain)
+  if (!hearings) return null
+  const hearing = await client.readContract({ ...hearings, functionName: 'hearingOf', args: [aepId] })
+  const state = hearingStates[hearing.state] ?? 'none'
+  if (state === 'none') return null
+  const { panels } = grievanceContracts(chain)
+  const caseId = await client.readContract({ ...hearings, functionName: 'caseOf', args: [aepId] })
+  const args = [caseId, HEARING_INSTANCE] as const
+  const [seats, panel, isOver, areCommitsOver, drawSeconds, { timestamp }, published] = await Promise.all([
+    client.readContract({ ...panels, functionName: 'seatsOf', args }),
+    client.readContract({ ...panels, functionName: 'panelOf', args }),
+    client.readContract({ ...panels, functionName: 'isOver', args }),
+    client.readContract({ ...panels, functionName: 'areCommitsOver', args }),
+    client.readContract({ ...hearings, functionName: 'DRAW_SECONDS' }),
+    client.getBlock(),
+    readEvents(client, {
+      ...hearings,
+      eventName: 'ReasonsPublished',
+      args: { aepId },
+      fromBlock: BigInt(manifest.deployedAtBlock),
+      strict: true,
+    }),
+  ])
+  const seatOf = ({ arbiter, state: seatState }: (typeof seats)[number]): HearingSeat => {
+    const said = published.find(event => isAddressEqual(event.args.arbiter, arbiter))?.args
+    const vote = said?.ruling === hearingVotes.void ? 'void' : 'uphold'
+    return {
+      arbiter,
+      state: seatStates[seatState] ?? 'seated',
+      vote: said ? vote : null,
+      reasons: said?.reasons ?? null,
+    }
+  }
+  const drawBy = hearing.openedAt + drawSeconds
+  const awaited = state === 'drawing' && timestamp < drawBy ? await awaitedRound(chain, hearing.drawBlock) : null
+  const advance = `\`nexus dispute advance ${aepId}${awaited ? ' --signature HEX' : ''}\``
+  const number = awaited ? `drand has signed round ${awaited.round}` : 'its random number exists'
+  const whileSitting = areCommitsOver
+    ? `The arbiters publish their votes and reasons until ${formatUtcSeconds(panel.revealBy)}, with \`nexus dispute reveal\`.`
+    : `The arbiters vote until ${formatUtcSeconds(panel.commitBy)}, with \`nexus dispute commit\`.`
+  const next = {
+    drawing:
+      timestamp < drawBy
+        ? `Anyone can draw the panel once ${number}, until ${formatUtcSeconds(drawBy)}: ${advance}.`
+        : `No panel was drawn in time. Anyone can close the hearing now: ${advance}.`,
+    sitting: isOver ? `Anyone can have the votes counted now: ${advance}.` : whileSitting,
+    'found-false': 'The panel found the evidence false.',
+    'found-true': 'The panel found the evidence true.',
+    undecided: 'No panel decided. The institutions can rule while the dispute lasts.',
+  }[state]
+  return {
+    aepId,
+    caseId,
+    state,
+    opener: hearing.opener,
+    seats: seats.map(seatOf),
+    isCountDue: state === 'sitting' && isOver,
+    awaited,
+    next,
+  }
+}
+
+/** Who can void evidence that is in dispute. */
+export async function deciderOf(
+  chain: SmallChainReader,
+  aepId: Hex,
+  hearing: HearingView | null,
+): Promise<'institutions' | 'panel'> {
+  const hearings = await hearingsOf(chain)
+  if (!hearings || hearing?.state === 'undecided') return 'institutions'
+  const isSignedAgain = await chain.client.readContract({ ...hearings, functionName: 'isSignedAgain', args: [aepId] })
+  return isSignedAgain ? 'panel' : 'institutions'
+}
+
+/** The round of drand that a draw waits for. Null if it is published, or if panels are drawn by blocks. */
+export async function awaitedRound(chain: SmallChainReader, drawAt: bigint): Promise<HearingView['awaited']> {
+  const panels = { address: grievanceContracts(chain).panels.address, abi: timedPanelsAbi } as const
+  // panels that draw by blocks have no such function
+  const beacon = await unlessRefused(() => chain.client.readContract({ ...panels, functionName: 'beacon' }))
+  if ('refusal' in beacon) return null
+  const [round, number] = await chain.client.readContract({ ...panels, functionName: 'drawBlockAt', args: [drawAt] })
+  return BigInt(number) === 0n ? { beacon: beacon.value, round } : null
+}
+
+/** The hearings that are not closed, oldest first. With an account, those that it opened or sits on. */
+export async function openHearings(chain: SmallChainReader, account?: Address): Promise<HearingView[]> {
+  const hearings = await hearingsOf(chain)
+  if (!hearings) return []
+  const range = { ...hearings, fromBlock: BigInt(chain.manifest.deployedAtBlock), strict: true } as const
+  const [opened, closed] = await Promise.all([
+    readEvents(chain.client, { ...range, eventName: 'HearingOpened' }),
+    readEvents(chain.client, { ...range, eventName: 'HearingClosed' }),
+  ])
+  const done = new Set(closed.map(({ args }) => args.aepId))
+  const running = opened.filter(({ args }) => !done.has(args.aepId))
+  const views = await Promise.all(running.map(({ args }) => viewHearing(chain, args.aepId)))
+  const takesPart = ({ opener, seats }: HearingView) =>
+    !account || [opener, ...seats.map(({ arbiter }) => arbiter)].some(one => isAddressEqual(one, account))
+  return views.filter(view => view !== null).filter(takesPart)
+}

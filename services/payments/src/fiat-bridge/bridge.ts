@@ -1,0 +1,176 @@
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
+import { type Call, callsMigration, openCalls } from '@nexus/runtime/calls'
+import { connectChain, headOf, requireChainId, standsStill } from '@nexus/runtime/chain'
+import { type Clock, systemClock } from '@nexus/runtime/clock'
+import { followMigration } from '@nexus/runtime/follow'
+import { startService } from '@nexus/runtime/frame'
+import { openKey } from '@nexus/runtime/keystore'
+import { createLog, type Log } from '@nexus/runtime/log'
+import { createMetrics } from '@nexus/runtime/metrics'
+import { createRegistry, registryMigration } from '@nexus/runtime/registry'
+import { createRetries } from '@nexus/runtime/retries'
+import { createSender } from '@nexus/runtime/sender'
+import { createServer } from '@nexus/runtime/server'
+import { createSubmit } from '@nexus/runtime/submit'
+import { httpTransport } from '@nexus/runtime/transport'
+import { encodeFunctionData, isHash } from 'viem'
+import { heardDetailsMigration, heardMigration } from '../heard.ts'
+import { ledgerMigrations } from '../ledger.ts'
+import { openScreening } from '../screening.ts'
+import { readTemplate } from '../template.ts'
+import type { Answers } from './answers.ts'
+import { batchesMigration, createBatches } from './batches.ts'
+import { bookMigration, countsOf, createBook, orderOfPayment } from './book.ts'
+import { answerOrders, askMembers, packOf, packsMigration } from './committee.ts'
+import type { BridgeConfig } from './config.ts'
+import { openDatabase } from './database.ts'
+import { openDelivery } from './delivery.ts'
+import { answerFilesMigration, answerFolderMigration, answerVersionsMigration, fileRail } from './files.ts'
+import { createNotices, noticesMigration } from './notices.ts'
+import { feedOf } from './order.ts'
+import { payOrders } from './pay.ts'
+import { countLate, LATE_DAYS, reconcileOrders } from './reconcile.ts'
+import { openVault } from './vault.ts'
+
+/** Applied in order; never edit one that was released. */
+export const bridgeMigrations = [
+  ...[callsMigration, followMigration, registryMigration],
+  ...ledgerMigrations,
+  ...[answerFilesMigration, bookMigration, packsMigration, batchesMigration, noticesMigration],
+  ...[heardMigration, answerVersionsMigration, heardDetailsMigration, answerFolderMigration],
+]
+
+export interface Running {
+  url: string
+  address: string
+  stop(): Promise<void>
+}
+
+/** Pays the orders of one provider. @throws NexusError for a configuration, key or store that cannot be used */
+export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; log?: Log } = {}): Promise<Running> {
+  const { clock = systemClock, log = createLog('fiat-bridge', config.logLevel) } = deps
+  const { chainId, fiatOrders, registry: registryAddress, fromBlock } = config.chain
+  const { account } = await openKey(config.account)
+  const vault = openVault(config.vault.folder, config.vault.keyFile)
+  const metrics = createMetrics('nexus_fiat_bridge')
+  const failures = metrics.counter('loop_failures_total', 'Passes that failed and were tried again.', ['loop'])
+  return startService({ log, clock, failures }, async ({ life, keep, serve, repeat }) => {
+    const store = keep(
+      'database',
+      openDatabase(config, `bridge_${account.address.toLowerCase()}`, bridgeMigrations, log),
+    )
+    const chain = connectChain(config.chain, undefined, { log })
+    const provider = account.address.toLowerCase() as `0x${string}` // still hex
+    const registry = createRegistry(chain, store, { address: registryAddress, fromBlock, log })
+    const book = createBook(chain, store, { address: fiatOrders, fromBlock, providers: [provider] })
+    const { folder } = config.payments
+    const template = readTemplate(config.payments.template)
+    const accountOf = (payment: string) => {
+      const known = orderOfPayment(store, payment)
+      return known && vault.get(known.order.payee)?.to
+    }
+    const rail = fileRail(store, { template, purpose: config.purpose, folder, accountOf })
+    const screening = template.screening === undefined ? undefined : openScreening(template.screening)
+    life.add('screening', () => screening?.close())
+    const delivery = keep('delivery', openDelivery(config.payments, log))
+    const calls = openCalls(store)
+    const errors = [...fiatOrdersAbi, ...evidenceRegistryAbi]
+    const sender = createSender({ chain, account, calls, clock, log, config: config.transactions, errors })
+    const queue = createSubmit(
+      sender,
+      createRetries(clock, config.retryMs, () => false),
+    )
+    /** Each call is made once. The book shows it later, when it is permanent. */
+    const submit = (call: Call) => {
+      const last = sender.get(call.key)
+      if (last?.state !== 'confirmed' || !last.success) queue(call)
+    }
+    const isUnderWay = (key: string) => ['queued', 'sent', 'mined'].includes(sender.get(key)?.state ?? '')
+    const batches = createBatches({ store, sender, submitAlone: submit, to: fiatOrders })
+    const transport = keep('transport', httpTransport(config.tls))
+    const ask = (answers: Answers) => askMembers(transport, config.members, answers, config.chain.timeoutMs)
+
+    let passedAtMs = 0
+    let unclear = 0
+    const states = metrics.gauge('orders', 'Orders by state.', ['state'])
+    const late = metrics.gauge('late_payments', 'Payments without an answer of the provider for more than a week.')
+    const server = createServer(log, metrics, {
+      tls: config.tls,
+      mostBodyBytes: 1_024,
+      requestTimeoutMs: 10_000,
+      mostConnections: 64,
+      readiness: () => ({
+        ready: passedAtMs > clock.nowMs() - Math.max(60_000, config.chain.pollMs * 5) && !standsStill(chain),
+        /** Answers of the provider that somebody has to look at. */
+        unclear,
+        account: account.address,
+        orders: Object.fromEntries(countsOf(store).map(({ state, count }) => [state, count])),
+      }),
+    })
+    server.get<{ Params: { aepId: string } }>('/answers/:aepId', async ({ params: { aepId } }, reply) => {
+      const found = isHash(aepId) ? packOf(store, aepId) : undefined
+      return found ?? reply.code(404).send({ code: 'not-found', message: 'no such answers', details: {} })
+    })
+    server.get('/reconciliation', async () => reconcileOrders(store, clock.nowMs()))
+    const url = await serve(server, config.listen)
+
+    const at = { chainId, registry: registryAddress, fiatOrders }
+    const feedId = feedOf(chainId, fiatOrders, account.address)
+    let isChecked = false
+    repeat('pay', config.chain.pollMs, async () => {
+      if (!isChecked) await requireChainId(chain)
+      isChecked = true
+      const head = await headOf(chain)
+      await registry.sync()
+      await book.sync(head)
+      const refusedFiles = await delivery.exchange()
+      const fresh = await book.fresh(head)
+      const unread = await payOrders({
+        fresh,
+        store,
+        vault,
+        rail,
+        accepts: config.accepts,
+        screen: screening?.check,
+        log,
+        nowSeconds: () => head.timestamp,
+        call(functionName, { orderId, order }) {
+          const dataOf = () => encodeFunctionData({ abi: fiatOrdersAbi, functionName, args: [order] })
+          batches.add(`${functionName}:${orderId}`, dataOf)
+        },
+        isCalled: (functionName, { orderId }) => batches.has(`${functionName}:${orderId}`),
+      })
+      unclear = unread + refusedFiles
+      batches.send()
+      const lateCount = countLate(store, clock.nowMs())
+      late.set(lateCount)
+      if (lateCount === 0) clearAlarm('late-payments', account.address)
+      else {
+        const message = `the provider has not answered on ${lateCount} payments for more than ${LATE_DAYS} days: ask it`
+        if (raiseAlarm({ code: 'late-payments', subject: account.address, message }))
+          log.error({ late: lateCount }, message)
+      }
+      states.reset()
+      for (const { state, count } of countsOf(store)) states.set({ state }, count)
+      passedAtMs = clock.nowMs()
+      return undefined
+    })
+    /** Beside the payments: members of the committee can take their time. */
+    repeat('answer', config.chain.pollMs, async () => {
+      if (passedAtMs === 0) return undefined // nothing is known yet
+      await answerOrders({ store, registry, at, feedId, rail, ask, submit, isUnderWay, call: batches.add, log })
+      batches.send()
+      return undefined
+    })
+    repeat('send', config.chain.pollMs, () => sender.step())
+    if (config.notices) {
+      const tell = createNotices(store, `${provider.slice(2, 12)}-payments`, config.notices, delivery.balance)
+      const step = async () => void (await tell(Math.floor(clock.nowMs() / 1_000)))
+      repeat('notices', Math.max(1_000, config.chain.pollMs), step)
+    }
+    log.info({ url, account: account.address, fiatOrders }, 'bridge serves')
+    return { url, address: account.address }
+  })
+}

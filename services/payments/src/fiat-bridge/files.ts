@@ -1,0 +1,116 @@
+import { randomUUID } from 'node:crypto'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { writeFileDurably } from '@nexus/evidence/aep/durable'
+import type { Store } from '@nexus/runtime/sqlite'
+import { readAccount, readPhone } from '../destination.ts'
+import { isBic } from '../iso20022/iban.ts'
+import { readPayee } from '../iso20022/payee.ts'
+import { transfersText } from '../iso20022/transfers.ts'
+import { importOf, type Payment } from '../ledger.ts'
+import { fileText } from '../send.ts'
+import { isBank, paysPhones, type Template } from '../template.ts'
+import { type Exchange, lastPart, providerAnswers } from './provider-answers.ts'
+import type { Rail, Transfer } from './rail.ts'
+import type { Payee } from './vault.ts'
+
+export {
+  answerFilesMigration,
+  answerVersionsMigration,
+  type Exchange,
+  listPayments,
+  type ProviderAnswers,
+  providerAnswers,
+} from './provider-answers.ts'
+
+/** The folder in which the files of this database lie. */
+export const answerFolderMigration = 'CREATE TABLE answer_folder (id TEXT PRIMARY KEY) STRICT'
+
+/** As orders name it. */
+export const railOf = (template: Template): string => (isBank(template) ? 'iso20022' : 'spreadsheet')
+
+const FOLDER_ID = '.folder-id'
+
+/** Whether the files of this database lay in another folder, such as that of a computer that is gone. From then on, they lie in this one. */
+function isOtherFolder(store: Store, folder: string): boolean {
+  const file = path.join(folder, FOLDER_ID)
+  if (!existsSync(file)) {
+    mkdirSync(folder, { recursive: true, mode: 0o700 })
+    writeFileSync(file, randomUUID(), { mode: 0o600, flush: true })
+  }
+  const id = readFileSync(file, 'utf8')
+  const known = store.get<{ id: string }>('SELECT id FROM answer_folder')
+  if (known?.id === id) return false
+  store.run('DELETE FROM answer_folder')
+  store.run('INSERT INTO answer_folder (id) VALUES (?)', id)
+  return known !== undefined
+}
+
+/** Pays by files: ISO 20022 for a bank, or the spreadsheet of a provider of mobile money. */
+export function fileRail(store: Store, exchange: Exchange): Rail {
+  const { template, folder } = exchange
+  const answers = providerAnswers(store, exchange)
+  const maxPayments = isBank(template) ? template.maxPayments : template.file.maxRows
+
+  /** New payments get a file, by its number, before it exists. So the same file is written again after a stop. */
+  const assign = (transfers: readonly Transfer[]) =>
+    store.atomically(() => {
+      const fresh = transfers.filter(({ id }) => !store.get('SELECT id FROM payments WHERE id = ?', id))
+      const first = lastPart(store) + 1
+      for (const [place, { id, payee, amount }] of fresh.entries()) {
+        const country = isBank(template) ? payee.to.slice(0, 2) : ''
+        answers.expect({ id, amount, country, part: first + Math.floor(place / maxPayments) })
+      }
+    })
+
+  return {
+    name: railOf(template),
+    currency: template.currency,
+    refresh: answers.refresh,
+    ask: answers.ask,
+    // A file of which the provider has said anything has arrived. It knows copies of the others, or is asked before it gets them.
+    lost: () =>
+      isOtherFolder(store, folder)
+        ? store
+            .all<{ id: string }>(
+              `SELECT id FROM payments WHERE part NOT IN
+               (SELECT part FROM payments JOIN payment_answers ON payment = id WHERE part IS NOT NULL)`,
+            )
+            .map(({ id }) => id)
+        : [],
+    check(payee) {
+      const read = readDestination(payee, template)
+      return 'problem' in read ? read.problem : null
+    },
+    async send(transfers) {
+      assign(transfers)
+      const byId = new Map(transfers.map(transfer => [transfer.id, transfer]))
+      const parts = new Set(
+        transfers.map(({ id }) => store.get<Payment>('SELECT * FROM payments WHERE id = ?', id)?.part ?? 0),
+      )
+      for (const part of parts) {
+        const known = store.all<Payment>('SELECT * FROM payments WHERE part = ? ORDER BY row', part)
+        const payments = known.flatMap(payment => {
+          const payee = byId.get(payment.id)?.payee
+          return payee ? [{ ...payment, ...payee, destination: payee.to }] : []
+        })
+        const [first] = payments
+        // Somebody was erased from the vault since: another file than the first one could pay the others twice.
+        if (!first || payments.length < known.length) continue
+        const { layout, purpose } = importOf(store, first.import) // as it was when it was sent first
+        const sentAt = byId.get(first.id)?.sentAt ?? ''
+        const text = isBank(layout)
+          ? transfersText({ settings: layout, purpose, sentAt, payments })
+          : fileText(layout, purpose, payments)
+        const name = `payments-${part}.${isBank(layout) ? 'xml' : 'csv'}`
+        await writeFileDurably(path.join(folder, 'in', name), new TextEncoder().encode(text), 0o600)
+      }
+    },
+  }
+}
+
+function readDestination({ name, to, bank, town, country }: Payee, template: Template) {
+  const code = isBic(bank) ? { bic: bank } : { bic: '', clearing: bank }
+  if (isBank(template)) return readPayee({ name, account: to, town, country, ...code }, template)
+  return paysPhones(template) ? readPhone(to, template.country) : readAccount(to, template.file.accountLength)
+}

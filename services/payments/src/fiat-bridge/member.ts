@@ -1,0 +1,161 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { signReport } from '@nexus/evidence/relayer/signatures'
+import type { Hex } from '@nexus/kit/canonical'
+import { unscaleDecimal } from '@nexus/kit/decimal'
+import { inputError } from '@nexus/kit/errors'
+import { connectChain, headOf, requireChainId } from '@nexus/runtime/chain'
+import { parseConfig } from '@nexus/runtime/config'
+import { followMigration } from '@nexus/runtime/follow'
+import { startService } from '@nexus/runtime/frame'
+import { openKey } from '@nexus/runtime/keystore'
+import { createLog, errorFields, type Log } from '@nexus/runtime/log'
+import { createMetrics } from '@nexus/runtime/metrics'
+import { createRegistry, registryMigration } from '@nexus/runtime/registry'
+import { createServer } from '@nexus/runtime/server'
+import type { Store } from '@nexus/runtime/sqlite'
+import { currencyDecimals } from '../currency.ts'
+import { heardDetailsMigration, heardMigration } from '../heard.ts'
+import { ledgerMigrations } from '../ledger.ts'
+import { readTemplate } from '../template.ts'
+import { type Answers, aepIdOf, answersSchema, reportOf } from './answers.ts'
+import { bookMigration, createBook, orderOf } from './book.ts'
+import type { Running } from './bridge.ts'
+import type { Reply } from './committee.ts'
+import type { MemberConfig } from './config.ts'
+import { openDatabase } from './database.ts'
+import { openDelivery } from './delivery.ts'
+import {
+  answerFilesMigration,
+  answerVersionsMigration,
+  listPayments,
+  type ProviderAnswers,
+  providerAnswers,
+} from './files.ts'
+import { currencyCode, feedOf } from './order.ts'
+
+const signedMigration = `
+  CREATE TABLE signed_answers (feed_id TEXT NOT NULL, sequence INTEGER NOT NULL, aep_id TEXT NOT NULL, PRIMARY KEY (feed_id, sequence)) STRICT`
+
+/** Applied in order; never edit one that was released. */
+export const memberMigrations = [
+  ...[followMigration, registryMigration],
+  ...ledgerMigrations,
+  ...[answerFilesMigration, bookMigration, signedMigration],
+  ...[heardMigration, answerVersionsMigration, heardDetailsMigration],
+]
+
+/**
+ * INV-FIAT-7: the orders whose answers this member does not see itself.
+ * @param unpaid orders that people at this institution found not to be paid
+ */
+export function unconfirmedOf(
+  store: Store,
+  seen: ProviderAnswers,
+  { answers }: Answers,
+  unpaid: ReadonlySet<string> = new Set(),
+): Hex[] {
+  const known = answers.map(({ orderId, isPaid }) => ({ orderId, isPaid, found: orderOf(store, orderId) }))
+  for (const { found } of known) if (found) seen.expect({ id: found.paymentId, amount: found.order.amount })
+  seen.refresh()
+  return known.flatMap(({ orderId, isPaid, found }) => {
+    if (found?.state !== 'sent') return [orderId]
+    const { kind } = seen.ask(found.paymentId)
+    const isRight = isPaid ? kind === 'paid' : kind === 'refused' || (kind === 'unknown' && unpaid.has(orderId))
+    return isRight ? [] : [orderId]
+  })
+}
+
+/** Remembers what is signed under a number: two packs with one number cost the bond. @returns whether this one may be signed */
+export function claimSequence(store: Store, answers: Answers): boolean {
+  const { feedId, sequence } = answers
+  store.run('INSERT OR IGNORE INTO signed_answers VALUES (?, ?, ?)', feedId, sequence, aepIdOf(answers))
+  const signed = store.get<{ aep_id: Hex }>(
+    'SELECT aep_id FROM signed_answers WHERE feed_id = ? AND sequence = ?',
+    ...[feedId, sequence],
+  )
+  return signed?.aep_id === aepIdOf(answers)
+}
+
+/** Order IDs of a file that people keep. It is read each time, so that they need not restart anything. */
+const unpaidIn = (file: string | undefined): Set<string> =>
+  new Set(file !== undefined && existsSync(file) ? readFileSync(file, 'utf8').toLowerCase().split(/\s+/) : [])
+
+/** Signs answers on orders for the payment committee, after it has looked at the answers of the provider's bank itself. */
+export async function startMember(config: MemberConfig, deps: { log?: Log } = {}): Promise<Running> {
+  const { log = createLog('fiat-member', config.logLevel) } = deps
+  const { chainId, fiatOrders, registry: registryAddress, fromBlock } = config.chain
+  const { account, signDigest } = await openKey(config.account)
+  return startService({ log }, async ({ life, keep, serve }) => {
+    const store = keep(
+      'database',
+      openDatabase(config, `member_${account.address.toLowerCase()}`, memberMigrations, log),
+    )
+    const chain = connectChain(config.chain, undefined, { log })
+    await requireChainId(chain)
+    const registry = createRegistry(chain, store, { address: registryAddress, fromBlock, log })
+    const providers = config.providers.map(({ address }) => address)
+    const book = createBook(chain, store, { address: fiatOrders, fromBlock, providers })
+    const seen = new Map(
+      config.providers.map(({ address, payments }) => {
+        const { template, folder } = payments
+        const delivery = openDelivery(payments, log)
+        life.add('delivery', () => delivery.close())
+        const answers = providerAnswers(store, { template: readTemplate(template), purpose: 'checked', folder })
+        return [feedOf(chainId, fiatOrders, address), { answers, delivery, folder }]
+      }),
+    )
+
+    const readChain = async () => {
+      await registry.sync()
+      await book.sync(await headOf(chain))
+    }
+    const sign = async (answers: Answers): Promise<Reply> => {
+      const answered = seen.get(answers.feedId)
+      if (!answered)
+        throw inputError('unknown-provider', 'this member does not check that provider', { feedId: answers.feedId })
+      await readChain()
+      const asked = answers.answers.flatMap(({ orderId }) => orderOf(store, orderId) ?? [])
+      await listPayments(
+        answered.folder,
+        asked.map(({ paymentId, order: { amount, currency } }) => ({
+          id: paymentId,
+          amount: unscaleDecimal(amount, currencyDecimals(currencyCode(currency))),
+        })),
+      )
+      await answered.delivery.exchange()
+      const unconfirmed = unconfirmedOf(store, answered.answers, answers, unpaidIn(config.unpaidFile))
+      if (unconfirmed.length > 0) return { unconfirmed }
+      const version = registry.configuration()?.version
+      if (version === undefined) throw inputError('no-committee', 'no committee is in force', {})
+      // the number is used: whoever asks needs another one
+      if (!claimSequence(store, answers)) return { unconfirmed: answers.answers.map(({ orderId }) => orderId) }
+      const report = reportOf(answers, version)
+      log.info({ aepId: report.aepRoot, answers: answers.answers.length }, 'answers confirmed')
+      return { signature: await signReport({ chainId, registry: registryAddress }, report, signDigest) }
+    }
+    /** One after the other: they share the database. The first takes longest, and nobody waits for it yet. */
+    let last: Promise<unknown> = readChain().catch(error => log.warn(errorFields(error), 'the chain is read later'))
+    const underWay = new Map<Hex, Promise<Reply>>()
+    const server = createServer(log, createMetrics('nexus_fiat_member'), {
+      tls: config.tls,
+      mostBodyBytes: 2_000_000,
+      requestTimeoutMs: 10_000,
+      mostConnections: 64,
+      readiness: () => ({ ready: true, account: account.address }),
+    })
+    server.post('/answers', async ({ body }) => {
+      const answers = parseConfig(body, answersSchema, 'answers')
+      const aepId = aepIdOf(answers)
+      // A bridge that got no reply in time asks again. This must not make more work.
+      const known = underWay.get(aepId)
+      if (known) return known
+      const work = last.then(() => sign(answers)).finally(() => underWay.delete(aepId))
+      underWay.set(aepId, work)
+      last = work.catch(() => {})
+      return work
+    })
+    const url = await serve(server, config.listen)
+    log.info({ url, account: account.address, feeds: [...seen.keys()] }, 'member serves')
+    return { url, address: account.address }
+  })
+}

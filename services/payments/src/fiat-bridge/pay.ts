@@ -1,0 +1,142 @@
+import type { Hex } from '@nexus/kit/canonical'
+import { scaleDecimal } from '@nexus/kit/decimal'
+import type { Log } from '@nexus/runtime/log'
+import type { Store } from '@nexus/runtime/sqlite'
+import { currencyDecimals } from '../currency.ts'
+import type { Screened } from '../screening.ts'
+import { type KnownOrder, type OpenedOrder, ordersIn, watchedOrders } from './book.ts'
+import { currencyCode, type Order, railName } from './order.ts'
+import type { Rail, Transfer } from './rail.ts'
+import type { Payee, Vault } from './vault.ts'
+
+/** A token that the provider takes, and what it pays for it. */
+export interface Accepted {
+  asset: string
+  decimals: number
+  /** The most of the rail's currency that it pays for one token, such as "0.92". */
+  rate: string
+}
+
+export type Step = 'markSent' | 'reportPaid' | 'giveBack' | 'releaseBond'
+
+export interface PayDeps {
+  store: Store
+  vault: Pick<Vault, 'get'>
+  rail: Rail
+  accepts: readonly Accepted[]
+  /** Whether somebody may be paid. Without a clear answer, the order waits. */
+  screen?: ((payee: Payee) => Promise<Screened>) | undefined
+  /** Orders that a reorganisation could still take back. They are taken now, and paid once that is final. */
+  fresh?: readonly OpenedOrder[]
+  /** Has the contract called for an order, once. */
+  call(step: Step, order: OpenedOrder): void
+  /** Whether it was called and has not refused. What is known of the order can be older. */
+  isCalled?(step: Step, order: OpenedOrder): boolean
+  nowSeconds(): number
+  log: Log
+}
+
+/** Banks answer within days; with less time, an order is not taken. */
+const MIN_ANSWER_SECONDS = 3 * 86_400
+const BOND_SECONDS = 14 * 86_400
+
+/**
+ * Brings each order as far as it can be. Safe to repeat, and to stop at any moment.
+ * @returns how many answers of the provider somebody has to look at
+ */
+export async function payOrders(deps: PayDeps): Promise<number> {
+  const { store, rail } = deps
+  const problems = await rail.refresh()
+  store.atomically(() => {
+    for (const payment of rail.lost?.() ?? [])
+      store.run("UPDATE fiat_orders SET is_handed = 0 WHERE payment_id = ? AND state = 'sent'", payment)
+  })
+  for (const order of ordersIn(store, 'open')) await take(deps, order)
+  for (const order of deps.fresh ?? []) await take(deps, order, true)
+  await handOver(deps)
+  for (const order of ordersIn(store, 'sent')) read(deps, order)
+  for (const order of watchedOrders(store)) watch(deps, order)
+  return problems
+}
+
+async function take(deps: PayDeps, known: OpenedOrder, isFresh = false): Promise<void> {
+  const { vault, call, log, screen } = deps
+  const { orderId, order } = known
+  // it is paid as soon as the chain is final: giving it back now would pay the person twice
+  if (deps.isCalled?.('markSent', known)) return
+  const payee = vault.get(order.payee)
+  const screened = payee && screen ? await screen(payee) : 'clear'
+  const problem = problemOf(deps, known, payee) ?? (screened === 'hit' ? 'the sanctions check found the name' : null)
+  if (problem !== null && isFresh) return // there is time to give it back
+  if (problem !== null) {
+    log.warn({ order: orderId, problem }, 'order refused')
+    call('giveBack', known)
+  } else if (screened === 'unknown') log.warn({ order: orderId }, 'the sanctions check gave no clear answer')
+  else if (payee) call('markSent', known)
+  else log.debug({ order: orderId }, 'the payee is not in the vault yet') // there is time until `sendBy`
+}
+
+function problemOf({ rail, accepts, nowSeconds }: PayDeps, known: OpenedOrder, payee: Payee | null): string | null {
+  const { order } = known
+  if (nowSeconds() >= order.sendBy) return 'it was not sent in time'
+  if (railName(order.rail) !== rail.name || currencyCode(order.currency) !== rail.currency)
+    return `this provider pays ${rail.currency} by ${rail.name}`
+  if (order.answerBy - nowSeconds() < MIN_ANSWER_SECONDS) return 'the time to answer is too short'
+  if (!isWorth(order, rail.currency, accepts)) return 'the amount is above the agreed rate'
+  return payee && rail.check(payee)
+}
+
+/** Whether the escrow is worth what is to be paid. Compares whole numbers, so nothing is rounded. */
+export function isWorth(order: Order, currency: string, accepts: readonly Accepted[]): boolean {
+  const accepted = accepts.find(({ asset }) => asset.toLowerCase() === order.asset.toLowerCase())
+  if (!accepted) return false
+  const rate = scaleDecimal(accepted.rate, 18)
+  const worth = order.assets * rate * 10n ** BigInt(currencyDecimals(currency))
+  return order.amount * 10n ** BigInt(accepted.decimals) * 10n ** 18n <= worth
+}
+
+/**
+ * INV-FIAT-6: the ledger knows of a payment before the rail does. After a stop in between, the rail gets the same bytes again; once it has
+ * them, it is only asked.
+ */
+async function handOver({ store, vault, rail, call, log }: PayDeps): Promise<void> {
+  const now = new Date().toISOString()
+  const transfers: (Transfer & { orderId: Hex })[] = []
+  for (const known of ordersIn(store, 'sent').filter(({ isHanded }) => !isHanded)) {
+    const { orderId, paymentId, order, sentAt } = known
+    const payee = vault.get(order.payee)
+    if (payee) transfers.push({ orderId, id: paymentId, payee, amount: order.amount, sentAt: sentAt ?? now })
+    else {
+      log.error({ order: orderId }, 'the payee is not in the vault any more')
+      if (sentAt === null) call('giveBack', known) // it never reached the rail
+    }
+  }
+  if (transfers.length === 0) return
+  store.atomically(() => {
+    for (const { sentAt, orderId } of transfers)
+      store.run('UPDATE fiat_orders SET sent_at = ? WHERE order_id = ?', sentAt, orderId)
+  })
+  await rail.send(transfers)
+  store.atomically(() => {
+    for (const { orderId } of transfers) store.run('UPDATE fiat_orders SET is_handed = 1 WHERE order_id = ?', orderId)
+  })
+}
+
+function read({ rail, call, log }: PayDeps, known: KnownOrder): void {
+  const { orderId, paymentId: payment } = known
+  if (!known.isHanded) return
+  const answer = rail.ask(payment)
+  if (answer.kind === 'paid' && !known.isReported) call('reportPaid', known)
+  if (answer.kind !== 'refused') return
+  log.info({ order: orderId, payment, reason: answer.reason }, 'payment refused')
+  call('giveBack', known)
+}
+
+/** A bank can return a payment after days. */
+function watch({ rail, call, nowSeconds }: PayDeps, known: KnownOrder): void {
+  if (!known.isHanded) return // paid in tokens, or by an earlier ledger
+  const answer = rail.ask(known.paymentId)
+  if (answer.kind === 'refused') call('giveBack', known)
+  else if (answer.kind === 'unknown' && answer.isContradictory) return
+  else if (known.hasBond && nowSeconds() >= known.since + BOND_SECONDS) call('releaseBond', known)
+}

@@ -1,0 +1,143 @@
+import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto'
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { writeFileDurably } from '@nexus/evidence/aep/durable'
+import { canonicalBytes, fromHex, type Hex, sha256Hex, toHex } from '@nexus/kit/canonical'
+import { inputError } from '@nexus/kit/errors'
+import { requirePrivate } from '@nexus/runtime/private-file'
+import type { NameCheck } from '../name-check.ts'
+
+/** The data that a provider needs to pay somebody. */
+export interface Payee {
+  name: string
+  /** Phone number or account. */
+  to: string
+  bank: string
+  town: string
+  country: string
+}
+
+export interface VaultEntry extends Payee {
+  /** The person's ID in the list of the programme. */
+  person: string
+  /** How this person agreed that the data are kept and given to a provider. */
+  consent: string
+  by: string
+  at: string
+  salt: Hex
+  /** Where and how to tell this person of payments. */
+  phone?: string
+  language?: string
+  /** The bank's answer about the name. */
+  nameCheck?: NameCheck
+}
+
+/** People's names and numbers, encrypted, one file for each payee. A file is named by the hash that orders on chain contain. */
+export interface Vault {
+  /** Keeps a payee. The same data of the same person again give the same hash. */
+  add(entry: Omit<VaultEntry, 'salt'>): Promise<Hex>
+  get(payee: Hex): VaultEntry | null
+  /** Keeps what the bank said of a payee's name. */
+  keepName(payee: Hex, found: NameCheck): Promise<void>
+  /** Everything, oldest first. */
+  all(): (VaultEntry & { payee: Hex })[]
+  /** Removes all that is known of a person. @returns how many entries there were */
+  erase(person: string): number
+  /** The person's ID as the chain has it. It stays the same when a name or number is corrected. */
+  recipientKey(person: string): Hex
+}
+
+const NONCE_BYTES = 12
+const TAG_BYTES = 16
+const KEY_BYTES = 32
+
+/** The hash in an order: it says nothing without the salt, which only the vault has. */
+export const commitmentOf = ({ salt, name, to, bank, town, country }: Payee & { salt: Hex }): Hex =>
+  sha256Hex(fromHex(salt), canonicalBytes([name, to, bank, town, country]))
+
+/** Makes the key of a new vault. @throws NexusError `file-exists` */
+export function createVaultKey(keyFile: string): void {
+  mkdirSync(path.dirname(path.resolve(keyFile)), { recursive: true })
+  try {
+    writeFileSync(keyFile, `${randomBytes(KEY_BYTES).toString('hex')}\n`, { mode: 0o600, flag: 'wx' })
+  } catch (cause) {
+    throw inputError('file-exists', `${keyFile} cannot be made: ${(cause as Error).message}`, { keyFile }, cause)
+  }
+}
+
+/** @throws NexusError `bad-vault-key`, `secret-readable`, `vault-damaged` */
+export function openVault(folder: string, keyFile: string): Vault {
+  const key = readKey(keyFile)
+  const fileOf = (payee: Hex) => path.join(folder, payee.slice(2))
+
+  const seal = (payee: Hex, entry: VaultEntry): Uint8Array => {
+    const nonce = randomBytes(NONCE_BYTES)
+    const cipher = createCipheriv('aes-256-gcm', key, nonce).setAAD(fromHex(payee))
+    return Buffer.concat([nonce, cipher.update(canonicalBytes(entry)), cipher.final(), cipher.getAuthTag()])
+  }
+  const unseal = (payee: Hex): VaultEntry => {
+    const bytes = readFileSync(fileOf(payee))
+    try {
+      const decipher = createDecipheriv('aes-256-gcm', key, bytes.subarray(0, NONCE_BYTES)).setAAD(fromHex(payee))
+      decipher.setAuthTag(bytes.subarray(-TAG_BYTES))
+      const text = Buffer.concat([decipher.update(bytes.subarray(NONCE_BYTES, -TAG_BYTES)), decipher.final()])
+      return JSON.parse(text.toString('utf8')) as VaultEntry // written by `seal`
+    } catch {
+      const advice = `it was made with another key than ${keyFile}, or it is damaged`
+      throw inputError('vault-damaged', `${fileOf(payee)} cannot be read: ${advice}`, { payee, keyFile })
+    }
+  }
+  const all = () => {
+    const names = existsSync(folder) ? readdirSync(folder).filter(name => /^[0-9a-f]{64}$/.test(name)) : []
+    const entries = names.map(name => ({ payee: `0x${name}` as Hex, ...unseal(`0x${name}`) }))
+    return entries.sort((a, b) => (a.at < b.at ? -1 : a.at > b.at ? 1 : a.payee < b.payee ? -1 : 1))
+  }
+  let known: { byContent: Map<string, VaultEntry>; newest: Map<string, string> } | undefined
+  const contentOf = ({ person, name, to, bank, town, country }: Payee & { person: string }) =>
+    JSON.stringify([person, name, to, bank, town, country])
+  const look = () => {
+    const entries = all()
+    return {
+      byContent: new Map(entries.map(one => [contentOf(one), one])),
+      newest: new Map(entries.map(one => [one.person, contentOf(one)])),
+    }
+  }
+
+  return {
+    all,
+    async add(entry) {
+      known ??= look()
+      const content = contentOf(entry)
+      const found = known.byContent.get(content)
+      const nameCheck = found?.nameCheck && { nameCheck: found.nameCheck }
+      const whole = { ...entry, ...nameCheck, salt: found?.salt ?? toHex(randomBytes(32)) }
+      const payee = commitmentOf(whole)
+      // An account that counts again, after another one, becomes the newest.
+      const isSame = found?.phone === entry.phone && found?.language === entry.language
+      if (found && isSame && known.newest.get(entry.person) === content) return payee
+      await writeFileDurably(fileOf(payee), seal(payee, whole), 0o600)
+      known.byContent.set(content, whole)
+      known.newest.set(entry.person, content)
+      return payee
+    },
+    get: payee => (existsSync(fileOf(payee)) ? unseal(payee) : null),
+    keepName: (payee, nameCheck) =>
+      writeFileDurably(fileOf(payee), seal(payee, { ...unseal(payee), nameCheck }), 0o600),
+    erase(person) {
+      const found = all().filter(one => one.person === person)
+      for (const { payee } of found) rmSync(fileOf(payee))
+      known = undefined
+      return found.length
+    },
+    recipientKey: person => toHex(createHmac('sha256', key).update(`recipient ${person}`).digest()),
+  }
+}
+
+function readKey(keyFile: string): Buffer {
+  if (!existsSync(keyFile))
+    throw inputError('bad-vault-key', `there is no key in ${keyFile}: \`nexus fiat import\` makes one`, { keyFile })
+  requirePrivate(keyFile)
+  const key = Buffer.from(readFileSync(keyFile, 'utf8').trim(), 'hex')
+  if (key.length === KEY_BYTES) return key
+  throw inputError('bad-vault-key', `${keyFile} is not the key of a vault: expected 64 hex digits`, { keyFile })
+}

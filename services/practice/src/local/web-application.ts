@@ -1,0 +1,90 @@
+import { execFile } from 'node:child_process'
+import { existsSync } from 'node:fs'
+import { readdir, readFile } from 'node:fs/promises'
+import path from 'node:path'
+import { promisify } from 'node:util'
+import { gzipSync } from 'node:zlib'
+import type { Manifest } from '@nexus/chain/manifest'
+import { tryAgainError } from '@nexus/kit/errors'
+import type { Log } from '@nexus/runtime/log'
+import { createMetrics } from '@nexus/runtime/metrics'
+import { createServer, listen } from '@nexus/runtime/server'
+
+/** `nexus.json`: see dapp/README.md. */
+export interface WebConfig {
+  rpcUrls: readonly string[]
+  manifest: Manifest
+  relayers: readonly string[]
+  names?: Readonly<Record<string, string>>
+  subgraph?: string
+  passkeys?: { contract: string; gasPayers: readonly string[] }
+}
+
+const TYPES: Readonly<Record<string, string>> = {
+  '.html': 'text/html; charset=utf-8',
+  '.js': 'text/javascript; charset=utf-8',
+  '.json': 'application/json',
+  '.css': 'text/css; charset=utf-8',
+}
+
+/** In a checkout the sources of the pages; in the npm package the pages themselves. */
+const DAPP = path.join(import.meta.dirname, '../../../../dapp')
+
+/** The folder with the pages. A checkout builds them into `folder` first, which takes about a second. @throws NexusError `no-vite`, `not-built` */
+export async function buildWebApplication(folder: string): Promise<string> {
+  if (!existsSync(path.join(DAPP, 'vite.config.ts'))) return DAPP
+  const vite = path.join(DAPP, '../node_modules/vite/bin/vite.js')
+  if (!existsSync(vite)) throw tryAgainError('no-vite', 'the development dependencies are not installed: run `npm ci`')
+  // `native`: Vite otherwise writes a copy of its configuration into the checkout, which may belong to another user
+  // `--bypass-lock`: each build has its own folder, so several runs can build at once
+  const options = ['--configLoader', 'native', '--bypass-lock', '--emptyOutDir', '--logLevel', 'warn']
+  await promisify(execFile)(process.execPath, [vite, 'build', DAPP, '--outDir', folder, ...options]).catch(
+    (cause: { stderr?: string }) => {
+      const [said = ''] = (cause.stderr ?? '').split(/^\s+at |Stack backtrace/m)
+      const reason = said.replace(/\s+/g, ' ').trim()
+      throw tryAgainError('not-built', `the pages could not be built: run \`npm ci\`. Vite says: ${reason}`, {}, cause)
+    },
+  )
+  return folder
+}
+
+export interface WebApplicationDeps {
+  log: Log
+  /** The result of `buildWebApplication`. */
+  folder: string
+  config: WebConfig
+  listen: { host: string; port: number }
+}
+
+/** Serves the pages with their `nexus.json`. Only files that are there when it starts can be asked for. */
+export async function serveWebApplication(deps: WebApplicationDeps): Promise<{ url: string; stop(): Promise<void> }> {
+  const { folder, config } = deps
+  const names = (await readdir(folder, { recursive: true })).filter(name => TYPES[path.extname(name)])
+  const files = new Map<string, Buffer>()
+  for (const name of names) files.set(`/${name}`, await readFile(path.join(folder, name)))
+  const zipped = new Map<string, Buffer>()
+  const server = createServer(deps.log, createMetrics('nexus_web_application'), {
+    ...{ mostBodyBytes: 1_024, requestTimeoutMs: 10_000, mostConnections: 64 },
+    readiness: () => ({ ready: true }),
+  })
+  server.get('/nexus.json', async (_, reply) => reply.header('cache-control', 'no-cache').send(config))
+  server.get('/*', async (request, reply) => {
+    const { pathname } = new URL(request.url, 'http://localhost')
+    const name = pathname === '/' ? '/index.html' : pathname
+    const file = files.get(name)
+    if (!file) return reply.callNotFound()
+    const isZipped = /\bgzip\b/.test(`${request.headers['accept-encoding']}`)
+    if (isZipped && !zipped.has(name)) zipped.set(name, gzipSync(file))
+    return reply
+      .headers({
+        ...(isZipped && { 'content-encoding': 'gzip' }),
+        vary: 'accept-encoding',
+        'cache-control': name.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache',
+        'content-security-policy': "frame-ancestors 'none'", // the rest is in the page, for other servers too
+        'x-content-type-options': 'nosniff',
+      })
+      .type(TYPES[path.extname(name)] ?? '')
+      .send(isZipped ? zipped.get(name) : file)
+  })
+  return { url: await listen(server, deps.listen), stop: async () => server.close() }
+}
