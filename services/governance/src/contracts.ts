@@ -90,6 +90,8 @@ export function contractNamed(contracts: readonly Named[], name: string): Named 
 }
 
 /** The events and errors of all contracts, each once. */
-export const speechAbi: Abi = eachOnce(...Object.values<Abi>(abis)).filter(
+export const eventsAndErrorsAbi: Abi = eachOnce(...Object.values<Abi>(abis)).filter(
   ({ type }) => type === 'error' || type === 'event',
 )
+
+export { eventsAndErrorsAbi as speechAbi }

@@ -1,6 +1,6 @@
 import { asVerdict } from '@nexus/cli/shared/refusal'
 import { refusalText, refusalWords } from '@nexus/cli/shared/refusal-words'
-import { speechAbi } from '@nexus/governance/contracts'
+import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { expect } from 'chai'
 import { encodeErrorResult } from 'viem'
@@ -39,7 +39,7 @@ describe('what a contract refuses', () => {
   })
 
   it('names the error of the call inside a decision', async () => {
-    const data = encodeErrorResult({ abi: speechAbi, errorName: 'Pause_Paused', args: [BigInt(SOON)] })
+    const data = encodeErrorResult({ abi: eventsAndErrorsAbi, errorName: 'Pause_Paused', args: [BigInt(SOON)] })
     const error = await told('Nvm_CallFailed', ['1', data])
     expect(error.message).to.match(/^Call 1 of the decision failed\. .*2018-05-17T13:03:56Z.* \(Pause_Paused\)$/)
     expect(error.details).to.include({ because: `Pause_Paused(${SOON})` })
@@ -61,7 +61,7 @@ describe('what a contract refuses', () => {
 
   it('has words for errors that exist, each argument in its place', () => {
     for (const [name, say] of Object.entries(refusalWords)) {
-      const item = speechAbi.find(one => one.type === 'error' && one.name === name)
+      const item = eventsAndErrorsAbi.find(one => one.type === 'error' && one.name === name)
       if (item?.type !== 'error') throw new Error(`no contract has the error ${name}`)
       expect(say.length, name).to.be.at.most(item.inputs.length)
       const isTime = (label = '') => /(At|By|until|from|earliest|latest|deadline|expiry|usableFrom)$/i.test(label)

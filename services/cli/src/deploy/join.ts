@@ -1,5 +1,5 @@
 import { operatorBondsAbi } from '@nexus/chain/abi/OperatorBonds'
-import { speechAbi } from '@nexus/governance/contracts'
+import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { currentCommittees } from '@nexus/payout/reconstruct/committees'
@@ -80,7 +80,7 @@ async function announce(options: JoinOptions, committee: NonNullable<ChainRules[
     args: [operators, pqKeyHashes, quorum, BigInt(from), from],
   }
   const account = await signerOf(options)
-  const sendOnce = () => asVerdict(() => send({ network, account, abi: speechAbi }, [call]))
+  const sendOnce = () => asVerdict(() => send({ network, account, abi: eventsAndErrorsAbi }, [call]))
   try {
     await sendOnce()
   } catch (error) {

@@ -1,4 +1,4 @@
-import { speechAbi } from '@nexus/governance/contracts'
+import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { Command } from 'commander'
 import { acting, type WriteOptions, withWrite } from '../shared/act.ts'
 import {
@@ -24,7 +24,7 @@ import { disputeRows } from './words.ts'
 const PACK = 'ID of the evidence pack'
 const AEP = '0x9a40c7d1b3e85f62a7c90e14d8b36f25c1e7a04bd92f8365e0b1c4a7f6d83e59'
 
-const { actAsAnyone } = acting({ abi: speechAbi, verdict: asVerdict })
+const { actAsAnyone } = acting({ abi: eventsAndErrorsAbi, verdict: asVerdict })
 
 export function command(): Command {
   const dispute = new Command('dispute').description(

@@ -18,7 +18,7 @@ import {
   readClaim,
 } from '@nexus/cover/terms/distribution/list'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
-import { speechAbi } from '@nexus/governance/contracts'
+import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { Command } from 'commander'
@@ -36,7 +36,7 @@ import { listIn, planClaims } from './claims.ts'
 const MAX_TABLE_BYTES = 128 * 1024 * 1024
 const NO_SALT: Hex = `0x${'00'.repeat(32)}`
 
-const { actAsAnyone } = acting({ abi: speechAbi, requires: factoryOf, verdict: asVerdict })
+const { actAsAnyone } = acting({ abi: eventsAndErrorsAbi, requires: factoryOf, verdict: asVerdict })
 
 const LIST = 'file written by `nexus distribution list`'
 

@@ -4,7 +4,7 @@ import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import type { Manifest } from '@nexus/chain/manifest'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import type { Readable } from '@nexus/cover/onchain/reading'
-import { speechAbi } from '@nexus/governance/contracts'
+import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { inputError } from '@nexus/kit/errors'
 import { openVault, type Vault, type VaultEntry } from '@nexus/payments/fiat-bridge/vault'
 import type { Command } from 'commander'
@@ -22,7 +22,7 @@ export function ordersAt({ fiatOrders }: Manifest) {
   )
 }
 
-export const { act } = acting({ abi: speechAbi, requires: ordersAt, verdict: asVerdict })
+export const { act } = acting({ abi: eventsAndErrorsAbi, requires: ordersAt, verdict: asVerdict })
 
 export interface VaultOptions {
   vault?: string

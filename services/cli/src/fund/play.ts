@@ -6,7 +6,7 @@ import { defend } from '@nexus/funding/posted/defend'
 import type { Move } from '@nexus/funding/posted/moves'
 import { type PostOnChain, readChallenge, readPost } from '@nexus/funding/posted/read'
 import type { ChallengeView } from '@nexus/funding/posted/view'
-import { speechAbi } from '@nexus/governance/contracts'
+import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events'
@@ -37,7 +37,12 @@ async function gameOf(options: WriteOptions, postId: bigint, network: Network): 
     const post = await readPost({ client: network.client, address: postsAt(network).address }, postId)
     if (post.status === 'none')
       throw inputError('no-such-post', `posted result ${postId} does not exist: see \`nexus fund posts\``, { postId })
-    return { deps: { network, account, abi: speechAbi }, postId, post, known: await knownAt(network, post.round) }
+    return {
+      deps: { network, account, abi: eventsAndErrorsAbi },
+      postId,
+      post,
+      known: await knownAt(network, post.round),
+    }
   })
 }
 

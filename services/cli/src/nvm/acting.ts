@@ -1,5 +1,5 @@
-import { governanceOf, speechAbi } from '@nexus/governance/contracts'
+import { eventsAndErrorsAbi, governanceOf } from '@nexus/governance/contracts'
 import { acting } from '../shared/act.ts'
 import { asVerdict } from '../shared/refusal.ts'
 
-export const { act, actAsAnyone } = acting({ abi: speechAbi, requires: governanceOf, verdict: asVerdict })
+export const { act, actAsAnyone } = acting({ abi: eventsAndErrorsAbi, requires: governanceOf, verdict: asVerdict })

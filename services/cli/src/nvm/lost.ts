@@ -1,5 +1,5 @@
 import { lostSeatsAbi } from '@nexus/chain/abi/LostSeats'
-import { speechAbi } from '@nexus/governance/contracts'
+import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { requireLostSeats, standInTypedData, stopTypedData } from '@nexus/governance/lost-seats'
 import { replacementDocument } from '@nexus/governance/replacement-file'
 import { inputError } from '@nexus/kit/errors'
@@ -70,7 +70,7 @@ async function prepared(file: string, seat: string, { owner, signer, termEnds, .
     termEndsAt: parseUtcSeconds(termEnds),
   }
   const network = await openNetwork(options)
-  return prepare({ network, account: toAccount(zeroAddress), abi: speechAbi }, successor, file)
+  return prepare({ network, account: toAccount(zeroAddress), abi: eventsAndErrorsAbi }, successor, file)
 }
 
 export interface StillHereOptions extends WriteOptions, HolderOptions {

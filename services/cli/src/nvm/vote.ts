@@ -1,5 +1,5 @@
 import { type BallotFile, ballotDocument, readBallot } from '@nexus/governance/ballot-file'
-import { speechAbi } from '@nexus/governance/contracts'
+import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { ballotDigest, ballotTypedData, datedBallotTypedData, shortId } from '@nexus/governance/decision'
 import { safeBatch } from '@nexus/governance/safe-batch'
 import { inputError } from '@nexus/kit/errors'
@@ -74,7 +74,7 @@ async function exportForSafe(file: string, ballot: BallotFile, options: VoteOpti
       { seatId, owner },
     )
   const { calls, effects, text } = await asVerdict(() =>
-    planCast({ network, account: toAccount(owner), abi: speechAbi }, ballot),
+    planCast({ network, account: toAccount(owner), abi: eventsAndErrorsAbi }, ballot),
   )
   const about = { name: `Vote ${choice} on ${shortId(decisionId)}`, description: `${rationale}` }
   const { chainId } = network.manifest

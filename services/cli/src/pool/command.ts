@@ -1,6 +1,6 @@
 import { holdingsOf, type LayerName, layers, viewPool } from '@nexus/cover/onchain/pool/read'
 import { isPoolId } from '@nexus/cover/onchain/pools/read'
-import { speechAbi } from '@nexus/governance/contracts'
+import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { inputError } from '@nexus/kit/errors'
 import { Command, Option } from 'commander'
 import { acting, type WriteOptions, withWrite } from '../shared/act.ts'
@@ -26,7 +26,7 @@ const ANY_POOL = `${POOL}, or the ID of a pool with fixed offers`
 
 const COVER = 'ID of the cover, as `nexus pool audit` shows it'
 
-const { act, actAsAnyone } = acting({ abi: speechAbi, verdict: asVerdict })
+const { act, actAsAnyone } = acting({ abi: eventsAndErrorsAbi, verdict: asVerdict })
 
 interface MoneyOptions extends WriteOptions {
   amount?: string

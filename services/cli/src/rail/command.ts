@@ -5,7 +5,7 @@ import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { parseCalls } from '@nexus/governance/calls-file'
 import { type Call, type ClassName, classByTable } from '@nexus/governance/class-table'
-import { contractsOf, governanceOf, railsOf, speechAbi } from '@nexus/governance/contracts'
+import { contractsOf, eventsAndErrorsAbi, governanceOf, railsOf } from '@nexus/governance/contracts'
 import { classNeeded } from '@nexus/governance/decisions'
 import { asRailReads, callLines, decodeCalls } from '@nexus/governance/decode'
 import { railDocuments } from '@nexus/governance/rail/documents'
@@ -38,7 +38,7 @@ import { namer, proposalText, railText, rawCalls, simulationText } from './text.
 
 type WriteOptions = Writing & RailOptions
 
-const { act, actAsAnyone } = acting({ abi: speechAbi, requires: railsOf, verdict: asVerdict })
+const { act, actAsAnyone } = acting({ abi: eventsAndErrorsAbi, requires: railsOf, verdict: asVerdict })
 
 const CALLS =
   'a JSON list of {to, value?, data} or {contract, function, args?, value?}. Contracts go by their names in the manifest, or are RailGovernor, RailTimelock, RailMembership or RailTreasury; write large integers as decimal strings'
@@ -266,7 +266,7 @@ async function join(options: JoinOptions): Promise<void> {
     const network = await openNetwork(options)
     const rail = await railIn(network, options.rail)
     const call = admission(rail, named)
-    const timelock = { network, account: toAccount(rail.timelock), abi: speechAbi }
+    const timelock = { network, account: toAccount(rail.timelock), abi: eventsAndErrorsAbi }
     await simulateCall(timelock, {
       ...{ label: 'admit', address: rail.membership, abi: railMembershipAbi, functionName: 'admit' },
       args: [named, keccak256(stringToHex(reason))],
@@ -393,7 +393,7 @@ async function tried(network: Network, call: Call): Promise<ClassName> {
   const { safe } = governanceOf(network.manifest)
   const { args = [] } = decodeFunctionData({ abi: railFactoryAbi, data: call.data })
   await simulateCall(
-    { network, account: toAccount(safe), abi: speechAbi },
+    { network, account: toAccount(safe), abi: eventsAndErrorsAbi },
     { label: 'openRail', address: call.to, abi: railFactoryAbi, functionName: 'openRail', args },
   )
   return reading(() => classNeeded(network, [call]))

@@ -1,5 +1,5 @@
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
-import { railsOf, speechAbi } from '@nexus/governance/contracts'
+import { eventsAndErrorsAbi, railsOf } from '@nexus/governance/contracts'
 import { type ProposalView, type Rail, readProposal } from '@nexus/governance/rail/read'
 import { inputError } from '@nexus/kit/errors'
 import { encodeFunctionData } from 'viem'
@@ -12,7 +12,7 @@ import { type PlannedCall, simulate } from '../shared/write.ts'
 import { proposalIn, type RailOptions } from './options.ts'
 import { proposalText, rawCalls } from './text.ts'
 
-const { act } = acting({ abi: speechAbi, requires: railsOf, verdict: asVerdict })
+const { act } = acting({ abi: eventsAndErrorsAbi, requires: railsOf, verdict: asVerdict })
 
 /** The guardian's objection to its replacement: by its own transaction, or as calls for the NVM if that is the guardian. */
 export async function object(
@@ -28,7 +28,7 @@ export async function object(
   await asVerdict(async () => {
     const network = await openNetwork(options)
     const { call, guardian } = await objection(network, options, proposal)
-    await simulate({ network, account: toAccount(guardian), abi: speechAbi }, call)
+    await simulate({ network, account: toAccount(guardian), abi: eventsAndErrorsAbi }, call)
     const { address, abi, functionName, args } = call
     const data = encodeFunctionData({ abi, functionName, args })
     emit(false, null, () => JSON.stringify(rawCalls([{ to: address, value: 0n, data }]), null, 2))

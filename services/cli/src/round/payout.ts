@@ -1,7 +1,7 @@
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { amountText } from '@nexus/cover/onchain/asset'
 import { lineOf as lineOfRound } from '@nexus/funding/chain/line'
-import { speechAbi } from '@nexus/governance/contracts'
+import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
 import { toAccount } from 'viem/accounts'
@@ -37,7 +37,7 @@ export async function collect(text: string, project: string, options: WriteOptio
       })),
       { token: 0, call: onRound(view.address, 'collectMatch', [projectId, to, leaf, path]) },
     ]
-    const deps: Deps = { network, account: toAccount(recipient), abi: speechAbi }
+    const deps: Deps = { network, account: toAccount(recipient), abi: eventsAndErrorsAbi }
     const paid: { token: number; call: RecordCall; assets: bigint }[] = []
     for (const one of wanted) {
       const assets = await wouldPay(deps, one.call, view.address)

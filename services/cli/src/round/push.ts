@@ -4,7 +4,7 @@ import { forecast } from '@nexus/funding/chain/forecast'
 import { overTheCap } from '@nexus/funding/chain/heaviest'
 import { roundStatuses } from '@nexus/funding/chain/round'
 import { isPosted } from '@nexus/funding/chain/terms'
-import { speechAbi } from '@nexus/governance/contracts'
+import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { type Address, getAddress } from 'viem'
 import { countFlag } from '../fund/options.ts'
@@ -42,7 +42,7 @@ export async function push(text: string, options: WriteOptions & { batch: string
     const asset = tokenOf(view, 0)
     const said = forecast(round)
     const capped = overTheCap(round)
-    const deps: Deps = { network, account: await signerOf(options), abi: speechAbi }
+    const deps: Deps = { network, account: await signerOf(options), abi: eventsAndErrorsAbi }
     const count = round.projects.length
     await simulate(deps, call(address, 'tally', [BigInt(batch)]))
     const matchedAssets = said.matched.reduce((sum, one) => sum + one, 0n)

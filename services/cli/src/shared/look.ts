@@ -1,6 +1,9 @@
 import type { Command } from 'commander'
+import { addOptions } from './define.ts'
+import { jsonOption, optional } from './fields.ts'
 import { runAt, withLastChain } from './last-run.ts'
-import { type Network, type NetworkOptions, openNetwork, reading, withNetwork } from './network.ts'
+import { type Network, type NetworkOptions, openNetwork, reading } from './network.ts'
+import { networkOptions } from './network-options.ts'
 import { asVerdict } from './refusal.ts'
 
 export interface LookOptions extends NetworkOptions {
@@ -8,10 +11,13 @@ export interface LookOptions extends NetworkOptions {
   json?: true
 }
 
-export const withLook = (command: Command): Command =>
-  withNetwork(command)
-    .option('--dir <folder>', 'Use the `nexus up` run in this folder (default: the last run in .nexus/last-run)')
-    .option('--json', 'Print the result as one JSON document')
+export const lookOptions = {
+  ...networkOptions,
+  dir: optional('folder', 'Use the `nexus up` run in this folder (default: the last run in .nexus/last-run)'),
+  ...jsonOption,
+}
+
+export const withLook = (command: Command): Command => addOptions(command, lookOptions)
 
 /** On the chain that is named, else on the last run's. A manifest names a chain that has to be reached. */
 export async function look<T>({ rpc, manifest, dir }: LookOptions, use: (network: Network) => Promise<T>): Promise<T> {

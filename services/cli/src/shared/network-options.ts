@@ -1,15 +1,21 @@
-import { type Command, Option } from 'commander'
+import type { Command } from 'commander'
+import { addOptions } from './define.ts'
+import { optional } from './fields.ts'
 
 export interface NetworkOptions {
   rpc?: string
   manifest?: string
 }
 
-export const withNetwork = (command: Command): Command =>
-  command
-    .addOption(new Option('--rpc <url>', 'JSON-RPC URL of the chain').env('NEXUS_RPC'))
-    .addOption(
-      new Option('--manifest <file>', 'File with the contract addresses (default: from the last `nexus up` run)').env(
-        'NEXUS_MANIFEST',
-      ),
-    )
+/** Every `--rpc` is this field, so that `NEXUS_RPC` works for all commands. @param help what the command needs the chain for */
+export const rpcField = (help = 'JSON-RPC URL of the chain') => ({ ...optional('url', help), env: 'NEXUS_RPC' })
+
+export const networkOptions = {
+  rpc: rpcField(),
+  manifest: {
+    ...optional('file', 'File with the contract addresses (default: from the last `nexus up` run)'),
+    env: 'NEXUS_MANIFEST',
+  },
+}
+
+export const withNetwork = (command: Command): Command => addOptions(command, networkOptions)

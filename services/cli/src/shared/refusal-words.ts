@@ -1,6 +1,6 @@
 import { anchorStates, policyStatuses } from '@nexus/chain/states'
 import { roundStatuses } from '@nexus/funding/chain/round'
-import { speechAbi } from '@nexus/governance/contracts'
+import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { stateNames } from '@nexus/governance/decision'
 import { caseStates } from '@nexus/governance/grievance/case'
 import { nipStates } from '@nexus/governance/nip/nip'
@@ -270,7 +270,7 @@ const spaced = (name: string): string => name.replace(/([a-z0-9])([A-Z])/g, '$1 
 
 /** An error without words of its own: its name and arguments, as far as the contracts name them. */
 function plainly(name: string, args: readonly string[]): string {
-  const item = speechAbi.find(one => one.type === 'error' && one.name === name)
+  const item = eventsAndErrorsAbi.find(one => one.type === 'error' && one.name === name)
   const inputs = item?.type === 'error' ? item.inputs : []
   const given = args.map((value, n) => {
     const label = inputs[n]?.name ?? ''

@@ -1,4 +1,4 @@
-import { speechAbi } from '@nexus/governance/contracts'
+import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { stateNames } from '@nexus/governance/decision'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { decodeErrorResult, type Hex, isHex } from 'viem'
@@ -12,7 +12,7 @@ interface Inner {
 function innerError(bytes: string): Inner | null {
   if (!isHex(bytes) || bytes.length < 10) return null
   try {
-    const { errorName, args = [] } = decodeErrorResult({ abi: speechAbi, data: bytes as Hex })
+    const { errorName, args = [] } = decodeErrorResult({ abi: eventsAndErrorsAbi, data: bytes as Hex })
     return { errorName, args: args.map(String) }
   } catch {
     return null

@@ -1,7 +1,9 @@
 import { inputError } from '@nexus/kit/errors'
 import { openKey } from '@nexus/runtime/keystore'
-import { type Command, Option } from 'commander'
+import type { Command } from 'commander'
 import { type PrivateKeyAccount, privateKeyToAccount } from 'viem/accounts'
+import { addOptions } from './define.ts'
+import { optional } from './fields.ts'
 
 export interface SignerOptions {
   keystore?: string
@@ -10,31 +12,35 @@ export interface SignerOptions {
 }
 
 /** Keys come from files or the environment, never from arguments, which every process on the machine can read. */
-export const withSigner = (command: Command): Command =>
-  command
-    .addOption(
-      new Option('--keystore <file>', 'Encrypted key file that signs (Web3 Secret Storage v3); needs --passphrase').env(
-        'NEXUS_KEYSTORE',
-      ),
-    )
-    .addOption(
-      new Option('--passphrase <file>', 'File with the passphrase of the keystore; only you may have read access').env(
-        'NEXUS_PASSPHRASE',
-      ),
-    )
-    .addOption(
-      new Option('--key-env <name>', 'Sign with the private key in this environment variable instead').env(
-        'NEXUS_KEY_ENV',
-      ),
-    )
-    .hook('preAction', (_, command) => {
-      const keystore = ['keystore', 'passphrase']
-      const sourceOf = (name: string) => command.getOptionValueSource(name)
-      // what is typed counts before what the environment says
-      const isTyped = keystore.some(name => sourceOf(name) === 'cli')
-      const dropped = isTyped || command.getOptionValue('keyEnv') === undefined ? ['keyEnv'] : keystore
-      for (const name of dropped) if (sourceOf(name) === 'env') command.setOptionValue(name, undefined)
-    })
+export const signerOptions = {
+  keystore: {
+    ...optional('file', 'Encrypted key file that signs (Web3 Secret Storage v3); needs --passphrase'),
+    env: 'NEXUS_KEYSTORE',
+  },
+  passphrase: {
+    ...optional('file', 'File with the passphrase of the keystore; only you may have read access'),
+    env: 'NEXUS_PASSPHRASE',
+  },
+  keyEnv: {
+    ...optional('name', 'Sign with the private key in this environment variable instead'),
+    env: 'NEXUS_KEY_ENV',
+    before: preferTypedKey,
+  },
+}
+
+/** A key on the command line overrides one in the environment. */
+function preferTypedKey(command: Command): void {
+  const keystore = ['keystore', 'passphrase']
+  const sourceOf = (name: string) => command.getOptionValueSource(name)
+  const isTyped = keystore.some(name => sourceOf(name) === 'cli')
+  const dropped = isTyped || command.getOptionValue('keyEnv') === undefined ? ['keyEnv'] : keystore
+  for (const name of dropped) if (sourceOf(name) === 'env') command.setOptionValue(name, undefined)
+}
+
+export const withSigner = (command: Command): Command => addOptions(command, signerOptions)
+
+export const noKeyError = () =>
+  inputError('no-key', 'no signing key given: add --keystore FILE and --passphrase FILE, or --key-env NAME')
 
 export const namesKey = ({ keystore, passphrase, keyEnv }: SignerOptions): boolean =>
   [keystore, passphrase, keyEnv].some(Boolean)
@@ -65,5 +71,5 @@ export async function signerOf({ keystore, passphrase, keyEnv }: SignerOptions):
       )
     }
   }
-  throw inputError('no-key', 'no signing key given: add --keystore FILE and --passphrase FILE, or --key-env NAME')
+  throw noKeyError()
 }

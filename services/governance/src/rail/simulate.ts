@@ -19,7 +19,7 @@ import {
 } from 'viem'
 import { formatLog } from 'viem/utils'
 import type { Call } from '../class-table.ts'
-import { speechAbi } from '../contracts.ts'
+import { eventsAndErrorsAbi } from '../contracts.ts'
 import {
   type BalanceChange,
   type declaredBy,
@@ -318,7 +318,7 @@ async function run(request: Request, { from, call, notes }: Operation, at: numbe
       if (account !== zeroAddress) touch(getAddress(address), account)
     }
   }
-  const said = parseEventLogs({ abi: speechAbi, logs: receipt.logs.map(log => formatLog(log)) as never })
+  const said = parseEventLogs({ abi: eventsAndErrorsAbi, logs: receipt.logs.map(log => formatLog(log)) as never })
   return {
     ...{ refused: null, gasUsed },
     events: said.map(({ address, eventName, args }) => ({
@@ -337,7 +337,7 @@ async function run(request: Request, { from, call, notes }: Operation, at: numbe
 
 function refusalOf(data: Hex): Omit<Refusal, 'index'> {
   try {
-    const { errorName, args = [] } = decodeErrorResult({ abi: speechAbi, data })
+    const { errorName, args = [] } = decodeErrorResult({ abi: eventsAndErrorsAbi, data })
     return { reason: errorName, args: args.map(String), data }
   } catch {
     return { reason: null, args: [], data } // an error of a contract that nothing here knows

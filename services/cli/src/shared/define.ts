@@ -1,0 +1,105 @@
+/**
+ * Defines a command as one object. `action` is the general form; `query` (query.ts) reads a chain, and `transaction` (transaction.ts)
+ * writes to it.
+ */
+import { Argument, Command, Option } from 'commander'
+import { withExample } from './example.ts'
+import type { Field, Fields, Input } from './fields.ts'
+
+/** Builds the command for its place on the command line, such as `['pool', 'buy']`. */
+export type Definition = (path: readonly string[]) => Command
+
+export type NoFields = Record<never, Field>
+
+export interface Spec<A extends Fields, O extends Fields> {
+  description: string
+  /** What follows the command's name in the example of its help. */
+  example: string
+  args?: A
+  options?: O
+  /** The command serves frozen contracts only. The help lists it apart. */
+  legacy?: true
+  /** Text at the end of the help, before the example. */
+  moreHelp?: string
+  commands?: Record<string, Definition>
+}
+
+export const LEGACY_HEADING = 'For earlier contracts:'
+
+export function action<A extends Fields = NoFields, O extends Fields = NoFields>(
+  spec: Spec<A, O> & { run(input: Input<A> & Input<O>, command: Command): unknown },
+): Definition {
+  const { args = {}, options = {} }: Spec<Fields, Fields> = spec
+  return path => {
+    const command = group(spec.description, spec.commands ?? {})(path)
+    for (const field of Object.values(args)) command.addArgument(toArgument(field))
+    addOptions(command, options)
+    if (spec.legacy) command.helpGroup(LEGACY_HEADING)
+    if (spec.moreHelp) command.addHelpText('after', `\n${spec.moreHelp}`)
+    withExample(command, [...path, spec.example].join(' ').trim())
+    return command.action(async () => {
+      const given = command.opts()
+      const entries = [
+        ...Object.entries(args).map(([key, field], n) => [key, parse(field, command.processedArgs[n], key)]),
+        ...Object.entries(options).map(([key, field]) => [key, parse(field, given[key], flagName(key))]),
+      ]
+      await spec.run(Object.fromEntries(entries.filter(([, value]) => value !== undefined)), command)
+    })
+  }
+}
+
+export const group =
+  (description: string, commands: Record<string, Definition>): Definition =>
+  path => {
+    const command = new Command(path.at(-1)).description(description)
+    const built = Object.entries(commands).map(([name, define]) => define([...path, name]))
+    const isLegacy = (one: Command) => Number(one.helpGroup() === LEGACY_HEADING)
+    for (const one of built.sort((a, b) => isLegacy(a) - isLegacy(b))) command.addCommand(one)
+    return command
+  }
+
+/** Builds a subcommand of `nexus`. */
+export const build = (name: string, definition: Definition): Command => definition([name])
+
+export function addOptions(command: Command, options: Fields): Command {
+  for (const [key, field] of Object.entries(options)) {
+    command.addOption(toOption(key, field))
+    const { before } = field
+    if (before) command.hook('preAction', (_, running) => before(running))
+  }
+  return command
+}
+
+const flagName = (key: string): string => `--${key.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)}`
+
+function toArgument(field: Field): Argument {
+  const name = `${field.placeholder}${field.kind === 'list' ? '...' : ''}`
+  const argument = new Argument(field.isRequired ? `<${name}>` : `[${name}]`, field.help)
+  if (field.parse.choices) argument.choices(field.parse.choices)
+  if (field.default !== undefined) argument.default(field.default)
+  return argument
+}
+
+function toOption(key: string, field: Field): Option {
+  const name = flagName(key)
+  const flags = {
+    single: `${name} <${field.placeholder}>`,
+    repeated: `${name} <${field.placeholder}>`,
+    list: `${name} <${field.placeholder}...>`,
+    flag: name,
+    negated: name.replace('--', '--no-'),
+  }[field.kind]
+  const option = new Option(flags, field.help).makeOptionMandatory(field.isRequired).hideHelp(field.hidden === true)
+  if (field.kind === 'repeated') option.argParser((text: string, earlier: string[] = []) => [...earlier, text])
+  if (field.kind === 'repeated' && !field.isRequired) option.default([], 'none')
+  if (field.parse.choices) option.choices(field.parse.choices)
+  if (field.default !== undefined) option.default(field.default)
+  if (field.env) option.env(field.env)
+  if (field.conflicts) option.conflicts(field.conflicts)
+  return option
+}
+
+function parse(field: Field, given: string | string[] | boolean | undefined, name: string): unknown {
+  if (given === undefined || typeof given === 'boolean') return given
+  return Array.isArray(given) ? given.map(text => field.parse(text, name)) : field.parse(given, name)
+}

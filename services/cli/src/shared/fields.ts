@@ -1,0 +1,84 @@
+/** Arguments and options of commands. Each field has its placeholder, its help and its parser. The type of a command's input follows from them. */
+import type { Command } from 'commander'
+
+/** Parses one word of the command line. @param name the field as users know it, such as `--amount` */
+export type Parser<T> = ((text: string, name: string) => T) & { choices?: readonly string[] }
+
+export interface Field<T = unknown> {
+  /** `single` takes one word, `list` several in a row, `repeated` one each time that it is given. */
+  kind: 'single' | 'list' | 'repeated' | 'flag' | 'negated'
+  /** Stands for the value in the help: `file` in `--list <file>`. */
+  placeholder: string
+  help: string
+  isRequired: boolean
+  parse: Parser<unknown>
+  /** The word that is parsed if the user gives none. */
+  default?: string
+  /** The environment variable that is read if the user gives no value. */
+  env?: string
+  /** The key of an option that excludes this one. */
+  conflicts?: string
+  hidden?: true
+  /** Runs before any field is parsed, and may change the values of the command. */
+  before?: (command: Command) => void
+  /** Never set. It carries the type of the parsed value. */
+  parsed?: { value: T }
+}
+
+export type Fields = Record<string, Field>
+
+type Value<F> = F extends Field<infer T> ? T : never
+type OptionalKeys<F extends Fields> = { [K in keyof F]: undefined extends Value<F[K]> ? K : never }[keyof F]
+
+/** The parsed values of fields. A field that was not given is absent. */
+export type Input<F extends Fields> = { [K in Exclude<keyof F, OptionalKeys<F>>]: Value<F[K]> } & {
+  [K in OptionalKeys<F>]?: Exclude<Value<F[K]>, undefined>
+}
+
+const asText: Parser<string> = text => text
+
+const field = <T>(
+  kind: Field['kind'],
+  placeholder: string,
+  help: string,
+  isRequired: boolean,
+  parse: Parser<unknown> = asText,
+): Field<T> => ({ kind, placeholder, help, isRequired, parse })
+
+export const required = <T = string>(placeholder: string, help: string, parse?: Parser<T>): Field<NoInfer<T>> =>
+  field('single', placeholder, help, true, parse)
+
+export const optional = <T = string>(
+  placeholder: string,
+  help: string,
+  parse?: Parser<T>,
+): Field<NoInfer<T> | undefined> => field('single', placeholder, help, false, parse)
+
+/** One or more words: `--cite A B`. */
+export const requiredList = <T = string>(placeholder: string, help: string, parse?: Parser<T>): Field<NoInfer<T>[]> =>
+  field('list', placeholder, help, true, parse)
+
+export const optionalList = <T = string>(
+  placeholder: string,
+  help: string,
+  parse?: Parser<T>,
+): Field<NoInfer<T>[] | undefined> => field('list', placeholder, help, false, parse)
+
+/** An option that may be given several times: `--set A --set B`. Without it, the list is empty. */
+export const repeated = <T = string>(placeholder: string, help: string, parse?: Parser<T>): Field<NoInfer<T>[]> =>
+  field('repeated', placeholder, help, false, parse)
+
+export const flag = (help: string): Field<true | undefined> => field('flag', '', help, false)
+
+/** True unless the user turns it off: the key `recompute` gives `--no-recompute`. */
+export const negated = (help: string): Field<boolean> => field('negated', '', help, false)
+
+export function withDefault<T>({ parsed: _, ...optionalField }: Field<T | undefined>, text: string): Field<T> {
+  return { ...optionalField, default: text }
+}
+
+/** Accepts these words only. The help lists them. */
+export const oneOf = <const T extends string>(choices: readonly T[]): Parser<T> =>
+  Object.assign((text: string) => text as T, { choices }) // commander has compared the word with the choices
+
+export const jsonOption = { json: flag('Print the result as one JSON document') }

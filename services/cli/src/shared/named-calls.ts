@@ -1,0 +1,139 @@
+/** Plans whose calls name their contracts as the manifest does. The NVM can decide on such calls: see `--as-calls`. */
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { randomBeaconAbi } from '@nexus/chain/abi/RandomBeacon'
+import type { ContractName } from '@nexus/chain/contracts'
+import type { Call } from '@nexus/governance/class-table'
+import { contractNamed, contractsOf, type Named } from '@nexus/governance/contracts'
+import { classNeeded } from '@nexus/governance/decisions'
+import { getRequiredRole } from '@nexus/governance/required-role'
+import { inputError } from '@nexus/kit/errors'
+import { type Abi, type Address, encodeFunctionData, erc20Abi, type Hex, slice } from 'viem'
+import { toAccount } from 'viem/accounts'
+import { flag } from './fields.ts'
+import { type Network, reading } from './network.ts'
+import { emit, type Row, rows } from './output.ts'
+import { namesKey, type SignerOptions } from './signer.ts'
+import { type ConsentOptions, type Deps, type Plan, type PlannedCall, type SentCall, simulate } from './write.ts'
+
+export interface RoleOptions {
+  asCalls?: true
+  later?: true
+}
+
+export const roleOptions = {
+  asCalls: flag('Send nothing; print the calls as JSON for `nexus nvm open --calls`. Needs no key'),
+  later: flag('With --as-calls: skip the simulation, for calls that the contract would still refuse now'),
+}
+
+export interface NamedCall {
+  contract: ContractName | 'Asset'
+  /** The address of an asset, a round or a beacon, which the manifest need not name. */
+  address?: Address
+  function: string
+  args: readonly unknown[]
+}
+
+export interface NamedPlan {
+  title: string
+  calls: readonly NamedCall[]
+  /** Decoded, for machines. */
+  effects: Record<string, unknown>
+  /** The same for people. */
+  rows: readonly Row[]
+  /** The only account that may send, if the contract itself names one. */
+  only?: Address
+  /** Describes what the simulation of the first call returned. */
+  result?: (value: unknown) => { effects: Record<string, unknown>; rows: readonly Row[] }
+  /** The first step after the user has agreed. */
+  before?: () => Promise<void>
+  /** A note for people after the calls were sent: the outcome, and the next step. */
+  after?: (sent: readonly SentCall[]) => Promise<string>
+}
+
+const unlistedAbis: Partial<Record<NamedCall['contract'], Abi>> = {
+  Asset: erc20Abi,
+  QuadraticRound: quadraticRoundAbi,
+  RandomBeacon: randomBeaconAbi,
+}
+
+/** @throws NexusError `no-such-contract` */
+function findContract({ manifest }: Network, { contract: name, address }: NamedCall): Named {
+  const abi = unlistedAbis[name]
+  const contract = address && abi ? { name, address, abi } : contractNamed(contractsOf(manifest), name)
+  if (typeof contract === 'string') throw inputError('no-such-contract', contract, { name })
+  return contract
+}
+
+function toPlannedCall(network: Network, call: NamedCall, index: number): PlannedCall {
+  const { address, abi } = findContract(network, call)
+  const planned = { label: call.function, address, abi, functionName: call.function, args: call.args }
+  return index === 0 ? planned : { ...planned, afterOthers: true }
+}
+
+const encode = (call: PlannedCall): Call & { data: Hex } => ({
+  to: call.address,
+  value: 0n,
+  data: encodeFunctionData(call),
+})
+
+/**
+ * Simulates the first call, and adds who may send it.
+ * @returns the plan and the account that simulated it; no plan with `--as-calls`, which prints the calls instead
+ */
+export async function resolveNamedPlan(
+  opened: Deps,
+  named: NamedPlan,
+  options: RoleOptions & SignerOptions & ConsentOptions,
+  needsRole: boolean,
+): Promise<{ plan?: Plan; deps: Deps }> {
+  const { network, abi } = opened
+  const { title, only, before, after } = named
+  const calls = named.calls.map((call, index) => toPlannedCall(network, call, index))
+  const [first] = calls
+  if (!first) throw new Error(`${title}: a plan without a call`)
+
+  const selector = slice(encode(first).data, 0, 4)
+  const gate = needsRole ? await reading(() => getRequiredRole(network, first.address, selector)) : null
+  const holder = only ?? gate?.holders.find(one => one === network.manifest.governance?.safe) ?? gate?.holders[0]
+  const simulatesAsHolder = options.asCalls || (options.dryRun && !namesKey(options) && (needsRole || only))
+  if (simulatesAsHolder && !holder)
+    throw inputError(
+      'nobody-holds',
+      `no account holds the role ${gate?.role}, which ${first.functionName} requires: grant the role first`,
+      { role: gate?.role },
+    )
+  const deps = { network, abi, account: simulatesAsHolder && holder ? toAccount(holder) : opened.account }
+  const isSimulated = !(options.asCalls && options.later)
+  const returned = isSimulated ? await simulate(deps, first) : undefined
+  const result = isSimulated ? named.result?.(returned) : undefined
+  const needs = gate && { ...gate, class: await reading(() => classNeeded(network, calls.map(encode))) }
+
+  const lines: Row[] = [...named.rows, ...(result?.rows ?? [])]
+  if (needs) {
+    lines.push(['required role', `${needs.role}, held by ${needs.holders.join(', ') || 'no account'}`])
+    lines.push(['NVM class', `${needs.class}, if the NVM decides this`])
+  }
+  if (only) lines.push(['only by', `${only}, the account set in the contract`])
+  for (const [n, call] of named.calls.entries()) lines.push([`call ${n + 1}`, `${call.contract}.${call.function}`])
+  const text = rows(title, lines)
+
+  if (options.asCalls) {
+    process.stderr.write(`${text}\n`)
+    printCallsFile(network, named.calls)
+    return { deps }
+  }
+  const plan: Plan = { calls, text, effects: { ...named.effects, ...result?.effects, ...(needs && { needs }) } }
+  if (before) plan.before = before
+  if (after && !options.json) plan.after = sent => reading(() => after(sent))
+  return { plan, deps }
+}
+
+/** A contract that the manifest does not name goes by its address. */
+function printCallsFile(network: Network, calls: readonly NamedCall[]): void {
+  const file = calls.map(call => {
+    if (!call.address) return { contract: call.contract, function: call.function, args: call.args }
+    const { to, data } = encode(toPlannedCall(network, call, 0))
+    return { to, data }
+  })
+  emit(false, null, () => JSON.stringify(file, (_, value) => (typeof value === 'bigint' ? `${value}` : value), 2))
+}

@@ -1,0 +1,24 @@
+import { inputError } from '@nexus/kit/errors'
+import { type Hex, keccak256, stringToBytes } from 'viem'
+import { optional } from './fields.ts'
+import { readText } from './files.ts'
+
+export interface ReasonOptions {
+  reason?: string
+  reasonFile?: string
+}
+
+export const reasonOptions = {
+  reason: optional('text', 'Reason for the decision; its keccak256 hash goes on chain'),
+  reasonFile: optional('file', 'Read the reason from this UTF-8 file'),
+}
+
+/** @throws NexusError `no-reason` */
+export async function reasonHashOf({ reason, reasonFile }: ReasonOptions): Promise<Hex> {
+  if ((reason === undefined) === (reasonFile === undefined))
+    throw inputError('no-reason', 'a reason is required: give either --reason TEXT or --reason-file FILE')
+  const text = reason ?? (await readText(`${reasonFile}`))
+  if (text.trim() === '')
+    throw inputError('no-reason', 'the reason is empty: write at least one word', { file: reasonFile ?? null })
+  return keccak256(stringToBytes(text))
+}

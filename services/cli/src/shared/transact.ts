@@ -1,0 +1,106 @@
+/** The one way in which a command writes to a chain: plan, show, ask, send, print. */
+import type { Manifest } from '@nexus/chain/manifest'
+import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
+import { type Abi, type Account, toHex, zeroAddress } from 'viem'
+import { toAccount } from 'viem/accounts'
+import { type NamedPlan, type RoleOptions, resolveNamedPlan } from './named-calls.ts'
+import { type NetworkOptions, openNetwork, reading } from './network.ts'
+import { networkOptions } from './network-options.ts'
+import { emit } from './output.ts'
+import { asVerdict } from './refusal.ts'
+import { namesKey, noKeyError, type SignerOptions, signerOf, signerOptions } from './signer.ts'
+import { type ConsentOptions, consent, consentOptions, type Deps, type Plan, type SentCall, send } from './write.ts'
+
+export type WriteOptions = NetworkOptions & SignerOptions & ConsentOptions
+export type TransactOptions = WriteOptions & RoleOptions
+
+export const writeOptions = { ...networkOptions, ...signerOptions, ...consentOptions }
+
+export interface TransactSettings {
+  /**
+   * Who can send. With `anyone`, a dry run needs no key. With `role`, a dry run and `--as-calls` simulate as a holder of the role; the
+   * plan must be a `NamedPlan`.
+   */
+  sender?: 'anyone' | 'role'
+  /** Throws if the manifest lacks the contracts. It runs before any key is opened. */
+  requires?: (manifest: Manifest) => unknown
+  /** Events and errors to decode. By default, those of all contracts. */
+  abi?: Abi
+  /** Reports a revert as `would-revert` (exit 2), as some released commands do. By default it is `refused` (exit 3). */
+  revertIsInputError?: true
+  /** Opens the account that signs, if it is not the one of `--keystore` or `--key-env`. */
+  signer?: (options: SignerOptions) => Promise<Account>
+}
+
+export function transact(
+  options: TransactOptions,
+  makePlan: (deps: Deps) => Promise<Plan | NamedPlan>,
+  settings: TransactSettings = {},
+): Promise<void> {
+  const run = async () => {
+    const opened = await openDeps(options, settings)
+    const made = await makePlan(opened)
+    const { plan, deps } =
+      'title' in made
+        ? await resolveNamedPlan(opened, made, options, settings.sender === 'role')
+        : { plan: made, deps: { ...opened } } // reads the account, and so fails without a key
+    if (plan) await confirmAndSend(options, deps, plan)
+  }
+  return settings.revertIsInputError ? run() : asVerdict(run)
+}
+
+/** A command that sends nothing may run without a key. It fails when its plan reads the account. */
+async function openDeps(options: TransactOptions, settings: TransactSettings): Promise<Deps> {
+  const { sender, requires, abi = eventsAndErrorsAbi, signer } = settings
+  const network = await openNetwork(options)
+  requires?.(network.manifest)
+  const isKeyless = !signer && !namesKey(options) && (options.dryRun || options.asCalls)
+  if (!isKeyless) return { network, abi, account: await (signer ?? signerOf)(options) }
+  if (sender === 'anyone') return { network, abi, account: toAccount(zeroAddress) }
+  return {
+    network,
+    abi,
+    get account(): Account {
+      throw noKeyError()
+    },
+  }
+}
+
+async function confirmAndSend(options: ConsentOptions, deps: Deps, plan: Plan): Promise<void> {
+  const { calls, effects, text, before, execute, after } = plan
+  const hasWork = calls.length > 0 || execute !== undefined
+  const go = hasWork && (await consent(options, text))
+  if (go) await before?.()
+  const sent = go ? await send(deps, calls) : []
+  const executed = go && execute ? await reading(() => execute(sent)) : undefined
+  const note = go ? await after?.(sent) : undefined
+  emit(options.json === true, { effects, sent: go, transactions: sent, ...executed?.json }, () =>
+    hasWork ? [sentText(go, sent), executed?.text, note].filter(Boolean).join('\n') : text,
+  )
+}
+
+/** Events that create something, and the field with the ID that later commands take. */
+const CREATED: Readonly<Record<string, readonly [what: string, field: string]>> = {
+  DecisionOpened: ['decision', 'id'],
+  ProposalCreated: ['proposal', 'proposalId'],
+  PoolOpened: ['pool', 'poolId'],
+  CoverBought: ['cover', 'coverId'],
+}
+/** Commands take the IDs of pools and covers in hex. */
+const HEX_IDS: readonly string[] = ['poolId', 'coverId']
+
+const createdIds = ({ events }: SentCall): string[] =>
+  events.flatMap(({ event, args }) => {
+    const [what, field] = CREATED[event] ?? []
+    const value = field === undefined ? undefined : args[field]
+    if (!what || !field || value === undefined) return []
+    return [`${what}: ${HEX_IDS.includes(field) ? toHex(BigInt(`${value}`), { size: 32 }) : value}`]
+  })
+
+/** The calls that were sent, and the values that the next command needs. */
+export const sentText = (go: boolean, sent: readonly SentCall[]): string =>
+  go
+    ? [...sent.map(({ label, tx, gasUsed }) => `${label}: ${tx} (${gasUsed} gas)`), ...sent.flatMap(createdIds)].join(
+        '\n',
+      )
+    : 'nothing was sent'

@@ -1,0 +1,26 @@
+import { action, type Definition, type NoFields, type Spec } from './define.ts'
+import { sending } from './example.ts'
+import type { Fields, Input } from './fields.ts'
+import { type NamedPlan, roleOptions } from './named-calls.ts'
+import { type TransactOptions, type TransactSettings, transact, writeOptions } from './transact.ts'
+import type { Deps, Plan } from './write.ts'
+
+export interface TransactionSpec<A extends Fields, O extends Fields> extends Spec<A, O>, TransactSettings {
+  /** Says what to send. It sends nothing. */
+  plan(input: Input<A> & Input<O> & TransactOptions, deps: Deps): Promise<Plan | NamedPlan>
+}
+
+/** Defines a command that sends transactions. It has the options for chain, key and confirmation, and its example ends with them. */
+export function transaction<A extends Fields = NoFields, O extends Fields = NoFields>(
+  spec: TransactionSpec<A, O>,
+): Definition {
+  return action<Fields, Fields>({
+    ...spec,
+    example: spec.example.includes('--rpc') ? spec.example : `${spec.example} ${sending}`.trim(),
+    options: { ...spec.options, ...writeOptions, ...(spec.sender === 'role' && roleOptions) },
+    run(parsed) {
+      const input = parsed as Input<A> & Input<O> & TransactOptions // the fields of `spec` and those added here
+      return transact(input, deps => spec.plan(input, deps), spec)
+    },
+  })
+}
