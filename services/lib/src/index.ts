@@ -80,3 +80,5 @@ export function payoutAt(terms: unknown, value: string): Payout {
   const { paidAssets, payoutWad } = quotePayout(readTerms(terms, feedCatalogue()), value)
   return { paid: paidAssets, partWad: payoutWad }
 }
+
+export * from './actions.ts'
