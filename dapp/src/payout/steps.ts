@@ -1,6 +1,6 @@
+import { coverStepsWith } from '@nexus/payout/legacy/reconstruct/cover-chain-steps'
 import { callSignatures } from '@nexus/payout/reconstruct/call-signatures'
 import * as chain from '@nexus/payout/reconstruct/chain-steps'
-import { coverStepsWith } from '@nexus/payout/reconstruct/cover-chain-steps'
 import type { NamedStep } from '@nexus/payout/reconstruct/named-step'
 import { type Result, resultOf } from '@nexus/payout/reconstruct/result'
 import type { Payout } from './read.ts'

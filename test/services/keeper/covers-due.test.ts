@@ -1,7 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 import type { OpenCover } from '@nexus/payout/keeper/covers/book'
 import { nextChange, type Part, type RegistryTime } from '@nexus/payout/keeper/covers/when'
-import { type CoverWorkDeps, createCoverWork } from '@nexus/payout/keeper/covers/work'
+import { type CoverWorkDeps, createCoverWork } from '@nexus/payout/legacy/keeper/covers-work'
 import type { Call } from '@nexus/runtime/calls'
 import type { Chain, Head } from '@nexus/runtime/chain'
 import { expect } from 'chai'

@@ -1,5 +1,5 @@
 import type { Hex } from '@nexus/kit/canonical'
-import { type Action, type Cover, type Evidence, plan } from '@nexus/payout/keeper/plan'
+import { type Action, type Cover, type Evidence, plan } from '@nexus/payout/legacy/keeper/plan'
 import { expect } from 'chai'
 
 const DAY = 86_400

@@ -3,6 +3,7 @@ import { formulaId, paidAssetsOf, payoutAt } from '@nexus/cover/terms/formula'
 import { termsHash } from '@nexus/cover/terms/terms'
 import { feedIdOf } from '@nexus/kit/feed'
 import { readEvents } from '@nexus/runtime/events'
+import { transferOf } from '../legacy/reconstruct/transfer.ts'
 import type { ChainFacts, PolicyChainFacts } from './chain-facts.ts'
 import { inForceAt, isByzantineQuorum, signersOf } from './committee.ts'
 import { objectionsTo } from './evidence.ts'
@@ -10,7 +11,6 @@ import { inChunks, isBefore } from './reader.ts'
 import { explainPayout } from './sentence.ts'
 import type { SettlementTransaction } from './settlement.ts'
 import type { Comparison } from './step.ts'
-import { transferOf } from './transfer.ts'
 
 // The steps that need no evidence pack, only a chain: a browser takes them too.
 

@@ -3,11 +3,19 @@ import { coverStoreAbi } from '@nexus/chain/abi/CoverStore'
 import { type CoverPart, type CoverTerms, coverHash, decodeCover } from '@nexus/cover/terms/covers/terms'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
-import { type BookFacts, bookFactsOf, missing, once, onceEach, preimage, requireTrusted } from './book.ts'
-import { type ChainFacts, chainFactsOf } from './chain-facts.ts'
-import { historyOf, pausedSecondsAt, pausesOf, type WindowHistory } from './history.ts'
-import type { ChainReader } from './reader.ts'
-import type { CoverSettlement } from './settlement.ts'
+import {
+  type BookFacts,
+  bookFactsOf,
+  missing,
+  once,
+  onceEach,
+  preimage,
+  requireTrusted,
+} from '../../reconstruct/book.ts'
+import { type ChainFacts, chainFactsOf } from '../../reconstruct/chain-facts.ts'
+import { historyOf, pausedSecondsAt, pausesOf, type WindowHistory } from '../../reconstruct/history.ts'
+import type { ChainReader } from '../../reconstruct/reader.ts'
+import type { CoverSettlement } from '../../reconstruct/settlement.ts'
 
 /** The facts from the chain alone about the settlement of a cover. */
 export interface CoverChainFacts extends Pick<BookFacts, 'chain' | 'logs'> {

@@ -1,6 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
 import type { Registry } from '@nexus/runtime/registry'
-import type { Book } from './book.ts'
+import type { Book } from './policies.ts'
 
 /**
  * When time alone can next change what is due for a policy, in unix seconds: evidence becomes final, or a deadline ends. Infinity if nothing

@@ -5,9 +5,9 @@ import type { Hex } from '@nexus/kit/canonical'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import type { Chain, Head } from '@nexus/runtime/chain'
 import { type Answer, readTogether, tryTogether } from '@nexus/runtime/together'
-import type { OpenCover } from './book.ts'
-import { readRegistryTime } from './registry-time.ts'
-import { createSettling, type Possible, type SettlingDeps } from './settling.ts'
+import type { OpenCover } from '../../keeper/covers/book.ts'
+import { readRegistryTime } from '../../keeper/covers/registry-time.ts'
+import { createSettling, type Possible, type SettlingDeps } from '../../keeper/covers/settling.ts'
 
 export interface CoverWorkDeps extends SettlingDeps {
   chain: Chain

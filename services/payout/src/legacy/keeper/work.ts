@@ -7,8 +7,8 @@ import type { Registry } from '@nexus/runtime/registry'
 import type { Retries } from '@nexus/runtime/retries'
 import type { Sender } from '@nexus/runtime/sender'
 import { encodeFunctionData } from 'viem'
-import type { Book } from './book.ts'
 import { type Action, type Cover, type Evidence, keyOf, plan } from './plan.ts'
+import type { Book } from './policies.ts'
 
 export interface WorkDeps {
   clock: Clock

@@ -15,7 +15,7 @@ import {
   type Facts,
   type MoneyFact,
   type MoneyKind,
-} from './facts.ts'
+} from '../report/facts.ts'
 
 interface Policy {
   premiumAssets: bigint

@@ -2,9 +2,9 @@ import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, erc20Abi, getAddress, parseEventLogs } from 'viem'
-import { type ChainReader, inChunks, isBefore } from './reader.ts'
-import type { Payment, SettlementTransaction } from './settlement.ts'
-import type { Comparison } from './step.ts'
+import { type ChainReader, inChunks, isBefore } from '../../reconstruct/reader.ts'
+import type { Payment, SettlementTransaction } from '../../reconstruct/settlement.ts'
+import type { Comparison } from '../../reconstruct/step.ts'
 
 /** The pool moved it, or owes it, to whoever held the policy then. The tokens and pools of all books say so in the same events. */
 export async function transferOf(

@@ -8,8 +8,8 @@ import { createFollower, type Followed } from '@nexus/runtime/follow'
 import type { Log as ServiceLog } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
 import { getAbiItem, type Log } from 'viem'
-import { createBookCheck } from './book-check.ts'
 import type { Cover } from './plan.ts'
+import { createBookCheck } from './policies-check.ts'
 
 /** For the keeper's own database. Ids of policies have 256 bits: they are kept as text. */
 export const bookMigration = `

@@ -1,0 +1,1 @@
+export * from '../../../legacy/keeper/covers-check.ts'

@@ -1,0 +1,1 @@
+export * from '../../../legacy/keeper/covers-work.ts'

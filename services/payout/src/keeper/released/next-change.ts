@@ -1,0 +1,1 @@
+export * from '../../legacy/keeper/next-change.ts'

@@ -1,0 +1,1 @@
+export * from '../../legacy/reconstruct/cover-chain-facts.ts'
