@@ -22,7 +22,7 @@ import { onRound, Review } from './review.tsx'
 import { useRoundWords } from './words.ts'
 
 /** Apart, because most rounds compute their shares on the chain. */
-const Posts = lazy(() => import('./posts.tsx').then(({ Posts }) => ({ default: Posts })))
+const Posts = lazy(() => import('../legacy/round/posts.tsx').then(({ Posts }) => ({ default: Posts })))
 
 interface RunProps {
   state: RoundState

@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import { postedVariants } from './posted-variants.ts'
+import { postedVariants } from './collusion-resistant/variants.ts'
 import type { Round, Tally } from './round.ts'
 import { byAlpha, byAlphaUpToOne, type Claim, capOf, largest, share } from './share.ts'
 import { byWeight, paramOf, rawOf, type Variant } from './variant.ts'

@@ -1,5 +1,5 @@
 import { matchPostsAbi } from '@nexus/chain/abi/MatchPosts'
-import type { KnownRound } from '@nexus/funding/chain/known'
+import type { KnownRound } from '@nexus/funding/legacy/known-round'
 import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { type Abi, erc20Abi, type Hex } from 'viem'

@@ -5,13 +5,13 @@ import { matchPage } from '@nexus/funding/page'
 import type { Round } from '@nexus/funding/round'
 import { variantFor, variants } from '@nexus/funding/variants'
 import { Command } from 'commander'
+import { answer, challenge } from '../legacy/fund/play.ts'
+import { answerer, post, posts, simply } from '../legacy/fund/post-steps.ts'
 import { withWrite } from '../shared/act.ts'
 import { sending, withExample } from '../shared/example.ts'
 import { withLook } from '../shared/look.ts'
 import { emit } from '../shared/output.ts'
 import { amountFormOf, countFlag, type MatchFlags, moneyFlag, settingsOf } from './options.ts'
-import { answer, challenge } from './play.ts'
-import { answerer, post, posts, simply } from './post-steps.ts'
 import { readRound } from './read.ts'
 import { collusionText, matchText } from './text.ts'
 
@@ -216,7 +216,10 @@ function addPosted(fund: Command): void {
       .description(
         'Run a watcher until it is stopped: it defends your posted results and those of posters who named you, challenges wrong ones, and applies final ones to their rounds',
       )
-      .requiredOption('--config <file>', 'Configuration (JSON), described in services/funding/src/watch/README.md')
+      .requiredOption(
+        '--config <file>',
+        'Configuration (JSON), described in services/funding/src/legacy/watch/README.md',
+      )
       .option('--json', 'Once it is ready, print its address and URL as one JSON document')
       .action(watch),
     'fund watch --config watcher.json',
@@ -224,7 +227,7 @@ function addPosted(fund: Command): void {
 }
 
 async function watch({ config, json }: { config: string; json?: true }): Promise<void> {
-  const { runWatcher } = await import('@nexus/funding/watch/main')
+  const { runWatcher } = await import('@nexus/funding/legacy/watch/main')
   await runWatcher(config, watcher =>
     emit(json === true, watcher, () => `watcher ${watcher.address} is listening at ${watcher.url}`),
   )

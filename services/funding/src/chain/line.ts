@@ -1,6 +1,6 @@
 import { verificationError } from '@nexus/kit/errors'
 import { type Hex, zeroHash } from 'viem'
-import { type MatchLeaf, noLeaf } from '../posted/post.ts'
+import { type MatchLeaf, noLeaf } from '../legacy/posted/post.ts'
 import { forecast } from './forecast.ts'
 import type { RoundOnChain } from './round.ts'
 

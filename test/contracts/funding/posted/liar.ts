@@ -1,10 +1,10 @@
-import { defend, partsOf } from '@nexus/funding/posted/defend'
-import type { Move } from '@nexus/funding/posted/moves'
-import { assemble, type PostedResult, type Posting, resultLeaves } from '@nexus/funding/posted/post'
-import type { PostedTerms } from '@nexus/funding/posted/round'
-import { type MatchTotals, totalsOf } from '@nexus/funding/posted/scale'
-import type { Sums } from '@nexus/funding/posted/sums'
-import type { ChallengeView } from '@nexus/funding/posted/view'
+import type { PostedTerms } from '@nexus/funding/collusion-resistant/round'
+import { type MatchTotals, totalsOf } from '@nexus/funding/collusion-resistant/scale'
+import { defend, partsOf } from '@nexus/funding/legacy/posted/defend'
+import type { Move } from '@nexus/funding/legacy/posted/moves'
+import { assemble, type PostedResult, type Posting, resultLeaves } from '@nexus/funding/legacy/posted/post'
+import type { Sums } from '@nexus/funding/legacy/posted/sums'
+import type { ChallengeView } from '@nexus/funding/legacy/posted/view'
 import type { Strategy } from './world.ts'
 
 /** The result that a liar posts who gives some projects other amounts and makes all the rest fit. */

@@ -1,8 +1,8 @@
-import { attack, expectedUnder, openAgainst, proveAgainst } from '@nexus/funding/posted/attack'
-import { defend } from '@nexus/funding/posted/defend'
-import { assemble, type ContributionLeaf, type MatchLeaf, type PostedResult } from '@nexus/funding/posted/post'
-import type { PostedTerms } from '@nexus/funding/posted/round'
-import type { MatchTotals } from '@nexus/funding/posted/scale'
+import type { PostedTerms } from '@nexus/funding/collusion-resistant/round'
+import type { MatchTotals } from '@nexus/funding/collusion-resistant/scale'
+import { attack, expectedUnder, openAgainst, proveAgainst } from '@nexus/funding/legacy/posted/attack'
+import { defend } from '@nexus/funding/legacy/posted/defend'
+import { assemble, type ContributionLeaf, type MatchLeaf, type PostedResult } from '@nexus/funding/legacy/posted/post'
 import { expect } from 'chai'
 import { lie, withRaw, withTotals } from './liar.ts'
 import {

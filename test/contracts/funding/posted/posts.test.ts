@@ -1,8 +1,8 @@
-import { boundsFor, expectedUnder, openAgainst } from '@nexus/funding/posted/attack'
-import { defend } from '@nexus/funding/posted/defend'
-import { assemble, type MatchLeaf } from '@nexus/funding/posted/post'
-import type { Contribution, PostedTerms } from '@nexus/funding/posted/round'
-import { type MatchTotals, noTotals } from '@nexus/funding/posted/scale'
+import type { Contribution, PostedTerms } from '@nexus/funding/collusion-resistant/round'
+import { type MatchTotals, noTotals } from '@nexus/funding/collusion-resistant/scale'
+import { boundsFor, expectedUnder, openAgainst } from '@nexus/funding/legacy/posted/attack'
+import { defend } from '@nexus/funding/legacy/posted/defend'
+import { assemble, type MatchLeaf } from '@nexus/funding/legacy/posted/post'
 import { expect } from 'chai'
 import { withRaw, withTotals } from './liar.ts'
 import {
@@ -927,7 +927,9 @@ describe('The last terms', () => {
     const honest = r.sums.amountOf(side)
     const otherSide = r.sums.amountOf({ ...side, first: BigInt(h), second: BigInt(g) })
     const lied = honest + more
-    const term = await import('@nexus/funding/posted/cluster').then(({ groupsTerm }) => groupsTerm(lied, otherSide))
+    const term = await import('@nexus/funding/collusion-resistant/cluster').then(({ groupsTerm }) =>
+      groupsTerm(lied, otherSide),
+    )
     const truth = r.sums.amountOf({ ...side, sum: 'groups' })
     const posted = withRaw(r.right, r.terms, (raw, p) => (p === 0 ? raw + term - truth : raw))
     const postId = await postIt(w, r, posted)

@@ -1,5 +1,5 @@
-import { attack, expectedUnder, openAgainst } from '@nexus/funding/posted/attack'
-import { readChallenge, readPost } from '@nexus/funding/posted/read'
+import { attack, expectedUnder, openAgainst } from '@nexus/funding/legacy/posted/attack'
+import { readChallenge, readPost } from '@nexus/funding/legacy/posted/read'
 import { expect } from 'chai'
 import { type Address, createPublicClient, custom } from 'viem'
 import { connection } from '../../evidence/world.ts'

@@ -1,8 +1,8 @@
-import type { Move } from '@nexus/funding/posted/moves'
-import { computePost, type PostedResult } from '@nexus/funding/posted/post'
-import { type Contribution, indexRound, type PostedTerms } from '@nexus/funding/posted/round'
-import { type Sums, sumsOf } from '@nexus/funding/posted/sums'
-import { after, type ChallengeView, newView, turns } from '@nexus/funding/posted/view'
+import { type Contribution, indexRound, type PostedTerms } from '@nexus/funding/collusion-resistant/round'
+import type { Move } from '@nexus/funding/legacy/posted/moves'
+import { computePost, type PostedResult } from '@nexus/funding/legacy/posted/post'
+import { type Sums, sumsOf } from '@nexus/funding/legacy/posted/sums'
+import { after, type ChallengeView, newView, turns } from '@nexus/funding/legacy/posted/view'
 import type { HardhatEthersSigner } from '@nomicfoundation/hardhat-ethers/types'
 import { type ContractTransactionReceipt, type ContractTransactionResponse, getAddress, Result, toBeHex } from 'ethers'
 import type {

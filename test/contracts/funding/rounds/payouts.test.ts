@@ -1,4 +1,4 @@
-import { noLeaf } from '@nexus/funding/posted/post'
+import { noLeaf } from '@nexus/funding/legacy/posted/post'
 import { expect } from 'chai'
 import {
   collectContributed,

@@ -1,5 +1,5 @@
-import { assemble, computePost } from '@nexus/funding/posted/post'
-import { type Contribution, indexRound, type PostedTerms } from '@nexus/funding/posted/round'
+import { type Contribution, indexRound, type PostedTerms } from '@nexus/funding/collusion-resistant/round'
+import { assemble, computePost } from '@nexus/funding/legacy/posted/post'
 import { expect } from 'chai'
 import type { MatchPosts } from '../../../../types/ethers-contracts/index.ts'
 import {

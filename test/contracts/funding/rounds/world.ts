@@ -1,5 +1,5 @@
 import { type EasContract, easArtifact } from '@nexus/deploy/eas'
-import { noLeaf } from '@nexus/funding/posted/post'
+import { noLeaf } from '@nexus/funding/legacy/posted/post'
 import type { HardhatEthersSigner } from '@nomicfoundation/hardhat-ethers/types'
 import { anyValue } from '@nomicfoundation/hardhat-ethers-chai-matchers/withArgs'
 import { AbiCoder, keccak256, solidityPackedKeccak256, toUtf8Bytes, ZeroAddress, ZeroHash } from 'ethers'

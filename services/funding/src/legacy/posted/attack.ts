@@ -1,4 +1,6 @@
 import { type Hex, zeroAddress } from 'viem'
+import type { PostedTerms } from '../../collusion-resistant/round.ts'
+import { type MatchTotals, matchedOf, noTotals, sameTotals, totalsAfter } from '../../collusion-resistant/scale.ts'
 import { partsOf } from './defend.ts'
 import type { Move } from './moves.ts'
 import {
@@ -10,8 +12,6 @@ import {
   resultLeafHash,
   resultLeaves,
 } from './post.ts'
-import type { PostedTerms } from './round.ts'
-import { type MatchTotals, matchedOf, noTotals, sameTotals, totalsAfter } from './scale.ts'
 import type { DisputedSum, Sums } from './sums.ts'
 import { buildTree, type Tree } from './tree.ts'
 import { addressOf, type ChallengeView, type ShownNodes } from './view.ts'

@@ -1,12 +1,13 @@
 import { type Asset, amountText, assetAt } from '@nexus/cover/onchain/asset'
-import type { KnownRound } from '@nexus/funding/chain/known'
-import { turns } from '@nexus/funding/posted/view'
+import type { KnownRound } from '@nexus/funding/legacy/known-round'
+import { turns } from '@nexus/funding/legacy/posted/view'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { act, type RecordCall, type RecordPlan, type WriteOptions } from '../shared/act-by-role.ts'
-import { type LookOptions, look } from '../shared/look.ts'
-import { emit, type Row, rows } from '../shared/output.ts'
-import { parseAddress } from '../shared/suite.ts'
+import { lineBars } from '../../fund/text.ts'
+import { act, type RecordCall, type RecordPlan, type WriteOptions } from '../../shared/act-by-role.ts'
+import { type LookOptions, look } from '../../shared/look.ts'
+import { emit, type Row, rows } from '../../shared/output.ts'
+import { parseAddress } from '../../shared/suite.ts'
 import {
   bondsAt,
   type JudgedPost,
@@ -17,7 +18,6 @@ import {
   requireAnswerers,
   requireNothingUnderWay,
 } from './posted.ts'
-import { lineBars } from './text.ts'
 
 const onPosts = (functionName: string, args: readonly unknown[]): RecordCall => ({
   ...{ contract: 'MatchPosts', function: functionName, args },

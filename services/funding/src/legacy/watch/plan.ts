@@ -1,5 +1,5 @@
 import type { Address } from 'viem'
-import { expectedOf, isRight, type KnownRound } from '../chain/known.ts'
+import { expectedOf, isRight, type KnownRound } from '../known-round.ts'
 import { attack, openAgainst } from '../posted/attack.ts'
 import { defend } from '../posted/defend.ts'
 import type { Move } from '../posted/moves.ts'

@@ -1,5 +1,5 @@
 import type { Address } from 'viem'
-import { isRight } from '../chain/known.ts'
+import { isRight } from '../known-round.ts'
 import { answersFor, type Scene, type WatchedPost } from './plan.ts'
 
 /** Live or final, and not what the gifts give. */

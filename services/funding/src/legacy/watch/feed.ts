@@ -1,7 +1,7 @@
 import { type Chain, readChain } from '@nexus/runtime/chain'
 import { readEvents } from '@nexus/runtime/events'
 import type { Abi, Address, ContractEventName, GetContractEventsReturnType, Hex } from 'viem'
-import { inPieces } from '../chain/logs.ts'
+import { inPieces } from '../../chain/logs.ts'
 
 /** A block that is taken for permanent. */
 export interface DeepBlock {

@@ -1,8 +1,8 @@
 import { type Address, type Hex, keccak256, stringToBytes } from 'viem'
-import { clusterRaw } from './cluster.ts'
-import { pairwiseRaw } from './pairwise.ts'
-import { giftOf, type IndexedRound } from './round.ts'
-import { type MatchTotals, matchedOf, noTotals, totalsAfter, totalsOf } from './scale.ts'
+import { clusterRaw } from '../../collusion-resistant/cluster.ts'
+import { pairwiseRaw } from '../../collusion-resistant/pairwise.ts'
+import { giftOf, type IndexedRound } from '../../collusion-resistant/round.ts'
+import { type MatchTotals, matchedOf, noTotals, totalsAfter, totalsOf } from '../../collusion-resistant/scale.ts'
 import { buildTree, leafHash, type Tree } from './tree.ts'
 
 /** As in `IMatchResult`. */

@@ -1,9 +1,9 @@
-import { rawOf } from './posted/post.ts'
-import { indexRound, type PostedTerms } from './posted/round.ts'
-import { matchedOf, totalsOf } from './posted/scale.ts'
-import type { Round } from './round.ts'
-import { capOf } from './share.ts'
-import { type MatchSettings, paramOf, type Variant } from './variant.ts'
+import { rawOf } from '../legacy/posted/post.ts'
+import type { Round } from '../round.ts'
+import { capOf } from '../share.ts'
+import { type MatchSettings, paramOf, type Variant } from '../variant.ts'
+import { indexRound, type PostedTerms } from './round.ts'
+import { matchedOf, totalsOf } from './scale.ts'
 
 /** As a post would have them. Addresses only order the sums, which are exact. */
 function amountsOf(

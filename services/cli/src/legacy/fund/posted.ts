@@ -1,12 +1,12 @@
 import { matchPostsAbi } from '@nexus/chain/abi/MatchPosts'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
-import { isRight, type KnownRound, knowRound } from '@nexus/funding/chain/known'
-import { type PostOnChain, readPost } from '@nexus/funding/posted/read'
+import { isRight, type KnownRound, knowRound } from '@nexus/funding/legacy/known-round'
+import { type PostOnChain, readPost } from '@nexus/funding/legacy/posted/read'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, toFunctionSelector } from 'viem'
-import { fundingOf, roundsOn } from '../round/chain.ts'
-import type { Network } from '../shared/network.ts'
+import { fundingOf, roundsOn } from '../../round/chain.ts'
+import type { Network } from '../../shared/network.ts'
 
 export const postsAt = ({ manifest }: Network) => ({ address: fundingOf(manifest).posts, abi: matchPostsAbi }) as const
 

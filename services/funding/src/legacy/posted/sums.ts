@@ -1,6 +1,14 @@
-import { groupsTerm, isIn, type Links, linkedGroups, linksOf, shareOf, sidesOf } from './cluster.ts'
-import { overlap, pairOf } from './pairwise.ts'
-import { giftOf, giversOf, type IndexedRound } from './round.ts'
+import {
+  groupsTerm,
+  isIn,
+  type Links,
+  linkedGroups,
+  linksOf,
+  shareOf,
+  sidesOf,
+} from '../../collusion-resistant/cluster.ts'
+import { overlap, pairOf } from '../../collusion-resistant/pairwise.ts'
+import { giftOf, giversOf, type IndexedRound } from '../../collusion-resistant/round.ts'
 
 /** As in `IMatchPosts.Sum`. */
 export const sumKinds = [

@@ -1,11 +1,11 @@
 import type { Address } from 'viem'
-import { type Expected, expectedUnder, openAgainst } from '../posted/attack.ts'
-import { computePost, type PostedResult, type Posting } from '../posted/post.ts'
-import type { IndexedRound } from '../posted/round.ts'
-import { type Sums, sumsOf } from '../posted/sums.ts'
-import { indexedOf } from './forecast.ts'
-import { type RoundOnChain, readRound } from './round.ts'
-import { isPosted, type RoundsOnChain } from './terms.ts'
+import { indexedOf } from '../chain/forecast.ts'
+import { type RoundOnChain, readRound } from '../chain/round.ts'
+import { isPosted, type RoundsOnChain } from '../chain/terms.ts'
+import type { IndexedRound } from '../collusion-resistant/round.ts'
+import { type Expected, expectedUnder, openAgainst } from './posted/attack.ts'
+import { computePost, type PostedResult, type Posting } from './posted/post.ts'
+import { type Sums, sumsOf } from './posted/sums.ts'
 
 /** A round whose gifts are fixed, and all that follows from them. */
 export interface KnownRound {
