@@ -1,6 +1,12 @@
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
-import { type Carrier, type Clause, charterOf, openedCharters, readClauses } from '@nexus/governance/charter/clauses'
 import { contractsOf, type Named, railContracts } from '@nexus/governance/contracts'
+import {
+  type Carrier,
+  type Clause,
+  charterOf,
+  openedCharters,
+  readClauses,
+} from '@nexus/governance/legacy/charter/clauses'
 import {
   createdProposals,
   findRail,

@@ -183,11 +183,11 @@ export const commands: Record<string, Entry> = {
   nip: {
     summary: 'Improvement proposals (NIPs) of earlier networks: submit them, and see which specification is in force',
     isEarlier: true,
-    load: () => import('./nip/command.ts'),
+    load: () => import('./legacy/nip/command.ts'),
   },
   charter: {
     summary: 'Charters of earlier networks: read and amend them, and see which contract enforces each clause',
     isEarlier: true,
-    load: () => import('./charter/command.ts'),
+    load: () => import('./legacy/charter/command.ts'),
   },
 }

@@ -1,8 +1,8 @@
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import type { Address, Hex } from 'viem'
-import { roleName } from './charter/charter.ts'
 import type { Network } from './contracts.ts'
 import { holdersOf } from './powers/powers.ts'
+import { roleName } from './powers/roles.ts'
 
 export interface RequiredRole {
   role: string

@@ -366,3 +366,7 @@ export function roleId(name: RoleName): bigint {
   if (!role) throw new Error(`there is no role ${name}`)
   return role.id
 }
+
+/** Role 0 is the AccessManager's own. */
+export const roleName = (role: bigint): string =>
+  role === 0n ? 'ADMIN' : (roles.find(({ id }) => id === role)?.name ?? `role ${role}`)

@@ -6,9 +6,9 @@ import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { type AbiFunction, type Address, type Hex, isAddressEqual, isHash, keccak256, stringToBytes } from 'viem'
 import { toFunctionSelector } from 'viem/utils'
-import { type Contract, gateOf, holdersOf, titleOf } from '../powers/powers.ts'
-import { roles } from '../powers/roles.ts'
-import { modelOfFeed } from '../registry/component.ts'
+import { type Contract, gateOf, holdersOf, titleOf } from '../../powers/powers.ts'
+import { roleName } from '../../powers/roles.ts'
+import { modelOfFeed } from '../../registry/component.ts'
 import { type Carrier, charterOf, charterRegistryOf, openedCharters, readClauses } from './clauses.ts'
 
 /** As in CarrierKind. */
@@ -148,10 +148,6 @@ function holderOf(deps: CharterDeps, address: Address): Holder {
   const named = [...(deps.holders ?? []), ...deps.contracts].find(one => isAddressEqual(one.address, address))
   return { address, name: named?.name ?? null }
 }
-
-/** Role 0 is the AccessManager's own. */
-export const roleName = (role: bigint): string =>
-  role === 0n ? 'ADMIN' : (roles.find(({ id }) => id === role)?.name ?? `role ${role}`)
 
 async function carrierView(
   deps: CharterDeps,

@@ -8,7 +8,7 @@ import {
   type VersionView,
   versionsOf,
   viewNip,
-} from '@nexus/governance/nip/nip'
+} from '@nexus/governance/legacy/nip/nip'
 import { fileHash } from '@nexus/governance/registry/content'
 import { registryAt } from '@nexus/governance/registry/contracts'
 import { parseVersion } from '@nexus/governance/registry/version'
@@ -17,7 +17,7 @@ import { printable } from '@nexus/kit/printable'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { Command } from 'commander'
 import { type Hex, isHash } from 'viem'
-import { withWrite } from '../shared/act.ts'
+import { withWrite } from '../../shared/act.ts'
 import {
   act,
   type ReasonOptions,
@@ -26,12 +26,12 @@ import {
   type WriteOptions,
   withReason,
   withRole,
-} from '../shared/act-by-role.ts'
-import { withExample } from '../shared/example.ts'
-import { type LookOptions, look, withLook } from '../shared/look.ts'
-import type { Network } from '../shared/network.ts'
-import { emit, type Row, rows } from '../shared/output.ts'
-import { parseAddress } from '../shared/suite.ts'
+} from '../../shared/act-by-role.ts'
+import { withExample } from '../../shared/example.ts'
+import { type LookOptions, look, withLook } from '../../shared/look.ts'
+import type { Network } from '../../shared/network.ts'
+import { emit, type Row, rows } from '../../shared/output.ts'
+import { parseAddress } from '../../shared/suite.ts'
 
 type Reasoned = WriteOptions & ReasonOptions
 

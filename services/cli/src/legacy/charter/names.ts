@@ -1,7 +1,7 @@
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
-import type { CharterDeps } from '@nexus/governance/charter/charter'
 import { contractsOf, type Named, railContracts, railsOf } from '@nexus/governance/contracts'
-import type { Network } from '../shared/network.ts'
+import type { CharterDeps } from '@nexus/governance/legacy/charter/charter'
+import type { Network } from '../../shared/network.ts'
 
 /** Everything that a name is known of: the suite by the manifest, rails as their factory says. */
 export async function namesOf({ client, manifest }: Network): Promise<Pick<CharterDeps, 'contracts' | 'holders'>> {

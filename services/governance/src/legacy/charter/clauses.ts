@@ -3,7 +3,7 @@ import { verificationError } from '@nexus/kit/errors'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, keccak256, stringToBytes } from 'viem'
-import { registryAt } from '../registry/contracts.ts'
+import { registryAt } from '../../registry/contracts.ts'
 
 /** The contract that carries a clause out, as the registry has it. */
 export interface Carrier {

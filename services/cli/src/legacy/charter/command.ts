@@ -1,5 +1,5 @@
 import { charterRegistryAbi } from '@nexus/chain/abi/CharterRegistry'
-import { parseAmendment } from '@nexus/governance/charter/amendment'
+import { parseAmendment } from '@nexus/governance/legacy/charter/amendment'
 import {
   type CarrierView,
   type CharterDeps,
@@ -11,7 +11,7 @@ import {
   type Holder,
   listCharters,
   viewCharter,
-} from '@nexus/governance/charter/charter'
+} from '@nexus/governance/legacy/charter/charter'
 import { registryAt } from '@nexus/governance/registry/contracts'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
@@ -24,13 +24,13 @@ import {
   type WriteOptions,
   withReason,
   withRole,
-} from '../shared/act-by-role.ts'
-import { withExample } from '../shared/example.ts'
-import { readJson } from '../shared/files.ts'
-import { type LookOptions, look, withLook } from '../shared/look.ts'
-import type { Network } from '../shared/network.ts'
-import { emit } from '../shared/output.ts'
-import { parseAddress } from '../shared/suite.ts'
+} from '../../shared/act-by-role.ts'
+import { withExample } from '../../shared/example.ts'
+import { readJson } from '../../shared/files.ts'
+import { type LookOptions, look, withLook } from '../../shared/look.ts'
+import type { Network } from '../../shared/network.ts'
+import { emit } from '../../shared/output.ts'
+import { parseAddress } from '../../shared/suite.ts'
 import { namesOf } from './names.ts'
 
 const SEND = '--rpc $RPC_URL --key-env PRIVATE_KEY'

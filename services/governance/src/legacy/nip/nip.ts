@@ -3,8 +3,8 @@ import { inputError } from '@nexus/kit/errors'
 import { blockTimes, type ChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, keccak256, stringToBytes } from 'viem'
-import { registryAt } from '../registry/contracts.ts'
-import { versionText } from '../registry/version.ts'
+import { registryAt } from '../../registry/contracts.ts'
+import { versionText } from '../../registry/version.ts'
 
 /** As in NipState. */
 export const nipStates = [

@@ -4,7 +4,7 @@ import { explainIssues } from '@nexus/kit/issues'
 import { type AbiFunction, type Address, getAddress, type Hex, isAddress, toHex, zeroAddress } from 'viem'
 import { toFunctionSelector, toFunctionSignature } from 'viem/utils'
 import { z } from 'zod'
-import type { Contract } from '../powers/powers.ts'
+import type { Contract } from '../../powers/powers.ts'
 import { carrierKinds } from './charter.ts'
 
 const hash = z.string().regex(/^0x[0-9a-fA-F]{64}$/, 'a 32-byte hash') as unknown as z.ZodType<Hex>
