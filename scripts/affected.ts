@@ -9,7 +9,8 @@ import { createRequire } from 'node:module'
 import path from 'node:path'
 
 /** They decide how every test runs. */
-const underEveryTest = /^(package(-lock)?\.json|hardhat\.config\.ts|scripts\/(check|bootstrap|install|solc)\.\w+)$/
+const underEveryTest =
+  /^(package(-lock)?\.json|hardhat\.config\.ts|scripts\/(check|bootstrap|solc)\.\w+|services\/runtime\/src\/install\.mjs)$/
 const isTest = (file: string) => /^test\/.*(\.test\.ts|\.t\.sol)$/.test(file)
 const comments = /\/\*[\s\S]*?\*\/|(?<=^|\s)\/\/.*$/gm
 const isText = (file: string) => /\.(ts|tsx|mjs|sol|md)$/.test(file)

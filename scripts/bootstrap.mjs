@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto'
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { alone, fail, npm, rightNode, run, say } from './install.mjs'
+import { alone, fail, npm, rightNode, run, say } from '../services/runtime/src/install.mjs'
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..')
 const kept = path.join(root, '.node')

@@ -4,7 +4,7 @@ import { headOf, readChain } from '@nexus/runtime/chain'
 import type { Clock } from '@nexus/runtime/clock'
 import { isDeployed, SINGLETON_FACTORY } from '@nexus/runtime/create2'
 import { isAnswer, revertDataOf, wordsOf } from '@nexus/runtime/failures'
-import { type Offer, offerFor, readMarket, withMargin } from '@nexus/runtime/fees'
+import { bumpFees, type Offer, readFeeData, withMargin } from '@nexus/runtime/fees'
 import { type Address, type Hex, keccak256, type LocalAccount, type PublicClient } from 'viem'
 import { schemaRegistration } from './attestations.ts'
 import type { Plan } from './plan.ts'
@@ -137,18 +137,18 @@ interface Sending {
 async function sendStep(deps: CarryOutDeps, { step, gas, nonce, offers }: Sending): Promise<Hex | undefined> {
   const { client, account, chainId, maxGweiPerGas, maxTipPerGas } = deps
   for (;;) {
-    const market = await readMarket({ client }, await headOf({ client }), 0n)
-    if (!market.isLegacy && maxTipPerGas !== undefined && maxTipPerGas < market.tipPerGas)
-      market.tipPerGas = maxTipPerGas
-    const offer = offerFor(market, offers, { mostGweiPerGas: maxGweiPerGas })
+    const feeData = await readFeeData({ client }, await headOf({ client }), 0n)
+    if (!feeData.isLegacy && maxTipPerGas !== undefined && maxTipPerGas < feeData.tipPerGas)
+      feeData.tipPerGas = maxTipPerGas
+    const offer = bumpFees(feeData, offers, { mostGweiPerGas: maxGweiPerGas })
     if (!offer)
       throw tryAgainError(
         'fees-too-high',
         `gas costs more than ${maxGweiPerGas} gwei: try again later, or raise --max-fee`,
       )
-    const call = { chainId, nonce, to: step.to, data: step.data, gas: withMargin(gas, market.blockGasLimit) }
+    const call = { chainId, nonce, to: step.to, data: step.data, gas: withMargin(gas, feeData.blockGasLimit) }
     const serializedTransaction = await account.signTransaction(
-      market.isLegacy
+      feeData.isLegacy
         ? { ...call, type: 'legacy', gasPrice: offer.feePerGas }
         : { ...call, type: 'eip1559', maxFeePerGas: offer.feePerGas, maxPriorityFeePerGas: offer.tipPerGas },
     )

@@ -1,7 +1,7 @@
 import { headOf, readChain } from '@nexus/runtime/chain'
 import { isDeployed, SINGLETON_FACTORY } from '@nexus/runtime/create2'
 import { isAnswer, isMissingBlock } from '@nexus/runtime/failures'
-import { readMarket } from '@nexus/runtime/fees'
+import { readFeeData } from '@nexus/runtime/fees'
 import { type Address, formatEther, formatGwei, type Hex, hexToBytes, type PublicClient, size } from 'viem'
 import type { Plan } from './plan.ts'
 import type { Rehearsal } from './rehearse.ts'
@@ -91,10 +91,10 @@ export async function checkRequirements(options: RequirementsOptions): Promise<{
   const { client, deployer, rehearsal, there } = options
   const left = [...rehearsal.gas].filter(([what]) => what === 'calls' || !there.has(what)).map(([, gas]) => gas)
   const gas = left.reduce((sum, one) => sum + one, 0n)
-  const market = await readMarket({ client }, await headOf({ client }), 0n)
-  const price = market.baseFeePerGas + market.tipPerGas
+  const feeData = await readFeeData({ client }, await headOf({ client }), 0n)
+  const price = feeData.baseFeePerGas + feeData.tipPerGas
   const factory = await checkFactory(client)
-  const cost: Cost = { gas, wei: gas * price + factory.wei, weiPerGas: price, tipPerGas: market.tipPerGas }
+  const cost: Cost = { gas, wei: gas * price + factory.wei, weiPerGas: price, tipPerGas: feeData.tipPerGas }
   const balance = await readChain(() => client.getBalance({ address: deployer }))
   const largest = BigInt(Math.max(0, ...left.map(Number)))
   const wanted = cost.wei * FEE_MARGIN
@@ -108,8 +108,8 @@ export async function checkRequirements(options: RequirementsOptions): Promise<{
       factory.finding,
       {
         name: 'gas limit',
-        found: `${market.blockGasLimit} a block; the largest transaction needs ${largest}`,
-        ...(market.blockGasLimit < largest + largest / 4n ? { problem: 'blocks are too small for it' } : {}),
+        found: `${feeData.blockGasLimit} a block; the largest transaction needs ${largest}`,
+        ...(feeData.blockGasLimit < largest + largest / 4n ? { problem: 'blocks are too small for it' } : {}),
       },
       { name: 'fee', found: `${formatGwei(price)} gwei` },
       {

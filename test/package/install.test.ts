@@ -22,7 +22,7 @@ import { hashFolder, releaseStatement, signStatement } from '@nexus/evidence/log
 import type { Outcome } from '@nexus/practice/local/outcome'
 import { freePorts } from '@nexus/runtime/ports'
 import { expect } from 'chai'
-import { NODES } from '../../scripts/install.mjs'
+import { NODES } from '../../services/runtime/src/install.mjs'
 import { fixture } from '../releases/run-folder.ts'
 import { document } from '../services/terms/fixture.ts'
 import { installedPackage } from '../support/installed.ts'

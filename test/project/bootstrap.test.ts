@@ -12,9 +12,10 @@ describe('bringing the right Node', () => {
   /** A checkout whose dependencies are installed, and one script. */
   beforeEach(() => {
     folder = mkdtempSync(path.join(tmpdir(), 'nexus-bootstrap-'))
-    for (const name of ['scripts', 'node_modules']) mkdirSync(path.join(folder, name))
-    for (const name of ['bootstrap.mjs', 'install.mjs'])
-      copyFileSync(new URL(`../../scripts/${name}`, import.meta.url), path.join(folder, 'scripts', name))
+    for (const name of ['scripts', 'services/runtime/src', 'node_modules'])
+      mkdirSync(path.join(folder, name), { recursive: true })
+    for (const name of ['scripts/bootstrap.mjs', 'services/runtime/src/install.mjs'])
+      copyFileSync(new URL(`../../${name}`, import.meta.url), path.join(folder, name))
     writeFileSync(path.join(folder, 'package-lock.json'), '{}')
     const key = `${createHash('sha256').update('{}').digest('hex')} plan9-x64\n`
     writeFileSync(path.join(folder, 'node_modules', '.nexus-installed'), key)

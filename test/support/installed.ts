@@ -17,7 +17,7 @@ import {
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
-import { alone } from '../../scripts/install.mjs'
+import { alone } from '../../services/runtime/src/install.mjs'
 import type { Ran } from './nexus.ts'
 
 /** Shared by all test processes: do not change its files. */

@@ -20,7 +20,7 @@ import {
   zeroHash,
 } from 'viem'
 import { headOf } from './chain.ts'
-import { offerFor, readMarket, withMargin } from './fees.ts'
+import { bumpFees, readFeeData, withMargin } from './fees.ts'
 import { awaitReceipt } from './receipt.ts'
 
 export interface Wiring {
@@ -97,11 +97,11 @@ export async function ensureDeployed(
 /** @throws NexusError `fees-too-high`, retryable */
 async function feesWithin({ client, maxGweiPerGas }: Wiring) {
   if (maxGweiPerGas === undefined) return {}
-  const market = await readMarket({ client }, await headOf({ client }), 0n)
-  const offer = offerFor(market, [], { mostGweiPerGas: maxGweiPerGas })
+  const feeData = await readFeeData({ client }, await headOf({ client }), 0n)
+  const offer = bumpFees(feeData, [], { mostGweiPerGas: maxGweiPerGas })
   if (!offer) throw tryAgainError('fees-too-high', `gas costs more than ${maxGweiPerGas} gwei: try again later`)
   const { feePerGas, tipPerGas } = offer
-  return market.isLegacy ? { gasPrice: feePerGas } : { maxFeePerGas: feePerGas, maxPriorityFeePerGas: tipPerGas }
+  return feeData.isLegacy ? { gasPrice: feePerGas } : { maxFeePerGas: feePerGas, maxPriorityFeePerGas: tipPerGas }
 }
 
 /**

@@ -108,7 +108,7 @@ function paced(send: Endpoint['send'], clock: Clock, isOnly: boolean): Endpoint[
 }
 
 /**
- * Several endpoints of one chain as one transport. Each is asked for its chain before it is used, and again after a failure. One that fails,
+ * Failover between the RPC endpoints of one chain, as one transport. Each is asked for its chain before it is used, and again after a failure. One that fails,
  * hangs, serves another chain or stands still while another moves on rests for a while, longer each time. Requests for logs are cut
  * into what an endpoint accepts.
  */

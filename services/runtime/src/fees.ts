@@ -1,8 +1,8 @@
 import { type Chain, type Head, readChain } from './chain.ts'
 import type { TransactionsConfig } from './config.ts'
 
-/** The price of gas, and how much of it there is. */
-export interface Market {
+/** The current gas price and block gas limit. */
+export interface FeeData {
   /** The base fee of the last block; 0 on chains without one. */
   baseFeePerGas: bigint
   /** On top of it: what the node asks for, and at least what is configured. */
@@ -21,11 +21,11 @@ export interface Offer {
 const GWEI = 1_000_000_000n
 export const toWei = (gwei: number): bigint => (BigInt(Math.round(gwei * 1e6)) * GWEI) / 1_000_000n
 /** Nodes want an eighth more to replace a transaction; a quarter leaves room for their rounding. */
-const raised = (wei: bigint) => wei + wei / 4n + 1n
+const bump = (wei: bigint) => wei + wei / 4n + 1n
 const max = (a: bigint, b: bigint) => (a > b ? a : b)
 
 /** @throws NexusError retryable */
-export async function readMarket({ client }: Pick<Chain, 'client'>, head: Head, minTip: bigint): Promise<Market> {
+export async function readFeeData({ client }: Pick<Chain, 'client'>, head: Head, minTip: bigint): Promise<FeeData> {
   const block = await readChain(() => client.getBlock({ blockNumber: head.number }))
   const isLegacy = block.baseFeePerGas === null
   const asked = await readChain(() => (isLegacy ? client.getGasPrice() : client.estimateMaxPriorityFeePerGas()))
@@ -37,22 +37,25 @@ export async function readMarket({ client }: Pick<Chain, 'client'>, head: Head, 
   }
 }
 
-/** The price to offer for gas, above all earlier offers of the same nonce; undefined while that is more than is configured. */
-export function offerFor(
-  { baseFeePerGas, tipPerGas: tip }: Market,
+/**
+ * Computes the fees of a transaction. For a stuck one, it bumps them above all earlier offers with the same nonce.
+ * @returns undefined while the fees would exceed the configured cap
+ */
+export function bumpFees(
+  { baseFeePerGas, tipPerGas: tip }: FeeData,
   earlier: readonly Offer[],
   { mostGweiPerGas }: Pick<TransactionsConfig, 'mostGweiPerGas'>,
 ): Offer | undefined {
-  const most = toWei(mostGweiPerGas)
+  const cap = toWei(mostGweiPerGas)
   let tipPerGas = tip
   let feePerGas = baseFeePerGas * 2n + tip
-  if (feePerGas > most) feePerGas = max(most, tip)
+  if (feePerGas > cap) feePerGas = max(cap, tip)
   for (const offer of earlier) {
-    tipPerGas = max(tipPerGas, raised(offer.tipPerGas))
-    feePerGas = max(feePerGas, raised(offer.feePerGas))
+    tipPerGas = max(tipPerGas, bump(offer.tipPerGas))
+    feePerGas = max(feePerGas, bump(offer.feePerGas))
   }
   feePerGas = max(feePerGas, tipPerGas)
-  return feePerGas <= most && baseFeePerGas <= most ? { feePerGas, tipPerGas } : undefined
+  return feePerGas <= cap && baseFeePerGas <= cap ? { feePerGas, tipPerGas } : undefined
 }
 
 /** Ethereum takes no transaction with more gas since EIP-7825. */
@@ -64,3 +67,6 @@ export function withMargin(gas: bigint, blockGasLimit: bigint): bigint {
   const limit = gas <= GAS_CAP && GAS_CAP < blockGasLimit ? GAS_CAP : blockGasLimit
   return gas <= limit && wanted > limit ? limit : wanted
 }
+
+// The names in releases.
+export { bumpFees as offerFor, type FeeData as Market, readFeeData as readMarket }

@@ -42,8 +42,8 @@ const cursorOf = (store: Store, { name, fromBlock }: Pick<Followed<unknown>, 'na
   fromBlock - 1
 
 /**
- * Brings in events up to a head. Those deeper than `confirmations` are read once; shallower ones are read again at every new head and
- * replaced, so that a reorganisation takes back what it took back. Events and cursor are durable together.
+ * Reads events up to a head, and handles reorgs. Blocks deeper than `confirmations` are read once. Unconfirmed blocks are re-read at
+ * every new head, so a reorg removes their events. Events and cursor are durable together.
  */
 export async function follow<L>({ config }: Chain, store: Store, head: Head, followed: Followed<L>): Promise<void> {
   const last = Number(head.number)
@@ -140,7 +140,7 @@ export function createFollower<L>(
     rereadAt = last
   }
 
-  /** The head seen last, if no reorganisation has taken it back. */
+  /** The head seen last, unless a reorg has replaced it. */
   async function unchanged(head: Head): Promise<number> {
     const last = seen
     if (!last || last.number > head.number) return -1

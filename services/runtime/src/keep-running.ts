@@ -13,14 +13,14 @@ export interface LaunchOptions {
   cwd?: string
 }
 
-const leash = fileURLToPath(import.meta.resolve('./leash.ts'))
+const exitWithParent = fileURLToPath(import.meta.resolve('./exit-with-parent.ts'))
 const STDERR = 2
 
 /** Starts a process of this program that never outlives the present one. */
 export function launch({ args, logFile, cwd }: LaunchOptions): ChildProcess {
   if (logFile) mkdirSync(path.dirname(logFile), { recursive: true })
   const log = logFile ? openSync(logFile, 'a') : STDERR
-  const child = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', leash, ...args], {
+  const child = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', exitWithParent, ...args], {
     stdio: ['pipe', log, log],
     ...(cwd ? { cwd } : {}),
   })

@@ -3,7 +3,7 @@ import { createRequire } from 'node:module'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { tryAgainError } from '@nexus/kit/errors'
-import { alone, npm, packagesFolder } from '../../../scripts/install.mjs'
+import { alone, npm, packagesFolder } from './install.mjs'
 
 /**
  * Large packages that few commands need. A checkout has them; the installed `nexus` fetches each when a command first needs it.

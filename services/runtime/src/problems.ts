@@ -2,7 +2,7 @@ import { clearAlarm, raiseAlarm } from './alarms.ts'
 import { type Chain, maxStillMsOf, readChain } from './chain.ts'
 import type { Clock } from './clock.ts'
 import { errorFields } from './log.ts'
-import type { Looks } from './looks.ts'
+import type { Poller } from './polling.ts'
 
 /** Chains make a block every few seconds. A service stays ready for longer: see `maxStillMs`. */
 const NAMED_STILL_MS = 30_000
@@ -15,7 +15,7 @@ const CHECK_EVERY_MS = 15_000
  */
 export function watchChain(
   chain: Chain,
-  looks: Pick<Looks, 'failure' | 'lastAtMs'>,
+  looks: Pick<Poller, 'failure' | 'lastAtMs'>,
   clock: Pick<Clock, 'nowMs'>,
 ): (missing?: readonly string[]) => string[] {
   let askedAtMs = clock.nowMs()
@@ -45,7 +45,7 @@ export function watchChain(
  */
 export function chainProblems(
   { endpoints, config }: Pick<Chain, 'endpoints' | 'config'>,
-  looks: Pick<Looks, 'failure' | 'lastAtMs'>,
+  looks: Pick<Poller, 'failure' | 'lastAtMs'>,
   missing: readonly string[],
   nowMs: number,
 ): string[] {

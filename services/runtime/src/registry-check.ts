@@ -2,8 +2,8 @@ import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import type { Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
 import type { Chain, Head } from './chain.ts'
+import { type Answer, readMulticall, tryMulticall } from './multicall.ts'
 import type { Store } from './sqlite.ts'
-import { type Answer, readTogether, tryTogether } from './together.ts'
 
 export interface RegistryCheck {
   (head: Head): Promise<string[]>
@@ -33,7 +33,7 @@ export function createRegistryCheck(chain: Chain, store: Store, address: Hex): R
   async function learnFeeds(head: Head): Promise<void> {
     for (let most = 4; ; most *= 4) {
       const asked = Array.from({ length: most }, (_, n) => feeds.length + 1 + n)
-      const found = await readTogether<Hex>(chain, head, asked.map(feedAt))
+      const found = await readMulticall<Hex>(chain, head, asked.map(feedAt))
       const opened = found.map(known).filter(feedId => BigInt(feedId) !== 0n)
       feeds.push(...opened)
       if (opened.length < asked.length) return
@@ -47,7 +47,7 @@ export function createRegistryCheck(chain: Chain, store: Store, address: Hex): R
     ) !== undefined
 
   const ask = (head: Head) =>
-    tryTogether<unknown>(chain, head, [
+    tryMulticall<unknown>(chain, head, [
       { ...registry, functionName: 'currentConfigVersion' },
       feedAt(feeds.length + 1),
       ...feeds.map(feedId => ({ ...registry, functionName: 'latestOf', args: [feedId] })),

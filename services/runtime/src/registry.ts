@@ -8,10 +8,10 @@ import { type Chain, type Head, headOf, readChain, revertDataOf } from './chain.
 import { readEvents } from './events.ts'
 import { createFollower, type Followed } from './follow.ts'
 import type { Log as ServiceLog } from './log.ts'
+import { readMulticall } from './multicall.ts'
 import { oneAtATime } from './one-at-a-time.ts'
 import { createRegistryCheck } from './registry-check.ts'
 import type { Store } from './sqlite.ts'
-import { readTogether } from './together.ts'
 
 /** A configuration of the committee, as announced on chain. Addresses are lower case, in the chain's order. */
 export interface Configuration {
@@ -133,7 +133,7 @@ const lower = <T extends string>(text: T) => text.toLowerCase() as T
 /** The states of many packs at a head, in few requests. @throws NexusError retryable */
 export async function readStates(chain: Chain, head: Head, address: Hex, aepIds: readonly Hex[]) {
   const calls = aepIds.map(aepId => ({ address, abi: evidenceRegistryAbi, functionName: 'stateOf', args: [aepId] }))
-  const states = await readTogether<number>(chain, head, calls)
+  const states = await readMulticall<number>(chain, head, calls)
   return new Map(aepIds.flatMap((aepId, n) => (states[n] === undefined ? [] : [[aepId, anchorStateOf(states[n])]])))
 }
 

@@ -4,7 +4,7 @@ import { clearAlarm } from './alarms.ts'
 import type { Attempt, Call, CallRecord } from './calls.ts'
 import { type Head, headOf } from './chain.ts'
 import { explainFailure, wordsOf } from './failures.ts'
-import { type Market, readMarket, toWei } from './fees.ts'
+import { type FeeData, readFeeData, toWei } from './fees.ts'
 import { costOf, createFunds } from './funds.ts'
 import { watchLateCalls } from './late-calls.ts'
 import { errorFields } from './log.ts'
@@ -16,7 +16,7 @@ import { createSigning } from './signing.ts'
 export type { SenderDeps, SenderStep }
 
 /**
- * Makes calls happen once each, through kills, lost connections, reorganisations and fee spikes. A signed transaction is stored
+ * Makes calls happen once each, through kills, lost connections, reorgs and fee spikes. A signed transaction is stored
  * before it leaves; a nonce is used for at most one mined transaction, so sending again is always safe. Nothing is sent that
  * would revert now. Only one process may use an account.
  */
@@ -83,8 +83,8 @@ export function createSender(deps: SenderDeps): Sender {
     else calls.requeue(key)
   }
 
-  /** Offers a transaction again, or one that pays more if blocks leave it out. Time alone never raises a price: the chain may stand still. */
-  async function nurse(call: CallRecord, head: Head, market: () => Promise<Market>): Promise<void> {
+  /** Rebroadcasts a transaction, or bumps its fees if it is stuck. Time alone never bumps a fee: the chain may have halted. */
+  async function rebroadcastOrBump(call: CallRecord, head: Head, feeData: () => Promise<FeeData>): Promise<void> {
     const latest = latestOf(call)
     if (!latest) return
     const now = clock.nowMs()
@@ -98,7 +98,7 @@ export function createSender(deps: SenderDeps): Sender {
     if (offered !== undefined && now - offered < config.rebroadcastMs && !isStuck) return
     const gas = await simulate(call)
     if (gas === undefined) return
-    const replacement = isStuck ? await sign(call, latest.nonce, gas, await market()) : undefined
+    const replacement = isStuck ? await sign(call, latest.nonce, gas, await feeData()) : undefined
     if (replacement)
       log.info({ call: call.key, nonce: latest.nonce }, 'transaction stuck: replaced by one that pays more')
     await offer(replacement ?? latest, head)
@@ -123,14 +123,14 @@ export function createSender(deps: SenderDeps): Sender {
     return isFree ? earlier.nonce : undefined
   }
 
-  async function sendQueued(head: Head, market: () => Promise<Market>): Promise<void> {
+  async function sendQueued(head: Head, feeData: () => Promise<FeeData>): Promise<void> {
     const used = await transactionCount(head.number)
     for (const call of calls.inState('queued')) {
       if (calls.inState('sent').length >= config.mostInFlight) return
       const nonce = nonceFor(call, used)
       const gas = nonce === undefined ? undefined : await simulate(call)
       if (nonce === undefined || gas === undefined) continue
-      const attempt = await sign(call, nonce, gas, await market())
+      const attempt = await sign(call, nonce, gas, await feeData())
       if (attempt) await offer(attempt, head)
     }
     // A transaction behind an unused nonce would wait for ever.
@@ -144,7 +144,7 @@ export function createSender(deps: SenderDeps): Sender {
   async function lookAtFunds(): Promise<void> {
     if (!isFirstPass && !funds.isLacking()) return
     const head = await headOf(chain)
-    const { baseFeePerGas, tipPerGas } = await readMarket(chain, head, minTip)
+    const { baseFeePerGas, tipPerGas } = await readFeeData(chain, head, minTip)
     await funds.canPay(SIMPLEST_GAS * (baseFeePerGas + tipPerGas), [])
     isFirstPass = false
     funds.report()
@@ -157,11 +157,11 @@ export function createSender(deps: SenderDeps): Sender {
       return undefined
     }
     const head = await headOf(chain)
-    let known: Promise<Market> | undefined
-    const market = () => (known ??= readMarket(chain, head, minTip))
+    let known: Promise<FeeData> | undefined
+    const feeData = () => (known ??= readFeeData(chain, head, minTip))
     await settle(head)
-    for (const call of calls.inState('sent')) await nurse(call, head, market)
-    await sendQueued(head, market)
+    for (const call of calls.inState('sent')) await rebroadcastOrBump(call, head, feeData)
+    await sendQueued(head, feeData)
     funds.report()
     // The remaining transactions may be unwanted, and forgotten by the node: look now and then.
     const isBusy = (['queued', 'sent', 'mined'] as const).some(state => calls.inState(state).length > 0)

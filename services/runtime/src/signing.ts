@@ -4,7 +4,7 @@ import { raiseAlarm } from './alarms.ts'
 import type { Attempt, Call, CallRecord } from './calls.ts'
 import { revertDataOf } from './chain.ts'
 import { explainFailure } from './failures.ts'
-import { type Market, offerFor, withMargin } from './fees.ts'
+import { bumpFees, type FeeData, withMargin } from './fees.ts'
 import type { createFunds } from './funds.ts'
 import { errorFields } from './log.ts'
 import { finalRefusal } from './refusals.ts'
@@ -64,20 +64,20 @@ export function createSigning(deps: SenderDeps, funds: ReturnType<typeof createF
   }
 
   /** A signed transaction that is stored, or undefined while gas costs too much or the account has too little. */
-  async function sign(call: Call, nonce: number, gas: bigint, market: Market): Promise<Attempt | undefined> {
+  async function sign(call: Call, nonce: number, gas: bigint, feeData: FeeData): Promise<Attempt | undefined> {
     const earlier = calls.openAttempts().filter(attempt => attempt.nonce === nonce)
-    const offer = offerFor(market, earlier, config)
+    const offer = bumpFees(feeData, earlier, config)
     if (!offer) {
-      const { baseFeePerGas, tipPerGas } = market
+      const { baseFeePerGas, tipPerGas } = feeData
       const asked = { baseFeePerGas: `${baseFeePerGas}`, tipPerGas: `${tipPerGas}` }
       log.warn({ nonce, ...asked, mostGweiPerGas: config.mostGweiPerGas }, 'waiting: gas costs more than we pay')
       return undefined
     }
-    const allowed = deps.gasLimitOf?.(call.key) ?? withMargin(gas, market.blockGasLimit)
-    const gasLimit = allowed > market.blockGasLimit ? withMargin(gas, market.blockGasLimit) : allowed
+    const allowed = deps.gasLimitOf?.(call.key) ?? withMargin(gas, feeData.blockGasLimit)
+    const gasLimit = allowed > feeData.blockGasLimit ? withMargin(gas, feeData.blockGasLimit) : allowed
     if (!(await funds.canPay(gasLimit * offer.feePerGas, underWay(nonce)))) return undefined
     const common = { chainId, nonce, to: call.to, data: call.data, gas: gasLimit }
-    const raw = await (market.isLegacy
+    const raw = await (feeData.isLegacy
       ? account.signTransaction({ ...common, type: 'legacy', gasPrice: offer.feePerGas })
       : account.signTransaction({
           ...common,

@@ -4,8 +4,8 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { newFolder } from '@nexus/evidence/relayer/operator/new-folder'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { NODES, npm, say } from '@nexus/runtime/install'
 import { type Fetched, fetchInto } from '@nexus/runtime/on-demand'
-import { NODES, npm, say } from '../../../../scripts/install.mjs'
 import { emit } from '../shared/output.ts'
 
 interface Options {

@@ -4,8 +4,8 @@ import { type Chain, connectChain, requireChainId } from '@nexus/runtime/chain'
 import { type Clock, type Random, systemClock } from '@nexus/runtime/clock'
 import { type Frame, startService } from '@nexus/runtime/frame'
 import { createLog, errorFields, type Log } from '@nexus/runtime/log'
-import { createLooks, idleMsOf, type Looks } from '@nexus/runtime/looks'
 import { createMetrics, type Metrics } from '@nexus/runtime/metrics'
+import { createPoller, idleMsOf, type Poller } from '@nexus/runtime/polling'
 import { watchChain } from '@nexus/runtime/problems'
 import { createRegistry, type Registry, readStates } from '@nexus/runtime/registry'
 import { createServer } from '@nexus/runtime/server'
@@ -74,7 +74,7 @@ interface ChainParts {
   covers?: { unpaid: UnpaidWatch; follow(): ReturnType<typeof followCovers> }
   deps: WorkDeps
   uptime: ReturnType<typeof createUptime>
-  looks: Looks
+  looks: Poller
 }
 
 interface Shared {
@@ -147,7 +147,7 @@ function assemble(
             zipFile: aepId => zipFile(config, aepId),
           })
         : undefined
-    const looks = createLooks(settings, clock)
+    const looks = createPoller(settings, clock)
     const written = config.jobs.filter(job => job.chains?.includes(chainId) ?? true)
     const coversOf = (coverPools: Hex): NonNullable<ChainParts['covers']> => {
       const gauges = isFirst ? metrics : createMetrics('nexus_observatory') // the metrics have no label for the chain

@@ -1,5 +1,5 @@
 import type { Clock } from '@nexus/runtime/clock'
-import { createLooks, idleMsOf } from '@nexus/runtime/looks'
+import { createPoller, idleMsOf } from '@nexus/runtime/polling'
 import type { Registry } from '@nexus/runtime/registry'
 import type { ObservatoryConfig } from './config.ts'
 import type { JobReport } from './outcome.ts'
@@ -13,7 +13,7 @@ export function createPause(
   { clock, registry }: { clock: Clock; registry: Pick<Registry, 'head'> },
 ): (reports: readonly JobReport[]) => number {
   const pollMs = Math.min(delivery.retryMs, chain.pollMs)
-  const looks = createLooks({ pollMs, idleMs: Math.min(idleMsOf(chain), sourceRetryMs) }, clock)
+  const looks = createPoller({ pollMs, idleMs: Math.min(idleMsOf(chain), sourceRetryMs) }, clock)
   let [underWay, sinceMs] = ['', 0]
   return reports => {
     const sealed = reports.flatMap(({ outcome }) => (outcome.kind === 'sealed' ? outcome.aepId : [])).join()

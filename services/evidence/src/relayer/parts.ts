@@ -9,8 +9,8 @@ import type { SignDigest } from '@nexus/runtime/device-key'
 import type { OpenKey } from '@nexus/runtime/keystore'
 import type { createLifecycle } from '@nexus/runtime/lifecycle'
 import { errorFields, type Log } from '@nexus/runtime/log'
-import { createLooks } from '@nexus/runtime/looks'
 import type { Loop } from '@nexus/runtime/loop'
+import { createPoller } from '@nexus/runtime/polling'
 import { type Configuration, createRegistry } from '@nexus/runtime/registry'
 import { createSender, type Sender, type SenderStep } from '@nexus/runtime/sender'
 import { openStore } from '@nexus/runtime/sqlite'
@@ -106,7 +106,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
     fromBlock: config.chain.fromBlock,
     log,
   })
-  const looks = createLooks(config.chain, clock)
+  const looks = createPoller(config.chain, clock)
   const { metrics } = instruments
   const unpaid = watchUnpaid({ chain, store: database, registry, looks, clock, log, metrics }, config.chain)
   life.add('unpaid covers', unpaid.stop)

@@ -1,8 +1,8 @@
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import type { Hex } from '@nexus/kit/canonical'
 import type { Chain, Head } from '@nexus/runtime/chain'
+import { tryMulticall } from '@nexus/runtime/multicall'
 import type { Submit } from '@nexus/runtime/submit'
-import { tryTogether } from '@nexus/runtime/together'
 import { encodeFunctionData } from 'viem'
 
 export interface AccuseDeps {
@@ -29,7 +29,7 @@ export async function accuse(
   { subject, functionName, args }: Accusation,
 ): Promise<'accused' | 'refused' | 'later'> {
   const call = { abi: evidenceBondsAbi, functionName, args }
-  const [answer] = await tryTogether(chain, head, [{ address: bonds, ...call }])
+  const [answer] = await tryMulticall(chain, head, [{ address: bonds, ...call }])
   if (!answer?.ok) return answer?.refusal?.startsWith('Bonds_') ? 'refused' : 'later'
   const data = encodeFunctionData(call as never)
   return submit({ key: `accuse:${subject}`, to: bonds, data }) ? 'accused' : 'later'

@@ -1,8 +1,8 @@
 import { evidenceHearingsAbi } from '@nexus/chain/abi/EvidenceHearings'
 import type { Hex } from '@nexus/kit/canonical'
 import type { Chain, Head } from '@nexus/runtime/chain'
+import { tryMulticall } from '@nexus/runtime/multicall'
 import type { Submit } from '@nexus/runtime/submit'
-import { tryTogether } from '@nexus/runtime/together'
 import { encodeFunctionData } from 'viem'
 import type { Packs } from './covers/packs.ts'
 
@@ -20,7 +20,7 @@ export function createHearingsWork({ chain, submit, packs, hearings }: HearingsD
     const calls = packs
       .disputed(head.timestamp)
       .map(aepId => ({ address: hearings, abi: evidenceHearingsAbi, functionName: 'advance', args: [aepId] }) as const)
-    const answers = await tryTogether<unknown>(chain, head, calls)
+    const answers = await tryMulticall<unknown>(chain, head, calls)
     return calls.filter(
       (call, n) =>
         answers[n]?.ok &&

@@ -1,7 +1,7 @@
 import { type Chain, headOf } from '@nexus/runtime/chain'
 import type { Clock } from '@nexus/runtime/clock'
 import type { ChainConfig } from '@nexus/runtime/config'
-import { createLooks } from '@nexus/runtime/looks'
+import { createPoller } from '@nexus/runtime/polling'
 
 /** At rest, a keeper asks for the head so often between two passes, to notice an endpoint that fails. */
 const HEADS_A_PASS = 5
@@ -29,7 +29,7 @@ export interface PassesDeps {
 export function createPasses(deps: PassesDeps) {
   const { config, chain, clock } = deps
   const { pollMs } = config
-  const looks = createLooks(config, clock)
+  const looks = createPoller(config, clock)
   let passAtMs = 0
   let hasNews = false
 

@@ -3,9 +3,9 @@ import { indexRoundsAbi } from '@nexus/chain/abi/IndexRounds'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import type { Chain, Head } from '@nexus/runtime/chain'
+import { readMulticall, tryMulticall } from '@nexus/runtime/multicall'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Submit } from '@nexus/runtime/submit'
-import { readTogether, tryTogether } from '@nexus/runtime/together'
 import { encodeFunctionData } from 'viem'
 
 /** For the keeper's own database: anchors that a contract has recorded, or never will. */
@@ -31,7 +31,7 @@ export function createRoundsWork(deps: {
 
   async function learnFeed(head: Head, rounds: Hex): Promise<Hex | undefined> {
     const contract = { address: rounds, abi: indexRoundsAbi } as const
-    const [feedId, itsRegistry] = await readTogether<Hex>(chain, head, [
+    const [feedId, itsRegistry] = await readMulticall<Hex>(chain, head, [
       { ...contract, functionName: 'feedId' },
       { ...contract, functionName: 'registry' },
     ])
@@ -54,7 +54,7 @@ export function createRoundsWork(deps: {
        ORDER BY from_s, to_s LIMIT ?`,
       ...[feedId, rounds, MAX_ANCHORS],
     )
-    const answers = await tryTogether<unknown>(
+    const answers = await tryMulticall<unknown>(
       chain,
       head,
       anchors.flatMap(({ aep_id: aepId }) => [

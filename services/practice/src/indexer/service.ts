@@ -6,8 +6,8 @@ import { watchDisk } from '@nexus/runtime/disk'
 import { startService } from '@nexus/runtime/frame'
 import { runUntilStopped } from '@nexus/runtime/lifecycle'
 import { createLog, errorFields } from '@nexus/runtime/log'
-import { createLooks } from '@nexus/runtime/looks'
 import { createMetrics } from '@nexus/runtime/metrics'
+import { createPoller } from '@nexus/runtime/polling'
 import { watchChain } from '@nexus/runtime/problems'
 import { createServer } from '@nexus/runtime/server'
 import { readIndexerConfig } from './config.ts'
@@ -51,7 +51,7 @@ function serveIndexer(configFile: string) {
     const { graphqlUrl } = indexer
     const metrics = createMetrics('nexus_indexer')
     const behind = metrics.gauge('blocks_behind', 'Blocks of the chain that the subgraph has not read yet.')
-    const looks = createLooks(config.chain, clock)
+    const looks = createPoller(config.chain, clock)
     let problem: string | undefined = 'the subgraph starts'
     const ofChain = watchChain(chain, looks, clock)
     const server = createServer(log, metrics, {

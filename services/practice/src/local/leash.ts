@@ -1,1 +1,1 @@
-import '@nexus/runtime/leash'
+import '@nexus/runtime/exit-with-parent'

@@ -12,8 +12,8 @@ import {
   zeroHash,
 } from 'viem'
 import type { Chain, Head } from '../chain.ts'
+import { readMulticall, tryMulticall } from '../multicall.ts'
 import type { Registry } from '../registry.ts'
-import { readTogether, tryTogether } from '../together.ts'
 import { coverBookReader, policyBookReader } from './books.ts'
 import type { Holdings, ListedPack, OpenCover, Part, Question, ReadAll, SoldWindow } from './cover.ts'
 import { type CoverEvents, type EventsOptions, windowKey } from './events.ts'
@@ -180,7 +180,7 @@ export function createOldestFinder({ chain, events, anchors, contracts }: Oldest
     const claims = all.filter(({ key }) => !key || !nothingDue.has(key)).sort((a, b) => a.since - b.since)
     for (let first = 0; first < claims.length; first += ASKED_AT_ONCE) {
       const asked = claims.slice(first, first + ASKED_AT_ONCE).map(claim => ({ claim, ...claim.question() }))
-      const answers = await tryTogether<unknown>(
+      const answers = await tryMulticall<unknown>(
         chain,
         head,
         asked.flatMap(({ calls }) => calls),
@@ -200,7 +200,7 @@ export function createOldestFinder({ chain, events, anchors, contracts }: Oldest
 
   return async head => {
     async function readAll<T>(calls: readonly object[]): Promise<T[]> {
-      const answers = await readTogether<T>(chain, head, calls)
+      const answers = await readMulticall<T>(chain, head, calls)
       return answers.map((answer, n) => {
         if (answer !== undefined) return answer
         const { address, functionName } = calls[n] as { address: Hex; functionName: string } // each call has these

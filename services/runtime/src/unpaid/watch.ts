@@ -4,8 +4,8 @@ import { clearAlarm, raiseAlarm } from '../alarms.ts'
 import type { Chain, Head } from '../chain.ts'
 import type { Clock } from '../clock.ts'
 import { errorFields, type Log } from '../log.ts'
-import { idleMsOf, type Looks } from '../looks.ts'
 import type { Metrics } from '../metrics.ts'
+import { idleMsOf, type Poller } from '../polling.ts'
 import type { Registry } from '../registry.ts'
 import type { Store } from '../sqlite.ts'
 import type { SoldWindow } from './cover.ts'
@@ -26,7 +26,7 @@ export interface UnpaidDeps {
   store: Store
   registry: Pick<Registry, 'anchorsWithin' | 'missing' | 'configuration'>
   /** The service's own looks at the chain. */
-  looks: Pick<Looks, 'failure'>
+  looks: Pick<Poller, 'failure'>
   clock: Clock
   log: Log
   metrics: Metrics

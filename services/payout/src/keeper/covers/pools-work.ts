@@ -4,7 +4,7 @@ import { highestReading, type Pack, type PoolCover, type Product, settleCall } f
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import type { Chain, Head } from '@nexus/runtime/chain'
-import { readTogether, tryTogether } from '@nexus/runtime/together'
+import { readMulticall, tryMulticall } from '@nexus/runtime/multicall'
 import { zeroHash } from 'viem'
 import { readRegistryTime } from './registry-time.ts'
 import { createSettling, type Possible, type SettlingDeps } from './settling.ts'
@@ -33,9 +33,9 @@ export function createPoolsWork(deps: PoolsWorkDeps): (head: Head) => Promise<nu
   let products: Hex = pools
 
   async function check(head: Head): Promise<void> {
-    const [address] = await readTogether<Hex>(chain, head, [{ ...contract, functionName: 'products' }])
+    const [address] = await readMulticall<Hex>(chain, head, [{ ...contract, functionName: 'products' }])
     const [found] = address
-      ? await readTogether<Hex>(chain, head, [{ address, abi: coverProductsAbi, functionName: 'registry' }])
+      ? await readMulticall<Hex>(chain, head, [{ address, abi: coverProductsAbi, functionName: 'registry' }])
       : []
     if (!address || !found) throw tryAgainError('chain-unavailable', `the pools ${pools} cannot be read now`)
     const expected = found.toLowerCase()
@@ -50,12 +50,12 @@ export function createPoolsWork(deps: PoolsWorkDeps): (head: Head) => Promise<nu
 
   /** The packs that `settle` takes for each cover: of a whole window all its packs, of any reading the one that adds something. */
   async function packsFor(head: Head, coverIds: readonly bigint[], histories: readonly Pack[][]): Promise<Pack[][]> {
-    const covers = await readTogether<PoolCover>(
+    const covers = await readMulticall<PoolCover>(
       chain,
       head,
       coverIds.map(coverId => ({ ...contract, functionName: 'coverOf', args: [coverId] })),
     )
-    const found = await readTogether<Product>(
+    const found = await readMulticall<Product>(
       chain,
       head,
       covers.map(cover => ({
@@ -65,7 +65,7 @@ export function createPoolsWork(deps: PoolsWorkDeps): (head: Head) => Promise<nu
         args: [cover?.offer.productId ?? zeroHash],
       })),
     )
-    const readAll = (calls: readonly object[]) => readTogether<unknown>(chain, head, calls)
+    const readAll = (calls: readonly object[]) => readMulticall<unknown>(chain, head, calls)
     return Promise.all(
       histories.map(async (packs, n) => {
         const cover = covers[n]
@@ -85,7 +85,7 @@ export function createPoolsWork(deps: PoolsWorkDeps): (head: Head) => Promise<nu
       const histories = covers.map(cover => partsOf(cover).flatMap(part => part.packs))
       const packs = await packsFor(head, ids, histories)
       const calls = ids.map((coverId, n) => ({ coverId, planned: settleCall(pools, coverId, packs[n] ?? []) }))
-      const answers = await tryTogether<unknown>(
+      const answers = await tryMulticall<unknown>(
         chain,
         head,
         calls.map(({ planned }) => ({ ...planned, abi: [...planned.abi, ...errors] })),

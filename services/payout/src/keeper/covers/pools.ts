@@ -5,8 +5,8 @@ import type { Hex } from '@nexus/kit/canonical'
 import { ReportFlag, unpackHeader } from '@nexus/kit/report'
 import type { Chain, Head } from '@nexus/runtime/chain'
 import type { Log as ServiceLog } from '@nexus/runtime/log'
+import { readMulticall } from '@nexus/runtime/multicall'
 import type { Store } from '@nexus/runtime/sqlite'
-import { readTogether } from '@nexus/runtime/together'
 import { SETTLING_SECONDS } from '@nexus/runtime/unpaid/pools'
 import { getAbiItem, toHex } from 'viem'
 import { createSharedFollower, type SharedFollower } from '../tasks/follower.ts'
@@ -136,13 +136,13 @@ export function createPoolCovers(chain: Chain, database: Store, options: PoolCov
       .map(row => row.cover_id)
     if (ids.length === 0) return tellUnread(pools, 0)
     const contract = { address: pools, abi: coverPoolsAbi } as const
-    const [address] = await readTogether<Hex>(chain, head, [{ ...contract, functionName: 'products' }])
-    const covers = await readTogether<PoolCover>(
+    const [address] = await readMulticall<Hex>(chain, head, [{ ...contract, functionName: 'products' }])
+    const covers = await readMulticall<PoolCover>(
       chain,
       head,
       ids.map(id => ({ ...contract, functionName: 'coverOf', args: [BigInt(id)] })),
     )
-    const products = await readTogether<Product>(
+    const products = await readMulticall<Product>(
       chain,
       head,
       covers.map(cover => ({

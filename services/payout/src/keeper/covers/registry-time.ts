@@ -2,13 +2,13 @@ import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import type { Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
 import type { Chain, Head } from '@nexus/runtime/chain'
-import { readTogether } from '@nexus/runtime/together'
+import { readMulticall } from '@nexus/runtime/multicall'
 import type { RegistryTime } from './when.ts'
 
 /** @throws NexusError `chain-unavailable`, retryable */
 export async function readRegistryTime(chain: Chain, head: Head, registry: Hex): Promise<RegistryTime> {
   const names = ['pausedSeconds', 'pausedUntil', 'challengeSeconds'] as const
-  const found = await readTogether<number>(
+  const found = await readMulticall<number>(
     chain,
     head,
     names.map(functionName => ({ address: registry, abi: windowRegistryAbi, functionName })),

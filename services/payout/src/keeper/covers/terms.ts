@@ -3,8 +3,8 @@ import { coverStoreAbi } from '@nexus/chain/abi/CoverStore'
 import type { Hex } from '@nexus/kit/canonical'
 import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
 import type { Chain, Head } from '@nexus/runtime/chain'
+import { readMulticall } from '@nexus/runtime/multicall'
 import type { Store } from '@nexus/runtime/sqlite'
-import { readTogether } from '@nexus/runtime/together'
 
 /** Terms that are read in one pass. */
 const MAX_TERMS = 500
@@ -33,7 +33,7 @@ export function createTermsReader(chain: Chain, database: Store, { book, store }
       MAX_TERMS,
     )
     if (unknown.length === 0) return tellUnread(book, 0)
-    const policies = await readTogether<{ termsIndex: number }>(
+    const policies = await readMulticall<{ termsIndex: number }>(
       chain,
       head,
       unknown.map(({ policy_id: id }) => ({
@@ -43,7 +43,7 @@ export function createTermsReader(chain: Chain, database: Store, { book, store }
         args: [BigInt(id)],
       })),
     )
-    const published = await readTogether<PublishedCover>(
+    const published = await readMulticall<PublishedCover>(
       chain,
       head,
       policies.map(policy => ({

@@ -4,7 +4,7 @@ import type { DistributionList } from '@nexus/cover/terms/distribution/list'
 import type { Hex } from '@nexus/kit/canonical'
 import type { Alarm } from '@nexus/runtime/alarms'
 import type { Chain, Head } from '@nexus/runtime/chain'
-import { readTogether } from '@nexus/runtime/together'
+import { readMulticall } from '@nexus/runtime/multicall'
 import { getContractAddress } from 'viem'
 import { type ListFile, openListFiles } from './list-files.ts'
 import { lower } from './tokens.ts'
@@ -41,7 +41,7 @@ export function openKnownLists(chain: Chain, folder: string, factory: Hex | unde
         functionName: 'addressOf',
         args: [structOf(list.terms)],
       }))
-      const found = await readTogether<Hex>(chain, head, calls)
+      const found = await readMulticall<Hex>(chain, head, calls)
       for (const [n, { list }] of fresh.entries()) if (found[n]) addresses.set(list, lower(found[n]))
       const before = lists
       lists = new Map(

@@ -1,6 +1,6 @@
 import type { Hex } from '@nexus/kit/canonical'
 import type { Head } from '@nexus/runtime/chain'
-import type { Answer } from '@nexus/runtime/together'
+import type { Answer } from '@nexus/runtime/multicall'
 import type { Abi, AbiEvent, Log } from 'viem'
 
 export const HOUR = 3_600

@@ -1,6 +1,6 @@
 import { tryAgainError } from '@nexus/kit/errors'
 import type { Chain, Head } from '@nexus/runtime/chain'
-import { type Answer, tryTogether } from '@nexus/runtime/together'
+import { type Answer, tryMulticall } from '@nexus/runtime/multicall'
 import type { ContractCall, View } from './job.ts'
 
 interface Pending {
@@ -26,7 +26,7 @@ export function createReader(chain: Chain, head: Head): Pick<View, 'head' | 'rea
     pending = []
     try {
       const calls = batch.map(({ call }) => call)
-      const answers = await tryTogether<unknown>(chain, head, calls)
+      const answers = await tryMulticall<unknown>(chain, head, calls)
       for (const [n, one] of batch.entries()) answer(one, answers[n])
     } catch (error) {
       for (const { reject } of batch) reject(error)
@@ -40,6 +40,6 @@ export function createReader(chain: Chain, head: Head): Pick<View, 'head' | 'rea
         if (pending.length === 0) setImmediate(send)
         pending.push({ call, resolve, reject })
       }),
-    simulate: calls => tryTogether(chain, head, calls),
+    simulate: calls => tryMulticall(chain, head, calls),
   }
 }

@@ -2,8 +2,8 @@ import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import type { Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
 import type { Chain, Head } from '@nexus/runtime/chain'
+import { readMulticall } from '@nexus/runtime/multicall'
 import type { Store } from '@nexus/runtime/sqlite'
-import { readTogether } from '@nexus/runtime/together'
 
 /**
  * Compares the covers that are known with the contracts' own state: a pool has locked what its open covers can still pay. It asks once
@@ -27,7 +27,7 @@ export function createCoversCheck(chain: Chain, store: Store): (head: Head) => P
 
   return async head => {
     const pools = store.all<{ pool: Hex }>('SELECT pool FROM cover_pools ORDER BY pool').map(({ pool }) => pool)
-    const amounts = await readTogether<bigint>(
+    const amounts = await readMulticall<bigint>(
       chain,
       head,
       pools.map(pool => ({ address: pool, abi: riskPoolAbi, functionName: 'lockedAssets' })),

@@ -4,7 +4,7 @@ import { exposeCall, settleCall } from '@nexus/cover/onchain/cover/calls'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import type { Chain, Head } from '@nexus/runtime/chain'
-import { type Answer, readTogether, tryTogether } from '@nexus/runtime/together'
+import { type Answer, readMulticall, tryMulticall } from '@nexus/runtime/multicall'
 import type { OpenCover } from '../../keeper/covers/book.ts'
 import { readRegistryTime } from '../../keeper/covers/registry-time.ts'
 import { createSettling, type Possible, type SettlingDeps } from '../../keeper/covers/settling.ts'
@@ -25,7 +25,7 @@ export function createCoverWork(deps: CoverWorkDeps): (head: Head) => Promise<nu
   async function check(head: Head): Promise<void> {
     const named = { registry, termsStore: store }
     const names = ['registry', 'termsStore'] as const
-    const found = await readTogether<Hex>(
+    const found = await readMulticall<Hex>(
       chain,
       head,
       names.map(functionName => ({ address: book, abi: coverBookAbi, functionName })),
@@ -42,7 +42,7 @@ export function createCoverWork(deps: CoverWorkDeps): (head: Head) => Promise<nu
   /** Pools with a queue in which somebody waits to leave. Exposure changes nothing for others, nor in a pool with seasons. */
   async function poolsWithQueue(head: Head, due: readonly OpenCover[]): Promise<ReadonlySet<Hex>> {
     const pools = [...new Set(due.map(({ pool }) => pool))]
-    const answers = await readTogether<bigint>(
+    const answers = await readMulticall<bigint>(
       chain,
       head,
       pools.flatMap(address =>
@@ -63,7 +63,7 @@ export function createCoverWork(deps: CoverWorkDeps): (head: Head) => Promise<nu
         settle: settleCall(book, cover.policyId, partsOf(cover)),
         expose: exposeCall(book, cover.policyId, partsOf(cover)),
       }))
-      const answers = await tryTogether<unknown>(
+      const answers = await tryMulticall<unknown>(
         chain,
         head,
         calls.flatMap(({ settle, expose }) => [settle, expose]),

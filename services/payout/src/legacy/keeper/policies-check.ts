@@ -6,8 +6,8 @@ import { splitPolicyId } from '@nexus/cover/terms/quote'
 import type { Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
 import type { Chain, Head } from '@nexus/runtime/chain'
+import { readMulticall } from '@nexus/runtime/multicall'
 import type { Store } from '@nexus/runtime/sqlite'
-import { readTogether } from '@nexus/runtime/together'
 
 interface Known {
   policyId: bigint
@@ -32,7 +32,7 @@ export function createBookCheck(
 
   async function learnTerms(head: Head, policies: readonly Known[]): Promise<void> {
     const unknown = [...new Set(policies.map(({ termsHash }) => termsHash))].filter(hash => !mostAssets.has(hash))
-    const found = await readTogether<readonly [unknown, number, bigint]>(
+    const found = await readMulticall<readonly [unknown, number, bigint]>(
       chain,
       head,
       unknown.map(hash => ({ address: termsStore, abi: termsStoreAbi, functionName: 'termsOf', args: [hash] })),
@@ -59,7 +59,7 @@ export function createBookCheck(
         return { policyId, pool: lower(splitPolicyId(policyId).pool), termsHash: row.terms_hash }
       })
     const pools = store.all<{ pool: Hex }>('SELECT pool FROM pools ORDER BY pool').map(({ pool }) => pool)
-    const amounts = await readTogether<bigint>(
+    const amounts = await readMulticall<bigint>(
       chain,
       head,
       pools.flatMap(pool =>
@@ -77,12 +77,12 @@ export function createBookCheck(
 
     await learnTerms(head, open)
     const book = { address: policyBook, abi: policyBookAbi } as const
-    const policies = await readTogether<{ status: number; paidAssets: bigint }>(
+    const policies = await readMulticall<{ status: number; paidAssets: bigint }>(
       chain,
       head,
       open.map(({ policyId }) => ({ ...book, functionName: 'policyOf', args: [policyId] })),
     )
-    const holds = await readTogether<bigint>(
+    const holds = await readMulticall<bigint>(
       chain,
       head,
       open.map(({ policyId }) => ({ ...book, functionName: 'openHoldsOf', args: [policyId] })),

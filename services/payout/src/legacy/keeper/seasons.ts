@@ -2,8 +2,8 @@ import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
 import { payOutCall } from '@nexus/cover/onchain/pool/calls'
 import type { Hex } from '@nexus/kit/canonical'
 import type { Chain, Head } from '@nexus/runtime/chain'
+import { readMulticall } from '@nexus/runtime/multicall'
 import type { Submit } from '@nexus/runtime/submit'
-import { readTogether } from '@nexus/runtime/together'
 import { encodeFunctionData } from 'viem'
 
 /** Pays out the seasons of pools that are due. A pool that somebody else paid out is in its next season. */
@@ -14,7 +14,7 @@ export function createSeasonWork(deps: {
 }): (head: Head) => Promise<number> {
   const { chain, submit, pools } = deps
   return async head => {
-    const answers = await readTogether<bigint>(
+    const answers = await readMulticall<bigint>(
       chain,
       head,
       pools.flatMap(address =>

@@ -1,6 +1,6 @@
+import { readMulticall, tryMulticall } from '@nexus/runtime/multicall'
 import { createRegistryCheck } from '@nexus/runtime/registry-check'
 import type { Store } from '@nexus/runtime/sqlite'
-import { readTogether, tryTogether } from '@nexus/runtime/together'
 import { expect } from 'chai'
 import { type Hex, parseAbi } from 'viem'
 import { refusingWith, type SimulatedChain, simulatedChain } from './support.ts'
@@ -37,7 +37,7 @@ describe('many calls in few requests', () => {
   it('answers each of them, however long the answers are together', async () => {
     await put(ECHO, echoing(288))
     const calls = Array.from({ length: 400 }, (_, n) => ({ address: ECHO, abi, functionName: 'ninth', args: [n] }))
-    const found = await readTogether<bigint[]>(network.chain, await head(), calls)
+    const found = await readMulticall<bigint[]>(network.chain, await head(), calls)
     expect(found.map(answer => answer?.[0])).to.deep.equal(calls.map((_, n) => BigInt(n)))
   })
 
@@ -48,7 +48,7 @@ describe('many calls in few requests', () => {
     ] as const) {
       await put(ECHO, echoing(bytes))
       const calls = Array.from({ length }, () => ({ address: ECHO, abi, functionName: 'text', args: [32] }))
-      expect(await readTogether(network.chain, await head(), calls)).to.deep.equal(calls.map(() => '0x'))
+      expect(await readMulticall(network.chain, await head(), calls)).to.deep.equal(calls.map(() => '0x'))
     }
   })
 
@@ -56,9 +56,9 @@ describe('many calls in few requests', () => {
     await put(REFUSING, refusingWith('0x2e57c0c6'))
     const call = { address: REFUSING, abi, functionName: 'ninth', args: [1] }
     const now = await head()
-    expect(await tryTogether(network.chain, now, [call])).to.deep.equal([{ ok: false, refusal: undefined }])
+    expect(await tryMulticall(network.chain, now, [call])).to.deep.equal([{ ok: false, refusal: undefined }])
     network.cut(true)
-    const error = await tryTogether(network.chain, now, [call]).catch(reason => reason)
+    const error = await tryMulticall(network.chain, now, [call]).catch(reason => reason)
     expect(error).to.include({ code: 'chain-unavailable' })
   })
 

@@ -1,6 +1,6 @@
 /**
- * Runs another entry point so that it never outlives who started it: `node leash.ts ENTRY [ARGUMENT …]`. When the other end
- * of stdin goes away, however it went, the process stops itself in its own orderly way.
+ * Runs another entry point, and exits with the parent process: `node exit-with-parent.ts ENTRY [ARGUMENT …]`. When the parent's end
+ * of stdin closes, for any reason, the process shuts down gracefully.
  */
 
 import type { Socket } from 'node:net'
@@ -10,7 +10,7 @@ import '@nexus/runtime/built-packages'
 
 process.argv.splice(1, 1)
 const [, entry] = process.argv
-if (!entry) throw new Error('usage: node leash.ts ENTRY [ARGUMENT …]')
+if (!entry) throw new Error('usage: node exit-with-parent.ts ENTRY [ARGUMENT …]')
 process.stdin.on('end', () => process.kill(process.pid, 'SIGTERM')).resume()
 ;(process.stdin as unknown as Socket).unref() // a pipe, whose type here is that of a terminal
 await import(pathToFileURL(path.resolve(entry)).href)

@@ -8,17 +8,17 @@ import {
 import { type Chain, type Head, readChain, revertDataOf } from './chain.ts'
 import { explainFailure, isTooFast } from './failures.ts'
 
-/** Makes many calls in one. It has the same address on every chain that has it. */
+/** Multicall3 has the same address on every chain where it is deployed. */
 const MULTICALL3 = '0xcA11bde05977b3631167028862bE2a173976CA11'
 
 /**
- * Bytes of one request and of its answer. Without that contract, the request creates one, which may take 49,152 bytes, and the answer comes
- * as its code, which may have 24,576. The rest is room for what carries them.
+ * A deployless multicall sends its calls as init code (at most 49,152 bytes) and gets the results as contract code (at most 24,576).
+ * These limits leave room for the encoding.
  */
 const MAX_REQUEST_BYTES = 40_000
 const MAX_ANSWER_BYTES = 24_000
 
-/** The result of a call, or the name of the error that the contract refuses it with; that is undefined where nobody knows why. */
+/** The result of a call, or the name of the error that it reverts with. The name is undefined if the revert cannot be decoded. */
 export type Answer<T> = { ok: true; result: T } | { ok: false; refusal: string | undefined }
 
 interface Call {
@@ -28,7 +28,7 @@ interface Call {
   args?: readonly unknown[]
 }
 
-/** Found out once for each client. */
+/** Caches for each client whether its chain has Multicall3. */
 const withMulticall = new WeakMap<object, boolean>()
 
 async function hasMulticall({ client }: Chain): Promise<boolean> {
@@ -41,75 +41,78 @@ async function hasMulticall({ client }: Chain): Promise<boolean> {
 }
 
 /**
- * Tries many calls on one block in few requests, and changes nothing. Chains without Multicall3 get its code with each request. Each call sees what those before it
- * in its request have done.
- * @throws NexusError retryable, when the endpoint does not answer a call: only a contract's own refusal is an answer
+ * Simulates a batch of calls on one block, in as few RPC requests as possible. Chains without Multicall3 get a deployless multicall.
+ * Each call sees the effects of the earlier calls in its request.
+ * @throws NexusError retryable, if the endpoint fails: only a contract's own revert counts as an answer
  */
-export async function tryTogether<T>(chain: Chain, head: Head, contracts: readonly object[]): Promise<Answer<T>[]> {
+export async function tryMulticall<T>(chain: Chain, head: Head, contracts: readonly object[]): Promise<Answer<T>[]> {
   const calls = contracts as readonly Call[] // each names its own ABI; the caller knows what comes back
-  const answers = await Promise.all(inRequests(calls).map(some => ask<T>(chain, head, some)))
+  const answers = await Promise.all(toBatches(calls).map(some => sendBatch<T>(chain, head, some)))
   return answers.flat()
 }
 
-/** Makes many reads of one block in few requests. A read that reverts gives undefined. @throws NexusError as `tryTogether` */
-export async function readTogether<T>(
+/** Makes a batch of reads on one block. A read that reverts gives undefined. @throws NexusError as `tryMulticall` */
+export async function readMulticall<T>(
   chain: Chain,
   head: Head,
   contracts: readonly object[],
 ): Promise<(T | undefined)[]> {
-  const answers = await tryTogether<T>(chain, head, contracts)
+  const answers = await tryMulticall<T>(chain, head, contracts)
   return answers.map(answer => (answer.ok ? answer.result : undefined))
 }
 
-/** One request. An endpoint that refuses it gets halves of it, and a single call as it is: then its answer may have any length. */
-async function ask<T>(chain: Chain, head: Head, calls: readonly Call[]): Promise<Answer<T>[]> {
-  const carrier = (await hasMulticall(chain)) ? { multicallAddress: MULTICALL3 } : { deployless: true }
+/** Sends one batch. If the endpoint rejects it, it is halved. A single call goes without multicall, so its result may have any length. */
+async function sendBatch<T>(chain: Chain, head: Head, calls: readonly Call[]): Promise<Answer<T>[]> {
+  const target = (await hasMulticall(chain)) ? { multicallAddress: MULTICALL3 } : { deployless: true }
   const results = (await readChain(() =>
     chain.client.multicall({
       contracts: calls as never,
-      ...(carrier as { deployless: true }), // viem's type knows one way at a time
+      ...(target as { deployless: true }), // viem's type knows one way at a time
       batchSize: 0, // all in one
       blockNumber: head.number,
     }),
   )) as { status: string; result: T; error?: unknown }[]
-  const failure = results.map(({ error }) => error).find(isOfRequest)
+  const failure = results.map(({ error }) => error).find(isRequestFailure)
   if (failure === undefined)
     return results.map(({ status, result, error }) =>
-      status === 'success' ? { ok: true, result } : { ok: false, refusal: refusalIn(error) },
+      status === 'success' ? { ok: true, result } : { ok: false, refusal: revertName(error) },
     )
   const explained = explainFailure(failure)
   if (codeOf(explained) === 'chain-unavailable' || isTooFast(failure)) throw explained
   const [only] = calls
-  if (calls.length === 1 && only) return [await askAlone<T>(chain, head, only)]
+  if (calls.length === 1 && only) return [await callAlone<T>(chain, head, only)]
   const half = Math.ceil(calls.length / 2)
-  return [...(await ask<T>(chain, head, calls.slice(0, half))), ...(await ask<T>(chain, head, calls.slice(half)))]
+  return [
+    ...(await sendBatch<T>(chain, head, calls.slice(0, half))),
+    ...(await sendBatch<T>(chain, head, calls.slice(half))),
+  ]
 }
 
-async function askAlone<T>({ client }: Chain, head: Head, call: Call): Promise<Answer<T>> {
+async function callAlone<T>({ client }: Chain, head: Head, call: Call): Promise<Answer<T>> {
   try {
     const result = await client.readContract({ ...call, blockNumber: head.number })
     return { ok: true, result: result as T }
   } catch (error) {
     const explained = explainFailure(error)
-    const isOfContract = revertDataOf(error) !== undefined || /^(no-contract|bad-answer)$/.test(codeOf(explained))
-    if (!isOfContract) throw explained
-    return { ok: false, refusal: refusalIn(error) }
+    const isContractError = revertDataOf(error) !== undefined || /^(no-contract|bad-answer)$/.test(codeOf(explained))
+    if (!isContractError) throw explained
+    return { ok: false, refusal: revertName(error) }
   }
 }
 
 const codeOf = (error: unknown): string => String((error as { code?: unknown }).code)
 
 /** Whether the request failed, and not one of its calls. viem gives each call that failure. */
-const isOfRequest = (error: unknown): boolean =>
+const isRequestFailure = (error: unknown): boolean =>
   error instanceof ContractFunctionExecutionError && error.functionName === 'aggregate3'
 
-function refusalIn(error: unknown): string | undefined {
+function revertName(error: unknown): string | undefined {
   const revert = error instanceof BaseError && error.walk(one => one instanceof ContractFunctionRevertedError)
   return revert instanceof ContractFunctionRevertedError ? revert.data?.errorName : undefined
 }
 
-/** Cuts calls into requests that are not too long, and whose answers will not be either. */
-function inRequests(calls: readonly Call[]): Call[][] {
+/** Splits calls into batches that stay within the size limits. */
+function toBatches(calls: readonly Call[]): Call[][] {
   const requests: Call[][] = []
   let [requestBytes, answerBytes] = [Number.POSITIVE_INFINITY, 0]
   for (const call of calls) {
@@ -132,7 +135,7 @@ const padded = (bytes: number) => Math.ceil(bytes / WORD) * WORD
 /** A call's place in the list, its target, whether it may fail, and its data with place and length. */
 const requestBytesOf = (call: Call): number => 5 * WORD + padded((encodeFunctionData(call as never).length - 2) / 2) // the ABI names the function
 
-/** Room for a refusal with a few values. */
+/** Room for a revert with a few values. */
 const MIN_WORDS = 5
 /** A guess for what has no fixed length. Where it is too low, the request is refused and halved. */
 const WORDS_OF_UNKNOWN = 40

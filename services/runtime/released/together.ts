@@ -1,0 +1,1 @@
+export { type Answer, readMulticall as readTogether, tryMulticall as tryTogether } from '../src/multicall.ts'
