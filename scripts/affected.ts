@@ -70,7 +70,7 @@ export function affectedTests(root: string, changed: readonly string[]): string[
     // a page runs commands; what it links to can change without it
     if (/^(docs|test\/(?!contracts|solidity))/.test(file))
       for (const [, command] of text.matchAll(/(?:'|nexus )([a-z]+)(?=['\s])/g))
-        name(`services/cli/src/${command}/command.ts`)
+        for (const folder of [command, `legacy/${command}`]) name(`services/cli/src/${folder}/command.ts`)
     if (file.endsWith('.md')) continue
     for (const [, quoted = ''] of text.matchAll(/['"`]([@.\w][\w@./-]*\/[\w@./-]*)/g))
       if (quoted.startsWith('@nexus/')) name(fileOfPackage(quoted.replace(/\/$/, '')))

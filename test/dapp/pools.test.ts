@@ -1,5 +1,5 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
-import { readHistory } from '@nexus/cover/onchain/cover/read'
+import { readHistory } from '@nexus/cover/onchain/history'
 import { beyondBonds } from '@nexus/cover/onchain/insured'
 import { settleCall } from '@nexus/cover/onchain/pools/settle'
 import { feedOf } from '@nexus/cover/plan/feed'

@@ -1,4 +1,4 @@
-import { findSold, type Published, published, type Sold } from '@nexus/cover/onchain/sold'
+import { findSold, type Published, published, type Sold } from '@nexus/cover/legacy/sold'
 import type { Terms } from '@nexus/cover/terms/terms'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { BookFacts } from '@nexus/payout/reconstruct/book'
@@ -6,7 +6,8 @@ import { chainFactsOf } from '@nexus/payout/reconstruct/chain-facts'
 import type { Address } from 'viem'
 import type { Suite } from '../../src/chain/open.ts'
 
-export { type Cover, type CoverPart, type Reading, readCover } from '../../src/cover/read.ts'
+export type { CoverPart, Reading } from '../../src/cover/read.ts'
+export { type Cover, readCover } from '../../src/legacy/cover/read.ts'
 export type { Published }
 
 export const feedOf = async (known: BookFacts, terms: Terms): Promise<FeedSpec> =>

@@ -1,5 +1,5 @@
+import { type PoolView, viewPool } from '@nexus/cover/legacy/pool/read'
 import type { Asset } from '@nexus/cover/onchain/asset'
-import { type PoolView, viewPool } from '@nexus/cover/onchain/pool/read'
 import type { Address } from 'viem'
 import type { Suite } from '../../src/chain/open.ts'
 

@@ -1,7 +1,7 @@
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
+import { findSold } from '@nexus/cover/legacy/sold'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { poolIdOf, tokenIdText, viewOfferPool } from '@nexus/cover/onchain/pools/read'
-import { findSold } from '@nexus/cover/onchain/sold'
 import { grievanceAssets } from '@nexus/governance/grievance/accounts'
 import { filingCost, subjectKinds } from '@nexus/governance/grievance/case'
 import { grievanceContracts } from '@nexus/governance/grievance/contracts'

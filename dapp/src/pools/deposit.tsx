@@ -1,13 +1,13 @@
-import type { LayerName } from '@nexus/cover/onchain/pool/read'
+import type { LayerName } from '@nexus/cover/legacy/pool/read'
 import { depositCapitalCall } from '@nexus/cover/onchain/pools/calls'
 import { capitalIdsOf, coverPoolsOf, type OfferPool } from '@nexus/cover/onchain/pools/read'
 import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
-import { DepositForm } from '../pool/deposit-form.tsx'
 import type { Call } from '../wallet/send.ts'
 import { Impossible } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
+import { DepositForm } from './deposit-form.tsx'
 import { usePoolsWords } from './words.ts'
 
 /** Puts money into a pool that has not started. Its risk and its end are said before any wallet opens. */

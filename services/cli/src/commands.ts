@@ -178,7 +178,7 @@ export const commands: Record<string, Entry> = {
   policy: {
     summary: 'Policies of earlier versions: publish terms, sign quotes, buy, settle and close them',
     isEarlier: true,
-    load: () => import('./policy/command.ts'),
+    load: () => import('./legacy/policy/command.ts'),
   },
   nip: {
     summary: 'Improvement proposals (NIPs) of earlier networks: submit them, and see which specification is in force',

@@ -1,7 +1,7 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import type { Manifest } from '@nexus/chain/manifest'
-import { readHistory } from '@nexus/cover/onchain/cover/read'
+import { readHistory } from '@nexus/cover/onchain/history'
 import { settleCall } from '@nexus/cover/onchain/pools/settle'
 import { parseTerms, type Terms } from '@nexus/cover/terms/terms'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'

@@ -1,4 +1,4 @@
-import { policyIdOf, quoteDigest, splitPolicyId } from '@nexus/cover/terms/quote'
+import { policyIdOf, quoteDigest, splitPolicyId } from '@nexus/cover/legacy/policy/quote'
 import { expect } from 'chai'
 import { solidityPacked, TypedDataEncoder } from 'ethers'
 

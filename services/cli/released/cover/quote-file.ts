@@ -1,1 +1,1 @@
-export * from '@nexus/cover/onchain/cover/quote-file'
+export * from '@nexus/cover/legacy/cover/quote-file'

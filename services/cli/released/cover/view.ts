@@ -1,1 +1,2 @@
-export { type CoverView, type PartView, readHistory, viewCover } from '@nexus/cover/onchain/cover/read'
+export { type CoverView, type PartView, viewCover } from '@nexus/cover/legacy/cover/read'
+export { readHistory } from '@nexus/cover/onchain/history'

@@ -1,1 +1,1 @@
-export * from '@nexus/cover/onchain/policy/quote-file'
+export * from '@nexus/cover/legacy/policy/quote-file'

@@ -1,2 +1,2 @@
-export { type PolicyView, viewPolicy } from '@nexus/cover/onchain/policy/read'
-export { policyDocument, policyText } from '../../src/policy/text.ts'
+export { type PolicyView, viewPolicy } from '@nexus/cover/legacy/policy/read'
+export { policyDocument, policyText } from '../../src/legacy/policy/text.ts'

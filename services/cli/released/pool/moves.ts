@@ -1,1 +1,1 @@
-export * from '@nexus/cover/onchain/pool/calls'
+export * from '@nexus/cover/legacy/pool/calls'

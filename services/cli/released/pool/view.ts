@@ -1,1 +1,1 @@
-export * from '@nexus/cover/onchain/pool/read'
+export * from '@nexus/cover/legacy/pool/read'

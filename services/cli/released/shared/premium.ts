@@ -1,1 +1,1 @@
-export * from '@nexus/cover/onchain/premium'
+export * from '@nexus/cover/legacy/premium'

@@ -1,1 +1,1 @@
-export * from '@nexus/cover/onchain/quote-file'
+export * from '@nexus/cover/legacy/quote-file'

@@ -1,11 +1,16 @@
+import { type CoverQuote, coverQuoteTypedData } from '@nexus/cover/legacy/cover/quote'
+import { quoteDocument, readQuote } from '@nexus/cover/legacy/cover/quote-file'
+import { type CoverView, coversOf, viewCover } from '@nexus/cover/legacy/cover/read'
 import { assetAt, parseAmount } from '@nexus/cover/onchain/asset'
-import { quoteDocument, readQuote } from '@nexus/cover/onchain/cover/quote-file'
-import { type CoverView, coversOf, viewCover } from '@nexus/cover/onchain/cover/read'
-import { type CoverQuote, coverQuoteTypedData } from '@nexus/cover/terms/covers/quote'
 import { coverHash, coverMostAssets } from '@nexus/cover/terms/covers/terms'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import type { Command } from 'commander'
+import { planBind, planCancel, planSettle } from '../legacy/cover/actions.ts'
+import { planCover, summaryOf, summaryRows } from '../legacy/cover/publish.ts'
+import type { ReportOptions } from '../legacy/cover/report.ts'
+import { bindBy, loadParts, partsInFiles, readCoverTerms } from '../legacy/cover/terms-file.ts'
+import { coverDocument, coverText } from '../legacy/cover/text.ts'
 import { acting, type WriteOptions, withWrite } from '../shared/act.ts'
 import { sending, withExample } from '../shared/example.ts'
 import { readJson } from '../shared/files.ts'
@@ -16,13 +21,8 @@ import { asVerdict } from '../shared/refusal.ts'
 import { type SignerOptions, signerOf, withSigner } from '../shared/signer.ts'
 import { nonceOf, parseAddress, parsePolicyId, poolOf, suiteAbi } from '../shared/suite.ts'
 import type { Deps, Plan } from '../shared/write.ts'
-import { planBind, planCancel, planSettle } from './actions.ts'
 import { command as coverGroup } from './backtest/command.ts'
 import type { DeployOptions } from './design/deploy.ts'
-import { planCover, summaryOf, summaryRows } from './publish.ts'
-import type { ReportOptions } from './report/report.ts'
-import { bindBy, loadParts, partsInFiles, readCoverTerms } from './terms-file.ts'
-import { coverDocument, coverText } from './text.ts'
 
 const { act, actAsAnyone } = acting({ abi: suiteAbi, requires: coversOf, verdict: asVerdict })
 
@@ -67,7 +67,7 @@ export function command(): Command {
     withLook(cover.command('report'))
       .description('List all covers and policies with their limits, premiums and payouts, by pool, window and place')
       .option('--out <file>', 'Also write a row for each cover into a table for spreadsheets (CSV)')
-      .action(async (options: ReportOptions) => (await import('./report/report.ts')).report(options)),
+      .action(async (options: ReportOptions) => (await import('../legacy/cover/report.ts')).report(options)),
     'cover report --out covers.csv',
   )
   withExample(

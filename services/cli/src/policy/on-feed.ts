@@ -1,5 +1,5 @@
+import { findSold, salesIn } from '@nexus/cover/legacy/sold'
 import { soldOn } from '@nexus/cover/onchain/pools/sold'
-import { findSold, salesIn } from '@nexus/cover/onchain/sold'
 import type { Terms } from '@nexus/cover/terms/terms'
 import { type Hex, toHex } from 'viem'
 import type { Network } from '../shared/network.ts'

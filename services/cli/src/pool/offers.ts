@@ -17,7 +17,7 @@ import {
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, erc20Abi, type Hex, zeroAddress } from 'viem'
-import { isKnown, planTerms } from '../policy/actions.ts'
+import { isKnown, planTerms } from '../legacy/policy/actions.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { type Deps, type Plan, type PlannedCall, simulate } from '../shared/write.ts'
 import { planComplaintBond } from './complaint-bond.ts'

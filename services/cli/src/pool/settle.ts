@@ -1,6 +1,6 @@
 import { type Asset, amountText, parseAmount } from '@nexus/cover/onchain/asset'
-import { readHistory } from '@nexus/cover/onchain/cover/read'
 import { readingsWithin } from '@nexus/cover/onchain/evidence'
+import { readHistory } from '@nexus/cover/onchain/history'
 import { cancelCall } from '@nexus/cover/onchain/pools/calls'
 import {
   assetOfPool,

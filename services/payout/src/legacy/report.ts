@@ -1,10 +1,10 @@
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
+import { splitPolicyId } from '@nexus/cover/legacy/policy/quote'
+import { findSold } from '@nexus/cover/legacy/sold'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
-import { findSold } from '@nexus/cover/onchain/sold'
 import { subjects } from '@nexus/cover/onchain/subjects'
-import { splitPolicyId } from '@nexus/cover/terms/quote'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, erc20Abi, type Hex, isAddressEqual, toHex } from 'viem'
 import {

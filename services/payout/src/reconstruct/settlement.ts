@@ -1,7 +1,7 @@
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { type PolicyStatus, policyStatusOf } from '@nexus/chain/states'
-import { splitPolicyId } from '@nexus/cover/terms/quote'
+import { splitPolicyId } from '@nexus/cover/legacy/policy/quote'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, getAddress, type Hex, type Log, parseEventLogs } from 'viem'
 import { type PoolSettlement, poolSettlementsIn } from './pool-settlement.ts'

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
+import { coverOutlook } from '@nexus/cover/legacy/cover/outlook'
+import { coverQuoteDigest } from '@nexus/cover/legacy/cover/quote'
+import { coverTemplate } from '@nexus/cover/legacy/cover/template'
 import { historyHash, readWindow } from '@nexus/cover/terms/covers/counted'
 import { type AnchoredPack, certainFrom } from '@nexus/cover/terms/covers/expected'
 import { combinedAssets, NO_LIMIT } from '@nexus/cover/terms/covers/formula'
-import { coverOutlook } from '@nexus/cover/terms/covers/outlook'
-import { coverQuoteDigest } from '@nexus/cover/terms/covers/quote'
-import { coverTemplate } from '@nexus/cover/terms/covers/template'
 import {
   type CoverPart,
   coverHash,

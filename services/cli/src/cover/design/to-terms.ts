@@ -18,8 +18,8 @@ import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
 import { inputError } from '@nexus/kit/errors'
 import { feedIdOf } from '@nexus/kit/feed'
 import { SECONDS_PER_DAY } from '../../../../../oracles/shared/calendar.ts'
+import type { CoverFile } from '../../legacy/cover/terms-file.ts'
 import type { Report } from '../backtest/report.ts'
-import type { CoverFile } from '../terms-file.ts'
 import { sourceOfDesign } from './source-of-design.ts'
 
 export interface Sale {

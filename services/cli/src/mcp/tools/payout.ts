@@ -1,6 +1,6 @@
+import { findSold } from '@nexus/cover/legacy/sold'
 import { type Asset, amountText, assetAt } from '@nexus/cover/onchain/asset'
 import { assetOfPool, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
-import { findSold } from '@nexus/cover/onchain/sold'
 import { inputError } from '@nexus/kit/errors'
 import { reconstruct, type StepResult } from '@nexus/payout/reconstruct/reconstruct'
 import { z } from 'zod'

@@ -1,6 +1,6 @@
+import { findSold } from '@nexus/cover/legacy/sold'
 import { amountText } from '@nexus/cover/onchain/asset'
-import { readHistory } from '@nexus/cover/onchain/cover/read'
-import { findSold } from '@nexus/cover/onchain/sold'
+import { readHistory } from '@nexus/cover/onchain/history'
 import type { AnchoredPack } from '@nexus/cover/terms/covers/expected'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'

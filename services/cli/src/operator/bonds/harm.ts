@@ -1,7 +1,7 @@
 import { addressAt } from '@nexus/chain/contracts'
 import { type Asset, amountText } from '@nexus/cover/onchain/asset'
-import { readHistory } from '@nexus/cover/onchain/cover/read'
 import { readingsWithin } from '@nexus/cover/onchain/evidence'
+import { readHistory } from '@nexus/cover/onchain/history'
 import { coverPoolsOf, productAt } from '@nexus/cover/onchain/pools/read'
 import type { AnchoredPack } from '@nexus/cover/terms/covers/expected'
 import { inputError, tryAgainError } from '@nexus/kit/errors'

@@ -1,5 +1,5 @@
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
-import { splitPolicyId } from '@nexus/cover/terms/quote'
+import { splitPolicyId } from '@nexus/cover/legacy/policy/quote'
 import type { Hex } from '@nexus/kit/canonical'
 import { type Chain, type Head, readChain } from '@nexus/runtime/chain'
 import { readEvents } from '@nexus/runtime/events'

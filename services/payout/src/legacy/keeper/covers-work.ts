@@ -1,6 +1,6 @@
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
-import { exposeCall, settleCall } from '@nexus/cover/onchain/cover/calls'
+import { exposeCall, settleCall } from '@nexus/cover/legacy/cover/calls'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import type { Chain, Head } from '@nexus/runtime/chain'

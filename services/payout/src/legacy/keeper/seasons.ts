@@ -1,5 +1,5 @@
 import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
-import { payOutCall } from '@nexus/cover/onchain/pool/calls'
+import { payOutCall } from '@nexus/cover/legacy/pool/calls'
 import type { Hex } from '@nexus/kit/canonical'
 import type { Chain, Head } from '@nexus/runtime/chain'
 import { readMulticall } from '@nexus/runtime/multicall'

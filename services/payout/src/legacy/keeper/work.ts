@@ -1,4 +1,4 @@
-import { holdCall, lapseCall, releaseCall, settleCall } from '@nexus/cover/onchain/policy/calls'
+import { holdCall, lapseCall, releaseCall, settleCall } from '@nexus/cover/legacy/policy/calls'
 import type { Hex } from '@nexus/kit/canonical'
 import type { Call } from '@nexus/runtime/calls'
 import type { Clock } from '@nexus/runtime/clock'

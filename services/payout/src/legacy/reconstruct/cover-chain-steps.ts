@@ -1,6 +1,6 @@
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
+import { coverOutlook, partOutlook } from '@nexus/cover/legacy/cover/outlook'
 import { NO_LIMIT } from '@nexus/cover/terms/covers/formula'
-import { coverOutlook, partOutlook } from '@nexus/cover/terms/covers/outlook'
 import { type CoverTerms, coverHash, coverMostAssets } from '@nexus/cover/terms/covers/terms'
 import { paidAssetsOf, payoutAt } from '@nexus/cover/terms/formula'
 import { termsHash } from '@nexus/cover/terms/terms'

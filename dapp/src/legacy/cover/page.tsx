@@ -1,0 +1,91 @@
+import { tokenIdText } from '@nexus/cover/onchain/pools/read'
+import { NexusError } from '@nexus/kit/errors'
+import { lazy, Suspense } from 'react'
+import { useSuite } from '../../chain/suite.tsx'
+import { nextOf } from '../../cover/next.ts'
+import { PartView, progressText } from '../../cover/part.tsx'
+import { indexValue } from '../../index/phrases.ts'
+import { Headline } from '../../ui/headline.tsx'
+import { useLive } from '../../ui/live.tsx'
+import { Loading } from '../../ui/loading.tsx'
+import { Share } from '../../ui/share.tsx'
+import * as formats from '../../words/formats.ts'
+import { useWords, type Words } from '../../words/words.tsx'
+import { Cancel } from './cancel.tsx'
+import { type Cover, readCover } from './read.ts'
+
+const PoolCoverPage = lazy(() =>
+  import('../../pools/cover-page.tsx').then(({ PoolCoverPage }) => ({ default: PoolCoverPage })),
+)
+
+const DAY_SECONDS = 86_400
+
+export function CoverPage({ id }: { id: string }) {
+  const suite = useSuite()
+  const { data, error, again, pending } = useLive(`cover ${id}`, suite => readCover(suite, id))
+  // complaints and commands call covers of pools by their number too
+  const isUnknown = error instanceof NexusError && error.code === 'no-such-policy'
+  const isNumber = /^[1-9]\d{0,77}$/.test(id) && BigInt(id) < 2n ** 256n
+  if (isUnknown && isNumber && suite.manifest.contracts?.['CoverPools'])
+    return (
+      <Suspense fallback={<Loading />}>
+        <PoolCoverPage id={tokenIdText(BigInt(id))} query="" />
+      </Suspense>
+    )
+  return data ? <CoverView cover={data} changed={again} /> : pending
+}
+
+/** The result, or how far the measuring is. */
+function headline(
+  words: Words,
+  { status, asset, paidAssets, todayAssets, coverAssets, parts }: Cover,
+): [string, string] {
+  const { say, locale } = words
+  const amount = (assets: bigint) => formats.amount(locale, assets, asset)
+  if (status !== 'active')
+    return paidAssets > 0n ? [amount(paidAssets), say('cover.has-paid')] : [say('payout.nothing'), say('cover.over')]
+  if (todayAssets !== null) return [amount(todayAssets), say('cover.today', { amount: amount(coverAssets) })]
+  const [part] = parts
+  if (parts.length === 1 && part?.reading)
+    return [indexValue(words, part.feed, part.reading.value), progressText(words, part.terms, part.reading)]
+  const isMeasured = parts.some(({ reading }) => reading)
+  return [say(isMeasured ? 'cover.no-result' : 'cover.no-reading'), say('cover.up-to', { amount: amount(coverAssets) })]
+}
+
+function CoverView({ cover, changed }: { cover: Cover; changed: () => void }) {
+  const words = useWords()
+  const { say, locale } = words
+  const { parts, now, payouts } = cover
+  const [title, lead] = headline(words, cover)
+  const next = nextOf(cover)
+  return (
+    <article className="payout">
+      <Headline title={title} lead={lead} />
+      {next && (
+        <p className="next">
+          {say(`next.${next.kind}`, { day: next.at === null ? '' : formats.day(locale, next.at) })}{' '}
+          {next.kind === 'ends' && say('cover.days-left', { days: Math.ceil((next.at - now) / DAY_SECONDS) })}
+        </p>
+      )}
+      {parts.map(part => (
+        <PartView key={`${part.terms.feedId}${part.terms.from}`} part={part} />
+      ))}
+      {payouts.length > 0 && (
+        <nav className="links">
+          {payouts.map(tx => (
+            <a key={tx} href={`#/payout/${tx}`}>
+              {say('cover.see-payout')}
+            </a>
+          ))}
+        </nav>
+      )}
+      <div className="actions">
+        <a className="button" href={`#/complaint/new?cover=${cover.policyId}`}>
+          {say('complaint.wrong')}
+        </a>
+        <Share title={`${title} ${lead}`} />
+        <Cancel cover={cover} changed={changed} />
+      </div>
+    </article>
+  )
+}

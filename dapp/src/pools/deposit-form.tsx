@@ -1,0 +1,60 @@
+import { type LayerName, layers } from '@nexus/cover/legacy/pool/read'
+import type { Asset } from '@nexus/cover/onchain/asset'
+import { useState } from 'react'
+import type { Address } from 'viem'
+import { sumOf, transfersIn } from '../chain/moved.ts'
+import { AmountField, assetsIn } from '../ui/amount.tsx'
+import { Choices } from '../ui/form.tsx'
+import { usePaying } from '../wallet/paying.ts'
+import type { Call } from '../wallet/send.ts'
+import { Impossible, Sending } from '../wallet/sending.tsx'
+import * as formats from '../words/formats.ts'
+import { useMoneyWords } from '../words/money/texts.ts'
+
+interface DepositFormProps {
+  name: string
+  asset: Asset
+  /** The contract that holds the money. */
+  pool: Address
+  /** Chosen at first. */
+  layer: LayerName
+  hasLayers: boolean
+  /** @throws Impossible */
+  call(layer: LayerName, assets: bigint, account: Address): Call
+  changed: () => void
+}
+
+/** Puts money into a pool of any kind. */
+export function DepositForm({ name, asset, pool, layer: first, hasLayers, call, changed }: DepositFormProps) {
+  const { say, locale } = useMoneyWords()
+  const pay = usePaying()
+  const [text, setText] = useState('')
+  const [layer, setLayer] = useState(first)
+  const amount = (assets: bigint) => formats.amount(locale, assets, asset)
+  const assets = assetsIn(text, asset)
+  return (
+    <Sending
+      name={name}
+      plan={async account => {
+        if (assets === null) throw new Impossible(say('pool.no-amount'))
+        return pay(account, asset, assets, call(layer, assets, account))
+      }}
+      changed={changed}
+      result={logs =>
+        say('pool.given', { amount: amount(sumOf(transfersIn(logs, { token: asset.address, to: [pool] }))) })
+      }
+    >
+      {hasLayers && (
+        <Choices
+          label={say('pool.layer')}
+          options={layers}
+          textOf={one => say(`pool.choose-${one}`)}
+          value={layer}
+          changed={setLayer}
+        />
+      )}
+      <AmountField label={say('pool.amount')} asset={asset} value={text} changed={setText} required />
+      {assets !== null && <p>{say('pool.give-text', { amount: amount(assets) })}</p>}
+    </Sending>
+  )
+}

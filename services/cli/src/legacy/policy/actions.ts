@@ -1,0 +1,218 @@
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
+import { anchorStateOf } from '@nexus/chain/states'
+import { bindCall } from '@nexus/cover/legacy/bind'
+import { holdCall, lapseCall, settleCall } from '@nexus/cover/legacy/policy/calls'
+import { policyIdOf } from '@nexus/cover/legacy/policy/quote'
+import type { SignedQuote } from '@nexus/cover/legacy/policy/quote-file'
+import type { PolicyView } from '@nexus/cover/legacy/policy/read'
+import { premiumOf } from '@nexus/cover/legacy/premium'
+import { requireBook } from '@nexus/cover/legacy/quote-file'
+import { amountText, assetAt } from '@nexus/cover/onchain/asset'
+import { encodeFormula } from '@nexus/cover/terms/formula'
+import { mostAssets } from '@nexus/cover/terms/most'
+import { bindableTerms, type TermsDocument, termsHash, termsStruct } from '@nexus/cover/terms/terms'
+import { unscaleDecimal } from '@nexus/kit/decimal'
+import { inputError, NexusError } from '@nexus/kit/errors'
+import { feedSpecBytes } from '@nexus/kit/feed'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import { bytesToHex, type Hex } from 'viem'
+import { requireBindable } from '../../shared/bindable.ts'
+import { reading } from '../../shared/network.ts'
+import { rows } from '../../shared/output.ts'
+import { type Deps, type Plan, type PlannedCall, simulate } from '../../shared/write.ts'
+
+export type { Plan }
+
+/** Whether a store has what is read; any other refusal is an error. */
+export const isKnown = (read: () => Promise<unknown>): Promise<boolean> =>
+  reading(read).then(
+    () => true,
+    error => {
+      if (error instanceof NexusError && /Unknown/.test(String(error.details['reason']))) return false
+      throw error
+    },
+  )
+
+/** Publishes what is not on chain yet: feed specification, formula, terms. */
+export async function planTerms(deps: Deps, document: TermsDocument): Promise<Plan> {
+  const { client, manifest } = deps.network
+  const store = { address: manifest.termsStore, abi: termsStoreAbi } as const
+  const terms = bindableTerms(document)
+  const hash = termsHash(terms)
+  const { header, words } = encodeFormula(document.formula)
+  const asset = await assetAt(deps.network, terms.asset)
+  const most = mostAssets(document.formula, terms.coverAssets)
+  const calls: PlannedCall[] = []
+  const feedKnown = await isKnown(() =>
+    client.readContract({ ...store, functionName: 'feedPublishedIn', args: [terms.feedId] }),
+  )
+  if (!feedKnown && !document.feed)
+    throw inputError(
+      'feed-unknown',
+      `feed ${terms.feedId} is not published yet: put its whole specification into the terms document, in place of its ID`,
+      {
+        feedId: terms.feedId,
+      },
+    )
+  if (!feedKnown && document.feed)
+    calls.push({
+      ...{ label: `publish feed ${terms.feedId}`, ...store, functionName: 'publishFeed' },
+      args: [bytesToHex(feedSpecBytes(document.feed))],
+    })
+  if (!(await isKnown(() => client.readContract({ ...store, functionName: 'formulaOf', args: [terms.formulaId] }))))
+    calls.push({
+      ...{ label: `publish formula ${terms.formulaId}`, ...store, functionName: 'publishFormula' },
+      args: [header, words],
+    })
+  if (!(await isKnown(() => client.readContract({ ...store, functionName: 'termsOf', args: [hash] }))))
+    calls.push({
+      ...{ label: `publish terms ${hash}`, ...store, functionName: 'publishTerms', args: [termsStruct(terms)] },
+      ...(calls.length ? { afterOthers: true as const } : {}),
+    })
+  for (const call of calls) if (!call.afterOthers) await simulate(deps, call)
+  const text = rows(calls.length ? 'Publish insurance terms' : 'These terms are already published; nothing to do', [
+    ['terms hash', hash],
+    ['cover', amountText(terms.coverAssets, asset)],
+    ['max payout', amountText(most, asset)],
+    ...calls.map((call, n): [string, string] => [`call ${n + 1}`, call.label]),
+  ])
+  return {
+    calls,
+    effects: {
+      termsHash: hash,
+      formulaId: terms.formulaId,
+      feedId: terms.feedId,
+      mostAssets: most,
+      calls: calls.length,
+    },
+    text,
+  }
+}
+
+/** Approves the premium where needed, and binds. */
+export async function planBind(deps: Deps, signed: SignedQuote): Promise<Plan> {
+  const { client, manifest } = deps.network
+  const { quote } = signed
+  requireBook(signed, { chainId: manifest.chainId, book: manifest.policyBook })
+  const store = { address: manifest.termsStore, abi: termsStoreAbi } as const
+  const [terms, , most] = await reading(() =>
+    client.readContract({ ...store, functionName: 'termsOf', args: [quote.termsHash] }),
+  )
+  const { asset, payer, approval } = await premiumOf(deps, quote)
+  const bind: PlannedCall = {
+    ...bindCall(signed),
+    ...(approval ? { afterOthers: true as const } : {}),
+  }
+  await simulate(deps, approval ?? bind)
+  if (approval) await requireBindable(deps, bind)
+  const policyId = policyIdOf(quote.pool, quote.nonce)
+  const effects = {
+    policyId,
+    holder: quote.holder,
+    payer,
+    premiumAssets: quote.premium,
+    coverAssets: terms.coverAssets,
+    lockedAssets: most,
+    from: formatUtcSeconds(terms.from),
+    to: formatUtcSeconds(terms.to),
+    approves: approval !== null,
+  }
+  const text = rows('Buy a policy', [
+    ['policy ID', `${policyId}`],
+    ['holder', quote.holder],
+    ['window', `${effects.from} to ${effects.to}`],
+    ['premium', `${amountText(quote.premium, asset)}, paid by ${payer}`],
+    ['cover', amountText(terms.coverAssets, asset)],
+    ['capital', `${amountText(most, asset)} reserved in pool ${quote.pool}`],
+    ...(approval ? [['first step', approval.label] as [string, string]] : []),
+  ])
+  return { calls: approval ? [approval, bind] : [bind], effects, text }
+}
+
+async function evidenceOf({ network }: Deps, aepId: Hex) {
+  const { client, manifest } = network
+  const [feedId, anchor, state] = await reading(() =>
+    client.readContract({
+      ...{ address: manifest.registry, abi: evidenceRegistryAbi, functionName: 'evidenceOf' },
+      args: [aepId],
+    } as const),
+  )
+  return { feedId, ...anchor, state: anchorStateOf(state) }
+}
+
+const evidenceRows = (
+  evidence: Awaited<ReturnType<typeof evidenceOf>>,
+  { formula }: PolicyView,
+): [string, string][] => [
+  [
+    'evidence',
+    `index ${unscaleDecimal(evidence.value, formula.xDecimals)}, quality level (EQL) ${evidence.eql}, ${evidence.state}`,
+  ],
+  ['window', `${formatUtcSeconds(evidence.from)} to ${formatUtcSeconds(evidence.to)}`],
+]
+
+/** `settle` and `lapse` with evidence differ in what they close; both pay what is due less what was paid. */
+export async function planSettlement(
+  deps: Deps,
+  kind: 'settle' | 'lapse',
+  policy: PolicyView,
+  aepId: Hex,
+): Promise<Plan> {
+  const evidence = await evidenceOf(deps, aepId)
+  const call = { settle: settleCall, lapse: lapseCall }[kind](deps.network.manifest.policyBook, policy.policyId, aepId)
+  const paidAssets = (await simulate(deps, call)) as bigint
+  const { asset, holder, pool, mostAssets: most } = policy
+  const closes = kind === 'lapse' || policy.paidAssets + paidAssets === most
+  const effects = {
+    policyId: policy.policyId,
+    aepId,
+    value: evidence.value,
+    paidAssets,
+    paidBefore: policy.paidAssets,
+    paidTo: holder,
+    closes,
+  }
+  const text = rows(kind === 'settle' ? 'Settle a policy' : 'Settle and close a policy', [
+    ['policy ID', `${policy.policyId}`],
+    ...evidenceRows(evidence, policy),
+    ['payout', `${amountText(paidAssets, asset)} from pool ${pool} to ${holder}`],
+    ['paid before', `${amountText(policy.paidAssets, asset)} of at most ${amountText(most, asset)}`],
+    ['afterwards', closes ? 'the policy is closed' : 'the policy stays open'],
+  ])
+  return { calls: [call], effects, text }
+}
+
+/** Without evidence, after the reporting deadline. */
+export async function planLapse(deps: Deps, policy: PolicyView): Promise<Plan> {
+  const call = lapseCall(deps.network.manifest.policyBook, policy.policyId)
+  await simulate(deps, call)
+  const released = policy.mostAssets - policy.paidAssets
+  return {
+    calls: [call],
+    effects: { policyId: policy.policyId, paidAssets: 0n, releasedAssets: released, closes: true },
+    text: rows('Close a policy without evidence', [
+      ['policy ID', `${policy.policyId}`],
+      ['payout', 'none'],
+      ['capital', `${amountText(released, policy.asset)} released to pool ${policy.pool}`],
+    ]),
+  }
+}
+
+export async function planHold(deps: Deps, policy: PolicyView, aepId: Hex): Promise<Plan> {
+  const evidence = await evidenceOf(deps, aepId)
+  const call = holdCall(deps.network.manifest.policyBook, policy.policyId, aepId)
+  await simulate(deps, call)
+  return {
+    calls: [call],
+    effects: { policyId: policy.policyId, aepId, openHolds: Number(policy.openHolds) + 1 },
+    text: rows('Keep a policy open', [
+      ['policy ID', `${policy.policyId}`],
+      ...evidenceRows(evidence, policy),
+      [
+        'afterwards',
+        'the policy cannot be closed, nor its capital withdrawn, until this evidence is final or rejected',
+      ],
+    ]),
+  }
+}

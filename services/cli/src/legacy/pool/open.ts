@@ -1,0 +1,110 @@
+import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
+import { coversOf } from '@nexus/cover/legacy/cover/read'
+import { amountText, assetAt } from '@nexus/cover/onchain/asset'
+import { durationText, formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
+import type { Address } from 'viem'
+import type { WriteOptions } from '../../shared/act.ts'
+import { type Deployment, deployContract, tryDeployment } from '../../shared/deploy.ts'
+import { requireAbsent, writeJson } from '../../shared/files.ts'
+import { type Network, openNetwork, reading } from '../../shared/network.ts'
+import { emit, rows } from '../../shared/output.ts'
+import { asVerdict } from '../../shared/refusal.ts'
+import { signerOf } from '../../shared/signer.ts'
+import { poolOf } from '../../shared/suite.ts'
+import { consent } from '../../shared/write.ts'
+import { openingCalls } from './calls.ts'
+import { readSeasonPool } from './existing.ts'
+import { readSeasonFile, type SeasonPoolPlan } from './season-file.ts'
+
+export interface OpenOptions extends WriteOptions {
+  calls: string
+}
+
+/** The kinds of contracts that a pool can back: it is built for one book. */
+export const books = ['policies', 'covers'] as const
+
+interface Deployed {
+  pool: Address
+  juniorShares: Address
+  idleCapital: Address
+}
+
+type PoolPlan = SeasonPoolPlan & { book: Address }
+
+/** Deploys a pool as a file describes it. */
+export const open = (file: string, options: OpenOptions & { for: (typeof books)[number] }): Promise<void> =>
+  deploy(options, async network => {
+    const { manifest } = network
+    const book = options.for === 'covers' ? coversOf(manifest).book : manifest.policyBook
+    return { ...(await readSeasonFile(network, file)), book }
+  })
+
+/** Deploys a second pool with the settings and limits of one that runs: it binds only what that one cannot take. */
+export const more = (name: string, options: OpenOptions & { starts: string }): Promise<void> =>
+  deploy(options, async network => {
+    const firstPool = poolOf(network.manifest, name)
+    const first = await reading(() => readSeasonPool(network, firstPool))
+    const settings = { ...first.settings, firstStartsAt: parseUtcSeconds(options.starts), firstPool }
+    return { ...first, name: `${first.name} 2`, symbol: `${first.symbol}2`, settings }
+  })
+
+/** Anyone may deploy: the pool binds nothing before those who hold the powers have sent the calls. */
+async function deploy(options: OpenOptions, planOf: (network: Network) => Promise<PoolPlan>): Promise<void> {
+  await requireAbsent(options.calls)
+  const network = await openNetwork(options)
+  const { client, manifest } = network
+  const plan = await planOf(network)
+  const account = await signerOf(options)
+  const { name, symbol, asset, settings } = plan
+  const deployment: Deployment = {
+    contract: 'SeasonPool',
+    abi: seasonPoolAbi,
+    args: [asset, name, symbol, manifest.accessManager, plan.book, settings],
+  }
+  await asVerdict(() => reading(() => tryDeployment(network, account.address, deployment)))
+  const text = rows('deploy a pool with seasons', [
+    ['name', `${name} (${symbol})`],
+    ['backs', plan.book === manifest.covers?.book ? 'covers' : 'policies'],
+    [
+      'first season',
+      `from ${formatUtcSeconds(settings.firstStartsAt)}, covers for ${durationText(settings.coverSeconds)}`,
+    ],
+    ['next ones', `every ${durationText(settings.periodSeconds)}`],
+    ['least capital', amountText(settings.minCapitalAssets, await assetAt(network, asset))],
+    ['limits', `${plan.underwriters.length} underwriters, ${plan.templates.length} templates`],
+    ['then', `whoever holds the powers sends the calls in ${options.calls}`],
+  ])
+  const go = await consent(options, text)
+  const deployed = go ? await reading(() => send()) : null
+  if (deployed) {
+    const calls = openingCalls(manifest, { ...deployed, book: plan.book }, plan)
+    await writeJson(
+      options.calls,
+      calls.map(({ to, data }) => ({ to, data })),
+    )
+  }
+  emit(options.json === true, { effects: plan, sent: go, ...deployed }, () =>
+    deployed ? openedText(deployed, options.calls) : 'nothing was sent',
+  )
+
+  async function send(): Promise<Deployed> {
+    const pool = await deployContract(network, account, deployment)
+    const read = { address: pool, abi: seasonPoolAbi } as const
+    const [juniorShares, idleCapital] = await Promise.all([
+      client.readContract({ ...read, functionName: 'juniorShares' }),
+      client.readContract({ ...read, functionName: 'idleCapital' }),
+    ])
+    return { pool, juniorShares, idleCapital }
+  }
+}
+
+const openedText = ({ pool, juniorShares, idleCapital }: Deployed, calls: string): string =>
+  [
+    `pool ${pool}`,
+    'Add it to the manifest, under a name of your choice:',
+    `  "pools": { "NAME": "${pool}" }`,
+    `  "seasonPools": { "NAME": { "juniorShares": "${juniorShares}", "idleCapital": "${idleCapital}" } }`,
+    'and to "chain" in the configuration of a keeper, which pays out its seasons:',
+    `  "seasonPools": ["${pool}"]`,
+    `now: nexus nvm open --calls ${calls} …`,
+  ].join('\n')

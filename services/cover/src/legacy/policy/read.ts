@@ -1,0 +1,85 @@
+import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
+import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
+import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
+import { type PolicyStatus, policyStatusOf } from '@nexus/chain/states'
+import { inputError } from '@nexus/kit/errors'
+import type { Address, Hex } from 'viem'
+import { type Asset, assetAt } from '../../onchain/asset.ts'
+import { type Readable, reading } from '../../onchain/reading.ts'
+import { decodeFormula, type Formula } from '../../terms/formula.ts'
+import { type Terms, termsOfStruct } from '../../terms/terms.ts'
+import { splitPolicyId } from './quote.ts'
+
+/** Terms that the store has. */
+export interface PublishedTerms {
+  terms: Terms
+  termsHash: Hex
+  formula: Formula
+  mostAssets: bigint
+}
+
+/** @param termsIndex the terms' place in the store */
+export async function publishedTerms({ client, manifest }: Readable, termsIndex: number): Promise<PublishedTerms> {
+  const store = { address: manifest.termsStore, abi: termsStoreAbi } as const
+  const [struct, termsHash, mostAssets] = await reading(() =>
+    client.readContract({ ...store, functionName: 'termsAt', args: [termsIndex] }),
+  )
+  const terms = termsOfStruct(struct)
+  const [header, words] = await reading(() =>
+    client.readContract({ ...store, functionName: 'formulaOf', args: [terms.formulaId] }),
+  )
+  return { terms, termsHash, formula: decodeFormula({ header, words }), mostAssets }
+}
+
+/** A policy as the chain has it. */
+export interface PolicyView {
+  policyId: bigint
+  status: PolicyStatus
+  holder: Address
+  pool: Address
+  asset: Asset
+  terms: Terms
+  termsHash: Hex
+  formula: Formula
+  paidAssets: bigint
+  premiumAssets: bigint
+  mostAssets: bigint
+  openHolds: bigint
+  /** Unix seconds; null once it is closed. */
+  lapsesAt: number | null
+}
+
+/** @throws NexusError `no-such-policy` */
+export async function viewPolicy(network: Readable, policyId: bigint): Promise<PolicyView> {
+  const { client, manifest } = network
+  const book = { address: manifest.policyBook, abi: policyBookAbi } as const
+  const { pool } = splitPolicyId(policyId)
+  const policy = await reading(() => client.readContract({ ...book, functionName: 'policyOf', args: [policyId] }))
+  const status = policyStatusOf(policy.status)
+  if (status === 'none' || status === 'cancelled')
+    throw inputError('no-such-policy', `policy ${policyId} does not exist: no one has bought it. Check its ID`, {
+      policyId,
+      status,
+    })
+  const [published, holder, openHolds, asset, lapsesAt] = await reading(() =>
+    Promise.all([
+      publishedTerms(network, policy.termsIndex),
+      client.readContract({ ...book, functionName: 'ownerOf', args: [policyId] }),
+      client.readContract({ ...book, functionName: 'openHoldsOf', args: [policyId] }),
+      client.readContract({ address: pool, abi: riskPoolAbi, functionName: 'asset' }),
+      status === 'active' ? client.readContract({ ...book, functionName: 'lapsesAt', args: [policyId] }) : null,
+    ]),
+  )
+  return {
+    ...published,
+    policyId,
+    status,
+    holder,
+    pool,
+    asset: await assetAt(network, asset),
+    paidAssets: policy.paidAssets,
+    premiumAssets: policy.premiumAssets,
+    openHolds,
+    lapsesAt: lapsesAt === null ? null : Number(lapsesAt),
+  }
+}

@@ -1,8 +1,0 @@
-import { type CoverQuote, coverQuoteTypedData } from '../../terms/covers/quote.ts'
-import { quoteFormat, type Signed } from '../quote-file.ts'
-
-export type SignedCoverQuote = Signed<CoverQuote>
-
-const format = quoteFormat<CoverQuote>('coverHash', coverQuoteTypedData)
-export const quoteDocument = (signed: SignedCoverQuote) => format.render(signed)
-export const readQuote = (json: unknown): Promise<SignedCoverQuote> => format.read(json)

@@ -1,0 +1,1 @@
+export * from '../../../legacy/cover/outlook.ts'

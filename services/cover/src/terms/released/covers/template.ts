@@ -1,0 +1,1 @@
+export * from '../../../legacy/cover/template.ts'

@@ -1,0 +1,1 @@
+export * from '../../legacy/policy/quote.ts'
