@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { readSource } from '@nexus/cli/shared/source'
@@ -8,9 +8,10 @@ import { expect } from 'chai'
 import { startBuildersRun } from '../support/builders-run.ts'
 import { files } from '../support/insurers-page.ts'
 import { nexus } from '../support/nexus.ts'
+import { readSection } from '../support/page-section.ts'
 import { WITHIN_MS } from '../support/process.ts'
 
-const page = readFileSync('docs/build.md', 'utf8')
+const page = readSection('docs/cover.md', 'Walkthrough')
 const blocks = (language: string) =>
   [...page.matchAll(/^```(\w+)\n([\s\S]*?)^```$/gm)].flatMap(([, name, text = '']) => (name === language ? [text] : []))
 const words = (line: string) => [...line.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, word]) => quoted ?? word ?? '')

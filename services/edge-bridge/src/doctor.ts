@@ -53,7 +53,7 @@ function check(name: string, found: string, remedy: string, work: () => unknown)
 function checkAccess({ devices, listen, loggers }: BridgeConfig): Finding[] {
   const signs = devices.some(({ key }) => !key)
   if (!signs || !isForAnybody(loggers) || ['127.0.0.1', '::1', 'localhost'].includes(listen.host)) return []
-  const remedy = 'Set "loggers" in bridge.json: see docs/station-gateway.md.'
+  const remedy = 'Set "loggers" in bridge.json: see docs/stations.md.'
   return [bad('loggers', 'anybody who reaches this address can send readings that it signs', remedy)]
 }
 
@@ -65,7 +65,7 @@ async function checkBridge({ listen, tls }: BridgeConfig, transport: Transport):
   const waiting = state.waiting ?? 0
   return [
     good('bridge', `is running${waiting > 0 ? `; ${waiting} readings wait for the receiver` : ''}`),
-    ...(state.alarms ?? []).map(({ message }) => bad('bridge', message, 'See docs/station-gateway.md.')),
+    ...(state.alarms ?? []).map(({ message }) => bad('bridge', message, 'See docs/stations.md.')),
   ]
 }
 

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import { arbiterRegisterAbi } from '@nexus/chain/abi/ArbiterRegister'
 import { grievanceDeskAbi } from '@nexus/chain/abi/GrievanceDesk'
 import { grievanceLedgerAbi } from '@nexus/chain/abi/GrievanceLedger'
@@ -21,49 +20,147 @@ const abis: Record<string, Abi> = {
   ArbiterRegister: arbiterRegisterAbi,
   RespondentBonds: respondentBondsAbi,
 }
-/** AccessManaged's: said once on the page. */
+/** Functions of OpenZeppelin's AccessManaged. No command calls them. */
 const managed = ['authority', 'setAuthority', 'isConsumingScheduledOp']
 
-const page = readFileSync(new URL('../../../docs/grievance-commands.md', import.meta.url), 'utf8')
-const sections = new Map(
-  page
-    .split('\n## ')
-    .slice(1)
-    .map(section => {
-      const rows = [...section.matchAll(/^\| `(\w+)` \| ([^|]+) \| ([^|]+) \|$/gm)]
-      return [
-        section.slice(0, section.indexOf('\n')),
-        rows.map(([, name = '', who = '', how = '']) => ({ name, who, how })),
-      ]
-    }),
-)
-const commandsIn = (how: string) => [...how.matchAll(/`nexus grievance ([^`]+)`/g)].map(([, words = '']) => words)
+/** The subcommands of `nexus grievance` that call each external function. A comment says why a function has none. */
+const commandsByFunction: Record<string, Record<string, string[]>> = {
+  GrievanceDesk: {
+    setTerms: ['set-terms'],
+    admit: [], // called by `open`
+    endWaiver: [], // called when a case closes
+    bondFor: ['open'],
+    termsOf: ['terms', 'appeal'],
+    termsVersion: ['terms'],
+    equityField: [], // fixed when the contracts are deployed
+    components: [], // fixed when the contracts are deployed
+    evidence: [], // fixed when the contracts are deployed
+    competence: [], // fixed when the contracts are deployed
+    rails: [], // fixed when the contracts are deployed
+  },
+  GrievanceRail: {
+    open: ['open'],
+    takeOver: ['take-over'],
+    withdraw: ['withdraw'],
+    answer: ['answer'],
+    citeEvidence: ['cite'],
+    commitEvidence: ['cite'],
+    strikeEvidence: ['strike'],
+    settle: ['settle'],
+    appeal: ['appeal'],
+    advance: ['advance'],
+    grievanceOf: ['list', 'show'],
+    statisticsOf: ['stats'],
+    caseCount: [], // cases are numbered from 1
+    settlementDigest: [], // `sign-settlement` computes the digest itself
+    suite: [], // fixed when the contracts are deployed
+    eip712Domain: [], // `sign-settlement` uses these values
+  },
+  GrievancePanels: {
+    recuse: ['recuse'],
+    commit: ['commit'],
+    reveal: ['reveal'],
+    draw: [], // called by `advance`
+    seatsOf: ['show'],
+    panelOf: [], // `show` has the deadline of the panel
+    areCommitsOver: [], // `reveal` reports it
+    isOver: ['list', 'show'],
+    resultOf: [], // `show` has the ruling
+    drawBlockAt: ['list', 'show'],
+    isTimed: [], // fixed when the contracts are deployed: panels are drawn by time or by block
+    seedOf: [], // computed from [its definition](../standards/grievance.md)
+    commitmentOf: [], // the history in `show` has the commitments
+    commitmentFor: [], // `commit` computes it
+    register: [], // fixed when the contracts are deployed
+  },
+  GrievanceOrders: {
+    award: ['award', 'collect'],
+    proceed: ['proceed'],
+    proveCorrection: ['prove-correction'],
+    apologise: ['apologise'],
+    miss: ['miss'],
+    issue: [], // called when a case closes
+    ordersOf: ['show'],
+    untilOf: ['show'],
+    commons: [], // fixed when the contracts are deployed
+    asset: [], // fixed when the contracts are deployed
+    components: [], // fixed when the contracts are deployed
+    evidence: [], // fixed when the contracts are deployed
+  },
+  GrievanceLedger: {
+    withdraw: ['collect'],
+    forward: ['forward'],
+    giveToReserve: ['give'],
+    collect: [], // called when a bond is paid
+    move: [], // called when a case or a bond changes
+    balanceOf: ['bonds show', 'collect'],
+    accountOf: ['bonds show', 'collect'],
+    reserve: [], // id of the account that pays the arbiters
+    heldAssets: [], // sum of all accounts, for audits
+    asset: ['open', 'bonds show'],
+    commons: [], // fixed when the contracts are deployed
+  },
+  ArbiterRegister: {
+    join: ['arbiters join'],
+    list: ['arbiters enlist'],
+    resign: ['arbiters resign'],
+    release: ['arbiters release'],
+    declareConflict: ['arbiters conflict'],
+    setBond: ['arbiters set-bond'],
+    penalise: [], // called when a case closes
+    arbiterOf: ['arbiters list'],
+    bondAssets: ['arbiters join', 'terms'],
+    countAt: [], // used to draw a panel
+    arbiterAt: [], // used to draw a panel
+    isFreeAt: [], // used to draw a panel
+    accountTopic: [], // `arbiters conflict` computes it
+    railTopic: [], // `arbiters conflict` accepts this value
+    field: [], // fixed when the contracts are deployed
+    ledger: [], // fixed when the contracts are deployed
+    competence: [], // fixed when the contracts are deployed
+  },
+  RespondentBonds: {
+    bondFor: ['bonds post'],
+    giveNotice: ['bonds announce'],
+    takeNoticeBack: ['bonds keep'],
+    release: ['bonds release'],
+    reserve: [], // called by `open`
+    conclude: [], // called when a case closes
+    slash: [], // called when a case closes
+    bondOf: ['bonds show'],
+    reservedAssets: ['bonds show'],
+    releasableAt: ['bonds show'],
+    noticedAssets: ['bonds show'],
+    setAsideAt: ['bonds show'],
+    ledger: [], // fixed when the contracts are deployed
+  },
+}
 
 const leaves = (parent: Command, before = ''): string[] =>
   parent.commands.flatMap(one =>
     one.commands.length > 0 ? leaves(one, `${before}${one.name()} `) : [`${before}${one.name()}`],
   )
 
-describe('the page of commands for grievances', () => {
-  it('has every external function of every contract, once', () => {
-    expect([...sections.keys()]).to.deep.equal(Object.keys(abis))
+describe('the commands for grievances', () => {
+  it('account for every external function of every contract', () => {
+    expect(Object.keys(commandsByFunction)).to.deep.equal(Object.keys(abis))
     for (const [contract, abi] of Object.entries(abis)) {
       const functions = abi.flatMap(item => (item.type === 'function' ? [item.name] : []))
-      const said = sections.get(contract)?.map(({ name }) => name)
+      const said = Object.keys(commandsByFunction[contract] ?? {})
       expect(said, contract).to.have.members(functions.filter(name => !managed.includes(name)))
       for (const name of managed) expect(functions, contract).to.include(name)
     }
   })
 
-  it('names commands that there are, and each command at least once', () => {
-    const named = [...sections.values()].flat().flatMap(({ how }) => commandsIn(how))
+  it('exist, and each calls a function', () => {
+    const named = Object.values(commandsByFunction).flatMap(functions => Object.values(functions).flat())
     const known = leaves(command())
     expect(known).to.include.members(named)
     // signed beside the chain: it calls nothing
     expect(known.filter(one => !named.includes(one))).to.deep.equal(['sign-settlement'])
   })
 
-  it('has a command for everything that somebody may change: only what the contracts do among themselves has none', () => {
+  it('cover every write, except those that only another contract can call', () => {
     const amongThemselves = new Set(
       (roles as readonly Role[])
         .filter(({ heldBy }) => heldBy !== undefined && heldBy in abis)
@@ -76,11 +173,10 @@ describe('the page of commands for grievances', () => {
     for (const [contract, abi] of Object.entries(abis))
       for (const item of abi) {
         if (item.type !== 'function' || managed.includes(item.name)) continue
-        const { who = '', how = '' } = sections.get(contract)?.find(({ name }) => name === item.name) ?? {}
+        if (item.stateMutability === 'view' || item.stateMutability === 'pure') continue
         const id = `${contract}.${item.name}`
-        const isRead = item.stateMutability === 'view' || item.stateMutability === 'pure'
-        expect(who === 'view', id).to.equal(isRead)
-        if (!isRead) expect(commandsIn(how).length > 0, id).to.equal(!amongThemselves.has(id))
+        const commands = commandsByFunction[contract]?.[item.name] ?? []
+        expect(commands.length > 0, id).to.equal(!amongThemselves.has(id))
       }
   })
 })

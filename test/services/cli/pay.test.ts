@@ -1,14 +1,15 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, globSync, readFileSync } from 'node:fs'
+import { existsSync, globSync } from 'node:fs'
 import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect } from 'chai'
 import { nexus } from '../../support/nexus.ts'
+import { readSection } from '../../support/page-section.ts'
 import { account, iban } from '../payments/iso20022/bank-world.ts'
 
-const page = readFileSync('docs/pay.md', 'utf8')
+const page = readSection('docs/pay.md', 'Pay from a spreadsheet')
 const words = (line: string) => line.trim().split(' ').slice(1)
 const modeOf = async (file: string) => (await stat(file)).mode & 0o777
 

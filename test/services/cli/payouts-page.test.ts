@@ -21,11 +21,12 @@ import type { Log } from '@nexus/runtime/log'
 import { expect } from 'chai'
 import { type Abi, type Hex, zeroHash } from 'viem'
 import { nexus } from '../../support/nexus.ts'
+import { readSection } from '../../support/page-section.ts'
 import { eventually, getJson } from '../../support/process.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 
 const DAY = 86_400
-const page = readFileSync('docs/payouts.md', 'utf8')
+const page = readSection('docs/pay.md', 'Pay out on-chain payouts')
 const [officer, manager] = accounts.holders
 const provider = accounts.sponsor
 const members = accounts.operators.slice(0, 4)

@@ -41,8 +41,10 @@ describe('the help of each command', () => {
     const lines = blocks.flatMap(text => text.split('\n')).filter(line => line.startsWith('nexus '))
     expect(lines).to.have.length.above(25)
     for (const line of lines) {
-      const [, group = '', name = '', ...args] = words(line.replace(/ > .*$/, ''))
-      const command = (await commands[group]?.load())?.command().commands.find(one => one.name() === name)
+      const [, group = '', ...args] = words(line.replace(/ > .*$/, ''))
+      const top = (await commands[group]?.load())?.command()
+      const name = top?.commands.length ? args.shift() : undefined
+      const command = name === undefined ? top : top?.commands.find(one => one.name() === name)
       if (!command) throw new Error(`there is no such command: ${line}`)
       command
         .exitOverride()

@@ -7,9 +7,10 @@ import { parseConfig } from '@nexus/runtime/config'
 import { freePorts } from '@nexus/runtime/ports'
 import { expect } from 'chai'
 import { nexus } from '../../support/nexus.ts'
+import { readSection } from '../../support/page-section.ts'
 import { eventually, getJson, type Service, serviceProcess } from '../../support/process.ts'
 
-const page = readFileSync('docs/station-gateway.md', 'utf8')
+const page = readSection('docs/stations.md', 'Run a gateway')
 const commands = [...page.matchAll(/^ *```sh\n([\s\S]*?)^ *```$/gm)].flatMap(([, text = '']) =>
   text.trim().split(/\n */),
 )

@@ -1,13 +1,13 @@
-import { readFileSync } from 'node:fs'
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { RULES } from '@nexus/evidence/stations/rules'
 import { expect } from 'chai'
 import { nexus } from '../../support/nexus.ts'
+import { readSection } from '../../support/page-section.ts'
 import { rowsFrom, toa5 } from '../stations/logger-text.ts'
 
-const page = readFileSync('docs/stations.md', 'utf8')
+const page = readSection('docs/stations.md', 'Find gauges that need a visit')
 const blocks = (language: string) =>
   [...page.matchAll(/^```(\w*)\n([\s\S]*?)^```$/gm)].flatMap(([, name, text = '']) => (name === language ? [text] : []))
 /** Words as a shell splits them; quotes keep spaces. */

@@ -42,7 +42,7 @@ export const totalsAfter = (before: MatchTotals, raw: bigint, matched: bigint, c
 
 /**
  * Whoever is over the cap is paid the cap, and the rest is shared again among the others, until nobody is over. To be over is meant
- * exactly, not floored: then there is one way for it to end (`standards/posted-matching.md`), and the largest may go first.
+ * exactly, not floored: then there is one way for it to end (`docs/released/posted-matching.md`), and the largest may go first.
  */
 export function totalsOf(raws: readonly bigint[], money: Money): MatchTotals {
   const totals = { ...noTotals, raw: raws.reduce((sum, raw) => sum + raw, 0n) }

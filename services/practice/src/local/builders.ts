@@ -12,7 +12,7 @@ import { ASSET, suite } from './suite.ts'
 const CAPITAL = 200_000n * USD
 const PURSE = 20_000n * USD
 
-/** Prepares the chain for docs/build.md: a holder, an investor and an underwriter with money, and seats that can pay gas. Also a pool whose covers are on sale. */
+/** Prepares the chain for docs/cover.md: a holder, an investor and an underwriter with money, and seats that can pay gas. Also a pool whose covers are on sale. */
 export async function welcomeBuilders(
   rpc: LocalRpc,
   manifest: Manifest,

@@ -49,6 +49,6 @@ export function servingText(endpoints: Endpoints, layout: RunLayout, noSubgraph:
     'In a second terminal, in this folder:',
     ...commands.map(([command, what]) => `  ${command.padEnd(34)} # ${what}`),
     '',
-    'Your own cover, up to its payout: docs/build.md. Stop with Ctrl-C.',
+    'Your own cover, up to its payout: docs/cover.md. Stop with Ctrl-C.',
   ].join('\n')
 }

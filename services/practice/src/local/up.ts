@@ -170,7 +170,7 @@ export async function runMainJob({ folder, progress, sources = {}, onConfigured,
     await passPayoutOn(paymentDeps, prepared.list.holder)
     const payments = await payPeople(paymentDeps, prepared)
     unexpected.push(...paymentSurprises(payments))
-    await progress.step('prepare accounts and a pool for covers of your own: docs/build.md', () =>
+    await progress.step('prepare accounts and a pool for covers of your own: docs/cover.md', () =>
       welcomeBuilders(rpc, manifest, (offered, startsAt) => offerCovers(network, offered, startsAt)),
     )
     await stopCommandWorker()
