@@ -1,6 +1,7 @@
-/** Writes docs/commands.md from the help of each command: `npm run commands`. */
+/** Writes docs/commands.md and docs/released/commands.md from the help of each command: `npm run commands`. */
 import { writeFileSync } from 'node:fs'
-import { reference } from '@nexus/cli/reference'
+import { legacyReference, reference } from '@nexus/cli/reference'
 
 writeFileSync(new URL('../docs/commands.md', import.meta.url), await reference())
-console.error('commands: docs/commands.md written')
+writeFileSync(new URL('../docs/released/commands.md', import.meta.url), await legacyReference())
+console.error('commands: docs/commands.md and docs/released/commands.md written')

@@ -1,193 +1,241 @@
 import type { Command } from 'commander'
 
+/** The headings of the help, in its order. */
+export const jobs = {
+  sell: 'Sell covers and pay people',
+  operate: 'Operate a network',
+  govern: 'Govern and fund',
+  check: 'Check payouts and evidence',
+  build: 'Build on Nexus',
+} as const
+
 interface Entry {
+  /** A `legacy` command serves frozen contracts. It works, and the help names it in one line at the end. */
+  job: keyof typeof jobs | 'legacy'
   summary: string
-  /** For contracts that new networks do not have: works, but the help leaves it out. */
-  isEarlier?: true
   /** @param args what follows the name, for a group with a subcommand that needs little of what the others load; all of them without it */
   load: (args?: readonly string[]) => Promise<{ command: () => Command }>
 }
 
 /** Every subcommand of `nexus`, in the order of its help. Each has its own folder and is loaded only when it runs. */
 export const commands: Record<string, Entry> = {
-  up: {
-    summary: 'Run the whole system on a local chain, with an example from sensor data to payouts',
-    load: () => import('./up/command.ts'),
-  },
-  deploy: {
-    summary: 'Deploy Nexus to a public chain or a test network',
-    load: () => import('./deploy/command.ts'),
-  },
-  keys: {
-    summary: 'List the accounts of a local chain, with their keys',
-    load: () => import('./keys/command.ts'),
-  },
-  clock: {
-    summary: 'Move the clock of a local chain forward',
-    load: () => import('./clock/command.ts'),
-  },
-  aep: {
-    summary: 'Build, verify and read evidence packs, the bundles of data and code behind each payout',
-    load: () => import('./aep/command.ts'),
-  },
-  index: {
-    summary: 'Compute an index, such as rainfall or earthquake magnitude, from raw data',
-    load: () => import('./index/command.ts'),
-  },
-  source: {
-    summary: 'Describe a public series of numbers, such as prices or ships a day, so that covers can rest on it',
-    load: () => import('./source/command.ts'),
-  },
-  pack: {
-    summary:
-      'Check whether what others make for Nexus conforms: packs, sources, evidence, implementations of our formats',
-    load: () => import('./pack/command.ts'),
-  },
-  plan: {
-    summary: 'Pay people before a disaster: plans that forecasts release',
-    load: () => import('./plan/command.ts'),
-  },
-  dispute: {
-    summary: 'Dispute false evidence before anything is paid on it',
-    load: () => import('./dispute/command.ts'),
-  },
-  grid: {
-    summary: 'Cut the rain of villages or districts out of satellite and climate data',
-    load: () => import('./grid/command.ts'),
-  },
-  feed: {
-    summary: 'Let other contracts read an index, as they read price feeds',
-    load: () => import('./feed/command.ts'),
-  },
-  payout: {
-    summary: 'Calculate what an insurance policy would pay at an index value',
-    load: () => import('./payout/command.ts'),
-  },
   cover: {
-    summary: 'Design a cover from past data: what it would have paid, and what it must cost',
+    job: 'sell',
+    summary: 'Design, back-test and price a cover on historical data',
     load: ([name] = []) =>
       ['backtest', 'price', 'new', 'check'].includes(`${name}`)
         ? import('./cover/backtest/command.ts')
         : import('./cover/command.ts'),
   },
+  grid: {
+    job: 'sell',
+    summary: 'Extract the rainfall of places from satellite and climate grids',
+    load: () => import('./grid/command.ts'),
+  },
+  payout: {
+    job: 'sell',
+    summary: 'Calculate what a cover pays at an index value',
+    load: () => import('./payout/command.ts'),
+  },
+  plan: {
+    job: 'sell',
+    summary: 'Pay people before a disaster, when a forecast triggers a plan',
+    load: () => import('./plan/command.ts'),
+  },
   pool: {
-    summary: 'Sell and buy covers: open a pool of offers, put capital into it, collect what covers pay',
+    job: 'sell',
+    summary: 'Open a pool, deposit capital, buy covers and collect payouts',
     load: () => import('./pool/command.ts'),
   },
-  round: {
-    summary: 'Run a quadratic funding round: open it, apply, donate, match and pay out',
-    load: () => import('./round/command.ts'),
-  },
-  fund: {
-    summary: 'Calculate quadratic funding matches, and post or challenge results on chain',
-    load: () => import('./fund/command.ts'),
-  },
   distribution: {
+    job: 'sell',
     summary: 'Share one payout among many households: lists, proofs and claims',
     load: () => import('./distribution/command.ts'),
   },
   pay: {
-    summary: 'Pay people by phone or bank, from a spreadsheet, with the file of a provider',
+    job: 'sell',
+    summary: 'Pay people by mobile money or bank transfer, from a spreadsheet',
     load: () => import('./pay/command.ts'),
   },
   fiat: {
-    summary: 'Pay what policies and distributions owe people to their bank accounts or phones',
+    job: 'sell',
+    summary: 'Pay on-chain payouts to bank accounts and phones',
     load: () => import('./fiat/command.ts'),
   },
+  agent: {
+    job: 'sell',
+    summary: 'Let an AI agent buy covers within limits that the chain enforces',
+    load: () => import('./agent/command.ts'),
+  },
+  node: {
+    job: 'operate',
+    summary: 'Run several services as one program, with one configuration and backup',
+    load: () => import('./node/command.ts'),
+  },
+  operator: {
+    job: 'operate',
+    summary: 'Join the committee that checks and signs evidence, and manage your node',
+    load: () => import('./operator/command.ts'),
+  },
+  relayer: {
+    job: 'operate',
+    summary: 'Run the relayer of an operator, which checks, signs and submits evidence',
+    load: () => import('./relayer/command.ts'),
+  },
+  observatory: {
+    job: 'operate',
+    summary: 'Run an observatory, which turns measurements into evidence packs',
+    load: () => import('./observatory/command.ts'),
+  },
+  keeper: {
+    job: 'operate',
+    summary: 'Run a keeper, which settles covers as soon as their evidence is final',
+    load: () => import('./keeper/command.ts'),
+  },
+  station: {
+    job: 'operate',
+    summary: 'Check rain gauges, and run the gateway that collects their readings',
+    load: ([name] = []) =>
+      ['status', 'visit'].includes(`${name}`) ? import('./station/loggers.ts') : import('./station/command.ts'),
+  },
+  indexer: {
+    job: 'operate',
+    summary: 'Run an indexer, which answers GraphQL queries about everything on chain',
+    load: () => import('./indexer/command.ts'),
+  },
+  'gas-payer': {
+    job: 'operate',
+    summary: 'Pay the gas of people who sign with a passkey, within daily limits',
+    load: () => import('./gas-payer/command.ts'),
+  },
+  doctor: {
+    job: 'operate',
+    summary: 'Diagnose a network, a release or the rules of several chains',
+    load: () => import('./doctor/command.ts'),
+  },
   nvm: {
+    job: 'govern',
     summary: 'Propose, vote on and execute decisions of the six governing institutions',
     load: () => import('./nvm/command.ts'),
   },
-  registry: {
-    summary: 'Propose, certify, suspend and look up components, such as models and data sources',
-    load: () => import('./registry/command.ts'),
-  },
-  commons: {
-    summary: 'See the income of the shared fund, award grants from it and collect them',
-    load: () => import('./commons/command.ts'),
-  },
   rail: {
+    job: 'govern',
     summary: 'Propose, vote on and execute decisions of a rail, a local DAO',
     load: () => import('./rail/command.ts'),
   },
+  round: {
+    job: 'govern',
+    summary: 'Run a quadratic funding round: open it, apply, donate, match and pay out',
+    load: () => import('./round/command.ts'),
+  },
+  fund: {
+    job: 'govern',
+    summary: 'Calculate quadratic funding matches',
+    load: () => import('./fund/command.ts'),
+  },
+  commons: {
+    job: 'govern',
+    summary: 'Show the income of the shared fund, award grants and collect them',
+    load: () => import('./commons/command.ts'),
+  },
+  registry: {
+    job: 'govern',
+    summary: 'Propose, certify, suspend and look up models and data sources',
+    load: () => import('./registry/command.ts'),
+  },
+  dispute: {
+    job: 'govern',
+    summary: 'Dispute false evidence before anything is paid on it',
+    load: () => import('./dispute/command.ts'),
+  },
   grievance: {
+    job: 'govern',
     summary: 'File a complaint, answer it, settle it, rule on it or appeal',
     load: () => import('./grievance/command.ts'),
   },
   credential: {
-    summary: 'Issue and revoke the credentials that arbiters need, and appoint their issuers',
+    job: 'govern',
+    summary: 'Issue and revoke the credentials of arbiters, and appoint issuers',
     load: () => import('./credential/command.ts'),
   },
   reconstruct: {
+    job: 'check',
     summary: 'Recompute a payout from public data to check that it was correct',
     load: () => import('./reconstruct/command.ts'),
   },
+  aep: {
+    job: 'check',
+    summary: 'Build, verify and read evidence packs: the data and code behind a payout',
+    load: () => import('./aep/command.ts'),
+  },
   report: {
-    summary: 'Make reports for supervisors, donors and annual reports, and check them against the chain',
+    job: 'check',
+    summary: 'Make reports for supervisors and donors, and check them against the chain',
     load: () => import('./report/command.ts'),
   },
-  node: {
-    summary: 'Run any services of Nexus as one program, with one configuration, page and backup',
-    load: () => import('./node/command.ts'),
-  },
   log: {
-    summary: 'Keep a public log of what no public chain shows, and check one',
+    job: 'check',
+    summary: 'Keep or check a public transparency log',
     load: () => import('./log/command.ts'),
   },
-  doctor: {
-    summary: 'Say what a network still needs; check the software, and that chains have the same rules',
-    load: () => import('./doctor/command.ts'),
-  },
   mcp: {
-    summary: 'Let an AI assistant ask about covers, payouts, evidence, proposals and payments',
+    job: 'check',
+    summary: 'Let an AI assistant answer questions about covers, payouts and decisions',
     load: () => import('./mcp/command.ts'),
   },
-  agent: {
-    summary: 'Let an AI agent buy covers with a purse, inside limits that the chain enforces',
-    load: () => import('./agent/command.ts'),
+  up: {
+    job: 'build',
+    summary: 'Run the whole system on a local chain, from sensor data to payouts',
+    load: () => import('./up/command.ts'),
   },
-  relayer: {
-    summary: 'Run the relayer of an operator, which checks, signs and submits evidence',
-    load: () => import('./relayer/command.ts'),
+  keys: {
+    job: 'build',
+    summary: 'List the accounts of a local chain, with their keys',
+    load: () => import('./keys/command.ts'),
   },
-  operator: {
-    summary: 'Become an operator, who checks and signs evidence, and look after its relayer',
-    load: () => import('./operator/command.ts'),
+  clock: {
+    job: 'build',
+    summary: 'Move the clock of a local chain forward',
+    load: () => import('./clock/command.ts'),
   },
-  keeper: {
-    summary: 'Run a keeper, which settles covers as soon as their evidence is final',
-    load: () => import('./keeper/command.ts'),
+  deploy: {
+    job: 'build',
+    summary: 'Deploy Nexus to a public chain or a test network',
+    load: () => import('./deploy/command.ts'),
   },
-  'gas-payer': {
-    summary: 'Pay the gas of people who sign with a passkey, within daily limits',
-    load: () => import('./gas-payer/command.ts'),
+  index: {
+    job: 'build',
+    summary: 'Compute an index, such as rainfall or earthquake magnitude, from raw data',
+    load: () => import('./index/command.ts'),
   },
-  observatory: {
-    summary: 'Run an observatory, which turns measurements into evidence packs',
-    load: () => import('./observatory/command.ts'),
+  source: {
+    job: 'build',
+    summary: 'Describe a public data series, such as prices, as a source for covers',
+    load: () => import('./source/command.ts'),
   },
-  indexer: {
-    summary: 'Run an indexer, which answers GraphQL queries about everything on chain',
-    load: () => import('./indexer/command.ts'),
+  pack: {
+    job: 'build',
+    summary: 'Check sector packs, sources and implementations for conformance',
+    load: () => import('./pack/command.ts'),
   },
-  station: {
-    summary: 'See which rain gauges need a visit, and run the gateway that collects their readings',
-    load: ([name] = []) =>
-      ['status', 'visit'].includes(`${name}`) ? import('./station/loggers.ts') : import('./station/command.ts'),
+  feed: {
+    job: 'build',
+    summary: 'Let other contracts read an index as they read a price feed',
+    load: () => import('./feed/command.ts'),
   },
   policy: {
+    job: 'legacy',
     summary: 'Policies of earlier versions: publish terms, sign quotes, buy, settle and close them',
-    isEarlier: true,
     load: () => import('./legacy/policy/command.ts'),
   },
   nip: {
+    job: 'legacy',
     summary: 'Improvement proposals (NIPs) of earlier networks: submit them, and see which specification is in force',
-    isEarlier: true,
     load: () => import('./legacy/nip/command.ts'),
   },
   charter: {
+    job: 'legacy',
     summary: 'Charters of earlier networks: read and amend them, and see which contract enforces each clause',
-    isEarlier: true,
     load: () => import('./legacy/charter/command.ts'),
   },
 }

@@ -1,5 +1,6 @@
 import type { Argument, Command } from 'commander'
-import { commands } from './commands.ts'
+import { commands, jobs } from './commands.ts'
+import { LEGACY_HEADING } from './shared/define.ts'
 import { exampleOf } from './shared/example.ts'
 
 export interface Reference {
@@ -20,31 +21,42 @@ const argumentText = (argument: Argument): string => {
 }
 const cell = (text: string) => text.replaceAll('|', '\\|').replaceAll('\n', ' ')
 
-/** `docs/commands.md`: every command, as its help has it. */
-export async function reference(): Promise<string> {
-  const sections: string[] = []
-  for (const { load, summary } of Object.values(commands)) {
-    const command = (await load()).command()
-    const rows = leavesOf(command).map(({ name, command: leaf }) => {
-      const usage = ['nexus', name, ...leaf.registeredArguments.map(argumentText)].join(' ')
-      return `| \`${cell(usage)}\` | ${cell(leaf.description())} | \`${cell(exampleOf(leaf) ?? '')}\` |`
-    })
-    sections.push(
-      [
-        `## nexus ${command.name()}`,
-        summary,
-        '',
-        '| Command | What it does | Example |',
-        '|---|---|---|',
-        ...rows,
-      ].join('\n'),
-    )
+const isLegacy = (command: Command | null): boolean =>
+  command !== null && (command.helpGroup() === LEGACY_HEADING || isLegacy(command.parent))
+
+function row({ name, command }: Reference): string {
+  const usage = ['nexus', name, ...command.registeredArguments.map(argumentText)].join(' ')
+  const [firstSentence = ''] = command.description().split(/\.(?: (?=[A-Z`])|$)/)
+  return `| \`${cell(usage)}\` | ${cell(firstSentence)} |`
+}
+
+/** One section for each group of a job that has such commands. */
+async function sections(isWanted: (job: string, leaf: Command) => boolean): Promise<string[]> {
+  const found: string[] = []
+  for (const [name, { load, job }] of Object.entries(commands)) {
+    const leaves = leavesOf((await load()).command()).filter(({ command }) => isWanted(job, command))
+    if (leaves.length > 0)
+      found.push([`### nexus ${name}`, '| Command | What it does |', '|---|---|', ...leaves.map(row)].join('\n'))
   }
-  return [
+  return found
+}
+
+const INTRODUCTION =
+  '`nexus help COMMAND` gives the options of a command and an example. `npm run commands` writes this page from the same texts.'
+
+/** `docs/commands.md`: every command for today's contracts, by job. */
+export async function reference(): Promise<string> {
+  const parts = [
     '# Commands',
-    '',
-    '`nexus COMMAND --help` lists the options of a command. Written by `npm run commands` from the same texts.',
-    '',
-    `${sections.join('\n\n')}\n`,
-  ].join('\n')
+    `${INTRODUCTION} [Commands for earlier contracts](released/commands.md) are listed apart.`,
+  ]
+  for (const [wanted, heading] of Object.entries(jobs))
+    parts.push(`## ${heading}`, ...(await sections((job, leaf) => job === wanted && !isLegacy(leaf))))
+  return `${parts.join('\n\n')}\n`
+}
+
+/** `docs/released/commands.md`: every command that serves frozen contracts only. */
+export async function legacyReference(): Promise<string> {
+  const found = await sections((job, leaf) => job === 'legacy' || isLegacy(leaf))
+  return `${['# Commands for earlier contracts', INTRODUCTION, ...found].join('\n\n')}\n`
 }

@@ -2,7 +2,7 @@ import '@nexus/runtime/no-maglev'
 import { ExitCode, inputError } from '@nexus/kit/errors'
 import { version } from '@nexus/runtime/version'
 import { Command, CommanderError } from 'commander'
-import { commands } from './commands.ts'
+import { commands, jobs } from './commands.ts'
 import { reportError } from './shared/output.ts'
 
 /** Errors of usage come from the parser; everything else from the command itself. */
@@ -30,10 +30,12 @@ function inherit(parent: Command): void {
   for (const command of parent.commands) inherit(command.copyInheritedSettings(parent))
 }
 
-const earlier = Object.keys(commands).filter(name => commands[name]?.isEarlier)
+const legacy = Object.keys(commands).filter(name => commands[name]?.job === 'legacy')
 
 /** Runs one command line, `args` as a shell would give them; the exit status is left in `process.exitCode`. */
-export async function run(args: readonly string[]): Promise<void> {
+export async function run(words: readonly string[]): Promise<void> {
+  // `help pool buy` is `pool buy --help`, which loads the command.
+  const args = words[0] === 'help' && Object.hasOwn(commands, `${words[1]}`) ? [...words.slice(1), '--help'] : words
   const program = new Command('nexus')
     .description('Parametric insurance, funding rounds and governance on chain, backed by verifiable evidence.')
     .configureHelp({
@@ -41,22 +43,23 @@ export async function run(args: readonly string[]): Promise<void> {
       subcommandDescription: command => firstSentence(command.description()),
     })
     .helpOption('-h, --help', 'Show the help')
+    .commandsGroup('Help:')
     .helpCommand('help [command]', 'Show the help of a command')
-    .addHelpText('after', `\nFor networks of earlier versions: ${earlier.join(', ')}`)
+    .addHelpText('after', `\nFor earlier contracts: ${legacy.join(', ')}`)
     .exitOverride()
     .configureOutput({ outputError: () => {} })
     .showHelpAfterError(false)
-  const [name = ''] = args
+  const [name = '', ...rest] = args
   // Only without a command: the parser would take it from `charter show --version 2` too.
   if (!Object.hasOwn(commands, name)) program.version(version, '-V, --version', 'Show the version')
   try {
     requireNode(process.versions.node)
     // Only the command that runs is loaded: the others stay names, so that help is instant.
-    for (const [id, entry] of Object.entries(commands))
-      program.addCommand(
-        id === name ? (await entry.load(args.slice(1))).command() : new Command(id).description(entry.summary),
-        { hidden: entry.isEarlier === true },
-      )
+    for (const [id, { job, summary, load }] of Object.entries(commands)) {
+      const command = id === name ? (await load(rest)).command() : new Command(id).description(summary)
+      if (job !== 'legacy') command.helpGroup(`${jobs[job]}:`)
+      program.addCommand(command, { hidden: job === 'legacy' })
+    }
     inherit(program)
     await program.parseAsync(args, { from: 'user' })
   } catch (error) {

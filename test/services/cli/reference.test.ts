@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { commands } from '@nexus/cli/commands'
-import { leavesOf, reference } from '@nexus/cli/reference'
+import { leavesOf, legacyReference, reference } from '@nexus/cli/reference'
 import { exampleOf } from '@nexus/cli/shared/example'
 import { expect } from 'chai'
 
@@ -56,5 +56,6 @@ describe('the help of each command', () => {
 
   it('is what docs/commands.md says', async () => {
     expect(readFileSync('docs/commands.md', 'utf8'), 'run `npm run commands`').to.equal(await reference())
+    expect(readFileSync('docs/released/commands.md', 'utf8')).to.equal(await legacyReference())
   })
 })
