@@ -138,10 +138,14 @@ export function clearSigningFiles(
   }
 
   for (const [contract, address, messages] of [
-    ['PolicyBook', policyBook, [quoteTypedData(chainId, policyBook, { ...quote, termsHash: zeroHash })]],
-    ['CoverBook', manifest.covers?.book, [coverQuoteTypedData(chainId, policyBook, { ...quote, coverHash: zeroHash })]],
+    ['PolicyBook', policyBook, [quoteTypedData(chainId, zeroAddress, { ...quote, termsHash: zeroHash })]],
+    [
+      'CoverBook',
+      manifest.covers?.book,
+      [coverQuoteTypedData(chainId, zeroAddress, { ...quote, coverHash: zeroHash })],
+    ],
     ['NexusValidationModule', governance?.nvm, ballots],
-    ['GrievanceRail', grievance?.rail, [settlementData(chainId, policyBook, settlement)]],
+    ['GrievanceRail', grievance?.rail, [settlementData(chainId, zeroAddress, settlement)]],
     ['QuadraticRound', funding && ANY_ROUND, [giftBallotTypedData({ chainId, round: zeroAddress, ...roundBallot })]],
   ] as const) {
     if (!address) continue

@@ -5,7 +5,7 @@ import { isMap, isSeq, parseDocument } from 'yaml'
 export interface Deployment {
   registry: string
   termsStore: string
-  policyBook: string
+  policyBook?: string | undefined
   covers?: { store: string; book: string } | undefined
   distributions?: string | undefined
   /** Contracts without a field of their own, by name. */
@@ -13,7 +13,7 @@ export interface Deployment {
   disputeBond?: string | undefined
   operatorBonds?: string | undefined
   commons?: string | undefined
-  funding?: { factory: string; posts: string } | undefined
+  funding?: { factory: string; posts?: string | undefined } | undefined
   registries?: { nip?: string | undefined; component: string; charter?: string | undefined } | undefined
   rails?: { factory: string; book: string; competence: string } | undefined
   governance?: { nvm: string; nvmGuard: string; actionClasses: string; constitution: string } | undefined
@@ -44,7 +44,7 @@ interface Followed {
 const followed: Record<string, Followed> = {
   EvidenceRegistry: { key: 'registry', address: of => of.registry, needed: true },
   TermsStore: { key: 'termsStore', address: of => of.termsStore, needed: true },
-  PolicyBook: { key: 'policyBook', address: of => of.policyBook, needed: true },
+  PolicyBook: { key: 'policyBook', address: of => of.policyBook },
   CoverProducts: { key: 'contracts.CoverProducts', address: of => of.contracts?.['CoverProducts'] },
   CoverPools: { key: 'contracts.CoverPools', address: of => of.contracts?.['CoverPools'] },
   CoverStore: { key: 'covers.store', address: of => of.covers?.store },

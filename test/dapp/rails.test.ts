@@ -1,6 +1,7 @@
 import { charterRegistryAbi } from '@nexus/chain/abi/CharterRegistry'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import { findRail } from '@nexus/governance/rail/read'
 import { accounts } from '@nexus/practice/local/accounts'
 import { chainClock } from '@nexus/practice/local/clock'
@@ -94,7 +95,7 @@ describe('the page of a rail, and the emergency stop', () => {
   })
 
   it('stops the sale of covers once two institutions want it', async () => {
-    const book = { address: session.run.manifest.policyBook, abi: policyBookAbi } as const
+    const book = { address: requirePolicyBook(session.run.manifest), abi: policyBookAbi } as const
     const pausedUntil = () => rpc.client.readContract({ ...book, functionName: 'pausedUntil' })
     const before = await pausedUntil()
     for (const { address } of [first, second]) {

@@ -8,6 +8,7 @@ import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import type { Manifest } from '@nexus/chain/manifest'
 import { splitPolicyId } from '@nexus/cover/legacy/policy/quote'
 import { decodeFormula } from '@nexus/cover/terms/formula'
@@ -32,7 +33,7 @@ const FOR_EVER = 2 ** 40 - 1
 export async function expectedEntities(client: PublicClient, manifest: Manifest): Promise<Record<string, Row[]>> {
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi }
   const store = { address: manifest.termsStore, abi: termsStoreAbi }
-  const book = { address: manifest.policyBook, abi: policyBookAbi }
+  const book = { address: requirePolicyBook(manifest), abi: policyBookAbi }
   const from = { fromBlock: 0n } as const
   const [anchored, disputed, ruledUp, ruledDown, announced] = await Promise.all([
     client.getContractEvents({ ...registry, ...from, eventName: 'AepAnchored', strict: true }),

@@ -1,6 +1,7 @@
 import { idleCapitalAbi } from '@nexus/chain/abi/IdleCapital'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import type { Manifest } from '@nexus/chain/manifest'
 import { formulaId } from '@nexus/cover/terms/formula'
 import type { Hex } from '@nexus/kit/canonical'
@@ -87,7 +88,7 @@ export async function playSeasons(
   const [alice, bob] = accounts.depositors
   const [ana, ben, carla] = accounts.holders
   const token = Object.values(manifest.assets)[0] as Hex
-  const book = { address: manifest.policyBook, abi: policyBookAbi } as const
+  const book = { address: requirePolicyBook(manifest), abi: policyBookAbi } as const
   const { pool, junior, deposit, start, settings } = await openSeasonPool(rpc, manifest, told, {
     ...{ bytecode, book: book.address },
     templates: [{ feedId: FEED, formulaId: formulaId(RAMP), minEql: 3, evidence: 0, readings: 0 }],

@@ -3,6 +3,7 @@ import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import type { Manifest } from '@nexus/chain/manifest'
 import { policyIdOf, type Quote, quoteTypedData } from '@nexus/cover/legacy/policy/quote'
 import { encodeFormula, formula, formulaId, WAD } from '@nexus/cover/terms/formula'
@@ -47,7 +48,7 @@ export async function story(rpc: LocalRpc, manifest: Manifest, secondAsset: { ab
   const clock = chainClock(rpc.request)
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi }
   const store = { address: manifest.termsStore, abi: termsStoreAbi }
-  const book = { address: manifest.policyBook, abi: policyBookAbi }
+  const book = { address: requirePolicyBook(manifest), abi: policyBookAbi }
   const pool = { address: Object.values(manifest.pools)[0] as Hex, abi: riskPoolAbi }
   const token = { address: Object.values(manifest.assets)[0] as Hex, abi: testStablecoinAbi }
   const start = await clock.nowSeconds()
@@ -119,7 +120,7 @@ export async function story(rpc: LocalRpc, manifest: Manifest, secondAsset: { ab
       expiry: (await clock.nowSeconds()) + DAY,
     }
     const signature = await privateKeyToAccount(underwriter.privateKey).signTypedData(
-      quoteTypedData(manifest.chainId, manifest.policyBook, quote),
+      quoteTypedData(manifest.chainId, requirePolicyBook(manifest), quote),
     )
     await fund(sponsor, into, premium, of)
     await send(sponsor, { ...book, functionName: 'bind', args: [quote, underwriter.address, signature] })
@@ -192,7 +193,7 @@ export async function story(rpc: LocalRpc, manifest: Manifest, secondAsset: { ab
         'Second Pool',
         'nx2',
         manifest.accessManager,
-        manifest.policyBook,
+        requirePolicyBook(manifest),
         30 * DAY,
       ])
       await deposit(alice, 900_000n, secondPool, secondToken)

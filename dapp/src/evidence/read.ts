@@ -1,4 +1,5 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import type { AnchorState } from '@nexus/chain/states'
 import { stateOf } from '@nexus/cover/onchain/evidence'
 import type { Terms } from '@nexus/cover/terms/terms'
@@ -52,7 +53,9 @@ export async function readEvidence(suite: Suite, id: string): Promise<Evidence> 
   const state = isHash(aepId) ? await stateOf(suite, aepId) : undefined
   if (!state || state === 'none') throw inputError('no-such-evidence', `there is no evidence ${id}`)
 
-  const known = bookFactsOf(chain, { book: manifest.policyBook, blockNumber: await client.getBlockNumber() })
+  // either contract names the registry
+  const book = manifest.contracts?.['CoverProducts'] ?? requirePolicyBook(manifest)
+  const known = bookFactsOf(chain, { book, blockNumber: await client.getBlockNumber() })
   const anchor = await known.anchorOf(aepId)
   const terms = async () => ({ feedId: anchor.feedId }) as Terms // only the feed is read of them here
   const facts = chainFactsOf({ known, aepId, terms })

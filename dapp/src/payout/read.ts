@@ -50,7 +50,7 @@ export async function readPayouts(suite: Suite, tx: string): Promise<Payout[]> {
   const { manifest, chain, client } = suite
   if (!isHash(tx)) throw inputError('not-a-payout-id', `${tx} is no transaction hash`)
   const transaction = await settlementsOf(chain, tx.toLowerCase() as Hex)
-  const trusted = [manifest.policyBook, ...(manifest.covers ? [manifest.covers.book] : [])]
+  const trusted = [manifest.policyBook, manifest.covers?.book].filter(book => book !== undefined)
   const paid = parseEventLogs({ abi: riskPoolAbi, eventName: 'PayoutSettled', logs: [...transaction.logs] })
 
   return Promise.all(

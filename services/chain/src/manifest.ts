@@ -34,8 +34,8 @@ const railsSchema = z.strictObject({
 /** Rounds of quadratic funding. */
 const fundingSchema = z.strictObject({
   factory: address,
-  /** Where results that are computed off chain are posted. */
-  posts: address,
+  /** MatchPosts (frozen): where results that are computed off chain are posted. */
+  posts: address.optional(),
   /** An attestation service (EAS). */
   attestations: address.optional(),
 })
@@ -65,8 +65,9 @@ const manifestSchema = z.strictObject({
   accessManager: address,
   registry: address,
   termsStore: address,
-  policyBook: address,
-  /** Covers whose payout time decides. Where they are, the registry keeps the history of each window. */
+  /** PolicyBook (frozen). */
+  policyBook: address.optional(),
+  /** CoverStore and CoverBook (frozen). */
   covers: z.strictObject({ store: address, book: address }).optional(),
   /** By name. */
   pools: z.record(z.string(), address),
@@ -78,11 +79,9 @@ const manifestSchema = z.strictObject({
   rails: railsSchema.optional(),
   /** The commons & equity fund. */
   commons: address.optional(),
+  /** EvidenceBonds, or the frozen OperatorBonds: see `hasEvidenceBonds`. */
   operatorBonds: address.optional(),
-  /**
-   * Answers for policies that false evidence harmed. Where it is, `operatorBonds` is an EvidenceBonds contract, and otherwise the first
-   * one, OperatorBonds.
-   */
+  /** PolicyCompensation (frozen): answers for policies that false evidence harmed. */
   compensation: address.optional(),
   /** Fees that sponsors pay to the operators of a feed. */
   feedFees: address.optional(),

@@ -1,6 +1,7 @@
 import { abis } from '@nexus/chain/abis'
 import { addressAt, type ContractName, placed } from '@nexus/chain/contracts'
 import { eachOnce } from '@nexus/chain/each-once'
+import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import type { Governance, Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
 import { type Abi, type Address, getAddress, type PublicClient } from 'viem'
@@ -64,8 +65,8 @@ const poolContracts = (name: string, pool: Address, parts: SeasonPoolParts | und
     : named(`RiskPool:${name}`, pool, abis.RiskPool)
 
 /** Newer chains have an EvidenceBonds contract in the place of OperatorBonds. */
-const nameOfCode = ({ compensation }: Manifest, name: ContractName): ContractName =>
-  name === 'OperatorBonds' && compensation ? 'EvidenceBonds' : name
+const nameOfCode = (manifest: Manifest, name: ContractName): ContractName =>
+  name === 'OperatorBonds' && hasEvidenceBonds(manifest) ? 'EvidenceBonds' : name
 
 /** Everything that the manifest names, and what a rail consists of. Pools and assets go by `RiskPool:NAME` or `SeasonPool:NAME`, and `Asset:SYMBOL`. */
 export function contractsOf(manifest: Manifest, rail?: RailAddresses): Named[] {

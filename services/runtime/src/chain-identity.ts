@@ -45,6 +45,6 @@ export async function hasSameBlocks(client: Client, identity: ChainIdentity): Pr
 export async function isChainOf(client: Client & Pick<PublicClient, 'getCode'>, manifest: Manifest): Promise<boolean> {
   const isSame = await hasSameBlocks(client, manifest)
   if (isSame !== undefined) return isSame
-  const codes = await Promise.all([manifest.registry, manifest.policyBook].map(address => client.getCode({ address })))
+  const codes = await Promise.all([manifest.registry, manifest.termsStore].map(address => client.getCode({ address })))
   return codes.every(code => code !== undefined)
 }

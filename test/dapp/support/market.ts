@@ -1,5 +1,6 @@
 import { coverStoreAbi } from '@nexus/chain/abi/CoverStore'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import { type CoverQuote, coverQuoteTypedData } from '@nexus/cover/legacy/cover/quote'
 import { quoteDocument as coverQuoteDocument } from '@nexus/cover/legacy/cover/quote-file'
 import { type Quote, quoteTypedData } from '@nexus/cover/legacy/policy/quote'
@@ -52,9 +53,14 @@ export function market({ rpcUrl, manifest }: RecordedRun) {
       }
       const { underwriter } = accounts
       const signature = await privateKeyToAccount(underwriter.privateKey).signTypedData(
-        quoteTypedData(manifest.chainId, manifest.policyBook, quote),
+        quoteTypedData(manifest.chainId, requirePolicyBook(manifest), quote),
       )
-      const signed = { chainId: manifest.chainId, book: manifest.policyBook, quote, underwriter: underwriter.address }
+      const signed = {
+        chainId: manifest.chainId,
+        book: requirePolicyBook(manifest),
+        quote,
+        underwriter: underwriter.address,
+      }
       return JSON.stringify(quoteDocument({ ...signed, signature }), null, 2)
     },
 

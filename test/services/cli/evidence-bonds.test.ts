@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import type { Manifest } from '@nexus/chain/manifest'
 import { zipPack } from '@nexus/evidence/aep/zip'
 import { feedIdOf } from '@nexus/kit/feed'
@@ -103,7 +104,7 @@ describe('a household harmed by false evidence, on a chain with EvidenceBonds', 
     // five of seven say that no rain fell, and nobody disputes it
     await anchor(pack.aepId, 0n, 1, 1)
     await w.clock.moveBy(3 * DAY)
-    const book = { address: manifest.policyBook, abi: policyBookAbi }
+    const book = { address: requirePolicyBook(manifest), abi: policyBookAbi }
     await w.rpc.send(keeper, { ...book, functionName: 'lapse', args: [policyId, pack.aepId] })
     const settled = (await w.act(keeper, 'pool', 'settle', toHex(coverId, { size: 32 }))).json()
     // the terms that name the pool include its limit

@@ -3,6 +3,7 @@ import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { operatorBondsAbi } from '@nexus/chain/abi/OperatorBonds'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import { zipPack } from '@nexus/evidence/aep/zip'
 import { feedIdOf } from '@nexus/kit/feed'
 import { accounts } from '@nexus/practice/local/accounts'
@@ -52,7 +53,7 @@ describe('a household that false evidence cost its payout', () => {
   it('gets nothing when five of seven operators say that no rain fell, and nobody disputes it', async () => {
     await anchor(pack.aepId, 0n, 1)
     await w.clock.moveBy(3 * DAY)
-    const book = { address: w.manifest.policyBook, abi: policyBookAbi }
+    const book = { address: requirePolicyBook(w.manifest), abi: policyBookAbi }
     await w.rpc.send(keeper, { ...book, functionName: 'lapse', args: [policyId, pack.aepId] })
     const early = await claim()
     expect([early.status, early.error().code]).to.deep.equal([2, 'no-loss'])

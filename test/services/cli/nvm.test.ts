@@ -5,6 +5,7 @@ import path from 'node:path'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import { writeManifest } from '@nexus/chain/manifest'
 import { shortId } from '@nexus/governance/decision'
 import { batchOf, safeAbi } from '@nexus/governance/safe'
@@ -241,9 +242,9 @@ describe('nexus nvm', () => {
     }
 
     it('is that of the highest part, in a batch too, whose calls are shown one by one', async () => {
-      const { registry, policyBook } = world.manifest
+      const { registry } = world.manifest
       const data = encodeFunctionData({ abi: evidenceRegistryAbi, functionName: 'pause', args: [HOUR] })
-      const batch = [registry, policyBook].map(to => ({ to, value: 0n, data }))
+      const batch = [registry, requirePolicyBook(world.manifest)].map(to => ({ to, value: 0n, data }))
       const { class: name, calls: shown } = await dryClass([{ to: world.established.multiSend, data: batchOf(batch) }])
       expect(name).to.equal('ratification') // nobody sees there which seats pause
       expect(shown[0].contract).to.equal('MultiSendCallOnly')

@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import { parseCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
 import { accounts } from '@nexus/practice/local/accounts'
@@ -59,7 +60,7 @@ describe('nexus pool', () => {
     expect(await read(first, 'settings')).to.include({ periodSeconds: 365 * DAY, minJuniorBps: 1_000 })
     const assetOf = () =>
       world.rpc.client.readContract({
-        address: world.manifest.policyBook,
+        address: requirePolicyBook(world.manifest),
         abi: policyBookAbi,
         functionName: 'assetOf',
         args: [first],

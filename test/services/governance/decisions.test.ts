@@ -3,6 +3,7 @@ import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import type { Call, ClassName } from '@nexus/governance/class-table'
 import type { Network } from '@nexus/governance/contracts'
 import {
@@ -37,11 +38,11 @@ describe('reading decisions', () => {
   before(async () => {
     world = await startGovernance()
     network = { client: world.rpc.client, manifest: world.manifest }
-    const { registry, policyBook } = world.manifest
+    const { registry } = world.manifest
     const data = encodeFunctionData({ abi: evidenceRegistryAbi, functionName: 'pause', args: [HOUR] })
     pause = { to: registry, value: 0n, data }
     const other = encodeFunctionData({ abi: policyBookAbi, functionName: 'pause', args: [HOUR] })
-    pausePolicies = { to: policyBook, value: 0n, data: other }
+    pausePolicies = { to: requirePolicyBook(world.manifest), value: 0n, data: other }
   })
   after(() => world?.stop())
 
@@ -219,7 +220,7 @@ describe('reading decisions', () => {
         functionName: 'listPool',
         args: [world.established.safe],
       })
-      const pending = await open(0, [{ to: world.manifest.policyBook, value: 0n, data: listPool }])
+      const pending = await open(0, [{ to: requirePolicyBook(world.manifest), value: 0n, data: listPool }])
       await answers(pending.id, [
         [0, 'yes'],
         [3, 'abstain'],

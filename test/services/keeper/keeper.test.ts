@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import { signReport } from '@nexus/evidence/relayer/signatures'
 import type { Hex } from '@nexus/kit/canonical'
 import { packAttestation, packHeader, type Report } from '@nexus/kit/report'
@@ -43,7 +44,7 @@ describe('a keeper', () => {
           chainId: manifest.chainId,
           rpcUrls: [chain.url],
           registry: manifest.registry,
-          policyBook: manifest.policyBook,
+          policyBook: requirePolicyBook(manifest),
           termsStore: manifest.termsStore,
           fromBlock: manifest.deployedAtBlock,
           confirmations: 1,
@@ -79,7 +80,7 @@ describe('a keeper', () => {
   }
   const policyOf = (policyId: bigint) =>
     cluster.rpc.client.readContract({
-      address: cluster.manifest.policyBook,
+      address: requirePolicyBook(cluster.manifest),
       abi: policyBookAbi,
       functionName: 'policyOf',
       args: [policyId],
@@ -98,7 +99,7 @@ describe('a keeper', () => {
     })
   const events = (eventName: 'Settled' | 'PolicyHeld' | 'PolicyReleased', policyId: bigint) =>
     cluster.rpc.client.getContractEvents({
-      address: cluster.manifest.policyBook,
+      address: requirePolicyBook(cluster.manifest),
       abi: policyBookAbi,
       eventName,
       args: { policyId },
@@ -197,7 +198,7 @@ describe('a keeper', () => {
     await keeper.kill9() // so that nothing it does later is what stops the call
     await cluster.clock.moveBy(DAY + 1)
     const lapse = cluster.rpc.send(accounts.deployer, {
-      address: cluster.manifest.policyBook,
+      address: requirePolicyBook(cluster.manifest),
       abi: policyBookAbi,
       functionName: 'lapse',
       args: [policyId, aep(40)],

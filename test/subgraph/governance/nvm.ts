@@ -7,6 +7,7 @@ import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import { roles } from '@nexus/governance/powers/roles'
 import { batchOf, executeSigned } from '@nexus/governance/safe'
 import type { Hex } from '@nexus/kit/canonical'
@@ -41,7 +42,7 @@ export async function decide(world: World, anchor: (aep: string) => Promise<Hex>
     await nvm.execute(decision)
   }
   const book = (functionName: string, ...args: unknown[]) =>
-    encoded(manifest.policyBook, { abi: policyBookAbi, functionName, args } as never)
+    encoded(requirePolicyBook(manifest), { abi: policyBookAbi, functionName, args } as never)
   const pool = Object.values(manifest.pools)[0] as Hex
 
   await openRail({ ...world, railsUrl: 'http://127.0.0.1' }, nvm, () => {})
@@ -117,7 +118,7 @@ export async function decide(world: World, anchor: (aep: string) => Promise<Hex>
       args: content,
     })
   await announce(multiSend, 0n, batchOf([remove]), 1)
-  await announce(manifest.policyBook, 1n, '0x1234', 0)
+  await announce(requirePolicyBook(manifest), 1n, '0x1234', 0)
   await signed([
     encoded(pool, { abi: riskPoolAbi, functionName: 'removeUnderwriter', args: [accounts.underwriter.address] }),
   ])

@@ -3,6 +3,7 @@ import { competenceCredentialsAbi } from '@nexus/chain/abi/CompetenceCredentials
 import { componentRegistryAbi } from '@nexus/chain/abi/ComponentRegistry'
 import { nipRegistryAbi } from '@nexus/chain/abi/NipRegistry'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import type { Hex } from '@nexus/kit/canonical'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import {
@@ -159,7 +160,7 @@ export async function charter({ rpc, manifest }: World, policyId: bigint, feedId
   const none = '0x0000000000000000000000000000000000000000' as const
   const carriers = [
     { kind: 0, target: manifest.registry, selector: toFunctionSelector('function pause(uint40)'), id: zeroHash },
-    { kind: 1, target: manifest.policyBook, selector: '0x00000000', id: numberToHex(policyId, { size: 32 }) },
+    { kind: 1, target: requirePolicyBook(manifest), selector: '0x00000000', id: numberToHex(policyId, { size: 32 }) },
     { kind: 2, target: none, selector: '0x00000000', id: feedId },
   ]
   await act('open', 'nexus', governor.address)

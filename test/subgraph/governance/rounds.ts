@@ -2,6 +2,7 @@ import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { requireMatchPosts } from '@nexus/chain/frozen'
 import { signBallot } from '@nexus/cli/round/ballot'
 import { easAbi, residentSchemaId } from '@nexus/funding/chain/eas'
 import { giftOfWord, giftWord } from '@nexus/funding/chain/gift'
@@ -116,7 +117,7 @@ export async function playRounds({ rpc, manifest, clock }: World): Promise<Round
   const called = await open({ metadataURI: 'ipfs://cancelled', others: [], milestoneBps: [10_000] })
   // 20 dollars of 10,000: one project is over that
   const matching = { variant: PAIRWISE, postedParameter: 5n * USD, capBps: 20 }
-  const pairwise = { ...matching, results: funding.posts, others: [] }
+  const pairwise = { ...matching, results: requireMatchPosts({ funding }), others: [] }
   const doomed = await open({ ...pairwise, metadataURI: 'ipfs://doomed' })
   const posted = await open({ ...pairwise, metadataURI: 'ipfs://posted' })
   const act = actIn(round)

@@ -1,3 +1,4 @@
+import { requireMatchPosts } from '@nexus/chain/frozen'
 import { isPosted, offeredVariants, type RoundTerms, variantNames } from '@nexus/funding/chain/terms'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
@@ -7,7 +8,7 @@ import { z } from 'zod'
 import { assetOf } from '../commons/options.ts'
 import { readJson } from '../shared/files.ts'
 import type { Network } from '../shared/network.ts'
-import { defaultGate, fundingOf } from './chain.ts'
+import { defaultGate } from './chain.ts'
 
 const address = z.string().refine(text => isAddress(text), 'an address')
 const time = z.string().regex(/^\d{4}-\d\d-\d\d/, 'a UTC time such as 2026-02-01T00:00:00Z')
@@ -75,7 +76,7 @@ export async function readTermsFile(network: Network, file: string): Promise<Rou
     ...{ contributeUntil: at('contributeUntil'), payoutUntil: at('payoutUntil') },
     reviewer: checksum(parsed.data.reviewer),
     gate: checksum(gate),
-    results: isPosted(variant) ? fundingOf(network.manifest).posts : zeroAddress,
+    results: isPosted(variant) ? requireMatchPosts(network.manifest) : zeroAddress,
     postedParameter: BigInt(parameter ?? 0),
     others: others.map(one => ({ token: checksum(one.token), unitsWad: BigInt(one.unitsWad) })),
   }

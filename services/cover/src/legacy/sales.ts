@@ -105,9 +105,11 @@ export async function readSold(
 /** Policies and covers that an account was ever given: it may have passed them on. */
 async function receivedBy({ client, manifest }: Readable, to: Address): Promise<ReadonlySet<bigint>> {
   const { policyBook, covers, deployedAtBlock } = manifest
+  const address = [policyBook, covers?.book].filter(book => book !== undefined)
+  if (address.length === 0) return new Set()
   const events = await reading(() =>
     readEvents(client, {
-      address: covers ? [policyBook, covers.book] : policyBook,
+      address,
       abi: erc721Abi,
       eventName: 'Transfer',
       args: { to },

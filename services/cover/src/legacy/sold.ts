@@ -63,7 +63,7 @@ export interface Sold extends Published {
 export async function findSold(network: Readable, policyId: bigint): Promise<Sold | null> {
   const { client, manifest } = network
   const books = [
-    { kind: 'policy', address: manifest.policyBook },
+    ...(manifest.policyBook ? [{ kind: 'policy', address: manifest.policyBook } as const] : []),
     ...(manifest.covers ? [{ kind: 'cover', address: manifest.covers.book } as const] : []),
   ] as const
   for (const { kind, address } of books) {
@@ -96,7 +96,9 @@ export async function salesIn({ client, manifest }: Readable, { fromBlock, ...ar
   const { policyBook, covers } = manifest
   const [ofPolicies, ofCovers] = await reading(() =>
     Promise.all([
-      readEvents(client, { ...range, address: policyBook, abi: policyBookAbi, eventName: 'PolicyBound' }),
+      policyBook
+        ? readEvents(client, { ...range, address: policyBook, abi: policyBookAbi, eventName: 'PolicyBound' })
+        : [],
       covers ? readEvents(client, { ...range, address: covers.book, abi: coverBookAbi, eventName: 'CoverBound' }) : [],
     ]),
   )
@@ -116,7 +118,7 @@ export async function settlementsIn(
   const { policyBook, covers } = manifest
   const [ofPolicies, ofCovers] = await reading(() =>
     Promise.all([
-      readEvents(client, { ...range, address: policyBook, abi: policyBookAbi, eventName: 'Settled' }),
+      policyBook ? readEvents(client, { ...range, address: policyBook, abi: policyBookAbi, eventName: 'Settled' }) : [],
       covers
         ? readEvents(client, { ...range, address: covers.book, abi: coverBookAbi, eventName: 'CoverSettled' })
         : [],

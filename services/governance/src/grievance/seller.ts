@@ -16,9 +16,9 @@ export async function sellerOf({ client, manifest }: SmallChainReader, policyId:
   if (manager) return manager
   const range = { fromBlock: BigInt(manifest.deployedAtBlock), args: { policyId }, strict: true } as const
   const [policies, covers] = await Promise.all([
-    readEvents(client, {
-      ...{ ...range, address: manifest.policyBook, abi: policyBookAbi, eventName: 'PolicyBound' },
-    } as const),
+    manifest.policyBook
+      ? readEvents(client, { ...range, address: manifest.policyBook, abi: policyBookAbi, eventName: 'PolicyBound' })
+      : [],
     manifest.covers
       ? readEvents(client, {
           ...{ ...range, address: manifest.covers.book, abi: coverBookAbi, eventName: 'CoverBound' },

@@ -19,7 +19,6 @@ export const keeperSchema = payingServiceSchema.extend({
   chain: chainSchema.extend({
     ...coverContractsSchema.shape,
     registry: address,
-    policyBook: address,
     termsStore: address,
     /** No event of the suite is older. */
     fromBlock: z.int().min(0).default(0),

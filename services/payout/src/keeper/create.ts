@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import type { Manifest } from '@nexus/chain/manifest'
 import { newFolder } from '@nexus/evidence/relayer/operator/new-folder'
 import { encryptKey } from '@nexus/runtime/keystore'
@@ -60,7 +61,7 @@ export function configurationOf({ rpcUrls, manifest, port, relayers }: Omit<NewK
       },
       fundingRounds: manifest.funding?.factory,
       // The first release has OperatorBonds, which pays no compensation.
-      bonds: manifest.compensation && operatorBonds,
+      bonds: hasEvidenceBonds(manifest) ? operatorBonds : undefined,
       poolCompensation: contracts?.['PoolCompensation'],
     },
     ...(grievance ? { drandUrls: DRAND_URLS } : {}),

@@ -28,7 +28,7 @@ import { unpaidMigration } from '@nexus/runtime/unpaid/events'
 import { watchUnpaid } from '@nexus/runtime/unpaid/watch'
 import { formatEther } from 'viem'
 import { createNextChange } from '../legacy/keeper/next-change.ts'
-import { bookMigration, createBook, poolsMigration } from '../legacy/keeper/policies.ts'
+import { bookMigration, createBook, emptyBook, poolsMigration } from '../legacy/keeper/policies.ts'
 import { isFinalAnswer, work } from '../legacy/keeper/work.ts'
 import { accusationsMigration } from './accusations.ts'
 import { type Chores, createChores } from './chores.ts'
@@ -104,7 +104,7 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
     const chain = deps.chain ?? connectChain(config.chain, undefined, { log })
     const { registry: registryAddress, policyBook, termsStore, fromBlock } = config.chain
     const registry = createRegistry(chain, database, { address: registryAddress, fromBlock, log })
-    const book = createBook(chain, database, { policyBook, termsStore, fromBlock, log })
+    const book = policyBook ? createBook(chain, database, { policyBook, termsStore, fromBlock, log }) : emptyBook
     const calls = openCalls(database)
     const sender = createSender({
       chain,
@@ -156,7 +156,6 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       book,
       registry,
       sender,
-      policyBook,
       holdBeforeDeadlineSeconds: config.holdBeforeDeadlineSeconds,
       retries,
     }
@@ -223,7 +222,8 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
     async function pass(): Promise<void> {
       if (!isChecked) await requireChainId(chain)
       isChecked = true
-      if ((await work(workDeps)) > 0) send?.wake()
+      if (!policyBook) await registry.sync()
+      else if ((await work({ ...workDeps, policyBook })) > 0) send?.wake()
       const head = registry.head()
       if (head) await jobs.sync(head)
       if (head && (await chores.run(head)) > 0) send?.wake()

@@ -29,7 +29,7 @@ export async function factsOfEarlier(chain: Chain, blocks: Blocks): Promise<Fact
   const { client, manifest } = chain
   const range = { fromBlock: BigInt(manifest.deployedAtBlock), toBlock: blocks.last.number, strict: true } as const
   const [ofPolicies, ofCovers] = await Promise.all([
-    readEvents(client, { address: manifest.policyBook, abi: policyBookAbi, ...range }),
+    manifest.policyBook ? readEvents(client, { address: manifest.policyBook, abi: policyBookAbi, ...range }) : [],
     manifest.covers ? readEvents(client, { address: manifest.covers.book, abi: coverBookAbi, ...range }) : [],
   ])
   const assetOf = assetsOfPools(chain)

@@ -1,14 +1,16 @@
 import { matchPostsAbi } from '@nexus/chain/abi/MatchPosts'
+import { requireMatchPosts } from '@nexus/chain/frozen'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { isRight, type KnownRound, knowRound } from '@nexus/funding/legacy/known-round'
 import { type PostOnChain, readPost } from '@nexus/funding/legacy/posted/read'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, toFunctionSelector } from 'viem'
-import { fundingOf, roundsOn } from '../../round/chain.ts'
+import { roundsOn } from '../../round/chain.ts'
 import type { Network } from '../../shared/network.ts'
 
-export const postsAt = ({ manifest }: Network) => ({ address: fundingOf(manifest).posts, abi: matchPostsAbi }) as const
+export const postsAt = ({ manifest }: Network) =>
+  ({ address: requireMatchPosts(manifest), abi: matchPostsAbi }) as const
 
 /** @throws NexusError `no-right-result` while a round has no result that can be posted */
 export async function knownAt(network: Network, round: Address): Promise<KnownRound> {

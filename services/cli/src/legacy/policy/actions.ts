@@ -1,5 +1,6 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import { anchorStateOf } from '@nexus/chain/states'
 import { bindCall } from '@nexus/cover/legacy/bind'
 import { holdCall, lapseCall, settleCall } from '@nexus/cover/legacy/policy/calls'
@@ -94,7 +95,7 @@ export async function planTerms(deps: Deps, document: TermsDocument): Promise<Pl
 export async function planBind(deps: Deps, signed: SignedQuote): Promise<Plan> {
   const { client, manifest } = deps.network
   const { quote } = signed
-  requireBook(signed, { chainId: manifest.chainId, book: manifest.policyBook })
+  requireBook(signed, { chainId: manifest.chainId, book: requirePolicyBook(manifest) })
   const store = { address: manifest.termsStore, abi: termsStoreAbi } as const
   const [terms, , most] = await reading(() =>
     client.readContract({ ...store, functionName: 'termsOf', args: [quote.termsHash] }),
@@ -160,7 +161,11 @@ export async function planSettlement(
   aepId: Hex,
 ): Promise<Plan> {
   const evidence = await evidenceOf(deps, aepId)
-  const call = { settle: settleCall, lapse: lapseCall }[kind](deps.network.manifest.policyBook, policy.policyId, aepId)
+  const call = { settle: settleCall, lapse: lapseCall }[kind](
+    requirePolicyBook(deps.network.manifest),
+    policy.policyId,
+    aepId,
+  )
   const paidAssets = (await simulate(deps, call)) as bigint
   const { asset, holder, pool, mostAssets: most } = policy
   const closes = kind === 'lapse' || policy.paidAssets + paidAssets === most
@@ -185,7 +190,7 @@ export async function planSettlement(
 
 /** Without evidence, after the reporting deadline. */
 export async function planLapse(deps: Deps, policy: PolicyView): Promise<Plan> {
-  const call = lapseCall(deps.network.manifest.policyBook, policy.policyId)
+  const call = lapseCall(requirePolicyBook(deps.network.manifest), policy.policyId)
   await simulate(deps, call)
   const released = policy.mostAssets - policy.paidAssets
   return {
@@ -201,7 +206,7 @@ export async function planLapse(deps: Deps, policy: PolicyView): Promise<Plan> {
 
 export async function planHold(deps: Deps, policy: PolicyView, aepId: Hex): Promise<Plan> {
   const evidence = await evidenceOf(deps, aepId)
-  const call = holdCall(deps.network.manifest.policyBook, policy.policyId, aepId)
+  const call = holdCall(requirePolicyBook(deps.network.manifest), policy.policyId, aepId)
   await simulate(deps, call)
   return {
     calls: [call],

@@ -1,3 +1,4 @@
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import { type Quote, quoteTypedData } from '@nexus/cover/legacy/policy/quote'
 import { quoteDocument, readQuote } from '@nexus/cover/legacy/policy/quote-file'
 import { viewPolicy } from '@nexus/cover/legacy/policy/read'
@@ -210,7 +211,8 @@ async function quote(options: QuoteOptions): Promise<void> {
       },
     )
   const account = await signerOf(options)
-  const { chainId, policyBook: book } = manifest
+  const { chainId } = manifest
+  const book = requirePolicyBook(manifest)
   const signature = await account.signTypedData(quoteTypedData(chainId, book, offered))
   const document = quoteDocument({ chainId, book, quote: offered, underwriter: account.address, signature })
   emit(true, document, () => '')

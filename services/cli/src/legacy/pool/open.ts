@@ -1,4 +1,5 @@
 import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import { coversOf } from '@nexus/cover/legacy/cover/read'
 import { amountText, assetAt } from '@nexus/cover/onchain/asset'
 import { durationText, formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
@@ -35,7 +36,7 @@ type PoolPlan = SeasonPoolPlan & { book: Address }
 export const open = (file: string, options: OpenOptions & { for: (typeof books)[number] }): Promise<void> =>
   deploy(options, async network => {
     const { manifest } = network
-    const book = options.for === 'covers' ? coversOf(manifest).book : manifest.policyBook
+    const book = options.for === 'covers' ? coversOf(manifest).book : requirePolicyBook(manifest)
     return { ...(await readSeasonFile(network, file)), book }
   })
 

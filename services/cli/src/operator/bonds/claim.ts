@@ -36,7 +36,7 @@ async function plan(network: Network, policyId: bigint): Promise<RecordPlan> {
   const cover = evidenceBonds && (await harmedCover(network, policyId))
   if (cover) return planHarm(network, evidenceBonds, cover, asset)
   const { book, windows } = await evidenceOf(network, policyId)
-  if (evidenceBonds)
+  if (evidenceBonds?.compensation)
     return planHarm(network, evidenceBonds, harmedPolicy(policyId, evidenceBonds.compensation, windows), asset)
   const loss = await reading(() => client.readContract({ ...bonds, functionName: 'lossOf', args: [book, policyId] }))
   if (loss.isPaid) throw inputError('already-paid', `policy ${policyId} was compensated already`, { policyId })

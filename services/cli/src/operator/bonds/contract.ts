@@ -1,5 +1,6 @@
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { operatorBondsAbi } from '@nexus/chain/abi/OperatorBonds'
+import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { inputError } from '@nexus/kit/errors'
 import { type Network, reading } from '../../shared/network.ts'
@@ -15,7 +16,7 @@ export function bondsOf({ manifest }: Pick<Network, 'manifest'>) {
 /** The contract of newer chains; null where the manifest lists the first one. */
 export function evidenceBondsOf({ manifest }: Pick<Network, 'manifest'>) {
   const { operatorBonds: address, compensation } = manifest
-  return address && compensation ? ({ address, abi: evidenceBondsAbi, compensation } as const) : null
+  return address && hasEvidenceBonds(manifest) ? ({ address, abi: evidenceBondsAbi, compensation } as const) : null
 }
 
 export interface BondTerms {

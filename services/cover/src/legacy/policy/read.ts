@@ -1,6 +1,7 @@
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import { type PolicyStatus, policyStatusOf } from '@nexus/chain/states'
 import { inputError } from '@nexus/kit/errors'
 import type { Address, Hex } from 'viem'
@@ -52,7 +53,7 @@ export interface PolicyView {
 /** @throws NexusError `no-such-policy` */
 export async function viewPolicy(network: Readable, policyId: bigint): Promise<PolicyView> {
   const { client, manifest } = network
-  const book = { address: manifest.policyBook, abi: policyBookAbi } as const
+  const book = { address: requirePolicyBook(manifest), abi: policyBookAbi } as const
   const { pool } = splitPolicyId(policyId)
   const policy = await reading(() => client.readContract({ ...book, functionName: 'policyOf', args: [policyId] }))
   const status = policyStatusOf(policy.status)

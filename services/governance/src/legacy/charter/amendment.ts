@@ -1,3 +1,4 @@
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
@@ -44,7 +45,7 @@ export interface ClauseText {
  * name or address, functions by name, signature or selector. An empty text repeals.
  * @throws NexusError `bad-amendment` with the place of what is wrong
  */
-export function parseAmendment(json: unknown, contracts: readonly Contract[], { policyBook }: Manifest): ClauseText[] {
+export function parseAmendment(json: unknown, contracts: readonly Contract[], manifest: Manifest): ClauseText[] {
   const parsed = amendmentSchema.safeParse(json)
   if (!parsed.success) {
     const [first = 'the document is malformed'] = explainIssues(parsed.error, json)
@@ -61,7 +62,7 @@ export function parseAmendment(json: unknown, contracts: readonly Contract[], { 
   function carrierOf(given: z.infer<typeof carrierSchema>, at: string): Carrier {
     if ('feed' in given) return { ...carrier('feed'), id: given.feed.toLowerCase() as Hex }
     if ('policy' in given) {
-      const target = given.contract ? contractOf(given.contract, at).address : policyBook
+      const target = given.contract ? contractOf(given.contract, at).address : requirePolicyBook(manifest)
       return { ...carrier('policy'), target, id: toHex(BigInt(given.policy), { size: 32 }) }
     }
     const contract = contractOf(given.contract, at)

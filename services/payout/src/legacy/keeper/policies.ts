@@ -44,6 +44,15 @@ export interface Book {
   lapsesAt(policyId: bigint): Promise<number | undefined>
 }
 
+/** Stands in for the book on a network without PolicyBook. */
+export const emptyBook: Book = {
+  sync: async () => undefined,
+  missing: () => [],
+  active: () => [],
+  held: () => new Set(),
+  lapsesAt: async () => undefined,
+}
+
 export interface BookOptions {
   policyBook: Hex
   termsStore: Hex

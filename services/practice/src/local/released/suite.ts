@@ -2,6 +2,7 @@ import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import type { Manifest } from '@nexus/chain/manifest'
 import { policyIdOf, type Quote, quoteTypedData } from '@nexus/cover/legacy/policy/quote'
 import { bindableTerms, termsHash, termsStruct } from '@nexus/cover/terms/terms'
@@ -22,7 +23,7 @@ export function suite(rpc: LocalRpc, manifest: Manifest) {
   const current = currentSuite(rpc, manifest)
   const pool = manifest.pools[POOL]
   if (!pool) throw new Error('the manifest has no pool for policies')
-  const book = { address: manifest.policyBook, abi: policyBookAbi }
+  const book = { address: requirePolicyBook(manifest), abi: policyBookAbi }
   const token = { address: current.asset, abi: testStablecoinAbi }
   const capital = { address: pool, abi: riskPoolAbi } as const
   let nonce = 0n
@@ -58,7 +59,7 @@ export function suite(rpc: LocalRpc, manifest: Manifest) {
       }
       const { underwriter, sponsor } = accounts
       const signature = await privateKeyToAccount(underwriter.privateKey).signTypedData(
-        quoteTypedData(manifest.chainId, manifest.policyBook, quote),
+        quoteTypedData(manifest.chainId, requirePolicyBook(manifest), quote),
       )
       await send(sponsor, { ...token, functionName: 'mint', args: [sponsor.address, quote.premium] })
       await send(sponsor, { ...token, functionName: 'approve', args: [pool, quote.premium] })
