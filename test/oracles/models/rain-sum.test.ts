@@ -1,4 +1,4 @@
-import { seasonTotals } from '@nexus/cover/terms/backtest/season-total'
+import { seasonTotals } from '@nexus/cover/backtest/season-total'
 import { expect } from 'chai'
 import { run as runV1 } from '../../../oracles/models/rain-sum/index.ts'
 import { run } from '../../../oracles/models/rain-sum/v2/index.ts'

@@ -47,8 +47,8 @@ export const withFiles: readonly Use[] = [
     title: 'backtests a large table of many stations in threads',
     loads: [
       'ajv-formats',
-      'services/cli/src/cover/backtest/place-thread.js',
-      'services/cli/src/cover/backtest/table-thread.js',
+      'services/cover/src/backtest/node/place-thread.js',
+      'services/cover/src/backtest/node/table-thread.js',
     ],
     async run({ at, nexus, write }) {
       const stations = Array.from({ length: 24 }, (_, n) => n + 1)

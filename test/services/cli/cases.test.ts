@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { parseMoney } from '@nexus/cover/terms/backtest/money'
+import { parseMoney } from '@nexus/cover/backtest/money'
 import { expect } from 'chai'
-import { reportsOf } from '../../../services/cli/src/cover/backtest/history.ts'
-import { shareText } from '../../../services/cli/src/cover/backtest/report.ts'
 import { studyOf } from '../../../services/cli/src/cover/backtest/study.ts'
-import { wordingPage } from '../../../services/cli/src/cover/backtest/wording.ts'
+import { wordingPage } from '../../../services/cover/src/backtest/documents/wording.ts'
+import { shareText } from '../../../services/cover/src/backtest/report.ts'
+import { reportsOf } from '../../../services/cover/src/backtest/run.ts'
 
 const cases = join(import.meta.dirname, '../../../standards/cases')
 

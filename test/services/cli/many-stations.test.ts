@@ -2,11 +2,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect } from 'chai'
-import { placeOf, placesOf, singleReport, stationTables } from '../../../services/cli/src/cover/backtest/history.ts'
-import { joinedHistory, textsOf } from '../../../services/cli/src/cover/backtest/join.ts'
-import { placesDocument } from '../../../services/cli/src/cover/backtest/places.ts'
-import { stationSplitter, tableBytes } from '../../../services/cli/src/cover/backtest/stations.ts'
 import { readStudy } from '../../../services/cli/src/cover/backtest/study.ts'
+import { placesDocument } from '../../../services/cover/src/backtest/documents/places.ts'
+import { stationSplitter, tableBytes } from '../../../services/cover/src/backtest/history/stations.ts'
+import { joinedHistory, textsOf } from '../../../services/cover/src/backtest/node/history-files.ts'
+import { placeOf, placesOf, singleReport, stationTables } from '../../../services/cover/src/backtest/run.ts'
 
 const NOTHING = { date: null, value: null }
 function tablesOf(texts: Iterable<string>) {

@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect } from 'chai'
-import { reportOf } from '../../../services/cli/src/cover/backtest/history.ts'
-import { indexText } from '../../../services/cli/src/cover/backtest/report.ts'
 import { readStudy } from '../../../services/cli/src/cover/backtest/study.ts'
-import { parsePlace, readAreas } from '../../../services/cli/src/grid/areas.ts'
-import { cutGrids } from '../../../services/cli/src/grid/cut.ts'
+import { indexText } from '../../../services/cover/src/backtest/report.ts'
+import { reportOf } from '../../../services/cover/src/backtest/run.ts'
+import { parsePlace, readAreas } from '../../../services/cover/src/grid/areas.ts'
+import { cutGrids } from '../../../services/cover/src/grid/cut.ts'
 
 /** By `pandas/values.py`, which says how to make them again. */
 const known: {

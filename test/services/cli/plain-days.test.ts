@@ -1,7 +1,7 @@
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { parseInputs } from '@nexus/evidence/packs/compute'
 import { expect } from 'chai'
-import { readPlainDays } from '../../../services/cli/src/cover/backtest/plain-days.ts'
+import { readPlainDays } from '../../../services/cover/src/backtest/history/plain-days.ts'
 
 describe('the quick way to read tables by day', () => {
   const source = loadCatalogue().source('csv')

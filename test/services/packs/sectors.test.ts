@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { sectorTemplates } from '@nexus/cover/terms/design/sectors'
+import { sectorTemplates } from '@nexus/cover/design/sectors'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { runIndex } from '@nexus/evidence/packs/index-run'
 import { expect } from 'chai'

@@ -1,7 +1,7 @@
-import { backtest } from '@nexus/cover/terms/backtest/backtest'
-import { exactText } from '@nexus/cover/terms/backtest/money'
-import { seasonDays, seasonText } from '@nexus/cover/terms/backtest/season'
-import { type Design, isDesign, readDesign } from '@nexus/cover/terms/design/design'
+import { backtest } from '@nexus/cover/backtest/backtest'
+import { exactText } from '@nexus/cover/backtest/money'
+import { seasonDays, seasonText } from '@nexus/cover/backtest/season'
+import { type Design, isDesign, readDesign } from '@nexus/cover/design/design'
 import { expect } from 'chai'
 
 const sources = {

@@ -1,5 +1,5 @@
-import { jumpOf, stuckSpans } from '@nexus/cover/terms/backtest/doubts'
-import { meanInterval } from '@nexus/cover/terms/backtest/interval'
+import { jumpOf, stuckSpans } from '@nexus/cover/backtest/anomalies'
+import { meanInterval } from '@nexus/cover/backtest/interval'
 import { expect } from 'chai'
 import { formatDay } from '../../../oracles/shared/calendar.ts'
 

@@ -1,5 +1,5 @@
-import { parseSeason, seasonText } from '@nexus/cover/terms/backtest/season'
-import { fitToBadYears } from '@nexus/cover/terms/design/fit'
+import { parseSeason, seasonText } from '@nexus/cover/backtest/season'
+import { fitToBadYears } from '@nexus/cover/design/fit'
 import { expect } from 'chai'
 import { formatDay } from '../../../oracles/shared/calendar.ts'
 

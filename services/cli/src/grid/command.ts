@@ -1,16 +1,16 @@
 import { basename } from 'node:path'
+import { type Area, parsePlace, readAreas } from '@nexus/cover/grid/areas'
+import { type Cut, cutGrids } from '@nexus/cover/grid/cut'
+import { published, publishedNamed } from '@nexus/cover/grid/products'
+import { writePublished } from '@nexus/cover/grid/published'
+import { extended, readCut, tableOf } from '@nexus/cover/grid/table'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { Command } from 'commander'
-import { lineProgress } from '../cover/backtest/progress.ts'
 import { withExample } from '../shared/example.ts'
 import { emit } from '../shared/output.ts'
-import { type Area, parsePlace, readAreas } from './areas.ts'
-import { type Cut, cutGrids } from './cut.ts'
-import { published, publishedNamed } from './products.ts'
-import { writePublished } from './published.ts'
-import { extended, readCut, tableOf } from './table.ts'
+import { lineProgress } from '../shared/progress.ts'
 
 interface CutCommandOptions {
   place?: string[]

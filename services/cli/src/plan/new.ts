@@ -1,16 +1,16 @@
 import { basename, extname } from 'node:path'
+import { parseMoney } from '@nexus/cover/backtest/money'
+import { parseSeason, seasonText } from '@nexus/cover/backtest/season'
+import { designText } from '@nexus/cover/design/write'
 import { readPlan } from '@nexus/cover/plan/read'
 import type { WrittenPlan } from '@nexus/cover/plan/schema'
 import { planText } from '@nexus/cover/plan/words'
-import { parseMoney } from '@nexus/cover/terms/backtest/money'
-import { parseSeason, seasonText } from '@nexus/cover/terms/backtest/season'
-import { designText } from '@nexus/cover/terms/design/write'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
-import { terminalQuestions } from '../cover/design/questions.ts'
 import { requireAbsent } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
+import { terminalQuestions } from '../shared/questions.ts'
 
 interface NewOptions {
   name?: string

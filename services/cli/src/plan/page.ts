@@ -1,5 +1,5 @@
+import { amountText } from '@nexus/cover/backtest/money'
 import { planText } from '@nexus/cover/plan/words'
-import { amountText } from '@nexus/cover/terms/backtest/money'
 import { html, Markup } from '@nexus/evidence/aep/html'
 import { STYLE } from '@nexus/evidence/aep/page-style'
 import { type PastRecord, pastText } from './record.ts'

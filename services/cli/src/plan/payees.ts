@@ -1,7 +1,7 @@
 import path from 'node:path'
+import { parseMoney } from '@nexus/cover/backtest/money'
 import { amountText } from '@nexus/cover/onchain/asset'
 import type { Plan } from '@nexus/cover/plan/schema'
-import { parseMoney } from '@nexus/cover/terms/backtest/money'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { type Link, openLink, readConnection } from '@nexus/payments/connection'

@@ -1,6 +1,6 @@
+import { amountText, type Money } from '@nexus/cover/backtest/money'
 import type { PastFlood, PastPayment } from '@nexus/cover/plan/floods'
 import type { Plan } from '@nexus/cover/plan/schema'
-import { amountText, type Money } from '@nexus/cover/terms/backtest/money'
 
 /** One phase in the past, as donors want to know it. */
 export interface PhaseRecord {

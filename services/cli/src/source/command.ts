@@ -8,10 +8,10 @@ import { MAX_INPUT_BYTES } from '@nexus/evidence/packs/limits'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { Command } from 'commander'
-import { terminalQuestions } from '../cover/design/questions.ts'
 import { withExample } from '../shared/example.ts'
 import { requireAbsent } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
+import { terminalQuestions } from '../shared/questions.ts'
 import { understand } from './understand.ts'
 
 interface NewOptions {

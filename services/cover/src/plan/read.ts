@@ -4,9 +4,9 @@ import { namesIn, readRule } from '../../../../oracles/models/plan/rule.ts'
 import { readThreshold } from '../../../../oracles/models/series/operations.ts'
 import { amount } from '../../../../oracles/models/series/settings.ts'
 import { daysFrom } from '../../../../oracles/models/series/v2/index.ts'
-import { parseMoney } from '../terms/backtest/money.ts'
-import { parseSeason } from '../terms/backtest/season.ts'
-import { readJsonText } from '../terms/design/json-text.ts'
+import { parseMoney } from '../backtest/money.ts'
+import { parseSeason } from '../backtest/season.ts'
+import { readJsonText } from '../design/json-text.ts'
 import { type Plan, schema } from './schema.ts'
 
 /** Reads a plan, and names all mistakes at once, with their lines. @throws NexusError `bad-plan` */

@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
-import type { WrittenDesign } from '@nexus/cover/terms/design/schema'
+import { CERTIFICATE_VERSION, type Certificate, certificateOf, differences } from '@nexus/cover/backtest/certificate'
+import { reportsOf } from '@nexus/cover/backtest/run'
+import type { WrittenDesign } from '@nexus/cover/design/schema'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { parseJson, readDocument } from '../../shared/files.ts'
 import { emit } from '../../shared/output.ts'
-import { CERTIFICATE_VERSION, type Certificate, certificateOf, differences } from './certificate.ts'
-import { reportsOf } from './history.ts'
 import { studyOf } from './study.ts'
 
 /** Repeats what a certificate says, from the histories beside it. @throws NexusError `differs` (exit 3) */

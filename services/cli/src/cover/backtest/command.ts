@@ -1,24 +1,30 @@
-import { parseLoading } from '@nexus/cover/terms/backtest/premium'
-import { shapes, templates } from '@nexus/cover/terms/design/templates'
+import { backtestText, missingText } from '@nexus/cover/backtest/documents/findings'
+import { backtestDocument } from '@nexus/cover/backtest/documents/json'
+import { backtestPage, PAGE_MARK } from '@nexus/cover/backtest/documents/page'
+import {
+  PLACES_START,
+  type Place,
+  placesDocument,
+  placesTable,
+  placesText,
+} from '@nexus/cover/backtest/documents/places'
+import { placesPage } from '@nexus/cover/backtest/documents/portfolio-page'
+import { TABLE_START, yearsTable } from '@nexus/cover/backtest/documents/years-table'
+import { togetherOf } from '@nexus/cover/backtest/portfolio'
+import { parseLoading } from '@nexus/cover/backtest/premium'
+import type { Report } from '@nexus/cover/backtest/report'
+import { placesOf, type Study, singleReport } from '@nexus/cover/backtest/run'
+import { shapes, templates } from '@nexus/cover/design/templates'
+import { published } from '@nexus/cover/grid/products'
 import { inputError } from '@nexus/kit/errors'
 import { Command, Option } from 'commander'
-import { published } from '../../grid/products.ts'
 import { withExample } from '../../shared/example.ts'
 import { withNetwork } from '../../shared/network-options.ts'
 import { emit } from '../../shared/output.ts'
+import { lineProgress } from '../../shared/progress.ts'
 import type { NewOptions } from '../design/new.ts'
-import { backtestDocument } from './document.ts'
-import { placesOf, type Study, singleReport } from './history.ts'
-import { backtestPage, PAGE_MARK } from './page.ts'
-import { PLACES_START, type Place, placesDocument, placesTable, placesText } from './places.ts'
-import { placesPage } from './places-page.ts'
 import { priceText } from './price.ts'
-import { lineProgress } from './progress.ts'
-import type { Report } from './report.ts'
 import { type CoverOptions, type LossesOptions, readStudy } from './study.ts'
-import { TABLE_START, yearsTable } from './table.ts'
-import { backtestText, missingText } from './text.ts'
-import { togetherOf } from './together.ts'
 import { type Output, writeOutputs } from './write.ts'
 
 interface BacktestOptions extends CoverOptions, LossesOptions {
@@ -184,7 +190,8 @@ async function run(file: string, settings: readonly string[], options: BacktestO
     throw inputError('usage', '--out certifies one file with measurements: join them into one first')
   const write = async (reports: readonly Report[], own: readonly Output[]) => {
     if (folder === null && json) return []
-    const more = folder === null ? [] : (await import('./dossier.ts')).dossier(study, reports, folder)
+    const more =
+      folder === null ? [] : (await import('@nexus/cover/backtest/node/dossier')).dossier(study, reports, folder)
     return writeOutputs({ file, folder, overwrite }, [...own, ...more])
   }
   const report = await singleReport(study)

@@ -1,16 +1,11 @@
-import { exactText } from '@nexus/cover/terms/backtest/money'
-import type { Premium } from '@nexus/cover/terms/backtest/premium'
+import { adjustedText, fittedText, yearsText } from '@nexus/cover/backtest/documents/findings'
+import { doubtsText } from '@nexus/cover/backtest/doubts'
+import { exactText } from '@nexus/cover/backtest/money'
+import type { Premium } from '@nexus/cover/backtest/premium'
+import { amountOf, percent, premiumParts, type Report } from '@nexus/cover/backtest/report'
 import { printable } from '@nexus/kit/printable'
-import { doubtsText } from './doubts.ts'
-import { amountOf, percent, type Report } from './report.ts'
-import { adjustedText, fittedText, yearsText } from './text.ts'
 
-/** The parts of a premium, and the premium itself. */
-export const premiumParts = ({ expectedLoss }: Report, { loadings, assets }: Premium) => [
-  { name: 'expected loss', assets: expectedLoss.assets },
-  ...loadings,
-  { name: 'premium', assets },
-]
+export { premiumParts }
 
 /** One part in each line. */
 export function priceText(report: Report, premium: Premium): string {

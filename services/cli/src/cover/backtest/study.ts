@@ -1,19 +1,15 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
-import { parseChange } from '@nexus/cover/terms/backtest/detrend'
-import { type Losses, readLosses } from '@nexus/cover/terms/backtest/losses'
-import { inLimit, type Money, parseMoney } from '@nexus/cover/terms/backtest/money'
-import { parsePays } from '@nexus/cover/terms/backtest/pays'
-import { TOTAL_DECIMALS } from '@nexus/cover/terms/backtest/season-total'
-import {
-  type Design,
-  type DesignIndex,
-  type DesignSources,
-  isDesign,
-  readDesign,
-} from '@nexus/cover/terms/design/design'
-import { RAIN } from '@nexus/cover/terms/design/schema'
-import { fixedPhase } from '@nexus/cover/terms/design/starts'
+import { parseChange } from '@nexus/cover/backtest/detrend'
+import { type Losses, readLosses } from '@nexus/cover/backtest/losses'
+import { inLimit, type Money, parseMoney } from '@nexus/cover/backtest/money'
+import { joinedHistory } from '@nexus/cover/backtest/node/history-files'
+import { parsePays } from '@nexus/cover/backtest/pays'
+import { TOTAL_DECIMALS } from '@nexus/cover/backtest/season-total'
+import type { Study } from '@nexus/cover/backtest/study'
+import { type Design, type DesignIndex, type DesignSources, isDesign, readDesign } from '@nexus/cover/design/design'
+import { RAIN } from '@nexus/cover/design/schema'
+import { fixedPhase } from '@nexus/cover/design/starts'
 import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { unitOfIndex } from '@nexus/evidence/packs/units'
@@ -22,8 +18,6 @@ import { Refusal } from '@nexus/kit/tables/refusal'
 import { tableText } from '@nexus/kit/tables/table-text'
 import { decodeText } from '@nexus/kit/tables/text'
 import { readBytes } from '../../shared/files.ts'
-import type { Study } from './history-file.ts'
-import { joinedHistory } from './join.ts'
 
 /** The description of a cover where no design has one. */
 export interface CoverOptions {

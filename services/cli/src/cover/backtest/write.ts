@@ -1,5 +1,6 @@
 import { open } from 'node:fs/promises'
 import { basename, dirname, extname, join } from 'node:path'
+import type { Output } from '@nexus/cover/backtest/documents/output'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { inputError, NexusError } from '@nexus/kit/errors'
 
@@ -12,13 +13,7 @@ export interface Target {
   overwrite: boolean
 }
 
-export interface Output {
-  /** The end of the file's name, after that of the data: `-years.csv`. */
-  ending: string
-  text: string
-  /** Stands at the beginning of each file of this kind that this command wrote. */
-  mark: string
-}
+export type { Output }
 
 /** Writes files and returns their paths. Those of an earlier run are replaced. @throws NexusError `file-exists`, `not-written` */
 export async function writeOutputs({ file, folder, overwrite }: Target, outputs: readonly Output[]): Promise<string[]> {

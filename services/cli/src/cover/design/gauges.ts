@@ -1,4 +1,4 @@
-import type { WrittenGauges } from '@nexus/cover/terms/design/schema'
+import type { WrittenGauges } from '@nexus/cover/design/schema'
 import { Part } from '@nexus/evidence/stations/records/register'
 import { METRICS } from '@nexus/evidence/stations/signed/reading'
 import { inputError } from '@nexus/kit/errors'

@@ -1,14 +1,19 @@
 import { basename, dirname, extname, relative, resolve } from 'node:path'
-import { readBadYears } from '@nexus/cover/terms/backtest/losses'
-import { moneyText, parseMoney } from '@nexus/cover/terms/backtest/money'
-import { parseSeason, type Season, seasonText } from '@nexus/cover/terms/backtest/season'
-import { seasonTotals } from '@nexus/cover/terms/backtest/season-total'
-import { type DesignIndex, readDesign } from '@nexus/cover/terms/design/design'
-import { type Found, fitToBadYears, type Village } from '@nexus/cover/terms/design/fit'
-import { phasesOfTable } from '@nexus/cover/terms/design/from-table'
-import { RAIN, type WrittenDesign, type WrittenGauges } from '@nexus/cover/terms/design/schema'
-import { type Shape, shapes, suggestPays, type Template, templates } from '@nexus/cover/terms/design/templates'
-import { designText } from '@nexus/cover/terms/design/write'
+import { indexPhases, readHistory } from '@nexus/cover/backtest/history/seasons'
+import { tableBytes } from '@nexus/cover/backtest/history/stations'
+import { readBadYears } from '@nexus/cover/backtest/losses'
+import { moneyText, parseMoney } from '@nexus/cover/backtest/money'
+import { joinedHistory } from '@nexus/cover/backtest/node/history-files'
+import { isOfMany, stationTables } from '@nexus/cover/backtest/run'
+import { parseSeason, type Season, seasonText } from '@nexus/cover/backtest/season'
+import { seasonTotals } from '@nexus/cover/backtest/season-total'
+import { type DesignIndex, readDesign } from '@nexus/cover/design/design'
+import { type Found, fitToBadYears, type Village } from '@nexus/cover/design/fit'
+import { phasesOfTable } from '@nexus/cover/design/from-table'
+import { RAIN, type WrittenDesign, type WrittenGauges } from '@nexus/cover/design/schema'
+import { type Shape, shapes, suggestPays, type Template, templates } from '@nexus/cover/design/templates'
+import { designText } from '@nexus/cover/design/write'
+import { type PublishedGrid, published, publishedNamed } from '@nexus/cover/grid/products'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { readInputFile } from '@nexus/evidence/packs/input-file'
@@ -16,18 +21,13 @@ import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
-import { type PublishedGrid, published, publishedNamed } from '../../grid/products.ts'
 import { requireAbsent } from '../../shared/files.ts'
 import type { NetworkOptions } from '../../shared/network-options.ts'
 import { emit } from '../../shared/output.ts'
+import { lineProgress } from '../../shared/progress.ts'
+import { type Questions, terminalQuestions } from '../../shared/questions.ts'
 import { readCoverFile } from '../../shared/terms-file.ts'
-import { isOfMany, stationTables } from '../backtest/history.ts'
-import { joinedHistory } from '../backtest/join.ts'
-import { lineProgress } from '../backtest/progress.ts'
-import { indexPhases, readHistory } from '../backtest/seasons.ts'
-import { tableBytes } from '../backtest/stations.ts'
 import { indexIn, sourcesFor } from '../backtest/study.ts'
-import { type Questions, terminalQuestions } from './questions.ts'
 
 export interface NewOptions extends NetworkOptions {
   template?: string
@@ -160,8 +160,8 @@ async function designFrom(asked: Asked): Promise<WrittenDesign> {
 /** Writes the past of some places beside the design, from a published grid. */
 async function pastOf(grid: PublishedGrid, { file, options, notes }: Asked): Promise<string> {
   const [{ parsePlace, readAreas }, { writePublished }] = await Promise.all([
-    import('../../grid/areas.ts'),
-    import('../../grid/published.ts'),
+    import('@nexus/cover/grid/areas'),
+    import('@nexus/cover/grid/published'),
   ])
   const { place = [], places, from = null, mirror = null, source } = options
   const areas = [...place.map(parsePlace), ...(places === undefined ? [] : await readAreas(places))]

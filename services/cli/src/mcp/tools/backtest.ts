@@ -1,8 +1,8 @@
-import { moneyText } from '@nexus/cover/terms/backtest/money'
+import { backtestDocument } from '@nexus/cover/backtest/documents/json'
+import { moneyText } from '@nexus/cover/backtest/money'
+import type { Report } from '@nexus/cover/backtest/report'
+import { placesOf, singleReport } from '@nexus/cover/backtest/run'
 import { z } from 'zod'
-import { backtestDocument } from '../../cover/backtest/document.ts'
-import { placesOf, singleReport } from '../../cover/backtest/history.ts'
-import type { Report } from '../../cover/backtest/report.ts'
 import { readStudy } from '../../cover/backtest/study.ts'
 import { tool } from '../tool.ts'
 

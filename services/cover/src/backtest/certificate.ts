@@ -1,0 +1,70 @@
+import { unscaleDecimal } from '@nexus/kit/decimal'
+import type { WrittenDesign } from '../design/schema.ts'
+import { formulaId } from '../terms/formula.ts'
+import type { Report } from './report.ts'
+
+export const CERTIFICATE_VERSION = 1
+
+/** The inputs and results of a backtest: enough for anyone with the histories to repeat it. */
+export interface Certificate {
+  certificate: 'nexus cover'
+  version: number
+  /** As its file has it; paths are relative to the certificate. */
+  design: WrittenDesign
+  covers: readonly CertifiedCover[]
+}
+
+interface CertifiedCover {
+  name: string
+  /** Name and SHA-256 of the file with the measurements. */
+  history: { file: string; sha256: string }
+  /** SHA-256 of the history of its fallback. */
+  fallback?: string
+  /** The code that a policy would be computed with. */
+  source: { adapter: string; version: string; codeHash: string }
+  model: { id: string; version: string; codeHash: string }
+  /** One for each phase: the hash by which a chain knows what it pays. */
+  formulaIds: readonly string[]
+  years: Readonly<Record<string, string>>
+  expectedLoss: string
+  premium: string | null
+}
+
+export const certificateOf = (design: WrittenDesign, reports: readonly Report[]): Certificate => ({
+  certificate: 'nexus cover',
+  version: CERTIFICATE_VERSION,
+  design,
+  covers: reports.map(report => {
+    const { years, expectedLoss, premium, code, historyHash, source } = report
+    const { name, phases, limit } = report.design
+    const money = (assets: bigint) => unscaleDecimal(assets, limit.decimals)
+    return {
+      name,
+      history: { file: source, sha256: historyHash },
+      ...(report.fallback === null ? {} : { fallback: report.fallback.historyHash }),
+      source: { adapter: code.source.adapter, version: code.source.version, codeHash: code.source.codeHash },
+      model: { id: code.model.id, version: code.model.version, codeHash: code.model.codeHash },
+      formulaIds: phases.map(({ formula }) => formulaId(formula)),
+      years: Object.fromEntries(
+        years.map(({ year, payout, reason }) => [`${year}`, payout === null ? reason : money(payout.assets)]),
+      ),
+      expectedLoss: money(expectedLoss.assets),
+      premium: premium && money(premium.assets),
+    }
+  }),
+})
+
+/** How the file begins: tells that this command wrote it. */
+export const CERTIFICATE_START = '{\n  "certificate": "nexus cover",'
+
+/** Each value that differs, with its place: `covers.0.years.1984`. */
+export function differences(known: unknown, found: unknown, path = ''): string[] {
+  const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null
+  if (!isObject(known) || !isObject(found))
+    return known === found
+      ? []
+      : [`${path}: ${JSON.stringify(known)} in the certificate, ${JSON.stringify(found)} here`]
+  return [...new Set([...Object.keys(known), ...Object.keys(found)])].flatMap(name =>
+    differences(known[name], found[name], path === '' ? name : `${path}.${name}`),
+  )
+}

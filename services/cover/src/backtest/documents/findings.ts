@@ -1,0 +1,199 @@
+import { printable } from '@nexus/kit/printable'
+import { doubtsText } from '../doubts.ts'
+import { moneyText } from '../money.ts'
+import { amountOf, paysText, percent, type Report, shareText, spanText, togetherText, yearName } from '../report.ts'
+import type { Tail } from '../tail.ts'
+
+/** The answer in a few lines, for a terminal. */
+export function backtestText(report: Report, files: readonly string[]): string {
+  return [
+    `${report.understood}; seasons ${spanText(report)}`,
+    ...rulesText(report),
+    ...findings(report),
+    ...adviceText(report),
+    ...filesText(files),
+  ]
+    .map(printable)
+    .join('\n')
+}
+
+const KINDS: readonly (readonly [ending: string, what: string])[] = [
+  ['-wording.html', 'For buyers and regulators'],
+  ['.html', 'To send'],
+  ['-ept.csv', 'For reinsurers'],
+  ['-plt.csv', 'For reinsurers'],
+  ['.csv', 'For spreadsheets'],
+  ['-certificate.json', 'To repeat it'],
+]
+
+/** The purpose of each file. */
+export const filesText = (files: readonly string[]): string[] =>
+  files.map(file => `${KINDS.find(([ending]) => file.endsWith(ending))?.[1] ?? 'Written'}: ${file}`)
+
+/** The rules of the cover. */
+export function rulesText({ design }: Report): string[] {
+  const together = togetherText(design)
+  if (together === null) return design.phases.map(phase => `Pays ${paysText(design, phase)}`)
+  const phases = design.phases.map(
+    phase =>
+      `${phase.name}, ${phase.when}: at most ${moneyText(phase.limit.assets, phase.limit)}; ${paysText(design, phase)}`,
+  )
+  return [...phases, `Pays ${together}`]
+}
+
+/** The results from the history, a sentence each: also at the top of the page. */
+export function findings(report: Report): string[] {
+  return [
+    paidText(report),
+    ...missingText(report),
+    ...doubtsText(report),
+    ...riskText(report),
+    ...fallbackText(report),
+    ...trendText(report),
+    ...adjustedText([report]),
+    ...lossesText(report),
+  ]
+}
+
+function paidText(report: Report): string {
+  const { years, paid, counted } = report
+  if (counted === 0) return 'No year has a result'
+  const payouts = years.flatMap(({ year, payout }) =>
+    payout !== null && payout.assets > 0n ? [`${yearName(report, year)} ${shareText(payout.wad)}`] : [],
+  )
+  return `Paid in ${paid} of ${yearsText(counted)}${payouts.length === 0 ? '' : `: ${payouts.join(', ')}`}`
+}
+
+export const yearsText = (count: number): string => `${count} ${count === 1 ? 'year' : 'years'}`
+
+const withoutResult = ({ years }: Report) => years.filter(({ payout }) => payout === null)
+
+export function missingText(report: Report): string[] {
+  const without = withoutResult(report)
+  if (without.length === 0) return []
+  const reasons = Object.entries(Object.groupBy(without, ({ reason }) => reason)).map(
+    ([reason, results = []]) => `${results.map(({ year }) => yearName(report, year)).join(', ')} (${reason})`,
+  )
+  return [`No result for ${yearsText(without.length)}: ${reasons.join('; ')}`]
+}
+
+/** Up to so many missing days, it makes sense to accept a season. */
+const MAX_ADVISED_DAYS = 10
+
+function adviceText(report: Report): string[] {
+  const { fallback } = report.design
+  if (fallback !== null && fallback.history === null && withoutResult(report).length > 0)
+    return [`To see what ${fallback.source} pays where the station misses too many days, add "history" to the fallback`]
+  if (report.understood.includes('time covered not stated') && report.counted === 0)
+    return ['The list does not say what time it covers: add it, such as from=2003-01-01 to=2013-01-01']
+  const acceptable = withoutResult(report)
+    .map(({ missingDays }) => missingDays)
+    .filter(days => days > report.design.maxMissingDays && days <= MAX_ADVISED_DAYS)
+  if (acceptable.length === 0 || fallback !== null) return []
+  const most = Math.max(...acceptable)
+  const how = report.design.file === null ? `--max-missing-days ${most}` : `"maxMissingDays": ${most} to the design`
+  return [`To accept seasons with up to ${most} missing ${most === 1 ? 'day' : 'days'}, add ${how}`]
+}
+
+function riskText(report: Report): string[] {
+  const { counted, expectedLoss, attachment, tails } = report
+  const { limit } = report.design
+  if (counted === 0) return []
+  const { assets, share, interval } = expectedLoss
+  const { interval: chance } = attachment
+  const isKnown = ({ valueAtRisk }: Tail) => valueAtRisk !== null
+  const unknown = tails.find(tail => !isKnown(tail))
+  return [
+    `Expected loss ${moneyText(assets, limit)} a year (${amountOf(report, interval.low)} to ${amountOf(report, interval.high)}), ${percent(share)} of the limit, from ${yearsText(counted)}`,
+    `Pays in ${percent(attachment.probability)} of years (${percent(chance.low)} to ${percent(chance.high)})`,
+    ...fittedText(report),
+    ...tails
+      .filter(isKnown)
+      .map(
+        ({ level, valueAtRisk, expectedShortfall, oneInYears }) =>
+          `Value at risk at ${level} % (1 in ${oneInYears} years) ${moneyText(valueAtRisk ?? 0n, limit)}, expected shortfall ${moneyText(expectedShortfall ?? 0n, limit)}`,
+      ),
+    ...(unknown === undefined
+      ? []
+      : [`Too few years for a 1-in-${unknown.oneInYears} loss (${counted} of ${unknown.oneInYears} needed)`]),
+  ]
+}
+
+/** Where a second source counts, and where it would have paid something else. */
+function fallbackText(report: Report): string[] {
+  const { fallback } = report
+  if (fallback === null) return []
+  const { source, used, compared, differs } = fallback
+  const names = (years: readonly number[]) => years.map(year => yearName(report, year)).join(', ')
+  const each = differs.map(
+    ({ year, station, fallback }) =>
+      `${yearName(report, year)} (${shareText(station.wad)} by the station, ${shareText(fallback.wad)} by ${source})`,
+  )
+  return [
+    used.length === 0
+      ? `The station counts in all years; ${source} in none`
+      : `${source} counts in ${yearsText(used.length)}, because the station misses too many days: ${names(used)}`,
+    `The two pay differently in ${differs.length} of ${yearsText(compared)}${each.length === 0 ? '' : `: ${each.join(', ')}`}`,
+  ]
+}
+
+/** The results of a fitted distribution, beside those of the years themselves. */
+export function fittedText(report: Report): string[] {
+  if (report.fittedLoss === null) return []
+  const amount = `${amountOf(report, report.fittedLoss)} ${report.design.limit.currency}`
+  return [`Second opinion: ${amount}, from a gamma distribution fitted to the rain`]
+}
+
+function trendText({ trends, design: { index, phases } }: Report): string[] {
+  return trends.flatMap((trend, n) => {
+    if (!trend?.isSignificant) return []
+    const change = `${Math.abs(trend.perDecade).toFixed(index.decimals)} ${index.unit}`
+    const of = phases.length === 1 ? '' : ` of ${phases[n]?.name}`
+    return `Trend: the index${of} ${trend.perDecade < 0 ? 'falls' : 'rises'} by ${change} in ten years, so old years may say little about the next`
+  })
+}
+
+/** The adjustments of the years, and their effect on the expected loss of all places. */
+export function adjustedText(reports: readonly Report[]): string[] {
+  const [first] = reports
+  if (!first || first.unadjusted === null) return []
+  const { written, limit } = first.design
+  const sum = (assets: (report: Report) => bigint | null) =>
+    moneyText(
+      reports.reduce((total, report) => total + (assets(report) ?? 0n), 0n),
+      limit,
+    )
+  const how = [
+    ...(written.detrend ? ['Detrended: all years are on the level of the last one'] : []),
+    ...(written.climateChange === undefined
+      ? []
+      : [`Climate change: the index of all years is changed by ${written.climateChange}`]),
+  ]
+  return [
+    `${how.join('. ')}. The expected loss is ${sum(one => one.expectedLoss.assets)} so, and ${sum(one => one.unadjusted)} with the years as they were`,
+  ]
+}
+
+function lossesText(report: Report): string[] {
+  const { losses } = report
+  const { limit } = report.design
+  if (losses === null) return []
+  const { hits, misses, falsePays, left, amounts } = losses
+  const listed = (years: readonly number[]) =>
+    years.length === 0 ? '0' : `${years.length} (${years.map(year => yearName(report, year)).join(', ')})`
+  return [
+    `Of ${yearsText(hits.length + misses.length)} with losses, paid in ${listed(hits)}, not in ${listed(misses)}; paid without a loss in ${listed(falsePays)}`,
+    ...(left.length === 0 ? [] : [`Not compared, without a result or with an unknown loss: ${listed(left)}`]),
+    ...(amounts === null || amounts.lost === 0n
+      ? []
+      : [
+          `Losses covered: ${percent(Number(amounts.covered) / Number(amounts.lost))} of ${moneyText(amounts.lost, limit)}`,
+          ...(amounts.hedgingEffectiveness === null
+            ? []
+            : [`Hedging effectiveness: ${percent(amounts.hedgingEffectiveness)} of the variance of losses is gone`]),
+          amounts.relativeBenefit === null
+            ? `No relative insurance benefit: an income of ${moneyText(amounts.income, limit)} does not bear these losses and the premium. Give another one with --income`
+            : `Relative insurance benefit: ${percent(amounts.relativeBenefit)} of that of a perfect cover, for an income of ${moneyText(amounts.income, limit)} in a good year`,
+        ]),
+  ]
+}

@@ -1,0 +1,83 @@
+import { unscaleDecimal } from '@nexus/kit/decimal'
+import { formatDay } from '../../../../../oracles/shared/calendar.ts'
+import { doubtsText } from '../doubts.ts'
+import { indexText, methodOf, paysText, type Report } from '../report.ts'
+import type { Payout } from '../year-result.ts'
+
+/** Everything, for programs. Amounts are decimal text in the currency of the limit; `assets` are in its smallest unit. */
+export function backtestDocument(report: Report, files: readonly string[]) {
+  const { design, expectedLoss, attachment, losses, counted } = report
+  const { limit, index, phases } = design
+  const money = (assets: bigint) => unscaleDecimal(assets, limit.decimals)
+  const payoutOf = (payout: Payout | null) =>
+    payout && { payoutWad: payout.wad, assets: payout.assets, amount: money(payout.assets) }
+  const ofLimit = (share: number) => Number(money(limit.assets)) * share
+  return {
+    name: design.name,
+    source: report.source,
+    understood: report.understood,
+    index: { title: index.title, unit: index.unit, decimals: index.decimals },
+    maxMissingDays: design.maxMissingDays,
+    phases: phases.map((phase, n) => ({
+      name: phase.name,
+      season: phase.when,
+      pays: paysText(design, phase),
+      /** As in a terms file. */
+      formula: { rounding: phase.formula.rounding, knots: phase.formula.knots },
+      limit: money(phase.limit.assets),
+      trend: report.trends[n] ?? null,
+    })),
+    combination: design.combination,
+    limit: { currency: limit.currency, decimals: limit.decimals, amount: money(limit.assets), assets: limit.assets },
+    years: report.years.map(result => ({
+      year: result.year,
+      from: formatDay(result.first),
+      to: formatDay(result.end - 1),
+      missingDays: result.missingDays,
+      phases: result.phases.map(phase => ({
+        index: phase.x === null ? null : indexText(report, phase),
+        ...(phase.date === undefined ? {} : { date: phase.date }),
+        payout: payoutOf(phase.payout),
+      })),
+      payout: payoutOf(result.payout),
+      reason: result.reason || null,
+    })),
+    counted,
+    paid: report.paid,
+    attachment: { probability: attachment.probability, ...attachment.interval },
+    expectedLoss: {
+      amount: money(expectedLoss.assets),
+      low: ofLimit(expectedLoss.interval.low),
+      high: ofLimit(expectedLoss.interval.high),
+      shareOfLimit: expectedLoss.share,
+    },
+    /** By a fitted distribution. */
+    fittedLoss: report.fittedLoss && { amount: ofLimit(report.fittedLoss), shareOfLimit: report.fittedLoss },
+    loadings: (report.premium?.loadings ?? []).map(({ name, assets }) => ({ name, assets, amount: money(assets) })),
+    premium: report.premium && { assets: report.premium.assets, amount: money(report.premium.assets) },
+    tails: report.tails.map(({ valueAtRisk, expectedShortfall, ...tail }) => ({
+      ...tail,
+      valueAtRisk: valueAtRisk === null ? null : money(valueAtRisk),
+      expectedShortfall: expectedShortfall === null ? null : money(expectedShortfall),
+    })),
+    losses: losses && {
+      ...losses,
+      amounts: losses.amounts && {
+        ...losses.amounts,
+        lost: money(losses.amounts.lost),
+        covered: money(losses.amounts.covered),
+        income: money(losses.amounts.income),
+      },
+    },
+    fallback: report.fallback && {
+      ...report.fallback,
+      differs: report.fallback.differs.map(({ year, station, fallback }) => ({
+        ...{ year, station: payoutOf(station), fallback: payoutOf(fallback) },
+      })),
+    },
+    /** Signs of a broken or moved instrument. */
+    doubts: doubtsText(report),
+    method: methodOf(report),
+    files,
+  }
+}

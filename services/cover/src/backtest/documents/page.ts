@@ -1,0 +1,118 @@
+import { html, Markup, nothing } from '@nexus/evidence/aep/html'
+import { STYLE } from '@nexus/evidence/aep/page-style'
+import { amountText, exactText, moneyText } from '../money.ts'
+import { indexText, methodOf, percent, premiumParts, type Report, shareText, spanText, yearName } from '../report.ts'
+import type { Payout } from '../year-result.ts'
+import { barChart } from './chart.ts'
+import { findings, rulesText } from './findings.ts'
+import { payoutCurve } from './payout-curve.ts'
+import { noteOf } from './years-table.ts'
+
+/** Tells that this command wrote a page. */
+export const PAGE_MARK = '<meta name="generator" content="nexus cover backtest">'
+
+const MORE_STYLE = `
+svg .bar{fill:var(--line)}svg .none{fill:var(--rule)}svg .pays .bar{fill:var(--index)}svg text{fill:var(--soft)}
+td.number,th.number{text-align:right}.years tbody th{width:auto}
+`
+
+/** A page that fetches nothing and runs nothing. All text from files and options stays text. */
+export function pageOf(
+  { title, kind, heading, loss, most }: { title: string; kind: string; heading: string; loss: string; most: string },
+  main: Markup,
+): string {
+  const page = html`<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+${new Markup(PAGE_MARK)}
+<meta name="viewport" content="width=device-width,initial-scale=1">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+<meta name="color-scheme" content="light dark">
+<title>${title}</title>
+<style>${new Markup(STYLE + MORE_STYLE)}</style>
+</head>
+<body>
+<header>
+<p class="kind">${kind}</p>
+<h1>${heading}</h1>
+<p class="reading"><strong>${loss}</strong> <b>${`expected loss a year, of at most ${most}`}</b></p>
+</header>
+${main}
+</body>
+</html>
+`
+  return page.text
+}
+
+export function backtestPage(report: Report): string {
+  const { design, source, understood, years, expectedLoss, premium } = report
+  const { index, limit, phases, name: title } = design
+  const isOne = phases.length === 1
+  const results = years.map(result => ({ result, name: yearName(report, result.year), note: noteOf(report, result) }))
+  const head = (text: string) => html`<th scope="col" class="number">${text}</th>`
+  const number = (text: string) => html`<td class="number">${text}</td>`
+  const amount = (payout: Payout | null) => (payout === null ? '' : amountText(payout.assets, limit))
+  const main = html`<main>
+<section><h2>Cover</h2><ul>${rulesText(report).map(line => html`<li>${line}</li>`)}</ul></section>
+${phases.map(
+  (phase, n) =>
+    html`<figure><div class="plot" tabindex="0" role="group" aria-label="Payout">${payoutCurve(
+      index,
+      phase,
+      results.flatMap(({ result, name }) => {
+        const year = result.phases[n]
+        return year === undefined ? [] : [{ name, year }]
+      }),
+    )}</div><figcaption>${`${isOne ? 'What it pays' : `What ${phase.name} pays`}. Each dot is a year.`}</figcaption></figure>`,
+)}
+<section><h2>Result</h2><ul>${findings(report).map(line => html`<li>${line}</li>`)}</ul></section>
+<figure><div class="plot pays" tabindex="0" role="group" aria-label="Payouts">${barChart({
+    title: 'Payout of each year in per cent of the limit',
+    unit: '% of the limit',
+    max: 100,
+    bars: results.map(({ result: { payout }, name, note }) => ({
+      name,
+      value: payout && Number(payout.wad / 10n ** 12n) / 10_000,
+      text: payout ? shareText(payout.wad) : note,
+    })),
+  })}</div><figcaption>Payouts. Grey: no result.</figcaption></figure>
+${phases.map((phase, n) => {
+  const about = isOne ? index.title : `${index.title}, ${phase.name}`
+  return html`<figure><div class="plot" tabindex="0" role="group" aria-label="Index">${barChart({
+    title: `${about}, each year`,
+    unit: index.unit,
+    bars: results.map(({ result, name, note }) => {
+      const text = indexText(report, { x: result.phases[n]?.x ?? null })
+      return { name, value: text === '' ? null : Number(text), text: text === '' ? note : `${text} ${index.unit}` }
+    }),
+  })}</div><figcaption>${about}. Grey: no result.</figcaption></figure>`
+})}
+${
+  premium === null
+    ? nothing
+    : html`<section><h2>Price</h2><table><tbody>${premiumParts(report, premium).map(
+        ({ name, assets }) =>
+          html`<tr><th scope="row">${name}</th>${number(`${exactText(assets, limit)} ${limit.currency}`)}${number(`${percent(Number(assets) / Number(limit.assets))} of the limit`)}</tr>`,
+      )}</tbody></table></section>`
+}
+<section><h2>Years</h2>
+<table class="years"><thead><tr><th scope="col">year</th>${phases.map(({ name }) => html`${head(isOne ? `index (${index.unit})` : `${name} (${index.unit})`)}${isOne ? nothing : head(`${name} (${limit.currency})`)}`)}${head('missing days')}${head('payout')}${head(limit.currency)}<th scope="col">note</th></tr></thead>
+<tbody>${results.map(
+    ({ result, name, note }) =>
+      html`<tr><th scope="row">${name}</th>${result.phases.map(phase => html`${number(indexText(report, phase))}${isOne ? nothing : number(amount(phase.payout))}`)}${number(`${result.missingDays}`)}${number(result.payout ? shareText(result.payout.wad) : '')}${number(amount(result.payout))}<td>${note}</td></tr>`,
+  )}</tbody></table></section>
+<section><h2>Data</h2><p>${`${source}: ${understood}`}</p></section>
+<section><h2>Method</h2><ul>${methodOf(report).map(line => html`<li>${line}</li>`)}</ul></section>
+</main>`
+  return pageOf(
+    {
+      title: `${title}: what this cover would have paid`,
+      kind: `What this cover would have paid, ${spanText(report)}`,
+      heading: title,
+      loss: moneyText(expectedLoss.assets, limit),
+      most: moneyText(limit.assets, limit),
+    },
+    main,
+  )
+}

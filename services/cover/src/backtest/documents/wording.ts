@@ -1,0 +1,188 @@
+import { html, Markup } from '@nexus/evidence/aep/html'
+import { STYLE } from '@nexus/evidence/aep/page-style'
+import { civilFromDays, daysFromCivil } from '../../../../../oracles/shared/calendar.ts'
+import type { Design, DesignPhase } from '../../design/design.ts'
+import { START_MODEL } from '../../design/starts.ts'
+import { formulaId } from '../../terms/formula.ts'
+import { reachOf } from '../../terms/reach.ts'
+import { partsOf } from '../../terms/trigger.ts'
+import { moneyText } from '../money.ts'
+import {
+  isOfDays,
+  lostDayText,
+  methodOf,
+  percent,
+  premiumParts,
+  type Report,
+  spanText,
+  togetherText,
+} from '../report.ts'
+import { payoutTable } from './payout-table.ts'
+
+/** Tells that this command wrote a page. */
+export const WORDING_MARK = '<meta name="generator" content="nexus cover wording">'
+
+const MONTHS = ['January', 'February', 'March', 'April', 'May', 'June', 'July', 'August', 'September'].concat([
+  'October',
+  'November',
+  'December',
+])
+
+/** The page for buyers and regulators: nothing is fetched, nothing runs. */
+export function wordingPage(design: Design, reports: readonly Report[]): string {
+  const { name, limit } = design
+  const [first] = reports
+  const isOne = design.places.length === 0 && reports.length === 1
+  return html`<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+${new Markup(WORDING_MARK)}
+<meta name="viewport" content="width=device-width,initial-scale=1">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+<meta name="color-scheme" content="light dark">
+<title>${`${name}: what it covers`}</title>
+<style>${new Markup(STYLE)}td.number,th.number{text-align:right}.columns{margin-top:1.2rem}</style>
+</head>
+<body>
+<header><p class="kind">What this insurance covers</p><h1>${name}</h1>
+<p class="when">${`It pays up to ${moneyText(limit.assets, limit)} a year when ${perilOf(design)}. You do not have to prove a loss, and nobody visits your field.`}</p></header>
+<main>
+${reports.map(report => placeSection(report, isOne))}
+<section><h2>Who computes the payout, and when it comes</h2><ul>
+<li>${`The payout depends only on the measurements of ${first?.design.source ?? 'the station'}. It does not depend on what you or the insurer say.`}</li>
+<li>After the last day, independent operators compute the payout from the published measurements, and sign it.</li>
+<li>Then anyone can object for some days. Without an objection, or once it is decided, the money is paid. You need not ask for it.</li>
+<li>Anyone can compute the payout again from the same measurements.</li></ul></section>
+<section><h2>What it does not cover</h2><ul>
+${notCovered(design).map(text => html`<li>${text}</li>`)}
+<li>Anything outside of the dates above.</li></ul></section>
+<section><h2>If measurements are missing</h2><p>${missingText(design, first === undefined || isOfDays(first))}</p></section>
+<section><h2>For the regulator</h2>${reports.map(report => regulatorText(report, first && report !== first ? methodOf(first) : []))}</section>
+</main>
+</body>
+</html>
+`.text
+}
+
+function placeSection(report: Report, isOne: boolean): Markup {
+  const { design, source, paid, counted, premium } = report
+  const { phases, limit } = design
+  const together = togetherText(design)
+  const rows = [
+    ['Place', design.place ?? design.name],
+    ['Measured by', design.source ?? `the station whose data are in ${source}`],
+    ['Dates', phases.map(phase => (phases.length === 1 ? '' : `${phase.name}: `) + datesOf(design, phase)).join('; ')],
+    ...startOf(design),
+    ...settingsOf(report),
+    ['Most it pays in a year', moneyText(limit.assets, limit)],
+    ...(premium === null ? [] : [['Price', `${moneyText(premium.assets, limit)} a year`]]),
+    ['In the past', `it would have paid in ${paid} of ${counted} years`],
+  ]
+  return html`<section><h2>${isOne ? 'The cover' : design.name}</h2>
+<table><tbody>${rows.map(([name = '', text = '']) => html`<tr><th scope="row">${name}</th><td>${text}</td></tr>`)}</tbody></table>
+<div class="columns">${phases.map(
+    phase => html`<table><thead><tr><th scope="col">${measureOf(design, phase)}</th><th scope="col" class="number">It pays</th></tr></thead>
+<tbody>${payoutTable(design, phase).map(([when, payout]) => html`<tr><td>${when}</td><td class="number">${payout}</td></tr>`)}</tbody></table>`,
+  )}</div>
+<p>${[
+    ...(phases.some(isProportional) ? ['Between the values of the table, it pays in proportion.'] : []),
+    ...(together === null ? [] : [`In all, it pays ${together}.`]),
+  ].join(' ')}</p></section>`
+}
+
+const isProportional = ({ formula }: DesignPhase): boolean => partsOf(formula).some(({ first, last }) => first !== last)
+
+/** In words: too little or too much of what. */
+function perilOf({ phases, index }: Design): string {
+  const isLess = phases.some(({ formula }) => {
+    const { trigger, exit } = reachOf(formula)
+    return exit < trigger || (formula.knots[0].below > 0n && exit === trigger)
+  })
+  if (index.unit === 'mm') return isLess ? 'it rains too little' : 'it rains too much'
+  if (index.unit === 'days') return `there are too ${isLess ? 'few' : 'many'} ${index.title.toLowerCase()}`
+  return `the ${index.title.toLowerCase()} is too ${isLess ? 'low' : 'high'}`
+}
+
+const measureOf = ({ phases, index }: Design, { name }: DesignPhase): string =>
+  `${index.model === null || index.model === START_MODEL ? 'Rain of these days' : index.title}${phases.length === 1 ? '' : `, ${name}`}`
+
+/** `1 March to 31 May`; for a season that starts with rain, days after the start. */
+function datesOf({ index }: Design, { season, params }: DesignPhase): string {
+  if (index.model === START_MODEL) return `day ${params['fromDay']} to ${params['toDay']} after the start`
+  return `${dateText(season.from)} to ${dateText(season.to)}, each year`
+}
+
+const dateText = ({ month, day }: { month: number; day: number }): string => `${day} ${MONTHS[month - 1]}`
+
+/** The event that starts the season, and until when; nothing for fixed dates. */
+function startOf({ index, phases }: Design): [name: string, text: string][] {
+  const [phase] = phases
+  if (index.model !== START_MODEL || phase === undefined) return []
+  const { startMm, startDays, searchDays } = phase.params
+  const { from } = phase.season
+  const last = civilFromDays(daysFromCivil(2001, from.month, from.day) + Number(searchDays) - 1)
+  const rain = `${startMm} mm have fallen within ${startDays} ${startDays === '1' ? 'day' : 'days'}`
+  return [['Start', `the first day from ${dateText(from)} on by which ${rain}; at the latest ${dateText(last)}`]]
+}
+
+/** The settings of the model, such as the edges of a box on the map: the name of the index does not have them. */
+function settingsOf({ design, code }: Report): [name: string, text: string][] {
+  if (design.index.model === START_MODEL) return []
+  const { properties = {} } = code.model.paramSchema
+  return Object.entries(code.params).flatMap(([name, value]) => {
+    const description = properties[name]?.['description']
+    return typeof description === 'string' ? [[description.replace(/\.$/, ''), `${value}`]] : []
+  })
+}
+
+/** Yields of an area fall for any reason; all other indexes know of one peril only. */
+function notCovered({ index }: Design): string[] {
+  if (index.model === 'area-yield')
+    return [
+      'Losses from anything else, such as fire, theft or prices.',
+      'A bad harvest of your own in a year that is good for the area.',
+    ]
+  return [
+    'Losses from anything else, such as pests, disease, fire, theft or prices.',
+    index.unit === 'mm'
+      ? 'A loss on your own field, if the station measures nothing that pays. The station can have more or less rain than your field.'
+      : 'A loss of your own, if what is measured does not reach a value that pays. It can be different where you are.',
+  ]
+}
+
+function missingText(design: Design, isCounted: boolean): string {
+  const { maxMissingDays, fallback } = design
+  if (!isCounted) return 'If the data do not cover the season, there is no result, and nothing is paid until they do.'
+  const days = `${maxMissingDays} ${maxMissingDays === 1 ? 'day' : 'days'}`
+  if (fallback !== null)
+    return `If the station misses more than ${days}, or ends, ${fallback.source} counts in its place. With fewer, ${lostDayText(design)}.`
+  return maxMissingDays === 0
+    ? 'A season with a missing day has no result, and pays nothing until the station has reported it.'
+    : `Up to ${days} can be missing: ${lostDayText(design)}. With more missing, there is no result, and nothing is paid.`
+}
+
+/** @param said what holds for all places and was said of the first */
+function regulatorText(report: Report, said: readonly string[]): Markup {
+  const { design, expectedLoss, attachment, premium, losses } = report
+  const { limit, phases } = design
+  const ratio = premium && Number(expectedLoss.assets) / Number(premium.assets)
+  const lines = [
+    ...methodOf(report).filter(line => !said.includes(line)),
+    `Years: ${spanText(report)}. It pays in ${percent(attachment.probability)} of them.`,
+    ...(premium === null
+      ? []
+      : [
+          `Price: ${premiumParts(report, premium)
+            .map(({ name, assets }) => `${name} ${moneyText(assets, limit)}`)
+            .join(', ')}.`,
+        ]),
+    ...(ratio ? [`Of the price, ${percent(ratio)} pays for losses.`] : []),
+    ...(losses?.amounts?.relativeBenefit
+      ? [`Relative insurance benefit: ${percent(losses.amounts.relativeBenefit)}.`]
+      : []),
+    `Formula${phases.length === 1 ? '' : 's'} on chain: ${phases.map(({ formula }) => formulaId(formula)).join(', ')}.`,
+    `Measurements: ${report.source}, SHA-256 ${report.historyHash}.`,
+  ]
+  return html`<h3>${design.name}</h3><ul>${lines.map(line => html`<li>${line}</li>`)}</ul>`
+}

@@ -1,0 +1,75 @@
+import { formatDay, parseDay } from '../../../../oracles/shared/calendar.ts'
+import type { Dataset } from '../../../../oracles/types.ts'
+import { type DayValue, type Jump, jumpOf, type StuckSpan, stuckSpans } from './anomalies.ts'
+import { dayOf } from './history/day-of.ts'
+import { moneyText } from './money.ts'
+import type { Report } from './report.ts'
+import type { YearResult } from './year-result.ts'
+
+/** Units of instruments that measure each day. */
+const DAILY = ['mm', '°C', 'm']
+/** So many doubtful days make a season doubtful. */
+const MIN_DAYS = 7
+
+/** Where the instrument seems to have been stuck. */
+export function stuckIn({ observations }: Dataset): readonly StuckSpan[] {
+  const [first] = observations
+  if (first === undefined || !DAILY.includes(first.unit)) return []
+  if (parseDay(first.time) === null) return [] // months
+  const values: DayValue[] = []
+  for (const { time, value } of observations)
+    if (value !== null) values.push({ day: dayOf(time), value: Number(value) })
+  return stuckSpans(values, first.unit === 'mm')
+}
+
+/** Signs of a broken or moved instrument in the history, and their effect on the price: a sentence each. */
+export function doubtsText(report: Report): string[] {
+  const { stuck, years, design, trends } = report
+  const unit = design.index.unit === 'mm' ? 'mm' : report.unitOfData
+  const isDoubtful = ({ first, end }: Pick<YearResult, 'first' | 'end'>) =>
+    stuck.some(span => Math.min(end, span.end) - Math.max(first, span.first) >= MIN_DAYS)
+  const longest = [...stuck].sort((a, b) => b.days - a.days).slice(0, MAX_NAMED)
+  const named = longest.map(
+    ({ first, end, value, days }) =>
+      `${value} ${unit} on all ${days} days from ${formatDay(first)} to ${formatDay(end - 1)}`,
+  )
+  const more = stuck.length > longest.length ? `, and ${stuck.length - longest.length} more such times` : ''
+  return [
+    ...(stuck.length === 0
+      ? []
+      : [`Broken instrument? It said ${named.join('; ')}${more}. ${without(report, years.filter(isDoubtful))}`]),
+    ...design.phases.flatMap((phase, n) => {
+      if (trends[n]?.isSignificant) return [] // which is named already
+      const jump = jumpOf(
+        years.flatMap(({ year, phases }) => {
+          const x = phases[n]?.x ?? null
+          return x === null || years.some(one => one.year === year && isDoubtful(one))
+            ? []
+            : [{ year, value: Number(x) / 10 ** design.index.decimals }]
+        }),
+      )
+      return jump === null ? [] : [jumpText(report, jump, design.phases.length === 1 ? '' : ` of ${phase.name}`)]
+    }),
+  ]
+}
+
+const MAX_NAMED = 3
+
+function jumpText(report: Report, { year, before, after }: Jump, of: string): string {
+  const { decimals, unit } = report.design.index
+  const old = report.years.filter(one => one.year < year)
+  return `Moved or new instrument? From ${year} on, the index${of} is ${after.toFixed(decimals)} ${unit} on average, and ${before.toFixed(decimals)} before. ${without(report, old)}`
+}
+
+/** The expected loss from the other years alone. */
+function without({ years, expectedLoss, design: { limit } }: Report, left: readonly YearResult[]): string {
+  const counted = (list: readonly YearResult[]) =>
+    list.flatMap(({ payout }) => (payout === null ? [] : [payout.assets]))
+  const rest = counted(years.filter(year => !left.includes(year)))
+  const gone = counted(left).length
+  if (gone === 0) return 'No year that counts is affected'
+  const those = gone === 1 ? 'that year' : `those ${gone} years`
+  if (rest.length === 0) return `All years that count are affected`
+  const mean = rest.reduce((sum, assets) => sum + assets, 0n) / BigInt(rest.length)
+  return `Without ${those}, the expected loss is ${moneyText(mean, limit)} a year, not ${moneyText(expectedLoss.assets, limit)}`
+}

@@ -1,0 +1,82 @@
+import { incompleteGamma } from '../../../../oracles/models/math/gamma.ts'
+import { fitGamma, type MixedGamma } from '../../../../oracles/models/spi/distribution.ts'
+import { WAD } from '../terms/formula.ts'
+import { type BacktestInput, payoutOf, payoutTogether } from './backtest.ts'
+
+const MIN_YEARS = 20
+/** Points in the place of each year. A prime number, so that the strides go through all of them. */
+const POINTS = 31
+const STRIDES = [1, 7, 11, 13]
+const TABLE = 2000
+
+/**
+ * A second opinion on the expected loss, as a share of the limit: rain that follows a gamma distribution, with the chance of none at all, in
+ * place of the years themselves. It also knows years between and beyond those that were. The phases keep the order in which they were wet or
+ * dry together: each year stands for the part of the distributions that its ranks say. Null for fewer than 20 years, or if nothing fits.
+ */
+export function fittedLoss(cover: BacktestInput): number | null {
+  const { phases } = cover
+  const years = (phases[0]?.seasons ?? []).flatMap((_, n) => {
+    const xs = phases.flatMap(({ seasons }) => seasons[n]?.x ?? [])
+    return xs.length === phases.length ? [xs] : []
+  })
+  if (years.length < MIN_YEARS) return null
+  const quantiles = phases.map(({ formula }, i) => {
+    const fitted = fitGamma(
+      years.map(xs => xs[i] ?? 0n),
+      formula.xDecimals,
+    )
+    return fitted && quantilesOf(fitted, 10 ** formula.xDecimals)
+  })
+  const ranks = phases.map((_, i) => ranksOf(years.map(xs => xs[i] ?? 0n)))
+  let sum = 0
+  for (let year = 0; year < years.length; year++)
+    for (let point = 0; point < POINTS; point++) {
+      const payouts = phases.map((phase, i) => {
+        const within = (((point * (STRIDES[i] ?? 1)) % POINTS) + 0.5) / POINTS
+        const x = quantiles[i]?.(((ranks[i]?.[year] ?? 0) + within) / years.length)
+        return x === undefined ? null : payoutOf(phase, x)
+      })
+      if (payouts.some(payout => payout === null)) return null
+      const { wad } = payoutTogether(
+        cover,
+        payouts.flatMap(payout => payout ?? []),
+      )
+      sum += Number(wad) / Number(WAD)
+    }
+  return sum / (years.length * POINTS)
+}
+
+/** 0 for the smallest. */
+function ranksOf(values: readonly bigint[]): number[] {
+  const order = values
+    .map((value, n) => ({ value, n }))
+    .sort((a, b) => (a.value < b.value ? -1 : a.value > b.value ? 1 : 0))
+  const ranks: number[] = []
+  order.forEach(({ n }, rank) => {
+    ranks[n] = rank
+  })
+  return ranks
+}
+
+/** The index value that a share of all years does not exceed, from a table of the distribution. */
+function quantilesOf({ q, shape, scale }: MixedGamma, units: number): (share: number) => bigint {
+  const deviation = Math.sqrt(shape) * scale
+  const step = (shape * scale + 10 * deviation) / TABLE
+  const shares = Array.from(
+    { length: TABLE + 1 },
+    (_, n) => q + (1 - q) * incompleteGamma(shape, (n * step) / scale).lower,
+  )
+  return share => {
+    if (share <= q) return 0n
+    let [low, high] = [0, TABLE]
+    while (high - low > 1) {
+      const middle = (low + high) >> 1
+      if ((shares[middle] ?? 1) < share) low = middle
+      else high = middle
+    }
+    const [below, above] = [shares[low] ?? 0, shares[high] ?? 1]
+    const x = (low + (above > below ? (share - below) / (above - below) : 0)) * step
+    return BigInt(Math.round(x * units))
+  }
+}

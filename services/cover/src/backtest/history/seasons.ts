@@ -1,0 +1,192 @@
+import { basename } from 'node:path'
+import type { Catalogue, CatalogueModel, CatalogueSource } from '@nexus/evidence/packs/catalogue'
+import { parseInputs } from '@nexus/evidence/packs/compute'
+import { readSettings } from '@nexus/evidence/packs/index-run'
+import { checkUnit } from '@nexus/evidence/packs/plausible'
+import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
+import { adapterFor } from '@nexus/evidence/packs/source-of-file'
+import { inputError } from '@nexus/kit/errors'
+import type { Dataset, Observation, Params } from '@nexus/kit/observation'
+import { type Season, type SeasonDays, seasonDays, seasonsWithin, seasonText, yearsAfter } from '../season.ts'
+import { type SeasonIndex, seasonTotals } from '../season-total.ts'
+import { byModel } from './by-model.ts'
+import { dayOf } from './day-of.ts'
+import { readPlainDays } from './plain-days.ts'
+
+export interface HistoryInput {
+  catalogue: Catalogue
+  /** For messages, and to detect the format. */
+  file: string
+  bytes: Uint8Array
+  /** Null: the rain of the whole season. */
+  model: string | null
+  adapter: string | null
+  /** `name=value` */
+  settings: readonly string[]
+  /** Time counts, since there are many such tables. */
+  isOneOfMany?: boolean
+}
+
+/** A file of past measurements, read once for all phases. */
+export interface HistoryData {
+  file: string
+  dataset: Dataset
+  /** How the file was understood, in one line. */
+  understood: string
+  source: CatalogueSource
+  options: Params
+  /** Null: the rain of the whole season. */
+  model: CatalogueModel | null
+  params: Readonly<Record<string, unknown>>
+  /** No value is one of those that the option `missing` names. */
+  isMissingUnused: boolean
+}
+
+/** Of the parameters of `rain-sum`, the one that a design does not say in another place. */
+const LOST_DAY = { properties: { lostDayMm: {} } }
+
+/** Without a model, any file of rain will do. */
+export const RAIN_MODEL = 'rain-sum'
+
+export async function readHistory(input: HistoryInput): Promise<HistoryData> {
+  const { catalogue, file, bytes } = input
+  const inputs = [{ name: basename(file), bytes }]
+  const model = catalogue.model(input.model ?? RAIN_MODEL)
+  const source = catalogue.source(input.adapter ?? (await adapterFor(catalogue, model, inputs[0])))
+  const settings = readSettings(
+    input.settings,
+    input.model === null ? { id: 'the rain of a season', paramSchema: LOST_DAY } : model,
+    source,
+  )
+  const span = spanOptions(source, settings)
+  const options = source.normaliseOptions({ ...settings.options, ...span })
+  const asked = { source, options, inputs }
+  const { dataset, read } = (input.isOneOfMany && (await readPlainDays(asked))) || (await parseInputs(asked))
+  const understood = read.map(one => one.understood).join('; ') || source.title
+  checkUnit(dataset, understood, options)
+  const isUnused = async (name: string): Promise<boolean> => {
+    const { [name]: value, ...others } = options
+    if (value === undefined) return false
+    const without = await parseInputs({ source, options: others, inputs }).catch(() => null)
+    return JSON.stringify(without?.dataset.observations) === JSON.stringify(dataset.observations)
+  }
+  if (await isUnused('dates'))
+    throw inputError(
+      'no-effect',
+      `dates=${options['dates']} has no effect: all dates of this file have one meaning only. Leave it out`,
+    )
+  return {
+    file,
+    dataset,
+    understood,
+    source,
+    options,
+    model: input.model === null ? null : model,
+    params: settings.params,
+    isMissingUnused: await isUnused('missing'),
+  }
+}
+
+/** A list of events does not always say from when until when it has all of them. */
+function spanOptions(
+  { adapter, optionSchema }: CatalogueSource,
+  { from, to }: { from?: string; to?: string },
+): { from?: string; to?: string } {
+  if (from === undefined && to === undefined) return {}
+  if (!Object.hasOwn(optionSchema.properties ?? {}, 'from'))
+    throw inputError(
+      'bad-param',
+      `from= and to= have no effect on ${adapter} data: leave them out, since the season says which days of each year count`,
+    )
+  return { ...(from === undefined ? {} : { from }), ...(to === undefined ? {} : { to }) }
+}
+
+export interface IndexedPhase {
+  season: Season
+  /** Of the model, beside those of the history. */
+  params?: Readonly<Record<string, unknown>>
+}
+
+/**
+ * The index of each phase in each year that the history has a day of, oldest first. The years are those of the cover, which begins with
+ * the first phase.
+ * @param given these years instead
+ */
+export async function indexPhases(
+  history: HistoryData,
+  phases: readonly IndexedPhase[],
+  maxMissingDays: number,
+  given?: readonly number[],
+): Promise<(SeasonDays & SeasonIndex)[][]> {
+  const { dataset, model, params } = history
+  const seasons = phases.map(({ season }) => season)
+  const years = given ?? yearsIn(history, seasons)
+  const indexed = phases.map(async ({ season, params: own }) => {
+    const later = yearsAfter(seasons[0] ?? season, season)
+    const windows = years.map(year => seasonDays(season, year + later))
+    const ownParams = { ...params, ...own }
+    const lostDayMm = String(ownParams['lostDayMm'] ?? '')
+    // the wettest day of all counts only where a day may be missing and nobody says what it is
+    const counted = maxMissingDays > 0 && lostDayMm === '' ? dataset : nearTo(windows, dataset)
+    const indexOf =
+      model === null
+        ? refusing(() => seasonTotals(counted, maxMissingDays, lostDayMm))
+        : await byModel(dataset, windows, model, { ...ownParams, ...missingDaysParam(model, maxMissingDays) })
+    return refusing(() => windows.map((window, n) => ({ ...window, ...indexOf(window), year: years[n] ?? 0 })))
+  })
+  return Promise.all(indexed)
+}
+
+/** A total can begin so many days before a season. */
+const LONGEST_TOTAL = 31
+
+/** Without what is of no season: most of a year, which takes most of the time. The first value and the last observation say how far the data reach. */
+function nearTo(windows: readonly SeasonDays[], dataset: Dataset): Dataset {
+  const { observations } = dataset
+  const start = observations.findIndex(({ value }) => value !== null)
+  const near = new Set<number>()
+  for (const { first, end } of windows) for (let day = first - LONGEST_TOTAL; day < end; day++) near.add(day)
+  const isNear = ({ time }: Observation, n: number) =>
+    n === start || n === observations.length - 1 || near.has(dayOf(time))
+  return { ...dataset, observations: observations.filter(isNear) }
+}
+
+function yearsIn({ file, dataset }: HistoryData, phases: readonly Season[]): number[] {
+  const [from, end] = spanOf(dataset)
+  const years = phases.flatMap(season =>
+    seasonsWithin(season, from, end).map(({ year }) => year - yearsAfter(phases[0] ?? season, season)),
+  )
+  if (years.length > 0 && from < end) return [...new Set(years)].sort((a, b) => a - b)
+  const { observations } = dataset
+  const [first, last] = [observations[0], observations.at(-1)]
+  const held = first && last ? `its values are from ${first.time} to ${last.time}` : 'it has no values below its header'
+  const seasons = phases.map(seasonText).join(' or ')
+  throw inputError('no-season', `${file} has no day of the season ${seasons}: ${held}`, { file })
+}
+
+/** The first day of the data, and the day after the last. */
+function spanOf({ coverage, observations }: Dataset): [from: number, end: number] {
+  let [first, last] = [Infinity, -Infinity]
+  for (const { time } of observations) {
+    const day = dayOf(time)
+    if (day < first) first = day
+    if (day > last) last = day
+  }
+  if (first > last) return [0, 0]
+  const end = coverage.to === null ? last + 1 : Math.max(last + 1, dayOf(coverage.to))
+  return [Math.min(first, coverage.from === null ? first : dayOf(coverage.from)), end]
+}
+
+export const countsMissingDays = ({ paramSchema }: CatalogueModel): boolean =>
+  Object.hasOwn(paramSchema.properties ?? {}, 'maxMissingDays')
+
+const missingDaysParam = (model: CatalogueModel, maxMissingDays: number) =>
+  maxMissingDays > 0 && countsMissingDays(model) ? { maxMissingDays } : {}
+
+function refusing<T>(work: () => T): T {
+  try {
+    return work()
+  } catch (error) {
+    throw refusalAsInputError(error)
+  }
+}

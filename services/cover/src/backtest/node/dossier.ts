@@ -1,0 +1,37 @@
+import { dirname, relative, resolve } from 'node:path'
+import type { WrittenDesign } from '../../design/schema.ts'
+import { CERTIFICATE_START, certificateOf } from '../certificate.ts'
+import { EPT_START, exceedanceTable, PLT_START, periodLossTable } from '../documents/ord.ts'
+import type { Output } from '../documents/output.ts'
+import { WORDING_MARK, wordingPage } from '../documents/wording.ts'
+import type { Report } from '../report.ts'
+import type { Study } from '../run.ts'
+
+/** The documents of a cover beside its backtest: for those who buy it, approve it, reinsure it and check it. */
+export function dossier(study: Study, reports: readonly Report[], folder: string): Output[] {
+  return [
+    { ending: '-wording.html', text: wordingPage(study.design, reports), mark: WORDING_MARK },
+    { ending: '-ept.csv', text: exceedanceTable(reports), mark: EPT_START },
+    { ending: '-plt.csv', text: periodLossTable(reports), mark: PLT_START },
+    { ending: '-certificate.json', text: certificateText(study, reports, folder), mark: CERTIFICATE_START },
+  ]
+}
+
+/** @param folder where the certificate will stand */
+export const certificateText = (study: Study, reports: readonly Report[], folder: string): string =>
+  `${JSON.stringify(certificateOf(designSeenFrom(folder, study), reports), null, 2)}\n`
+
+/** The design with the paths of its histories relative to the folder of the certificate. */
+function designSeenFrom(folder: string, { design, file }: Study): WrittenDesign {
+  const { written, places } = design
+  const seen = (path: string) => relative(resolve(folder), resolve(dirname(design.file ?? ''), path))
+  const { fallback } = written
+  if (design.station !== null)
+    return {
+      ...written,
+      station: relative(resolve(folder), resolve(file)),
+      ...(fallback?.history === undefined ? {} : { fallback: { ...fallback, history: seen(`${fallback.history}`) } }),
+    }
+  const list = Array.isArray(written.places) ? written.places : []
+  return { ...written, places: list.map((place, n) => ({ ...place, station: seen(places[n]?.station ?? '') })) }
+}

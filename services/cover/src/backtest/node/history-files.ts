@@ -1,0 +1,118 @@
+import { createHash } from 'node:crypto'
+import { statSync } from 'node:fs'
+import { open } from 'node:fs/promises'
+import { readInputFile } from '@nexus/evidence/packs/input-file'
+import { MAX_INPUT_BYTES } from '@nexus/evidence/packs/limits'
+import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
+import { inputError } from '@nexus/kit/errors'
+import { tableText } from '../../../../../oracles/shared/intake/table-text.ts'
+import { encodingOf } from '../../../../../oracles/shared/intake/text.ts'
+import { isZip } from '../../../../../oracles/shared/intake/zip.ts'
+import { type History, historyIn } from '../study.ts'
+
+/** A header stands in the first lines of a file. */
+const MAX_HEAD = 100
+/** Texts of this size are short-lived for the garbage collector; larger ones fill the memory. */
+const PIECE = 65_536
+
+type Files = readonly [string, ...string[]]
+
+/**
+ * Tables of several years as one, in the order of the command. All need the same columns. If they are too large to be read at once, only their
+ * stations are, one by one. @throws NexusError `cannot-read`, `other-columns`
+ */
+export async function joinedHistory(files: Files): Promise<History> {
+  const [file, ...more] = files
+  const size = files.reduce((sum, one) => sum + (statSync(one, { throwIfNoEntry: false })?.size ?? 0), 0)
+  if (size > MAX_INPUT_BYTES) return largeHistory(files)
+  if (more.length === 0) return historyIn(file)
+  let text = ''
+  for await (const piece of joined(files, async function* (one) {
+    yield tableText(await readInputFile(one))
+  }))
+    text += piece
+  const bytes = new TextEncoder().encode(text)
+  return { file, bytes, historyHash: createHash('sha256').update(bytes).digest('hex') }
+}
+
+async function largeHistory(files: Files): Promise<History> {
+  const hash = createHash('sha256')
+  let start: Uint8Array | null = null
+  for (const file of files)
+    for await (const piece of bytesOf(file)) {
+      start ??= new Uint8Array(piece)
+      hash.update(piece)
+    }
+  const bytes = start ?? new Uint8Array()
+  if (isZip(bytes)) return historyIn(files[0]) // which says that a workbook is too large
+  return { file: files[0], bytes, historyHash: hash.digest('hex'), parts: files }
+}
+
+/** The text of a history, in pieces if it is large. */
+export const textsOf = ({
+  bytes,
+  parts = [],
+}: Pick<History, 'bytes' | 'parts'>): Iterable<string> | AsyncIterable<string> =>
+  parts.length === 0 ? [tableText(bytes)] : joined(parts, piecesOf)
+
+/** The bytes of a file, in one buffer that each piece overwrites: gigabytes of them would otherwise wait for the garbage collector. */
+async function* bytesOf(path: string): AsyncGenerator<Uint8Array> {
+  const file = await open(path)
+  try {
+    const buffer = new Uint8Array(PIECE)
+    for (;;) {
+      const { bytesRead } = await file.read(buffer, 0, PIECE, null)
+      if (bytesRead === 0) return
+      yield buffer.subarray(0, bytesRead)
+    }
+  } finally {
+    await file.close()
+  }
+}
+
+async function* piecesOf(file: string): AsyncGenerator<string> {
+  let decoder: InstanceType<typeof TextDecoder> | null = null
+  try {
+    for await (const piece of bytesOf(file)) {
+      decoder ??= new TextDecoder(encodingOf(piece), { fatal: true })
+      yield decoder.decode(piece, { stream: true })
+    }
+  } catch (cause) {
+    if (!(cause instanceof TypeError)) throw cause
+    throw inputError('not-text', `${file} is not text throughout: save the table as CSV UTF-8`, { file }, cause)
+  }
+}
+
+/** The first file with its header, and the others without. */
+async function* joined(
+  files: readonly string[],
+  read: (file: string) => AsyncIterable<string>,
+): AsyncGenerator<string> {
+  let head: ReadonlySet<string> | null = null
+  for (const file of files) {
+    let [isStart, last] = [true, '']
+    try {
+      for await (const piece of read(file)) {
+        const text = isStart && head !== null ? belowHeader(piece, head, file, files[0] ?? '') : piece
+        if (isStart) head ??= new Set(firstLines(piece).filter(line => /\p{L}/u.test(line)))
+        isStart = false
+        if (text !== '') last = text
+        yield text
+      }
+    } catch (error) {
+      throw refusalAsInputError(error, { file })
+    }
+    if (!last.endsWith('\n')) yield '\n'
+  }
+}
+
+const firstLines = (text: string): string[] => text.split(/\r?\n/, MAX_HEAD)
+
+function belowHeader(text: string, head: ReadonlySet<string>, file: string, first: string): string {
+  const header = firstLines(text).findLastIndex(line => head.has(line))
+  if (header < 0)
+    throw inputError('other-columns', `${file} has other columns than ${first}: give files with the same header`)
+  let at = 0
+  for (let line = 0; line <= header; line++) at = text.indexOf('\n', at) + 1 || text.length
+  return text.slice(at)
+}

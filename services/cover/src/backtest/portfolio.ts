@@ -1,0 +1,95 @@
+import { yearsText } from './documents/findings.ts'
+import { inLimit, type Money, moneyText } from './money.ts'
+import { type Report, yearName } from './report.ts'
+import { tailAt } from './tail.ts'
+
+/** The payouts of a fund that covers all places. Amounts are in the smallest unit of the limit's currency. */
+export interface Together {
+  /** Those in which most places have a result, by what they insure; oldest first. */
+  years: readonly TogetherYear[]
+  /** The most that all places can cost in a year. */
+  limit: Money
+  expectedLoss: bigint
+  /** The payouts of a reinsurer who takes each year's loss above a sum; null if nobody asked. */
+  above: { retained: Money; expectedLoss: bigint; years: number } | null
+}
+
+interface TogetherYear {
+  year: number
+  name: string
+  assets: bigint
+  /** In which it paid. */
+  places: number
+  /** Without a result. They count as the others did in this year. */
+  missing: number
+}
+
+/**
+ * Adds up the payouts of all places, year by year.
+ * @param retain what the fund keeps for itself each year, such as `10000 USD`
+ */
+export function togetherOf(places: readonly { report: Report | null }[], retain: string | null): Together | null {
+  const reports = places.flatMap(({ report }) => report ?? [])
+  const [first] = reports
+  if (first === undefined || reports.length < 2) return null
+  const all = reports.reduce((sum, { design }) => sum + design.limit.assets, 0n)
+  const byYear = new Map<number, TogetherYear & { known: bigint }>()
+  for (const report of reports)
+    for (const { year, payout } of report.years) {
+      const none = { year, name: yearName(report, year), assets: 0n, places: 0, missing: reports.length, known: 0n }
+      const so = byYear.get(year) ?? none
+      byYear.set(year, so)
+      if (payout === null) continue
+      so.assets += payout.assets
+      so.known += report.design.limit.assets
+      so.missing -= 1
+      if (payout.assets > 0n) so.places += 1
+    }
+  const years = [...byYear.values()]
+    .filter(({ known }) => 2n * known > all)
+    .sort((a, b) => a.year - b.year)
+    .map(({ known, ...year }): TogetherYear => ({ ...year, assets: (year.assets * all) / known }))
+  const mean = (amounts: readonly bigint[]) =>
+    amounts.length === 0 ? 0n : amounts.reduce((sum, assets) => sum + assets, 0n) / BigInt(amounts.length)
+  const limit = { ...first.design.limit, assets: all }
+  const retained = retain === null ? null : inLimit(retain, limit, '--retain')
+  const ceded = years.map(({ assets }) => (retained && assets > retained.assets ? assets - retained.assets : 0n))
+  return {
+    years,
+    limit,
+    expectedLoss: mean(years.map(({ assets }) => assets)),
+    above: retained && {
+      retained,
+      expectedLoss: mean(ceded),
+      years: ceded.filter(assets => assets > 0n).length,
+    },
+  }
+}
+
+/** A sentence each. */
+export function togetherText({ years, limit, expectedLoss, above }: Together): string[] {
+  if (years.length === 0) return ['No year has a result for most places, so nothing can be said of them together']
+  const money = (assets: bigint) => moneyText(assets, limit)
+  const worst = years.reduce((most, year) => (year.assets > most.assets ? year : most))
+  const rare = tailAt(
+    95,
+    years.map(({ assets }) => assets),
+  ).valueAtRisk
+  const incomplete = years.filter(({ missing }) => missing > 0)
+  const most = incomplete.reduce((so, { missing }) => Math.max(so, missing), 0)
+  const have =
+    incomplete.length === 0
+      ? 'that all of them have'
+      : `that most of them have (in ${incomplete.length} of these, up to ${most} ${most === 1 ? 'has' : 'have'} no result and ${most === 1 ? 'counts' : 'count'} as the others)`
+  return [
+    `All places together, in the ${yearsText(years.length)} ${have}: expected loss ${money(expectedLoss)} a year, at most ${money(limit.assets)}`,
+    worst.assets === 0n
+      ? 'No year would have cost anything'
+      : `Worst year ${worst.name}: ${money(worst.assets)}, paid in ${worst.places} ${worst.places === 1 ? 'place' : 'places'}${rare === null ? '' : `; 1 in 20 years costs ${money(rare)} or more`}`,
+    ...(above === null
+      ? []
+      : [
+          `A reinsurer who takes what is above ${money(above.retained.assets)} a year would have paid in ${yearsText(above.years)}, ${money(above.expectedLoss)} a year on average`,
+        ]),
+  ]
+}

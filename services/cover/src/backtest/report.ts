@@ -1,0 +1,158 @@
+import type { CatalogueModel, CatalogueSource } from '@nexus/evidence/packs/catalogue'
+import { unscaleDecimal } from '@nexus/kit/decimal'
+import type { Params } from '@nexus/kit/observation'
+import { civilFromDays } from '../../../../oracles/shared/calendar.ts'
+import type { Design, DesignPhase } from '../design/design.ts'
+import { WAD } from '../terms/formula.ts'
+import { triggerOf } from '../terms/trigger.ts'
+import type { StuckSpan } from './anomalies.ts'
+import type { Backtest, PhaseYear } from './backtest.ts'
+import type { FallbackResult } from './fallback.ts'
+import { amountText, moneyText } from './money.ts'
+import type { Premium } from './premium.ts'
+
+/** A backtest and what was asked: all that the text, the page, the table and the JSON document say. */
+export interface Report extends Backtest {
+  design: Design
+  /** Name of the file with the data. */
+  source: string
+  /** How the file was understood, in one line. */
+  understood: string
+  /** SHA-256 of the file. */
+  historyHash: string
+  /** Some readings come from a weaker source, as the service itself says. */
+  isWeak: boolean
+  /** The code that a policy would be computed with. */
+  code: {
+    source: Pick<CatalogueSource, 'adapter' | 'version' | 'codeHash'>
+    options: Params
+    model: Pick<CatalogueModel, 'id' | 'version' | 'codeHash' | 'paramSchema'>
+    params: Readonly<Record<string, unknown>>
+  }
+  /** Times at which the instrument seems to have been stuck. */
+  stuck: readonly StuckSpan[]
+  /** Of the measurements. */
+  unitOfData: string
+  /** Options that were given and change nothing here, in words. */
+  unused: readonly string[]
+  /** Expected loss of the years as they were; null if the figures are of these. */
+  unadjusted: bigint | null
+  /** Its name in a file with several; null for a file of its own. */
+  station: string | null
+  /** Null if the design has no history of a fallback. */
+  fallback: FallbackResult | null
+  /** Null if no year has a result. */
+  premium: Premium | null
+  /** By a fitted distribution, as a share of the limit; null if none fits. */
+  fittedLoss: number | null
+}
+
+/** Of the limit, down to a tenth of a per cent: `71.4 %`. */
+export function shareText(wad: bigint): string {
+  const tenths = (wad * 1000n) / WAD
+  if (tenths === 0n && wad > 0n) return 'under 0.1 %'
+  return `${unscaleDecimal(tenths, 1).replace('.0', '')} %`
+}
+
+export const percent = (share: number): string => `${(100 * share).toFixed(1).replace(/\.0$/, '')} %`
+
+/** `2004`, or `2004/2005` for a cover that ends after New Year. */
+export function yearName({ years }: Report, year: number): string {
+  const end = years.find(one => one.year === year)?.end
+  const last = end === undefined ? year : civilFromDays(end - 1).year
+  return last === year ? `${year}` : `${year}/${last}`
+}
+
+export const indexText = ({ design }: Report, { x }: Pick<PhaseYear, 'x'>): string =>
+  x === null ? '' : unscaleDecimal(x, design.index.decimals)
+
+/** A share of the limit in money, without its currency. */
+export const amountOf = ({ design: { limit } }: Report, share: number): string =>
+  amountText((limit.assets * BigInt(Math.round(share * 1e9))) / 1_000_000_000n, limit)
+
+/** The payout of one phase, in a sentence. */
+export const paysText = ({ index }: Design, { formula }: DesignPhase): string => triggerOf(formula, index.unit)
+
+/** How the phases pay together; null for one phase. */
+export function togetherText({ phases, combination, limit }: Design): string | null {
+  if (phases.length === 1) return null
+  const sum = phases.reduce((total, phase) => total + phase.limit.assets, 0n)
+  const most = combination === 'sum' && sum > limit.assets ? `, at most ${moneyText(limit.assets, limit)}` : ''
+  return (
+    { sum: 'the sum of all phases', largest: 'the largest phase', smallest: 'the smallest phase' }[combination] + most
+  )
+}
+
+/** `1984 to 2025`; seasons that cross New Year have both years. */
+export function spanText(report: Report): string {
+  const [first, last] = [report.years[0], report.years.at(-1)]
+  return first === undefined || last === undefined
+    ? 'no years'
+    : `${yearName(report, first.year)} to ${yearName(report, last.year)}`
+}
+
+/** Whether the index is made of days, some of which can be missing. */
+export const isOfDays = ({ code }: Report): boolean =>
+  Object.hasOwn(code.model.paramSchema.properties ?? {}, 'maxMissingDays')
+
+/** The value of days without a measurement, where a design accepts some. */
+export function lostDayText({ phases, fallback }: Design): string {
+  const amounts = phases.flatMap(({ name, params: { lostDayMm } }) =>
+    lostDayMm === undefined ? [] : [`${lostDayMm} mm${phases.length > 1 ? ` in ${name}` : ''}`],
+  )
+  if (fallback !== null) return `a missing day counts as ${fallback.source} measured it`
+  if (amounts.length === 0) return 'the index is that of the other days'
+  return `a missing day counts as ${amounts.join(' and ')}, so that nobody gains by losing it`
+}
+
+/**
+ * How the figures were made, a sentence each.
+ * @param isOfMany of several places, each of which has its own payout
+ */
+export function methodOf(report: Report, isOfMany = false): string[] {
+  const { design, years } = report
+  const { index, phases, limit, maxMissingDays } = design
+  const together = togetherText(design)
+  const rules = isOfMany
+    ? 'begins at the first value of each place, and is complete at the second'
+    : phases.map(phase => `${phases.length > 1 ? `${phase.name}, ` : ''}${paysText(design, phase)}`).join('. ')
+  const name = years[0] && yearName(report, years[0].year)
+  const named = name?.includes('/')
+    ? ` A season belongs to the year in which it begins: ${name} begins in ${years[0]?.year}.`
+    : ''
+  const missing = !isOfDays(report)
+    ? 'A season that the data do not cover has no result.'
+    : maxMissingDays === 0
+      ? 'A season with a missing day has no result.'
+      : `A season with more than ${maxMissingDays} missing ${maxMissingDays === 1 ? 'day' : 'days'} has no result; with fewer, ${lostDayText(design)}.`
+  return [
+    `${index.title}, ${phases.map(({ when }) => when).join(' and ')} (month and day, both included), in ${index.unit}.${named}`,
+    `${missing} Seasons without a result are in none of the figures.`,
+    `Payout: ${rules}. ${together === null ? '' : `It pays ${together}. `}Exact, then rounded down to the smallest unit of ${limit.currency}, as a policy with this formula pays.`,
+    'Expected loss: the mean payout of all years with a result. The range in brackets holds the true mean in 9 of 10 cases, if years are independent and the climate stays the same. It is a bootstrap that also considers one year without a payout, or with a full one, that has not been seen yet (Gaffke 2005). It gives the same range each time.',
+    'Value at risk at 95 %: 95 % of the years pay no more than this. Expected shortfall: the mean of the worst 5 %. Both are taken from the years as they were, and need at least 20 years, or 100 years at 99 %.',
+    ...(design.written.detrend
+      ? [
+          'Detrended: the index of each year is moved along its trend (Sen 1968) to the level of the last year. All figures are of these indexes.',
+        ]
+      : []),
+    ...(design.written.climateChange === undefined
+      ? []
+      : [
+          `Climate change: the index of each year is changed by ${design.written.climateChange}. All figures are of these indexes.`,
+        ]),
+    'Trend: Mann-Kendall test at the 5 % level, from 10 years on; the slope is the median between all pairs of years (Sen 1968).',
+    ...(report.losses
+      ? [
+          'Losses are compared from the first to the last year that their file names; a year between them without a row had no loss. Losses covered: the payout of each year, at most its loss.',
+        ]
+      : []),
+  ]
+}
+
+/** The parts of a premium, and the premium itself. */
+export const premiumParts = ({ expectedLoss }: Report, { loadings, assets }: Premium) => [
+  { name: 'expected loss', assets: expectedLoss.assets },
+  ...loadings,
+  { name: 'premium', assets },
+]

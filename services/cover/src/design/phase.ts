@@ -1,0 +1,26 @@
+import type { Money } from '../backtest/money.ts'
+import type { IndexUnit } from '../backtest/pays.ts'
+import type { Season } from '../backtest/season.ts'
+import type { Formula } from '../terms/formula.ts'
+
+/** The index of a phase: a model with its parameters, or the rain of the whole phase. */
+export interface DesignIndex extends IndexUnit {
+  /** Null: the rain of all days of the phase. */
+  model: string | null
+  title: string
+}
+
+export interface DesignPhase {
+  name: string
+  /** The days that its index needs. */
+  season: Season
+  /** When it counts, in words. */
+  when: string
+  /** Of the model, beside the settings of the design. */
+  params: Readonly<Record<string, string>>
+  /** As it was written. */
+  pays: string
+  formula: Formula
+  /** The most that this phase pays. */
+  limit: Money
+}

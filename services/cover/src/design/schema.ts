@@ -1,0 +1,91 @@
+import { explainIssues } from '@nexus/kit/issues'
+import { z } from 'zod'
+import { MAX_PARTS } from '../terms/covers/terms.ts'
+import type { JsonText } from './json-text.ts'
+import type { Problems } from './problems.ts'
+
+/** The rain of all days of a phase. */
+export const RAIN = 'rain-sum'
+
+const words = z
+  .union([z.string(), z.number()])
+  .transform(value => `${value}`.trim())
+  .refine(text => text !== '', 'a text that is not empty')
+const rule = z.union([words, z.record(z.string(), words)], 'a rule such as { "60 mm": "0 %", "20 mm": "100 %" }')
+const phase = z.strictObject({ name: words.optional(), season: words, pays: rule.optional(), limit: words.optional() })
+const settings = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()])).default({})
+const fallback = z.strictObject({ source: words, when: words, history: words.optional(), settings })
+const hex = (bytes: number) =>
+  z.string().regex(new RegExp(`^0x[0-9a-f]{${2 * bytes}}$`), `0x and ${2 * bytes} hex digits, in lower case`)
+const gauges = z.strictObject({
+  register: hex(20),
+  sites: z.array(hex(32)).min(1).max(31),
+  metric: z.enum(['rain', 'level', 'down']),
+})
+const place = z.strictObject({
+  name: words,
+  station: words.optional(),
+  limit: words.optional(),
+  pays: z.union([rule, z.array(rule)], 'a rule, or a list with one for each phase').optional(),
+})
+
+export const schema = z.strictObject({
+  name: words,
+  place: words.optional(),
+  source: words.optional(),
+  index: words.default(RAIN),
+  station: words.optional(),
+  format: words.optional(),
+  gauges: gauges.optional(),
+  settings,
+  combine: words.default('sum'),
+  limit: words,
+  starts: words.optional(),
+  season: words.optional(),
+  pays: rule.optional(),
+  phases: z.array(phase).min(1).max(MAX_PARTS).optional(),
+  places: z.union([words, z.array(place).min(1)], 'a list of places, or the name of a table with them').optional(),
+  maxMissingDays: z.int().min(0).max(366).optional(),
+  fallback: fallback.optional(),
+  uncertainty: z.strictObject({ value: words, source: words }).optional(),
+  detrend: z.boolean().optional(),
+  climateChange: words.optional(),
+  loadings: z.record(z.string(), words).default({}),
+})
+
+export type Written = z.infer<typeof schema>
+export type WrittenPhase = z.infer<typeof phase>
+export type WrittenPlace = z.infer<typeof place>
+export type WrittenGauges = z.infer<typeof gauges>
+export type WrittenRule = z.infer<typeof rule>
+/** As a file has it. */
+export type WrittenDesign = z.input<typeof schema>
+
+const PARTS = { phases: phase, places: place, fallback, gauges } as const
+
+/** Checks which fields there are, and of what kind. @throws NexusError `bad-design` */
+export function checkFields(json: JsonText, problems: Problems): Written {
+  const parsed = schema.safeParse(json.value)
+  if (parsed.success) return parsed.data
+  for (const [n, text] of explainIssues(parsed.error, json.value).entries()) {
+    const issue = parsed.error.issues[n]
+    const path = issue?.path ?? []
+    const place = text.replace(
+      /^(phase|place)s\.(\d+)(\.?)/,
+      (_, part, at, dot) => `${part} ${Number(at) + 1}${dot && ': '}`,
+    )
+    if (issue?.code === 'unrecognized_keys') {
+      const { shape } = PARTS[path[0] as keyof typeof PARTS] ?? schema
+      problems.add(json.lineOf([...path, issue.keys[0] ?? '']), `${place}: use ${Object.keys(shape).join(', ')}`)
+    } else problems.add(json.lineOf(path), place)
+  }
+  throw problems.error()
+}
+
+/** A rule as `parsePays` reads it. */
+export const ruleText = (written: WrittenRule): string =>
+  typeof written === 'string'
+    ? written
+    : Object.entries(written)
+        .map(([value, share]) => `${value}: ${share}`)
+        .join(', ')

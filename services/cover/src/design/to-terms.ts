@@ -1,0 +1,111 @@
+import { codeOfFeed } from '@nexus/evidence/aep/catalogued'
+import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
+import { inputError } from '@nexus/kit/errors'
+import { feedIdOf } from '@nexus/kit/feed'
+import { SECONDS_PER_DAY } from '../../../../oracles/shared/calendar.ts'
+import type { Money } from '../backtest/money.ts'
+import type { Report } from '../backtest/report.ts'
+import { seasonDays, yearsAfter } from '../backtest/season.ts'
+import type { Asset } from '../onchain/asset.ts'
+import { NO_LIMIT } from '../terms/covers/formula.ts'
+import { type CoverTerms, renderCover } from '../terms/covers/terms.ts'
+import { formulaId } from '../terms/formula.ts'
+import { bindableTerms, LEAST_REPORTING_SECONDS, renderTerms, type TermsDocument, termsHash } from '../terms/terms.ts'
+import type { DesignPhase } from './design.ts'
+import { sourceOfDesign } from './feed-source.ts'
+
+export interface Sale {
+  /** In which the first phase begins. */
+  year: number
+  /** Edition of the data. */
+  edition: string
+  asset: Asset
+  minEql: number
+  waitingDays: number
+}
+
+/** The terms of one cover, as the chain has them and as files. */
+export interface DesignTerms {
+  terms: CoverTerms
+  documents: readonly (TermsDocument | null)[]
+  files: readonly { name: string; json: unknown }[]
+}
+
+/** Evidence can come so long after the last day: the least that terms allow, and a month. */
+const REPORTING_SECONDS = LEAST_REPORTING_SECONDS + 30 * SECONDS_PER_DAY
+
+/** Exactly what the backtest assumed, for one year. @throws NexusError `asset-decimals` */
+export function termsOfDesign(catalogue: Catalogue, report: Report, sale: Sale): DesignTerms {
+  const { design } = report
+  const name = slug(design.name)
+  const documents = design.phases.map(phase => partOf(catalogue, report, phase, sale))
+  const parts = documents.map(document => termsHash(bindableTerms(document)))
+  const limitAssets = inAsset(design.limit, sale.asset)
+  const terms = {
+    ...{ parts, combination: design.combination, limitAssets },
+    ...{ occurrenceAssets: NO_LIMIT, annualAssets: NO_LIMIT, reinstatementBps: 0, refundBps: 0, refundSeconds: 0 },
+  }
+  const partFiles = documents.map((document, n) => ({
+    name: `${name}-${documents.length === 1 ? 'terms' : slug(design.phases[n]?.name ?? '')}.json`,
+    json: renderTerms(document.terms, document.formula, document.feed),
+  }))
+  const cover = { ...renderCover(terms), parts: partFiles.map(file => file.name) }
+  return { terms, documents, files: [...partFiles, { name: `${name}-cover.json`, json: cover }] }
+}
+
+function partOf(catalogue: Catalogue, report: Report, phase: DesignPhase, sale: Sale): TermsDocument {
+  const { design, code, source } = report
+  const { model } = code
+  const hasMissingDays = Object.hasOwn(model.paramSchema.properties ?? {}, 'maxMissingDays')
+  const feed = feedSpecFor({
+    catalogue,
+    model: model.id,
+    params: { ...code.params, ...phase.params, ...(hasMissingDays ? { maxMissingDays: design.maxMissingDays } : {}) },
+    ...sourceOfDesign(report, slug, catalogue),
+    dataset: slug(source.replace(/\.[^.]*$/, '')),
+    datasetVersion: sale.edition,
+    decimals: design.index.decimals,
+    uncertainty: design.uncertainty,
+  })
+  if (sale.minEql > 1 && codeOfFeed(catalogue, feed).catalogue === null)
+    throw inputError(
+      'eql-out-of-reach',
+      `no pack lists the source "${feed.source.dataset}" as it is described here, so evidence on it has level 1: leave out --min-eql`,
+    )
+  const first = design.phases[0]?.season ?? phase.season
+  const days = seasonDays(phase.season, sale.year + yearsAfter(first, phase.season))
+  const [from, to] = [days.first * SECONDS_PER_DAY, days.end * SECONDS_PER_DAY]
+  const terms: TermsDocument['terms'] = {
+    version: 1,
+    feedId: feedIdOf(feed),
+    formulaId: formulaId(phase.formula),
+    asset: sale.asset.address,
+    coverAssets: inAsset(phase.limit, sale.asset),
+    from,
+    to,
+    minEql: sale.minEql,
+    evidence: 'final',
+    readings: 'whole',
+    waitingSeconds: sale.waitingDays * SECONDS_PER_DAY,
+    reportingDeadline: to + REPORTING_SECONDS,
+  }
+  return { terms, formula: phase.formula, feed }
+}
+
+/** The same amount in units of a token. */
+function inAsset({ assets, decimals }: Money, asset: Asset): bigint {
+  if (asset.decimals >= decimals) return assets * 10n ** BigInt(asset.decimals - decimals)
+  throw inputError(
+    'asset-decimals',
+    `${asset.symbol} has ${asset.decimals} decimals, and the limit is written with ${decimals}`,
+  )
+}
+
+/** A name for files and data sets, in any script. */
+export const slug = (text: string): string =>
+  text
+    .normalize('NFC')
+    .toLowerCase()
+    .replace(/[^\p{L}\p{M}\p{N}]+/gu, '-')
+    .replace(/^-+|-+$/g, '') || 'cover'
