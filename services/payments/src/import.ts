@@ -4,6 +4,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
 import { requireOwnDrafts } from './agent-drafts.ts'
 import { moneyText } from './currency.ts'
+import { ibanProblem, looksLikeIban, usesIban } from './iso20022/iban.ts'
 import { latinText } from './iso20022/latin.ts'
 import { type ImportRow, type Payment, paymentsOf, plainText } from './ledger.ts'
 import type { PeopleRead, Person, Problem } from './people.ts'
@@ -58,7 +59,10 @@ export function importPeople(store: Store, request: ImportRequest): Imported {
   const { template, file, by, at } = request
   const purpose = knownPurpose(store, request.purpose)
   requireNotErased(store, purpose)
-  if (isBank(template)) requireLatin(purpose)
+  if (isBank(template)) {
+    requireLatin(purpose)
+    requireValidDebtor(template.debtor.account)
+  }
   refuseOtherPurpose(store, request, purpose)
   const waiting = store.all<ImportRow>(
     'SELECT * FROM imports WHERE purpose = ? AND approvedAt IS NULL AND isReplaced = 0',
@@ -134,6 +138,11 @@ function requireLatin(purpose: string): void {
       `banks do not take "${purpose}" as the purpose: add --purpose with at most 140 Latin letters and digits`,
       { purpose },
     )
+}
+
+function requireValidDebtor(account: string): void {
+  const problem = looksLikeIban(account) && usesIban(account.slice(0, 2)) ? ibanProblem(account) : null
+  if (problem) throw inputError('bad-config', `invalid debtor.account in the settings of the bank account: ${problem}`)
 }
 
 type Earlier = Payment & { currency: string }

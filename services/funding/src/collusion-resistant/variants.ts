@@ -1,7 +1,8 @@
-import { rawOf } from '../legacy/posted/post.ts'
 import type { Round } from '../round.ts'
 import { capOf } from '../share.ts'
 import { type MatchSettings, paramOf, type Variant } from '../variant.ts'
+import { clusterRaw } from './cluster.ts'
+import { pairwiseRaw } from './pairwise.ts'
 import { indexRound, type PostedTerms } from './round.ts'
 import { matchedOf, totalsOf } from './scale.ts'
 
@@ -24,7 +25,8 @@ function amountsOf(
       amount === 0n ? [] : [{ project, contributor: addressOf(contributor), amount }],
     ),
   )
-  const raws = rawOf(indexRound(terms, given))
+  const indexed = indexRound(terms, given)
+  const raws = variant === 'pairwise' ? pairwiseRaw(indexed) : clusterRaw(indexed)
   const totals = totalsOf(raws, terms)
   return raws.map(raw => matchedOf(raw, totals, terms).assets)
 }

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import type { Store } from '@nexus/runtime/sqlite'
 import { readAccount, readPhone } from '../destination.ts'
-import { isBic } from '../iso20022/iban.ts'
+import { isBic, storedIbanProblem } from '../iso20022/iban.ts'
 import { readPayee } from '../iso20022/payee.ts'
 import { transfersText } from '../iso20022/transfers.ts'
 import { importOf, type Payment } from '../ledger.ts'
@@ -111,6 +111,6 @@ export function fileRail(store: Store, exchange: Exchange): Rail {
 
 function readDestination({ name, to, bank, town, country }: Payee, template: Template) {
   const code = isBic(bank) ? { bic: bank } : { bic: '', clearing: bank }
-  if (isBank(template)) return readPayee({ name, account: to, town, country, ...code }, template)
+  if (isBank(template)) return readPayee({ name, account: to, town, country, ...code }, template, storedIbanProblem)
   return paysPhones(template) ? readPhone(to, template.country) : readAccount(to, template.file.accountLength)
 }

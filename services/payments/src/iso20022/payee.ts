@@ -20,10 +20,14 @@ const missing = (problem: string): PayeeProblem => ({ kind: 'missing field', pro
 export const isSepaPayment = (account: string, currency: string): boolean =>
   currency === 'EUR' && looksLikeIban(account) && isSepa(account.slice(0, 2))
 
-/** Reads the account of one person. Problems never repeat what is in the row. */
+/**
+ * Reads the account of one person. Problems never repeat what is in the row.
+ * @param checkIban `storedIbanProblem` for a payee that was accepted earlier
+ */
 export function readPayee(
   cells: { name: string; account: string; bic: string; town: string; country: string; clearing?: string },
   { currency, debtor, clearingSystem, letters }: BankSettings,
+  checkIban = ibanProblem,
 ): Payee | PayeeProblem {
   const name = letters === 'all' ? cells.name.normalize('NFC').trim() : latinText(cells.name)
   if (!name)
@@ -36,7 +40,7 @@ export function readPayee(
   const { to } = account
   const bic = cells.bic.replace(/\s/g, '').toUpperCase()
   const isIban = looksLikeIban(to) && usesIban(to.slice(0, 2))
-  const problem = isIban ? ibanProblem(to) : null
+  const problem = isIban ? checkIban(to) : null
   if (problem) return wrong(problem)
   if (isSepaPayment(to, currency)) return { name, to, bank: '', town: '', country: '' }
   const member = (cells.clearing ?? '').replace(/[\s-]/g, '').toUpperCase()

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { businessDays } from './business-days.ts'
-import { ibanProblem, isBic, looksLikeIban, usesIban } from './iban.ts'
+import { isBic, looksLikeIban, storedIbanProblem, usesIban } from './iban.ts'
 import { latinText } from './latin.ts'
 
 const text = z.string({ error: ({ input }) => (input === undefined ? 'is missing' : 'must be text in quotes') })
@@ -28,7 +28,8 @@ export const bankSettings = z.strictObject({
         'must be an IBAN, or an account number of 4 to 34 letters and digits',
       )
       .superRefine((text, context) => {
-        const problem = looksLikeIban(text) && usesIban(text.slice(0, 2)) ? ibanProblem(text) : null
+        // A bridge must start with its old settings. A new import checks the account by all rules.
+        const problem = looksLikeIban(text) && usesIban(text.slice(0, 2)) ? storedIbanProblem(text) : null
         if (problem) context.addIssue({ code: 'custom', message: problem })
       }),
     bic: code.refine(isBic, 'must be a BIC of 8 or 11 characters, such as BYLADEM1001'),
