@@ -1,4 +1,5 @@
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
+import { viewDispute } from '@nexus/governance/disputes/view'
 import { Command } from 'commander'
 import { acting, type WriteOptions, withWrite } from '../shared/act.ts'
 import {
@@ -18,7 +19,6 @@ import { hearingCommands } from './hearing.ts'
 import { planHold, planOpen } from './open.ts'
 import { planRuling } from './rule.ts'
 import { planSettle } from './settle.ts'
-import { viewDispute } from './view.ts'
 import { disputeRows } from './words.ts'
 
 const PACK = 'ID of the evidence pack'

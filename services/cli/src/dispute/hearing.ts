@@ -1,4 +1,5 @@
 import { amountText, assetAt } from '@nexus/cover/onchain/asset'
+import { viewDispute } from '@nexus/governance/disputes/view'
 import { grievanceAssets } from '@nexus/governance/grievance/accounts'
 import { grievanceAt } from '@nexus/governance/grievance/contracts'
 import { commitmentOf } from '@nexus/governance/grievance/draw'
@@ -21,7 +22,6 @@ import { sending, withExample } from '../shared/example.ts'
 import { readJson, readText } from '../shared/files.ts'
 import type { Network } from '../shared/network.ts'
 import { parseAepId } from '../shared/suite.ts'
-import { viewDispute } from './view.ts'
 
 /** Reasons go on chain. This many bytes cost less than a million gas. */
 const MAX_REASONS_BYTES = 16_000

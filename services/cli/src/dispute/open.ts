@@ -1,13 +1,13 @@
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { amountText } from '@nexus/cover/onchain/asset'
+import { type DisputeCost, type DisputeView, viewDispute } from '@nexus/governance/disputes/view'
 import { inputError } from '@nexus/kit/errors'
 import { erc20Abi, type Hex, isAddressEqual, zeroAddress } from 'viem'
 import { toAccount } from 'viem/accounts'
 import { reading } from '../shared/network.ts'
 import { rows } from '../shared/output.ts'
 import { type Deps, type Plan, type PlannedCall, simulate } from '../shared/write.ts'
-import { type DisputeCost, type DisputeView, viewDispute } from './view.ts'
 import { costText } from './words.ts'
 
 /** @throws NexusError `no-such-evidence`, `not-disputable`, `not-held` */

@@ -1,9 +1,9 @@
+import { viewDispute } from '@nexus/governance/disputes/view'
 import { hearingsOf } from '@nexus/governance/grievance/hearing'
 import { inputError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
 import type { RecordPlan } from '../shared/act-by-role.ts'
 import type { Network } from '../shared/network.ts'
-import { viewDispute } from './view.ts'
 import { disputeRows } from './words.ts'
 
 /** @throws NexusError `usage`, `not-disputed`, `for-a-panel` */

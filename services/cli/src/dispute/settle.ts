@@ -2,13 +2,13 @@ import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { amountText } from '@nexus/cover/onchain/asset'
 import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
+import { viewDispute } from '@nexus/governance/disputes/view'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import type { Address, Hex } from 'viem'
 import { evidenceBondsOf } from '../operator/bonds/contract.ts'
 import { reading } from '../shared/network.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { type Deps, type Plan, type PlannedCall, simulate } from '../shared/write.ts'
-import { viewDispute } from './view.ts'
 
 /** Pays out the bond, and the reward once the evidence was proved false. @throws NexusError `no-bond`, `not-decided` (exit 75) */
 export async function planSettle(deps: Deps, aepId: Hex): Promise<Plan> {

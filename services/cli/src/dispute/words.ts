@@ -1,7 +1,7 @@
 import { amountText } from '@nexus/cover/onchain/asset'
+import type { DisputeView } from '@nexus/governance/disputes/view'
 import type { HearingView } from '@nexus/governance/grievance/hearing'
 import type { Row } from '../shared/output.ts'
-import type { DisputeView } from './view.ts'
 
 const ends: Record<DisputeView['state'], string> = {
   none: 'unknown',

@@ -4,7 +4,7 @@ import { closeSync, openSync, readFileSync, statSync } from 'node:fs'
 import { tryAgainError } from '@nexus/kit/errors'
 import { call, post, START_WITHIN_MS } from './json-rpc.ts'
 import type { Ports } from './messages.ts'
-import { until } from './poll.ts'
+import { until } from './released/poll.ts'
 
 export interface GraphNodeOptions {
   gnd: string

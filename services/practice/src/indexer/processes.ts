@@ -1,7 +1,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { tryAgainError } from '@nexus/kit/errors'
-import { until } from './poll.ts'
+import { until } from './released/poll.ts'
 
 /** A process id alone may be somebody else's by now; with the moment it began it is not. */
 export interface ProcessIdentity {

@@ -8,8 +8,8 @@ import type { Deployment } from '@nexus/subgraph/addresses'
 import { post } from './json-rpc.ts'
 import type { Endpoints, FromKeeper, Ports, StartRequest } from './messages.ts'
 import { findPrograms, type Machine } from './platform.ts'
-import { until } from './poll.ts'
 import { endOrphans } from './processes.ts'
+import { until } from './released/poll.ts'
 
 export interface IndexerOptions {
   rpcUrl: string

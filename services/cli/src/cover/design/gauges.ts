@@ -1,11 +1,11 @@
 import type { WrittenGauges } from '@nexus/cover/design/schema'
 import { Part } from '@nexus/evidence/stations/records/register'
+import { parseSite, registerOf } from '@nexus/evidence/stations/register/contract'
 import { METRICS } from '@nexus/evidence/stations/signed/reading'
 import { inputError } from '@nexus/kit/errors'
 import { type Hex, zeroAddress, zeroHash } from 'viem'
 import { look } from '../../shared/look.ts'
 import type { NetworkOptions } from '../../shared/network.ts'
-import { parseSite, registerOf } from '../../station/register/contract.ts'
 
 /** @throws NexusError `bad-site`, `same-site` */
 export function parseSites(text: string): Hex[] {

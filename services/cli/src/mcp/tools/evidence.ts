@@ -1,8 +1,8 @@
 import { readDocument } from '@nexus/evidence/aep/pack'
 import { unzipPack } from '@nexus/evidence/aep/zip'
+import { viewDispute } from '@nexus/governance/disputes/view'
 import { printable } from '@nexus/kit/printable'
 import { z } from 'zod'
-import { viewDispute } from '../../dispute/view.ts'
 import { parseAepId } from '../../shared/suite.ts'
 import { tool, type World } from '../tool.ts'
 

@@ -1,6 +1,7 @@
 import { readDevices } from '@nexus/edge-bridge/setup'
 import { Part } from '@nexus/evidence/stations/records/register'
 import { type Place, siteIdOf } from '@nexus/evidence/stations/records/site'
+import { metricNamed, registerOf } from '@nexus/evidence/stations/register/contract'
 import { SIGNERS } from '@nexus/evidence/stations/signed/batch'
 import { inputError } from '@nexus/kit/errors'
 import { Command } from 'commander'
@@ -9,7 +10,6 @@ import { withWrite } from '../../shared/act.ts'
 import { act, type RecordCall, type RecordPlan, type WriteOptions } from '../../shared/act-by-role.ts'
 import { sending, withExample } from '../../shared/example.ts'
 import type { Network } from '../../shared/network.ts'
-import { metricNamed, registerOf } from './contract.ts'
 
 interface Options extends WriteOptions {
   devices: string

@@ -1,4 +1,5 @@
 import { Part } from '@nexus/evidence/stations/records/register'
+import { metricNamed, parseSite, registerOf } from '@nexus/evidence/stations/register/contract'
 import { inputError } from '@nexus/kit/errors'
 import { Command } from 'commander'
 import { keccak256 } from 'viem'
@@ -6,7 +7,6 @@ import { withWrite } from '../../shared/act.ts'
 import { act, type WriteOptions } from '../../shared/act-by-role.ts'
 import { sending, withExample } from '../../shared/example.ts'
 import { readBytes } from '../../shared/files.ts'
-import { metricNamed, parseSite, registerOf } from './contract.ts'
 
 interface Options extends WriteOptions {
   certificate: string

@@ -1,5 +1,6 @@
 import { writeFile } from 'node:fs/promises'
 import { checkTypedData } from '@nexus/evidence/stations/check'
+import { metricNamed, parseSite, registerOf } from '@nexus/evidence/stations/register/contract'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { Command } from 'commander'
@@ -13,7 +14,6 @@ import { type NetworkOptions, openNetwork, withNetwork } from '../../shared/netw
 import { emit } from '../../shared/output.ts'
 import { type SignerOptions, signerOf, withSigner } from '../../shared/signer.ts'
 import { parseAddress } from '../../shared/suite.ts'
-import { metricNamed, parseSite, registerOf } from './contract.ts'
 
 const hex = z.templateLiteral(['0x', z.string().regex(/^[0-9a-fA-F]*$/)])
 const amount = z.string().regex(/^-?\d{1,18}$/)

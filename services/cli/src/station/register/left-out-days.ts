@@ -1,4 +1,5 @@
 import { LEFT_OUT } from '@nexus/evidence/aep/left-out'
+import { parseSite } from '@nexus/evidence/stations/register/contract'
 import type { LeftOutDay } from '@nexus/evidence/stations/status'
 import { stationsIn } from '@nexus/evidence/stations/survey'
 import { inputError } from '@nexus/kit/errors'
@@ -6,7 +7,6 @@ import { parseUtcSeconds } from '@nexus/kit/time'
 import { packSource } from '@nexus/payout/reconstruct/store'
 import { look } from '../../shared/look.ts'
 import type { StatusOptions } from '../loggers.ts'
-import { parseSite } from './contract.ts'
 import { leftOutOf } from './left-out.ts'
 
 const DAY = 86_400

@@ -1,4 +1,5 @@
 import { obtainRecords } from '@nexus/evidence/stations/records/obtain'
+import { parseSite, registerOf } from '@nexus/evidence/stations/register/contract'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
@@ -10,7 +11,6 @@ import { daysOf } from '../../../../../oracles/sources/stations/v3/days.ts'
 import { withExample } from '../../shared/example.ts'
 import { type LookOptions, look, withLook } from '../../shared/look.ts'
 import { emit } from '../../shared/output.ts'
-import { parseSite, registerOf } from './contract.ts'
 
 interface Options extends LookOptions {
   receiver: string

@@ -1,5 +1,6 @@
 import { LEFT_OUT } from '@nexus/evidence/aep/left-out'
 import { Part } from '@nexus/evidence/stations/records/register'
+import { metricNamed, parseSite, registerOf } from '@nexus/evidence/stations/register/contract'
 import { SIGNERS } from '@nexus/evidence/stations/signed/batch'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -11,7 +12,6 @@ import { withExample } from '../../shared/example.ts'
 import { type LookOptions, look, withLook } from '../../shared/look.ts'
 import type { Network } from '../../shared/network.ts'
 import { emit, listed, rows } from '../../shared/output.ts'
-import { metricNamed, parseSite, registerOf } from './contract.ts'
 import { type LeftOut, leftOutOf } from './left-out.ts'
 
 interface SiteOptions extends LookOptions {

@@ -3,11 +3,11 @@ import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { type AnchorState, anchorStateOf } from '@nexus/chain/states'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
-import { deciderOf, type HearingView, viewHearing } from '@nexus/governance/grievance/hearing'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { type Address, type Hex, zeroAddress } from 'viem'
-import type { Network } from '../shared/network.ts'
+import { deciderOf, type HearingView, viewHearing } from '../grievance/hearing.ts'
 
 /** As in AnchorFlags. */
 const DISPUTED = 4
@@ -36,7 +36,7 @@ export interface DisputeView {
   disputer: Address | null
   /** Null where only holders of a role can dispute. */
   cost: DisputeCost | null
-  /** The price for anybody but operators of making an open dispute last 14 days longer. Null if nobody can. */
+  /** The price for anyone but an operator of making an open dispute last 14 days longer. Null if it cannot be extended. */
   holdAssets: bigint | null
   /** Who can void it. Null unless it is in dispute. */
   decidedBy: 'institutions' | 'panel' | null
@@ -46,7 +46,7 @@ export interface DisputeView {
 }
 
 /** @throws NexusError `no-such-evidence` */
-export async function viewDispute(network: Network, aepId: Hex): Promise<DisputeView> {
+export async function viewDispute(network: ChainReader, aepId: Hex): Promise<DisputeView> {
   const { client, manifest } = network
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   const evidence = await unlessRefused(() =>
@@ -58,9 +58,9 @@ export async function viewDispute(network: Network, aepId: Hex): Promise<Dispute
     })
   const [feedId, anchor, stateNumber] = evidence.value
   const state = anchorStateOf(stateNumber)
-  const cost = await costOf(network)
-  const disputer = cost ? await disputerOf(network, cost.contract, aepId) : zeroAddress
-  const holdAssets = cost && state === 'disputed' ? await holdAssetsOf(network, cost.contract, aepId) : null
+  const cost = await readCost(network)
+  const disputer = cost ? await readDisputer(network, cost.contract, aepId) : zeroAddress
+  const holdAssets = cost && state === 'disputed' ? await readHoldAssets(network, cost.contract, aepId) : null
   const wasDisputed = (anchor.flags & DISPUTED) !== 0
   const hearing = wasDisputed ? await viewHearing(network, aepId) : null
   const wasRuled = wasDisputed && (state === 'void' || (anchor.flags & UPHELD) !== 0)
@@ -84,14 +84,14 @@ export async function viewDispute(network: Network, aepId: Hex): Promise<Dispute
 }
 
 /** Contracts of earlier versions have no such function. */
-async function holdAssetsOf({ client }: Network, address: Address, aepId: Hex): Promise<bigint | null> {
+async function readHoldAssets({ client }: ChainReader, address: Address, aepId: Hex): Promise<bigint | null> {
   const bond = { address, abi: disputeBondAbi } as const
   const isBrief = await unlessRefused(() => client.readContract({ ...bond, functionName: 'isBrief', args: [aepId] }))
   if ('refusal' in isBrief || !isBrief.value) return null
   return client.readContract({ ...bond, functionName: 'holdAssets' })
 }
 
-async function costOf(network: Network): Promise<DisputeCost | null> {
+async function readCost(network: ChainReader): Promise<DisputeCost | null> {
   const { client, manifest } = network
   if (!manifest.disputeBond) return null
   const bond = { address: manifest.disputeBond, abi: disputeBondAbi } as const
@@ -102,5 +102,5 @@ async function costOf(network: Network): Promise<DisputeCost | null> {
   return { contract: manifest.disputeBond, asset: await assetAt(network, token), bondAssets }
 }
 
-const disputerOf = ({ client }: Network, address: Address, aepId: Hex): Promise<Address> =>
+const readDisputer = ({ client }: ChainReader, address: Address, aepId: Hex): Promise<Address> =>
   client.readContract({ address, abi: disputeBondAbi, functionName: 'disputerOf', args: [aepId] })

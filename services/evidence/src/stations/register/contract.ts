@@ -1,11 +1,11 @@
 import { deviceRegistryAbi } from '@nexus/chain/abi/DeviceRegistry'
-import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
+import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
 import { type Hex, isHash } from 'viem'
-import type { Network } from '../../shared/network.ts'
+import { METRICS, type Metric } from '../signed/reading.ts'
 
 /** @throws NexusError `no-stations` */
-export function registerOf({ manifest }: Pick<Network, 'manifest'>) {
+export function registerOf({ manifest }: { manifest: Manifest }) {
   const { devices: address } = manifest
   if (address) return { address, abi: deviceRegistryAbi } as const
   throw inputError('no-stations', 'this chain has no register of stations: the manifest lists none')

@@ -1,0 +1,1 @@
+export * from '@nexus/evidence/stations/register/contract'
