@@ -1,4 +1,5 @@
-import { escaped } from '@nexus/kit/markup'
+import { escapeHtml } from '@nexus/kit/markup'
+import { DAY } from '@nexus/kit/time'
 import type { Clock } from '@nexus/runtime/clock'
 import type { FastifyInstance } from '@nexus/runtime/server'
 import { findingsIn, LOOK_BACK_SECONDS } from './alerts/findings.ts'
@@ -25,7 +26,6 @@ interface Deps {
   warnings?: (() => string) | undefined
 }
 
-const DAY = 86_400
 const SILENT_SECONDS = 7_200
 /** Many readers cost no more than one. */
 const SAME_PAGE_MS = 10_000
@@ -83,11 +83,11 @@ function pageOf(gauges: readonly Gauge[], warnings = ''): string {
   const sorted = [...ill, ...gauges.filter(gauge => !ill.includes(gauge))]
   const rows = sorted.map(({ name, age, rain, battery, problems }) =>
     [
-      `<th scope="row">${escaped(name)}</th>`,
+      `<th scope="row">${escapeHtml(name)}</th>`,
       `<td>${rain === undefined ? '' : mm(rain)}</td>`,
-      `<td>${battery === undefined ? '' : `${escaped(battery)} V`}</td>`,
+      `<td>${battery === undefined ? '' : `${escapeHtml(battery)} V`}</td>`,
       `<td>${age === undefined ? '' : `${ageText(age)} ago`}</td>`,
-      `<td>${problems.length === 0 ? 'good' : `<strong>${escaped(problems.join('; '))}</strong>`}</td>`,
+      `<td>${problems.length === 0 ? 'good' : `<strong>${escapeHtml(problems.join('; '))}</strong>`}</td>`,
     ].join(''),
   )
   return `<!doctype html>
@@ -119,7 +119,7 @@ function mapOf(gauges: readonly Gauge[]): string {
     const y = (HEIGHT - MARGIN - (latitude - south) * scale).toFixed(1)
     const colour = gauge.problems.length > 0 ? '#a40000' : '#1261a0'
     const label = `${gauge.name}${gauge.rain === undefined ? '' : ` ${mm(gauge.rain)}`}`
-    return `<circle cx="${x}" cy="${y}" r="6" fill="${colour}"/><text x="${x}" y="${y}" dx="10" dy="4">${escaped(label)}</text>`
+    return `<circle cx="${x}" cy="${y}" r="6" fill="${colour}"/><text x="${x}" y="${y}" dx="10" dy="4">${escapeHtml(label)}</text>`
   })
   return `<svg viewBox="0 0 ${WIDTH} ${HEIGHT}" role="img" aria-label="Map of the gauges">${dots.join('')}</svg>`
 }

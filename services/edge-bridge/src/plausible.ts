@@ -1,13 +1,13 @@
 import { possibleRain } from '@nexus/evidence/stations/possible'
 import type { Reading } from '@nexus/evidence/stations/signed/reading'
 import type { Hex } from '@nexus/kit/canonical'
+import { DAY } from '@nexus/kit/time'
 import type { Spool } from './spool.ts'
 
 /** So many amounts in a row that never fall are the running total of the day: no rain grows for hours. */
 const MANY_AMOUNTS = 36
 const MIN_STEPS = 4
 const MAX_LOOKED_AT = 150
-const DAY = 86_400
 
 /** Why an amount of rain cannot be one, or undefined. Depends only on earlier readings, so a repeated reading has the same answer. */
 export function doubtIn(

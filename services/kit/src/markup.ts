@@ -1,4 +1,7 @@
-const SIGNS: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' }
+const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' }
 
-/** Text as it goes into HTML or XML, attributes in double quotes included. */
-export const escaped = (text: string): string => text.replace(/[&<>"]/g, sign => SIGNS[sign] ?? sign)
+/** Escapes text for XML, also for attributes in double quotes. */
+export const escaped = (text: string): string => text.replace(/[&<>"]/g, sign => ENTITIES[sign] ?? sign)
+
+/** Escapes text for HTML, also for attributes in either kind of quotes. */
+export const escapeHtml = (text: string): string => escaped(text).replaceAll("'", '&#39;')

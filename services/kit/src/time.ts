@@ -1,5 +1,9 @@
 import { inputError } from './errors.ts'
 
+/** One day in seconds. */
+export const DAY = 86_400
+export const DAY_MS = DAY * 1_000
+
 const UTC = /^(\d{4}-\d\d-\d\d)(?:T(\d\d:\d\d:\d\d)(?:\.0+)?(?:Z|\+00:00))?$/
 
 /** Unix seconds of an RFC 3339 UTC time in whole seconds; a bare date is its midnight. @throws NexusError `bad-time`. */
@@ -18,7 +22,7 @@ export const formatUtcSeconds = (seconds: number): string =>
   new Date(seconds * 1000).toISOString().replace('.000Z', 'Z')
 
 const units = [
-  ['day', 86_400],
+  ['day', DAY],
   ['hour', 3_600],
   ['minute', 60],
   ['second', 1],

@@ -1,9 +1,8 @@
 import type { Hex } from '@nexus/kit/canonical'
+import { DAY } from '@nexus/kit/time'
 import type { Acts } from './acts.ts'
 import type { OutputConfig } from './config.ts'
 import { isOrderSigned, type Order } from './order.ts'
-
-const DAY = 86_400
 
 interface Situation {
   acts: Acts

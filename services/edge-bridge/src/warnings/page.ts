@@ -1,4 +1,5 @@
-import { escapeHtml, html, type Markup, nothing } from '@nexus/evidence/aep/html'
+import { html, type Markup, nothing } from '@nexus/evidence/aep/html'
+import { escapeHtml } from '@nexus/kit/markup'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Answer, isOpen, type Warning, type WarningEvent, type WarningReport } from './book.ts'
 import type { WarningConfig } from './config.ts'

@@ -1,10 +1,10 @@
-const SIGNS: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' }
+import { escaped } from '@nexus/kit/markup'
+
 /** XML 1.0 has no place for other characters, not even escaped. */
 const IMPOSSIBLE = /[^\t\n\r\u{20}-\u{d7ff}\u{e000}-\u{fffd}\u{10000}-\u{10ffff}]/gu
 
 /** Text that stays text in XML, whatever it contains. */
-export const xmlText = (text: string): string =>
-  text.replace(IMPOSSIBLE, '').replace(/[&<>"]/g, sign => SIGNS[sign] ?? '')
+export const xmlText = (text: string): string => escaped(text.replace(IMPOSSIBLE, ''))
 
 /** An element with text in it; nothing if there is none. */
 export const element = (name: string, text: string | undefined): string =>

@@ -1,7 +1,6 @@
-const ESCAPES: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&#39;' }
+import { escapeHtml } from '@nexus/kit/markup'
 
-/** Text of a pack is foreign text: it appears on a page and never becomes part of it. */
-export const escapeHtml = (text: string): string => text.replace(/[&<>"']/g, character => ESCAPES[character] ?? '')
+export { escapeHtml }
 
 /** Markup that is safe to put on a page: made here, from escaped text. */
 export class Markup {

@@ -1,6 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
+import { DAY_MS } from '@nexus/kit/time'
 import type { Clock } from '@nexus/runtime/clock'
 import type { Registry } from '@nexus/runtime/registry'
 import type { Store } from '@nexus/runtime/sqlite'
@@ -11,7 +12,6 @@ import { deriveJobs } from './derive.ts'
 import type { operatorScopes } from './operators.ts'
 import type { ReadFeed } from './published-feeds.ts'
 
-const DAY_MS = 86_400_000
 /** By the chain's clock. A cover is sold before its window starts, so a list of this age misses only windows that are shorter. */
 const MAX_LIST_AGE_SECONDS = 600
 

@@ -1,6 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
+import { DAY_MS } from '@nexus/kit/time'
 import type { Clock } from '@nexus/runtime/clock'
 import type { SignDigest } from '@nexus/runtime/device-key'
 import type { Registry } from '@nexus/runtime/registry'
@@ -18,7 +19,6 @@ import type { RelayerConfig } from './config.ts'
 import type { State } from './state.ts'
 
 const HOUR_MS = 3_600_000
-const DAY_MS = 24 * HOUR_MS
 /** When an observatory last asked for the scope, in unix milliseconds. */
 const OBSERVATORY_CURSOR = 'observatory-seen'
 

@@ -1,10 +1,9 @@
 import type { Hex } from '@nexus/kit/canonical'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Window } from '@nexus/kit/observation'
+import { DAY } from '@nexus/kit/time'
 import { PLAN } from '../packs/fetch.ts'
 import type { Schedule, Scope } from './scope.ts'
-
-const DAY = 86_400
 
 /** A period of a feed. */
 export interface FeedWindow extends Window {

@@ -2,9 +2,9 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { closeSync, openSync, readFileSync, statSync } from 'node:fs'
 import { tryAgainError } from '@nexus/kit/errors'
+import { until } from '../local/poll.ts'
 import { call, post, START_WITHIN_MS } from './json-rpc.ts'
 import type { Ports } from './messages.ts'
-import { until } from './released/poll.ts'
 
 export interface GraphNodeOptions {
   gnd: string
@@ -86,10 +86,13 @@ export async function startGraphNode(options: GraphNodeOptions): Promise<GraphNo
   try {
     await Promise.race([
       failed.then(error => Promise.reject(error)),
-      until('graph-node to take deployments', START_WITHIN_MS, async () => {
-        if (hasExited(child)) return 'exited'
-        return (await post(admin, { jsonrpc: '2.0', id: 1, method: 'none', params: {} })) ? 'ready' : undefined
-      }).then(answer => (answer === 'ready' ? answer : Promise.reject(new Error('it exited')))),
+      until(
+        async () => {
+          if (hasExited(child)) return 'exited'
+          return (await post(admin, { jsonrpc: '2.0', id: 1, method: 'none', params: {} })) ? 'ready' : undefined
+        },
+        { what: 'graph-node to take deployments', withinMs: START_WITHIN_MS, everyMs: 100 },
+      ).then(answer => (answer === 'ready' ? answer : Promise.reject(new Error('it exited')))),
     ])
   } catch (cause) {
     await stop()

@@ -1,7 +1,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { tryAgainError } from '@nexus/kit/errors'
-import { until } from './released/poll.ts'
+import { until } from '../local/poll.ts'
 
 /** A process id alone may be somebody else's by now; with the moment it began it is not. */
 export interface ProcessIdentity {
@@ -69,10 +69,10 @@ async function end(victim: ProcessIdentity | undefined, gently: NodeJS.Signals |
   const gone = async () => (isAlive(victim) ? undefined : true)
   if (gently) {
     process.kill(victim.pid, gently)
-    if (await until('an orphan to end', ORDERLY_END_MS, gone).catch(() => false)) return true
+    if (await until(gone, { what: 'an orphan to end', withinMs: ORDERLY_END_MS }).catch(() => false)) return true
   }
   process.kill(victim.pid, 'SIGKILL')
-  await until('an orphan to be killed', ORDERLY_END_MS, gone)
+  await until(gone, { what: 'an orphan to be killed', withinMs: ORDERLY_END_MS })
   return true
 }
 
@@ -103,9 +103,8 @@ export async function awaitPredecessor(dataDir: string): Promise<void> {
       cause,
     )
   if (parent && isAlive(parent)) throw busy()
-  await until('an earlier indexer to stop', PREDECESSOR_END_MS, async () => (isAlive(keeper) ? undefined : true)).catch(
-    cause => {
-      throw busy(cause)
-    },
-  )
+  const hasStopped = async () => (isAlive(keeper) ? undefined : true)
+  await until(hasStopped, { what: 'an earlier indexer to stop', withinMs: PREDECESSOR_END_MS }).catch(cause => {
+    throw busy(cause)
+  })
 }

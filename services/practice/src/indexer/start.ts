@@ -5,11 +5,11 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { ExitCode, NexusError, verificationError } from '@nexus/kit/errors'
 import type { Deployment } from '@nexus/subgraph/addresses'
+import { until } from '../local/poll.ts'
 import { post } from './json-rpc.ts'
 import type { Endpoints, FromKeeper, Ports, StartRequest } from './messages.ts'
 import { findPrograms, type Machine } from './platform.ts'
 import { endOrphans } from './processes.ts'
-import { until } from './released/poll.ts'
 
 export interface IndexerOptions {
   rpcUrl: string
@@ -138,10 +138,13 @@ export async function startIndexer(options: IndexerOptions): Promise<StartOutcom
     stopped,
     progress: () => progressAt(endpoints),
     async syncedTo(block, withinMs = SYNC_WITHIN_MS) {
-      const { failure } = await until(`the subgraph to reach block ${block}`, withinMs, async () => {
-        const now = await progressAt(endpoints)
-        return now.failure !== undefined || now.block >= block ? now : undefined
-      })
+      const { failure } = await until(
+        async () => {
+          const now = await progressAt(endpoints)
+          return now.failure !== undefined || now.block >= block ? now : undefined
+        },
+        { what: `the subgraph to reach block ${block}`, withinMs, everyMs: 100 },
+      )
       if (failure !== undefined) throw verificationError('indexing-failed', `the subgraph cannot go on: ${failure}`)
     },
     async stop() {

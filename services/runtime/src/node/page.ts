@@ -1,4 +1,4 @@
-import { escaped } from '@nexus/kit/markup'
+import { escapeHtml } from '@nexus/kit/markup'
 import type { ServiceState } from './service.ts'
 
 function stateOf({ isReady, alarms, problems, restarts }: ServiceState): { word: string; isIll: boolean } {
@@ -15,10 +15,12 @@ export function pageOf(states: readonly ServiceState[]): string {
   const rows = [...ill, ...known.filter(({ isIll }) => !isIll)].map(
     ({ name, url, word, isIll, alarms, problems, unpaid }) => {
       // browsers have no certificate for a service with TLS
-      const title = url?.startsWith('http:') ? `<a href="${escaped(url)}/ready">${escaped(name)}</a>` : escaped(name)
+      const title = url?.startsWith('http:')
+        ? `<a href="${escapeHtml(url)}/ready">${escapeHtml(name)}</a>`
+        : escapeHtml(name)
       const faults = [...alarms.map(({ message }) => message), ...problems]
-      const items = faults.map(text => `<li>${escaped(text)}</li>`).join('')
-      const note = unpaid && !faults.some(text => text.startsWith(unpaid)) ? `<br>${escaped(unpaid)}` : ''
+      const items = faults.map(text => `<li>${escapeHtml(text)}</li>`).join('')
+      const note = unpaid && !faults.some(text => text.startsWith(unpaid)) ? `<br>${escapeHtml(unpaid)}` : ''
       const state = isIll ? `<strong>${word}</strong>` : word
       return `<tr><th scope="row">${title}</th><td>${state}${note}${items && `<ul>${items}</ul>`}</td></tr>`
     },
