@@ -4,6 +4,30 @@
 export { NexusError } from '@nexus/kit/errors'
 
 // Pricing
+export {
+  type BacktestCoverErrorCode,
+  type BacktestCoverParameters,
+  type BacktestCoverReturnType,
+  backtestCover,
+} from './actions/backtest-cover.ts'
+export {
+  type BacktestPortfolioErrorCode,
+  type BacktestPortfolioParameters,
+  type BacktestPortfolioReturnType,
+  backtestPortfolio,
+} from './actions/backtest-portfolio.ts'
+export {
+  type CreateOffersErrorCode,
+  type CreateOffersParameters,
+  type CreateOffersReturnType,
+  createOffers,
+} from './actions/create-offers.ts'
+export {
+  type PriceCoverErrorCode,
+  type PriceCoverParameters,
+  type PriceCoverReturnType,
+  priceCover,
+} from './actions/price-cover.ts'
 
 // Pools and covers
 

@@ -2,10 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseMoney } from '@nexus/cover/backtest/money'
 import { expect } from 'chai'
-import { studyOf } from '../../../services/cli/src/cover/backtest/study.ts'
 import { wordingPage } from '../../../services/cover/src/backtest/documents/wording.ts'
+import { loadStudy } from '../../../services/cover/src/backtest/node/load-study.ts'
 import { shareText } from '../../../services/cover/src/backtest/report.ts'
-import { reportsOf } from '../../../services/cover/src/backtest/run.ts'
+import { backtestReports } from '../../../services/cover/src/backtest/run.ts'
 
 const cases = join(import.meta.dirname, '../../../standards/cases')
 
@@ -15,7 +15,7 @@ describe('real covers', () => {
   for (const { name } of folders)
     it(`pay what their sources say: ${name}`, async () => {
       const file = join(cases, name, `${name}.json`)
-      const [report] = await reportsOf(await studyOf(readFileSync(file, 'utf8'), file))
+      const [report] = await backtestReports(await loadStudy(readFileSync(file, 'utf8'), file))
       const payouts = new Map(report?.years.map(({ year, payout }) => [year, payout]))
       const [, ...payments] = readFileSync(join(cases, name, 'payments.csv'), 'utf8')
         .trim()
@@ -33,8 +33,8 @@ describe('real covers', () => {
   it('say in their wording what is measured where, and nothing of stations that they do not have', async () => {
     const wordingOf = async (name: string) => {
       const file = join(cases, name, `${name}.json`)
-      const study = await studyOf(readFileSync(file, 'utf8'), file)
-      return wordingPage(study.design, await reportsOf(study)).replace(/<[^>]+>/g, ' ')
+      const study = await loadStudy(readFileSync(file, 'utf8'), file)
+      return wordingPage(study.design, await backtestReports(study)).replace(/<[^>]+>/g, ' ')
     }
     const storm = await wordingOf('jamaica-bond')
     expect(storm).to.match(/Southern edge of the box, in degrees north +17\.7/)

@@ -5,9 +5,9 @@ import path from 'node:path'
 import { PassThrough } from 'node:stream'
 import { parseMoney } from '@nexus/cover/backtest/money'
 import { expect } from 'chai'
-import { requireSource } from '../../../services/cli/src/cover/design/deploy.ts'
 import { terminalQuestions } from '../../../services/cli/src/shared/questions.ts'
-import { slug } from '../../../services/cover/src/design/to-terms.ts'
+import { requireSource } from '../../../services/cover/src/design/sale.ts'
+import { slug } from '../../../services/cover/src/design/slug.ts'
 import { nexus } from '../../support/nexus.ts'
 
 describe('nexus cover new', () => {

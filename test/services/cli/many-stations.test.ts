@@ -2,11 +2,12 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect } from 'chai'
+import { placesDocument } from '../../../services/cli/src/cover/backtest/print.ts'
 import { readStudy } from '../../../services/cli/src/cover/backtest/study.ts'
-import { placesDocument } from '../../../services/cover/src/backtest/documents/places.ts'
+import { stationTables } from '../../../services/cover/src/backtest/history/station-tables.ts'
 import { stationSplitter, tableBytes } from '../../../services/cover/src/backtest/history/stations.ts'
-import { joinedHistory, textsOf } from '../../../services/cover/src/backtest/node/history-files.ts'
-import { placeOf, placesOf, singleReport, stationTables } from '../../../services/cover/src/backtest/run.ts'
+import { readHistoryFiles, streamHistory } from '../../../services/cover/src/backtest/node/history-files.ts'
+import { backtestPlace, backtestPlaces, backtestSinglePlace } from '../../../services/cover/src/backtest/run.ts'
 
 const NOTHING = { date: null, value: null }
 function tablesOf(texts: Iterable<string>) {
@@ -65,8 +66,8 @@ describe('tables of many stations', () => {
     writeFileSync(file, `date,Köln,Kaub\n${days.map((day, n) => `${day},${300 + n},${100 + n}`).join('\n')}\n`)
     const asked = { ...options, model: 'river-level', pays: 'over 3.2 m: 100 %' }
     const study = await readStudy(file, ['unit=cm'], asked)
-    expect(await singleReport(study)).to.equal(null)
-    const levels = (await placesOf(study, () => {})).map(({ report }) => report?.years[0]?.phases[0]?.x)
+    expect(await backtestSinglePlace(study)).to.equal(null)
+    const levels = (await backtestPlaces(study, () => {})).map(({ report }) => report?.years[0]?.phases[0]?.x)
     expect(levels).to.deep.equal([358n, 158n])
   })
 
@@ -81,13 +82,13 @@ describe('tables of many stations', () => {
     writeFileSync(file, `station,date,rain (mm)\n${rows.join('\n')}\n`)
     const study = await readStudy(file, [], options)
     const shown: string[] = []
-    const places = await placesOf(study, name => shown.push(name))
+    const places = await backtestPlaces(study, name => shown.push(name))
     expect(shown).to.have.members(names)
     const { design } = study
     const alone = []
     for (const table of (await stationTables(study)).values()) {
       const place = { ...design, name: table.name, station: table.name }
-      alone.push(await placeOf(study, { place, table }))
+      alone.push(await backtestPlace(study, { place, table }))
     }
     const { places: found } = placesDocument(places, [])
     const expected = placesDocument(alone, []).places
@@ -98,11 +99,11 @@ describe('tables of many stations', () => {
 
     // as a file that is too large to be read at once
     const large = { ...study, bytes: study.bytes.subarray(0, 500), parts: [file] }
-    expect(await singleReport(large)).to.equal(null)
-    const fifth = await singleReport({ ...large, design: { ...design, settings: [`station=${names[4]}`] } })
+    expect(await backtestSinglePlace(large)).to.equal(null)
+    const fifth = await backtestSinglePlace({ ...large, design: { ...design, settings: [`station=${names[4]}`] } })
     expect(fifth?.expectedLoss).to.deep.equal(places[4]?.report?.expectedLoss)
     const nobody = { ...large, design: { ...design, settings: ['station=Nowhere'] } }
-    expect((await singleReport(nobody).catch(error => error)).message).to.include('has no station "Nowhere"')
+    expect((await backtestSinglePlace(nobody).catch(error => error)).message).to.include('has no station "Nowhere"')
   })
 
   it('can have a column for each of 1,000 stations', async () => {
@@ -123,9 +124,9 @@ describe('tables of many stations', () => {
     const files = [2001, 2002].map(year => path.join(folder, `of-${year}.csv`)) as [string, string]
     for (const [n, file] of files.entries())
       writeFileSync(file, `station,date,rain\nA,${2001 + n}-01-01,1\nB,${2001 + n}-01-01,2`)
-    const small = await joinedHistory(files)
+    const small = await readHistoryFiles(files)
     const texts: string[] = []
-    for await (const text of textsOf({ ...small, parts: files })) texts.push(text)
+    for await (const text of streamHistory({ ...small, parts: files })) texts.push(text)
     expect(texts.join('')).to.equal(new TextDecoder().decode(small.bytes))
     expect(Object.keys(tablesOf(texts))).to.deep.equal(['A', 'B'])
   })

@@ -2,8 +2,8 @@ import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect } from 'chai'
 import { readStudy } from '../../../services/cli/src/cover/backtest/study.ts'
+import { backtestHistory } from '../../../services/cover/src/backtest/backtest-history.ts'
 import { indexText } from '../../../services/cover/src/backtest/report.ts'
-import { reportOf } from '../../../services/cover/src/backtest/run.ts'
 import { parsePlace, readAreas } from '../../../services/cover/src/grid/areas.ts'
 import { cutGrids } from '../../../services/cover/src/grid/cut.ts'
 
@@ -29,7 +29,7 @@ describe('results are those of pandas and xarray', () => {
         ...{ season, pays, limit: '200 USD' },
         ...(model === 'rain-sum' ? {} : { model }),
       })
-      const report = await reportOf(study)
+      const report = await backtestHistory(study)
       const found = report.years.flatMap(({ year, phases: [phase] }) =>
         phase && phase.x !== null ? [[year, Number(indexText(report, phase))]] : [],
       )

@@ -22,7 +22,7 @@ import { type SignerOptions, signerOf, withSigner } from '../shared/signer.ts'
 import { nonceOf, parseAddress, parsePolicyId, poolOf, suiteAbi } from '../shared/suite.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { command as coverGroup } from './backtest/command.ts'
-import type { DeployOptions } from './design/deploy.ts'
+import { deploy } from './design/deploy-command.ts'
 
 const { act, actAsAnyone } = acting({ abi: suiteAbi, requires: coversOf, verdict: asVerdict })
 
@@ -43,26 +43,7 @@ export function command(): Command {
       .action(terms),
     'cover terms --terms cover.json',
   )
-  withExample(
-    writing('deploy')
-      .description(
-        'Publish a design for one year: its feeds, formulas and terms. Writes the terms for `nexus cover quote`, and the certificate of the backtest. Anyone can do this.',
-      )
-      .argument('<design>', 'Design of a cover (JSON), for `nexus cover backtest`')
-      .requiredOption('--year <year>', 'Year in which the cover begins')
-      .requiredOption('--asset <symbol|address>', 'Token in which it pays; its unit counts as that of the limit')
-      .option('--min-eql <level>', 'Lowest evidence level that pays, 1 to 4 (default: 2; 1 without an uncertainty)')
-      .option('--waiting-days <n>', 'The cover has to be bought so many days before it begins', '14')
-      .option('--edition <text>', 'Edition of the data that operators read (default: the year)')
-      .option('--out <folder>', 'Where to write the files (default: beside the design, with the year in its name)')
-      .option('--uri <uri>', 'Where the certificate can be downloaded: also propose the cover as a template')
-      .option('--without-fallback', 'Sell the cover without the fallback of the design: then only the station counts')
-      .action(async (file: string, options: DeployOptions) => {
-        const { planDesign } = await import('./design/deploy.ts')
-        return act(options, await planDesign(file, options))
-      }),
-    `cover deploy long-rains.json --year 2027 --asset nxUSD ${sending}`,
-  )
+  cover.addCommand(deploy(['cover', 'deploy']))
   withExample(
     withLook(cover.command('report'))
       .description('List all covers and policies with their limits, premiums and payouts, by pool, window and place')

@@ -3,7 +3,7 @@ import { type Area, parsePlace, readAreas } from '@nexus/cover/grid/areas'
 import { type Cut, cutGrids } from '@nexus/cover/grid/cut'
 import { published, publishedNamed } from '@nexus/cover/grid/products'
 import { writePublished } from '@nexus/cover/grid/published'
-import { extended, readCut, tableOf } from '@nexus/cover/grid/table'
+import { cutTableText, extendCut, readCut } from '@nexus/cover/grid/table'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
@@ -110,8 +110,8 @@ async function cutFiles(
     { files, areas, variable, from, stepDays: stepDays === undefined ? null : Number(stepDays) },
     (file, n) => show(basename(file), n, files.length),
   )
-  const table = extended(out, before, found)
-  await writeFileDurably(out, tableOf(table))
+  const table = extendCut(out, before, found)
+  await writeFileDurably(out, cutTableText(table))
   return table
 }
 

@@ -70,7 +70,7 @@ export function addOptions(command: Command, options: Fields): Command {
   return command
 }
 
-const flagName = (key: string): string => `--${key.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)}`
+export const flagName = (key: string): string => `--${key.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)}`
 
 function toArgument(field: Field): Argument {
   const name = `${field.placeholder}${field.kind === 'list' ? '...' : ''}`

@@ -30,7 +30,7 @@ interface CertifiedCover {
   premium: string | null
 }
 
-export const certificateOf = (design: WrittenDesign, reports: readonly Report[]): Certificate => ({
+export const createCertificate = (design: WrittenDesign, reports: readonly Report[]): Certificate => ({
   certificate: 'nexus cover',
   version: CERTIFICATE_VERSION,
   design,

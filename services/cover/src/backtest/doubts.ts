@@ -1,7 +1,7 @@
+import type { Dataset } from '@nexus/kit/observation'
 import { formatDay, parseDay } from '../../../../oracles/shared/calendar.ts'
-import type { Dataset } from '../../../../oracles/types.ts'
 import { type DayValue, type Jump, jumpOf, type StuckSpan, stuckSpans } from './anomalies.ts'
-import { dayOf } from './history/day-of.ts'
+import { observationDay } from './history/day-of.ts'
 import { moneyText } from './money.ts'
 import type { Report } from './report.ts'
 import type { YearResult } from './year-result.ts'
@@ -12,13 +12,13 @@ const DAILY = ['mm', '°C', 'm']
 const MIN_DAYS = 7
 
 /** Where the instrument seems to have been stuck. */
-export function stuckIn({ observations }: Dataset): readonly StuckSpan[] {
+export function findStuckSpans({ observations }: Dataset): readonly StuckSpan[] {
   const [first] = observations
   if (first === undefined || !DAILY.includes(first.unit)) return []
   if (parseDay(first.time) === null) return [] // months
   const values: DayValue[] = []
   for (const { time, value } of observations)
-    if (value !== null) values.push({ day: dayOf(time), value: Number(value) })
+    if (value !== null) values.push({ day: observationDay(time), value: Number(value) })
   return stuckSpans(values, first.unit === 'mm')
 }
 

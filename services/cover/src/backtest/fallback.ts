@@ -1,20 +1,7 @@
-import { dirname, resolve } from 'node:path'
 import { type Backtest, type BacktestInput, backtest } from './backtest.ts'
 import { type HistoryData, indexPhases, readHistory } from './history/seasons.ts'
-import { historyIn, type Study } from './study.ts'
-import type { Payout } from './year-result.ts'
-
-/** The effect of a design's fallback on its past. */
-export interface FallbackResult {
-  source: string
-  /** SHA-256 of its history. */
-  historyHash: string
-  /** Years in which it counts for the whole of at least one phase, because the station misses too many days. */
-  used: readonly number[]
-  /** How many years have a result from both, and those in which the two pay differently. */
-  compared: number
-  differs: readonly { year: number; station: Payout; fallback: Payout }[]
-}
+import type { FallbackResult } from './report.ts'
+import type { Study } from './study.ts'
 
 /**
  * Fills the seasons that the station has no index for from the history of the fallback, also those after the station has ended, and compares
@@ -23,31 +10,31 @@ export interface FallbackResult {
 export async function withFallback(
   study: Study,
   station: HistoryData,
-  ofStation: BacktestInput,
+  byStation: BacktestInput,
 ): Promise<{ cover: BacktestInput; fallback: FallbackResult } | null> {
   const { catalogue, design } = study
   const { fallback, file, index, phases, maxMissingDays } = design
   if (fallback === null || fallback.history === null || file === null) return null
-  const history = await historyIn(resolve(dirname(file), fallback.history))
+  const history = await study.host.readHistory(fallback.history, file)
   const { settings } = fallback
   const data = await readHistory({ catalogue, ...history, model: index.model, adapter: null, settings })
   const other = { ...data, params: station.params }
   const yearsOf = (seasons: readonly { year: number }[] = []) => seasons.map(({ year }) => year)
-  const known = yearsOf(ofStation.phases[0]?.seasons)
+  const known = yearsOf(byStation.phases[0]?.seasons)
   const [all] = await indexPhases(other, phases, maxMissingDays)
   const later = yearsOf(all).filter(year => year > Math.max(...known))
   const years = [...known, ...later]
   const indexed = await indexPhases(other, phases, maxMissingDays, years)
   const own = later.length === 0 ? null : await indexPhases(station, phases, maxMissingDays, years)
   const cover = own
-    ? { ...ofStation, phases: ofStation.phases.map((phase, n) => ({ ...phase, seasons: own[n] ?? [] })) }
-    : ofStation
+    ? { ...byStation, phases: byStation.phases.map((phase, n) => ({ ...phase, seasons: own[n] ?? [] })) }
+    : byStation
   const instead = {
     ...cover,
     losses: null,
     phases: cover.phases.map((phase, n) => ({ ...phase, seasons: indexed[n] ?? [] })),
   }
-  const patched = await indexPhases(withDaysOf(station, data), phases, maxMissingDays, years)
+  const patched = await indexPhases(fillMissingDays(station, data), phases, maxMissingDays, years)
   const filled = cover.phases.map((phase, n) => ({
     ...phase,
     seasons: phase.seasons.map((season, at) => {
@@ -58,18 +45,21 @@ export async function withFallback(
   }))
   const isInstead = (n: number, at: number) => filled[n]?.seasons[at] === indexed[n]?.[at]
   const used = years.filter((_, at) => filled.some((_, n) => isInstead(n, at)))
-  const pairs = pairsOf(backtest({ ...cover, losses: null }), backtest(instead))
+  const pairs = pairYears(backtest({ ...cover, losses: null }), backtest(instead))
   return {
     cover: { ...cover, phases: filled },
     fallback: {
-      ...{ source: fallback.source, historyHash: history.historyHash, used, compared: pairs.length },
+      source: fallback.source,
+      historyHash: history.historyHash,
+      used,
+      compared: pairs.length,
       differs: pairs.filter(pair => pair.station.assets !== pair.fallback.assets),
     },
   }
 }
 
 /** Days without a value get the rain that the fallback has for them. */
-function withDaysOf(station: HistoryData, { dataset: { observations: others } }: HistoryData): HistoryData {
+function fillMissingDays(station: HistoryData, { dataset: { observations: others } }: HistoryData): HistoryData {
   const { observations } = station.dataset
   const known = new Set(observations.flatMap(({ time, value }) => (value === null ? [] : [time])))
   const instead = others.filter(({ time, value }) => value !== null && !known.has(time))
@@ -81,7 +71,7 @@ function withDaysOf(station: HistoryData, { dataset: { observations: others } }:
   }
 }
 
-const pairsOf = (station: Backtest, fallback: Backtest) =>
+const pairYears = (station: Backtest, fallback: Backtest) =>
   station.years.flatMap(({ year, payout }, n) => {
     const instead = fallback.years[n]?.payout
     return payout && instead ? [{ year, station: payout, fallback: instead }] : []

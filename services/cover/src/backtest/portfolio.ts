@@ -4,9 +4,9 @@ import { type Report, yearName } from './report.ts'
 import { tailAt } from './tail.ts'
 
 /** The payouts of a fund that covers all places. Amounts are in the smallest unit of the limit's currency. */
-export interface Together {
+export interface Portfolio {
   /** Those in which most places have a result, by what they insure; oldest first. */
-  years: readonly TogetherYear[]
+  years: readonly PortfolioYear[]
   /** The most that all places can cost in a year. */
   limit: Money
   expectedLoss: bigint
@@ -14,7 +14,7 @@ export interface Together {
   above: { retained: Money; expectedLoss: bigint; years: number } | null
 }
 
-interface TogetherYear {
+interface PortfolioYear {
   year: number
   name: string
   assets: bigint
@@ -26,14 +26,17 @@ interface TogetherYear {
 
 /**
  * Adds up the payouts of all places, year by year.
- * @param retain what the fund keeps for itself each year, such as `10000 USD`
+ * @param retain the retention: what the fund pays itself each year, such as `10000 USD`
  */
-export function togetherOf(places: readonly { report: Report | null }[], retain: string | null): Together | null {
+export function aggregatePortfolio(
+  places: readonly { report: Report | null }[],
+  retain: string | null,
+): Portfolio | null {
   const reports = places.flatMap(({ report }) => report ?? [])
   const [first] = reports
   if (first === undefined || reports.length < 2) return null
   const all = reports.reduce((sum, { design }) => sum + design.limit.assets, 0n)
-  const byYear = new Map<number, TogetherYear & { known: bigint }>()
+  const byYear = new Map<number, PortfolioYear & { known: bigint }>()
   for (const report of reports)
     for (const { year, payout } of report.years) {
       const none = { year, name: yearName(report, year), assets: 0n, places: 0, missing: reports.length, known: 0n }
@@ -48,11 +51,11 @@ export function togetherOf(places: readonly { report: Report | null }[], retain:
   const years = [...byYear.values()]
     .filter(({ known }) => 2n * known > all)
     .sort((a, b) => a.year - b.year)
-    .map(({ known, ...year }): TogetherYear => ({ ...year, assets: (year.assets * all) / known }))
+    .map(({ known, ...year }): PortfolioYear => ({ ...year, assets: (year.assets * all) / known }))
   const mean = (amounts: readonly bigint[]) =>
     amounts.length === 0 ? 0n : amounts.reduce((sum, assets) => sum + assets, 0n) / BigInt(amounts.length)
   const limit = { ...first.design.limit, assets: all }
-  const retained = retain === null ? null : inLimit(retain, limit, '--retain')
+  const retained = retain === null ? null : inLimit(retain, limit, '`retain`')
   const ceded = years.map(({ assets }) => (retained && assets > retained.assets ? assets - retained.assets : 0n))
   return {
     years,
@@ -67,7 +70,7 @@ export function togetherOf(places: readonly { report: Report | null }[], retain:
 }
 
 /** A sentence each. */
-export function togetherText({ years, limit, expectedLoss, above }: Together): string[] {
+export function portfolioText({ years, limit, expectedLoss, above }: Portfolio): string[] {
   if (years.length === 0) return ['No year has a result for most places, so nothing can be said of them together']
   const money = (assets: bigint) => moneyText(assets, limit)
   const worst = years.reduce((most, year) => (year.assets > most.assets ? year : most))

@@ -7,9 +7,9 @@ import { WAD } from '../terms/formula.ts'
 import { triggerOf } from '../terms/trigger.ts'
 import type { StuckSpan } from './anomalies.ts'
 import type { Backtest, PhaseYear } from './backtest.ts'
-import type { FallbackResult } from './fallback.ts'
 import { amountText, moneyText } from './money.ts'
 import type { Premium } from './premium.ts'
+import type { Payout } from './year-result.ts'
 
 /** A backtest and what was asked: all that the text, the page, the table and the JSON document say. */
 export interface Report extends Backtest {
@@ -47,7 +47,28 @@ export interface Report extends Backtest {
   fittedLoss: number | null
 }
 
-/** Of the limit, down to a tenth of a per cent: `71.4 %`. */
+/** The effect of a design's fallback on its past. */
+export interface FallbackResult {
+  source: string
+  /** SHA-256 of its history. */
+  historyHash: string
+  /** Years in which it counts for the whole of at least one phase, because the station misses too many days. */
+  used: readonly number[]
+  /** How many years have a result from both, and those in which the two pay differently. */
+  compared: number
+  differs: readonly { year: number; station: Payout; fallback: Payout }[]
+}
+
+/** One place of a design, or one station of a file with several. */
+export interface Place {
+  name: string
+  /** Null if there is no result for it. */
+  report: Report | null
+  /** Why there is no result; empty if there is one. */
+  problem: string
+}
+
+/** A share of the limit, rounded down to a tenth of a per cent: `71.4 %`. */
 export function shareText(wad: bigint): string {
   const tenths = (wad * 1000n) / WAD
   if (tenths === 0n && wad > 0n) return 'under 0.1 %'
@@ -67,14 +88,14 @@ export const indexText = ({ design }: Report, { x }: Pick<PhaseYear, 'x'>): stri
   x === null ? '' : unscaleDecimal(x, design.index.decimals)
 
 /** A share of the limit in money, without its currency. */
-export const amountOf = ({ design: { limit } }: Report, share: number): string =>
+export const shareAmountText = ({ design: { limit } }: Report, share: number): string =>
   amountText((limit.assets * BigInt(Math.round(share * 1e9))) / 1_000_000_000n, limit)
 
 /** The payout of one phase, in a sentence. */
 export const paysText = ({ index }: Design, { formula }: DesignPhase): string => triggerOf(formula, index.unit)
 
 /** How the phases pay together; null for one phase. */
-export function togetherText({ phases, combination, limit }: Design): string | null {
+export function combinationText({ phases, combination, limit }: Design): string | null {
   if (phases.length === 1) return null
   const sum = phases.reduce((total, phase) => total + phase.limit.assets, 0n)
   const most = combination === 'sum' && sum > limit.assets ? `, at most ${moneyText(limit.assets, limit)}` : ''
@@ -92,11 +113,11 @@ export function spanText(report: Report): string {
 }
 
 /** Whether the index is made of days, some of which can be missing. */
-export const isOfDays = ({ code }: Report): boolean =>
+export const hasDailyIndex = ({ code }: Report): boolean =>
   Object.hasOwn(code.model.paramSchema.properties ?? {}, 'maxMissingDays')
 
 /** The value of days without a measurement, where a design accepts some. */
-export function lostDayText({ phases, fallback }: Design): string {
+export function missingDayText({ phases, fallback }: Design): string {
   const amounts = phases.flatMap(({ name, params: { lostDayMm } }) =>
     lostDayMm === undefined ? [] : [`${lostDayMm} mm${phases.length > 1 ? ` in ${name}` : ''}`],
   )
@@ -107,24 +128,24 @@ export function lostDayText({ phases, fallback }: Design): string {
 
 /**
  * How the figures were made, a sentence each.
- * @param isOfMany of several places, each of which has its own payout
+ * @param isPortfolio of several places, each of which has its own payout
  */
-export function methodOf(report: Report, isOfMany = false): string[] {
+export function methodText(report: Report, isPortfolio = false): string[] {
   const { design, years } = report
   const { index, phases, limit, maxMissingDays } = design
-  const together = togetherText(design)
-  const rules = isOfMany
+  const together = combinationText(design)
+  const rules = isPortfolio
     ? 'begins at the first value of each place, and is complete at the second'
     : phases.map(phase => `${phases.length > 1 ? `${phase.name}, ` : ''}${paysText(design, phase)}`).join('. ')
   const name = years[0] && yearName(report, years[0].year)
   const named = name?.includes('/')
     ? ` A season belongs to the year in which it begins: ${name} begins in ${years[0]?.year}.`
     : ''
-  const missing = !isOfDays(report)
+  const missing = !hasDailyIndex(report)
     ? 'A season that the data do not cover has no result.'
     : maxMissingDays === 0
       ? 'A season with a missing day has no result.'
-      : `A season with more than ${maxMissingDays} missing ${maxMissingDays === 1 ? 'day' : 'days'} has no result; with fewer, ${lostDayText(design)}.`
+      : `A season with more than ${maxMissingDays} missing ${maxMissingDays === 1 ? 'day' : 'days'} has no result; with fewer, ${missingDayText(design)}.`
   return [
     `${index.title}, ${phases.map(({ when }) => when).join(' and ')} (month and day, both included), in ${index.unit}.${named}`,
     `${missing} Seasons without a result are in none of the figures.`,

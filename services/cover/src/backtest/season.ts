@@ -1,4 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
+import { readDate } from '@nexus/kit/tables/dates'
 import {
   civilFromDays,
   daysFromCivil,
@@ -6,7 +7,6 @@ import {
   formatDay,
   monthIndex,
 } from '../../../../oracles/shared/calendar.ts'
-import { readDate } from '../../../../oracles/shared/intake/dates.ts'
 
 interface MonthDay {
   month: number

@@ -1,11 +1,13 @@
-import { createHash } from 'node:crypto'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
-import { readInputFile } from '@nexus/evidence/packs/input-file'
-import type { Design } from '../design/design.ts'
+import { sha256Hex } from '@nexus/kit/canonical'
+import type { Design, DesignPlace } from '../design/design.ts'
+import type { StationTable } from './history/stations.ts'
 import type { Losses } from './losses.ts'
+import type { Place } from './report.ts'
 
 /** Past measurements. */
 export interface History {
+  /** Its name or path. The ending helps to detect the format. */
   file: string
   bytes: Uint8Array
   /** SHA-256 of the file. */
@@ -14,17 +16,46 @@ export interface History {
   parts?: readonly string[]
 }
 
-/** A cover, and the past measurements to try it on. */
+/** The input of a back-test: a cover, and the past measurements to try it on. */
 export interface Study extends History {
+  host: Host
   catalogue: Catalogue
   design: Design
-  /** Whose measurements these are, in a file with several stations. */
+  /** The station of these measurements, in a file with several. */
   station?: string
   losses: Losses | null
 }
 
-/** @throws NexusError `cannot-read`, `input-too-large` */
-export async function historyIn(file: string): Promise<History> {
-  const bytes = await readInputFile(file)
-  return { file, bytes, historyHash: createHash('sha256').update(bytes).digest('hex') }
+/** A history that may hold several stations, with the settings that say how to read it. */
+export interface StationsInput extends Pick<History, 'bytes' | 'parts'> {
+  design: Pick<Design, 'settings'> & { index: Pick<Design['index'], 'model'> }
 }
+
+/** A place of a design, or a station of a file. */
+export interface PlaceInput {
+  place: DesignPlace
+  /** Null if the place has a file of its own. */
+  table: StationTable | null
+}
+
+/** Reports progress before each place. */
+export type OnPlace = (name: string, n: number, all: number) => void
+
+/** What a back-test needs from its platform. node/host.ts has disk and threads; from-data.ts has only memory. */
+export interface Host {
+  /** Reads a history that a design names. @param beside the file that the name is relative to */
+  readHistory(name: string, beside: string): Promise<History>
+  /** Splits a history that has `parts` into its stations. */
+  splitLargeHistory?(history: StationsInput): Promise<ReadonlyMap<string, StationTable>>
+  /** Back-tests many places at the same time. The results keep their order. */
+  backtestInParallel?(study: Study, places: readonly PlaceInput[], onPlace: OnPlace): Promise<Place[]>
+}
+
+export const createHistory = (file: string, bytes: Uint8Array): History => ({
+  file,
+  bytes,
+  historyHash: sha256Hex(bytes).slice(2),
+})
+
+/** Stands in where each place of a design has its own file. */
+export const NO_HISTORY: History = { file: '', bytes: new Uint8Array(), historyHash: '' }

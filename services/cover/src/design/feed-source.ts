@@ -1,9 +1,10 @@
-import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { readSettings } from '@nexus/evidence/packs/index-run'
 import { canonicalJson } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import type { Params } from '@nexus/kit/observation'
 import type { Report } from '../backtest/report.ts'
+import { slug } from './slug.ts'
 
 /** Reads a table of a station, and one of its fallback. */
 const WITH_FALLBACK = 'csv-or-fallback'
@@ -12,10 +13,9 @@ const WITH_FALLBACK = 'csv-or-fallback'
  * How operators read the data of a cover: those of the station, and of its fallback if the design has one.
  * @throws NexusError `fallback` if the two cannot be read together
  */
-export function sourceOfDesign(
+export function feedSource(
   { design, code, station }: Report,
-  slug: (text: string) => string,
-  catalogue: Catalogue = loadCatalogue(),
+  catalogue: Catalogue,
 ): { adapter: string; options: Params } {
   const { fallback, gauges } = design
   const model = catalogue.model(code.model.id, code.model.version)
@@ -31,7 +31,7 @@ export function sourceOfDesign(
   const refuse = (problem: string) =>
     inputError(
       'fallback',
-      `${fallback.source} cannot stand in on chain: ${problem}. Or add --without-fallback: then nothing is paid if the station misses more than ${design.maxMissingDays} days`,
+      `${fallback.source} cannot stand in on chain: ${problem}. Or add \`withoutFallback\`: then nothing is paid if the station misses more than ${design.maxMissingDays} days`,
     )
   if (source.adapter !== 'csv' || !Object.hasOwn(model.paramSchema.properties ?? {}, 'fallbackAfterDays'))
     throw refuse('this works for tables of rain by day, and indexes of rain')

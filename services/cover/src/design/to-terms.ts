@@ -13,10 +13,11 @@ import { type CoverTerms, renderCover } from '../terms/covers/terms.ts'
 import { formulaId } from '../terms/formula.ts'
 import { bindableTerms, LEAST_REPORTING_SECONDS, renderTerms, type TermsDocument, termsHash } from '../terms/terms.ts'
 import type { DesignPhase } from './design.ts'
-import { sourceOfDesign } from './feed-source.ts'
+import { feedSource } from './feed-source.ts'
+import { slug } from './slug.ts'
 
 export interface Sale {
-  /** In which the first phase begins. */
+  /** The year in which the first phase begins. */
   year: number
   /** Edition of the data. */
   edition: string
@@ -36,15 +37,21 @@ export interface DesignTerms {
 const REPORTING_SECONDS = LEAST_REPORTING_SECONDS + 30 * SECONDS_PER_DAY
 
 /** Exactly what the backtest assumed, for one year. @throws NexusError `asset-decimals` */
-export function termsOfDesign(catalogue: Catalogue, report: Report, sale: Sale): DesignTerms {
+export function createCoverTerms(catalogue: Catalogue, report: Report, sale: Sale): DesignTerms {
   const { design } = report
   const name = slug(design.name)
-  const documents = design.phases.map(phase => partOf(catalogue, report, phase, sale))
+  const documents = design.phases.map(phase => createPhaseTerms(catalogue, report, phase, sale))
   const parts = documents.map(document => termsHash(bindableTerms(document)))
   const limitAssets = inAsset(design.limit, sale.asset)
   const terms = {
-    ...{ parts, combination: design.combination, limitAssets },
-    ...{ occurrenceAssets: NO_LIMIT, annualAssets: NO_LIMIT, reinstatementBps: 0, refundBps: 0, refundSeconds: 0 },
+    parts,
+    combination: design.combination,
+    limitAssets,
+    occurrenceAssets: NO_LIMIT,
+    annualAssets: NO_LIMIT,
+    reinstatementBps: 0,
+    refundBps: 0,
+    refundSeconds: 0,
   }
   const partFiles = documents.map((document, n) => ({
     name: `${name}-${documents.length === 1 ? 'terms' : slug(design.phases[n]?.name ?? '')}.json`,
@@ -54,7 +61,13 @@ export function termsOfDesign(catalogue: Catalogue, report: Report, sale: Sale):
   return { terms, documents, files: [...partFiles, { name: `${name}-cover.json`, json: cover }] }
 }
 
-function partOf(catalogue: Catalogue, report: Report, phase: DesignPhase, sale: Sale): TermsDocument {
+/** The terms of one phase in one year. Without an asset, they suit any pool. @throws NexusError `eql-out-of-reach`, `fallback` */
+export function createPhaseTerms(
+  catalogue: Catalogue,
+  report: Report,
+  phase: DesignPhase,
+  sale: Omit<Sale, 'asset'> & { asset?: Asset },
+): TermsDocument {
   const { design, code, source } = report
   const { model } = code
   const hasMissingDays = Object.hasOwn(model.paramSchema.properties ?? {}, 'maxMissingDays')
@@ -62,7 +75,7 @@ function partOf(catalogue: Catalogue, report: Report, phase: DesignPhase, sale: 
     catalogue,
     model: model.id,
     params: { ...code.params, ...phase.params, ...(hasMissingDays ? { maxMissingDays: design.maxMissingDays } : {}) },
-    ...sourceOfDesign(report, slug, catalogue),
+    ...feedSource(report, catalogue),
     dataset: slug(source.replace(/\.[^.]*$/, '')),
     datasetVersion: sale.edition,
     decimals: design.index.decimals,
@@ -71,7 +84,7 @@ function partOf(catalogue: Catalogue, report: Report, phase: DesignPhase, sale: 
   if (sale.minEql > 1 && codeOfFeed(catalogue, feed).catalogue === null)
     throw inputError(
       'eql-out-of-reach',
-      `no pack lists the source "${feed.source.dataset}" as it is described here, so evidence on it has level 1: leave out --min-eql`,
+      `no pack lists the source "${feed.source.dataset}" as it is described here, so evidence on it has level 1: leave out \`minEql\``,
     )
   const first = design.phases[0]?.season ?? phase.season
   const days = seasonDays(phase.season, sale.year + yearsAfter(first, phase.season))
@@ -80,8 +93,8 @@ function partOf(catalogue: Catalogue, report: Report, phase: DesignPhase, sale: 
     version: 1,
     feedId: feedIdOf(feed),
     formulaId: formulaId(phase.formula),
-    asset: sale.asset.address,
-    coverAssets: inAsset(phase.limit, sale.asset),
+    asset: sale.asset?.address ?? null,
+    coverAssets: sale.asset ? inAsset(phase.limit, sale.asset) : phase.limit.assets,
     from,
     to,
     minEql: sale.minEql,
@@ -101,11 +114,3 @@ function inAsset({ assets, decimals }: Money, asset: Asset): bigint {
     `${asset.symbol} has ${asset.decimals} decimals, and the limit is written with ${decimals}`,
   )
 }
-
-/** A name for files and data sets, in any script. */
-export const slug = (text: string): string =>
-  text
-    .normalize('NFC')
-    .toLowerCase()
-    .replace(/[^\p{L}\p{M}\p{N}]+/gu, '-')
-    .replace(/^-+|-+$/g, '') || 'cover'

@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import { type Block, type Grid, nearestOf, onTurnOf } from './grid.ts'
+import { type Block, type Grid, nearestIndex, wrapLongitude } from './grid.ts'
 
 /** The description of a variable in NetCDF files of either version, by the Climate and Forecast Conventions. */
 export interface CfVariable {
@@ -52,8 +52,8 @@ export async function cfGrid(file: CfFile, wanted: string | null): Promise<Grid>
     rows: lats.length,
     columns: lons.length,
     cellAt(place) {
-      const row = nearestOf(lats, place.lat, 'above')
-      const column = nearestOf(lons, onTurnOf(place.lon, lons), 'below')
+      const row = nearestIndex(lats, place.lat, 'above')
+      const column = nearestIndex(lons, wrapLongitude(place.lon, lons), 'below')
       return row === null || column === null ? null : [row, column]
     },
     centreOf: (row, column) => ({ lat: lats[row] ?? 0, lon: lons[column] ?? 0 }),

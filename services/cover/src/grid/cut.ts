@@ -6,7 +6,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Area, Cell } from './areas.ts'
 import type { Block, Grid } from './grid.ts'
 import { openGrid } from './open.ts'
-import { type Quantity, quantityOf } from './quantity.ts'
+import { detectQuantity, type Quantity } from './quantity.ts'
 import { PlaceValues } from './values.ts'
 
 export interface CutOptions {
@@ -59,7 +59,7 @@ export async function cutGrids(
       const ownDays = grid.times === null ? (stepDays ?? bandDays(file, from)) : 1
       const times = grid.times ?? bandTimes(grid, file, from, ownDays)
       const hours = times.length > 1 ? ((times[1] ?? 0) - (times[0] ?? 0)) / 3_600_000 : 24 * ownDays
-      const quantity = quantityOf(grid, hours)
+      const quantity = detectQuantity(grid, hours)
       const period = periodOf(quantity, hours)
       if (column !== null && column !== quantity.column)
         throw inputError('mixed-grids', `${file} has ${quantity.column}, the files before it have ${column}`)
@@ -68,7 +68,7 @@ export async function cutGrids(
       column = quantity.column
       timeColumns = period.columns
       const cells = cellsIn(grid)
-      const series = await seriesOf(grid, cells)
+      const series = await readSeries(grid, cells)
       const days = daysOf(times, quantity, hours, period)
       areas.forEach(({ name }, place) => {
         const one = series[place] ?? new Float64Array()
@@ -111,7 +111,7 @@ function noData(name: string, [cell]: readonly Cell[], grid: Grid, file: string)
 }
 
 /** The smallest block of a grid that has all cells. */
-export function boxOf(cells: readonly Cell[]): Block {
+export function boundingBox(cells: readonly Cell[]): Block {
   const span = (places: readonly number[]): readonly [number, number] => [
     places.reduce((low, place) => Math.min(low, place), Infinity),
     places.reduce((high, place) => Math.max(high, place + 1), 0),
@@ -120,8 +120,8 @@ export function boxOf(cells: readonly Cell[]): Block {
 }
 
 /** The weighted mean of each area's cells, step by step. All cells are read in one pass, a few steps at a time. */
-export async function seriesOf(grid: Grid, areas: readonly (readonly Cell[])[]): Promise<readonly Float64Array[]> {
-  const { rows, columns } = boxOf(areas.flat())
+export async function readSeries(grid: Grid, areas: readonly (readonly Cell[])[]): Promise<readonly Float64Array[]> {
+  const { rows, columns } = boundingBox(areas.flat())
   const width = columns[1] - columns[0]
   const size = (rows[1] - rows[0]) * width
   const series = areas.map(() => new Float64Array(grid.steps))

@@ -1,7 +1,7 @@
 import { basename } from 'node:path'
 import { inputError } from '@nexus/kit/errors'
-import { type Grid, nearestOf, onTurnOf, type Place } from './grid.ts'
-import { INTEGERS, variableOf } from './quantity.ts'
+import { type Grid, nearestIndex, type Place, wrapLongitude } from './grid.ts'
+import { detectVariable, INTEGERS } from './quantity.ts'
 
 /** Of the sphere on which NASA draws its sinusoidal maps, in m. */
 const MODIS_RADIUS = 6_371_007.181
@@ -54,7 +54,7 @@ export async function openGeoTiff(path: string, variable: string | null = null):
     Array.from({ length: count }, (_, n) => start + (n + 0.5) * size)
   const [xs, ys] = [centres(columns, left, width), centres(rows, top, height)]
   return {
-    variable: variableOf(basename(path), variable),
+    variable: detectVariable(basename(path), variable),
     unit: image.getSampleFormat() === FLOATS ? '' : INTEGERS,
     times: null,
     steps,
@@ -62,8 +62,8 @@ export async function openGeoTiff(path: string, variable: string | null = null):
     columns,
     cellAt(place) {
       const [x, y] = projection.toMap(place)
-      const column = nearestOf(xs, projection === DEGREES ? onTurnOf(x, xs) : x, 'below')
-      const row = nearestOf(ys, y, 'above')
+      const column = nearestIndex(xs, projection === DEGREES ? wrapLongitude(x, xs) : x, 'below')
+      const row = nearestIndex(ys, y, 'above')
       return row === null || column === null ? null : [row, column]
     },
     centreOf: (row, column) => projection.fromMap(xs[column] ?? 0, ys[row] ?? 0),

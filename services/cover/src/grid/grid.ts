@@ -32,7 +32,7 @@ export interface Grid {
 const sizeOf = ([first = 0, second = first + 1]: readonly number[]): number => Math.abs(second - first) || 1
 
 /** The same meridian on the turn of the globe that a grid uses. */
-export function onTurnOf(lon: number, centres: readonly number[]): number {
+export function wrapLongitude(lon: number, centres: readonly number[]): number {
   const half = sizeOf(centres) / 2
   const [first = 0, last = first] = [centres[0], centres.at(-1)]
   const [west, east] = [Math.min(first, last) - half, Math.max(first, last) + half]
@@ -44,7 +44,7 @@ export function onTurnOf(lon: number, centres: readonly number[]): number {
  * a cell has its northern and its western edge, as the pixels of a GeoTIFF do.
  * @param edge where the edge is that belongs to a cell: above its centre for latitudes, below it for longitudes
  */
-export function nearestOf(centres: readonly number[], at: number, edge: 'above' | 'below'): number | null {
+export function nearestIndex(centres: readonly number[], at: number, edge: 'above' | 'below'): number | null {
   const size = sizeOf(centres)
   let [best, distance] = [-1, Infinity]
   centres.forEach((centre, n) => {

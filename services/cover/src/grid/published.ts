@@ -2,10 +2,10 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
 import type { Area, Cell } from './areas.ts'
-import { boxOf, type Cut, cellFinder, seriesOf } from './cut.ts'
+import { boundingBox, type Cut, cellFinder, readSeries } from './cut.ts'
 import { HttpError, openGeoTiff } from './geotiff.ts'
 import type { PublishedGrid } from './products.ts'
-import { extended, readCut, tableOf } from './table.ts'
+import { cutTableText, extendCut, readCut } from './table.ts'
 import { PlaceValues } from './values.ts'
 
 export interface PublishedOptions {
@@ -25,8 +25,8 @@ export async function writePublished(out: string, options: PublishedOptions, onF
   const before = await readCut(out)
   const hasAll = options.areas.every(({ name }) => before?.values.places.includes(name))
   const { cut, error } = await cutPublished({ ...options, known: new Set(hasAll ? before?.values.times : []) }, onFile)
-  const table = extended(out, before, cut)
-  if (cut.values.times.length > 0) await writeFileDurably(out, tableOf(table))
+  const table = extendCut(out, before, cut)
+  if (cut.values.times.length > 0) await writeFileDurably(out, cutTableText(table))
   if (error !== null) throw error
   if (table.values.times.length === 0)
     throw inputError('no-data', `nothing is published for the months from ${options.from} to ${options.to}`)
@@ -100,7 +100,7 @@ const MAX_CELLS = 100_000
 
 /** Areas in groups that are near to each other: between two continents, nothing is fetched. */
 function near(areas: readonly (readonly Cell[])[], places = areas.map((_, place) => place)): readonly number[][] {
-  const { rows, columns } = boxOf(places.flatMap(place => areas[place] ?? []))
+  const { rows, columns } = boundingBox(places.flatMap(place => areas[place] ?? []))
   const [height, width] = [rows[1] - rows[0], columns[1] - columns[0]]
   if (places.length < 2 || height * width <= MAX_CELLS) return [places]
   const at = (place: number) => areas[place]?.[0]?.[height > width ? 'row' : 'column'] ?? 0
@@ -118,7 +118,7 @@ async function valuesIn(url: string, cellsIn: ReturnType<typeof cellFinder>): Pr
         const cells = cellsIn(grid)
         const values: number[] = []
         for (const group of near(cells)) {
-          const series = await seriesOf(
+          const series = await readSeries(
             grid,
             group.map(place => cells[place] ?? []),
           )

@@ -26,7 +26,7 @@ const NAMES: readonly (readonly [RegExp, string])[] = [
 ]
 
 /** The quantity of a GeoTIFF. @throws NexusError `which-variable` */
-export function variableOf(file: string, asked: string | null): string {
+export function detectVariable(file: string, asked: string | null): string {
   const found = asked ?? NAMES.find(([pattern]) => pattern.test(file))?.[1]
   if (found !== undefined) return found
   throw inputError(
@@ -49,7 +49,7 @@ const RAIN_UNITS: readonly (readonly [RegExp, (hours: number) => number])[] = [
  * @param hours between two steps
  * @throws NexusError `unknown-unit`
  */
-export function quantityOf({ variable, unit }: Pick<Grid, 'variable' | 'unit'>, hours: number): Quantity {
+export function detectQuantity({ variable, unit }: Pick<Grid, 'variable' | 'unit'>, hours: number): Quantity {
   const plain = unit.trim()
   if (/^(?:t2m|mx2t|mn2t|tas(?:max|min)?|tmax|tmin|temp\w*|2m_temperature|air)$/i.test(variable)) {
     if (/^(?:k|kelvin)$/i.test(plain))

@@ -2,7 +2,7 @@ import { createReadStream, existsSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { inputError } from '@nexus/kit/errors'
 import type { Cut, Source } from './cut.ts'
-import { numberOf, PlaceValues } from './values.ts'
+import { PlaceValues, parseValue } from './values.ts'
 
 /** How the table begins: tells that this command wrote a file. */
 const MARK = '# nexus grid cut'
@@ -11,7 +11,7 @@ const SOURCE = /^# (?:file=(\S+) sha256=([0-9a-f]{64})|source=(\S+))$/
 const quoted = (text: string): string => (/[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text)
 
 /** One row for each place and time, and above them where the values are from. In pieces, since 1,000 places are 400 MB. */
-export function* tableOf({ column, timeColumns, values, sources }: Cut): Generator<string> {
+export function* cutTableText({ column, timeColumns, values, sources }: Cut): Generator<string> {
   const head = sources.map(({ file, sha256 }) =>
     sha256 === '' ? `# source=${file}` : `# file=${file} sha256=${sha256}`,
   )
@@ -56,21 +56,21 @@ export async function readCut(file: string): Promise<Cut | null> {
       place = own.startsWith('"') ? own.slice(1, -1).replaceAll('""', '"') : own
       values.addPlace(place)
     }
-    values.set(place, line.slice(at + 1, end).replaceAll(',', '-'), numberOf(value))
+    values.set(place, line.slice(at + 1, end).replaceAll(',', '-'), parseValue(value))
   }
   const [, ...columns] = header ?? []
   return { column: columns.pop() ?? '', timeColumns: columns, values, sources }
 }
 
 /** A table with newer times and places added. @throws NexusError `mixed-grids` */
-export function extended(file: string, known: Cut | null, cut: Cut): Cut {
+export function extendCut(file: string, known: Cut | null, cut: Cut): Cut {
   if (known === null) return cut
   if (known.column !== cut.column || known.timeColumns.join() !== cut.timeColumns.join())
     throw inputError('mixed-grids', `${file} has ${known.column}, the new grids have ${cut.column}`, { file })
   const { times } = cut.values
   for (const place of cut.values.places) {
     known.values.addPlace(place)
-    for (const [time, value] of cut.values.rowsOf(place, times)) known.values.set(place, time, numberOf(value))
+    for (const [time, value] of cut.values.rowsOf(place, times)) known.values.set(place, time, parseValue(value))
   }
   const sources = new Map([...known.sources, ...cut.sources].map(source => [source.file, source]))
   return { ...known, sources: [...sources.values()] }

@@ -57,4 +57,4 @@ function decimalText(value: number): string {
   return text === '-0' ? '0' : text
 }
 
-export const numberOf = (text: string): number => (text === '' ? MISSING : Number(text))
+export const parseValue = (text: string): number => (text === '' ? MISSING : Number(text))

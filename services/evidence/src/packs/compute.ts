@@ -2,8 +2,7 @@ import { inputError, verificationError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Dataset, IndexResult, Params, Window } from '@nexus/kit/observation'
 import type { Catalogue, CatalogueModel, CatalogueSource } from './catalogue.ts'
-import { tooLarge } from './input-file.ts'
-import { MAX_INPUT_BYTES } from './limits.ts'
+import { MAX_INPUT_BYTES, tooLarge } from './limits.ts'
 import { refusalAsInputError } from './refusal.ts'
 
 export interface NamedInput {

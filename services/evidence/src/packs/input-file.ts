@@ -1,6 +1,8 @@
 import { open, stat } from 'node:fs/promises'
 import { inputError } from '@nexus/kit/errors'
-import { MAX_INPUT_BYTES } from './limits.ts'
+import { MAX_INPUT_BYTES, tooLarge } from './limits.ts'
+
+export { tooLarge }
 
 /** A file's bytes. Its size is looked at first, and no more than the limit is read even if it grows meanwhile. */
 export async function readInputFile(path: string, maxBytes = MAX_INPUT_BYTES): Promise<Uint8Array> {
@@ -26,10 +28,3 @@ export async function readInputFile(path: string, maxBytes = MAX_INPUT_BYTES): P
     await file.close()
   }
 }
-
-export const tooLarge = (name: string, bytes: number, maxBytes: number) =>
-  inputError('input-too-large', `${name} has ${bytes} bytes, more than the ${maxBytes} that are read`, {
-    input: name,
-    bytes,
-    maxBytes,
-  })

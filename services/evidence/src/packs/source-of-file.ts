@@ -1,4 +1,3 @@
-import { extname } from 'node:path'
 import { inputError } from '@nexus/kit/errors'
 import type { Catalogue, CatalogueModel } from './catalogue.ts'
 import type { NamedInput } from './compute.ts'
@@ -28,7 +27,7 @@ export async function adapterFor(
 
 /** @param own sources of the model's pack, which come first */
 function adapterOf(catalogue: Catalogue, name: string, own: readonly SourceEntry[]): string {
-  const ending = extname(name).toLowerCase()
+  const ending = (/[^\\/](\.[^.\\/]*)$/.exec(name)?.[1] ?? '').toLowerCase()
   const extension = ending === '.json' ? '.geojson' : TABLES.includes(ending) ? '.csv' : ending
   const source = [...own, ...catalogue.sources()].find(known => known.extension === extension)
   if (source !== undefined) return source.adapter

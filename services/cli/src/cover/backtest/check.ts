@@ -1,21 +1,26 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
-import { CERTIFICATE_VERSION, type Certificate, certificateOf, differences } from '@nexus/cover/backtest/certificate'
-import { reportsOf } from '@nexus/cover/backtest/run'
+import {
+  CERTIFICATE_VERSION,
+  type Certificate,
+  createCertificate,
+  differences,
+} from '@nexus/cover/backtest/certificate'
+import { loadStudy } from '@nexus/cover/backtest/node/load-study'
+import { backtestReports } from '@nexus/cover/backtest/run'
 import type { WrittenDesign } from '@nexus/cover/design/schema'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { parseJson, readDocument } from '../../shared/files.ts'
 import { emit } from '../../shared/output.ts'
-import { studyOf } from './study.ts'
 
 /** Repeats what a certificate says, from the histories beside it. @throws NexusError `differs` (exit 3) */
 export async function check(file: string, { json }: { json?: true }): Promise<void> {
   const known = certificateIn(file, parseJson(file, await readDocument(file)))
   const design = besideCertificate(file, known.design)
-  const study = await studyOf(JSON.stringify(design), file)
-  const reports = await reportsOf(study)
-  const found = differences(known, JSON.parse(JSON.stringify(certificateOf(known.design, reports))))
+  const study = await loadStudy(JSON.stringify(design), file)
+  const reports = await backtestReports(study)
+  const found = differences(known, JSON.parse(JSON.stringify(createCertificate(known.design, reports))))
   if (found.length > 0)
     throw verificationError('differs', [`${file} cannot be repeated:`, ...found.slice(0, MAX_SHOWN)].join('\n'), {
       differences: found,

@@ -13,8 +13,6 @@ export interface Target {
   overwrite: boolean
 }
 
-export type { Output }
-
 /** Writes files and returns their paths. Those of an earlier run are replaced. @throws NexusError `file-exists`, `not-written` */
 export async function writeOutputs({ file, folder, overwrite }: Target, outputs: readonly Output[]): Promise<string[]> {
   const base = join(folder ?? dirname(file), basename(file, extname(file)))

@@ -3,9 +3,11 @@ import { mkdir } from 'node:fs/promises'
 import { basename, dirname, extname, join } from 'node:path'
 import { componentRegistryAbi } from '@nexus/chain/abi/ComponentRegistry'
 import { certificateText } from '@nexus/cover/backtest/node/dossier'
-import { reportsOf, type Study } from '@nexus/cover/backtest/run'
-import type { Design } from '@nexus/cover/design/design'
-import { type DesignTerms, slug, termsOfDesign } from '@nexus/cover/design/to-terms'
+import { backtestReports } from '@nexus/cover/backtest/run'
+import type { Study } from '@nexus/cover/backtest/study'
+import { checkSale, reportForSale } from '@nexus/cover/design/sale'
+import { slug } from '@nexus/cover/design/slug'
+import { createCoverTerms, type DesignTerms } from '@nexus/cover/design/to-terms'
 import { assetAt } from '@nexus/cover/onchain/asset'
 import { formulaId } from '@nexus/cover/terms/formula'
 import { componentIdOf, templateKey } from '@nexus/governance/registry/component'
@@ -16,64 +18,29 @@ import { formatUtcSeconds } from '@nexus/kit/time'
 import { planCover } from '../../legacy/cover/publish.ts'
 import { bindBy, partsInFiles } from '../../legacy/cover/terms-file.ts'
 import { isKnown } from '../../legacy/policy/actions.ts'
-import type { WriteOptions } from '../../shared/act.ts'
 import { writeJson } from '../../shared/files.ts'
 import { reading } from '../../shared/network.ts'
 import { rows } from '../../shared/output.ts'
 import { parseAddress } from '../../shared/suite.ts'
 import type { Deps, Plan, PlannedCall } from '../../shared/write.ts'
-import { readStudy } from '../backtest/study.ts'
-
-export interface DeployOptions extends WriteOptions {
-  year: string
-  asset: string
-  minEql?: string
-  waitingDays: string
-  edition?: string
-  out?: string
-  uri?: string
-  withoutFallback?: true
-}
+import { readDesignStudy } from '../backtest/study.ts'
+import type { DeployInput } from './options.ts'
 
 /** Reads the design before the chain is asked, so that a mistake in it shows at once. */
-export async function planDesign(file: string, options: DeployOptions): Promise<(deps: Deps) => Promise<Plan>> {
-  const study = await readStudy(file, [], {})
+export async function planDesign(file: string, options: DeployInput): Promise<(deps: Deps) => Promise<Plan>> {
+  const study = await readDesignStudy(file)
   const { design } = study
-  if (design.file === null) throw inputError('usage', `${file} has measurements: give the file of a design`)
-  const year = wholeIn('--year', options.year, 1970, 9999)
-  requireSource(design, year)
-  // evidence on a series reaches more only if a pack lists the source
-  const isDescribed = design.index.model === 'series' && design.gauges === null
-  const minEql = wholeIn('--min-eql', options.minEql ?? (design.uncertainty === null || isDescribed ? '1' : '2'), 1, 4)
-  if (design.uncertainty === null && minEql > 1)
-    throw inputError(
-      'eql-out-of-reach',
-      `evidence reaches level ${minEql} only if the design says how far off a measurement can be: add "uncertainty": { "value": "±5 %", "source": "…" }, or leave out --min-eql`,
-    )
-  if (minEql === 4 && design.gauges === null)
-    throw inputError(
-      'eql-out-of-reach',
-      'evidence reaches level 4 only with signed readings of field stations: add gauges to the design, or use --min-eql 3',
-    )
-  const waitingDays = wholeIn('--waiting-days', options.waitingDays, 0, 366)
+  const sale = checkSale(design, options)
+  const { year } = sale
   const folder = options.out ?? join(dirname(file), `${basename(file, extname(file))}-${year}`)
-  const past = await reportsOf(study)
-  const weak = past.find(({ isWeak }) => isWeak)
-  if (minEql > 2 && weak)
-    throw inputError(
-      'eql-out-of-reach',
-      `${weak.source} has readings that its own service calls weaker, and evidence on them reaches level 2: leave out --min-eql`,
-    )
-  const reports = options.withoutFallback
-    ? past.map(report => ({ ...report, design: { ...report.design, fallback: null } }))
-    : past
+  const past = await backtestReports(study)
+  const reports = past.map(report => reportForSale(report, sale))
   const certificate = certificateText(study, past, folder)
 
   return async deps => {
     const address = deps.network.manifest.assets[options.asset] ?? parseAddress(options.asset)
     const asset = await assetAt(deps.network, address)
-    const sale = { year, edition: options.edition ?? `${year}`, asset, minEql, waitingDays }
-    const covers = reports.map(report => termsOfDesign(study.catalogue, report, sale))
+    const covers = reports.map(report => createCoverTerms(study.catalogue, report, { ...sale, asset }))
     requireOwnNames(covers)
     await requireTime(deps, covers, year)
     const plans: Plan[] = []
@@ -95,29 +62,13 @@ export async function planDesign(file: string, options: DeployOptions): Promise<
         ...plans.map(plan => plan.text),
         rows('Files', [
           ['folder', folder],
-          ['sell', 'write a pool file with the terms of each phase (docs/cover.md), then: nexus pool offer FILE'],
+          ['sell', 'write a pool file with `nexus cover pool`, then: nexus pool offer FILE'],
           ['or quote', `nexus cover quote --terms ${join(folder, covers[0]?.files.at(-1)?.name ?? '')} …`],
         ]),
       ].join('\n'),
       before: save,
     }
   }
-}
-
-/** CHIRPS 2 has no data after December 2026: nobody could measure a later season. */
-const CHIRPS_2 = /\bchirps[-_ ]?(?:v|version )?2(?!\d)/i
-
-/** @throws NexusError `source-ends` */
-export function requireSource(
-  { source, station, fallback }: Pick<Design, 'source' | 'station' | 'fallback'>,
-  year: number,
-) {
-  const ended = [source, station, fallback?.source].find(name => CHIRPS_2.test(name ?? ''))
-  if (ended && year > 2026)
-    throw inputError(
-      'source-ends',
-      `${ended} ends with December 2026, so nobody could measure a cover of ${year}: use chirps-v3, whose past gives other prices`,
-    )
 }
 
 /** Covers of several places are written into one folder. */
@@ -167,14 +118,12 @@ async function planTemplates(
     const content = [formulaId(formula), terms.feedId] as const
     const release = { name, version, contentHash: templateKey(...content), sbomHash: hashOf(certificate), uri }
     calls.push({
-      ...{ label: `propose template ${name}@${year}.0.0`, ...registry, functionName: 'proposeTemplate' },
-      ...{ args: [...content, release], afterOthers: true },
+      label: `propose template ${name}@${year}.0.0`,
+      ...registry,
+      functionName: 'proposeTemplate',
+      args: [...content, release],
+      afterOthers: true,
     })
   }
   return calls
-}
-
-function wholeIn(flag: string, text: string, min: number, max: number): number {
-  if (/^\d{1,4}$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text)
-  throw inputError('usage', `invalid ${flag} "${text}": expected a whole number from ${min} to ${max}`)
 }

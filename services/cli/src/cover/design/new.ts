@@ -1,12 +1,15 @@
 import { basename, dirname, extname, relative, resolve } from 'node:path'
 import { indexPhases, readHistory } from '@nexus/cover/backtest/history/seasons'
+import { hasSeveralStations, stationTables } from '@nexus/cover/backtest/history/station-tables'
 import { tableBytes } from '@nexus/cover/backtest/history/stations'
 import { readBadYears } from '@nexus/cover/backtest/losses'
 import { moneyText, parseMoney } from '@nexus/cover/backtest/money'
-import { joinedHistory } from '@nexus/cover/backtest/node/history-files'
-import { isOfMany, stationTables } from '@nexus/cover/backtest/run'
+import { readHistoryFiles } from '@nexus/cover/backtest/node/history-files'
+import { nodeHost } from '@nexus/cover/backtest/node/host'
+import { designSources } from '@nexus/cover/backtest/node/load-study'
 import { parseSeason, type Season, seasonText } from '@nexus/cover/backtest/season'
 import { seasonTotals } from '@nexus/cover/backtest/season-total'
+import { describeIndex } from '@nexus/cover/design/describe-index'
 import { type DesignIndex, readDesign } from '@nexus/cover/design/design'
 import { type Found, fitToBadYears, type Village } from '@nexus/cover/design/fit'
 import { phasesOfTable } from '@nexus/cover/design/from-table'
@@ -22,32 +25,11 @@ import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { requireAbsent } from '../../shared/files.ts'
-import type { NetworkOptions } from '../../shared/network-options.ts'
 import { emit } from '../../shared/output.ts'
 import { lineProgress } from '../../shared/progress.ts'
 import { type Questions, terminalQuestions } from '../../shared/questions.ts'
 import { readCoverFile } from '../../shared/terms-file.ts'
-import { indexIn, sourcesFor } from '../backtest/study.ts'
-
-export interface NewOptions extends NetworkOptions {
-  template?: string
-  table?: string
-  station?: string
-  season?: string[]
-  limit?: string
-  payout?: string
-  pays?: string
-  name?: string
-  losses?: string
-  /** `table`, `stations`, or the name of a published grid. */
-  source: string
-  place?: string[]
-  places?: string
-  from?: string
-  mirror?: string
-  sites?: string
-  json?: true
-}
+import type { NewOptions } from './options.ts'
 
 /** Writes a design that is ready for a backtest. */
 export async function newDesign(file: string, settings: readonly string[], options: NewOptions): Promise<void> {
@@ -63,7 +45,7 @@ export async function newDesign(file: string, settings: readonly string[], optio
     const notes: string[] = []
     const design = await designFrom({ file, settings, options, questions, catalogue, notes })
     const text = designText(design)
-    readDesign(text, file, sourcesFor(file, catalogue)) // what is wrong with it shows now
+    readDesign(text, file, designSources(file, catalogue)) // what is wrong with it shows now
     await writeFileDurably(file, new TextEncoder().encode(text))
     emit(options.json === true, { file, design, notes }, () =>
       [
@@ -153,7 +135,10 @@ async function designFrom(asked: Asked): Promise<WrittenDesign> {
     ...gauges,
   }
   return template === null
-    ? { ...written, phases: phasesOfTable(await tableIn(options.table ?? ''), limit, indexIn(asked.catalogue)(null)) }
+    ? {
+        ...written,
+        phases: phasesOfTable(await tableIn(options.table ?? ''), limit, describeIndex(asked.catalogue)(null)),
+      }
     : { ...written, ...(await fromTemplate(asked, template, station)) }
 }
 
@@ -179,7 +164,7 @@ const METRIC_OF: Readonly<Record<string, WrittenGauges['metric']>> = { mm: 'rain
 /** The index decides which sensors are needed. */
 async function gaugesFor({ options, questions, catalogue }: Asked, template: Template | null) {
   const model = template === null || template.index === RAIN ? null : template.index
-  const { unit } = indexIn(catalogue)(model, template?.settings)
+  const { unit } = describeIndex(catalogue)(model, template?.settings)
   const metric = METRIC_OF[unit]
   if (metric === undefined)
     throw inputError(
@@ -253,7 +238,7 @@ async function fromTemplate(
   const given = options.pays
   if (given !== undefined) return { ...about, ...withRules(seasons.map(() => given)) }
 
-  const index: DesignIndex = { model, ...indexIn(catalogue)(model, settings) }
+  const index: DesignIndex = { model, ...describeIndex(catalogue)(model, settings) }
   const shape = oneOf(Object.fromEntries(shapes.map(one => [one, one])), options.payout ?? 'ramp', 'payout') as Shape
   const asSettings = Object.entries(settings).map(([key, value]) => `${key}=${value}`)
   if (options.losses !== undefined) {
@@ -281,12 +266,12 @@ async function fromTemplate(
       ),
     )
   }
-  const history = { ...(await joinedHistory([station])), design: { settings: asSettings, index } }
+  const history = { ...(await readHistoryFiles([station])), host: nodeHost, design: { settings: asSettings, index } }
   try {
     // a file that is too large to be read at once has many stations
     if (history.parts === undefined) return { ...about, ...withRules(await rulesFrom(history.bytes)) }
   } catch (error) {
-    if (!(await isOfMany(error, history))) throw error
+    if (!(await hasSeveralStations(error, history))) throw error
   }
   const places = []
   for (const table of (await stationTables(history)).values()) {
@@ -309,7 +294,7 @@ async function fitted(
   given: { station: string; season: Season; settings: readonly string[]; index: DesignIndex; file: string },
 ): Promise<Pick<WrittenDesign, 'season' | 'pays' | 'places'>> {
   const { station, season, settings, index, file } = given
-  const measured = { ...(await joinedHistory([station])), design: { settings, index } }
+  const measured = { ...(await readHistoryFiles([station])), host: nodeHost, design: { settings, index } }
   const badYears = await badYearsIn(file)
   const villageIn = async (own: Uint8Array, bad: ReadonlySet<number>): Promise<Village> => {
     const history = await readHistory({ catalogue, file: station, bytes: own, model: null, adapter: null, settings })

@@ -1,7 +1,7 @@
-import { backtestDocument } from '@nexus/cover/backtest/documents/json'
+import { describeBacktest } from '@nexus/cover/backtest/documents/json'
 import { moneyText } from '@nexus/cover/backtest/money'
 import type { Report } from '@nexus/cover/backtest/report'
-import { placesOf, singleReport } from '@nexus/cover/backtest/run'
+import { runBacktest } from '@nexus/cover/backtest/run'
 import { z } from 'zod'
 import { readStudy } from '../../cover/backtest/study.ts'
 import { tool } from '../tool.ts'
@@ -26,9 +26,9 @@ export const backtestCover = tool({
   answer: async ({ file, station, season, pays, limit }, world) => {
     const options = { ...(season && { season }), ...(pays && { pays }), ...(limit && { limit }) }
     const study = await readStudy(await world.file(file), station ? [`station=${station}`] : [], options)
-    const report = await singleReport(study)
-    if (report) return oneReport(report)
-    const places = await placesOf(study, () => {})
+    const result = await runBacktest(study)
+    if (result.kind === 'single') return oneReport(result.report)
+    const { places } = result
     return {
       places: places.slice(0, MAX_PLACES).map(({ name, report, problem }) =>
         report
@@ -46,7 +46,7 @@ export const backtestCover = tool({
 })
 
 function oneReport(report: Report) {
-  const { phases, years, expectedLoss, premium, ...found } = backtestDocument(report, [])
+  const { phases, years, expectedLoss, premium, ...found } = describeBacktest(report)
   return {
     index: found.index.title,
     pays: phases.map(({ name, season, pays, limit }) => ({ name, season, pays, limit })),

@@ -1,38 +1,11 @@
-import { printable } from '@nexus/kit/printable'
 import { doubtsText } from '../doubts.ts'
 import { moneyText } from '../money.ts'
-import { amountOf, paysText, percent, type Report, shareText, spanText, togetherText, yearName } from '../report.ts'
+import { combinationText, paysText, percent, type Report, shareAmountText, shareText, yearName } from '../report.ts'
 import type { Tail } from '../tail.ts'
-
-/** The answer in a few lines, for a terminal. */
-export function backtestText(report: Report, files: readonly string[]): string {
-  return [
-    `${report.understood}; seasons ${spanText(report)}`,
-    ...rulesText(report),
-    ...findings(report),
-    ...adviceText(report),
-    ...filesText(files),
-  ]
-    .map(printable)
-    .join('\n')
-}
-
-const KINDS: readonly (readonly [ending: string, what: string])[] = [
-  ['-wording.html', 'For buyers and regulators'],
-  ['.html', 'To send'],
-  ['-ept.csv', 'For reinsurers'],
-  ['-plt.csv', 'For reinsurers'],
-  ['.csv', 'For spreadsheets'],
-  ['-certificate.json', 'To repeat it'],
-]
-
-/** The purpose of each file. */
-export const filesText = (files: readonly string[]): string[] =>
-  files.map(file => `${KINDS.find(([ending]) => file.endsWith(ending))?.[1] ?? 'Written'}: ${file}`)
 
 /** The rules of the cover. */
 export function rulesText({ design }: Report): string[] {
-  const together = togetherText(design)
+  const together = combinationText(design)
   if (together === null) return design.phases.map(phase => `Pays ${paysText(design, phase)}`)
   const phases = design.phases.map(
     phase =>
@@ -66,7 +39,7 @@ function paidText(report: Report): string {
 
 export const yearsText = (count: number): string => `${count} ${count === 1 ? 'year' : 'years'}`
 
-const withoutResult = ({ years }: Report) => years.filter(({ payout }) => payout === null)
+export const withoutResult = ({ years }: Report) => years.filter(({ payout }) => payout === null)
 
 export function missingText(report: Report): string[] {
   const without = withoutResult(report)
@@ -75,24 +48,6 @@ export function missingText(report: Report): string[] {
     ([reason, results = []]) => `${results.map(({ year }) => yearName(report, year)).join(', ')} (${reason})`,
   )
   return [`No result for ${yearsText(without.length)}: ${reasons.join('; ')}`]
-}
-
-/** Up to so many missing days, it makes sense to accept a season. */
-const MAX_ADVISED_DAYS = 10
-
-function adviceText(report: Report): string[] {
-  const { fallback } = report.design
-  if (fallback !== null && fallback.history === null && withoutResult(report).length > 0)
-    return [`To see what ${fallback.source} pays where the station misses too many days, add "history" to the fallback`]
-  if (report.understood.includes('time covered not stated') && report.counted === 0)
-    return ['The list does not say what time it covers: add it, such as from=2003-01-01 to=2013-01-01']
-  const acceptable = withoutResult(report)
-    .map(({ missingDays }) => missingDays)
-    .filter(days => days > report.design.maxMissingDays && days <= MAX_ADVISED_DAYS)
-  if (acceptable.length === 0 || fallback !== null) return []
-  const most = Math.max(...acceptable)
-  const how = report.design.file === null ? `--max-missing-days ${most}` : `"maxMissingDays": ${most} to the design`
-  return [`To accept seasons with up to ${most} missing ${most === 1 ? 'day' : 'days'}, add ${how}`]
 }
 
 function riskText(report: Report): string[] {
@@ -104,7 +59,7 @@ function riskText(report: Report): string[] {
   const isKnown = ({ valueAtRisk }: Tail) => valueAtRisk !== null
   const unknown = tails.find(tail => !isKnown(tail))
   return [
-    `Expected loss ${moneyText(assets, limit)} a year (${amountOf(report, interval.low)} to ${amountOf(report, interval.high)}), ${percent(share)} of the limit, from ${yearsText(counted)}`,
+    `Expected loss ${moneyText(assets, limit)} a year (${shareAmountText(report, interval.low)} to ${shareAmountText(report, interval.high)}), ${percent(share)} of the limit, from ${yearsText(counted)}`,
     `Pays in ${percent(attachment.probability)} of years (${percent(chance.low)} to ${percent(chance.high)})`,
     ...fittedText(report),
     ...tails
@@ -140,7 +95,7 @@ function fallbackText(report: Report): string[] {
 /** The results of a fitted distribution, beside those of the years themselves. */
 export function fittedText(report: Report): string[] {
   if (report.fittedLoss === null) return []
-  const amount = `${amountOf(report, report.fittedLoss)} ${report.design.limit.currency}`
+  const amount = `${shareAmountText(report, report.fittedLoss)} ${report.design.limit.currency}`
   return [`Second opinion: ${amount}, from a gamma distribution fitted to the rain`]
 }
 

@@ -1,15 +1,17 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { formatDay } from '../../../../../oracles/shared/calendar.ts'
 import { doubtsText } from '../doubts.ts'
-import { indexText, methodOf, paysText, type Report } from '../report.ts'
+import { indexText, methodText, type Place, paysText, type Report } from '../report.ts'
 import type { Payout } from '../year-result.ts'
 
-/** Everything, for programs. Amounts are decimal text in the currency of the limit; `assets` are in its smallest unit. */
-export function backtestDocument(report: Report, files: readonly string[]) {
+export type BacktestDescription = ReturnType<typeof describeBacktest>
+
+/** All facts of a back-test, for programs. Amounts are decimal text in the currency of the limit; `assets` are in its smallest unit. */
+export function describeBacktest(report: Report) {
   const { design, expectedLoss, attachment, losses, counted } = report
   const { limit, index, phases } = design
   const money = (assets: bigint) => unscaleDecimal(assets, limit.decimals)
-  const payoutOf = (payout: Payout | null) =>
+  const payoutJson = (payout: Payout | null) =>
     payout && { payoutWad: payout.wad, assets: payout.assets, amount: money(payout.assets) }
   const ofLimit = (share: number) => Number(money(limit.assets)) * share
   return {
@@ -37,9 +39,9 @@ export function backtestDocument(report: Report, files: readonly string[]) {
       phases: result.phases.map(phase => ({
         index: phase.x === null ? null : indexText(report, phase),
         ...(phase.date === undefined ? {} : { date: phase.date }),
-        payout: payoutOf(phase.payout),
+        payout: payoutJson(phase.payout),
       })),
-      payout: payoutOf(result.payout),
+      payout: payoutJson(result.payout),
       reason: result.reason || null,
     })),
     counted,
@@ -72,12 +74,18 @@ export function backtestDocument(report: Report, files: readonly string[]) {
     fallback: report.fallback && {
       ...report.fallback,
       differs: report.fallback.differs.map(({ year, station, fallback }) => ({
-        ...{ year, station: payoutOf(station), fallback: payoutOf(fallback) },
+        year,
+        station: payoutJson(station),
+        fallback: payoutJson(fallback),
       })),
     },
     /** Signs of a broken or moved instrument. */
     doubts: doubtsText(report),
-    method: methodOf(report),
-    files,
+    method: methodText(report),
   }
 }
+
+export type PlaceDescription = { place: string } & (BacktestDescription | { problem: string })
+
+export const describePlace = ({ name, report, problem }: Place): PlaceDescription =>
+  report === null ? { place: name, problem } : { place: name, ...describeBacktest(report) }

@@ -1,12 +1,12 @@
 import { html, Markup, nothing } from '@nexus/evidence/aep/html'
 import { STYLE } from '@nexus/evidence/aep/page-style'
 import { amountText, exactText, moneyText } from '../money.ts'
-import { indexText, methodOf, percent, premiumParts, type Report, shareText, spanText, yearName } from '../report.ts'
+import { indexText, methodText, percent, premiumParts, type Report, shareText, spanText, yearName } from '../report.ts'
 import type { Payout } from '../year-result.ts'
 import { barChart } from './chart.ts'
 import { findings, rulesText } from './findings.ts'
 import { payoutCurve } from './payout-curve.ts'
-import { noteOf } from './years-table.ts'
+import { yearNote } from './years-table.ts'
 
 /** Tells that this command wrote a page. */
 export const PAGE_MARK = '<meta name="generator" content="nexus cover backtest">'
@@ -17,7 +17,7 @@ td.number,th.number{text-align:right}.years tbody th{width:auto}
 `
 
 /** A page that fetches nothing and runs nothing. All text from files and options stays text. */
-export function pageOf(
+export function renderPage(
   { title, kind, heading, loss, most }: { title: string; kind: string; heading: string; loss: string; most: string },
   main: Markup,
 ): string {
@@ -49,7 +49,7 @@ export function backtestPage(report: Report): string {
   const { design, source, understood, years, expectedLoss, premium } = report
   const { index, limit, phases, name: title } = design
   const isOne = phases.length === 1
-  const results = years.map(result => ({ result, name: yearName(report, result.year), note: noteOf(report, result) }))
+  const results = years.map(result => ({ result, name: yearName(report, result.year), note: yearNote(report, result) }))
   const head = (text: string) => html`<th scope="col" class="number">${text}</th>`
   const number = (text: string) => html`<td class="number">${text}</td>`
   const amount = (payout: Payout | null) => (payout === null ? '' : amountText(payout.assets, limit))
@@ -103,9 +103,9 @@ ${
       html`<tr><th scope="row">${name}</th>${result.phases.map(phase => html`${number(indexText(report, phase))}${isOne ? nothing : number(amount(phase.payout))}`)}${number(`${result.missingDays}`)}${number(result.payout ? shareText(result.payout.wad) : '')}${number(amount(result.payout))}<td>${note}</td></tr>`,
   )}</tbody></table></section>
 <section><h2>Data</h2><p>${`${source}: ${understood}`}</p></section>
-<section><h2>Method</h2><ul>${methodOf(report).map(line => html`<li>${line}</li>`)}</ul></section>
+<section><h2>Method</h2><ul>${methodText(report).map(line => html`<li>${line}</li>`)}</ul></section>
 </main>`
-  return pageOf(
+  return renderPage(
     {
       title: `${title}: what this cover would have paid`,
       kind: `What this cover would have paid, ${spanText(report)}`,

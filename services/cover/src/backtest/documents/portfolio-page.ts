@@ -1,14 +1,14 @@
 import { html, nothing } from '@nexus/evidence/aep/html'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { amountText, moneyText } from '../money.ts'
-import { type Together, togetherText } from '../portfolio.ts'
-import { amountOf, methodOf, type Report } from '../report.ts'
+import { type Portfolio, portfolioText } from '../portfolio.ts'
+import { methodText, type Place, type Report, shareAmountText } from '../report.ts'
 import { barChart } from './chart.ts'
-import { pageOf } from './page.ts'
-import { noteOfPlace, type Place, reaches } from './places.ts'
+import { renderPage } from './page.ts'
+import { attachmentAndExhaustion, placeNote } from './places.ts'
 
 /** All places of a cover on one page that can be sent. */
-export function placesPage(name: string, places: readonly Place[], together: Together | null): string {
+export function portfolioPage(name: string, places: readonly Place[], together: Portfolio | null): string {
   const reports = places.flatMap(({ report }) => report ?? [])
   const [first] = reports
   const sumOf = (amountIn: (report: Report) => bigint) =>
@@ -24,15 +24,15 @@ export function placesPage(name: string, places: readonly Place[], together: Tog
     if (report === null) return html`<tr><th scope="row">${place}</th><td colspan="6">${problem}</td></tr>`
     const { design, expectedLoss, paid, counted, premium } = report
     const { low, high } = expectedLoss.interval
-    const pays = reaches(design).map(([trigger, exit]) => `${trigger} to ${exit}`)
-    return html`<tr><th scope="row">${place}</th>${cell(pays.join(', '))}${cell(`${paid} of ${counted}`)}${cell(amountText(expectedLoss.assets, design.limit))}${cell(`${amountOf(report, low)} to ${amountOf(report, high)}`)}${cell(premium === null ? '' : amountText(premium.assets, design.limit))}<td>${noteOfPlace(report)}</td></tr>`
+    const pays = attachmentAndExhaustion(design).map(([trigger, exit]) => `${trigger} to ${exit}`)
+    return html`<tr><th scope="row">${place}</th>${cell(pays.join(', '))}${cell(`${paid} of ${counted}`)}${cell(amountText(expectedLoss.assets, design.limit))}${cell(`${shareAmountText(report, low)} to ${shareAmountText(report, high)}`)}${cell(premium === null ? '' : amountText(premium.assets, design.limit))}<td>${placeNote(report)}</td></tr>`
   })
   const { years, limit } = together ?? { years: [], limit: null }
   const main = html`<main>
 ${
   together === null || limit === null
     ? nothing
-    : html`<section><h2>All places together</h2><ul>${togetherText(together).map(line => html`<li>${line}</li>`)}</ul></section>
+    : html`<section><h2>All places together</h2><ul>${portfolioText(together).map(line => html`<li>${line}</li>`)}</ul></section>
 <figure><div class="plot pays" tabindex="0" role="group" aria-label="Payouts">${barChart({
         title: 'What all places together would have cost in each year',
         unit: limit.currency,
@@ -50,11 +50,11 @@ ${
 <table class="years"><thead><tr><th scope="col">place</th>${head(`pays from, to (${first.design.index.unit})`)}${head('years paid')}${head(`expected loss (${first.design.limit.currency})`)}${head('range')}${head('premium')}<th scope="col">note</th></tr></thead>
 <tbody>${rows}</tbody></table></section>
 <section><h2>Data</h2><p>${`${first.source}, first place: ${first.understood}`}</p></section>
-<section><h2>Method</h2><ul>${methodOf(first, true).map(line => html`<li>${line}</li>`)}</ul></section>`
+<section><h2>Method</h2><ul>${methodText(first, true).map(line => html`<li>${line}</li>`)}</ul></section>`
 }
 </main>`
   const insured = `${places.length} places`
-  return pageOf(
+  return renderPage(
     {
       title: `${name}: what this cover would have paid at ${insured}`,
       kind: `What this cover would have paid at ${insured}`,

@@ -8,14 +8,14 @@ import { reachOf } from '../../terms/reach.ts'
 import { partsOf } from '../../terms/trigger.ts'
 import { moneyText } from '../money.ts'
 import {
-  isOfDays,
-  lostDayText,
-  methodOf,
+  combinationText,
+  hasDailyIndex,
+  methodText,
+  missingDayText,
   percent,
   premiumParts,
   type Report,
   spanText,
-  togetherText,
 } from '../report.ts'
 import { payoutTable } from './payout-table.ts'
 
@@ -57,8 +57,8 @@ ${reports.map(report => placeSection(report, isOne))}
 <section><h2>What it does not cover</h2><ul>
 ${notCovered(design).map(text => html`<li>${text}</li>`)}
 <li>Anything outside of the dates above.</li></ul></section>
-<section><h2>If measurements are missing</h2><p>${missingText(design, first === undefined || isOfDays(first))}</p></section>
-<section><h2>For the regulator</h2>${reports.map(report => regulatorText(report, first && report !== first ? methodOf(first) : []))}</section>
+<section><h2>If measurements are missing</h2><p>${missingText(design, first === undefined || hasDailyIndex(first))}</p></section>
+<section><h2>For the regulator</h2>${reports.map(report => regulatorText(report, first && report !== first ? methodText(first) : []))}</section>
 </main>
 </body>
 </html>
@@ -68,7 +68,7 @@ ${notCovered(design).map(text => html`<li>${text}</li>`)}
 function placeSection(report: Report, isOne: boolean): Markup {
   const { design, source, paid, counted, premium } = report
   const { phases, limit } = design
-  const together = togetherText(design)
+  const together = combinationText(design)
   const rows = [
     ['Place', design.place ?? design.name],
     ['Measured by', design.source ?? `the station whose data are in ${source}`],
@@ -156,10 +156,10 @@ function missingText(design: Design, isCounted: boolean): string {
   if (!isCounted) return 'If the data do not cover the season, there is no result, and nothing is paid until they do.'
   const days = `${maxMissingDays} ${maxMissingDays === 1 ? 'day' : 'days'}`
   if (fallback !== null)
-    return `If the station misses more than ${days}, or ends, ${fallback.source} counts in its place. With fewer, ${lostDayText(design)}.`
+    return `If the station misses more than ${days}, or ends, ${fallback.source} counts in its place. With fewer, ${missingDayText(design)}.`
   return maxMissingDays === 0
     ? 'A season with a missing day has no result, and pays nothing until the station has reported it.'
-    : `Up to ${days} can be missing: ${lostDayText(design)}. With more missing, there is no result, and nothing is paid.`
+    : `Up to ${days} can be missing: ${missingDayText(design)}. With more missing, there is no result, and nothing is paid.`
 }
 
 /** @param said what holds for all places and was said of the first */
@@ -168,7 +168,7 @@ function regulatorText(report: Report, said: readonly string[]): Markup {
   const { limit, phases } = design
   const ratio = premium && Number(expectedLoss.assets) / Number(premium.assets)
   const lines = [
-    ...methodOf(report).filter(line => !said.includes(line)),
+    ...methodText(report).filter(line => !said.includes(line)),
     `Years: ${spanText(report)}. It pays in ${percent(attachment.probability)} of them.`,
     ...(premium === null
       ? []

@@ -34,14 +34,14 @@ export function yearsTable(report: Report): string {
     ]),
     result.payout === null ? '' : unscaleDecimal(result.payout.wad / 10n ** 12n, 4),
     money(result.payout?.assets),
-    noteOf(report, result),
+    yearNote(report, result),
   ])
   const last = ['payout (% of the limit)', `payout (${limit.currency})`, 'note']
   return csvText([['year', 'from', 'to', 'missing days', ...names, ...last], ...rows])
 }
 
 /** Why a year has no result, or how its payout agrees with the loss that people remember. */
-export function noteOf({ losses, fallback }: Report, { year, reason }: YearResult): string {
+export function yearNote({ losses, fallback }: Report, { year, reason }: YearResult): string {
   if (reason !== '') return `no result: ${reason}`
   const source = fallback?.used.includes(year) ? `by ${fallback.source}` : ''
   return [lossNote(losses, year), source].filter(note => note !== '').join(', ')

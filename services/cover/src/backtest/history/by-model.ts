@@ -4,13 +4,13 @@ import type { Dataset, Observation } from '@nexus/kit/observation'
 import { civilFromDays, SECONDS_PER_DAY } from '../../../../../oracles/shared/calendar.ts'
 import type { SeasonDays } from '../season.ts'
 import type { SeasonIndex } from '../season-total.ts'
-import { dayOf } from './day-of.ts'
+import { observationDay } from './day-of.ts'
 
 /**
  * The index of each season by a model. It gets the observations of that season only, so that the time for all seasons grows no faster than
  * the history.
  */
-export async function byModel(
+export async function indexByModel(
   dataset: Dataset,
   seasons: readonly SeasonDays[],
   model: CatalogueModel,
@@ -20,7 +20,7 @@ export async function byModel(
   const normalised = model.normaliseParams(params)
   const byYear = new Map(seasons.map(season => [season.year, { season, observations: [] as Observation[] }]))
   for (const observation of dataset.observations) {
-    const day = dayOf(observation.time)
+    const day = observationDay(observation.time)
     const { year } = civilFromDays(day)
     // a season that crosses New Year began in the year before
     const found = [year, year - 1].map(one => byYear.get(one)).find(one => one && holds(one.season, day))

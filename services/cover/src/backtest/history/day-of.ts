@@ -9,7 +9,7 @@ import {
 const DAY = 'YYYY-MM-DD'.length
 
 /** The day of an observation's time; of a month, its first day. */
-export function dayOf(time: string): number {
+export function observationDay(time: string): number {
   // of millions of days, which adapters have checked, nothing is copied
   if (time.length === DAY) return daysFromCivil(numberIn(time, 0, 4), numberIn(time, 5, 7), numberIn(time, 8, 10))
   const month = parseMonth(time)

@@ -3,14 +3,14 @@ import type { Design, DesignPhase } from '../../design/design.ts'
 import { START_MODEL } from '../../design/starts.ts'
 import { paysForLess } from '../../terms/reach.ts'
 import { seasonsWithin } from '../season.ts'
-import { dayOf } from './day-of.ts'
+import { observationDay } from './day-of.ts'
 import type { HistoryData } from './seasons.ts'
 
 /**
  * Says for each phase what rain a missing day counts as, if the design accepts some and does not say it itself. Nobody may gain by losing a
  * day: for a payout on little rain, it counts as the wettest day of these seasons, and for one on much rain, as dry.
  */
-export function withLostDays(design: Design, history: HistoryData): Design {
+export function withMissingDayRain(design: Design, history: HistoryData): Design {
   const { model, params } = history
   const isOfRain = model === null || model.id === START_MODEL
   if (!isOfRain || design.maxMissingDays === 0 || params['lostDayMm'] !== undefined) return design
@@ -20,7 +20,7 @@ export function withLostDays(design: Design, history: HistoryData): Design {
 }
 
 function wettestIn({ dataset }: HistoryData, { season }: DesignPhase): string {
-  const days = dataset.observations.map(({ time }) => dayOf(time))
+  const days = dataset.observations.map(({ time }) => observationDay(time))
   const [from, to] = days.reduce(([low, high], day) => [Math.min(low, day), Math.max(high, day)], [Infinity, -Infinity])
   if (from > to) return '0'
   const windows = seasonsWithin(season, from, to + 1)

@@ -1,4 +1,3 @@
-import { isAscii } from 'node:buffer'
 import { type Computed, type NamedInput, parseInputs } from '@nexus/evidence/packs/compute'
 import { NexusError } from '@nexus/kit/errors'
 import type { Observation } from '@nexus/kit/observation'
@@ -15,7 +14,6 @@ const UNDERSTOOD = /^(table, (?!.*prcp).* in mm(?: \(not stated[^)]*\))?), \d+ d
 /** Text that can only be an amount in mm: 999 often means a missing value. */
 const AMOUNT = /^(?!999)(?:0|[1-9]\d{0,2})(?:\.\d{1,3})?$/
 const DATE = 'YYYY-MM-DD'.length
-const BOM = 0xef
 
 /**
  * Reads a table of the commonest form in a tenth of the time that its adapter needs, for files with 1,000 stations: amounts of mm by day, in
@@ -26,12 +24,11 @@ export async function readPlainDays({ source, options, inputs }: Asked): Promise
   const [input, ...others] = inputs
   if (input === undefined || others.length > 0 || source.adapter !== 'csv' || Object.keys(options).length > 0)
     return null
-  const bytes = Buffer.from(input.bytes.buffer, input.bytes.byteOffset, input.bytes.length)
-  const body = bytes[0] === BOM ? bytes.subarray(3) : bytes
-  if (!isAscii(body)) return null
-  const text = body.toString('latin1')
+  const text = new TextDecoder().decode(input.bytes) // without its byte-order mark
+  if (/[\u0080-\uffff]/.test(text)) return null
   const sample = text.split('\n', SAMPLE)
-  const known = await readSample({ source, options, inputs: [{ ...input, bytes: Buffer.from(sample.join('\n')) }] })
+  const bytes = new TextEncoder().encode(sample.join('\n'))
+  const known = await readSample({ source, options, inputs: [{ ...input, bytes }] })
   const [, understood] = UNDERSTOOD.exec(known?.read[0]?.understood ?? '') ?? []
   if (known === null || understood === undefined) return null
   const { observations: first, coverage } = known.dataset
@@ -77,7 +74,7 @@ function daysFrom(text: string, from: number, { time, value, ...same }: Observat
     const next = text.indexOf(after, amount)
     if (next < 0 || !text.startsWith(before, at) || !text.startsWith(between, date + DATE)) return null
     const [day, depth] = [text.slice(date, date + DATE), text.slice(amount, next)]
-    const position = positionOf(day)
+    const position = dayNumber(day)
     if (position === null || position <= last || !AMOUNT.test(depth)) return null
     found.push({ ...same, id: day, time: day, value: depth })
     last = position
@@ -90,7 +87,7 @@ function daysFrom(text: string, from: number, { time, value, ...same }: Observat
 const positions = new Map<string, number | null>()
 const MAX_POSITIONS = 100_000
 
-function positionOf(day: string): number | null {
+function dayNumber(day: string): number | null {
   let position = positions.get(day)
   if (position === undefined) {
     position = parseDay(day)

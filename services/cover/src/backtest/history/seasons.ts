@@ -1,4 +1,3 @@
-import { basename } from 'node:path'
 import type { Catalogue, CatalogueModel, CatalogueSource } from '@nexus/evidence/packs/catalogue'
 import { parseInputs } from '@nexus/evidence/packs/compute'
 import { readSettings } from '@nexus/evidence/packs/index-run'
@@ -9,8 +8,9 @@ import { inputError } from '@nexus/kit/errors'
 import type { Dataset, Observation, Params } from '@nexus/kit/observation'
 import { type Season, type SeasonDays, seasonDays, seasonsWithin, seasonText, yearsAfter } from '../season.ts'
 import { type SeasonIndex, seasonTotals } from '../season-total.ts'
-import { byModel } from './by-model.ts'
-import { dayOf } from './day-of.ts'
+import { indexByModel } from './by-model.ts'
+import { observationDay } from './day-of.ts'
+import { fileName } from './file-name.ts'
 import { readPlainDays } from './plain-days.ts'
 
 export interface HistoryInput {
@@ -50,7 +50,7 @@ export const RAIN_MODEL = 'rain-sum'
 
 export async function readHistory(input: HistoryInput): Promise<HistoryData> {
   const { catalogue, file, bytes } = input
-  const inputs = [{ name: basename(file), bytes }]
+  const inputs = [{ name: fileName(file), bytes }]
   const model = catalogue.model(input.model ?? RAIN_MODEL)
   const source = catalogue.source(input.adapter ?? (await adapterFor(catalogue, model, inputs[0])))
   const settings = readSettings(
@@ -120,7 +120,7 @@ export async function indexPhases(
 ): Promise<(SeasonDays & SeasonIndex)[][]> {
   const { dataset, model, params } = history
   const seasons = phases.map(({ season }) => season)
-  const years = given ?? yearsIn(history, seasons)
+  const years = given ?? yearsCovered(history, seasons)
   const indexed = phases.map(async ({ season, params: own }) => {
     const later = yearsAfter(seasons[0] ?? season, season)
     const windows = years.map(year => seasonDays(season, year + later))
@@ -131,7 +131,7 @@ export async function indexPhases(
     const indexOf =
       model === null
         ? refusing(() => seasonTotals(counted, maxMissingDays, lostDayMm))
-        : await byModel(dataset, windows, model, { ...ownParams, ...missingDaysParam(model, maxMissingDays) })
+        : await indexByModel(dataset, windows, model, { ...ownParams, ...missingDaysParam(model, maxMissingDays) })
     return refusing(() => windows.map((window, n) => ({ ...window, ...indexOf(window), year: years[n] ?? 0 })))
   })
   return Promise.all(indexed)
@@ -147,12 +147,12 @@ function nearTo(windows: readonly SeasonDays[], dataset: Dataset): Dataset {
   const near = new Set<number>()
   for (const { first, end } of windows) for (let day = first - LONGEST_TOTAL; day < end; day++) near.add(day)
   const isNear = ({ time }: Observation, n: number) =>
-    n === start || n === observations.length - 1 || near.has(dayOf(time))
+    n === start || n === observations.length - 1 || near.has(observationDay(time))
   return { ...dataset, observations: observations.filter(isNear) }
 }
 
-function yearsIn({ file, dataset }: HistoryData, phases: readonly Season[]): number[] {
-  const [from, end] = spanOf(dataset)
+function yearsCovered({ file, dataset }: HistoryData, phases: readonly Season[]): number[] {
+  const [from, end] = daysCovered(dataset)
   const years = phases.flatMap(season =>
     seasonsWithin(season, from, end).map(({ year }) => year - yearsAfter(phases[0] ?? season, season)),
   )
@@ -165,16 +165,16 @@ function yearsIn({ file, dataset }: HistoryData, phases: readonly Season[]): num
 }
 
 /** The first day of the data, and the day after the last. */
-function spanOf({ coverage, observations }: Dataset): [from: number, end: number] {
+function daysCovered({ coverage, observations }: Dataset): [from: number, end: number] {
   let [first, last] = [Infinity, -Infinity]
   for (const { time } of observations) {
-    const day = dayOf(time)
+    const day = observationDay(time)
     if (day < first) first = day
     if (day > last) last = day
   }
   if (first > last) return [0, 0]
-  const end = coverage.to === null ? last + 1 : Math.max(last + 1, dayOf(coverage.to))
-  return [Math.min(first, coverage.from === null ? first : dayOf(coverage.from)), end]
+  const end = coverage.to === null ? last + 1 : Math.max(last + 1, observationDay(coverage.to))
+  return [Math.min(first, coverage.from === null ? first : observationDay(coverage.from)), end]
 }
 
 export const countsMissingDays = ({ paramSchema }: CatalogueModel): boolean =>

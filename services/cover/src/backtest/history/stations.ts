@@ -1,11 +1,10 @@
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { quoted } from '@nexus/kit/csv'
 import { inputError } from '@nexus/kit/errors'
-import { type Dialect, dialectOf, plainName } from '../../../../../oracles/shared/intake/dialect.ts'
+import { type Dialect, dialectOf, plainName } from '@nexus/kit/tables/dialect'
+import { readRecords } from '@nexus/kit/tables/records'
 import { bareExports } from '../../../../../oracles/shared/intake/exports.ts'
 import type { NamedColumns } from '../../../../../oracles/shared/intake/rain-columns.ts'
-import { readRecords } from '../../../../../oracles/shared/intake/records.ts'
-import { tableText } from '../../../../../oracles/shared/intake/table-text.ts'
 import { type Form, formOf, stationsForm } from '../../../../../oracles/shared/table/form.ts'
 import { PLACE_COLUMN } from '../../../../../oracles/shared/table/places.ts'
 
@@ -18,8 +17,16 @@ export interface StationTable {
 }
 
 /** With a byte-order mark, which spares the parser the search for the encoding. */
-export const tableBytes = ({ pieces }: StationTable): Uint8Array =>
-  Buffer.concat([Buffer.from('\ufeff'), ...pieces.map(piece => inflateRawSync(piece))])
+export function tableBytes({ pieces }: StationTable): Uint8Array {
+  const parts = [new TextEncoder().encode('\ufeff'), ...pieces.map(piece => inflateRawSync(piece))]
+  const bytes = new Uint8Array(parts.reduce((length, part) => length + part.length, 0))
+  let at = 0
+  for (const part of parts) {
+    bytes.set(part, at)
+    at += part.length
+  }
+  return bytes
+}
 
 /** The header stands within so many characters. */
 const HEAD = 262_144
@@ -61,13 +68,6 @@ export function stationSplitter(named: NamedColumns, valueName = 'rain') {
       return tables.packed()
     },
   }
-}
-
-/** The same for a file that is read at once, by the names of the stations. */
-export function splitStations(bytes: Uint8Array, named: NamedColumns): ReadonlyMap<string, Uint8Array> {
-  const splitter = stationSplitter(named)
-  splitter.add(tableText(bytes))
-  return new Map([...splitter.end().values()].map(table => [table.name, tableBytes(table)]))
 }
 
 /** Takes whole records and says where they end. */

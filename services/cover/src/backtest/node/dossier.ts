@@ -1,11 +1,11 @@
 import { dirname, relative, resolve } from 'node:path'
 import type { WrittenDesign } from '../../design/schema.ts'
-import { CERTIFICATE_START, certificateOf } from '../certificate.ts'
+import { CERTIFICATE_START, createCertificate } from '../certificate.ts'
 import { EPT_START, exceedanceTable, PLT_START, periodLossTable } from '../documents/ord.ts'
 import type { Output } from '../documents/output.ts'
 import { WORDING_MARK, wordingPage } from '../documents/wording.ts'
 import type { Report } from '../report.ts'
-import type { Study } from '../run.ts'
+import type { Study } from '../study.ts'
 
 /** The documents of a cover beside its backtest: for those who buy it, approve it, reinsure it and check it. */
 export function dossier(study: Study, reports: readonly Report[], folder: string): Output[] {
@@ -19,7 +19,7 @@ export function dossier(study: Study, reports: readonly Report[], folder: string
 
 /** @param folder where the certificate will stand */
 export const certificateText = (study: Study, reports: readonly Report[], folder: string): string =>
-  `${JSON.stringify(certificateOf(designSeenFrom(folder, study), reports), null, 2)}\n`
+  `${JSON.stringify(createCertificate(designSeenFrom(folder, study), reports), null, 2)}\n`
 
 /** The design with the paths of its histories relative to the folder of the certificate. */
 function designSeenFrom(folder: string, { design, file }: Study): WrittenDesign {

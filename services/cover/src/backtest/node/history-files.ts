@@ -5,10 +5,10 @@ import { readInputFile } from '@nexus/evidence/packs/input-file'
 import { MAX_INPUT_BYTES } from '@nexus/evidence/packs/limits'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
+import { isZip } from '@nexus/kit/tables/archive'
+import { encodingOf } from '@nexus/kit/tables/text'
 import { tableText } from '../../../../../oracles/shared/intake/table-text.ts'
-import { encodingOf } from '../../../../../oracles/shared/intake/text.ts'
-import { isZip } from '../../../../../oracles/shared/intake/zip.ts'
-import { type History, historyIn } from '../study.ts'
+import { createHistory, type History } from '../study.ts'
 
 /** A header stands in the first lines of a file. */
 const MAX_HEAD = 100
@@ -17,46 +17,48 @@ const PIECE = 65_536
 
 type Files = readonly [string, ...string[]]
 
+/** @throws NexusError `cannot-read`, `input-too-large` */
+export const readHistoryFile = async (file: string): Promise<History> => createHistory(file, await readInputFile(file))
+
 /**
  * Tables of several years as one, in the order of the command. All need the same columns. If they are too large to be read at once, only their
  * stations are, one by one. @throws NexusError `cannot-read`, `other-columns`
  */
-export async function joinedHistory(files: Files): Promise<History> {
+export async function readHistoryFiles(files: Files): Promise<History> {
   const [file, ...more] = files
   const size = files.reduce((sum, one) => sum + (statSync(one, { throwIfNoEntry: false })?.size ?? 0), 0)
   if (size > MAX_INPUT_BYTES) return largeHistory(files)
-  if (more.length === 0) return historyIn(file)
+  if (more.length === 0) return readHistoryFile(file)
   let text = ''
   for await (const piece of joined(files, async function* (one) {
     yield tableText(await readInputFile(one))
   }))
     text += piece
-  const bytes = new TextEncoder().encode(text)
-  return { file, bytes, historyHash: createHash('sha256').update(bytes).digest('hex') }
+  return createHistory(file, new TextEncoder().encode(text))
 }
 
 async function largeHistory(files: Files): Promise<History> {
   const hash = createHash('sha256')
   let start: Uint8Array | null = null
   for (const file of files)
-    for await (const piece of bytesOf(file)) {
+    for await (const piece of streamBytes(file)) {
       start ??= new Uint8Array(piece)
       hash.update(piece)
     }
   const bytes = start ?? new Uint8Array()
-  if (isZip(bytes)) return historyIn(files[0]) // which says that a workbook is too large
+  if (isZip(bytes)) return readHistoryFile(files[0]) // which says that a workbook is too large
   return { file: files[0], bytes, historyHash: hash.digest('hex'), parts: files }
 }
 
 /** The text of a history, in pieces if it is large. */
-export const textsOf = ({
+export const streamHistory = ({
   bytes,
   parts = [],
 }: Pick<History, 'bytes' | 'parts'>): Iterable<string> | AsyncIterable<string> =>
-  parts.length === 0 ? [tableText(bytes)] : joined(parts, piecesOf)
+  parts.length === 0 ? [tableText(bytes)] : joined(parts, streamText)
 
 /** The bytes of a file, in one buffer that each piece overwrites: gigabytes of them would otherwise wait for the garbage collector. */
-async function* bytesOf(path: string): AsyncGenerator<Uint8Array> {
+async function* streamBytes(path: string): AsyncGenerator<Uint8Array> {
   const file = await open(path)
   try {
     const buffer = new Uint8Array(PIECE)
@@ -70,10 +72,10 @@ async function* bytesOf(path: string): AsyncGenerator<Uint8Array> {
   }
 }
 
-async function* piecesOf(file: string): AsyncGenerator<string> {
+async function* streamText(file: string): AsyncGenerator<string> {
   let decoder: InstanceType<typeof TextDecoder> | null = null
   try {
-    for await (const piece of bytesOf(file)) {
+    for await (const piece of streamBytes(file)) {
       decoder ??= new TextDecoder(encodingOf(piece), { fatal: true })
       yield decoder.decode(piece, { stream: true })
     }

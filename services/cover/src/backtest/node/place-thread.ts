@@ -1,18 +1,19 @@
 /** Calculates one place after the other: see threads.ts. */
 import '@nexus/runtime/built-packages'
 import { parentPort, workerData } from 'node:worker_threads'
-import type { PlaceToReport } from '../run.ts'
-import type { PlaceOfThread, StudyOfThread } from './threads.ts'
+import type { PlaceInput } from '../study.ts'
+import type { ThreadPlace, ThreadStudy } from './threads.ts'
 
-const [{ placeOf }, { loadCatalogue }] = await Promise.all([
+const [{ backtestPlace }, { loadCatalogue }, { nodeHost }] = await Promise.all([
   import('../run.ts'),
   import('@nexus/evidence/packs/catalogue'),
+  import('./host.ts'),
 ])
-const study = { ...(workerData as StudyOfThread), catalogue: loadCatalogue() } // sent by threads.ts
+const study = { ...(workerData as ThreadStudy), host: nodeHost, catalogue: loadCatalogue() } // sent by threads.ts
 
-parentPort?.on('message', async (asked: PlaceToReport) => {
-  const { report, ...place } = await placeOf(study, asked)
-  if (report === null) return parentPort?.postMessage({ ...place, report } satisfies PlaceOfThread)
+parentPort?.on('message', async (asked: PlaceInput) => {
+  const { report, ...place } = await backtestPlace(study, asked)
+  if (report === null) return parentPort?.postMessage({ ...place, report } satisfies ThreadPlace)
   const { design, ...found } = report
-  parentPort?.postMessage({ ...place, report: { ...found, phases: design.phases } } satisfies PlaceOfThread)
+  parentPort?.postMessage({ ...place, report: { ...found, phases: design.phases } } satisfies ThreadPlace)
 })

@@ -3,32 +3,30 @@ import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { Worker } from 'node:worker_threads'
 import { inputError } from '@nexus/kit/errors'
-import type { Place } from '../documents/places.ts'
 import type { StationTable } from '../history/stations.ts'
-import type { Report } from '../report.ts'
-import type { OnPlace, PlaceToReport, takenApart } from '../run.ts'
-import type { Study } from '../study.ts'
+import type { Place, Report } from '../report.ts'
+import type { OnPlace, PlaceInput, StationsInput, Study } from '../study.ts'
 
 /** Each needs some 100 MB of memory. */
 const MAX_THREADS = 3
 /** A thread collects its garbage in time: one place needs some 20 MB, most of which is garbage before the young generation is full. */
 const LIMITS = { maxOldGenerationSizeMb: 256, maxYoungGenerationSizeMb: 48 }
 
-/** Of a study, what a thread can be given. */
-export type StudyOfThread = Omit<Study, 'catalogue' | 'bytes'>
+/** The part of a study that can be copied to a thread. */
+export type ThreadStudy = Omit<Study, 'host' | 'catalogue' | 'bytes'>
 
 /** A place without what all of them have. */
-export interface PlaceOfThread extends Omit<Place, 'report'> {
+export interface ThreadPlace extends Omit<Place, 'report'> {
   report: (Omit<Report, 'design'> & { phases: Report['design']['phases'] }) | null
 }
 
-/** The results of `placeOf` for all places, in their order, from several threads. */
-export async function placesInThreads(study: Study, all: readonly PlaceToReport[], onPlace: OnPlace): Promise<Place[]> {
+/** The results of `backtestPlace` for all places, in their order, from several threads. */
+export async function backtestInThreads(study: Study, all: readonly PlaceInput[], onPlace: OnPlace): Promise<Place[]> {
   const places: Place[] = []
   let next = 0
-  const { catalogue: _, bytes: __, ...asked } = study
-  const { places: ___, ...written } = study.design.written
-  const workerData: StudyOfThread = { ...asked, design: { ...study.design, places: [], written } }
+  const { host: _host, catalogue: _catalogue, bytes: _bytes, ...asked } = study
+  const { places: _places, ...written } = study.design.written
+  const workerData: ThreadStudy = { ...asked, design: { ...study.design, places: [], written } }
   const threads = Array.from(
     { length: Math.min(availableParallelism(), MAX_THREADS, all.length) },
     () => new Worker(fileURLToPath(import.meta.resolve('./place-thread.ts')), { workerData, resourceLimits: LIMITS }),
@@ -40,7 +38,7 @@ export async function placesInThreads(study: Study, all: readonly PlaceToReport[
         const one = all[n]
         if (one === undefined) return resolve()
         onPlace(one.place.name, n, all.length)
-        thread.once('message', ({ report, ...place }: PlaceOfThread) => {
+        thread.once('message', ({ report, ...place }: ThreadPlace) => {
           const { name, limit } = one.place
           const design = { ...study.design, name, limit, phases: report?.phases ?? [] }
           places[n] = { ...place, report: report && { ...report, design } }
@@ -59,26 +57,24 @@ export async function placesInThreads(study: Study, all: readonly PlaceToReport[
   }
 }
 
-/** The table that a thread takes apart. */
-export type TableOfThread = Parameters<typeof takenApart>[0]
-/** Its answer: the stations, or what is wrong with the table. */
-export type TakenApart =
+/** The answer of table-thread.ts: the stations, or what is wrong with the table. */
+export type SplitResult =
   | { stations: ReadonlyMap<string, StationTable> }
   | { code: string; message: string; details: Record<string, unknown> }
 
-/** As `takenApart`. The text of a large table fills the memory with garbage, which a thread of its own collects in time, and gives back. */
-export async function takenApartInThread({
+/** As `splitHistory`. The text of a large table fills the memory with garbage, which a thread of its own collects in time, and gives back. */
+export async function splitInThread({
   bytes,
   parts = [],
   design: { settings, index },
-}: TableOfThread): Promise<ReadonlyMap<string, StationTable>> {
-  const workerData: TableOfThread = { bytes, parts, design: { settings, index: { model: index.model } } }
+}: StationsInput): Promise<ReadonlyMap<string, StationTable>> {
+  const workerData: StationsInput = { bytes, parts, design: { settings, index: { model: index.model } } }
   const thread = new Worker(fileURLToPath(import.meta.resolve('./table-thread.ts')), {
     workerData,
     resourceLimits: { maxOldGenerationSizeMb: 128, maxYoungGenerationSizeMb: 8 },
   })
   try {
-    const [answer] = (await once(thread, 'message')) as [TakenApart] // sent by table-thread.ts
+    const [answer] = (await once(thread, 'message')) as [SplitResult] // sent by table-thread.ts
     if ('stations' in answer) return answer.stations
     throw inputError(answer.code, answer.message, answer.details)
   } finally {

@@ -1,1 +1,0 @@
-export { csvText, quoted } from '@nexus/kit/csv'

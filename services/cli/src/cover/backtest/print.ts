@@ -1,0 +1,137 @@
+/** What `nexus cover backtest` and `nexus cover price` print: text for a terminal, and the documents of `--json`. */
+import {
+  adjustedText,
+  findings,
+  fittedText,
+  rulesText,
+  withoutResult,
+  yearsText,
+} from '@nexus/cover/backtest/documents/findings'
+import { describeBacktest, describePlace } from '@nexus/cover/backtest/documents/json'
+import { attachmentAndExhaustion } from '@nexus/cover/backtest/documents/places'
+import { doubtsText } from '@nexus/cover/backtest/doubts'
+import { exactText, moneyText } from '@nexus/cover/backtest/money'
+import { type Portfolio, portfolioText } from '@nexus/cover/backtest/portfolio'
+import type { Premium } from '@nexus/cover/backtest/premium'
+import { type Place, percent, premiumParts, type Report, shareAmountText, spanText } from '@nexus/cover/backtest/report'
+import { printable } from '@nexus/kit/printable'
+
+export const backtestDocument = (report: Report, files: readonly string[]) => ({ ...describeBacktest(report), files })
+
+export const placesDocument = (
+  places: readonly Place[],
+  files: readonly string[],
+  portfolio: Portfolio | null = null,
+) => ({
+  places: places.map(describePlace),
+  /** Amounts are in the smallest unit of the currency. */
+  together: portfolio,
+  files,
+})
+
+/** The answer in a few lines, for a terminal. */
+export function backtestText(report: Report, files: readonly string[]): string {
+  return [
+    `${report.understood}; seasons ${spanText(report)}`,
+    ...rulesText(report),
+    ...findings(report),
+    ...adviceText(report),
+    ...filesText(files),
+  ]
+    .map(printable)
+    .join('\n')
+}
+
+const KINDS: readonly (readonly [ending: string, what: string])[] = [
+  ['-wording.html', 'For buyers and regulators'],
+  ['.html', 'To send'],
+  ['-ept.csv', 'For reinsurers'],
+  ['-plt.csv', 'For reinsurers'],
+  ['.csv', 'For spreadsheets'],
+  ['-certificate.json', 'To repeat it'],
+]
+
+/** The purpose of each file. */
+export const filesText = (files: readonly string[]): string[] =>
+  files.map(file => `${KINDS.find(([ending]) => file.endsWith(ending))?.[1] ?? 'Written'}: ${file}`)
+
+/** Up to so many missing days, it makes sense to accept a season. */
+const MAX_ADVISED_DAYS = 10
+
+function adviceText(report: Report): string[] {
+  const { fallback } = report.design
+  if (fallback !== null && fallback.history === null && withoutResult(report).length > 0)
+    return [`To see what ${fallback.source} pays where the station misses too many days, add "history" to the fallback`]
+  if (report.understood.includes('time covered not stated') && report.counted === 0)
+    return ['The list does not say what time it covers: add it, such as from=2003-01-01 to=2013-01-01']
+  const acceptable = withoutResult(report)
+    .map(({ missingDays }) => missingDays)
+    .filter(days => days > report.design.maxMissingDays && days <= MAX_ADVISED_DAYS)
+  if (acceptable.length === 0 || fallback !== null) return []
+  const most = Math.max(...acceptable)
+  const how = report.design.file === null ? `--max-missing-days ${most}` : `"maxMissingDays": ${most} to the design`
+  return [`To accept seasons with up to ${most} missing ${most === 1 ? 'day' : 'days'}, add ${how}`]
+}
+
+/** One part in each line. */
+export function priceText(report: Report, premium: Premium): string {
+  const { expectedLoss, counted, understood } = report
+  const { limit } = report.design
+  const lines = premiumParts(report, premium).map(line => ({
+    ...line,
+    name: printable(line.name),
+    amount: exactText(line.assets, limit),
+  }))
+  const [names, amounts] = [lines.map(({ name }) => name.length), lines.map(({ amount }) => amount.length)]
+  const { low, high } = expectedLoss.interval
+  return [
+    printable(understood),
+    ...lines.map(
+      line =>
+        `${line.name.padEnd(Math.max(...names))}  ${line.amount.padStart(Math.max(...amounts))} ${limit.currency}  ${percent(Number(line.assets) / Number(limit.assets))} of the limit`,
+    ),
+    `The expected loss is from ${yearsText(counted)}; it can be from ${shareAmountText(report, low)} to ${shareAmountText(report, high)} ${limit.currency}`,
+    ...fittedText(report),
+    ...doubtsText(report).map(printable),
+    ...adjustedText([report]),
+  ].join('\n')
+}
+
+/** One row for each place, for a terminal. */
+export function placesText(
+  places: readonly Place[],
+  files: readonly string[],
+  portfolio: Portfolio | null = null,
+): string {
+  const rows = places.map(({ name, report, problem }) => {
+    if (report === null) return [printable(name), printable(problem)]
+    const { design, expectedLoss, paid, counted } = report
+    const { low, high } = expectedLoss.interval
+    const triggers = attachmentAndExhaustion(design).map(
+      ([trigger, exit]) => `${trigger} to ${exit} ${design.index.unit}`,
+    )
+    return [
+      printable(name),
+      `pays from ${triggers.join(', ')}`,
+      `paid in ${paid} of ${counted} years`,
+      `expected loss ${moneyText(expectedLoss.assets, design.limit)}`,
+      `(${shareAmountText(report, low)} to ${shareAmountText(report, high)})`,
+      report.premium === null ? 'no premium' : `premium ${moneyText(report.premium.assets, design.limit)}`,
+    ]
+  })
+  const width = (column: number) =>
+    rows.reduce((most, row) => (column < row.length - 1 ? Math.max(most, row[column]?.length ?? 0) : most), 0)
+  const widths = [0, 1, 2, 3, 4].map(width)
+  return [
+    `${places.length} places`,
+    ...rows.map(row =>
+      row
+        .map((text, column) => text.padEnd(widths[column] ?? 0))
+        .join('  ')
+        .trimEnd(),
+    ),
+    ...adjustedText(places.flatMap(({ report }) => report ?? [])),
+    ...(portfolio === null ? [] : portfolioText(portfolio)),
+    ...filesText(files).map(printable),
+  ].join('\n')
+}

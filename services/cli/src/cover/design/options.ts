@@ -1,0 +1,86 @@
+import { shapes, templates } from '@nexus/cover/design/templates'
+import { published } from '@nexus/cover/grid/products'
+import { inputError } from '@nexus/kit/errors'
+import { flag, type Input, jsonOption, oneOf, optional, repeated, required, withDefault } from '../../shared/fields.ts'
+import { networkOptions } from '../../shared/network-options.ts'
+
+export const newOptions = {
+  ...networkOptions,
+  template: optional('name', `What the cover is against: ${Object.keys(templates).join(', ')}`),
+  table: optional('file', 'Take the phases from a table with Trigger, Exit, Payout per mm and Maximum payout'),
+  station: optional('file', 'File with the measurements of past years'),
+  season: repeated('days', 'First and last day, such as 03-01..05-31; repeat it for several phases'),
+  limit: optional('amount', 'The most that the cover pays in a year, such as "200 USD"'),
+  payout: optional('shape', `How the payout grows: ${shapes.join(', ')} (default: ramp)`),
+  pays: optional('rule', 'The payout itself, such as "60 mm: 0 %, 20 mm: 100 %" (default: from the past)'),
+  losses: optional(
+    'file',
+    'Table of bad years that people remember: finds the days and the rain that tell them from others (against drought)',
+  ),
+  name: optional('text', 'Title of the cover (default: the name of the file)'),
+  source: withDefault(
+    optional(
+      'name',
+      'What operators read for the cover: a table like that of the history, signed readings of field stations, or with --place the rain that satellites saw',
+      oneOf(['table', 'stations', ...Object.keys(published)]),
+    ),
+    'table',
+  ),
+  place: repeated(
+    'place',
+    'Instead of --station: latitude and longitude, such as "Niamey 13.5, 2.1"; repeat it for several. Fetches the past from --source',
+  ),
+  places: optional(
+    'file',
+    'As --place, for a table with the columns place, lat and lon, or a GeoJSON file with districts',
+  ),
+  from: optional('month', 'With --place: the first month of the past (default: all that there is)'),
+  mirror: optional('url', 'With --place: another server with the same files'),
+  sites: optional(
+    'ids',
+    'With --source stations: their IDs, separated by commas. They are checked in the register on chain',
+  ),
+  json: flag('Print the design as one JSON document'),
+}
+type NewInput = Input<typeof newOptions>
+/** A list that was not given is absent. */
+export type NewOptions = Omit<NewInput, 'season' | 'place'> & Partial<Pick<NewInput, 'season' | 'place'>>
+
+/** `checkSale` checks the range. */
+export function parseWhole(text: string, name: string): number {
+  if (/^\d{1,4}$/.test(text)) return Number(text)
+  throw inputError('usage', `invalid ${name} "${text}": expected a whole number`)
+}
+
+export const saleOptions = {
+  year: required('year', 'Year in which the cover begins', parseWhole),
+  asset: required('symbol|address', 'Token in which it pays; its unit counts as that of the limit'),
+  minEql: optional(
+    'level',
+    'Lowest evidence level that pays, 1 to 4 (default: 2; 1 without an uncertainty)',
+    parseWhole,
+  ),
+  waitingDays: withDefault(optional('n', 'The cover has to be bought so many days before it begins', parseWhole), '14'),
+  edition: optional('text', 'Edition of the data that operators read (default: the year)'),
+  withoutFallback: flag('Sell the cover without the fallback of the design: then only the station counts'),
+}
+
+export const poolOptions = {
+  ...saleOptions,
+  manager: required('address', 'Account that manages the pool'),
+  startsAt: required('time', 'When deposits end and sales begin, in UTC, such as 2027-01-15T00:00:00Z'),
+  complaintBond: optional(
+    'amount',
+    'Bond of the manager for complaints, such as "500 nxUSD"; needed if the manager has none yet',
+  ),
+  out: optional('file', 'The file to write (default: beside the design, with the year in its name)'),
+  ...jsonOption,
+}
+export type PoolInput = Input<typeof poolOptions> & { design: string }
+
+export const deployOptions = {
+  ...saleOptions,
+  out: optional('folder', 'Where to write the files (default: beside the design, with the year in its name)'),
+  uri: optional('uri', 'Where the certificate can be downloaded: also propose the cover as a template'),
+}
+export type DeployInput = Input<typeof deployOptions>

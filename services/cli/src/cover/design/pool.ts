@@ -1,0 +1,38 @@
+import { basename, dirname, extname, join } from 'node:path'
+import { moneyText } from '@nexus/cover/backtest/money'
+import { createPoolFile, offerDesign } from '@nexus/cover/design/offers'
+import { printable } from '@nexus/kit/printable'
+import { parseUtcSeconds } from '@nexus/kit/time'
+import { requireAbsent, writeJson } from '../../shared/files.ts'
+import { emit } from '../../shared/output.ts'
+import { lineProgress } from '../../shared/progress.ts'
+import { parseAddress } from '../../shared/suite.ts'
+import { readDesignStudy } from '../backtest/study.ts'
+import type { PoolInput } from './options.ts'
+
+export async function writePoolFile(input: PoolInput): Promise<void> {
+  const { design, year, asset, complaintBond } = input
+  const manager = parseAddress(input.manager)
+  const startsAt = parseUtcSeconds(input.startsAt)
+  const file = input.out ?? join(dirname(design), `${basename(design, extname(design))}-${year}-pool.json`)
+  await requireAbsent(file) // people add to a pool file by hand
+  const study = await readDesignStudy(design)
+  const progress = lineProgress(process.stderr)
+  const { offers, basis, skipped } = await offerDesign(study, input, progress.show).finally(progress.end)
+  await writeJson(file, createPoolFile({ asset, manager, startsAt, complaintBond, offers }))
+  const priced = basis.map((one, n) => ({ ...one, premiumPercent: offers[n]?.premiumPercent }))
+  const { limit, phases } = study.design
+  emit(input.json === true, { file, offers: priced, skipped }, () =>
+    [
+      ...priced.map(
+        ({ place, phase, premiumPercent, premiumAssets, sumInsuredAssets }, n) =>
+          `offer ${n}: ${place}${phases.length > 1 ? `, ${phase}` : ''}: premium ${premiumPercent} %, or ${moneyText(premiumAssets, limit)} for a sum insured of ${moneyText(sumInsuredAssets, limit)}`,
+      ),
+      ...new Set(basis.flatMap(({ place, doubts }) => doubts.map(doubt => `${place}: ${doubt}`))),
+      ...skipped.map(({ place, problem }) => `No offer for ${place}: ${problem}`),
+      `Written to ${file}. Next: nexus pool offer ${file}`,
+    ]
+      .map(printable)
+      .join('\n'),
+  )
+}

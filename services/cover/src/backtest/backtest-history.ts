@@ -1,0 +1,79 @@
+import type { CatalogueModel } from '@nexus/evidence/packs/catalogue'
+import { inputError } from '@nexus/kit/errors'
+import { backtest } from './backtest.ts'
+import { changed, detrended, parseChange } from './detrend.ts'
+import { findStuckSpans } from './doubts.ts'
+import { withFallback } from './fallback.ts'
+import { fittedLoss } from './fitted.ts'
+import { fileName } from './history/file-name.ts'
+import { withMissingDayRain } from './history/missing-days.ts'
+import { countsMissingDays, type HistoryData, indexPhases, RAIN_MODEL, readHistory } from './history/seasons.ts'
+import { premiumOf } from './premium.ts'
+import type { Report } from './report.ts'
+import type { Study } from './study.ts'
+
+/** Back-tests a cover on the history of one place: index and payout of each year, burn cost, premium. */
+export async function backtestHistory(study: Study): Promise<Report> {
+  const { catalogue, file, historyHash, losses } = study
+  const { index, limit, loadings } = study.design
+  const history = await readHistory({
+    ...study,
+    ...study.design,
+    file,
+    model: index.model,
+    isOneOfMany: study.station !== undefined,
+  })
+  if (study.design.maxMissingDays > 0 && history.model && !countsMissingDays(history.model))
+    throw inputError(
+      'no-effect',
+      `${history.model.id} has no missing days: leave out ${study.design.file === null ? '`maxMissingDays`' : 'maxMissingDays in the design'}`,
+    )
+  const design = withMissingDayRain(study.design, history)
+  const { phases, fallback: other } = design
+  // a fallback without a history fills in days that nobody knows here: on average, they are as the others
+  const isFilled = other !== null && other.history === null && index.model === null
+  const asIndexed = isFilled ? phases.map(phase => ({ ...phase, params: { lostDayMm: 'mean' } })) : phases
+  const indexed = await indexPhases(history, asIndexed, design.maxMissingDays)
+  const measured = { ...design, losses, phases: phases.map((phase, n) => ({ ...phase, seasons: indexed[n] ?? [] })) }
+  const { cover, fallback } = (await withFallback({ ...study, design }, history, measured)) ?? {
+    cover: measured,
+    fallback: null,
+  }
+  const asItWas = backtest(cover)
+  const { detrend: isDetrended = false, climateChange } = design.written
+  const change = climateChange === undefined ? 0n : parseChange(`${climateChange}`)
+  const isAdjusted = isDetrended || change !== 0n
+  const inClimate = cover.phases.map(phase => changed(isDetrended ? detrended(phase) : phase, change))
+  const counted = isAdjusted ? { ...cover, phases: inClimate } : cover
+  const found = isAdjusted ? backtest(counted) : asItWas
+  return {
+    ...found,
+    design,
+    source: fileName(file),
+    understood: history.understood,
+    historyHash,
+    stuck: findStuckSpans(history.dataset),
+    unadjusted: isAdjusted ? asItWas.expectedLoss.assets : null,
+    unused: [
+      ...(history.isMissingUnused ? [`missing=${history.options['missing']} has no effect: no value is that`] : []),
+      ...(isDetrended && found.trends.every(trend => trend === null)
+        ? ['`detrend` has no effect: a trend needs 10 years']
+        : []),
+    ],
+    unitOfData: history.dataset.observations[0]?.unit ?? '',
+    isWeak: history.dataset.observations.some(({ attributes }) => attributes['weak'] === true),
+    code: describeCode(history, history.model ?? catalogue.model(RAIN_MODEL)),
+    station: study.station ?? null,
+    fallback,
+    premium: found.counted === 0 ? null : premiumOf(found.expectedLoss.assets, limit.assets, loadings),
+    fittedLoss: index.unit === 'mm' ? fittedLoss(counted) : null,
+  }
+}
+
+/** The part of a history that a report keeps: without its measurements, which 1,000 places could not keep. */
+const describeCode = ({ source, options, params }: HistoryData, model: CatalogueModel): Report['code'] => ({
+  source: { adapter: source.adapter, version: source.version, codeHash: source.codeHash },
+  model: { id: model.id, version: model.version, codeHash: model.codeHash, paramSchema: model.paramSchema },
+  options,
+  params,
+})

@@ -1,0 +1,50 @@
+import { inputError, NexusError } from '@nexus/kit/errors'
+import { isZip } from '@nexus/kit/tables/archive'
+// The sealed reader, not that of the kit, which guesses more encodings: station names must come out as operators read them.
+import { tableText } from '../../../../../oracles/shared/intake/table-text.ts'
+import { sheetOf } from '../../../../../oracles/shared/table/workbook.ts'
+import type { Design } from '../../design/design.ts'
+import type { StationsInput, Study } from '../study.ts'
+import { type StationTable, stationSplitter, stationsAre } from './stations.ts'
+
+type Input = StationsInput & Pick<Study, 'host'>
+
+export const findSetting = ({ settings }: Pick<Design, 'settings'>, name: string): string | null =>
+  settings.find(text => text.startsWith(`${name}=`))?.slice(name.length + 1) ?? null
+
+export const namedColumns = (design: Pick<Design, 'settings'>) => ({
+  date: findSetting(design, 'date'),
+  value: findSetting(design, 'value'),
+})
+
+/** Whether a history was refused because it has several stations. */
+export async function hasSeveralStations(error: unknown, history: Input): Promise<boolean> {
+  if (!(error instanceof NexusError)) return false
+  if (error.code === 'several-stations') return true
+  // some parsers know no stations, or none that have a column of their own
+  if (error.code === 'duplicate-time') return (await stationTables(history)).size > 1
+  return error.code === 'no-column' && stationsAre(tableText(history.bytes), namedColumns(history.design)) === 'across'
+}
+
+/** The table of each station in a history with several, by its plain name. */
+export async function stationTables(history: Input): Promise<ReadonlyMap<string, StationTable>> {
+  if (history.parts === undefined) return splitHistory(history)
+  if (history.host.splitLargeHistory) return history.host.splitLargeHistory(history)
+  throw inputError('input-too-large', 'the history is too large to be read at once: split it by station')
+}
+
+/** The name of a column of measurements, for the models that read no rain. */
+const VALUES: Readonly<Record<string, string>> = { 'hot-days': 'tmax', 'river-level': 'level' }
+
+/** Splits a history into its stations, in this thread. @param pieces the text of a history that has `parts` */
+export async function splitHistory(
+  { design, bytes }: StationsInput,
+  pieces?: Iterable<string> | AsyncIterable<string>,
+): Promise<ReadonlyMap<string, StationTable>> {
+  const named = namedColumns(design)
+  const sheet = findSetting(design, 'sheet')
+  const splitter = stationSplitter(named, VALUES[design.index.model ?? ''])
+  if (isZip(bytes)) splitter.add(sheetOf(bytes, sheet, text => stationsAre(text, named) !== null).text)
+  else for await (const text of pieces ?? [tableText(bytes)]) splitter.add(text)
+  return splitter.end()
+}

@@ -1,0 +1,42 @@
+import { readFileSync, statSync } from 'node:fs'
+import { dirname, resolve } from 'node:path'
+import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
+import { Refusal } from '@nexus/kit/tables/refusal'
+import { tableText } from '@nexus/kit/tables/table-text'
+import { describeIndex } from '../../design/describe-index.ts'
+import { type DesignSources, readDesign } from '../../design/design.ts'
+import { NO_HISTORY, type Study } from '../study.ts'
+import { readHistoryFiles } from './history-files.ts'
+import { nodeHost } from './host.ts'
+
+/** Reads a design and the history that it names. @param file the design's path; the files that it names are relative to it */
+export async function loadStudy(text: string, file: string): Promise<Study> {
+  const catalogue = loadCatalogue()
+  const design = readDesign(text, file, designSources(file, catalogue))
+  const history =
+    design.station === null ? NO_HISTORY : await readHistoryFiles([resolve(dirname(file), design.station)])
+  return { ...history, host: nodeHost, catalogue, design, losses: null }
+}
+
+/** Files that a design names are beside it. */
+export const designSources = (file: string, catalogue: Catalogue): DesignSources => ({
+  indexOf: describeIndex(catalogue),
+  tableIn(name) {
+    const path = resolve(dirname(file), name)
+    try {
+      const { size } = statSync(path)
+      if (size > MAX_TABLE_BYTES) throw new Refusal('too-large', `${name} is too large for a table of places`)
+      return tableText(readFileSync(path))
+    } catch (cause) {
+      throw refusalAsInputError(
+        cause instanceof Refusal
+          ? cause
+          : new Refusal('cannot-read', `cannot read ${name}: ${(cause as Error).message}`),
+        { file: path },
+      )
+    }
+  },
+})
+
+const MAX_TABLE_BYTES = 16 * 1024 * 1024

@@ -1,0 +1,81 @@
+import { inputError } from '@nexus/kit/errors'
+import type { Report } from '../backtest/report.ts'
+import type { Design } from './design.ts'
+
+/** How a design is sold in one year. */
+export interface SaleOptions {
+  /** The year in which the first phase begins. */
+  year: number
+  /** The lowest evidence level that pays, 1 to 4. Default: 2, or 1 if the design has no `uncertainty`. */
+  minEql?: number
+  /** The cover must be bought so many days before it begins. Default: 14. */
+  waitingDays?: number
+  /** The edition of the data that operators read. Default: the year. */
+  edition?: string
+  /** Sell the cover without the fallback of its design: then only the station counts. */
+  withoutFallback?: boolean
+}
+
+export type CheckedSale = Required<SaleOptions>
+
+export const DEFAULT_WAITING_DAYS = 14
+
+/**
+ * Fills in the defaults, and refuses a cover that could never pay: its source has ended, or its evidence cannot reach the level.
+ * @throws NexusError `usage`, `source-ends`, `eql-out-of-reach`
+ */
+export function checkSale(design: Design, options: SaleOptions): CheckedSale {
+  const year = requireWhole('year', options.year, 1970, 9999)
+  requireSource(design, year)
+  // evidence on a series reaches more only if a pack lists the source
+  const isDescribed = design.index.model === 'series' && design.gauges === null
+  const minEql = requireWhole('minEql', options.minEql ?? (design.uncertainty === null || isDescribed ? 1 : 2), 1, 4)
+  if (design.uncertainty === null && minEql > 1)
+    throw inputError(
+      'eql-out-of-reach',
+      `evidence reaches level ${minEql} only if the design says how far off a measurement can be: add "uncertainty": { "value": "±5 %", "source": "…" }, or leave out \`minEql\``,
+    )
+  if (minEql === 4 && design.gauges === null)
+    throw inputError(
+      'eql-out-of-reach',
+      'evidence reaches level 4 only with signed readings of field stations: add gauges to the design, or use `minEql` 3',
+    )
+  return {
+    year,
+    minEql,
+    waitingDays: requireWhole('waitingDays', options.waitingDays ?? DEFAULT_WAITING_DAYS, 0, 366),
+    edition: options.edition ?? `${year}`,
+    withoutFallback: options.withoutFallback ?? false,
+  }
+}
+
+/** A back-test with the design as it is sold. @throws NexusError `eql-out-of-reach` */
+export function reportForSale(report: Report, { minEql, withoutFallback }: CheckedSale): Report {
+  if (minEql > 2 && report.isWeak)
+    throw inputError(
+      'eql-out-of-reach',
+      `${report.source} has readings that its own service calls weaker, and evidence on them reaches level 2: leave out \`minEql\``,
+    )
+  return withoutFallback ? { ...report, design: { ...report.design, fallback: null } } : report
+}
+
+/** CHIRPS 2 has no data after December 2026: nobody could measure a later season. */
+const CHIRPS_2 = /\bchirps[-_ ]?(?:v|version )?2(?!\d)/i
+
+/** @throws NexusError `source-ends` */
+export function requireSource(
+  { source, station, fallback }: Pick<Design, 'source' | 'station' | 'fallback'>,
+  year: number,
+) {
+  const ended = [source, station, fallback?.source].find(name => CHIRPS_2.test(name ?? ''))
+  if (ended && year > 2026)
+    throw inputError(
+      'source-ends',
+      `${ended} ends with December 2026, so nobody could measure a cover of ${year}: use chirps-v3, whose past gives other prices`,
+    )
+}
+
+function requireWhole(name: string, value: number, min: number, max: number): number {
+  if (Number.isInteger(value) && value >= min && value <= max) return value
+  throw inputError('usage', `invalid \`${name}\` "${value}": expected a whole number from ${min} to ${max}`)
+}

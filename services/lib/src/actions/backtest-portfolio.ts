@@ -1,0 +1,35 @@
+import { describePlace, type PlaceDescription } from '@nexus/cover/backtest/documents/json'
+import { type CoverData, createStudy } from '@nexus/cover/backtest/from-data'
+import { aggregatePortfolio, type Portfolio } from '@nexus/cover/backtest/portfolio'
+import { backtestEveryPlace } from '@nexus/cover/backtest/run'
+import type { OnPlace } from '@nexus/cover/backtest/study'
+import { getCatalogue } from '../catalogue.ts'
+import type { BacktestCoverErrorCode } from './backtest-cover.ts'
+
+export interface BacktestPortfolioParameters extends CoverData {
+  /** The retention, such as "10000 USD": the result then says what a reinsurer would pay above it each year. */
+  retain?: string
+  /** Is called before each place, with its name, its position and the number of places. */
+  onProgress?: OnPlace
+}
+
+export interface BacktestPortfolioReturnType {
+  /** The back-test and premium of each place, or its `problem`. */
+  places: PlaceDescription[]
+  /** The payouts of all places by year, in the smallest unit of the currency. Null if fewer than two places have a result. */
+  portfolio: Portfolio | null
+}
+
+export type BacktestPortfolioErrorCode = Exclude<BacktestCoverErrorCode, 'several-places'> | 'bad-amount'
+
+/**
+ * Back-tests and prices a cover at each place of its design, or at each station of its history. A place with bad data gets a
+ * `problem`, and does not stop the others.
+ * @throws NexusError with a {@link BacktestPortfolioErrorCode}
+ * @example
+ * const { places, portfolio } = await backtestPortfolio({ design, history: await readFile('stations.csv'), retain: '10000 USD' })
+ */
+export async function backtestPortfolio(parameters: BacktestPortfolioParameters): Promise<BacktestPortfolioReturnType> {
+  const places = await backtestEveryPlace(createStudy(getCatalogue(), parameters), parameters.onProgress)
+  return { places: places.map(describePlace), portfolio: aggregatePortfolio(places, parameters.retain ?? null) }
+}

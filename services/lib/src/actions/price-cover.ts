@@ -1,0 +1,65 @@
+import { type BacktestDescription, describeBacktest } from '@nexus/cover/backtest/documents/json'
+import { type CoverData, createStudy } from '@nexus/cover/backtest/from-data'
+import { premiumPercent, requirePremium } from '@nexus/cover/backtest/price'
+import { requireSinglePlace } from '@nexus/cover/backtest/run'
+import { unscaleDecimal } from '@nexus/kit/decimal'
+import { getCatalogue } from '../catalogue.ts'
+import type { BacktestCoverErrorCode } from './backtest-cover.ts'
+
+export type PriceCoverParameters = CoverData
+
+/** Money in the currency of the design. */
+export interface PriceAmount {
+  /** In the smallest unit of the currency, such as cents. */
+  assets: bigint
+  /** Decimal text, such as "12.50". */
+  amount: string
+}
+
+export interface PriceCoverReturnType {
+  currency: string
+  /** The `limit` of the design. */
+  sumInsured: PriceAmount
+  /** The burn cost: the mean payout of all past years that have a result. */
+  expectedLoss: PriceAmount
+  loadings: (PriceAmount & { name: string })[]
+  /** The expected loss and all loadings. */
+  premium: PriceAmount
+  /** The premium rate: in per cent of the sum insured, rounded up to four decimals. */
+  premiumPercent: number
+  /** The years behind the price. Read its `doubts` before you sell. */
+  backtest: BacktestDescription
+}
+
+export type PriceCoverErrorCode = BacktestCoverErrorCode | 'bad-loading' | 'no-result'
+
+/**
+ * Prices a cover at one place: the expected loss of its back-test, plus the `loadings` of its design. It needs no chain.
+ * @throws NexusError with a {@link PriceCoverErrorCode}
+ * @example
+ * const { premium, premiumPercent } = await priceCover({
+ *   design: {
+ *     name: 'Long rains',
+ *     season: '03-01..05-31',
+ *     pays: '60 mm: 0 %, 20 mm: 100 %',
+ *     limit: '200 USD',
+ *     loadings: { capital: '5 % of limit', commission: '15 % of premium' },
+ *   },
+ *   history: await readFile('kisumu.csv'),
+ * })
+ */
+export async function priceCover(parameters: PriceCoverParameters): Promise<PriceCoverReturnType> {
+  const report = await requireSinglePlace(createStudy(getCatalogue(), parameters))
+  const premium = requirePremium(report)
+  const { limit } = report.design
+  const money = (assets: bigint): PriceAmount => ({ assets, amount: unscaleDecimal(assets, limit.decimals) })
+  return {
+    currency: limit.currency,
+    sumInsured: money(limit.assets),
+    expectedLoss: money(report.expectedLoss.assets),
+    loadings: premium.loadings.map(({ name, assets }) => ({ name, ...money(assets) })),
+    premium: money(premium.assets),
+    premiumPercent: premiumPercent(premium.assets, limit.assets),
+    backtest: describeBacktest(report),
+  }
+}

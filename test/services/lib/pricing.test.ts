@@ -1,0 +1,185 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { parseTerms } from '@nexus/cover/terms/terms'
+import { backtestCover, backtestPortfolio, createOffers, NexusError, priceCover } from '@nexus/lib/index'
+import { expect } from 'chai'
+import { nexus } from '../../support/nexus.ts'
+
+/** All rain of March 1 and 2 falls on the first day; April 1 and 2 have 20 mm less. */
+const rows = (totals: readonly number[], station = '') =>
+  totals.flatMap((mm, n) =>
+    [`03-01,${mm}`, '03-02,0', `04-01,${Math.max(0, mm - 20)}`, '04-02,0'].map(day => `${station}${2001 + n}-${day}`),
+  )
+const table = (totals: readonly number[]) => ['date,rain (mm)', ...rows(totals), ''].join('\n')
+
+// By hand: these years pay 0, 100, 200 and 0 USD, which is 75 USD a year. The premium is (75 + 10) / 0.85 = 100 USD.
+const history = table([80, 40, 10, 60])
+const pays = '60 mm: 0 %, 20 mm: 100 %'
+const loadings = { capital: '5 % of limit', commission: '15 % of premium' }
+const design = { name: 'Long rains', season: '03-01..03-02', pays, limit: '200 USD', loadings }
+
+const stations = [
+  'station,date,rain (mm)',
+  ...rows([80, 40, 10, 60], 'Kisumu,'),
+  ...rows([20, 60, 20, 60], 'Busia,'),
+  'Siaya,2001-06-01,4',
+  '',
+].join('\n')
+
+async function errorFrom(work: Promise<unknown>): Promise<NexusError> {
+  const error = await work.then(
+    () => null,
+    thrown => thrown,
+  )
+  expect(error).to.be.instanceOf(NexusError)
+  expect(error.message, 'names no flag').not.to.match(/(^|\s)--[a-z]/)
+  return error
+}
+
+describe('pricing with the SDK', () => {
+  it('back-tests a cover from text or bytes, and measures its basis risk', async () => {
+    const result = await backtestCover({ design, history, losses: 'year,loss\n2001,50\n2003,300\n2004,0\n' })
+    expect(result.years.map(({ payout }) => payout?.amount)).to.deep.equal(['0.00', '100.00', '200.00', '0.00'])
+    expect(result.expectedLoss.amount).to.equal('75.00')
+    expect(result.attachment.probability).to.equal(0.5)
+    expect(result.losses).to.deep.include({ hits: [2003], misses: [2001], falsePays: [2002] })
+    const fromBytes = await backtestCover({ design, history: new TextEncoder().encode(history) })
+    expect(fromBytes.years).to.deep.equal(result.years)
+  })
+
+  it('prices a cover', async () => {
+    const { backtest: _, ...price } = await priceCover({ design, history })
+    expect(price).to.deep.equal({
+      currency: 'USD',
+      sumInsured: { assets: 20_000n, amount: '200.00' },
+      expectedLoss: { assets: 7_500n, amount: '75.00' },
+      loadings: [
+        { name: 'capital', assets: 1_000n, amount: '10.00' },
+        { name: 'commission', assets: 1_500n, amount: '15.00' },
+      ],
+      premium: { assets: 10_000n, amount: '100.00' },
+      premiumPercent: 50,
+    })
+  })
+
+  it('rounds a premium rate up', async () => {
+    const third = { ...design, limit: '300 USD', loadings: {} }
+    expect((await priceCover({ design: third, history: table([20, 60, 60]) })).premiumPercent).to.equal(33.3334)
+  })
+
+  it('reads the history of a fallback from `files`', async () => {
+    const fallback = { source: 'satellite', when: 'more than 0 days missing', history: 'satellite.csv' }
+    const cover = { design: { ...design, fallback }, history: history.replace('2001-03-02,0\n', '') }
+    const result = await backtestCover({ ...cover, files: { 'satellite.csv': table([20, 40, 10, 60]) } })
+    expect(result.fallback?.used).to.deep.equal([2001])
+    expect(result.expectedLoss.amount).to.equal('125.00')
+    expect((await errorFrom(backtestCover(cover))).code).to.equal('missing-file')
+  })
+
+  it('adds up a portfolio, in which one bad station stops no other', async () => {
+    const { places, portfolio } = await backtestPortfolio({ design, history: stations, retain: '250 USD' })
+    expect(places.map(one => [one.place, 'problem' in one ? null : one.expectedLoss.amount])).to.deep.equal([
+      ['Kisumu', '75.00'],
+      ['Busia', '100.00'],
+      ['Siaya', null],
+    ])
+    expect(portfolio?.years.map(({ assets }) => assets)).to.deep.equal([20_000n, 10_000n, 40_000n, 0n])
+    expect(portfolio?.above).to.deep.include({ expectedLoss: 3_750n, years: 1 })
+  })
+
+  it('makes an offer with the window, formula and rate of the back-test', async () => {
+    const { offers } = await createOffers({ design, history, year: 2027 })
+    expect(offers.map(({ premiumPercent }) => premiumPercent)).to.deep.equal([50])
+    const { terms, formula, feed } = parseTerms(offers[0]?.terms)
+    expect(terms).to.include({ from: Date.UTC(2027, 2, 1) / 1000, to: Date.UTC(2027, 2, 3) / 1000, asset: null })
+    expect(formula.knots.map(({ x, at }) => [x, at])).to.deep.equal([
+      [200n, 10n ** 18n],
+      [600n, 0n],
+    ])
+    expect(feed).to.deep.nested.include({ model: 'rain-sum', 'source.dataset': 'long-rains', datasetVersion: '2027' })
+  })
+
+  it('makes an offer for each station that has a price, and names the others', async () => {
+    const { offers, basis, skipped } = await createOffers({ design, history: stations, year: 2027 })
+    expect(basis.map(({ place }) => place)).to.deep.equal(['Kisumu', 'Busia'])
+    expect(offers.map(({ terms }) => parseTerms(terms).feed?.source.options['station'])).to.deep.equal([
+      'Kisumu',
+      'Busia',
+    ])
+    expect(skipped.map(({ place }) => place)).to.deep.equal(['Siaya'])
+  })
+
+  it('prices each phase by itself, and refuses phases that share a limit', async () => {
+    const phases = [
+      { season: '03-01..03-02', pays, limit: '40 USD' },
+      { season: '04-01..04-02', pays, limit: '160 USD' },
+    ]
+    const cover = { name: 'Maize', limit: '200 USD', phases, loadings: { administration: '10 USD' } }
+    // March pays 15 USD a year and bears 2 USD of the costs; April pays 0, 160, 160 and 80 USD, and bears 8 USD
+    const { offers } = await createOffers({ design: cover, history, year: 2027 })
+    expect(offers.map(({ premiumPercent }) => premiumPercent)).to.deep.equal([42.5, 67.5])
+    for (const shared of [{ limit: '180 USD' }, { combine: 'largest' }]) {
+      const { code } = await errorFrom(createOffers({ design: { ...cover, ...shared }, history, year: 2027 }))
+      expect(code).to.equal('shared-limit')
+    }
+  })
+
+  it('says what is wrong with its input', async () => {
+    const sale = { design, history, year: 2027 }
+    const cases: [() => Promise<unknown>, string, string][] = [
+      [
+        () => priceCover({ design: { ...design, limit: '200' }, history }),
+        'bad-design',
+        'design: limit: "200" must be',
+      ],
+      [() => priceCover({ design: '{\n"name": }', history }), 'bad-design', 'design, line 2'],
+      [() => priceCover({ design: { ...design, station: 'a.csv' } }), 'missing-file', 'as `history`'],
+      [() => priceCover({ design, history: stations }), 'several-places', 'backtestPortfolio'],
+      [() => priceCover({ design, history: 'date,rain (mm)\n2001-03-01,4\n' }), 'no-result', 'no price'],
+      [() => backtestCover({ design, history, income: '900 USD' }), 'usage', '`income` has no effect'],
+      [() => createOffers({ ...sale, year: 27 }), 'usage', 'invalid `year`'],
+      [() => createOffers({ ...sale, minEql: 2 }), 'eql-out-of-reach', 'leave out `minEql`'],
+    ]
+    for (const [run, code, text] of cases) {
+      const error = await errorFrom(run())
+      expect(error.code, error.message).to.equal(code)
+      expect(error.message).to.include(text)
+    }
+  })
+
+  describe('and with commands', () => {
+    const text = JSON.stringify({ ...design, station: 'kisumu.csv' })
+    const manager = '0x70997970C51812dc3A010C7d01b50e0d17dc79C8'
+    const pool = `cover pool rains.json --year 2027 --asset nxUSD --manager ${manager} --starts-at`.split(' ')
+    let cwd: string
+    before(() => {
+      cwd = mkdtempSync(path.join(tmpdir(), 'nexus-pricing-'))
+      writeFileSync(path.join(cwd, 'rains.json'), text)
+      writeFileSync(path.join(cwd, 'kisumu.csv'), history)
+    })
+    after(() => rmSync(cwd, { recursive: true }))
+
+    it('gives the same back-test', async () => {
+      const { stdout } = await nexus(['cover', 'price', 'rains.json', '--json'], { cwd })
+      const own = { ...(await backtestCover({ design: text, history })), files: [] }
+      expect(stdout.trim()).to.equal(
+        JSON.stringify(own, (_, value) => (typeof value === 'bigint' ? `${value}` : value)),
+      )
+    })
+
+    it('gives the same offers, and refuses a pool that starts too late to sell them', async () => {
+      const late = await nexus([...pool, '2027-02-15T00:00:00Z'], { cwd })
+      expect(late.stderr).to.include('bought by 2027-02-15T00:00:00Z').and.include('an earlier --starts-at')
+      const { stdout } = await nexus([...pool, '2027-01-15T00:00:00Z'], { cwd })
+      expect(stdout).to.include('offer 0: Long rains: premium 50 %, or 100 USD for a sum insured of 200 USD')
+      expect(JSON.parse(readFileSync(path.join(cwd, 'rains-2027-pool.json'), 'utf8'))).to.deep.equal({
+        version: 1,
+        asset: 'nxUSD',
+        manager,
+        startsAt: '2027-01-15T00:00:00Z',
+        offers: (await createOffers({ design: text, history, year: 2027 })).offers,
+      })
+    })
+  })
+})
