@@ -6,6 +6,7 @@
  *  - services/chain/generated/delegation.json: bytecode of MetaMask's Delegation Framework, for the purses of agents
  *  - services/chain/generated/storage-layout.json: slot by slot, of the contracts that hold state
  *  - services/chain/generated/compiler.json: how each contract was compiled, so that anybody can repeat it
+ * The ABI modules and artifacts of frozen contracts stay as they are.
  * With `--check` nothing is written; exits with 1 and names the files that are stale.
  */
 import { spawnSync } from 'node:child_process'
@@ -13,7 +14,9 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import * as delegationBytecodes from '@metamask/delegation-abis/bytecode'
-import { contracts } from '../services/chain/src/contracts.ts'
+import type { Compiler } from '../services/chain/src/compiler.ts'
+import { contracts, isFrozen } from '../services/chain/src/contracts.ts'
+import { readFrozenSources } from '../services/chain/src/frozen-sources.ts'
 import { enforcers } from '../services/governance/src/agents/enforcers.ts'
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '..')
@@ -21,6 +24,7 @@ const target = path.join(root, 'services', 'chain', 'generated')
 const check = process.argv.includes('--check')
 
 const published = Object.entries(contracts)
+  .filter(([name]) => !isFrozen(name))
   .sort(([a], [b]) => (a < b ? -1 : 1))
   .map(([name, { folder }]) => `${folder}/${name}.sol/${name}`)
 
@@ -82,7 +86,7 @@ interface BuildInfo {
 }
 
 /** How a contract was compiled, and where its creation code has the code that it deploys. */
-function compilationOf(artifact: Artifact): [shared: object, compilation: object] {
+function compilationOf(artifact: Artifact): [shared: Compiler['shared'], compilation: object] {
   const { buildInfoId, inputSourceName, bytecode, deployedBytecode, immutableReferences } = artifact
   const { solcLongVersion, input } = readJson<BuildInfo>(
     path.join(root, 'artifacts', 'build-info', `${buildInfoId}.json`),
@@ -96,15 +100,19 @@ function compilationOf(artifact: Artifact): [shared: object, compilation: object
   return [
     { solc: solcLongVersion, evmVersion, metadata },
     {
-      ...{ source: inputSourceName, runs: optimizer.runs, viaIR },
-      ...{ runtimeAt, runtimeBytes: deployedBytecode.length / 2 - 1, immutables },
+      source: inputSourceName,
+      runs: optimizer.runs,
+      viaIR,
+      runtimeAt,
+      runtimeBytes: deployedBytecode.length / 2 - 1,
+      immutables,
     },
   ]
 }
 
 const files = new Map<string, string>()
 const compilations: Record<string, object> = {}
-let shared: object = {}
+let shared = { solc: '' }
 const layouts: Record<string, string[]> = {}
 for (const id of published) {
   const artifact = readJson<Artifact>(path.join(root, 'artifacts', `${id}.json`))
@@ -133,7 +141,10 @@ files.set(
     '} as const\n',
   ].join('\n'),
 )
-const compilationLines = Object.entries(compilations).map(([name, one]) => `    "${name}": ${JSON.stringify(one)}`)
+const frozen = readFrozenSources()
+for (const [name, { compilation }] of Object.entries(frozen.contracts))
+  compilations[name] = frozen.solc === shared.solc ? compilation : { ...compilation, solc: frozen.solc }
+const compilationLines = names.map(name => `    "${name}": ${JSON.stringify(compilations[name])}`)
 files.set(
   'compiler.json',
   `{\n  "shared": ${JSON.stringify(shared)},\n  "contracts": {\n${compilationLines.join(',\n')}\n  }\n}\n`,
@@ -149,7 +160,7 @@ files.set('storage-layout.json', `${JSON.stringify(layouts, null, 2)}\n`)
 const present = ['abi', 'artifacts'].flatMap(folder =>
   existsSync(path.join(target, folder)) ? readdirSync(path.join(target, folder)).map(name => `${folder}/${name}`) : [],
 )
-const gone = present.filter(name => !files.has(name))
+const gone = present.filter(name => !files.has(name) && !isFrozen(path.parse(name).name))
 const stale = [...files].filter(([name, text]) => {
   const file = path.join(target, name)
   return !existsSync(file) || readFileSync(file, 'utf8') !== text

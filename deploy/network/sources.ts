@@ -3,6 +3,8 @@ import { createRequire } from 'node:module'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { readCompiler } from '@nexus/chain/compiler'
+import { isFrozen } from '@nexus/chain/contracts'
+import { readFrozenSources } from '@nexus/chain/frozen-sources'
 import { inputError } from '@nexus/kit/errors'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
@@ -46,7 +48,10 @@ function readSource(name: string): Source {
 /** How explorers name a contract of the package and its compiler. */
 export function compiledAs(artifact: string): { contract: string; compiler: string } {
   const { shared, contracts } = readCompiler()
-  return { contract: `${contracts[artifact]?.source}:${artifact}`, compiler: `v${shared.solc}` }
+  return {
+    contract: `${contracts[artifact]?.source}:${artifact}`,
+    compiler: `v${contracts[artifact]?.solc ?? shared.solc}`,
+  }
 }
 
 /**
@@ -59,6 +64,7 @@ export function standardInput(artifact: string): object {
       'no-sources',
       'this package has no Solidity sources: run the command in a checkout of the repository',
     )
+  if (isFrozen(artifact)) return readFrozenSources().contracts[artifact].input
   const { shared, contracts } = readCompiler()
   const compilation = contracts[artifact]
   if (!compilation) throw new Error(`${artifact} is not compiled here`)
@@ -76,7 +82,9 @@ export function standardInput(artifact: string): object {
     language: 'Solidity',
     sources: Object.fromEntries(all.map(({ name, content }) => [name, { content }])),
     settings: {
-      ...{ evmVersion, metadata, viaIR: compilation.viaIR },
+      evmVersion,
+      metadata,
+      viaIR: compilation.viaIR,
       optimizer: { enabled: true, runs: compilation.runs },
       remappings: [...new Set(all.flatMap(({ remappings }) => remappings))].sort(),
       outputSelection: { '*': { '*': ['abi', 'metadata', 'evm.bytecode.object', 'evm.deployedBytecode'] } },

@@ -7,13 +7,15 @@ export interface Compilation {
   /** For how many calls the optimizer works. */
   runs: number
   viaIR: boolean
+  /** The compiler of a frozen contract, once it differs from the shared one. */
+  solc?: string
   runtimeAt: number
   runtimeBytes: number
   /** Places of each immutable in the deployed code. */
   immutables: readonly (readonly number[])[]
 }
 
-interface Compiler {
+export interface Compiler {
   /** The settings that all share: the compiler's version with its commit, and its options. */
   shared: { solc: string; evmVersion: string; metadata: object }
   contracts: Record<string, Compilation>

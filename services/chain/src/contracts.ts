@@ -6,6 +6,8 @@ interface SuiteContract {
   folder: string
   /** Its place in the manifest, such as `covers.book`. Contracts that exist more than once have none. */
   at?: string
+  /** Of an earlier generation: its ABI and bytecode never change, and its source is only in `frozen/compiler-input.json.br`. */
+  frozen?: true
 }
 
 /**
@@ -16,14 +18,14 @@ export const contracts = {
   AccessManager: { folder: '@openzeppelin/contracts/access/manager', at: 'accessManager' },
   EvidenceRegistry: { folder: 'contracts/evidence', at: 'registry' },
   TermsStore: { folder: 'contracts/capital', at: 'termsStore' },
-  PolicyBook: { folder: 'contracts/capital', at: 'policyBook' },
+  PolicyBook: { folder: 'contracts/capital', at: 'policyBook', frozen: true },
   CoverPools: { folder: 'contracts/cover', at: 'contracts.CoverPools' },
   CoverProducts: { folder: 'contracts/cover', at: 'contracts.CoverProducts' },
-  CoverStore: { folder: 'contracts/capital/covers', at: 'covers.store' },
-  CoverBook: { folder: 'contracts/capital/covers', at: 'covers.book' },
-  NipRegistry: { folder: 'contracts/governance/nip', at: 'registries.nip' },
+  CoverStore: { folder: 'contracts/capital/covers', at: 'covers.store', frozen: true },
+  CoverBook: { folder: 'contracts/capital/covers', at: 'covers.book', frozen: true },
+  NipRegistry: { folder: 'contracts/governance/nip', at: 'registries.nip', frozen: true },
   ComponentRegistry: { folder: 'contracts/registry', at: 'registries.component' },
-  CharterRegistry: { folder: 'contracts/governance/charter', at: 'registries.charter' },
+  CharterRegistry: { folder: 'contracts/governance/charter', at: 'registries.charter', frozen: true },
   RailFactory: { folder: 'contracts/governance/rail', at: 'rails.factory' },
   RailBook: { folder: 'contracts/governance/rail', at: 'rails.book' },
   CompetenceCredentials: { folder: 'contracts/governance/rail', at: 'rails.competence' },
@@ -32,7 +34,7 @@ export const contracts = {
   CommonsFund: { folder: 'contracts/funding/commons', at: 'commons' },
   DistributionFactory: { folder: 'contracts/capital/distribution', at: 'distributions' },
   RoundFactory: { folder: 'contracts/funding/rounds', at: 'funding.factory' },
-  MatchPosts: { folder: 'contracts/funding/posted', at: 'funding.posts' },
+  MatchPosts: { folder: 'contracts/funding/posted', at: 'funding.posts', frozen: true },
   GrievanceRail: { folder: 'contracts/grievance', at: 'grievance.rail' },
   GrievanceDesk: { folder: 'contracts/grievance', at: 'grievance.desk' },
   GrievanceLedger: { folder: 'contracts/grievance', at: 'grievance.ledger' },
@@ -41,7 +43,7 @@ export const contracts = {
   RespondentBonds: { folder: 'contracts/grievance', at: 'grievance.respondents' },
   GrievanceOrders: { folder: 'contracts/grievance', at: 'grievance.orders' },
   EvidenceHearings: { folder: 'contracts/grievance', at: 'contracts.EvidenceHearings' },
-  OperatorBonds: { folder: 'contracts/staking', at: 'operatorBonds' },
+  OperatorBonds: { folder: 'contracts/staking', at: 'operatorBonds', frozen: true },
   FeedFees: { folder: 'contracts/staking', at: 'feedFees' },
   FiatOrders: { folder: 'contracts/payments', at: 'fiatOrders' },
   DeviceRegistry: { folder: 'contracts/devices', at: 'devices' },
@@ -50,7 +52,7 @@ export const contracts = {
   NexusGuard: { folder: 'contracts/governance/nvm', at: 'governance.nvmGuard' },
   ActionClasses: { folder: 'contracts/governance/nvm', at: 'governance.actionClasses' },
   Constitution: { folder: 'contracts/governance/nvm', at: 'governance.constitution' },
-  PolicyCompensation: { folder: 'contracts/staking', at: 'compensation' },
+  PolicyCompensation: { folder: 'contracts/staking', at: 'compensation', frozen: true },
   PoolCompensation: { folder: 'contracts/staking', at: 'contracts.PoolCompensation' },
   // one for each rail, pool, round, list or seat; or not called by name
   WindowRegistry: { folder: 'contracts/evidence' },
@@ -61,11 +63,11 @@ export const contracts = {
   RailMembership: { folder: 'contracts/governance/rail' },
   RailTimelock: { folder: 'contracts/governance/rail' },
   RailTreasury: { folder: 'contracts/governance/rail' },
-  RiskPool: { folder: 'contracts/capital' },
+  RiskPool: { folder: 'contracts/capital', frozen: true },
   Distribution: { folder: 'contracts/capital/distribution' },
-  SeasonPool: { folder: 'contracts/capital/seasons' },
-  JuniorShares: { folder: 'contracts/capital/seasons' },
-  IdleCapital: { folder: 'contracts/capital/seasons' },
+  SeasonPool: { folder: 'contracts/capital/seasons', frozen: true },
+  JuniorShares: { folder: 'contracts/capital/seasons', frozen: true },
+  IdleCapital: { folder: 'contracts/capital/seasons', frozen: true },
   LostSeats: { folder: 'contracts/governance/nvm' },
   SeatOwner: { folder: 'contracts/governance/nvm' },
   SlhDsaVerifier: { folder: 'contracts/safety' },
@@ -75,7 +77,7 @@ export const contracts = {
   QuadraticRound: { folder: 'contracts/funding/rounds' },
   TimedPanels: { folder: 'contracts/grievance' },
   RandomBeacon: { folder: 'contracts/grievance' },
-  CoverLosses: { folder: 'contracts/staking' },
+  CoverLosses: { folder: 'contracts/staking', frozen: true },
   EvidenceBonds: { folder: 'contracts/staking' },
   ERC7913P256Verifier: { folder: '@openzeppelin/contracts/utils/cryptography/verifiers' },
   ERC7913RSAVerifier: { folder: '@openzeppelin/contracts/utils/cryptography/verifiers' },
@@ -85,6 +87,13 @@ export const contracts = {
 } as const satisfies Record<string, SuiteContract>
 
 export type ContractName = keyof typeof contracts
+
+export type FrozenName = {
+  [Name in ContractName]: (typeof contracts)[Name] extends { frozen: true } ? Name : never
+}[ContractName]
+
+export const isFrozen = (name: string): name is FrozenName =>
+  (contracts as Record<string, SuiteContract>)[name]?.frozen === true
 
 /** The contracts with a place in the manifest. */
 export const placed: readonly (readonly [ContractName, string])[] = (

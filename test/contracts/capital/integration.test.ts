@@ -10,14 +10,12 @@ import {
   networkHelpers,
   type Report,
 } from '../evidence/world.ts'
-import { recordGas } from '../gas/ledger.ts'
 
 const UNIT = 10n ** 6n
 const ONE = 10n ** 18n
-const MOST_GAS = 150_000n
 
 /** Policies on the registry that is deployed, with evidence that a quorum of operators signed: nothing here is a mock but the money. */
-describe('Capital on the real evidence registry', () => {
+describe('The frozen PolicyBook on today’s evidence registry', () => {
   async function world() {
     const evidence = await deployRegistry(7)
     const [admin, underwriter, holder, investor] = (await ethers.getSigners()).slice(10)
@@ -77,8 +75,8 @@ describe('Capital on the real evidence registry', () => {
         expiry: from,
       }
       const signature = await underwriter.signTypedData(domain, types, quote)
-      const receipt = await (await book.connect(investor).bind(quote, underwriter.address, signature)).wait()
-      return { policyId: await book.policyIdOf(pool, nonce), gasUsed: receipt?.gasUsed ?? 0n }
+      await book.connect(investor).bind(quote, underwriter.address, signature)
+      return { policyId: await book.policyIdOf(pool, nonce) }
     }
     const reportOf = (value: bigint, sequence: number): Report => ({
       ...evidence.report,
@@ -95,20 +93,17 @@ describe('Capital on the real evidence registry', () => {
     return report.aepRoot
   }
 
-  it('pays on what a quorum anchored, once it is final, and within the limits of gas', async () => {
+  it('pays on what a quorum anchored, once it is final', async () => {
     const w = await networkHelpers.loadFixture(world)
-    await w.bind(1n)
-    const { policyId, gasUsed: bindGas } = await w.bind(2n)
+    const { policyId } = await w.bind(1n)
     await networkHelpers.time.increaseTo(w.terms.to)
     const aepId = await attested(w.evidence, w.reportOf(655n, 1))
     await expect(w.book.settle(policyId, aepId))
       .to.be.revertedWithCustomError(w.book, 'Policies_EvidenceNotFinal')
       .withArgs(aepId, 1)
     await networkHelpers.time.increase(CHALLENGE)
-    const receipt = await (await w.book.settle(policyId, aepId)).wait()
+    await w.book.settle(policyId, aepId)
     expect(await w.token.balanceOf(w.holder.address)).to.equal(1_000n * UNIT)
-    recordGas('bind, holder owns a policy and terms are published', bindGas, MOST_GAS)
-    recordGas('settle, with the real registry', receipt?.gasUsed ?? 0n, MOST_GAS)
   })
 
   it('holds through a dispute, and settles on what replaced the void evidence', async () => {

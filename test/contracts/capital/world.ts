@@ -272,11 +272,3 @@ export const lapse = (w: World, policyId: bigint, aepId?: string) =>
 
 export const statusOf = async (w: World, policyId: bigint) => (await w.book.policyOf(policyId)).status
 export const balanceOf = (w: World, address: string) => w.token.balanceOf(address)
-
-/** Takes one unit from a pool, as only a fault of its token could. */
-export async function loseOneUnit(w: World): Promise<void> {
-  await networkHelpers.impersonateAccount(w.addresses.pool)
-  await networkHelpers.setBalance(w.addresses.pool, 10n ** 18n)
-  const pool = await ethers.getSigner(w.addresses.pool)
-  await w.token.connect(pool).transfer((await people()).stranger.address, 1n)
-}

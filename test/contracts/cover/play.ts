@@ -1,7 +1,7 @@
 import { expect } from 'chai'
 import type { Puppets } from '../../../types/ethers-contracts/index.ts'
-import { randomOf } from '../capital/covers/world.ts'
 import * as model from './model.ts'
+import { randomOf } from './random.ts'
 import {
   anchorPack,
   CHALLENGE,

@@ -17,7 +17,9 @@ import { decodeFormula } from '@nexus/cover/terms/formula'
 import { evidenceGrades, type TermsStruct, termsOfStruct } from '@nexus/cover/terms/terms'
 import { expect } from 'chai'
 import type { Address, Hex } from 'viem'
+import { randomOf } from '../../cover/random.ts'
 import { roles } from '../../evidence/world.ts'
+import { togetherOf } from './reference.ts'
 import {
   anchorPack,
   bind,
@@ -25,14 +27,12 @@ import {
   type CoverTerms,
   DAY,
   deploy,
-  ethers,
   HOUR,
   hash,
   historyOf,
   networkHelpers,
   publish,
   quoteOf,
-  randomOf,
   type Terms,
   type World,
 } from './world.ts'
@@ -102,8 +102,7 @@ describe('Covers as services compute them', () => {
     w = await networkHelpers.loadFixture(deploy)
   })
 
-  it('pay together what the contract says, at most what it locks, and have its hash', async () => {
-    const formula = await ethers.deployContract('CoverFormulaHarness')
+  it('pay together what an independent calculation says, at most what the contract locks, and have its hash', async () => {
     const random = randomOf(11)
     const amount = (below: number) => (random(4) === 0 ? NO_LIMIT : BigInt(random(below)))
     const seen = { published: 0, neverPays: 0 }
@@ -126,8 +125,8 @@ describe('Covers as services compute them', () => {
       }
       const payouts = parts.map(({ from, coverAssets }) => ({ from, assets: BigInt(random(Number(coverAssets) + 1)) }))
       const limits = ofStruct({ ...changes, parts: [] })
-      const due = await formula.due(
-        { ...changes, parts: [] },
+      const due = togetherOf(
+        changes,
         payouts.map(({ from }) => from),
         payouts.map(({ assets }) => assets),
       )
@@ -156,11 +155,10 @@ describe('Covers as services compute them', () => {
     expect(seen.neverPays).to.be.greaterThan(0)
   })
 
-  it('reproduce every vector of the standard, as the contracts do', async () => {
+  it('reproduce every vector of the standard, and the contract’s hashes', async () => {
     const vectors = JSON.parse(
       readFileSync(new URL('../../../../standards/vectors/covers.json', import.meta.url), 'utf8'),
     )
-    const formula = await ethers.deployContract('CoverFormulaHarness')
     const read = (terms: object) => parseCover({ version: 1, parts: [hash('any')], ...terms })
     for (const { name, terms, coverHash: expected } of vectors.terms) {
       const known = { ...read(terms), parts: terms.parts }
@@ -171,10 +169,6 @@ describe('Covers as services compute them', () => {
       const known = read(limits)
       const payouts = parts.map((part: { from: number; assets: string }) => ({ ...part, assets: BigInt(part.assets) }))
       expect(`${combinedAssets(known, payouts)}`, name).to.equal(paidAssets)
-      const starts = payouts.map(({ from }: { from: number }) => from)
-      const struct = coverStruct({ ...known, parts: [] }) as unknown as CoverTerms
-      const amounts = payouts.map(({ assets }: { assets: bigint }) => assets)
-      expect(`${await formula.due(struct, starts, amounts)}`, name).to.equal(paidAssets)
     }
     expect(vectors.payouts.length).to.be.greaterThan(5)
   })

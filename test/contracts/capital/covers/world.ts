@@ -243,17 +243,6 @@ export const policyOf = async (w: World, policyId: bigint) => {
   return { status, paidAssets }
 }
 
-/** The same numbers in every run (mulberry32). */
-export function randomOf(seed: number) {
-  let state = seed
-  return (below: number) => {
-    state = (state + 0x6d2b79f5) | 0
-    let t = Math.imul(state ^ (state >>> 15), 1 | state)
-    t = (t + Math.imul(t ^ (t >>> 7), 61 | t)) ^ t
-    return ((t ^ (t >>> 14)) >>> 0) % below
-  }
-}
-
 /** A pool with seasons behind the same book: season 1 has begun, with 1,000,000 in it, and allows what `covers` are made of. */
 export async function addSeasonPool(w: World, covers: readonly CoverTerms[]): Promise<SeasonPool> {
   const { admin, underwriter, investor, payer } = await people()
