@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { defineConfig, type Rolldown } from 'vite'
+import { browserFiles, standIn } from '../scripts/browser.ts'
 import { maps } from './maps.ts'
 import { ownScripts } from './scripts.ts'
 
@@ -94,7 +95,7 @@ const whileChanging = {
       {
         tag: 'script',
         attrs: { type: 'module' },
-        children: "import { Buffer } from '/src/node/buffer.ts'; globalThis.Buffer = Buffer",
+        children: `import { Buffer } from '/@fs/${standIn('buffer')}'; globalThis.Buffer = Buffer`,
         injectTo: 'head-prepend' as const,
       },
     ],
@@ -143,6 +144,7 @@ export default defineConfig({
   root: here('.'),
   base: './',
   plugins: [
+    browserFiles,
     browsersOfTheList,
     readingAbis,
     noUndeployedContracts,
@@ -159,9 +161,9 @@ export default defineConfig({
       // Preact runs the same components, and is a tenth of React's size.
       { find: /^react(-dom)?$/, replacement: 'preact/compat' },
       { find: /^react(?:-dom)?\/(client|jsx-runtime|jsx-dev-runtime)$/, replacement: 'preact/compat/$1' },
-      { find: 'node:crypto', replacement: here('src/node/crypto.ts') },
-      { find: 'node:zlib', replacement: here('src/node/zlib.ts') },
-      { find: /^fflate$/, replacement: here('src/node/fflate.ts') },
+      { find: 'node:crypto', replacement: standIn('crypto') },
+      { find: 'node:zlib', replacement: standIn('zlib') },
+      { find: /^fflate$/, replacement: standIn('fflate') },
     ],
   },
   build: {
@@ -174,7 +176,7 @@ export default defineConfig({
     license: { fileName: 'licences.json' },
     rolldownOptions: {
       output: { codeSplitting: { groups } },
-      transform: { inject: { Buffer: [here('src/node/buffer.ts'), 'Buffer'] } },
+      transform: { inject: { Buffer: [standIn('buffer'), 'Buffer'] } },
       onwarn: (warning, warn) => warning.code !== 'MODULE_LEVEL_DIRECTIVE' && warn(warning), // "use client" means nothing here
     },
   },

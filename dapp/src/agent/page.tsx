@@ -1,7 +1,7 @@
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { parseLink } from '@nexus/governance/agents/link'
+import { Buffer } from '@nexus/lib/browser/buffer'
 import { bytesToHex } from 'viem'
-import { Buffer } from '../node/buffer.ts'
 import { useLive } from '../ui/live.tsx'
 import { Purchase } from './purchase.tsx'
 import { readAgent } from './read.ts'

@@ -1,12 +1,12 @@
 import { codeHashOf } from '@nexus/evidence/aep/code'
 import type { ModelDocument } from '@nexus/evidence/aep/documents'
+import type { Pack } from '@nexus/evidence/aep/open-pack'
 import { canonicalJson } from '@nexus/kit/canonical'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { IndexResult } from '@nexus/kit/observation'
 import type { Hex } from 'viem'
 import { type LeftOut, leftOutIn } from './left-out.ts'
 import { loadMethod } from './method.ts'
-import type { Pack } from './pack.ts'
 
 /** SHA-256 of each file that these modules are made of, by its place. */
 const hashes = import.meta.glob<Hex>('../../../oracles/**/*.ts', {

@@ -1,8 +1,8 @@
 import type { ModelDocument } from '@nexus/evidence/aep/documents'
+import type { Pack } from '@nexus/evidence/aep/open-pack'
 import type { NamedParse } from '@nexus/evidence/packs/compute'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Dataset, ModelModule, ParserModule, Window } from '@nexus/kit/observation'
-import type { Pack } from './pack.ts'
 
 const modules = import.meta.glob('../../../oracles/{models,sources}/**/{index,parse}.ts')
 

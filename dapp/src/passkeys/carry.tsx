@@ -1,7 +1,7 @@
+import { Buffer } from '@nexus/lib/browser/buffer'
 import { decodeOrder, encodeOrder, type SignedOrder } from '@nexus/payments/passkeys/order'
 import { bytesToHex, keccak256 } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
-import { Buffer } from '../node/buffer.ts'
 import { Sending } from '../wallet/sending.tsx'
 import { contractOf } from './state.ts'
 import { usePasskeyWords } from './words.ts'

@@ -1,7 +1,7 @@
+import { Buffer } from '@nexus/lib/browser/buffer'
 import { decodeOrder } from '@nexus/payments/passkeys/order'
 import { type Hex, hexToBytes } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
-import { Buffer } from '../node/buffer.ts'
 import { useRead } from '../ui/read.ts'
 import { Share } from '../ui/share.tsx'
 import type { SentOrder } from '../wallet/sent.ts'

@@ -1,6 +1,6 @@
+import { fetchPack, type Pack } from '@nexus/evidence/aep/open-pack'
 import type { Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
-import { fetchPack, type Pack } from '../evidence/pack.ts'
 import { Readings } from '../index/readings.tsx'
 import { messageOf } from '../ui/message.ts'
 import { useRead } from '../ui/read.ts'

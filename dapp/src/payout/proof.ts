@@ -1,3 +1,4 @@
+import { fetchPack, openPack, readBody } from '@nexus/evidence/aep/open-pack'
 import { verificationError } from '@nexus/kit/errors'
 import { MAX_PUBLISHED_PROOF_BYTES, type ProofFile, proofName } from '@nexus/kit/proof-file'
 import { coverChainFactsOf } from '@nexus/payout/legacy/reconstruct/cover-chain-facts'
@@ -15,7 +16,6 @@ import { type Result, resultOf } from '@nexus/payout/reconstruct/result'
 import { isOfCover, type SettlementTransaction, settlementsOf } from '@nexus/payout/reconstruct/settlement'
 import type { Hex } from 'viem'
 import type { Suite } from '../chain/open.ts'
-import { fetchPack, openPack, readBody } from '../evidence/pack.ts'
 import { messageOf } from '../ui/message.ts'
 
 const POLICY_STEPS = [

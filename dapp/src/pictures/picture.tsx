@@ -28,7 +28,7 @@ export function Picture({ feed, season, formula, aepId }: PictureProps) {
   const centre = feed.model === 'quake-max-magnitude' && Number(feed.params['radiusKm']) > 0 ? pointOf(feed) : null
   const wanted = centre || WITH_CHARTS.includes(feed.model) ? aepId : undefined
   const { data: pack } = useRead(`pack ${wanted}`, async () =>
-    wanted ? (await import('../evidence/pack.ts')).fetchPack(config.relayers, wanted) : null,
+    wanted ? (await import('@nexus/evidence/aep/open-pack')).fetchPack(config.relayers, wanted) : null,
   )
   return (
     <Suspense>

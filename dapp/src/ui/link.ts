@@ -1,4 +1,4 @@
-import { Buffer } from '../node/buffer.ts'
+import { Buffer } from '@nexus/lib/browser/buffer'
 
 /** A file as a part of a link: it opens anywhere, and no server sees it, because browsers keep what follows the `#`. */
 export const inLink = (text: string): string => Buffer.from(text).toString('base64url')

@@ -51,7 +51,7 @@ const grievanceSchema = z.strictObject({
   orders: address,
 })
 
-const manifestSchema = z.strictObject({
+export const manifestSchema = z.strictObject({
   chainId: z.int().positive(),
   /** Hash of block 0: a local chain that was started anew is another chain. If the deployer's node had no block 0, of a later block. */
   genesis: hash,

@@ -2,6 +2,7 @@
 
 // Errors
 export { NexusError } from '@nexus/kit/errors'
+export { type ChainErrorCode, isNexusError, isRevert, type RevertError, type SendErrorCode } from './errors.ts'
 
 // Pricing
 export {
@@ -38,4 +39,6 @@ export {
 // Funding rounds
 
 // Contracts
+export type { Manifest } from '@nexus/chain/manifest'
+export { parseManifest } from './actions/parse-manifest.ts'
 export { sendPrepared } from './write.ts'

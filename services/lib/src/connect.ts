@@ -2,6 +2,7 @@ import type { Manifest } from '@nexus/chain/manifest'
 import { reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
 import { type Chain, type Client, createPublicClient, defineChain, type PublicClient, type Transport } from 'viem'
+import { transportFrom } from './transport.ts'
 
 /** Every action that uses a chain takes this. */
 export interface NetworkParameters {
@@ -16,7 +17,6 @@ export interface Network {
 
 /** Checks that a client serves the manifest's chain, and gives it the public actions. @throws NexusError `wrong-chain` */
 export async function connect(client: Client, manifest: Manifest): Promise<Network> {
-  const transport: Transport = () => ({ config: client.transport, request: client.request, value: client.transport })
   const chain = client.chain ?? {
     id: manifest.chainId,
     name: `chain ${manifest.chainId}`,
@@ -25,16 +25,20 @@ export async function connect(client: Client, manifest: Manifest): Promise<Netwo
   }
   const own = createPublicClient({
     chain: defineChain(chain),
-    transport,
+    transport: transportFrom(client),
     cacheTime: 0,
     pollingInterval: client.pollingInterval,
   })
-  const chainId = client.chain?.id ?? (await reading(() => own.getChainId()))
-  if (chainId !== manifest.chainId)
-    throw inputError(
-      'wrong-chain',
-      `the client is for chain ${chainId}, but the manifest is for chain ${manifest.chainId}: check the client's chain and transport`,
-      { expected: { chainId: manifest.chainId }, actual: { chainId } },
-    )
+  requireChain(client.chain?.id ?? (await reading(() => own.getChainId())), manifest)
   return { manifest, client: own }
+}
+
+/** @throws NexusError `wrong-chain` */
+export function requireChain(chainId: number, manifest: Manifest): void {
+  if (chainId === manifest.chainId) return
+  throw inputError(
+    'wrong-chain',
+    `the client is for chain ${chainId}, but the manifest is for chain ${manifest.chainId}: check the client's chain and transport`,
+    { expected: { chainId: manifest.chainId }, actual: { chainId } },
+  )
 }

@@ -21,14 +21,28 @@ export interface Prepared {
 export async function connectSender(client: Client, parameters: WriteParameters): Promise<Sender> {
   const account = parameters.account ?? client.account
   if (!account) throw inputError('no-account', 'no account given: pass `account`, or a client that has one')
-  return {
-    network: await connect(client, parameters.manifest),
-    account: parseAccount(account),
-    abi: eventsAndErrorsAbi,
-  }
+  const network = await connect(client, parameters.manifest)
+  return { network, account: parseAccount(account), abi: eventsAndErrorsAbi, describeRevert }
 }
 
-/** Sends prepared calls, and waits until each is mined. */
+/** Leaves out the sentences that name a command or a flag. The table loads at the first revert. */
+async function describeRevert(errorName: string, args: readonly string[]): Promise<string> {
+  const { refusalText } = await import('./revert-messages.ts')
+  return refusalText(errorName, args)
+    .replace(/^The contract rejected this call: (.)/, (_, first: string) => first.toUpperCase())
+    .split(/(?<=\.) /)
+    .filter(sentence => !/`nexus | --[a-z]/.test(sentence))
+    .join(' ')
+}
+
+/**
+ * Sends the calls that a `prepare…` action returned, and waits until each is mined.
+ * @throws NexusError with a `SendErrorCode`
+ * @example
+ * const { calls } = await prepareDeposit(client, { manifest, poolId, assets: 1_000_000_000n })
+ * console.log(calls.map(call => call.label))
+ * const transactions = await sendPrepared(client, { manifest, calls })
+ */
 export async function sendPrepared(client: Client, parameters: WriteParameters & Prepared): Promise<SentCall[]> {
   return sendCalls(await connectSender(client, parameters), parameters.calls)
 }

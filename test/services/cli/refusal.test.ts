@@ -1,7 +1,7 @@
 import { asVerdict } from '@nexus/cli/shared/refusal'
-import { refusalText, refusalWords } from '@nexus/cli/shared/refusal-words'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { refusalText, refusalWords } from '@nexus/lib/revert-messages'
 import { expect } from 'chai'
 import { encodeErrorResult } from 'viem'
 

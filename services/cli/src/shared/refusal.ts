@@ -39,7 +39,7 @@ export async function asVerdict<T>(act: () => Promise<T>): Promise<T> {
     const inner = reason === 'Nvm_CallFailed' ? innerError(args[1] ?? '') : null
     const because = inner && `${inner.errorName}(${inner.args.join(', ')})`
     // needs many modules, and most commands refuse nothing
-    const { refusalText } = await import('./refusal-words.ts')
+    const { refusalText } = await import('@nexus/lib/revert-messages')
     const text = inner
       ? `Call ${args[0]} of the decision failed. ${refusalText(inner.errorName, inner.args)} (${inner.errorName})`
       : reason

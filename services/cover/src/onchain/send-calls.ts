@@ -1,12 +1,13 @@
 /** Simulates and sends the calls of a user, for the SDK and the command line. It runs in Node and in a browser. */
 import { ExitCode, inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
-import { revertDataOf } from '@nexus/runtime/chain'
+import { causeOf, revertDataOf } from '@nexus/runtime/failures'
 import { withGasMargin } from '@nexus/runtime/gas-margin'
 import {
   type Abi,
   type Account,
   type Address,
   type Chain,
+  ChainMismatchError,
   ContractFunctionRevertedError,
   createWalletClient,
   formatEther,
@@ -15,6 +16,7 @@ import {
   parseEventLogs,
   type Transport,
 } from 'viem'
+import { estimateContractGas } from 'viem/actions'
 import { approvalSteps, isApproval } from './approval.ts'
 import type { PlannedCall } from './planned-call.ts'
 import { type Readable, reading } from './reading.ts'
@@ -24,6 +26,8 @@ export interface Sender {
   account: Account
   /** The events and errors to decode. */
   abi: Abi
+  /** Says in a sentence what a contract's error means. It is added to the message of `would-revert`. */
+  describeRevert?(errorName: string, args: readonly string[]): Promise<string>
 }
 
 export interface SentCall {
@@ -56,7 +60,7 @@ export async function simulateCall(sender: Sender, call: PlannedCall): Promise<u
 
 /**
  * Simulates each call on the latest block, sends it, and waits until it is mined.
- * @throws NexusError `would-revert`, `no-ether`, `reverted`; `unknown` if a transaction was sent and is not mined yet
+ * @throws NexusError `would-revert`, `no-ether`, `rejected`, `wrong-chain`, `replaced`, `reverted`; `unknown` if a transaction was sent and is not mined yet
  */
 export async function sendCalls(sender: Sender, calls: readonly PlannedCall[]): Promise<SentCall[]> {
   const sent: SentCall[] = []
@@ -94,22 +98,25 @@ async function simulateStep(sender: Sender, call: PlannedCall): Promise<unknown>
       const data = revertDataOf(error)
       throw data === undefined || data === '0x' ? error : new ContractFunctionRevertedError({ abi, data, functionName })
     }),
-  )
+  ).catch(error => addRevertSentence(sender, error))
   return result
 }
 
+async function addRevertSentence({ describeRevert }: Sender, error: unknown): Promise<never> {
+  if (!(error instanceof NexusError) || error.code !== 'would-revert') throw error
+  const { exitCode, code, message, details } = error
+  const { reason, args } = details as { reason: string | null; args: string[] } // as `reading` sets them
+  const sentence = reason && reason !== 'Error' && (await describeRevert?.(reason, args))
+  throw sentence ? new NexusError(exitCode, code, `${message}. ${sentence}`, { details }) : error
+}
+
 async function sendStep(sender: Sender, call: PlannedCall): Promise<SentCall> {
-  const { network, account, abi } = sender
-  const { client } = network
-  const { address, functionName, args, label } = call
+  const { abi } = sender
+  const { label } = call
   await simulateStep(sender, call)
-  const tx = await reading(() =>
-    createWallet(client, account).writeContract({ address, functionName, args, abi: withErrors(call, abi) }),
-  ).catch(error => explainNoEther(sender, label, error))
-  const receipt = await client.waitForTransactionReceipt({ hash: tx }).catch(cause => {
-    const what = `${label}: transaction ${tx} was sent but is not in a block yet. It may still be mined: look it up before you send again`
-    throw tryAgainError('unknown', what, { tx }, cause)
-  })
+  const hash = await reading(() => submit(sender, call)).catch(error => explainNoEther(sender, label, error))
+  const receipt = await waitForReceipt(sender, label, hash)
+  const tx = receipt.transactionHash
   if (receipt.status !== 'success') {
     const message = `${label}: transaction ${tx} was mined but reverted: ${await explainRevert(sender, call, tx, receipt.gasUsed)}`
     throw new NexusError(ExitCode.verification, 'reverted', message, { details: { tx } })
@@ -120,6 +127,44 @@ async function sendStep(sender: Sender, call: PlannedCall): Promise<SentCall> {
     args: log.args as Record<string, unknown>, // all our events name their arguments
   }))
   return { label, tx, blockNumber: `${receipt.blockNumber}`, gasUsed: Number(receipt.gasUsed), events }
+}
+
+/** EIP-1193: the user rejected the request. */
+const isRejection = (error: Error): error is Error => (error as { code?: unknown }).code === 4001
+
+async function submit({ network, account, abi }: Sender, call: PlannedCall): Promise<Hash> {
+  const { address, functionName, args, label } = call
+  const wallet = createWallet(network.client, account)
+  const request = { address, functionName, args, abi: withErrors(call, abi), account }
+  try {
+    // A browser wallet or a node would fill in its own estimate, without the margin.
+    const gas = account.type === 'json-rpc' ? await estimateContractGas(wallet, request) : undefined
+    return await wallet.writeContract({ ...request, gas })
+  } catch (error) {
+    if (causeOf(error, isRejection))
+      throw inputError('rejected', `${label}: the user rejected the transaction in the wallet`, {}, error)
+    if (causeOf(error, cause => cause instanceof ChainMismatchError)) {
+      const message = `${label}: the wallet is on another chain: switch it to chain ${network.client.chain.id}`
+      throw inputError('wrong-chain', message, { expected: { chainId: network.client.chain.id } }, error)
+    }
+    throw error
+  }
+}
+
+/** A wallet can send another transaction with the same nonce. Only the same call at a higher fee counts as this one. */
+async function waitForReceipt({ network }: Sender, label: string, tx: Hash) {
+  let isReplaced = false
+  const onReplaced = ({ reason }: { reason: string }) => {
+    isReplaced = reason !== 'repriced'
+  }
+  const receipt = await network.client.waitForTransactionReceipt({ hash: tx, onReplaced }).catch(cause => {
+    const what = `${label}: transaction ${tx} was sent but is not in a block yet. It may still be mined: look it up before you send again`
+    throw tryAgainError('unknown', what, { tx }, cause)
+  })
+  if (!isReplaced) return receipt
+  const replacement = receipt.transactionHash
+  const message = `${label}: transaction ${tx} was cancelled or replaced by ${replacement}, which does something else`
+  throw inputError('replaced', message, { tx, replacement })
 }
 
 async function explainRevert(sender: Sender, call: PlannedCall, hash: Hash, gasUsed: bigint): Promise<string> {

@@ -1,8 +1,8 @@
-import type { Claims, InputsDocument, SaltsDocument } from '@nexus/evidence/aep/documents'
-import { leafContents, sealLeaves } from '@nexus/evidence/aep/leaves'
-import { merkleRoot } from '@nexus/evidence/aep/merkle'
-import { unzipPack } from '@nexus/evidence/aep/zip'
 import { fromHex, type Hex, toHex } from '@nexus/kit/canonical'
+import type { Claims, InputsDocument, SaltsDocument } from './documents.ts'
+import { leafContents, sealLeaves } from './leaves.ts'
+import { merkleRoot } from './merkle.ts'
+import { unzipPack } from './zip.ts'
 
 const MAX_PACK_BYTES = 256 * 2 ** 20
 

@@ -1,0 +1,61 @@
+import { NexusError } from '@nexus/kit/errors'
+
+/** The codes of any action that reads a chain. */
+export type ChainErrorCode =
+  | 'wrong-chain'
+  | 'no-contract'
+  | 'would-revert'
+  | 'chain-unavailable'
+  | 'chain-refused'
+  | 'logs-refused'
+  | 'not-on-chain'
+  | 'bad-answer'
+
+/** The codes of any action that sends transactions. */
+export type SendErrorCode =
+  | ChainErrorCode
+  | 'no-account'
+  | 'no-ether'
+  | 'rejected'
+  | 'replaced'
+  | 'reverted'
+  | 'unknown'
+
+/**
+ * Narrows an error to a `NexusError`, and with `codes` to one of these codes.
+ * @example
+ * try {
+ *   await buyCover(client, { manifest, poolId, sumInsuredAssets: 200_000_000n })
+ * } catch (error) {
+ *   if (!isNexusError(error, 'rejected', 'no-ether')) throw error
+ *   console.log(error.code, error.message)
+ * }
+ */
+export function isNexusError<const Code extends string = string>(
+  error: unknown,
+  ...codes: readonly Code[]
+): error is NexusError & { readonly code: Code } {
+  return error instanceof NexusError && (codes.length === 0 || codes.some(code => code === error.code))
+}
+
+/** A call that a contract would revert. It was not sent. */
+export interface RevertError extends NexusError {
+  readonly code: 'would-revert'
+  readonly details: {
+    /** The name of the contract's error, such as `Pools_SoldOut`; null if the contract gave none that we know. */
+    reason: string | null
+    /** The arguments of that error, as text. */
+    args: string[]
+  }
+}
+
+/**
+ * Narrows an error to a revert, and with `errorName` to that error of a contract.
+ * @example
+ * await deposit(client, { manifest, poolId, assets: 1_000_000n }).catch(error => {
+ *   if (!isRevert(error, 'Pools_NoDeposits')) throw error
+ *   console.log(error.message, error.details.args)
+ * })
+ */
+export const isRevert = (error: unknown, errorName?: string): error is RevertError =>
+  isNexusError(error, 'would-revert') && (errorName === undefined || error.details['reason'] === errorName)
