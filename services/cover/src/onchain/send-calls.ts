@@ -1,6 +1,6 @@
 /** Simulates and sends the calls of a user, for the SDK and the command line. It runs in Node and in a browser. */
 import { ExitCode, inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
-import { causeOf, revertDataOf } from '@nexus/runtime/failures'
+import { causeOf, explainFailure, revertDataOf } from '@nexus/runtime/failures'
 import { withGasMargin } from '@nexus/runtime/gas-margin'
 import {
   type Abi,
@@ -147,7 +147,8 @@ async function submit({ network, account, abi }: Sender, call: PlannedCall): Pro
       const message = `${label}: the wallet is on another chain: switch it to chain ${network.client.chain.id}`
       throw inputError('wrong-chain', message, { expected: { chainId: network.client.chain.id } }, error)
     }
-    throw error
+    // viem calls every internal error of a wallet a revert.
+    throw explainFailure(error)
   }
 }
 
