@@ -4,8 +4,8 @@ import {
   type ModuleParameterRuntimeValue,
   type NamedArtifactContractDeploymentFuture,
 } from '@nomicfoundation/ignition-core'
+import { matchPosts } from './legacy/posted.ts'
 import { assignFunctions } from './nexus.ts'
-import { matchPosts } from './posted.ts'
 import { railsModule } from './rails.ts'
 
 type Contract = NamedArtifactContractDeploymentFuture<string>

@@ -4,9 +4,9 @@ import { buildModule, type IgnitionModuleBuilder } from '@nomicfoundation/igniti
 import { zeroAddress } from 'viem'
 import { easArtifact } from '../eas.ts'
 import { commonsModule } from './commons.ts'
-import { deployRest } from './rest.ts'
+import { deployRest } from './legacy/rest.ts'
 
-export { localSeasons } from './released/seasons.ts'
+export { localSeasons } from './legacy/seasons.ts'
 
 /** The whole suite on a local chain: a stablecoin of no value, and every role with one account. */
 export function deployLocalSuite(m: IgnitionModuleBuilder) {

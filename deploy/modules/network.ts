@@ -3,9 +3,9 @@ import { buildModule } from '@nomicfoundation/ignition-core'
 import { keccak256, stringToHex } from 'viem'
 import { commonsModule } from './commons.ts'
 import { grievanceTerms } from './grievance.ts'
-import type { PostedResultTerms } from './posted.ts'
-import { deployPolicyPool } from './released/pool.ts'
-import { deployRest } from './rest.ts'
+import { deployPolicyPool } from './legacy/pool.ts'
+import type { PostedResultTerms } from './legacy/posted.ts'
+import { deployRest } from './legacy/rest.ts'
 
 /** `Setting.CompensationLimit` of the commons. */
 const COMPENSATION_LIMIT = 1

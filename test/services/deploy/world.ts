@@ -1,6 +1,6 @@
 import { earlierContracts } from '@nexus/deploy/manifest'
+import { localPostedResultTerms } from '@nexus/deploy/modules/legacy/posted'
 import { networkModule } from '@nexus/deploy/modules/network'
-import { localPostedResultTerms } from '@nexus/deploy/modules/posted'
 import { quicknet } from '@nexus/deploy/modules/quicknet'
 import { type CarryOutDeps, carryOut } from '@nexus/deploy/network/carry-out'
 import { type Plan, planOf } from '@nexus/deploy/network/plan'

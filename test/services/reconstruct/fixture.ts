@@ -5,8 +5,8 @@ import { policyIdOf, type Quote, quoteTypedData } from '@nexus/cover/legacy/poli
 import { encodeFormula } from '@nexus/cover/terms/formula'
 import { bindableTerms, parseTerms, type TermsDocument, termsHash, termsStruct } from '@nexus/cover/terms/terms'
 import { type DeployOptions, deployModule } from '@nexus/deploy/deploy'
-import { releasedLocalModule } from '@nexus/deploy/modules/released/local'
-import { localSeasons } from '@nexus/deploy/modules/released/seasons'
+import { releasedLocalModule } from '@nexus/deploy/modules/legacy/local'
+import { localSeasons } from '@nexus/deploy/modules/legacy/seasons'
 import { buildPack, type Pack } from '@nexus/evidence/aep/build'
 import {
   localReceiptSigner,

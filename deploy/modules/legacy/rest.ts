@@ -3,12 +3,12 @@ import type {
   ModuleParameterRuntimeValue,
   NamedArtifactContractDeploymentFuture,
 } from '@nomicfoundation/ignition-core'
-import { distributionFactory } from './distribution.ts'
-import { deployFunding } from './funding.ts'
-import { deployGrievances, type GrievanceGround } from './grievance.ts'
-import { deployPools } from './pools.ts'
+import { distributionFactory } from '../distribution.ts'
+import { deployFunding } from '../funding.ts'
+import { deployGrievances, type GrievanceGround } from '../grievance.ts'
+import { deployPools } from '../pools.ts'
+import { deployStaking, type StakingGround } from '../staking.ts'
 import { matchPosts, type PostedResultTerms } from './posted.ts'
-import { deployStaking, type StakingGround } from './staking.ts'
 
 type Contract = NamedArtifactContractDeploymentFuture<string>
 
