@@ -27,13 +27,15 @@ describe('nexus pay', () => {
     for (const [, before = '', language, text = ''] of page.matchAll(/(.*)\n\n?```(\w*)\n([\s\S]*?)^```$/gm)) {
       if (language === 'csv' || language === 'json')
         await writeFile(file(/`([\w-]+\.(?:csv|json))`/.exec(before)?.[1] ?? expect.fail(before)), text)
-      else if (language === 'sh') {
-        const args = words(text).flatMap(word => (word.includes('*') ? globSync(word, { cwd: folder }).sort() : word))
-        const { status, stdout, stderr } = await run(...args)
-        expect(status, `${text}${stderr}`).to.equal(0)
-        answer = stdout
-        commands++
-      } else if (before.startsWith('The last lines')) expect(answer.endsWith(text), answer).to.equal(true)
+      else if (language === 'sh')
+        for (const line of text.trim().split('\n')) {
+          const args = words(line).flatMap(word => (word.includes('*') ? globSync(word, { cwd: folder }).sort() : word))
+          const { status, stdout, stderr } = await run(...args)
+          expect(status, `${line}${stderr}`).to.equal(0)
+          answer = stdout
+          commands++
+        }
+      else if (before.startsWith('The last lines')) expect(answer.endsWith(text), answer).to.equal(true)
       else expect(answer).to.equal(text)
     }
     expect(commands).to.equal(14)
