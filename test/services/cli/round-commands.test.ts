@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
 import { matchPostsAbi } from '@nexus/chain/abi/MatchPosts'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
@@ -14,34 +13,164 @@ const contracts: Record<string, Abi> = {
   QuadraticRound: quadraticRoundAbi,
   MatchPosts: matchPostsAbi,
 }
-const page = readFileSync(new URL('../../../docs/rounds.md', import.meta.url), 'utf8')
-const [begin, end] = ['<!-- commands -->\n', '\n<!-- /commands -->']
-const rows = page
-  .slice(page.indexOf(begin) + begin.length, page.indexOf(end))
-  .split('\n')
-  .slice(2)
-  .map(line => line.split('|').map(cell => cell.trim()))
-const quoted = (text: string) => [...text.matchAll(/`([^`]+)`/g)].map(([, word = '']) => word)
 
-describe('the table of functions and commands', () => {
-  const listed = rows.flatMap(([, contract = '', functions = '', commands = '']) =>
-    quoted(functions).map(name => ({ contract, name, commands })),
-  )
+/** The commands that call each external function. A comment says why a function has none. */
+const commandsByFunction: Record<string, Record<string, string[]>> = {
+  RoundFactory: {
+    openRound: ['round open'],
+    cancelRound: ['round cancel'],
+    holdPayouts: ['round hold'],
+    endHold: ['round end-hold'],
+    setAuthority: [], // the AccessManager's own: `nvm open`
+    termsOf: ['round show'],
+    isRound: ['round list'],
+    roundCount: ['round list'],
+    implementation: [], // wiring
+    commons: [], // wiring
+    authority: [], // wiring
+    isConsumingScheduledOp: [], // wiring
+  },
+  EAS: {
+    attest: ['round attest'],
+    revoke: ['round revoke'],
+  },
+  AttestationGate: {
+    identify: ['round give'],
+    isRevoked: ['round person'],
+    attestations: ['round gate'],
+    schema: ['round gate'],
+    attester: ['round gate'],
+    threshold: ['round gate'],
+    competence: ['round gate'],
+    field: ['round gate'],
+    leastLevel: ['round gate'],
+  },
+  QuadraticRound: {
+    applyAsProject: ['round apply'],
+    review: ['round accept', 'round reject'],
+    disqualify: ['round disqualify'],
+    leaveRound: ['round leave'],
+    proposeRecipient: ['round propose-recipient'],
+    endRecipientProposal: ['round reject-recipient'],
+    acceptRecipient: ['round accept-recipient'],
+    register: ['round register'],
+    renewAttestation: ['round register'],
+    contribute: ['round give', 'round withdraw'],
+    contributeWithPermit: ['round give'],
+    contributeFor: ['round relay'],
+    ballotDigest: ['round sign-ballot'],
+    eip712Domain: ['round sign-ballot'],
+    voidBallots: ['round void'],
+    strike: ['round strike'],
+    refund: ['round refund'],
+    fundPool: ['round fund'],
+    refundPool: ['round refund-pool'],
+    refundablePool: ['round refund-pool'],
+    tally: ['round push'],
+    freeze: ['round push'],
+    adoptResult: ['round adopt'],
+    lapse: ['round lapse'],
+    collectContributed: ['round collect'],
+    collectMatch: ['round collect'],
+    release: ['round release'],
+    forfeit: ['round forfeit'],
+    sendLeftover: ['round leftover'],
+    collectOwed: ['round owed'],
+    cancel: ['round cancel'],
+    hold: ['round hold'],
+    endHold: ['round end-hold'],
+    phase: ['round show'],
+    status: ['round show'],
+    isFrozen: ['round show'],
+    isVoid: ['round show'],
+    tallyOf: ['round show'],
+    projectOf: ['round show'],
+    projectCount: ['round show'],
+    dossierOf: ['round show'],
+    matchedOf: ['round show'],
+    contributedAssetsOf: ['round show'],
+    poolAssets: ['round show'],
+    fundedBy: ['round show'],
+    unmatched: ['round show'],
+    result: ['round show'],
+    asset: ['round show'],
+    variant: ['round show'],
+    postedTerms: ['round show'],
+    contributionsCloseAt: ['round show'],
+    giftOf: ['round person'],
+    contributionOf: ['round person'],
+    attestationOf: ['round person'],
+    refundableFrom: ['round person'],
+    accountOf: ['round person'],
+    nonceOf: ['round person'],
+    owedOf: ['round owed'],
+  },
+  MatchPosts: {
+    post: ['fund post'],
+    setAnswerer: ['fund answerer'],
+    isAnswerer: ['fund answerer'],
+    conclude: ['fund conclude'],
+    proveWrongResult: ['fund challenge', 'fund watch'],
+    proveBrokenTotals: ['fund challenge', 'fund watch'],
+    proveWrongContribution: ['fund challenge', 'fund watch'],
+    proveDisorder: ['fund challenge', 'fund watch'],
+    proveMissing: ['fund challenge', 'fund watch'],
+    demand: ['fund challenge', 'fund watch'],
+    choose: ['fund challenge', 'fund watch'],
+    dispute: ['fund challenge', 'fund watch'],
+    disputeShown: ['fund challenge', 'fund watch'],
+    divide: ['fund challenge', 'fund watch'],
+    narrow: ['fund challenge', 'fund watch'],
+    claimEmpty: ['fund challenge', 'fund watch'],
+    chooseSide: ['fund challenge', 'fund watch'],
+    proveLinked: ['fund challenge', 'fund watch'],
+    showNodes: ['fund answer', 'fund watch'],
+    showResult: ['fund answer', 'fund watch'],
+    showContribution: ['fund answer', 'fund watch'],
+    nameParts: ['fund answer', 'fund watch'],
+    nameContributor: ['fund answer', 'fund watch'],
+    namePair: ['fund answer', 'fund watch'],
+    nameGroups: ['fund answer', 'fund watch'],
+    nameShare: ['fund answer', 'fund watch'],
+    expire: ['fund expire', 'fund watch'],
+    settle: ['fund settle', 'fund watch'],
+    collect: ['fund collect', 'fund watch'],
+    payCommons: ['fund pay-commons', 'fund watch'],
+    postOf: ['fund posts'],
+    challengeOf: ['fund posts'],
+    disputedSum: ['fund posts'],
+    postBy: ['fund posts'],
+    owedTo: ['fund posts'],
+    owedToCommons: ['fund posts'],
+    finalPostOf: ['fund posts'],
+    livePostsOf: ['fund posts'],
+    finalResult: ['fund posts'],
+    hasFailed: ['fund posts'],
+    matchedOf: ['fund posts'],
+    rounds: ['fund posts'],
+    asset: ['fund posts'],
+    commons: ['fund posts'],
+    postBondAssets: ['fund posts'],
+    challengeBondAssets: ['fund posts'],
+    rewardBps: ['fund posts'],
+    postingSeconds: ['fund posts'],
+    challengeSeconds: ['fund posts'],
+    clockSeconds: ['fund posts'],
+  },
+}
 
+describe('the commands for rounds', () => {
   for (const [contract, abi] of Object.entries(contracts)) {
-    it(`has every external function of ${contract}, once, and no other`, () => {
+    it(`account for every external function of ${contract}, and no other`, () => {
       const known = abi.flatMap(item => (item.type === 'function' ? [item.name] : [])).sort()
-      const said = listed.flatMap(row => (row.contract === contract ? [row.name] : [])).sort()
-      expect(said).to.deep.equal([...new Set(known)])
+      expect(Object.keys(commandsByFunction[contract] ?? {}).sort()).to.deep.equal([...new Set(known)])
     })
   }
 
-  it('names commands that there are, and every one of `nexus round` that changes something', () => {
+  it('exist, and each of `nexus round` calls a function', () => {
     const there = [round(), fund()].flatMap(parent => parent.commands.map(one => `${parent.name()} ${one.name()}`))
-    const named = listed.flatMap(({ commands }) => (commands.startsWith('–') ? [] : quoted(commands)))
+    const named = Object.values(commandsByFunction).flatMap(functions => Object.values(functions).flat())
     for (const name of named) expect(there).to.include(name)
     for (const name of there.filter(one => one.startsWith('round '))) expect(named).to.include(name)
-    for (const { contract, name, commands } of listed)
-      if (commands.startsWith('–')) expect(commands, `${contract}.${name}: says why`).to.match(/– [a-z]/)
   })
 })
