@@ -1,5 +1,5 @@
 /**
- * Measures gas and rates by running the real thing, and writes docs/gas.json and docs/benchmarks.md: `npm run bench`.
+ * Measures gas and rates by running the real thing, and writes docs/benchmarks.md, docs/gas.md and their data: `npm run bench`.
  * Gas comes from receipts; a rate is the median of several runs in this process; peers run in the same go.
  */
 import { spawnSync } from 'node:child_process'
@@ -19,6 +19,7 @@ import type { GasLedger } from '../test/contracts/gas/ledger.ts'
 import { writeLargeRound } from '../test/services/funding/large-round.ts'
 import { agentRates } from './bench-agents.ts'
 import { backtestRates } from './bench-backtest.ts'
+import { type Rates, writeBenchmarks } from './bench-docs.ts'
 import { idleRates } from './bench-idle.ts'
 import { inputRates, writeLargeList } from './bench-inputs.ts'
 import { pageRates } from './bench-pages.ts'
@@ -51,6 +52,9 @@ const gasTests = globSync('test/contracts/**/*.test.ts')
   .sort()
 node(['node_modules/hardhat/dist/src/cli.js', 'test', 'mocha', ...gasTests], { NEXUS_GAS: 'write' })
 const gas = JSON.parse(readFileSync('docs/gas.json', 'utf8')) as GasLedger
+for (const [what, gasUsed] of Object.entries(await slashingPeers()))
+  gas[what.replace('evidence bonds:', 'peer, Symbiotic:')] = { gasUsed, most: null }
+writeFileSync('docs/gas.json', `${JSON.stringify(gas, null, 2)}\n`)
 
 /** Median milliseconds of `runs` runs, after one that is not counted. */
 async function medianMs(runs: number, work: () => unknown): Promise<number> {
@@ -152,65 +156,7 @@ rates.push(
   ...tools,
 )
 
-const table = (headings: string[], rows: string[][]) =>
-  [headings, headings.map(() => '---'), ...rows].map(row => `| ${row.join(' | ')} |`).join('\n')
-const figure = (value: number | null | undefined) =>
-  value === null || value === undefined ? '–' : value.toLocaleString('en')
-const isDeciding = (what: string) => what.startsWith('NVM') || what.startsWith('same call by')
-const deciding = Object.entries(gas).filter(([what]) => isDeciding(what))
-const ours = Object.entries(gas).filter(([what, { most }]) => most !== null && !isDeciding(what))
-/** The effect of a strategy that only passes donations on, for the same purpose. */
-const donation: Record<string, string> = {
-  'funding: first contribution': 'peer, plain donation strategy: first contribution',
-  'funding: change, raised': 'peer, plain donation strategy: one more to the same',
-  'funding: ten projects in one transaction': 'peer, plain donation strategy: ten in one transaction',
-}
-const slashing = await slashingPeers()
-const peerOf = (what: string) => {
-  if (slashing[what]) return slashing[what]
-  const n = /n = \d+$/.exec(what)?.[0]
-  if (n) return gas[`anchor by Chainlink OCR2Base, ${n}`]?.gasUsed
-  const plain = gas[donation[what] ?? '']?.gasUsed
-  return plain ?? gas[`${what.replace(', citing an AEP', '')}, OpenZeppelin Governor and Timelock`]?.gasUsed
-}
-writeFileSync(
-  'docs/benchmarks.md',
-  `# Benchmarks
-
-Written by \`npm run bench\`, which runs all of it again. Gas is from receipts; runs differ by a few zero bytes in signatures, and a
-test fails when a figure moves by more than half a per cent without this page. Times are medians on ${cpus().length} cores of ${cpus()[0]?.model.trim() ?? 'unknown'}, Node ${process.versions.node}: compare them with each other.
-
-## Gas
-
-Anchoring: least quorum, the second and later reports of a feed (one new slot, one overwritten), the dearest of several values
-and signers. Beside it the same report through Chainlink's \`OCR2Base\` with \`uniqueReports\`, which asks for the same quorum, writing
-the same two slots (\`test/mocks/peers/Ocr2Evidence.sol\`). Binding: the holder owns a policy, the terms are published. A rail: beside OpenZeppelin's
-Governor and Timelock as its wizard writes them, over the same members, with the same call (\`test/mocks/peers/PlainGovernor.sol\`); it has
-no late or super quorum and no competence, and its second vote reaches the quorum too. A contribution: beside a strategy that keeps no
-sums and passes each donation on (\`test/mocks/peers/PlainGrants.sol\`). A lost bond: with the proof, beside Symbiotic's instant slasher,
-which asks for none (\`scripts/bench-slashing.ts\`). A purchase from a pool: all that a buyer ever pays for,
-for a holder that the chain has never seen. A distribution: what one settlement
-and each claim cost, whatever the number of households; a claim pays an account that held the token before, unless it says otherwise.
-
-${table(
-  ['What', 'Gas', 'At most', 'Peer'],
-  ours.map(([what, { gasUsed, most }]) => [what, figure(gasUsed), figure(most), figure(peerOf(what))]),
-)}
-
-### Deciding
-
-One call that writes two words, by three of six seats. A dissent is a ballot with one more event. A condition is looked at twice in an
-execution, cold before it and warm after. Beside it, in the same run, OpenZeppelin's Governor with a TimelockController (propose, three votes with
-reason, queue, execute: six transactions) and a Safe without module or guard.
-
-${table(
-  ['What', 'Gas', 'At most'],
-  deciding.map(([what, { gasUsed, most }]) => [what, figure(gasUsed), figure(most)]),
-)}
-
-## Rates
-
-${table(['What', 'Time'], rates)}
-`,
-)
-say('docs/gas.json and docs/benchmarks.md are written')
+const machine = `${cpus().length} cores of ${cpus()[0]?.model.trim() ?? 'unknown'}, Node ${process.versions.node}`
+writeFileSync('docs/rates.json', `${JSON.stringify({ machine, rows: rates } satisfies Rates, null, 2)}\n`)
+writeBenchmarks()
+say('docs/benchmarks.md and docs/gas.md are written')

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect } from 'chai'
+import { renderBenchmarks } from '../../scripts/bench-docs.ts'
 
 const tracked = execFileSync('git', ['ls-files', '-z'], { encoding: 'utf8' }).split('\0').filter(Boolean)
 const pages = tracked.filter(file => file.endsWith('.md') && existsSync(file))
@@ -41,10 +42,8 @@ describe('the documentation', () => {
   })
 
   it('publishes the gas figures that were measured', () => {
-    const benchmarks = readFileSync('docs/benchmarks.md', 'utf8')
-    const figures = JSON.parse(readFileSync('docs/gas.json', 'utf8')) as Record<string, { gasUsed: number }>
-    for (const [what, { gasUsed }] of Object.entries(figures))
-      expect(benchmarks, what).to.contain(gasUsed.toLocaleString('en'))
+    for (const [name, text] of Object.entries(renderBenchmarks()))
+      expect(readFileSync(`docs/${name}`, 'utf8'), 'run `node scripts/bench-docs.ts`').to.equal(text)
   })
 
   it('numbers each invariant once', () => {

@@ -73,4 +73,15 @@ describe('Gas of pools and covers', () => {
     recordGas('pools: pay a holder new to the token', await pay(holder), 100_000n)
     recordGas('pools: pay a holder', await pay(stranger), 100_000n)
   })
+
+  it("measures OpenZeppelin's vault and a transfer with the same token, as peers", async () => {
+    const w = await networkHelpers.loadFixture(deploy)
+    const { alice, buyer, holder } = await people()
+    const vault = await ethers.deployContract('PlainVault', [w.token])
+    for (const who of [alice, buyer]) await w.token.connect(who).approve(vault, 1_000n * UNIT)
+    recordGas('peer, ERC-4626 vault: first deposit', await gasOf(vault.connect(alice).deposit(UNIT, alice)))
+    recordGas('peer, ERC-4626 vault: deposit', await gasOf(vault.connect(buyer).deposit(UNIT, holder)))
+    recordGas('peer, ERC-4626 vault: redeem', await gasOf(vault.connect(alice).redeem(UNIT, alice, alice)))
+    recordGas('peer, ERC-20: transfer', await gasOf(w.token.connect(alice).transfer(buyer, UNIT)))
+  })
 })

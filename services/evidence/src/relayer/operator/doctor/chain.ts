@@ -87,7 +87,7 @@ export async function checkMembership(
   return { finding: bad('committee', found, remedy), members }
 }
 
-/** The first anchor of a window by seven operators, as docs/benchmarks.md has it. */
+/** The first anchor of a window by seven operators, as docs/gas.md has it. */
 const ANCHOR_GAS = 110_000n
 const MIN_TRANSACTIONS = 10n
 

@@ -1,0 +1,137 @@
+/** Renders docs/benchmarks.md and docs/gas.md from the figures in docs/gas.json and docs/rates.json: `node scripts/bench-docs.ts`. */
+import { readFileSync, writeFileSync } from 'node:fs'
+import type { GasLedger } from '../test/contracts/gas/ledger.ts'
+
+export interface Rates {
+  machine: string
+  rows: [what: string, figure: string][]
+}
+
+const docs = (name: string) => new URL(`../docs/${name}`, import.meta.url)
+
+const VAULT = "OpenZeppelin's ERC-4626 vault"
+
+/** What a user does, its key in gas.json, the peer, and the peer's key. */
+const HEADLINES = [
+  ['Buy a cover', 'pools: buy a cover', `a deposit into ${VAULT}`, 'peer, ERC-4626 vault: deposit'],
+  [
+    'Deposit capital into a new pool',
+    'pools: deposit',
+    'the first deposit into that vault',
+    'peer, ERC-4626 vault: first deposit',
+  ],
+  ['Collect a payout', 'pools: pay a holder', 'a redemption from that vault', 'peer, ERC-4626 vault: redeem'],
+  [
+    'Pay one of 1,000 households, in a batch',
+    'distribution of 1,000: claim, a head in a batch of 50',
+    'one ERC-20 transfer',
+    'peer, ERC-20: transfer',
+  ],
+  [
+    'Put a measurement on chain, 7 operators',
+    'anchor with history, first pack of a window, n = 7',
+    "Chainlink's OCR2, which keeps no history of windows",
+    'anchor by Chainlink OCR2Base, n = 7',
+  ],
+  [
+    'Slash an operator, with the proof',
+    'evidence bonds: slash one signer of a misstatement',
+    "Symbiotic's instant slasher, which checks no proof",
+    'peer, Symbiotic: slash one signer of a misstatement',
+  ],
+  [
+    'Make a decision of the institutions, from opening to execution',
+    'NVM: open + three ballots in one transaction + execute',
+    "OpenZeppelin's Governor and Timelock, with three votes",
+    'same call by OpenZeppelin Governor + Timelock, three votes with reason',
+  ],
+  [
+    'Vote in a rail',
+    'rail: first vote',
+    "OpenZeppelin's Governor, which has no late quorum and no competence",
+    'rail: first vote, OpenZeppelin Governor and Timelock',
+  ],
+  [
+    'Contribute to a funding round',
+    'funding: first contribution',
+    'a donation strategy that matches off chain',
+    'peer, plain donation strategy: first contribution',
+  ],
+  [
+    'Contribute to ten projects',
+    'funding: ten projects in one transaction',
+    'the same strategy',
+    'peer, plain donation strategy: ten in one transaction',
+  ],
+] as const
+
+const table = (headings: readonly string[], rows: readonly (readonly string[])[]) =>
+  [headings, headings.map(() => '---'), ...rows].map(row => `| ${row.join(' | ')} |`).join('\n')
+
+const figure = (value: number) => value.toLocaleString('en')
+
+/** @returns the text of each page, by its name in docs/ */
+export function renderBenchmarks(): Record<string, string> {
+  const gas: GasLedger = JSON.parse(readFileSync(docs('gas.json'), 'utf8'))
+  const rates: Rates = JSON.parse(readFileSync(docs('rates.json'), 'utf8'))
+  const gasUsed = (key: string) => {
+    const entry = gas[key]
+    if (!entry) throw new Error(`docs/gas.json has no "${key}": run \`npm run bench\``)
+    return entry.gasUsed
+  }
+  const headlines = HEADLINES.map(([what, key, peer, peerKey]) => [
+    what,
+    figure(gasUsed(key)),
+    figure(gasUsed(peerKey)),
+    (gasUsed(key) / gasUsed(peerKey)).toFixed(2),
+    peer,
+  ])
+  const entries = Object.entries(gas)
+  const ours = entries.flatMap(([what, { gasUsed, most }]) =>
+    most === null ? [] : [[what, figure(gasUsed), figure(most)]],
+  )
+  const peers = entries.flatMap(([what, { gasUsed, most }]) => (most === null ? [[what, figure(gasUsed)]] : []))
+  return {
+    'benchmarks.md': `# Benchmarks
+
+${table(['What a user does', 'Gas', "Peer's gas", 'Ratio', 'Peer'], headlines)}
+
+\`npm run bench\` measures all figures and writes this page. Gas comes from the receipts of the real contracts, and each peer runs on the same
+EVM. No peer sells covers, so the first four rows compare with the plainest contract that moves tokens in the same way.
+[The gas reference](gas.md) has every operation.
+
+## Speed
+
+Times are medians on ${rates.machine}, unless a row names another processor.
+
+${table(['What', 'Time'], rates.rows)}
+`,
+    'gas.md': `# Gas reference
+
+\`npm run bench\` writes this page from receipts; [the benchmarks](benchmarks.md) have the ten main figures. A test fails when a figure
+exceeds its limit, or moves by more than half a per cent without this page.
+
+- **Anchor:** the smallest quorum signs a feed's second or a later report. Networks use the rows "with history".
+- **Pools:** a purchase is for a holder that the chain has never seen.
+- **Distribution:** a claim pays an account that has held the token before, unless the row says otherwise.
+- **NVM:** three of six seats decide one call that writes two words. An execution checks each condition twice ("both looks"): cold before the calls, and warm after them.
+
+${table(['Operation', 'Gas', 'Limit'], ours)}
+
+## Peers
+
+Their sources are in [test/mocks/peers](../test/mocks/peers). Chainlink's \`OCR2Base\` has \`uniqueReports\`, so it needs the same quorum, and
+it writes the same two slots as an anchor without history. The Governor is the one that OpenZeppelin's wizard writes, with the same members
+and the same call; its second vote reaches the quorum. The Safe has no module and no guard. [bench-slashing.ts](../scripts/bench-slashing.ts)
+runs Symbiotic.
+
+${table(['Operation', 'Gas'], peers)}
+`,
+  }
+}
+
+export function writeBenchmarks(): void {
+  for (const [name, text] of Object.entries(renderBenchmarks())) writeFileSync(docs(name), text)
+}
+
+if (process.argv[1] === import.meta.filename) writeBenchmarks()
