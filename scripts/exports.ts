@@ -1,0 +1,54 @@
+/**
+ * Updates the `exports` list of each package: `npm run exports`. A package exports the paths that a release recorded, and the modules that
+ * code outside it imports. With `--check`, it changes nothing and fails if a list is out of date.
+ */
+import { existsSync, globSync, readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+
+interface Package {
+  name: string
+  workspaces?: string[]
+  exports?: Record<string, string>
+}
+
+const readJson = <T>(file: string): T => JSON.parse(readFileSync(file, 'utf8'))
+
+const released = globSync('test/releases/*/surface/modules.json').flatMap(file =>
+  Object.keys(readJson<object>(file)).filter(name => !name.includes(' ')),
+)
+
+const IMPORT = /(?:\bfrom|\bimport|\b(?:import|resolve)\()\s*'(@nexus\/[\w./-]+)'/g
+const imported = globSync('{dapp,deploy,scripts,services,subgraph/scripts,test}/**/*.{ts,tsx,mjs}', {
+  exclude: ['**/node_modules', '**/dist'],
+}).flatMap(file => [...readFileSync(file, 'utf8').matchAll(IMPORT)].map(([, specifier = '']) => specifier))
+
+/** Some code picks an ABI by the contract's name. */
+const abis = globSync('services/chain/generated/abi/*.ts').map(file => `@nexus/chain/abi/${path.parse(file).name}`)
+
+/** Finds the module of a path that the list does not have yet. */
+function findModule(folder: string, subpath: string): string | undefined {
+  const candidates = [`./src/${subpath}.ts`, `./generated/${subpath}.ts`, `./scripts/${subpath}.ts`, `./${subpath}.ts`]
+  return [...candidates, `./${subpath}`].find(file => existsSync(path.join(folder, file)))
+}
+
+const specifiers = [...new Set([...released, ...imported, ...abis])].sort()
+const { workspaces = [] } = readJson<Package>('package.json')
+const problems: string[] = []
+
+for (const file of globSync(workspaces.map(folder => `${folder}/package.json`))) {
+  const manifest = readJson<Package>(file)
+  if (!manifest.exports) continue
+  const exports: Record<string, string> = {}
+  for (const specifier of specifiers.filter(one => one.startsWith(`${manifest.name}/`))) {
+    const subpath = specifier.slice(manifest.name.length + 1)
+    const target = manifest.exports[`./${subpath}`] ?? findModule(path.dirname(file), subpath)
+    if (target && existsSync(path.join(path.dirname(file), target))) exports[`./${subpath}`] = target
+    else problems.push(`${specifier} leads to no file: correct the import, or its entry in ${file}`)
+  }
+  if (JSON.stringify(exports) === JSON.stringify(manifest.exports)) continue
+  if (process.argv.includes('--check')) problems.push(`the exports of ${file} are out of date: run \`npm run exports\``)
+  else writeFileSync(file, `${JSON.stringify({ ...manifest, exports }, null, 2)}\n`)
+}
+
+for (const problem of problems) console.error(`exports: ${problem}`)
+if (problems.length > 0) process.exitCode = 1

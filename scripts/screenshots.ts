@@ -1,0 +1,53 @@
+/** Takes the README's screenshots of the web app, on the chain that `npm start` has left: `npm run screenshots`. Needs Chromium. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
+import { createInterface } from 'node:readline'
+import { lastManifest, lastRun } from '@nexus/cli/shared/last-run'
+import type { Outcome } from '@nexus/practice/local/outcome'
+import { launchChromium } from '../test/dapp/support/chromium.ts'
+
+lastManifest() // says what to do if there is no run
+const outcome: Outcome = JSON.parse(readFileSync(lastRun.outcome, 'utf8'))
+const paid = outcome.policies.find(({ settleTx }) => settleTx)
+
+/** `ready` matches when the page has loaded all that it shows. */
+const shots = [
+  { name: 'pool', route: `pool/${outcome.poolId}`, ready: 'main h1' },
+  { name: 'payout', route: `payout/${paid?.settleTx}`, ready: '.payout:has(.chart) .checks ol:not(:has(.checking))' },
+  { name: 'decision', route: `decision/${outcome.governance.decision.id}`, ready: 'main h1' },
+]
+
+const browser = await launchChromium()
+if (!browser) throw new Error('Chromium is not installed: install the package chromium-headless-shell')
+const network = spawn(process.execPath, ['services/cli/src/main.ts', 'up', '--resume'], {
+  stdio: ['ignore', 'pipe', 'inherit'],
+})
+
+async function readWebUrl(): Promise<string> {
+  for await (const line of createInterface(network.stdout)) {
+    const [, url] = /^web pages +(http\S+)/.exec(line) ?? []
+    if (url) return url
+  }
+  throw new Error('`nexus up --resume` ended without serving the web app: see its output above')
+}
+
+try {
+  const url = await readWebUrl()
+  network.stdout.resume()
+  for (const { name, route, ready } of shots) {
+    const page = await browser.newPage({
+      locale: 'en-GB',
+      viewport: { width: 420, height: 860 },
+      deviceScaleFactor: 1.5,
+    })
+    await page.goto(`${url}/#/${route}`)
+    await page.locator(ready).waitFor()
+    await page.waitForFunction('!document.querySelector(".loading")')
+    await page.screenshot({ path: `docs/images/${name}.png` })
+    console.error(`screenshots: docs/images/${name}.png written`)
+  }
+} finally {
+  await browser.close()
+  if (network.kill()) await once(network, 'close')
+}
