@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { defineConfig, type Rolldown } from 'vite'
@@ -73,18 +72,6 @@ const namesOfPacks = {
   },
 }
 
-/** Of the code of models and parsers: the hashes that feeds name it by. `src/evidence/compute.ts` compares them. */
-const hashesOfCode = {
-  name: 'hashes-of-code',
-  load: {
-    filter: { id: /\?sha256$/ },
-    handler(id: string) {
-      const bytes = readFileSync(id.replace(/\?sha256$/, ''))
-      return `export default '0x${createHash('sha256').update(bytes).digest('hex')}'`
-    },
-  },
-}
-
 /** While the pages are changed, Vite puts styles into the page, which the content policy forbids, and adds no `Buffer` to modules. */
 const whileChanging = {
   name: 'while-changing',
@@ -151,7 +138,6 @@ export default defineConfig({
     noJsonSchemas,
     oneCopyOfHashes,
     namesOfPacks,
-    hashesOfCode,
     maps,
     ownScripts(target),
     whileChanging,

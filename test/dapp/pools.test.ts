@@ -180,23 +180,24 @@ describe('the pages of pools and their covers', () => {
     const blocks = logs.map(({ blockNumber }) => Number(blockNumber))
     const proof = { chainId: 31337, payoutTx: settled, blocks, toBlock: Math.max(...blocks), packs: new Map() }
     // No store has this pack: the test anchored only its ID.
-    const allButData = ['holds', 'holds', 'not-checked', 'holds', 'holds', 'holds']
+    const allButData = ['holds', 'holds', 'not-checked', 'not-checked', 'holds', 'holds', 'holds']
     await open(`/payout/${settled}`)
     await says('No operator has published a usable proof file')
     await press('Check without a proof file')
-    expect(await verdicts(6)).to.deep.equal(allButData)
+    expect(await verdicts(7)).to.deep.equal(allButData)
 
     run.packs.set(`proofs/${settled}.json`, encodeProof(proof))
     await page.reload()
-    expect(await verdicts(6)).to.deep.equal(allButData)
+    expect(await verdicts(7)).to.deep.equal(allButData)
     expect(await barriers(page)).to.deep.equal([])
     expect(await isTooWide(page)).to.equal(false)
 
     const anchored = logs.findLast(({ address }) => address === run.manifest.registry.toLowerCase())
     await choose(encodeProof({ ...proof, blocks: blocks.filter(block => block !== Number(anchored?.blockNumber)) }))
     await says('do not show all packs of the window')
-    expect(await verdicts(6)).to.deep.equal([
+    expect(await verdicts(7)).to.deep.equal([
       'holds',
+      'not-checked',
       'not-checked',
       'not-checked',
       'not-checked',
@@ -213,7 +214,7 @@ describe('the pages of pools and their covers', () => {
     for (const aepId of proof.packs.keys()) run.packs.delete(`packs/${aepId}.zip`)
     await open(`/payout/${tx}`)
     await choose(encodeProof(proof))
-    expect(await verdicts(6)).to.deep.equal(Array(6).fill('holds'))
+    expect(await verdicts(7)).to.deep.equal(Array(7).fill('holds'))
   })
 
   it('give depositors their money back once the pool has ended', async () => {

@@ -1,6 +1,6 @@
 import type { ChainReader } from '@nexus/payout/reconstruct/reader'
 import { isChainOf } from '@nexus/runtime/chain-identity'
-import { createClient, type PublicClient } from 'viem'
+import { type Client, createClient, type PublicClient } from 'viem'
 import {
   call,
   getBlock,
@@ -20,6 +20,8 @@ import { endpoints } from './endpoints.ts'
 export interface Suite extends Pick<Config, 'manifest'> {
   config: Config
   chain: ChainReader
+  /** A viem client without actions, for the SDK. */
+  base: Client
   client: ChainReader['client'] & Pick<PublicClient, 'call' | 'getCode' | 'getTransactionCount'>
 }
 
@@ -52,5 +54,5 @@ export async function openSuite(config: Config): Promise<Suite> {
     firstBlock: BigInt(manifest.deployedAtBlock),
     ask: (_, read) => read(),
   }
-  return { config, manifest, chain, client }
+  return { config, manifest, chain, base, client }
 }

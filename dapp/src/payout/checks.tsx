@@ -1,5 +1,6 @@
 import { paidAssetsOf, payoutAt } from '@nexus/cover/terms/formula'
 import type { NamedStep } from '@nexus/payout/reconstruct/named-step'
+import { combineVerdicts, stepVerdict } from '@nexus/payout/reconstruct/verdict'
 import type { ReactNode } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { datasetTitle } from '../index/catalogue.ts'
@@ -116,7 +117,7 @@ function StepCheck({ payout, part, title, steps, children }: StepCheckProps) {
   const key = ['steps', payout.source.transaction.hash, payout.policyId, part, ...steps].join(' ')
   const { data, error } = useRead(key, () => compareSteps(payout, steps, part))
   const failed = data?.find(({ ok }) => !ok)
-  const verdict = error ? 'not-checked' : !data ? 'checking' : failed ? 'differs' : 'holds'
+  const verdict = error ? 'not-checked' : !data ? 'checking' : combineVerdicts(data.map(stepVerdict))
   return (
     <Check title={title} verdict={verdict} why={error ? messageOf(error) : failed?.note}>
       {children}

@@ -2,8 +2,6 @@
 
 // Errors
 export { NexusError } from '@nexus/kit/errors'
-export { type ChainErrorCode, isNexusError, isRevert, type RevertError, type SendErrorCode } from './errors.ts'
-
 // Pricing
 export {
   type BacktestCoverErrorCode,
@@ -29,10 +27,19 @@ export {
   type PriceCoverReturnType,
   priceCover,
 } from './actions/price-cover.ts'
+export { type ChainErrorCode, isNexusError, isRevert, type RevertError, type SendErrorCode } from './errors.ts'
 
 // Pools and covers
 
 // Payouts
+export type { PaidCover, PaidReading, PayoutDescription } from '@nexus/payout/reconstruct/describe'
+export {
+  type CheckPayoutErrorCode,
+  type CheckPayoutParameters,
+  type CheckPayoutReturnType,
+  checkPayout,
+  type PayoutStep,
+} from './actions/check-payout.ts'
 
 // Governance
 

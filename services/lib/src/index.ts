@@ -1,4 +1,5 @@
-/** Functions that programs get by `import { … } from 'nexus'`. The types stand here in full, so that they need no other package. */
+/** The SDK in Node: the actions of actions.ts, and the functions that read files. */
+import { type Manifest, readManifest as readManifestFile } from '@nexus/chain/manifest'
 import { feedCatalogue } from '@nexus/cover/terms/feed-catalogue'
 import { quotePayout } from '@nexus/cover/terms/payout'
 import { readTerms } from '@nexus/cover/terms/written'
@@ -7,6 +8,12 @@ import { verifyAndRecompute } from '@nexus/evidence/aep/recompute'
 import { readProofFile } from '@nexus/payout/reconstruct/proof/file'
 import { reconstruct } from '@nexus/payout/reconstruct/reconstruct'
 import { firstOf, packSource } from '@nexus/payout/reconstruct/store'
+import type { Client } from 'viem'
+import {
+  type CheckPayoutParameters,
+  type CheckPayoutReturnType,
+  checkPayout as checkWithClient,
+} from './actions/check-payout.ts'
 
 export interface PayoutCheck {
   /** True if each step led to what is on chain. */
@@ -24,25 +31,41 @@ export interface PayoutCheck {
   }[]
 }
 
+export interface CheckPayoutOptions {
+  /** JSON-RPC address of the chain. */
+  rpc: string
+  /** Folders or URLs with evidence packs, such as the `publicStores` of a manifest. */
+  packs?: string | readonly string[]
+  /** The path or URL of the payout's proof file. Without it, one from `packs`, or else a scan of events. */
+  proof?: string
+  /** The contracts that are trusted to pay. Without them, any. */
+  books?: readonly `0x${string}`[]
+  /** Where a scan begins: `deployedAtBlock` of a manifest. */
+  fromBlock?: number
+}
+
 /**
- * Computes a payout again from the chain and its evidence packs, and compares each step with what was paid.
- * @param tx hash of the transaction that paid
- * @param options.rpc JSON-RPC address of the chain
- * @param options.packs folders or URLs with evidence packs, such as the `publicStores` of a manifest
- * @param options.proof the path or URL of the payout's proof file; without it, one from `packs`, or else a scan of events
- * @param options.fromBlock where a scan begins: `deployedAtBlock` of a manifest
- * @param options.books the contracts that are trusted to pay; without them, any
+ * Recomputes a payout from the chain and its evidence packs, compares each step with what was paid, and describes it.
+ * @throws NexusError with a `CheckPayoutErrorCode`
+ * @example
+ * const { ok, covers } = await checkPayout(client, { manifest, coverId, holder: account.address })
  */
-export async function checkPayout(
-  tx: string,
-  options: {
-    rpc: string
-    packs?: string | readonly string[]
-    proof?: string
-    books?: readonly `0x${string}`[]
-    fromBlock?: number
-  },
-): Promise<PayoutCheck> {
+export function checkPayout(client: Client, parameters: CheckPayoutParameters): Promise<CheckPayoutReturnType>
+/**
+ * Checks a payout without a viem client or a manifest.
+ * @param tx hash of the transaction that paid
+ * @example
+ * const { ok, steps } = await checkPayout(hash, { rpc: 'http://127.0.0.1:8545', packs: 'packs' })
+ */
+export function checkPayout(tx: string, options: CheckPayoutOptions): Promise<PayoutCheck>
+export function checkPayout(first: Client | string, second: CheckPayoutParameters | CheckPayoutOptions) {
+  // The overloads pair the arguments.
+  return typeof first === 'object'
+    ? checkWithClient(first, second as CheckPayoutParameters)
+    : checkWithUrl(first, second as CheckPayoutOptions)
+}
+
+async function checkWithUrl(tx: string, options: CheckPayoutOptions): Promise<PayoutCheck> {
   const { rpc, packs = [], proof, books, fromBlock = 0 } = options
   const { ok, steps } = await reconstruct({
     tx,
@@ -62,7 +85,11 @@ export interface PackCheck {
   checks: readonly { check: string; ok: boolean; expected: string; actual: string }[]
 }
 
-/** Checks an evidence pack in a file (.zip): its seal and signatures, and its index, which its own code computes again. */
+/**
+ * Checks an evidence pack in a file (.zip): its seal and signatures, and its index, which its own code computes again.
+ * @example
+ * const { ok, checks } = await checkPack('pack.zip')
+ */
 export async function checkPack(file: string): Promise<PackCheck> {
   const { ok, aepId, checks } = await verifyAndRecompute(await readPackFile(file))
   return { ok, aepId, checks }
@@ -75,10 +102,23 @@ export interface Payout {
   partWad: bigint
 }
 
-/** Computes what terms pay at a value of the index, such as '6.4'. @param terms the parsed JSON of a terms document */
+/**
+ * Computes what terms pay at a value of the index.
+ * @param terms the parsed JSON of a terms document
+ * @example
+ * const { paid } = payoutAt(JSON.parse(readFileSync('terms.json', 'utf8')), '6.4')
+ */
 export function payoutAt(terms: unknown, value: string): Payout {
   const { paidAssets, payoutWad } = quotePayout(readTerms(terms, feedCatalogue()), value)
   return { paid: paidAssets, partWad: payoutWad }
 }
+
+/**
+ * Reads the `manifest.json` that `nexus deploy` or `nexus up` wrote.
+ * @throws NexusError `manifest-unreadable`, `manifest-invalid`
+ * @example
+ * const manifest = readManifest('.nexus/last-run/manifest.json')
+ */
+export const readManifest = (file: string): Manifest => readManifestFile(file)
 
 export * from './actions.ts'

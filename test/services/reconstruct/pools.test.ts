@@ -4,6 +4,9 @@ import path from 'node:path'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { poolCompensationAbi } from '@nexus/chain/abi/PoolCompensation'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
+import { type Manifest, writeManifest } from '@nexus/chain/manifest'
+import { explainPayout } from '@nexus/cli/mcp/tools/payout'
+import { openWorld } from '@nexus/cli/mcp/world'
 import type { TermsDocument } from '@nexus/cover/terms/terms'
 import { checkPayout } from '@nexus/lib/index'
 import { type Reconstruction, reconstruct } from '@nexus/payout/reconstruct/reconstruct'
@@ -11,10 +14,11 @@ import { packSource } from '@nexus/payout/reconstruct/store'
 import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { id } from 'ethers'
-import { type Abi, erc20Abi, type Hex, zeroHash } from 'viem'
+import { type Abi, createClient, encodeFunctionData, erc20Abi, type Hex, http, toHex, zeroHash } from 'viem'
+import { nexus } from '../../support/nexus.ts'
 import { auditJson } from './auditor.ts'
 import { byProof, expectSameByProof } from './by-proof.ts'
-import { startChain, WINDOW, type World } from './fixture.ts'
+import { CHAIN_ID, startChain, WINDOW, type World } from './fixture.ts'
 import { settlingModule } from './module.ts'
 import { offerOf } from './offer.ts'
 import { type Exchange, lyingNode } from './tamper.ts'
@@ -41,6 +45,8 @@ describe('a cover from a pool with fixed offers', () => {
   let pools: Hex
   let settled: Hex
   let collected: Hex
+  let collectedByTwo: Hex
+  let coverId: Hex
   let reading: Hex
   let refunded: Hex
   let returned: Hex
@@ -105,6 +111,7 @@ describe('a cover from a pool with fixed offers', () => {
     await onPools(second, 'cancel', whole, 100_000_000n, second.address)
     // units that move take along only what they are given later
     await onPools(second, 'safeTransferFrom', second.address, holder.address, whole, 7n, '0x')
+    await onPools(second, 'safeTransferFrom', second.address, keeper.address, whole, 10_000_000n, '0x')
 
     const { aepId } = await world.anchor()
     const packs = async ({ from, to }: TermsDocument['terms']) => {
@@ -117,6 +124,10 @@ describe('a cover from a pool with fixed offers', () => {
     settled = await onPools(keeper, 'settle', whole, await packs(world.terms('0', '60').terms))
     reading = await onPools(keeper, 'settle', any, [{ aepId, listedAt: 0 }])
     collected = await onPools(keeper, 'collect', whole, holder.address, holder.address)
+    coverId = toHex(whole, { size: 32 })
+    const collectFor = ({ address }: typeof holder) =>
+      encodeFunctionData({ abi: coverPoolsAbi, functionName: 'collect', args: [whole, address, address] })
+    collectedByTwo = await onPools(keeper, 'multicall', [second, keeper].map(collectFor))
     await clock.moveTo(world.terms('0', '60').terms.reportingDeadline ?? 0)
     refunded = await onPools(keeper, 'settle', never, [])
     returned = await onPools(keeper, 'collect', never, holder.address, holder.address)
@@ -149,6 +160,73 @@ describe('a cover from a pool with fixed offers', () => {
     expect(steps.at(-1)).to.deep.include({ step: 'transfer', ok: true })
     const other = await checkPayout(collected, { rpc: world.url, packs: world.store, books: [world.book] })
     expect(other.ok, 'only another contract is trusted').to.equal(false)
+  })
+
+  describe('is described once', () => {
+    let genesis: Hex
+    before(async () => {
+      genesis = (await world.rpc.client.getBlock({ blockNumber: 0n })).hash
+    })
+    const client = () => createClient({ transport: http(world.url) })
+    const manifest = (CoverPools = pools): Manifest => ({
+      chainId: CHAIN_ID,
+      genesis,
+      deployedAtBlock: 0,
+      accessManager: world.registry,
+      registry: world.registry,
+      termsStore: world.termsStore,
+      pools: {},
+      assets: {},
+      contracts: { CoverPools },
+    })
+
+    it('by the SDK, from the ID of the cover', async () => {
+      const ofHolder = await checkPayout(client(), {
+        manifest: manifest(),
+        coverId,
+        holder: holder.address,
+        packs: [world.store],
+      })
+      expect(ofHolder).to.include({ hash: collected, ok: true, verdict: 'holds' })
+      const [cover] = ofHolder.covers
+      expect(cover).to.deep.include({ coverId, payments: [{ to: holder.address, assets: 750_000_006n }] })
+      expect(cover?.readings[0]).to.include({ value: '1.5', payoutWad: 75n * 10n ** 16n })
+      const ofAll = await checkPayout(client(), { manifest: manifest(), coverId, packs: [empty] })
+      expect(ofAll).to.include({ hash: settled, ok: false, verdict: 'not-checked' })
+      expect(ofAll.covers[0]?.paidAssets).to.equal(0n)
+      const codeOf = (more: object) =>
+        checkPayout(client(), { manifest: manifest(), coverId, ...more }).catch(error => error.code)
+      expect(await codeOf({ holder: depositor.address })).to.equal('not-collected')
+      expect(await codeOf({ coverId: '0x02' })).to.equal('not-settled')
+      expect(await codeOf({ scan: false })).to.equal('no-proof')
+      const untrusted = await checkPayout(client(), { manifest: manifest(world.asset), hash: collected })
+      expect(untrusted.covers[0]).to.include({ verdict: 'differs', asset: null })
+    })
+
+    it('and the command and the MCP tool render it, for a transaction that paid two holders', async () => {
+      const file = path.join(empty, 'manifest.json')
+      writeManifest(file, manifest())
+      // Three quarters of 389,999,993 units, rounded down, and of 10,000,000.
+      const { covers } = await checkPayout(client(), { manifest: manifest(), hash: collectedByTwo })
+      expect(covers.map(({ paidAssets }) => paidAssets)).to.deep.equal([299_999_994n])
+      const because = covers[0]?.readings[0]?.explanation
+      const { stdout } = await nexus([
+        'reconstruct',
+        collectedByTwo,
+        '--rpc',
+        world.url,
+        '--manifest',
+        file,
+        '--store',
+        world.store,
+      ])
+      expect(stdout).to.contain(`paid 299.999994 nxUSD to 2 accounts\n  because ${because}\n`)
+      const assistant = openWorld({ rpc: world.url, manifest: file, store: world.store })
+      const answer = await explainPayout.answer({ transaction: collectedByTwo }, assistant)
+      expect(answer)
+        .to.have.nested.property('covers[0]')
+        .that.deep.includes({ paid: '299.999994 nxUSD', because: [because] })
+    })
   })
 
   // Without packs only the steps that read them fail, and nothing has to be computed again.

@@ -128,7 +128,7 @@ describe("a payout's proof file", () => {
       termsStore,
       policyBook: book,
       pools: {},
-      assets: {},
+      assets: { nxUSD: world.asset },
       contracts: { CoverPools: pools, CoverProducts: world.deployed['Local#CoverProducts'] },
       publicStores,
     }

@@ -1,5 +1,6 @@
 /** Texts about a payout's proof file. The other languages have the same keys. */
 export const en = {
+  'proof.result': 'The result',
   'proof.open': 'Check with a proof file',
   'proof.used': 'A proof file said where to look. Your browser checked each step against the chain.',
   'proof.doubt': 'A wrong proof file can also cause this.',

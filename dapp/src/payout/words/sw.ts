@@ -1,6 +1,7 @@
 import type { ProofMessages } from './en.ts'
 
 export const sw: ProofMessages = {
+  'proof.result': 'Matokeo',
   'proof.open': 'Kagua kwa faili la uthibitisho',
   'proof.used':
     'Faili la uthibitisho lilionyesha mahali pa kutafuta. Kivinjari chako kimekagua kila hatua kwenye mnyororo.',

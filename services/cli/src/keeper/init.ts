@@ -1,50 +1,48 @@
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
 import { createKeeper } from '@nexus/payout/keeper/create'
-import { Command } from 'commander'
-import { withExample } from '../shared/example.ts'
-import { manifestOf, type NetworkOptions, requireRpc, withNetwork } from '../shared/network.ts'
+import type { Command } from 'commander'
+import { action } from '../shared/define.ts'
+import { jsonOption, optional, optionalList, withDefault } from '../shared/fields.ts'
+import { manifestOf, requireRpc } from '../shared/network.ts'
+import { networkOptions } from '../shared/network-options.ts'
 import { emit } from '../shared/output.ts'
 
-interface Options extends NetworkOptions {
-  dir: string
-  port: string
-  relayers?: string[]
-  json?: true
-}
+const definition = action({
+  description: 'Make an account and the configuration of a keeper for everything in a manifest, in a new folder.',
+  example: '--rpc $RPC_URL --manifest manifest.json',
+  options: {
+    ...networkOptions,
+    dir: withDefault(optional('folder', 'New folder for the key, the configuration and the data'), 'keeper'),
+    port: withDefault(optional('number', 'Where the keeper answers /ready and /metrics on this machine'), '7440'),
+    relayers: optionalList('url', 'Relayers that give evidence packs. With them, the keeper accuses false reports too'),
+    ...jsonOption,
+  },
+  async run(options, command) {
+    const { dir, port, relayers = [] } = options
+    const { json } = command.optsWithGlobals() // `nexus keeper` takes this option first
+    const rpc = requireRpc(options)
+    if (!/^\d{1,5}$/.test(port) || Number(port) > 65_535)
+      throw inputError('bad-port', `invalid --port "${port}": expected a number up to 65535`)
+    const made = await createKeeper({
+      folder: path.resolve(dir),
+      rpcUrls: [rpc],
+      port: Number(port),
+      relayers,
+      manifest: manifestOf(options),
+    })
+    emit(json === true, made, () =>
+      [
+        `New keeper with the account ${made.address}.`,
+        '',
+        'Next:',
+        `  1. Send some ether to ${made.address}, which pays for transactions.`,
+        `  2. Check everything: nexus keeper doctor --config ${made.config}`,
+        `  3. Start the keeper: nexus keeper --config ${made.config}`,
+        `  4. Copy each list of households to ${path.join(made.folder, 'lists')}, at any time.`,
+      ].join('\n'),
+    )
+  },
+})
 
-export const init = (): Command =>
-  withExample(
-    withNetwork(new Command('init'))
-      .description('Make an account and the configuration of a keeper for everything in a manifest, in a new folder.')
-      .option('--dir <folder>', 'New folder for the key, the configuration and the data', 'keeper')
-      .option('--port <number>', 'Where the keeper answers /ready and /metrics on this machine', '7440')
-      .option(
-        '--relayers <url...>',
-        'Relayers that give evidence packs. With them, the keeper accuses false reports too',
-      )
-      .option('--json', 'Print the result as one JSON document')
-      .action(async (_: object, command: Command) => {
-        const options = command.optsWithGlobals<Options>() // `nexus keeper` has some of the same options
-        const { dir, port, relayers = [] } = options
-        const rpc = requireRpc(options)
-        if (!/^\d{1,5}$/.test(port) || Number(port) > 65_535)
-          throw inputError('bad-port', `invalid --port "${port}": expected a number up to 65535`)
-        const made = await createKeeper({
-          ...{ folder: path.resolve(dir), rpcUrls: [rpc], port: Number(port), relayers },
-          manifest: manifestOf(options),
-        })
-        emit(options.json === true, made, () =>
-          [
-            `New keeper with the account ${made.address}.`,
-            '',
-            'Next:',
-            `  1. Send some ether to ${made.address}, which pays for transactions.`,
-            `  2. Check everything: nexus keeper doctor --config ${made.config}`,
-            `  3. Start the keeper: nexus keeper --config ${made.config}`,
-            `  4. Copy each list of households to ${path.join(made.folder, 'lists')}, at any time.`,
-          ].join('\n'),
-        )
-      }),
-    'keeper init --rpc $RPC_URL --manifest manifest.json',
-  )
+export const init = (): Command => definition(['keeper', 'init'])

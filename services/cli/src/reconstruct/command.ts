@@ -3,56 +3,47 @@ import { writeFileDurably } from '@nexus/kit/durable'
 import { ExitCode, inputError } from '@nexus/kit/errors'
 import { encodeProof } from '@nexus/kit/proof-file'
 import { readProofFile } from '@nexus/payout/reconstruct/proof/file'
-import { prove, type ReconstructOptions, reconstruct } from '@nexus/payout/reconstruct/reconstruct'
+import { checkByUrl, prove, type ReconstructOptions } from '@nexus/payout/reconstruct/reconstruct'
 import { firstOf, packSource } from '@nexus/payout/reconstruct/store'
 import { renderReconstruction } from '@nexus/payout/reconstruct/text'
-import { Command, Option } from 'commander'
-import { withExample } from '../shared/example.ts'
+import type { Command } from 'commander'
+import { action, build } from '../shared/define.ts'
+import { flag, type Input, jsonOption, optional, required } from '../shared/fields.ts'
 import { requireAbsent } from '../shared/files.ts'
 import { lastManifest, lastStores, runAt, withLastChain } from '../shared/last-run.ts'
+import { rpcField } from '../shared/network-options.ts'
 import { emit } from '../shared/output.ts'
 
-interface Options {
-  rpc?: string
-  store?: string
-  manifest?: string
-  proof?: string
-  writeProof?: string
-  scan?: true
-  dir?: string
-  json?: true
+const options = {
+  rpc: rpcField('JSON-RPC URL of the chain (default: the chain of the last `nexus up` run)'),
+  store: optional(
+    'dir|url',
+    'Folder or URL with evidence packs (default: the public stores of the manifest, or those of the last run)',
+  ),
+  manifest: {
+    ...optional('file', 'File with the contract addresses to trust; without it, any contract is accepted'),
+    env: 'NEXUS_MANIFEST',
+  },
+  proof: optional('file|url', "The payout's proof file (default: the one that a store publishes, or else a scan)"),
+  writeProof: optional('file', 'Write a proof file with the packs, so that others need no store and no scan'),
+  scan: { ...flag("Use no published proof file: scan the chain's events"), conflicts: 'proof' },
+  dir: optional('folder', 'Use the `nexus up` run in this folder (default: the last run in .nexus/last-run)'),
+  ...jsonOption,
 }
 
+type Options = Input<typeof options>
+
 export function command(): Command {
-  const reconstructCommand = new Command('reconstruct')
-    .description(
-      'Recompute a payout of a policy or cover from the chain and its evidence packs, and compare it with what was paid. Exit status 3 if they differ, or if a step could not be checked.',
-    )
-    .argument('<payout-tx>', 'Hash of the transaction that paid')
-    .addOption(
-      new Option('--rpc <url>', 'JSON-RPC URL of the chain (default: the chain of the last `nexus up` run)').env(
-        'NEXUS_RPC',
-      ),
-    )
-    .option(
-      '--store <dir|url>',
-      'Folder or URL with evidence packs (default: the public stores of the manifest, or those of the last run)',
-    )
-    .addOption(
-      new Option(
-        '--manifest <file>',
-        'File with the contract addresses to trust; without it, any contract is accepted',
-      ).env('NEXUS_MANIFEST'),
-    )
-    .option('--proof <file|url>', "The payout's proof file (default: the one that a store publishes, or else a scan)")
-    .option('--write-proof <file>', 'Write a proof file with the packs, so that others need no store and no scan')
-    .addOption(new Option('--scan', "Use no published proof file: scan the chain's events").conflicts('proof'))
-    .option('--dir <folder>', 'Use the `nexus up` run in this folder (default: the last run in .nexus/last-run)')
-    .option('--json', 'Print the result as one JSON document')
-    .action(run)
-  return withExample(
-    reconstructCommand,
-    'reconstruct 0x4a1c8f0b2d7e63955ce0a8b17f42d9e6c3b05a7d18f6e2945b0c7d3e8a9f1624',
+  return build(
+    'reconstruct',
+    action({
+      description:
+        'Recompute a payout of a policy or cover from the chain and its evidence packs, and compare it with what was paid. Exit status 3 if they differ, or if a step could not be checked.',
+      example: '0x4a1c8f0b2d7e63955ce0a8b17f42d9e6c3b05a7d18f6e2945b0c7d3e8a9f1624',
+      args: { tx: required('payout-tx', 'Hash of the transaction that paid') },
+      options,
+      run: (input, self) => run(input.tx, input, self),
+    }),
   )
 }
 
@@ -66,12 +57,15 @@ async function run(tx: string, options: Options, self: Command): Promise<void> {
   const manifest = manifestFile ? readManifest(manifestFile) : rpc ? undefined : lastManifest(kept)
   const proof = options.proof === undefined ? undefined : await readProofFile(options.proof)
   const stores = options.store ? [options.store] : await defaultStores(rpc ? manifest : undefined, kept, options)
-  const check = (rpcUrl: string) => {
-    const payout = { tx, rpcUrl, packs: firstOf(stores.map(packSource)), proof, scan: options.scan, manifest }
-    return options.writeProof ? writeProof(options.writeProof, payout) : reconstruct(payout)
+  const check = async (rpcUrl: string) => {
+    const request = { tx, rpcUrl, packs: firstOf(stores.map(packSource)), proof, scan: options.scan, manifest }
+    const { result, describe } = await (options.writeProof
+      ? writeProof(options.writeProof, request)
+      : checkByUrl(request))
+    return { result, payout: await describe(manifest) }
   }
-  const result = rpc ? await check(rpc) : await withLastChain(check, kept)
-  emit(options.json === true, result, () => renderReconstruction(result))
+  const { result, payout } = rpc ? await check(rpc) : await withLastChain(check, kept)
+  emit(options.json === true, { ...result, payout }, () => renderReconstruction(result, payout))
   if (!result.ok) process.exitCode = ExitCode.verification
 }
 
@@ -86,8 +80,8 @@ async function defaultStores(manifest: Manifest | undefined, run: ReturnType<typ
 }
 
 async function writeProof(file: string, options: ReconstructOptions) {
-  const { result, proof } = await prove(options)
+  const { proof, ...checked } = await prove(options)
   if (proof) await writeFileDurably(file, encodeProof(proof))
   process.stderr.write(proof ? `wrote ${file}\n` : `did not write ${file}: a step could not be checked\n`)
-  return result
+  return checked
 }

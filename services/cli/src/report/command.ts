@@ -6,50 +6,53 @@ import { explainIssues } from '@nexus/kit/issues'
 import type { Audience } from '@nexus/payout/report/figures'
 import { reportFiles } from '@nexus/payout/report/page'
 import { differences, makeReport, type Report, reportSchema } from '@nexus/payout/report/report'
-import { Command } from 'commander'
-import { withExample } from '../shared/example.ts'
+import type { Command } from 'commander'
+import { action, build, group } from '../shared/define.ts'
+import { type Input, optional, optionalList, required } from '../shared/fields.ts'
 import { readDocument, readJson, requireAbsent } from '../shared/files.ts'
-import { type LookOptions, look, withLook } from '../shared/look.ts'
+import { type LookOptions, look, lookOptions } from '../shared/look.ts'
 import { emit, rows } from '../shared/output.ts'
 
-interface MakeOptions extends LookOptions {
-  from: string
-  to: string
-  pool?: string[]
-  pages?: string
-  out?: string
+const makeOptions = {
+  ...lookOptions,
+  from: required('date', 'First day of the period, such as 2026-01-01'),
+  to: required('date', 'Day after the last one, such as 2027-01-01'),
+  pool: optionalList('pool', 'Only these pools: names, or IDs as `nexus pool audit` shows them (default: all)'),
+  pages: optional('url', 'Address of the web pages, to link each payout and its evidence'),
+  out: optional('folder', 'Write the report there: a page, JSON, and tables for spreadsheets'),
 }
 
-const descriptions: Record<Audience, string> = {
-  supervisor: 'Report capital, covers in force, the largest possible loss, payouts, disputes and complaints',
-  donor: 'Report where money in pools went: to how many people, why, and how fast',
-  climate: 'Report what is insured against climate risks, as annual reports disclose it (IFRS S2)',
-}
+// These are no `query`: they check their files before they open a chain.
+const reportFor = (audience: Audience, description: string) =>
+  action({
+    description,
+    example: '--from 2026-01-01 --to 2027-01-01 --out report',
+    options: makeOptions,
+    run: input => make(audience, input),
+  })
 
 export function command(): Command {
-  const report = new Command('report').description(
-    'Make reports whose numbers anybody can compute again from the chain, and check them',
+  return build(
+    'report',
+    group('Make reports whose numbers anybody can compute again from the chain, and check them', {
+      supervisor: reportFor(
+        'supervisor',
+        'Report capital, covers in force, the largest possible loss, payouts, disputes and complaints',
+      ),
+      donor: reportFor('donor', 'Report where money in pools went: to how many people, why, and how fast'),
+      climate: reportFor(
+        'climate',
+        'Report what is insured against climate risks, as annual reports disclose it (IFRS S2)',
+      ),
+      verify: action({
+        description: 'Compute a report again from the chain, and name each number that is wrong (exit 3)',
+        example: 'report',
+        args: { folder: required('folder', 'Folder that `nexus report` wrote') },
+        options: lookOptions,
+        run: input => verify(input.folder, input),
+      }),
+    }),
   )
-  for (const [audience, description] of Object.entries(descriptions) as [Audience, string][])
-    withExample(
-      withLook(report.command(audience))
-        .description(description)
-        .requiredOption('--from <date>', 'First day of the period, such as 2026-01-01')
-        .requiredOption('--to <date>', 'Day after the last one, such as 2027-01-01')
-        .option('--pool <pool...>', 'Only these pools: names, or IDs as `nexus pool audit` shows them (default: all)')
-        .option('--pages <url>', 'Address of the web pages, to link each payout and its evidence')
-        .option('--out <folder>', 'Write the report there: a page, JSON, and tables for spreadsheets')
-        .action((options: MakeOptions) => make(audience, options)),
-      `report ${audience} --from 2026-01-01 --to 2027-01-01 --out report`,
-    )
-  withExample(
-    withLook(report.command('verify'))
-      .description('Compute a report again from the chain, and name each number that is wrong (exit 3)')
-      .argument('<folder>', 'Folder that `nexus report` wrote')
-      .action(verify),
-    'report verify report',
-  )
-  return report
 }
 
 const textOf = ({ figures, period, lastBlock }: Report) =>
@@ -58,7 +61,7 @@ const textOf = ({ figures, period, lastBlock }: Report) =>
     figures.map(({ title, value, unit }) => [title, `${value} ${unit}`.trim()]),
   )
 
-async function make(audience: Audience, options: MakeOptions): Promise<void> {
+async function make(audience: Audience, options: Input<typeof makeOptions>): Promise<void> {
   const { from, to, pool, pages, out } = options
   if (out) await requireAbsent(out)
   if (pages !== undefined && !reportSchema.shape.pages.safeParse(pages).success)

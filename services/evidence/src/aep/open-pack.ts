@@ -9,6 +9,7 @@ const MAX_PACK_BYTES = 256 * 2 ** 20
 export interface Pack {
   /** Where it came from. */
   url: string
+  files: ReadonlyMap<string, Uint8Array>
   claims: Claims
   inputs: InputsDocument['inputs']
   bytes(name: string): Uint8Array
@@ -64,5 +65,5 @@ export function openPack(url: string, zip: Uint8Array, aepId: Hex): Pack {
   const leaves = sealLeaves(leafContents(claims, files), fromHex(packSecret))
   const root = toHex(merkleRoot(leaves.map(({ hash }) => hash)))
   if (root !== aepId) throw new Error(`${url} sent a pack with the root ${root}, not ${aepId}`)
-  return { url, claims, inputs: read<InputsDocument>('inputs.json').inputs, bytes, read }
+  return { url, files, claims, inputs: read<InputsDocument>('inputs.json').inputs, bytes, read }
 }

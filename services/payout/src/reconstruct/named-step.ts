@@ -1,3 +1,4 @@
+import type { ChainFacts } from './chain-facts.ts'
 import type { Comparison } from './step.ts'
 import type { StepName } from './steps.ts'
 
@@ -8,3 +9,9 @@ export interface NamedStep {
   part?: number
   compare(): Promise<Comparison>
 }
+
+/** The steps about one pack, by name and in order. They are the same for every contract that pays. */
+export type SharedSteps<F extends ChainFacts> = readonly (readonly [
+  NamedStep['step'],
+  (facts: F) => Promise<Comparison>,
+])[]

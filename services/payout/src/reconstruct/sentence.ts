@@ -1,3 +1,4 @@
+import { amountText, type Unit } from '@nexus/cover/onchain/asset'
 import { type Formula, paidAssetsOf, payoutAt } from '@nexus/cover/terms/formula'
 import { percentOf } from '@nexus/cover/terms/percent'
 import { unscaleDecimal } from '@nexus/kit/decimal'
@@ -5,8 +6,8 @@ import { unscaleDecimal } from '@nexus/kit/decimal'
 /** All holders of a pool's cover are paid the same part of their sums, which is computed for a sum of 1. */
 const WAD = 10n ** 18n
 
-/** The formula as a sentence: where the index lies, and what that pays. */
-export function explainPayout(f: Formula, x: bigint, coverAssets: bigint): string {
+/** The formula as a sentence: where the index lies, and what that pays. Without `unit`, amounts are base units. */
+export function explainPayout(f: Formula, x: bigint, coverAssets: bigint, unit?: Unit): string {
   const { segment, knots, payoutWad } = payoutAt(f, x)
   const [i, j] = knots.map(n => f.knots[n] ?? f.knots[0])
   const at = (index: bigint) => unscaleDecimal(index, f.xDecimals)
@@ -19,5 +20,8 @@ export function explainPayout(f: Formula, x: bigint, coverAssets: bigint): strin
   }[segment]
   if (coverAssets === WAD) return `${at(x)} is ${where}: ${percentOf(payoutWad)} of the sum insured`
   const assets = paidAssetsOf(coverAssets, payoutWad, f.rounding)
-  return `${at(x)} is ${where}: ${percentOf(payoutWad)} of ${coverAssets} base units is ${assets}, rounded ${f.rounding}`
+  const [sum, paid] = unit
+    ? [amountText(coverAssets, unit), amountText(assets, unit)]
+    : [`${coverAssets} base units`, assets]
+  return `${at(x)} is ${where}: ${percentOf(payoutWad)} of ${sum} is ${paid}, rounded ${f.rounding}`
 }

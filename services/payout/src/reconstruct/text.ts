@@ -1,5 +1,8 @@
+import { amountText } from '@nexus/cover/onchain/asset'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { Reconstruction, StepResult } from './reconstruct.ts'
+import type { Reconstruction, StepResult } from './check.ts'
+import type { PaidCover, PayoutDescription } from './describe.ts'
+import { stepVerdict } from './verdict.ts'
 
 const MOST_CHARACTERS = 400
 
@@ -23,13 +26,10 @@ const cut = (text: string): string => (text.length > MOST_CHARACTERS ? `${text.s
 /** Long hashes are told by their ends. */
 const shorten = (text: string): string => text.replace(/0x([0-9a-fA-F]{8})[0-9a-fA-F]{24,}([0-9a-fA-F]{6})/g, '0x$1…$2')
 
-/** Codes of steps that lack their input. They found no fault, and they do not hold either. */
-const NOT_SHOWN = /^(not-checked|no-pack): /
-
-function lines({ chainId, step, ok, expected, actual, note }: StepResult): string[] {
+function lines(result: StepResult): string[] {
+  const { chainId, step, ok, expected, actual, note } = result
   const head = `  ${ok ? '✓' : '✗'} ${step.padEnd(10)}`
-  if (expected === null && NOT_SHOWN.test(note))
-    return [`  ? ${step.padEnd(10)} not checked: ${note.replace(NOT_SHOWN, '')}`]
+  if (stepVerdict(result) === 'not-checked') return [`  ? ${step.padEnd(10)} not checked: ${note.replace(/^\S+ /, '')}`]
   const says = `chain ${chainId} says`
   if (ok) return [`${head} ${cut(shorten(fields(actual ?? {}, ' · ')))}`, ...(note ? [`               ${note}`] : [])]
   return [
@@ -51,14 +51,28 @@ const linesOf = (steps: readonly StepResult[]): string[] =>
     return [...(part === steps[n - 1]?.part ? [] : [heading]), ...lines(step)]
   })
 
+function summary({ asset, payments, paidAssets, readings, verdict }: PaidCover): string[] {
+  if (!asset) return []
+  const to = payments.length === 1 ? payments[0]?.to : `${payments.length} accounts`
+  const paid = paidAssets === 0n ? 'paid nothing in this transaction' : `paid ${amountText(paidAssets, asset)} to ${to}`
+  return [
+    `  ${paid}${verdict === 'holds' ? '' : ', which the check does not confirm'}`,
+    ...readings.map(({ explanation }) => `  because ${explanation}`),
+  ]
+}
+
 /** For people: each policy, each step, what was derived and, where it differs, both. */
-export function renderReconstruction({ payoutTx, chainId, ok, steps, byProof }: Reconstruction): string {
+export function renderReconstruction(
+  { payoutTx, chainId, ok, steps, byProof }: Reconstruction,
+  payout?: PayoutDescription,
+): string {
   const policies = [...new Set(steps.map(({ policyId }) => policyId))]
   return [
     `settlement ${payoutTx} on chain ${chainId}${byProof ? ', read by its proof file' : ''}`,
     ...policies.flatMap(policyId => [
       '',
       `${policyId.startsWith('0x') ? 'cover' : 'policy'} ${policyId}`,
+      ...(payout?.covers ?? []).filter(({ coverId }) => coverId === policyId).flatMap(summary),
       ...linesOf(steps.filter(step => step.policyId === policyId)),
     ]),
     '',

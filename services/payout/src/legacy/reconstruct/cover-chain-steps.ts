@@ -7,7 +7,7 @@ import { termsHash } from '@nexus/cover/terms/terms'
 import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import type { ChainFacts } from '../../reconstruct/chain-facts.ts'
-import type { NamedStep } from '../../reconstruct/named-step.ts'
+import type { NamedStep, SharedSteps } from '../../reconstruct/named-step.ts'
 import { isBefore } from '../../reconstruct/reader.ts'
 import { explainPayout } from '../../reconstruct/sentence.ts'
 import type { CountedPack, SettlementTransaction } from '../../reconstruct/settlement.ts'
@@ -19,11 +19,7 @@ type CoverFactsWith<F extends ChainFacts> = Omit<CoverChainFacts, 'evidence'> & 
   evidence(n: number, aepId: Hex): F
 }
 
-/** Steps about a pack that are the same for every book, by name and in order. */
-export type SharedSteps<F extends ChainFacts> = readonly (readonly [
-  NamedStep['step'],
-  (facts: F) => Promise<Comparison>,
-])[]
+export type { SharedSteps }
 
 /**
  * Terms first; then for each part which pack counts, and that pack in the steps that every book has; then what all parts pay

@@ -1,0 +1,56 @@
+import type { Manifest } from '@nexus/chain/manifest'
+import { NexusError, tryAgainError } from '@nexus/kit/errors'
+import type { ChainReader } from '@nexus/payout/reconstruct/reader'
+import { explainFailure } from '@nexus/runtime/failures'
+import { type Client, createClient } from 'viem'
+import {
+  getBlock,
+  getBlockNumber,
+  getChainId,
+  getContractEvents,
+  getTransaction,
+  getTransactionReceipt,
+  readContract,
+} from 'viem/actions'
+import { requireChain } from './connect.ts'
+import { transportFrom } from './transport.ts'
+
+type Action = (client: unknown, parameters: unknown) => unknown
+
+/** A read that fails is never a verdict on a payout: it throws. */
+async function ask<T>(what: string, read: () => Promise<T>): Promise<T> {
+  try {
+    return await read()
+  } catch (error) {
+    const why = explainFailure(error)
+    if (why instanceof NexusError) throw why
+    throw tryAgainError('chain-refused', `${what}: ${(why as Error).message}`, {}, error)
+  }
+}
+
+/**
+ * Does what `connect` does, with only the actions that the check of a payout needs: all of viem's would double its size in a page.
+ * @throws NexusError `wrong-chain`
+ */
+export async function connectReader(client: Client, manifest: Manifest): Promise<ChainReader> {
+  const own = createClient({ transport: transportFrom(client), cacheTime: 0 })
+  const chainId = await ask('chain id', () => getChainId(own))
+  requireChain(chainId, manifest)
+  const bind = (action: unknown) => ((parameters: unknown) => (action as Action)(own, parameters)) as never // each keeps its type
+  const actions = {
+    transport: own.transport, // `readEvents` keeps the range that it accepts
+    getBlock: bind(getBlock),
+    getBlockNumber: bind(getBlockNumber),
+    getContractEvents: bind(getContractEvents),
+    getTransaction: bind(getTransaction),
+    getTransactionReceipt: bind(getTransactionReceipt),
+    readContract: bind(readContract),
+  }
+  return {
+    client: actions,
+    chainId,
+    firstBlock: BigInt(manifest.deployedAtBlock),
+    termsStores: [manifest.termsStore, ...(manifest.covers ? [manifest.covers.store] : [])],
+    ask,
+  }
+}

@@ -1,0 +1,125 @@
+/** Checks each step of a payout. It runs in Node and in browsers; only the `EvidenceChecker` differs. */
+import type { Manifest } from '@nexus/chain/manifest'
+import { inputError } from '@nexus/kit/errors'
+import type { ProofFile } from '@nexus/kit/proof-file'
+import { type Address, type Hex, toHex } from 'viem'
+import { openLegacySettlement } from '../legacy/reconstruct/settlement.ts'
+import type { ChainFacts } from './chain-facts.ts'
+import { describePayout, type PayoutDescription, type SettledCover } from './describe.ts'
+import type { EvidenceFacts } from './facts.ts'
+import type { NamedStep, SharedSteps } from './named-step.ts'
+import { poolChainFactsOf } from './pool-chain-facts.ts'
+import { poolStepsWith } from './pool-chain-steps.ts'
+import type { PoolSettlement } from './pool-settlement.ts'
+import { hintedChain } from './proof/chain.ts'
+import { checkWithPublished } from './proof/published.ts'
+import type { ChainReader } from './reader.ts'
+import { type Result, resultOf } from './result.ts'
+import type { SettlementTransaction } from './settlement.ts'
+
+/** All contracts of a deployment that pay on evidence. */
+export const trustedBooks = ({ policyBook, covers, contracts }: Manifest): Address[] =>
+  [policyBook, covers?.book, contracts?.['CoverPools']].filter(address => address !== undefined)
+
+export interface StepResult extends Result {
+  /** The chain that states what is expected. */
+  chainId: number
+  /** A number; of a cover from a pool with fixed offers, its ID in hex. */
+  policyId: string
+  step: NamedStep['step']
+  /** Which part of a cover the step is about, from 0; absent where it is about the whole, and for policies. */
+  part?: number
+}
+
+export interface Reconstruction {
+  payoutTx: Hex
+  chainId: number
+  ok: boolean
+  steps: readonly StepResult[]
+  /** Present if the events came from the blocks that a proof file names. */
+  byProof?: true
+}
+
+/** Gets evidence packs from stores, and recomputes them. */
+export interface EvidenceChecker {
+  addPack<F extends ChainFacts>(facts: F): F & EvidenceFacts
+  steps: SharedSteps<EvidenceFacts>
+  /** The proof files that the stores publish for a transaction. */
+  proofs(tx: Hex): AsyncIterable<Uint8Array> | Iterable<Uint8Array>
+}
+
+export interface CheckDeps {
+  chain: ChainReader
+  transaction: SettlementTransaction
+  evidence: EvidenceChecker
+  /** The contracts that are trusted to pay; without them, any. */
+  book?: Address | readonly Address[]
+}
+
+export interface CheckedPayout {
+  result: Reconstruction
+  /** @param manifest names the tokens of the deployment */
+  describe(manifest?: Manifest): Promise<PayoutDescription>
+}
+
+/** Where the events of a payout are looked for: in the blocks that a proof file names, or in all blocks. */
+export type EventSource = ProofFile | 'published' | 'published-or-scan' | 'scan'
+
+/** @throws NexusError `no-proof` if `source` is `published` and no store has a usable proof file */
+export async function checkTransaction(deps: CheckDeps, source: EventSource): Promise<CheckedPayout> {
+  const { chain, transaction, evidence } = deps
+  async function check(reader: ChainReader) {
+    const checked = await checkSettlements({ ...deps, chain: reader })
+    return { ...checked, steps: checked.result.steps }
+  }
+  if (source === 'scan') return check(chain)
+  if (typeof source !== 'string') return check(hintedChain(chain, transaction, source))
+  const checked = await checkWithPublished(deps, evidence.proofs(transaction.hash), check)
+  if (checked) return checked
+  if (source === 'published-or-scan') return check(chain)
+  throw inputError('no-proof', `no store has a usable proof file for ${transaction.hash}: give one, or allow a scan`)
+}
+
+/** A step that fails does not stop the others. */
+export async function checkSettlements(deps: CheckDeps): Promise<CheckedPayout> {
+  const { chain, transaction } = deps
+  const { chainId } = chain
+  const covers = [
+    ...transaction.settlements.map(settlement => openLegacySettlement(deps, settlement)),
+    ...transaction.ofPools.map(settlement => openPoolSettlement(deps, settlement)),
+  ]
+  const steps: StepResult[] = []
+  for (const cover of covers)
+    for (const { compare, ...step } of await cover.steps())
+      steps.push({ chainId, policyId: cover.coverId, ...step, ...(await resultOf(compare)) })
+  return {
+    result: {
+      payoutTx: transaction.hash,
+      chainId,
+      ok: steps.every(({ ok }) => ok),
+      steps,
+      ...(chain.hinted ? { byProof: true } : {}),
+    },
+    describe: manifest => describePayout({ chain, manifest, transaction, covers, steps }),
+  }
+}
+
+function openPoolSettlement(
+  { chain, transaction, evidence, book }: CheckDeps,
+  settlement: PoolSettlement,
+): SettledCover {
+  const facts = poolChainFactsOf(chain, settlement, book, evidence.addPack)
+  return {
+    coverId: toHex(settlement.coverId, { size: 32 }),
+    contract: settlement.book,
+    payments: settlement.events.flatMap(event =>
+      event.eventName === 'Collected' ? { to: event.args.to, assets: event.args.assets } : [],
+    ),
+    steps: () => poolStepsWith(evidence.steps, facts, transaction),
+    asset: async () => (await facts.pool()).terms.asset,
+    async evidence() {
+      const decisions = await facts.decisions()
+      return Promise.all(decisions.flatMap(one => (one.reading ? facts.evidence(one, one.reading.aepId) : [])))
+    },
+  }
+}

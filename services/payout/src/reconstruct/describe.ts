@@ -1,0 +1,122 @@
+/** The one description of a payout. The command, the page and the MCP tool only render it. */
+import type { Manifest } from '@nexus/chain/manifest'
+import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
+import { payoutAt } from '@nexus/cover/terms/formula'
+import { unscaleDecimal } from '@nexus/kit/decimal'
+import type { Address, Hex } from 'viem'
+import type { ChainFacts } from './chain-facts.ts'
+import type { StepResult } from './check.ts'
+import type { NamedStep } from './named-step.ts'
+import type { ChainReader } from './reader.ts'
+import { explainPayout } from './sentence.ts'
+import type { SettlementTransaction } from './settlement.ts'
+import { failureOf } from './step.ts'
+import { combineVerdicts, stepVerdict, type Verdict } from './verdict.ts'
+
+export interface PayoutDescription {
+  /** The transaction. */
+  hash: Hex
+  chainId: number
+  blockNumber: bigint
+  /** The time of that block, in unix seconds. */
+  settledAt: number
+  verdict: Verdict
+  /** Each cover that the transaction settled or paid. */
+  covers: readonly PaidCover[]
+}
+
+/** What the contract says that it paid. Only the verdict `holds` confirms it. */
+export interface PaidCover {
+  /** In hex. A policy or cover of an earlier contract has a decimal number. */
+  coverId: string
+  contract: Address
+  verdict: Verdict
+  /** Null if the terms could not be read, or the contract is not trusted. A stranger may have chosen the symbol. */
+  asset: Asset | null
+  /** The sum of `payments`. It is 0 if the transaction only settled the cover, and its holders collect later. */
+  paidAssets: bigint
+  payments: readonly { to: Address; assets: bigint }[]
+  /** The evidence that counted. A refund of premiums has none. */
+  readings: readonly PaidReading[]
+}
+
+export interface PaidReading {
+  aepId: Hex
+  /** The anchored value of the index, such as `17.4`. */
+  value: string
+  /** The measured window, in unix seconds. Its end is exclusive. */
+  startsAt: number
+  endsAt: number
+  /** The part of the sum insured that the formula gives at this value; 10^18 is all of it. */
+  payoutWad: bigint
+  /** The formula at this value, in an English sentence. */
+  explanation: string
+}
+
+/** A cover in a transaction, whichever contract settled it. Its functions read the chain once. */
+export interface SettledCover extends Pick<PaidCover, 'coverId' | 'contract' | 'payments'> {
+  steps(): Promise<NamedStep[]>
+  asset(): Promise<Address>
+  evidence(): Promise<readonly ChainFacts[]>
+}
+
+export interface DescribeInput {
+  chain: ChainReader
+  manifest: Manifest | undefined
+  transaction: SettlementTransaction
+  covers: readonly SettledCover[]
+  steps: readonly StepResult[]
+}
+
+export async function describePayout(input: DescribeInput): Promise<PayoutDescription> {
+  const { chain, transaction, covers, steps } = input
+  const { hash, blockNumber } = transaction
+  const { timestamp } = await chain.ask('block', () => chain.client.getBlock({ blockNumber }))
+  return {
+    hash,
+    chainId: chain.chainId,
+    blockNumber,
+    settledAt: Number(timestamp),
+    verdict: combineVerdicts(steps.map(stepVerdict)),
+    covers: await Promise.all(covers.map(cover => describeCover(input, cover))),
+  }
+}
+
+/** The steps report such a failure already. */
+function nullIfFailed(error: unknown): null {
+  if (failureOf(error) === null) throw error
+  return null
+}
+
+async function describeCover({ chain, manifest, steps }: DescribeInput, cover: SettledCover): Promise<PaidCover> {
+  const { coverId, contract, payments } = cover
+  const asset = await cover
+    .asset()
+    .then(address => assetAt({ client: chain.client, ...(manifest && { manifest }) }, address))
+    .catch(nullIfFailed)
+  const readings = await cover
+    .evidence()
+    .then(all => Promise.all(all.map(facts => describeReading(facts, asset))))
+    .catch(nullIfFailed)
+  return {
+    coverId,
+    contract,
+    verdict: combineVerdicts(steps.filter(({ policyId }) => policyId === coverId).map(stepVerdict)),
+    asset,
+    paidAssets: payments.reduce((sum, { assets }) => sum + assets, 0n),
+    payments,
+    readings: readings ?? [],
+  }
+}
+
+async function describeReading(facts: ChainFacts, asset: Asset | null): Promise<PaidReading> {
+  const [{ value, from, to }, formula, terms] = [await facts.anchor(), await facts.formula(), await facts.terms()]
+  return {
+    aepId: facts.aepId,
+    value: unscaleDecimal(value, formula.xDecimals),
+    startsAt: from,
+    endsAt: to,
+    payoutWad: payoutAt(formula, value).payoutWad,
+    explanation: explainPayout(formula, value, terms.coverAssets, asset ?? undefined),
+  }
+}
