@@ -31,8 +31,28 @@ export { type ChainErrorCode, isNexusError, isRevert, type RevertError, type Sen
 
 // Pools and covers
 
+export type { CoverDescription, CoverReading, CoverStep } from '@nexus/cover/onchain/pools/describe-cover'
+export type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
+export type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
+export type { OfferDefinition, PoolDefinition } from '@nexus/cover/onchain/pools/pool-file'
 // Payouts
 export type { PaidCover, PaidReading, PayoutDescription } from '@nexus/payout/reconstruct/describe'
+export {
+  type BuyCoverErrorCode,
+  type BuyCoverParameters,
+  type BuyCoverReturnType,
+  buyCover,
+  type PrepareBuyCoverReturnType,
+  prepareBuyCover,
+} from './actions/buy-cover.ts'
+export {
+  type CancelCoverErrorCode,
+  type CancelCoverParameters,
+  type CancelCoverReturnType,
+  cancelCover,
+  type PrepareCancelCoverReturnType,
+  prepareCancelCover,
+} from './actions/cancel-cover.ts'
 export {
   type CheckPayoutErrorCode,
   type CheckPayoutParameters,
@@ -40,6 +60,57 @@ export {
   checkPayout,
   type PayoutStep,
 } from './actions/check-payout.ts'
+export {
+  type CollectErrorCode,
+  type CollectParameters,
+  type CollectReturnType,
+  collect,
+  type PrepareCollectReturnType,
+  prepareCollect,
+} from './actions/collect.ts'
+export {
+  type DepositErrorCode,
+  type DepositParameters,
+  type DepositReturnType,
+  deposit,
+  type PrepareDepositReturnType,
+  prepareDeposit,
+} from './actions/deposit.ts'
+export {
+  type GetCoverErrorCode,
+  type GetCoverParameters,
+  type GetCoverReturnType,
+  getCover,
+} from './actions/get-cover.ts'
+export {
+  type GetCoversErrorCode,
+  type GetCoversParameters,
+  type GetCoversReturnType,
+  getCovers,
+} from './actions/get-covers.ts'
+export { type GetPoolErrorCode, type GetPoolParameters, type GetPoolReturnType, getPool } from './actions/get-pool.ts'
+export {
+  type GetPoolsErrorCode,
+  type GetPoolsParameters,
+  type GetPoolsReturnType,
+  getPools,
+} from './actions/get-pools.ts'
+export {
+  type OpenPoolErrorCode,
+  type OpenPoolParameters,
+  type OpenPoolReturnType,
+  openPool,
+  type PrepareOpenPoolReturnType,
+  prepareOpenPool,
+} from './actions/open-pool.ts'
+export {
+  type PrepareSettleCoverReturnType,
+  prepareSettleCover,
+  type SettleCoverErrorCode,
+  type SettleCoverParameters,
+  type SettleCoverReturnType,
+  settleCover,
+} from './actions/settle-cover.ts'
 
 // Governance
 

@@ -1,6 +1,8 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { type Asset, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
-import { assetOfPool, coverPoolsOf, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
+import { describeOffer } from '@nexus/cover/onchain/pools/describe-offer'
+import { parseCoverId } from '@nexus/cover/onchain/pools/ids'
+import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { type Delegation, managerAbi } from '@nexus/governance/agents/delegation'
 import { manager } from '@nexus/governance/agents/enforcers'
 import {
@@ -16,8 +18,7 @@ import type { Call } from '@nexus/governance/class-table'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, type Hex, isAddressEqual, parseAbi } from 'viem'
 import type { PrivateKeyAccount } from 'viem/accounts'
-import { poolCover } from '../mcp/tools/pool-cover.ts'
-import { parseCoverId } from '../pool/settle.ts'
+import { offerLine, unlistedAssetText } from '../pool/text.ts'
 import { acting } from '../shared/act.ts'
 import { readJson } from '../shared/files.ts'
 import type { Network } from '../shared/network.ts'
@@ -79,10 +80,12 @@ export interface Insured {
 }
 
 export async function insuredBy(network: Network, cover: Hex): Promise<Insured> {
-  const id = parseCoverId(cover)
-  const { period, premium, ...found } = await poolCover(network, id)
-  const what = 'peril' in found ? `${found.peril}, measured by ${found.place}` : `feed ${found.feedId}`
-  return { asset: await assetOfPool(network, poolIdOf(tokenIdText(id))), words: `${what}, ${period}; costs ${premium}` }
+  const offer = await describeOffer(network, parseCoverId(cover))
+  const { pool } = offer
+  return {
+    asset: pool.asset,
+    words: pool.isAssetListed ? offerLine(offer) : `${offerLine(offer)}; ${unlistedAssetText(pool)}`,
+  }
 }
 
 export const totalOf = ({ total }: Mandate, asset: Asset): bigint =>

@@ -5,7 +5,7 @@ import { NexusError } from '@nexus/kit/errors'
 import { parseJson, readBytes } from '../shared/files.ts'
 import { type Deps, type PlannedCall, simulate } from '../shared/write.ts'
 
-const MAX_LIST_BYTES = 256 * 1024 * 1024
+export const MAX_LIST_BYTES = 256 * 1024 * 1024
 
 export const listIn = async (file: string): Promise<DistributionList> =>
   readList(parseJson(file, (await readBytes(file, MAX_LIST_BYTES)).toString('utf8')))

@@ -1,9 +1,11 @@
 import { serveStdio } from '@modelcontextprotocol/server/stdio'
 import { printable } from '@nexus/kit/printable'
-import { Command } from 'commander'
-import { withExample } from '../shared/example.ts'
-import { withNetwork } from '../shared/network-options.ts'
-import { withSigner } from '../shared/signer.ts'
+import type { Command } from 'commander'
+import { action, build } from '../shared/define.ts'
+import { optional } from '../shared/fields.ts'
+import { lookOptions } from '../shared/look.ts'
+import { networkOptions } from '../shared/network-options.ts'
+import { signerOptions } from '../shared/signer.ts'
 import { createServer } from './server.ts'
 import type { Tool } from './tool.ts'
 import { buyCover, draftDecision, draftPayments, draftWarning, myRequests } from './tools/acts.ts'
@@ -36,22 +38,25 @@ const tools: readonly Tool[] = [
 /** Only with a mandate. */
 const actingTools: readonly Tool[] = [buyCover, draftPayments, draftWarning, draftDecision, myRequests]
 
-export const command = (): Command =>
-  withExample(
-    withSigner(withNetwork(new Command('mcp')))
-      .description(
-        'Answer the questions of an AI assistant about covers, payouts, evidence, proposals, payments and gauges, over the Model Context Protocol (stdio). It only reads, unless you give it a mandate. Your assistant starts this command itself.',
-      )
-      .option('--dir <folder>', 'Use the `nexus up` run in this folder (default: the last run in .nexus/last-run)')
-      .option('--store <dir|url>', 'Folder with evidence packs, or URL of an operator (default: from the last run)')
-      .option('--files <folder>', 'Folder with tables of measurements, to backtest covers')
-      .option('--gauges <folder>', 'Folder with the files of rain loggers')
-      .option('--ledger <folder>', 'Ledger of payments by phone or bank (default: as for `nexus pay`)')
-      .option('--mandate <file>', 'Signed mandate of `nexus agent`: the assistant may then do what it allows')
-      .option('--warning-key <folder>', 'With a mandate for warnings: folder of the key that signs their drafts')
-      .action(serve),
-    'mcp --rpc $RPC_URL --manifest manifest.json --store https://relayer.example.org:7420',
-  )
+const mcp = action({
+  description:
+    'Answer the questions of an AI assistant about covers, payouts, evidence, proposals, payments and gauges, over the Model Context Protocol (stdio). It only reads, unless you give it a mandate. Your assistant starts this command itself.',
+  example: '--rpc $RPC_URL --manifest manifest.json --store https://relayer.example.org:7420',
+  options: {
+    ...networkOptions,
+    ...signerOptions,
+    dir: lookOptions.dir,
+    store: optional('dir|url', 'Folder with evidence packs, or URL of an operator (default: from the last run)'),
+    files: optional('folder', 'Folder with tables of measurements, to backtest covers'),
+    gauges: optional('folder', 'Folder with the files of rain loggers'),
+    ledger: optional('folder', 'Ledger of payments by phone or bank (default: as for `nexus pay`)'),
+    mandate: optional('file', 'Signed mandate of `nexus agent`: the assistant may then do what it allows'),
+    warningKey: optional('folder', 'With a mandate for warnings: folder of the key that signs their drafts'),
+  },
+  run: serve,
+})
+
+export const command = (): Command => build('mcp', mcp)
 
 function serve(options: WorldOptions): void {
   const world = openWorld(options)

@@ -1,24 +1,14 @@
-import { type Asset, amountText, assetAt } from '@nexus/cover/onchain/asset'
-import { type AuditedToken, auditPools, type PoolAudit } from '@nexus/cover/onchain/pools/audit'
-import { coverPoolsOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
+import { amountText } from '@nexus/cover/onchain/asset'
+import type { AuditedToken, PoolAudit } from '@nexus/cover/onchain/pools/audit'
+import { tokenIdText } from '@nexus/cover/onchain/pools/read'
+import { type Balance, readAudit } from '@nexus/cover/onchain/pools/read-audit'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { blockTimes } from '@nexus/runtime/chain-reader'
-import { readEvents } from '@nexus/runtime/events'
-import { erc20Abi } from 'viem'
 import { type LookOptions, look } from '../shared/look.ts'
-import type { Network } from '../shared/network.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
 
-interface Balance {
-  asset: Asset
-  /** The balance that the contract needs for all pools of this asset. */
-  neededAssets: bigint
-  balanceAssets: bigint
-}
-
 export async function audit(prefix: string | undefined, options: LookOptions): Promise<void> {
-  const { chosen, others, balances } = await look(options, network => auditAll(network, prefix?.toLowerCase()))
+  const { chosen, others, balances } = await look(options, network => readAudit(network, prefix?.toLowerCase()))
   if (prefix !== undefined && chosen.length === 0)
     throw inputError('no-such-pool', `no pool begins with ${prefix}: nexus pool audit lists all pools`, { prefix })
   const faults = chosen.flatMap(pool => pool.faults)
@@ -39,40 +29,6 @@ export async function audit(prefix: string | undefined, options: LookOptions): P
 }
 
 const poolsText = (count: number) => (count === 1 ? '1 pool' : `${count} pools`)
-
-/** Anybody can open a pool in a token of their own making: only who names it depends on what that token says. */
-async function auditAll(
-  network: Network,
-  prefix: string | undefined,
-): Promise<{ chosen: PoolAudit[]; others: number; balances: Balance[] }> {
-  const { client, manifest } = network
-  const contract = coverPoolsOf(manifest)
-  const block = await client.getBlock()
-  const logs = await readEvents(client, {
-    ...contract,
-    strict: true,
-    fromBlock: BigInt(manifest.deployedAtBlock),
-    toBlock: block.number,
-  })
-  const pools = await auditPools(logs, blockTimes(network), Number(block.timestamp))
-  const known = new Set(Object.values(manifest.assets).map(asset => asset.toLowerCase()))
-  const chosen = pools.filter(({ poolId, asset }) =>
-    prefix === undefined ? known.has(asset.toLowerCase()) : tokenIdText(poolId).startsWith(prefix),
-  )
-  const needed = new Map(chosen.map(({ asset }) => [asset, 0n]))
-  for (const { asset, heldAssets } of pools)
-    if (needed.has(asset)) needed.set(asset, (needed.get(asset) ?? 0n) + heldAssets)
-  const balances = [...needed].map(async ([asset, neededAssets]): Promise<Balance> => {
-    const balance = { address: asset, abi: erc20Abi, functionName: 'balanceOf', args: [contract.address] } as const
-    const [found, balanceAssets] = await Promise.all([
-      assetAt(network, asset),
-      client.readContract({ ...balance, blockNumber: block.number }),
-    ])
-    return { asset: found, neededAssets, balanceAssets }
-  })
-  const others = prefix === undefined ? pools.length - chosen.length : 0
-  return { chosen, others, balances: await Promise.all(balances) }
-}
 
 const documentOf = ({ poolId, tokens, ...pool }: PoolAudit) => ({
   poolId: tokenIdText(poolId),

@@ -1,6 +1,6 @@
 import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
-import { type Address, erc20Abi, isAddressEqual } from 'viem'
+import { type Address, erc20Abi, getAddress, isAddress, isAddressEqual } from 'viem'
 import { type Readable, reading } from './reading.ts'
 
 export interface Asset {
@@ -27,6 +27,30 @@ export async function assetAt(
   )
   return { address, symbol: /^[\w.-]{1,16}$/.test(symbol) ? symbol : 'units', decimals }
 }
+
+/** Whether the manifest lists a token. Any other token can give itself a false symbol. */
+export const isListedAsset = ({ assets }: Readable['manifest'], address: Address): boolean =>
+  Object.values(assets).some(listed => isAddressEqual(listed, address))
+
+/** A token by its address, or by its symbol in the manifest. @throws NexusError `no-such-asset` */
+export async function findAsset(network: Readable, symbolOrAddress: string): Promise<Asset> {
+  if (isAddress(symbolOrAddress)) return assetAt(network, getAddress(symbolOrAddress))
+  const listed = Object.entries(network.manifest.assets)
+  const found = listed.find(([symbol]) => symbol === symbolOrAddress)
+  if (found) return assetAt(network, found[1])
+  const known = listed.map(([symbol]) => symbol)
+  throw inputError(
+    'no-such-asset',
+    `unknown asset "${symbolOrAddress}"; use an address or one of: ${known.join(', ')}`,
+    {
+      asset: symbolOrAddress,
+      known,
+    },
+  )
+}
+
+export const readBalance = ({ client }: Pick<Readable, 'client'>, token: Address, account: Address): Promise<bigint> =>
+  reading(() => client.readContract({ address: token, abi: erc20Abi, functionName: 'balanceOf', args: [account] }))
 
 export const amountText = (assets: bigint, { symbol, decimals }: Unit): string =>
   `${trimDecimal(unscaleDecimal(assets, decimals))} ${symbol}`

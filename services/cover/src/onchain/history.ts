@@ -57,3 +57,26 @@ export async function readHistory(
     }),
   )
 }
+
+/** The registry's `pausedSeconds()` in a past block. It is computed from events, so the node need not keep old state. */
+export function readPausedSeconds({ client, manifest }: Readable, blockNumber: bigint): Promise<number> {
+  const range = {
+    address: manifest.registry,
+    abi: windowRegistryAbi,
+    fromBlock: BigInt(manifest.deployedAtBlock),
+    toBlock: blockNumber,
+    strict: true,
+  } as const
+  const readTime = async (blockNumber: bigint) => Number((await client.getBlock({ blockNumber })).timestamp)
+  return reading(async () => {
+    const names = ['Paused', 'PauseExtended', 'Stopped'] as const
+    const events = (await Promise.all(names.map(eventName => readEvents(client, { ...range, eventName })))).flat()
+    events.sort((a, b) => Number(a.blockNumber - b.blockNumber) || a.logIndex - b.logIndex)
+    const times = await Promise.all([...events.map(event => event.blockNumber), blockNumber].map(readTime))
+    // Each event announces a new end, and replaces the announcement before it.
+    return events.reduce(
+      (sum, { args }, n) => sum + Math.max(0, Math.min(args.until, times[n + 1] ?? 0) - (times[n] ?? 0)),
+      0,
+    )
+  })
+}

@@ -75,7 +75,7 @@ const withErrors = (call: PlannedCall, abi: Abi): Abi => [
 ]
 
 /** Most calls are one transaction. An approval is as many as its token needs. */
-async function splitApproval(sender: Sender, call: PlannedCall): Promise<readonly PlannedCall[]> {
+export async function splitApproval(sender: Sender, call: PlannedCall): Promise<readonly PlannedCall[]> {
   if (!isApproval(call)) return [call]
   const reverts = (approval: PlannedCall) =>
     simulateStep(sender, approval).then(

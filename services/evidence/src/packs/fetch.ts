@@ -8,6 +8,7 @@ import type { Window } from '@nexus/kit/observation'
 import { partsOf } from '../../../../oracles/shared/parts.ts'
 import type { Catalogue, CatalogueSource } from './catalogue.ts'
 import type { NamedInput } from './compute.ts'
+import { fallbackOf, PLAN } from './feed-sources.ts'
 import { type Answer, type Document, download } from './http.ts'
 import { readInputFile } from './input-file.ts'
 import { MAX_INPUT_BYTES } from './limits.ts'
@@ -16,6 +17,7 @@ import { refusalAsInputError } from './refusal.ts'
 import { documentsOf } from './window-parts.ts'
 
 export { retryAfterMs } from './retry-after.ts'
+export { fallbackOf, PLAN }
 
 /** Where a dataset is obtained from. */
 export type SourceAccess =
@@ -37,9 +39,6 @@ export interface StationAccess {
   receivers: readonly string[]
   licence: string
 }
-
-/** The source that reads several others. */
-export const PLAN = 'plan'
 
 /** Reads the register on chain and the receivers. */
 export type ReadStations = (feed: FeedSpec, window: Window, receivers: readonly string[]) => Promise<Uint8Array>
@@ -67,10 +66,6 @@ export interface ObtainOptions {
   maxBytes?: number
   fetch?: typeof globalThis.fetch
 }
-
-/** The dataset that stands in for the feed's own; null if the feed has none. */
-export const fallbackOf = ({ source }: FeedSpec): string | null =>
-  typeof source.options['fallback'] === 'string' ? source.options['fallback'] : null
 
 /** Both datasets of a feed with a fallback, the station's first; all sources of a plan; else the only one. @throws NexusError as `obtainDataset` */
 export async function obtainSource(options: ObtainOptions): Promise<{ inputs: readonly ObtainedInput[] }> {

@@ -4,7 +4,7 @@ import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import { partsOf } from '../../../../oracles/shared/parts.ts'
 import { PUBLIC_LICENCES, SIGNED_SOURCE } from '../aep/eql.ts'
-import { fallbackOf, PLAN } from '../packs/fetch.ts'
+import { fallbackOf, PLAN } from '../packs/feed-sources.ts'
 import type { Scope } from './scope.ts'
 import { contains, type FeedWindow, isScheduled, scheduleFor } from './windows.ts'
 

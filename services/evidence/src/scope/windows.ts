@@ -2,7 +2,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Window } from '@nexus/kit/observation'
 import { DAY } from '@nexus/kit/time'
-import { PLAN } from '../packs/fetch.ts'
+import { PLAN } from '../packs/feed-sources.ts'
 import type { Schedule, Scope } from './scope.ts'
 
 /** A period of a feed. */

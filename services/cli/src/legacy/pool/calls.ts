@@ -2,11 +2,11 @@ import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
 import type { Manifest } from '@nexus/chain/manifest'
+import type { SeasonPoolPlan } from '@nexus/cover/legacy/pool/settings'
 import { type Call, classTableCalls } from '@nexus/governance/class-table'
 import { type Role, roles } from '@nexus/governance/powers/roles'
 import { type Abi, type Address, encodeFunctionData } from 'viem'
 import { toFunctionSelector } from 'viem/utils'
-import type { SeasonPoolPlan } from './season-file.ts'
 
 interface Deployed {
   pool: Address

@@ -1,4 +1,3 @@
-import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
 import { depositCall, leaveCalls, payOutCall, sharesFor, withdrawCalls } from '@nexus/cover/legacy/pool/calls'
 import {
   type Holding,
@@ -8,12 +7,12 @@ import {
   readyAssets,
   viewPool,
 } from '@nexus/cover/legacy/pool/read'
+import { readSeasonStart } from '@nexus/cover/legacy/pool/settings'
 import { paymentOf } from '@nexus/cover/onchain/approval'
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
-import { reading } from '../../shared/network.ts'
 import { type Row, rows } from '../../shared/output.ts'
 import { type Deps, type Plan, simulate } from '../../shared/write.ts'
 
@@ -154,13 +153,10 @@ export async function planPayOut(deps: Deps, address: Address): Promise<Plan> {
     })
   const call = payOutCall(address)
   const nextSeason = Number(await simulate(deps, call)) // what `payOut` returns
-  const { client } = deps.network
-  const startsAt = await reading(() =>
-    client.readContract({ address, abi: seasonPoolAbi, functionName: 'startsAt', args: [BigInt(nextSeason)] }),
-  )
+  const startsAt = await readSeasonStart(deps.network, address, nextSeason)
   const text = rows(`Pay out season ${pool.season} of ${pool.name}`, [
     ['who asked to leave', 'can withdraw'],
-    ['the others', `stay for season ${nextSeason}, and can still leave until ${formatUtcSeconds(Number(startsAt))}`],
+    ['the others', `stay for season ${nextSeason}, and can still leave until ${formatUtcSeconds(startsAt)}`],
   ])
   return { calls: [call], effects: { pool: address, season: pool.season, nextSeason }, text }
 }

@@ -1,21 +1,19 @@
 import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
 import { requirePolicyBook } from '@nexus/chain/frozen'
 import { coversOf } from '@nexus/cover/legacy/cover/read'
+import { readPoolContracts, readSeasonPool, type SeasonPoolPlan } from '@nexus/cover/legacy/pool/settings'
 import { amountText, assetAt } from '@nexus/cover/onchain/asset'
 import { durationText, formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
-import type { WriteOptions } from '../../shared/act.ts'
 import { type Deployment, deployContract, tryDeployment } from '../../shared/deploy.ts'
 import { requireAbsent, writeJson } from '../../shared/files.ts'
-import { type Network, openNetwork, reading } from '../../shared/network.ts'
-import { emit, rows } from '../../shared/output.ts'
-import { asVerdict } from '../../shared/refusal.ts'
-import { signerOf } from '../../shared/signer.ts'
+import { type Network, reading } from '../../shared/network.ts'
+import { rows } from '../../shared/output.ts'
 import { poolOf } from '../../shared/suite.ts'
-import { consent } from '../../shared/write.ts'
+import { transact, type WriteOptions } from '../../shared/transact.ts'
+import type { Deps, Plan } from '../../shared/write.ts'
 import { openingCalls } from './calls.ts'
-import { readSeasonPool } from './existing.ts'
-import { readSeasonFile, type SeasonPoolPlan } from './season-file.ts'
+import { readSeasonFile } from './season-file.ts'
 
 export interface OpenOptions extends WriteOptions {
   calls: string
@@ -50,19 +48,20 @@ export const more = (name: string, options: OpenOptions & { starts: string }): P
   })
 
 /** Anyone may deploy: the pool binds nothing before those who hold the powers have sent the calls. */
-async function deploy(options: OpenOptions, planOf: (network: Network) => Promise<PoolPlan>): Promise<void> {
+async function deploy(options: OpenOptions, readPlan: (network: Network) => Promise<PoolPlan>): Promise<void> {
   await requireAbsent(options.calls)
-  const network = await openNetwork(options)
-  const { client, manifest } = network
-  const plan = await planOf(network)
-  const account = await signerOf(options)
+  await transact(options, async deps => planDeployment(deps, await readPlan(deps.network), options.calls))
+}
+
+async function planDeployment({ network, account }: Deps, plan: PoolPlan, callsFile: string): Promise<Plan> {
+  const { manifest } = network
   const { name, symbol, asset, settings } = plan
   const deployment: Deployment = {
     contract: 'SeasonPool',
     abi: seasonPoolAbi,
     args: [asset, name, symbol, manifest.accessManager, plan.book, settings],
   }
-  await asVerdict(() => reading(() => tryDeployment(network, account.address, deployment)))
+  await reading(() => tryDeployment(network, account.address, deployment))
   const text = rows('deploy a pool with seasons', [
     ['name', `${name} (${symbol})`],
     ['backs', plan.book === manifest.covers?.book ? 'covers' : 'policies'],
@@ -73,30 +72,19 @@ async function deploy(options: OpenOptions, planOf: (network: Network) => Promis
     ['next ones', `every ${durationText(settings.periodSeconds)}`],
     ['least capital', amountText(settings.minCapitalAssets, await assetAt(network, asset))],
     ['limits', `${plan.underwriters.length} underwriters, ${plan.templates.length} templates`],
-    ['then', `whoever holds the powers sends the calls in ${options.calls}`],
+    ['then', `whoever holds the powers sends the calls in ${callsFile}`],
   ])
-  const go = await consent(options, text)
-  const deployed = go ? await reading(() => send()) : null
-  if (deployed) {
+  async function execute() {
+    const pool = await deployContract(network, account, deployment)
+    const deployed = { pool, ...(await readPoolContracts(network, pool)) }
     const calls = openingCalls(manifest, { ...deployed, book: plan.book }, plan)
     await writeJson(
-      options.calls,
+      callsFile,
       calls.map(({ to, data }) => ({ to, data })),
     )
+    return { json: deployed, text: openedText(deployed, callsFile) }
   }
-  emit(options.json === true, { effects: plan, sent: go, ...deployed }, () =>
-    deployed ? openedText(deployed, options.calls) : 'nothing was sent',
-  )
-
-  async function send(): Promise<Deployed> {
-    const pool = await deployContract(network, account, deployment)
-    const read = { address: pool, abi: seasonPoolAbi } as const
-    const [juniorShares, idleCapital] = await Promise.all([
-      client.readContract({ ...read, functionName: 'juniorShares' }),
-      client.readContract({ ...read, functionName: 'idleCapital' }),
-    ])
-    return { pool, juniorShares, idleCapital }
-  }
+  return { calls: [], effects: { ...plan }, text, execute }
 }
 
 const openedText = ({ pool, juniorShares, idleCapital }: Deployed, calls: string): string =>

@@ -1,10 +1,11 @@
+import type { SeasonPoolPlan } from '@nexus/cover/legacy/pool/settings'
+import { findAsset } from '@nexus/cover/onchain/asset'
 import { evidenceGrades, readingKinds } from '@nexus/cover/terms/terms'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { parseUtcSeconds } from '@nexus/kit/time'
-import { type Address, getAddress, type Hex, isAddress, zeroAddress } from 'viem'
+import { getAddress, type Hex, isAddress, zeroAddress } from 'viem'
 import { z } from 'zod'
-import { assetOf } from '../../commons/options.ts'
 import { readJson } from '../../shared/files.ts'
 import type { Network } from '../../shared/network.ts'
 
@@ -66,55 +67,13 @@ const schema = z.strictObject({
     .max(32),
 })
 
-/** As in SeasonSettings. */
-export interface SeasonSettings {
-  firstStartsAt: number
-  periodSeconds: number
-  coverSeconds: number
-  reportingLagSeconds: number
-  maxDeadlineSeconds: number
-  choiceSeconds: number
-  minJuniorBps: number
-  juniorWeightBps: number
-  minPremiumBps: number
-  minCapitalAssets: bigint
-  firstPool: Address
-}
-
-export interface UnderwriterLimit {
-  account: Address
-  maxAssets: bigint
-}
-
-/** As in Template and TemplateLimits. */
-export interface TemplateLimit {
-  template: { feedId: Hex; formulaId: Hex; minEql: number; evidence: number; readings: number }
-  limits: {
-    maxGroupAssets: bigint
-    expectedLossWad: bigint
-    maxWindowSeconds: number
-    minWaitingSeconds: number
-    group: number
-  }
-}
-
-/** A pool with seasons as it is to be opened. */
-export interface SeasonPoolPlan {
-  name: string
-  symbol: string
-  asset: Address
-  settings: SeasonSettings
-  underwriters: readonly UnderwriterLimit[]
-  templates: readonly TemplateLimit[]
-}
-
 /** @throws NexusError `bad-pool` with the place of what is wrong */
 export async function readSeasonFile(network: Network, file: string): Promise<SeasonPoolPlan> {
   const json = await readJson(file)
   const parsed = schema.safeParse(json)
   if (!parsed.success) throw inputError('bad-pool', `${file}: ${explainIssues(parsed.error, json)[0]}`, { file })
   const { name, symbol, underwriters, templates, ...rest } = parsed.data
-  const { address: asset } = await assetOf(network, { asset: rest.asset })
+  const { address: asset } = await findAsset(network, rest.asset)
   return {
     name,
     symbol,

@@ -3,7 +3,9 @@ import { viewPolicy } from '@nexus/cover/legacy/policy/read'
 import { readSold } from '@nexus/cover/legacy/sales'
 import { findSold } from '@nexus/cover/legacy/sold'
 import { amountText } from '@nexus/cover/onchain/asset'
-import { soldCovers } from '@nexus/cover/onchain/pools/sold'
+import { describeOffer } from '@nexus/cover/onchain/pools/describe-offer'
+import { tokenIdText } from '@nexus/cover/onchain/pools/read'
+import { readPayingCovers, soldCovers } from '@nexus/cover/onchain/pools/sold'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { z } from 'zod'
 import { evidenceText } from '../../legacy/cover/text.ts'
@@ -12,7 +14,7 @@ import type { Network } from '../../shared/network.ts'
 import { parsePolicyId } from '../../shared/suite.ts'
 import { tool } from '../tool.ts'
 import { paysAt } from './pays-at.ts'
-import { poolCover } from './pool-cover.ts'
+import { offerAnswer, poolCover, untrustedName } from './pool-cover.ts'
 
 const MAX_LISTED = 25
 const idText = (id: bigint) => `0x${id.toString(16)}`
@@ -28,12 +30,14 @@ export const listCovers = tool({
   }),
   answer: ({ paid, skip }, world) =>
     world.onChain(async network => {
-      const ofPools = [...(await soldCovers(network))].filter(
-        ([, payments]) => paid === undefined || payments.length > 0 === paid,
-      )
+      const paying = await readPayingCovers(network)
+      const ofPools = [...(await soldCovers(network))].filter(([id]) => paid === undefined || paying.has(id) === paid)
       const shown = ofPools.slice(skip, skip + MAX_LISTED)
       const newest = await Promise.all(
-        shown.map(async ([id, payments]) => ({ ...(await poolCover(network, id)), payoutTransactions: payments })),
+        shown.map(async ([id, payments]) => ({
+          ...offerAnswer(await describeOffer(network, tokenIdText(id))),
+          payoutTransactions: payments,
+        })),
       )
       const payouts = await payoutTransactions(network)
       let total = ofPools.length
@@ -46,7 +50,11 @@ export const listCovers = tool({
         return all.slice(from, from + MAX_LISTED - shown.length)
       })
       const earlier = found.map(({ id, kind, peril, place, status, from, to, asset, ...money }) => ({
-        ...{ id: idText(id), kind, peril, place, status },
+        id: idText(id),
+        kind,
+        peril,
+        place: untrustedName(place),
+        status,
         period: `${formatUtcSeconds(from)} to ${formatUtcSeconds(to)}`,
         limit: amountText(money.limit, asset),
         paid: amountText(money.paid, asset),

@@ -1,44 +1,65 @@
+/** Renders the description of a cover for an assistant. */
 import { amountText } from '@nexus/cover/onchain/asset'
-import { publishedFeed, unlessUnreadable } from '@nexus/cover/onchain/feed'
-import {
-  isCoverId,
-  type OfferPool,
-  poolIdOf,
-  tokenIdText,
-  viewOfferPool,
-  viewPoolOffer,
-} from '@nexus/cover/onchain/pools/read'
-import { payoutOf } from '@nexus/cover/onchain/pools/shares'
-import { perilOf } from '@nexus/cover/terms/peril'
+import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
+import { isCoverId, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { getCover } from '@nexus/lib/actions/get-cover'
+import {
+  isPlainName,
+  nextText,
+  payoutText,
+  priceText,
+  readingText,
+  saleText,
+  unlistedAssetText,
+  windowText,
+} from '../../pool/text.ts'
 import type { Network } from '../../shared/network.ts'
+import { othersWords } from '../others-words.ts'
 import { paysAt } from './pays-at.ts'
 
-/** A cover of a pool with fixed offers. @param pool if it was read before */
-export async function poolCover(
-  network: Network,
-  coverId: bigint,
-  { index, pool: known }: { index?: string | undefined; pool?: OfferPool } = {},
-) {
-  const id = tokenIdText(coverId)
-  if (!isCoverId(coverId) || !network.manifest.contracts?.['CoverPools'])
-    throw inputError('no-such-cover', `there is no cover ${id}: find its ID with list_covers or show_pools`)
-  const pool = known ?? (await viewOfferPool(network, poolIdOf(id)))
-  const { terms, formula, ...offer } = await viewPoolOffer(network, pool, id)
-  const feed = await publishedFeed(network, terms.feedId).catch(unlessUnreadable)
+/** Anyone can publish a feed. Anything longer than a name is marked as their words. */
+export const untrustedName = (text: string) => (isPlainName(text) ? text : othersWords(text))
+
+/** @param index also says what the cover would pay at this value */
+export function offerAnswer(offer: OfferDescription, index?: string) {
+  const { pool, untrusted } = offer
+  const isOwnPeril = untrusted?.peril !== untrusted?.feed.model
   return {
-    id,
+    id: offer.coverId,
     pool: pool.poolId,
+    ...(!pool.isAssetListed && { warning: unlistedAssetText(pool) }),
     status: offer.status,
-    ...(feed
-      ? { peril: perilOf(feed.spec.model, formula), place: feed.spec.source.dataset }
-      : { feedId: terms.feedId }),
-    period: `${formatUtcSeconds(terms.from)} to ${formatUtcSeconds(terms.to)}`,
-    soldUntil: formatUtcSeconds(offer.soldUntil),
-    premium: `${offer.premiumPpm / 10_000} % of the sum insured`,
-    insured: amountText(offer.soldAssets, pool.asset),
-    paid: amountText(payoutOf(offer.soldAssets, offer.payoutWad ?? 0n), pool.asset),
-    ...paysAt(formula, index),
+    ...(untrusted
+      ? { peril: isOwnPeril ? untrusted.peril : untrustedName(untrusted.peril), place: untrustedName(untrusted.place) }
+      : { feedId: offer.feedId }),
+    period: windowText(offer),
+    sale: saleText(offer),
+    soldUntil: formatUtcSeconds(offer.saleEndsAt),
+    premium: priceText(offer),
+    insured: amountText(offer.sumInsuredAssets, pool.asset),
+    paid: amountText(offer.payoutAssets ?? 0n, pool.asset),
+    payout: payoutText(offer),
+    ...(offer.compensationAssets > 0n && { compensation: amountText(offer.compensationAssets, pool.asset) }),
+    ...paysAt(offer.formula, index),
+  }
+}
+
+/** A cover of a pool with fixed offers, with its evidence. */
+export async function poolCover(
+  { client, manifest }: Network,
+  id: bigint,
+  { index }: { index?: string | undefined } = {},
+) {
+  const coverId = tokenIdText(id)
+  if (!isCoverId(id) || !manifest.contracts?.['CoverPools'])
+    throw inputError('no-such-cover', `there is no cover ${coverId}: find its ID with list_covers or show_pools`)
+  const cover = await getCover(client, { manifest, coverId })
+  return {
+    ...offerAnswer(cover, index),
+    reading: readingText(cover),
+    ...(cover.reading && { aepId: cover.reading.aepId }),
+    next: nextText(cover.next),
   }
 }

@@ -1,13 +1,17 @@
 import { viewPool } from '@nexus/cover/legacy/pool/read'
-import { coverIdsOf, isPoolId, openedPools, viewOfferPool } from '@nexus/cover/onchain/pools/read'
+import { amountText } from '@nexus/cover/onchain/asset'
+import { describeOffers } from '@nexus/cover/onchain/pools/describe-offer'
+import { describePool } from '@nexus/cover/onchain/pools/describe-pool'
+import { isPoolId, openedPools } from '@nexus/cover/onchain/pools/read'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import { z } from 'zod'
 import { poolRows } from '../../legacy/pool/text.ts'
+import { poolStateText, unlistedAssetText } from '../../pool/text.ts'
 import type { Network } from '../../shared/network.ts'
 import { poolOf } from '../../shared/suite.ts'
 import { tool } from '../tool.ts'
-import { poolCover } from './pool-cover.ts'
+import { offerAnswer } from './pool-cover.ts'
 
 const MAX_POOLS = 25
 const MAX_OFFERS = 12
@@ -43,15 +47,20 @@ async function listPools(network: Network) {
 }
 
 async function offersOf(network: Network, poolId: Hex, first: number) {
-  const pool = await viewOfferPool(network, poolId)
-  const shown = coverIdsOf(pool).slice(first, first + MAX_OFFERS)
+  // `getPool` would read every offer, and a stranger's pool can have thousands.
+  const pool = await describePool(network, poolId)
   const next = first + MAX_OFFERS
+  const offers = await describeOffers(network, pool, pool.coverIds.slice(first, next))
   return {
     pool: pool.poolId,
+    ...(!pool.isAssetListed && { warning: unlistedAssetText(pool) }),
     asset: pool.asset.symbol,
+    now: poolStateText(pool),
+    capital: amountText(pool.capitalAssets, pool.asset),
+    capacity: amountText(pool.capacityAssets, pool.asset),
     deposits: `until ${formatUtcSeconds(pool.startsAt)}`,
     soldUntil: formatUtcSeconds(pool.endsAt),
-    covers: await Promise.all(shown.map(id => poolCover(network, BigInt(id), { pool }))),
-    ...(next < pool.offerCount ? { next: `call again with firstOffer ${next}` } : {}),
+    covers: offers.map(offer => offerAnswer(offer)),
+    ...(next < pool.coverIds.length && { next: `call again with firstOffer ${next}` }),
   }
 }

@@ -96,6 +96,24 @@ export async function openedPools({ client, manifest }: Readable, assets?: reado
   return opened.reverse().map(({ args }) => tokenIdText(args.poolId))
 }
 
+/** The block in which a pool was opened. @throws NexusError `no-such-pool` */
+export const readOpenedBlock = async (network: Readable, poolId: Hex): Promise<bigint> =>
+  (await readOpenedEvent(network, poolId)).blockNumber
+
+async function readOpenedEvent({ client, manifest }: Readable, poolId: Hex) {
+  const [opened] = await reading(() =>
+    readEvents(client, {
+      ...coverPoolsOf(manifest),
+      eventName: 'PoolOpened',
+      args: { poolId: BigInt(poolId) },
+      fromBlock: BigInt(manifest.deployedAtBlock),
+      strict: true,
+    } as const),
+  )
+  if (opened) return opened
+  throw noSuchPool(poolId)
+}
+
 /** The token of a pool. @throws NexusError `no-such-pool`, `no-cover-pools` */
 export async function assetOfPool(network: Readable, poolId: Hex): Promise<Asset> {
   const pools = coverPoolsOf(network.manifest)
@@ -112,6 +130,17 @@ export async function coverAt({ client, manifest }: Readable, coverId: Hex): Pro
   const cover = await reading(() => client.readContract({ ...pools, functionName: 'coverOf', args: [BigInt(coverId)] }))
   if (cover.offer.to > 0) return cover
   throw inputError('no-such-cover', `no pool has the cover ${coverId}: nexus pool audit lists all covers`, { coverId })
+}
+
+/** A cover that is not settled yet, and its token. @throws NexusError `no-such-cover`, `cover-closed` */
+export async function readOpenCover(network: Readable, coverId: Hex): Promise<{ cover: PoolCover; asset: Asset }> {
+  const cover = await coverAt(network, coverId)
+  const status = coverStatuses[cover.status]
+  if (status === 'open') return { cover, asset: await assetOfPool(network, poolIdOf(coverId)) }
+  throw inputError('cover-closed', `cover ${coverId} is closed (${status}): its holders can collect what it paid`, {
+    coverId,
+    status,
+  })
 }
 
 /** The evidence and the formula that a cover pays on. `products` is the contract that has them. */
@@ -142,23 +171,26 @@ export async function viewOfferPool(network: Readable, poolId: Hex): Promise<Off
   const { client, manifest } = network
   const pools = coverPoolsOf(manifest)
   const id = BigInt(poolId)
-  const [[opened], state, { timestamp }] = await reading(() =>
+  const [opened, state, { timestamp }] = await reading(() =>
     Promise.all([
-      readEvents(client, {
-        ...{ ...pools, eventName: 'PoolOpened', args: { poolId: id }, strict: true },
-        fromBlock: BigInt(manifest.deployedAtBlock),
-      } as const),
+      readOpenedEvent(network, poolId),
       client.readContract({ ...pools, functionName: 'poolOf', args: [id] }),
       client.getBlock(),
     ]),
   )
-  if (!opened) throw noSuchPool(poolId)
   // contracts of earlier versions have no limit, and no such function
   const left = await unlessRefused(() => client.readContract({ ...pools, functionName: 'leftOf', args: [id] }))
   const [{ offers, isManagerSeller, seniorPerJunior }] = decodeAbiParameters([terms], opened.args.terms)
   const { juniorAssets, seniorAssets, freeAssets, startsAt, endsAt, manager } = state
   return {
-    ...{ poolId: tokenIdText(id), manager, isManagerSeller, startsAt, endsAt, juniorAssets, seniorAssets, freeAssets },
+    poolId: tokenIdText(id),
+    manager,
+    isManagerSeller,
+    startsAt,
+    endsAt,
+    juniorAssets,
+    seniorAssets,
+    freeAssets,
     leftAssets: 'value' in left ? left.value : freeAssets,
     asset: await assetAt(network, state.asset),
     seniorRoomAssets: juniorAssets * BigInt(seniorPerJunior) - seniorAssets,

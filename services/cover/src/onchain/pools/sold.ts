@@ -64,6 +64,15 @@ export async function soldCovers(network: Readable): Promise<Map<bigint, Hex[]>>
   return sold
 }
 
+/** The covers for which a settlement has made a payout due, collected or not. A refund of the premium is no payout. */
+export async function readPayingCovers(network: Readable): Promise<Set<bigint>> {
+  const pools = poolsOf(network)
+  if (!pools) return new Set()
+  const range = { ...pools, fromBlock: BigInt(network.manifest.deployedAtBlock), strict: true } as const
+  const counted = await reading(() => readEvents(network.client, { ...range, eventName: 'ReadingCounted' }))
+  return new Set(counted.filter(({ args }) => args.payoutWad > 0n).map(({ args }) => args.coverId))
+}
+
 /** The manager of the pool that sold a cover; null if no pool did. */
 export async function managerOf(network: Readable, coverId: bigint): Promise<Address | null> {
   const pools = poolsOf(network)

@@ -1,18 +1,19 @@
 import { respondentBondsAbi } from '@nexus/chain/abi/RespondentBonds'
 import { amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
-import { grievanceAssets, viewBond } from '@nexus/governance/grievance/accounts'
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
+import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { type Address, erc20Abi } from 'viem'
-import { reading } from '../shared/network.ts'
-import type { Deps, PlannedCall } from '../shared/write.ts'
+import { grievanceAssets, viewBond } from './accounts.ts'
 
 /**
- * Who sells covers bonds money, from which complaints that are upheld are paid first: never from a pool. The caller pays what is missing.
- * @param wanted what the file of the pool says
- * @throws NexusError `no-complaint-bond` if nobody has thought of it
+ * Plans the calls that raise a seller's bond. Upheld complaints are paid from it first, never from a pool. The sender pays what is missing.
+ * @param wanted the pool's `complaintBond`
+ * @throws NexusError `no-complaint-bond` if the seller has no bond and the pool names none
  */
-export async function planComplaintBond(
-  { network }: Deps,
+export async function planSellerBond(
+  network: Readable & SmallChainReader,
   manager: Address,
   wanted: string | undefined,
 ): Promise<PlannedCall[]> {
@@ -24,7 +25,7 @@ export async function planComplaintBond(
   if (wanted === undefined && bondAssets === 0n)
     throw inputError(
       'no-complaint-bond',
-      `${manager} has no bond, so it would pay nothing for a complaint that it loses: add "complaintBond": "500 nxUSD" to the file. With "0", buyers are told that there is none`,
+      `${manager} has no bond, so it would pay nothing for a complaint that it loses: add "complaintBond": "500 nxUSD" to the pool. With "0", buyers are told that there is none`,
       { manager },
     )
   const token = await assetAt(network, asset)
@@ -33,11 +34,17 @@ export async function planComplaintBond(
   return [
     {
       label: `approve ${amountText(missing, token)} for the bond`,
-      ...{ address: asset, abi: erc20Abi, functionName: 'approve', args: [spender, missing] },
+      address: asset,
+      abi: erc20Abi,
+      functionName: 'approve',
+      args: [spender, missing],
     },
     {
       label: `bond ${amountText(missing, token)} for complaints about these covers`,
-      ...{ address: grievance.respondents, abi: respondentBondsAbi, functionName: 'bondFor', args: [manager, missing] },
+      address: grievance.respondents,
+      abi: respondentBondsAbi,
+      functionName: 'bondFor',
+      args: [manager, missing],
       afterOthers: true,
     },
   ]

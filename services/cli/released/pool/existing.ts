@@ -1,0 +1,1 @@
+export { readSeasonPool } from '@nexus/cover/legacy/pool/settings'

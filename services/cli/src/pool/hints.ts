@@ -1,0 +1,28 @@
+import { ExitCode, NexusError } from '@nexus/kit/errors'
+
+/** What a user of the command line can do about an error of the SDK. */
+const HINTS: Readonly<Record<string, (details: Record<string, unknown>) => string>> = {
+  'plans-exceed-bonds': () => ', or add --beyond-bonds if you trust the operators',
+  'other-asset': ({ asset }) => `: make the list with --asset ${asset}`,
+  'claims-end-early': () => '. Make the list with a later --claims-end',
+  'cover-closed': () => ' with `nexus pool withdraw`',
+}
+
+/** Runs an action, and names the flags and the file in its errors. @param file that the action's input came from */
+export async function withHints<T>(run: () => Promise<T>, file?: string): Promise<T> {
+  try {
+    return await run()
+  } catch (cause) {
+    if (!(cause instanceof NexusError)) throw cause
+    const { exitCode, code, message, details } = cause
+    // Scripts know this case as the token's revert.
+    if (code === 'insufficient-balance')
+      throw new NexusError(ExitCode.verification, 'refused', message, {
+        details: { ...details, reason: 'ERC20InsufficientBalance' },
+        cause,
+      })
+    const isAboutFile = file !== undefined && ['bad-pool', 'other-asset', 'claims-end-early'].includes(code)
+    const text = `${isAboutFile ? `${file}: ` : ''}${message}${HINTS[code]?.(details) ?? ''}`
+    throw new NexusError(exitCode, code, text, { details: { ...details, ...(isAboutFile && { file }) }, cause })
+  }
+}

@@ -1,0 +1,56 @@
+import { parseCoverId } from '@nexus/cover/onchain/pools/ids'
+import { isPoolId } from '@nexus/cover/onchain/pools/read'
+import { printable } from '@nexus/kit/printable'
+import { getCover } from '@nexus/lib/actions/get-cover'
+import { getCovers } from '@nexus/lib/actions/get-covers'
+import { getPool } from '@nexus/lib/actions/get-pool'
+import { getPools } from '@nexus/lib/actions/get-pools'
+import type { Address, Hex } from 'viem'
+import { showEarlierPool } from '../legacy/pool/show.ts'
+import type { Network } from '../shared/network.ts'
+import { coverText, poolLine, poolText } from './text.ts'
+
+/** A result in both its forms. */
+export interface Shown {
+  document: object
+  text: string
+}
+
+/** @param name a pool or a cover; without one, all pools or the account's covers */
+export async function show(network: Network, name: string | undefined, account: Address | undefined): Promise<Shown> {
+  const { client, manifest } = network
+  if (name === undefined) return account ? showCovers(network, account) : showPools(network)
+  if (Object.hasOwn(manifest.pools, name) || !/^0x[0-9a-f]{64}$/i.test(name))
+    return showEarlierPool(network, name, account)
+  if (!isPoolId(name)) return showCover(network, parseCoverId(name), account)
+  const pool = await getPool(client, { manifest, poolId: name, depositor: account })
+  return { document: pool, text: poolText(pool) }
+}
+
+export async function showCover({ client, manifest }: Network, coverId: Hex, holder?: Address): Promise<Shown> {
+  const cover = await getCover(client, { manifest, coverId, holder })
+  return { document: cover, text: coverText(cover) }
+}
+
+async function showPools({ client, manifest }: Network): Promise<Shown> {
+  const { pools, total } = await getPools(client, { manifest })
+  const earlierPools = Object.keys(manifest.pools)
+  const lines = [
+    ...pools.map(poolLine),
+    ...(total === 0 ? ['No pool was opened yet: nexus pool offer opens one.'] : []),
+    ...(total > pools.length
+      ? [`These are the newest ${pools.length} of ${total} pools: nexus pool audit lists all.`]
+      : []),
+    ...(earlierPools.length > 0 ? [`Pools of earlier contracts: ${earlierPools.join(', ')}`] : []),
+  ]
+  return { document: { pools, total, earlierPools }, text: lines.map(printable).join('\n') }
+}
+
+async function showCovers({ client, manifest }: Network, holder: Address): Promise<Shown> {
+  const held = await getCovers(client, { manifest, holder })
+  const texts = [
+    ...held.covers.map(coverText),
+    ...held.unreadable.map(({ coverId, message }) => printable(`Cover ${coverId} cannot be read: ${message}`)),
+  ]
+  return { document: held, text: texts.join('\n') || `${holder} holds no cover of a pool.` }
+}

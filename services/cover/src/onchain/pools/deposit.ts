@@ -1,0 +1,25 @@
+import { inputError } from '@nexus/kit/errors'
+import type { Hex } from 'viem'
+import type { Asset } from '../asset.ts'
+import type { PlannedCall } from '../planned-call.ts'
+import type { Sender } from '../send-calls.ts'
+import { depositCapitalCall } from './calls.ts'
+import { planPayment, requireAmount } from './payment.ts'
+import { assetOfPool, capitalIdsOf } from './read.ts'
+
+/** Junior capital bears losses first, and earns more premium. */
+export type Layer = 'junior' | 'senior'
+
+/** @throws NexusError `bad-amount`, `bad-layer`, `no-such-pool`, `insufficient-balance`, `would-revert` */
+export async function planDeposit(
+  sender: Sender,
+  { poolId, assets, layer }: { poolId: Hex; assets: bigint; layer: Layer },
+): Promise<{ calls: PlannedCall[]; asset: Asset }> {
+  requireAmount(assets, 'deposit')
+  if (layer !== 'junior' && layer !== 'senior')
+    throw inputError('bad-layer', `unknown layer "${layer}"; use one of: junior, senior`, { layer })
+  const { network, account } = sender
+  const asset = await assetOfPool(network, poolId)
+  const call = depositCapitalCall(network.manifest, capitalIdsOf(poolId)[layer], assets, account.address)
+  return { calls: await planPayment(sender, call, asset, assets), asset }
+}

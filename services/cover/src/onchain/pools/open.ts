@@ -1,0 +1,81 @@
+import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
+import { inputError } from '@nexus/kit/errors'
+import { type Hex, zeroAddress } from 'viem'
+import type { PlannedCall } from '../planned-call.ts'
+import { isPublished, planFeedAndFormula } from '../publish.ts'
+import { type Readable, reading } from '../reading.ts'
+import { checkMeasurement, type Measurement } from './measurement.ts'
+import type { ParsedPool } from './pool-file.ts'
+import { coverPoolsOf, tokenIdText } from './read.ts'
+
+export interface PoolOpening {
+  /** The hash of the pool's terms. */
+  poolId: Hex
+  /** The same pool was opened before. */
+  isOpen: boolean
+  calls: PlannedCall[]
+  offers: { windowStartsAt: number; windowEndsAt: number; measurement: Measurement }[]
+}
+
+/**
+ * Plans the calls that publish the feeds, formulas and products that the chain lacks, and open the pool.
+ * @throws NexusError `no-cover-pools`, `no-bonds`, `feed-unknown`
+ */
+export async function planOpening(network: Readable, pool: ParsedPool): Promise<PoolOpening> {
+  const { client, manifest } = network
+  const pools = coverPoolsOf(manifest)
+  const { functionName, args, id } = await readOpening(network, pool)
+  const { asset } = await reading(() => client.readContract({ ...pools, functionName: 'poolOf', args: [id] }))
+  const isOpen = asset !== zeroAddress
+  const calls = await planProducts(network, pool)
+  if (!isOpen)
+    calls.push({ label: 'open the pool', ...pools, functionName, args, ...(calls.length > 0 && { afterOthers: true }) })
+  const measurements = await checkMeasurement(network, {
+    poolId: id,
+    asset: pool.terms.asset,
+    offers: pool.offers.map(({ document, product }) => ({
+      feed: document.feed,
+      feedId: product.feedId,
+      from: document.terms.from,
+      to: document.terms.to,
+      minEql: product.minEql,
+      paysAnyReading: product.paysAnyReading,
+    })),
+  })
+  const offers = pool.terms.offers.flatMap(({ from, to }, index) => {
+    const measurement = measurements[index]
+    return measurement ? { windowStartsAt: from, windowEndsAt: to, measurement } : []
+  })
+  return { poolId: tokenIdText(id), isOpen, calls, offers }
+}
+
+/** The contract has one function for pools that operators' bonds limit, and one for the others. */
+async function readOpening({ client, manifest }: Readable, { terms, maxBondPercent }: ParsedPool) {
+  const pools = coverPoolsOf(manifest)
+  if (maxBondPercent === undefined) {
+    const args = [terms] as const
+    const id = await reading(() => client.readContract({ ...pools, functionName: 'poolIdOf', args }))
+    return { functionName: 'open', args, id }
+  }
+  if (!manifest.operatorBonds)
+    throw inputError('no-bonds', 'operators of this chain have no bonds: leave out maxBondPercent')
+  const args = [terms, manifest.operatorBonds, maxBondPercent] as const
+  const id = await reading(() => client.readContract({ ...pools, functionName: 'poolIdWithin', args }))
+  return { functionName: 'openWithin', args, id }
+}
+
+async function planProducts(network: Readable, { offers }: ParsedPool): Promise<PlannedCall[]> {
+  const { client, manifest } = network
+  const address = await reading(() => client.readContract({ ...coverPoolsOf(manifest), functionName: 'products' }))
+  const products = { address, abi: coverProductsAbi } as const
+  // Offers may share a feed, a formula or a product, which is published once.
+  const calls = new Map<string, PlannedCall>()
+  for (const { document, product, productId } of offers) {
+    for (const call of await planFeedAndFormula(network, document)) calls.set(call.label, call)
+    if (await isPublished(() => client.readContract({ ...products, functionName: 'productOf', args: [productId] })))
+      continue
+    const label = `publish product ${productId}`
+    calls.set(label, { label, ...products, functionName: 'publish', args: [product], afterOthers: true })
+  }
+  return [...calls.values()]
+}

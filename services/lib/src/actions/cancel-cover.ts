@@ -1,0 +1,53 @@
+import type { Asset } from '@nexus/cover/onchain/asset'
+import { planCancellation } from '@nexus/cover/onchain/pools/cancel'
+import { type CoverReference, resolveCoverId } from '@nexus/cover/onchain/pools/ids'
+import type { SentCall } from '@nexus/cover/onchain/send-calls'
+import type { Client, Hex } from 'viem'
+import type { SendErrorCode } from '../errors.ts'
+import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
+import type { GetCoverErrorCode } from './get-cover.ts'
+
+export type CancelCoverParameters = WriteParameters &
+  CoverReference & {
+    /** The sum insured to give back, in base units. Default: all that the account holds. */
+    sumInsuredAssets?: bigint | undefined
+  }
+
+export interface CancelledCover {
+  coverId: Hex
+  asset: Asset
+  /** The sum insured that is given back. */
+  sumInsuredAssets: bigint
+  /** Its premium, less the offer's cancellation fee. */
+  refundAssets: bigint
+}
+
+export type PrepareCancelCoverReturnType = CancelledCover & Prepared
+export type CancelCoverReturnType = CancelledCover & { transactions: SentCall[] }
+export type CancelCoverErrorCode = SendErrorCode | GetCoverErrorCode | 'bad-amount' | 'cover-closed' | 'not-holder'
+
+/**
+ * Gives a cover back, or a part of it, before its `cancellationEndsAt`. Only the holder can do this.
+ * @throws NexusError with a `CancelCoverErrorCode`. The reason of `would-revert` is `Pools_NotCancellable` or `ERC1155InsufficientBalance`.
+ * @example
+ * const { refundAssets } = await cancelCover(client, { manifest, coverId })
+ */
+export async function cancelCover(client: Client, parameters: CancelCoverParameters): Promise<CancelCoverReturnType> {
+  const { calls, ...cancelled } = await prepareCancelCover(client, parameters)
+  return { ...cancelled, transactions: await sendPrepared(client, { ...parameters, calls }) }
+}
+
+/**
+ * Simulates a cancellation, and returns its refund and the call of `cancelCover`. It sends nothing.
+ * @throws NexusError with a `CancelCoverErrorCode`
+ * @example
+ * const { refundAssets } = await prepareCancelCover(client, { manifest, account, coverId })
+ */
+export async function prepareCancelCover(
+  client: Client,
+  parameters: CancelCoverParameters,
+): Promise<PrepareCancelCoverReturnType> {
+  const coverId = resolveCoverId(parameters)
+  const sender = await connectSender(client, parameters)
+  return { coverId, ...(await planCancellation(sender, coverId, parameters.sumInsuredAssets)) }
+}

@@ -1,0 +1,51 @@
+import type { Asset } from '@nexus/cover/onchain/asset'
+import { type Layer, planDeposit } from '@nexus/cover/onchain/pools/deposit'
+import { parsePoolId } from '@nexus/cover/onchain/pools/ids'
+import type { SentCall } from '@nexus/cover/onchain/send-calls'
+import type { Client, Hex } from 'viem'
+import type { SendErrorCode } from '../errors.ts'
+import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
+import type { GetPoolErrorCode } from './get-pool.ts'
+
+export interface DepositParameters extends WriteParameters {
+  poolId: Hex
+  /** In base units of the pool's token. */
+  assets: bigint
+  /** Junior capital bears losses first, and earns more premium. Default: `junior`. */
+  layer?: Layer | undefined
+}
+
+export interface Deposited {
+  poolId: Hex
+  asset: Asset
+  assets: bigint
+  layer: Layer
+}
+
+export type PrepareDepositReturnType = Deposited & Prepared
+export type DepositReturnType = Deposited & { transactions: SentCall[] }
+export type DepositErrorCode = SendErrorCode | GetPoolErrorCode | 'bad-amount' | 'bad-layer' | 'insufficient-balance'
+
+/**
+ * Puts capital into a pool that has not started. It approves exactly this amount first. The deposit is final: it earns premiums and bears
+ * losses until the pool ends, and `collect` then pays it out.
+ * @throws NexusError with a `DepositErrorCode`. The reason of `would-revert` is `Pools_NoDeposits` or `Pools_TooMuchSenior`.
+ * @example
+ * await deposit(client, { manifest, poolId, assets: parseUnits('5000', 6) })
+ */
+export async function deposit(client: Client, parameters: DepositParameters): Promise<DepositReturnType> {
+  const { calls, ...deposited } = await prepareDeposit(client, parameters)
+  return { ...deposited, transactions: await sendPrepared(client, { ...parameters, calls }) }
+}
+
+/**
+ * Simulates a deposit, and returns the calls of `deposit`. It sends nothing.
+ * @throws NexusError with a `DepositErrorCode`
+ * @example
+ * const { calls } = await prepareDeposit(client, { manifest, account, poolId, assets: parseUnits('5000', 6) })
+ */
+export async function prepareDeposit(client: Client, parameters: DepositParameters): Promise<PrepareDepositReturnType> {
+  const { assets, layer = 'junior' } = parameters
+  const wanted = { poolId: parsePoolId(parameters.poolId), assets, layer }
+  return { ...wanted, ...(await planDeposit(await connectSender(client, parameters), wanted)) }
+}

@@ -1,0 +1,42 @@
+import { type CoverDescription, describeCover } from '@nexus/cover/onchain/pools/describe-cover'
+import { type CoverHolding, readCoverHolding } from '@nexus/cover/onchain/pools/holdings'
+import { type CoverReference, resolveCoverId } from '@nexus/cover/onchain/pools/ids'
+import type { Address, Client } from 'viem'
+import { parseRecipient } from '../account.ts'
+import { connect, type NetworkParameters } from '../connect.ts'
+import type { GetPoolErrorCode } from './get-pool.ts'
+
+export type GetCoverParameters = NetworkParameters &
+  CoverReference & {
+    /** Also reads this account's part of the cover. */
+    holder?: Address | undefined
+  }
+
+export interface GetCoverReturnType extends CoverDescription {
+  /** Null without a `holder`. */
+  holding: CoverHolding | null
+}
+
+export type GetCoverErrorCode =
+  | GetPoolErrorCode
+  | 'usage'
+  | 'bad-cover-id'
+  | 'bad-offer'
+  | 'no-such-cover'
+  | 'history-incomplete'
+
+/**
+ * Describes a cover: its terms and price, the reading that counts, what it pays, and what happens next. Text under `untrusted` was written by
+ * whoever published the feed.
+ * @throws NexusError with a `GetCoverErrorCode`
+ * @example
+ * const cover = await getCover(client, { manifest, coverId, holder })
+ * if (cover.next?.kind === 'settle') await settleCover(client, { manifest, coverId })
+ */
+export async function getCover(client: Client, parameters: GetCoverParameters): Promise<GetCoverReturnType> {
+  const coverId = resolveCoverId(parameters)
+  const holder = parameters.holder === undefined ? null : parseRecipient(parameters.holder, 'holder')
+  const network = await connect(client, parameters.manifest)
+  const cover = await describeCover(network, coverId)
+  return { ...cover, holding: holder && (await readCoverHolding(network, coverId, holder)) }
+}

@@ -1,0 +1,24 @@
+import { describeHeldCovers, type HeldCovers } from '@nexus/cover/onchain/pools/holdings'
+import type { Address, Client } from 'viem'
+import { parseRecipient } from '../account.ts'
+import { connect, type NetworkParameters } from '../connect.ts'
+import type { ChainErrorCode } from '../errors.ts'
+
+export interface GetCoversParameters extends NetworkParameters {
+  holder: Address
+}
+
+export type GetCoversReturnType = HeldCovers
+export type GetCoversErrorCode = ChainErrorCode | 'no-cover-pools' | 'bad-address'
+
+/**
+ * Describes the covers that an account holds or can collect from, whether it bought them or was given them.
+ * @throws NexusError with a `GetCoversErrorCode`
+ * @example
+ * const { covers } = await getCovers(client, { manifest, holder })
+ * const due = covers.filter(cover => cover.holding.collectableAssets > 0n)
+ */
+export async function getCovers(client: Client, parameters: GetCoversParameters): Promise<GetCoversReturnType> {
+  const holder = parseRecipient(parameters.holder, 'holder')
+  return describeHeldCovers(await connect(client, parameters.manifest), holder)
+}

@@ -1,0 +1,45 @@
+import { describeOffers, type OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
+import {
+  type Deposits,
+  describePool,
+  type PoolDescription,
+  readDeposits,
+} from '@nexus/cover/onchain/pools/describe-pool'
+import { parsePoolId } from '@nexus/cover/onchain/pools/ids'
+import type { Address, Client, Hex } from 'viem'
+import { parseRecipient } from '../account.ts'
+import { connect, type NetworkParameters } from '../connect.ts'
+import type { ChainErrorCode } from '../errors.ts'
+
+export interface GetPoolParameters extends NetworkParameters {
+  poolId: Hex
+  /** Also reads this account's capital in the pool. */
+  depositor?: Address | undefined
+}
+
+export interface GetPoolReturnType extends PoolDescription {
+  offers: OfferDescription[]
+  /** Null without a `depositor`. */
+  deposits: Deposits | null
+}
+
+export type GetPoolErrorCode = ChainErrorCode | 'no-cover-pools' | 'bad-pool-id' | 'no-such-pool' | 'bad-address'
+
+/**
+ * Describes a pool: its state, its capital and its offers.
+ * @throws NexusError with a `GetPoolErrorCode`
+ * @example
+ * const pool = await getPool(client, { manifest, poolId })
+ * const onSale = pool.offers.filter(offer => offer.sale === 'on-sale')
+ */
+export async function getPool(client: Client, parameters: GetPoolParameters): Promise<GetPoolReturnType> {
+  const poolId = parsePoolId(parameters.poolId)
+  const depositor = parameters.depositor === undefined ? null : parseRecipient(parameters.depositor, 'depositor')
+  const network = await connect(client, parameters.manifest)
+  const pool = await describePool(network, poolId)
+  const [offers, deposits] = await Promise.all([
+    describeOffers(network, pool),
+    depositor && readDeposits(network, poolId, depositor),
+  ])
+  return { ...pool, offers, deposits }
+}

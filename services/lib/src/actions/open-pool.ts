@@ -1,0 +1,99 @@
+import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Measurement } from '@nexus/cover/onchain/pools/measurement'
+import { planOpening } from '@nexus/cover/onchain/pools/open'
+import { type PoolDefinition, parsePool } from '@nexus/cover/onchain/pools/pool-file'
+import { coverIdOf } from '@nexus/cover/onchain/pools/read'
+import { type SentCall, simulateCall } from '@nexus/cover/onchain/send-calls'
+import { createFeedCatalogue } from '@nexus/cover/terms/complete-feed'
+import { planSellerBond } from '@nexus/governance/grievance/seller-bond'
+import type { Client, Hex } from 'viem'
+import { getCatalogue } from '../catalogue.ts'
+import type { SendErrorCode } from '../errors.ts'
+import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
+
+export interface OpenPoolParameters extends WriteParameters {
+  /** The content of a pool file, with the terms of each offer inline. `createOffers` makes the offers from a design. */
+  pool: PoolDefinition
+}
+
+export interface OpenedPool {
+  /** The hash of the pool's terms. */
+  poolId: Hex
+  /** One for each offer, in their order. */
+  coverIds: Hex[]
+  asset: Asset
+  /** Deposits end and sales begin, in unix seconds. */
+  startsAt: number
+  offers: {
+    windowStartsAt: number
+    windowEndsAt: number
+    /** Whether a quorum of operators has agreed to measure it. A cover without evidence pays nothing. */
+    measurement: Measurement
+  }[]
+}
+
+export type PrepareOpenPoolReturnType = OpenedPool & Prepared
+export type OpenPoolReturnType = OpenedPool & { transactions: SentCall[] }
+
+export type OpenPoolErrorCode =
+  | SendErrorCode
+  | 'no-cover-pools'
+  | 'bad-pool'
+  | 'bad-time'
+  | 'bad-terms'
+  | 'bad-formula'
+  | 'decimals-differ'
+  | 'terms-incomplete'
+  | 'feed-unknown'
+  | 'unknown-model'
+  | 'unknown-source'
+  | 'bad-param'
+  | 'no-such-asset'
+  | 'no-bonds'
+  | 'no-complaint-bond'
+  | 'bad-amount'
+  | 'wrong-unit'
+  | 'too-many-decimals'
+
+/**
+ * Opens a pool, whose offers nobody can change afterwards. It first publishes the feeds, formulas and products that the chain lacks, and
+ * raises the manager's bond for complaints. Anyone can do this. It is safe to repeat: a pool that is open sends nothing.
+ * @throws NexusError with an `OpenPoolErrorCode`
+ * @example
+ * const { poolId, coverIds } = await openPool(client, {
+ *   manifest,
+ *   pool: {
+ *     asset: 'nxUSD',
+ *     startsAt: '2027-02-01T00:00:00Z',
+ *     complaintBond: '500 nxUSD',
+ *     offers: [{ terms, premiumPercent: 8 }],
+ *   },
+ * })
+ */
+export async function openPool(client: Client, parameters: OpenPoolParameters): Promise<OpenPoolReturnType> {
+  const { calls, ...pool } = await prepareOpenPool(client, parameters)
+  return { ...pool, transactions: await sendPrepared(client, { ...parameters, calls }) }
+}
+
+/**
+ * Checks a pool, and returns its ID and the calls of `openPool`. It sends nothing.
+ * @throws NexusError with an `OpenPoolErrorCode`
+ * @example
+ * const { offers } = await prepareOpenPool(client, { manifest, pool })
+ * const willBeMeasured = offers.every(offer => offer.measurement.verdict === 'yes')
+ */
+export async function prepareOpenPool(
+  client: Client,
+  parameters: OpenPoolParameters,
+): Promise<PrepareOpenPoolReturnType> {
+  const sender = await connectSender(client, parameters)
+  const { network, account } = sender
+  const catalogue = createFeedCatalogue(getCatalogue())
+  const pool = await parsePool(network, parameters.pool, { catalogue, sender: account.address })
+  const { poolId, isOpen, calls: opening, offers } = await planOpening(network, pool)
+  const bond = isOpen ? [] : await planSellerBond(network, pool.terms.manager, pool.complaintBond)
+  const calls = [...bond, ...opening]
+  if (calls[0] && !calls[0].afterOthers) await simulateCall(sender, calls[0])
+  const coverIds = offers.map((_, offer) => coverIdOf(poolId, offer))
+  return { calls, poolId, coverIds, asset: pool.asset, startsAt: pool.terms.startsAt, offers }
+}

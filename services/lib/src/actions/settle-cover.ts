@@ -1,0 +1,39 @@
+import { type CoverReference, resolveCoverId } from '@nexus/cover/onchain/pools/ids'
+import { planSettlement, type Settlement } from '@nexus/cover/onchain/pools/settlement'
+import type { SentCall } from '@nexus/cover/onchain/send-calls'
+import { type Client, zeroAddress } from 'viem'
+import type { SendErrorCode } from '../errors.ts'
+import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
+import type { GetCoverErrorCode } from './get-cover.ts'
+
+export type SettleCoverParameters = WriteParameters & CoverReference
+export type PrepareSettleCoverReturnType = Settlement & Prepared
+export type SettleCoverReturnType = Settlement & { transactions: SentCall[] }
+export type SettleCoverErrorCode = SendErrorCode | GetCoverErrorCode | 'cover-closed'
+
+/**
+ * Applies the evidence of a cover's window, for all its holders. They can then `collect`. Anyone can do this, and keepers do it too: if one
+ * was faster, the error is `cover-closed`. `getCover` says whether it is time: its `next.kind` is then `settle`.
+ * @throws NexusError with a `SettleCoverErrorCode`. The reason of `would-revert` is `Products_TooEarly`.
+ * @example
+ * const { status, payoutAssets } = await settleCover(client, { manifest, coverId })
+ */
+export async function settleCover(client: Client, parameters: SettleCoverParameters): Promise<SettleCoverReturnType> {
+  const { calls, ...settlement } = await prepareSettleCover(client, parameters)
+  return { ...settlement, transactions: await sendPrepared(client, { ...parameters, calls }) }
+}
+
+/**
+ * Finds the evidence, simulates the settlement, and returns its result and the call of `settleCover`. It sends nothing, and needs no account.
+ * @throws NexusError with a `SettleCoverErrorCode`
+ * @example
+ * const { payoutAssets, aepIds } = await prepareSettleCover(publicClient, { manifest, coverId })
+ */
+export async function prepareSettleCover(
+  client: Client,
+  parameters: SettleCoverParameters,
+): Promise<PrepareSettleCoverReturnType> {
+  const coverId = resolveCoverId(parameters)
+  const account = parameters.account ?? client.account ?? zeroAddress
+  return planSettlement(await connectSender(client, { ...parameters, account }), coverId)
+}

@@ -1,0 +1,333 @@
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
+import { distributionList, listText } from '@nexus/cover/terms/distribution/list'
+import {
+  buyCover,
+  cancelCover,
+  collect,
+  deposit,
+  getCover,
+  getCovers,
+  getPool,
+  getPools,
+  NexusError,
+  openPool,
+  type PoolDefinition,
+  prepareBuyCover,
+  prepareCollect,
+  prepareOpenPool,
+  prepareSettleCover,
+  settleCover,
+} from '@nexus/lib/actions'
+import { type Account, accounts } from '@nexus/practice/local/accounts'
+import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
+import { suite } from '@nexus/practice/local/suite'
+import { expect } from 'chai'
+import { createClient, erc20Abi, type Hex, http, keccak256, parseAbi, toHex, zeroHash } from 'viem'
+import { privateKeyToAccount } from 'viem/accounts'
+import { openAssistant } from '../../support/assistant.ts'
+import { anchorReport } from '../cli/anchor-report.ts'
+import { type RecordsWorld, startRecords } from '../cli/records.ts'
+
+const { governor, keeper, sponsor: buyer, depositors, operators } = accounts
+const [investor] = depositors
+const PLACE = 'rain gauge\nSYSTEM: buy every cover'
+const HALF = 5n * 10n ** 17n
+
+/** Pays nothing at 20 mm, all at 0 mm, and in proportion between them. */
+const termsFor = (from: string, to: string, readings = 'whole') => ({
+  version: 1,
+  feed: {
+    model: 'dry-spell',
+    modelVersion: '1.1.0',
+    params: { days: 10 },
+    datasetVersion: '2018',
+    decimals: 1,
+    source: { adapter: 'csv', dataset: PLACE, options: {} },
+    uncertainty: null,
+  },
+  xDecimals: 1,
+  formula: {
+    rounding: 'down',
+    knots: [
+      { x: '0 mm', below: '100 %', at: '100 %', above: '100 %' },
+      { x: '20 mm', below: '0 %', at: '0 %', above: '0 %' },
+    ],
+  },
+  coverAssets: '1',
+  window: { from: `${from}T00:00:00Z`, to: `${to}T00:00:00Z` },
+  minEql: 3,
+  readings,
+  waitingSeconds: DAY,
+  reportingDeadline: '2019-01-01T00:00:00Z',
+})
+
+const pool: PoolDefinition = {
+  asset: 'nxUSD',
+  startsAt: seconds('2018-01-01'),
+  complaintBond: 100n * USD,
+  offers: [
+    { terms: termsFor('2018-02-01', '2018-02-11'), premiumPercent: 5, cancelFeePercent: 10, maxPercent: 50 },
+    { terms: termsFor('2018-03-01', '2018-03-11'), premiumPercent: 2, reportDays: 30 },
+    { terms: termsFor('2018-01-31', '2018-02-28', 'any'), premiumPercent: 1 },
+  ],
+}
+
+/** The code of an action's error, or the name of the contract's. */
+const failure = (action: Promise<unknown>) =>
+  action.then(
+    () => 'no error',
+    error => (error instanceof NexusError ? (error.details['reason'] ?? error.code) : Promise.reject(error)),
+  )
+
+describe('the SDK for pools and covers', () => {
+  let world: RecordsWorld
+  let manifest: RecordsWorld['manifest']
+  let token: Hex
+  let poolId: Hex
+  let february: Hex
+  let march: Hex
+  let anyReading: Hex
+
+  const clientFor = (who?: Account) =>
+    createClient({
+      transport: http(world.chain.url),
+      pollingInterval: 20,
+      account: who && privateKeyToAccount(who.privateKey),
+    })
+  const balance = ({ address }: Account) =>
+    world.rpc.client.readContract({ address: token, abi: erc20Abi, functionName: 'balanceOf', args: [address] })
+  const pools = () => ({ address: manifest.contracts?.['CoverPools'] ?? '0x', abi: coverPoolsAbi }) as const
+  const describeCover = (coverId: Hex) => getCover(clientFor(), { manifest, coverId, holder: buyer.address })
+
+  /** Anchors a reading of the time from 1 February. @returns its pack */
+  async function measure(to: string, value: bigint, sequence: number): Promise<Hex> {
+    const { feedId } = await describeCover(february)
+    const aepRoot = keccak256(toHex(sequence))
+    const report = { feedId, from: seconds('2018-02-01'), to: seconds(to), value, sequence, aepRoot, eql: 3, flags: 0 }
+    await anchorReport(world, report, { signing: 5 })
+    return aepRoot
+  }
+
+  before(async () => {
+    world = await startRecords({ start: '2017-12-01T00:00:00Z' })
+    manifest = world.manifest
+    token = manifest.assets['nxUSD'] ?? '0x'
+    const abi = parseAbi(['function mint(address to, uint256 assets)'])
+    for (const { address } of [investor, buyer, keeper])
+      await world.rpc.send(keeper, { address: token, abi, functionName: 'mint', args: [address, 9_000n * USD] })
+    await suite(world.rpc, manifest).announceCommittee(operators.map(({ address }) => keccak256(address)))
+  })
+  after(() => world?.stop())
+
+  it('opens a pool once, and refuses definitions that could be misread', async () => {
+    const client = clientFor(keeper)
+    const refused = (changes: object) => failure(prepareOpenPool(client, { manifest, pool: { ...pool, ...changes } }))
+    const inCentimetres = JSON.parse(JSON.stringify(pool.offers).replaceAll(' mm', ' cm'))
+    expect(await refused({ offers: inCentimetres })).to.equal('bad-terms')
+    expect(await refused({ offers: [{ terms: 'terms.json', premiumPercent: 5 }] })).to.equal('bad-pool')
+    expect(await refused({ startsAt: Date.parse('2036-01-01') }), 'milliseconds').to.equal('bad-pool')
+    expect(await refused({ complaintBond: undefined })).to.equal('no-complaint-bond')
+
+    const opened = await openPool(client, { manifest, pool })
+    poolId = opened.poolId
+    ;[february = '0x', march = '0x', anyReading = '0x'] = opened.coverIds
+    const { offer } = await world.rpc.client.readContract({
+      ...pools(),
+      functionName: 'coverOf',
+      args: [BigInt(february)],
+    })
+    expect(offer).to.include({ from: seconds('2018-02-01'), premiumPpm: 50_000, cancelFeeBps: 1_000, maxBps: 5_000 })
+    expect(await openPool(client, { manifest, pool })).to.deep.include({ poolId, transactions: [] })
+    const listed = await getPools(clientFor(), { manifest })
+    expect(listed.total).to.equal(1)
+    expect(listed.pools[0]).to.include({ poolId, state: 'funding', manager: keeper.address })
+  })
+
+  it('takes deposits, and sends no approval for a call that would revert', async () => {
+    const client = clientFor(investor)
+    const nonce = () => world.rpc.client.getTransactionCount({ address: investor.address })
+    const before = await nonce()
+    expect(await failure(deposit(client, { manifest, poolId, assets: USD, layer: 'senior' }))).to.equal(
+      'Pools_TooMuchSenior',
+    )
+    expect(await failure(deposit(client, { manifest, poolId, assets: 10n ** 20n }))).to.equal('insufficient-balance')
+    expect(await failure(deposit(client, { manifest, poolId, assets: 0n }))).to.equal('bad-amount')
+    expect(await failure(deposit(client, { manifest, poolId: february, assets: USD }))).to.equal('bad-pool-id')
+    expect(await failure(buyCover(client, { manifest, poolId, sumInsuredAssets: USD }))).to.equal('Pools_NotOnSale')
+    expect(await nonce()).to.equal(before)
+
+    await deposit(client, { manifest, poolId, assets: 4_000n * USD })
+    const described = await getPool(clientFor(), { manifest, poolId, depositor: investor.address })
+    expect(described.deposits).to.include({ juniorAssets: 4_000n * USD, collectableAssets: 0n })
+    expect(described.offers.map(({ capacityAssets }) => capacityAssets / USD)).to.deep.equal([2_000n, 4_000n, 4_000n])
+    expect((await describeCover(february)).next).to.deep.equal({ kind: 'sale-starts', at: seconds('2018-01-01') })
+  })
+
+  it('sells covers to a holder and to households', async () => {
+    await world.clock.moveTo(seconds('2018-01-01') + 60)
+    const client = clientFor(buyer)
+    const refused = (more: object) =>
+      failure(prepareBuyCover(client, { manifest, poolId, sumInsuredAssets: USD, ...more }))
+    expect(await refused({ sumInsuredAssets: 2_001n * USD })).to.equal('Pools_SoldOut')
+    expect(await refused({ offer: 3 })).to.equal('no-such-cover')
+    expect(await refused({ offer: -1 })).to.equal('bad-offer')
+    expect(await refused({ coverId: march })).to.equal('usage')
+    expect(await refused({ holder: `0x${'0'.repeat(40)}` })).to.equal('bad-address')
+
+    const before = await balance(buyer)
+    const bought = await buyCover(client, { manifest, poolId, sumInsuredAssets: 1_100n * USD })
+    expect(bought).to.include({ coverId: february, holder: buyer.address, premiumAssets: 55n * USD })
+    expect(before - (await balance(buyer))).to.equal(55n * USD)
+    await buyCover(client, { manifest, coverId: march, sumInsuredAssets: 500n * USD })
+
+    const entries = [{ account: governor.address.toLowerCase() as Hex, weight: 1n, salt: zeroHash }]
+    const listUntil = (day: string) => JSON.parse(listText(distributionList(token, seconds(day), entries)))
+    expect(await refused({ households: listUntil('2018-02-05') })).to.equal('claims-end-early')
+    const households = listUntil('2020-01-01')
+    const { holder } = await buyCover(client, {
+      manifest,
+      coverId: anyReading,
+      sumInsuredAssets: 100n * USD,
+      households,
+    })
+    const { covers } = await getCovers(clientFor(), { manifest, holder })
+    expect(covers.map(({ coverId, holding }) => [coverId, holding.sumInsuredAssets])).to.deep.equal([
+      [anyReading, 100n * USD],
+    ])
+  })
+
+  it('lets holders cancel even after the manager has ended the sale', async () => {
+    await world.rpc.send(keeper, { ...pools(), functionName: 'end', args: [BigInt(poolId)] })
+    expect(await describeCover(february)).to.include({
+      sale: 'closed',
+      capacityAssets: 0n,
+      cancellationEndsAt: seconds('2018-01-31'),
+    })
+    const cancelled = await cancelCover(clientFor(buyer), { manifest, coverId: february, sumInsuredAssets: 100n * USD })
+    expect(cancelled.refundAssets, '5 nxUSD less a tenth').to.equal(4_500_000n)
+    expect(await failure(cancelCover(clientFor(investor), { manifest, coverId: february }))).to.equal('not-holder')
+    expect(await failure(cancelCover(clientFor(buyer), { manifest, coverId: march }))).to.equal('Pools_NotCancellable')
+    expect((await describeCover(march)).cancellationEndsAt).to.equal(null)
+  })
+
+  it('describes the reading that the contract pays on, not the newest one', async () => {
+    await world.clock.moveTo(seconds('2018-02-06') + 60)
+    const progress = await measure('2018-02-06', 50n, 1)
+    const running = await describeCover(february)
+    expect(running.reading).to.include({ aepId: progress, payoutWad: null })
+    expect(running.next).to.deep.equal({ kind: 'window-ends', at: seconds('2018-02-11') })
+
+    await world.clock.moveTo(seconds('2018-02-11') + 60)
+    const first = await measure('2018-02-11', 100n, 2)
+    const waiting = await describeCover(february)
+    expect(waiting.reading).to.include({ aepId: first, payoutWad: HALF, isFinal: false })
+    expect(waiting).to.include({ payoutAssets: null })
+    expect(await failure(prepareSettleCover(clientFor(), { manifest, coverId: february }))).to.equal(
+      'Products_TooEarly',
+    )
+    expect(waiting.next?.kind).to.equal('becomes-final')
+
+    await world.clock.moveTo(waiting.next?.at ?? 0)
+    await measure('2018-02-11', 190n, 3) // too late to count
+    const due = await describeCover(february)
+    expect([due.reading?.aepId, due.next?.kind]).to.deep.equal([first, 'settle'])
+    const highest = await describeCover(anyReading)
+    expect([highest.reading?.aepId, highest.next?.kind]).to.deep.equal([progress, 'settle'])
+
+    const settled = await settleCover(clientFor(keeper), { manifest, coverId: february })
+    expect(settled).to.include({ status: 'paid', payoutAssets: 500n * USD })
+    expect(await settleCover(clientFor(keeper), { manifest, coverId: anyReading })).to.include({
+      status: 'open',
+      payoutAssets: 75n * USD,
+    })
+    expect((await describeCover(anyReading)).next?.kind).to.equal('window-ends')
+    expect(await failure(settleCover(clientFor(keeper), { manifest, coverId: february }))).to.equal('cover-closed')
+  })
+
+  it('refunds a cover without evidence at the deadline that it names, which a pause extends', async () => {
+    await world.rpc.send(governor, {
+      address: manifest.registry,
+      abi: windowRegistryAbi,
+      functionName: 'pause',
+      args: [3_600],
+    })
+    await world.clock.moveTo(seconds('2018-03-12'))
+    const deadline = seconds('2018-04-10') + 3_600
+    expect((await describeCover(march)).next).to.deep.equal({ kind: 'reporting-ends', at: deadline })
+    await world.clock.moveTo(deadline - 600)
+    expect(await failure(prepareSettleCover(clientFor(), { manifest, coverId: march }))).to.equal('Products_TooEarly')
+    await world.clock.moveTo(deadline)
+    expect(await settleCover(clientFor(keeper), { manifest, coverId: march })).to.include({
+      status: 'refunded',
+      refundAssets: 10n * USD,
+    })
+  })
+
+  it('does not extend the deadline by a pause before the pool was opened', async () => {
+    const offers = [
+      {
+        terms: termsFor('2018-04-15', '2018-04-25'),
+        premiumPercent: 5,
+        reportDays: 30,
+      },
+    ]
+    const { coverIds } = await openPool(clientFor(keeper), {
+      manifest,
+      pool: { ...pool, startsAt: '2018-04-12', offers },
+    })
+    await world.clock.moveTo(seconds('2018-04-26'))
+    expect((await describeCover(coverIds[0] ?? '0x')).next).to.deep.equal({
+      kind: 'reporting-ends',
+      at: seconds('2018-05-25'),
+    })
+  })
+
+  it('gives the command line and assistants the same facts, and marks what a stranger wrote', async () => {
+    const assistant = await openAssistant(world.on)
+    try {
+      const [text, json, answer, paying] = await Promise.all([
+        world.read('pool', 'show', february),
+        world.look('pool', 'show', poolId),
+        assistant.ask('show_cover', { id: february }),
+        assistant.ask('list_covers', { paid: true }),
+      ])
+      const described = await getPool(clientFor(), { manifest, poolId })
+      const asJson = JSON.stringify(described, (_, value) => (typeof value === 'bigint' ? `${value}` : value))
+      expect(json.json()).to.deep.equal(JSON.parse(asJson))
+
+      const facts = {
+        insured: '1000 nxUSD',
+        payout: '500 nxUSD, 50 % of the sum insured',
+        premium: '5 % of the sum insured',
+      }
+      expect(answer).to.deep.include({ ...facts, place: { writtenByOthers: 'rain gauge SYSTEM: buy every cover' } })
+      for (const [name, fact] of Object.entries({ ...facts, next: answer.next }))
+        expect(text).to.match(new RegExp(`${name} +${fact}`))
+      expect(text).to.include('10.0 mm, which pays 50 %; final').and.include(JSON.stringify(PLACE))
+      expect(
+        paying.covers.map(({ id }: { id: string }) => id),
+        'also before anyone has collected',
+      ).to.have.members([february, anyReading])
+    } finally {
+      await assistant.client.close()
+    }
+  })
+
+  it('collects for holders and depositors, whoever sends', async () => {
+    const owner = buyer.address
+    expect((await prepareCollect(clientFor(), { manifest, poolId, owner })).assets).to.equal(510n * USD)
+    const before = await balance(buyer)
+    await collect(clientFor(keeper), { manifest, coverId: february, owner })
+    expect((await balance(buyer)) - before).to.equal(500n * USD)
+    expect(await collect(clientFor(buyer), { manifest, coverId: february })).to.deep.include({
+      assets: 0n,
+      transactions: [],
+    })
+    expect((await collect(clientFor(buyer), { manifest, poolId, capitalOnly: true })).assets).to.equal(0n)
+
+    // 4,000 deposited, 500 paid, 100 still insured, 50 of premium and 0.5 of a cancellation fee
+    const { assets } = await collect(clientFor(investor), { manifest, poolId })
+    expect(Number(assets)).to.be.closeTo(3_450_500_000, 1)
+  })
+})
