@@ -121,4 +121,5 @@ export function payoutAt(terms: unknown, value: string): Payout {
  */
 export const readManifest = (file: string): Manifest => readManifestFile(file)
 
+export { type CutGridErrorCode, type CutGridParameters, type CutGridReturnType, cutGrid } from './actions/cut-grid.ts'
 export * from './actions.ts'

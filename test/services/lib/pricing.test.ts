@@ -2,7 +2,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { parseTerms } from '@nexus/cover/terms/terms'
-import { backtestCover, backtestPortfolio, createOffers, NexusError, priceCover } from '@nexus/lib/index'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { computeIndex } from '@nexus/evidence/packs/compute'
+import { backtestCover, backtestPortfolio, createOffers, NexusError, payoutAt, priceCover } from '@nexus/lib/index'
 import { expect } from 'chai'
 import { nexus } from '../../support/nexus.ts'
 
@@ -98,6 +100,19 @@ describe('pricing with the SDK', () => {
       [600n, 0n],
     ])
     expect(feed).to.deep.nested.include({ model: 'rain-sum', 'source.dataset': 'long-rains', datasetVersion: '2027' })
+  })
+
+  it('makes offers that pay what the back-test says, when operators measure the same rain', async () => {
+    const { offers } = await createOffers({ design, history: stations, year: 2002 })
+    const paid = []
+    for (const offer of offers) {
+      const { terms, feed } = parseTerms(offer.terms)
+      if (feed === null) throw new Error('an offer must carry its feed')
+      const inputs = [{ name: 'rain.csv', bytes: new TextEncoder().encode(stations) }]
+      const { result } = await computeIndex({ catalogue: loadCatalogue(), feed, window: terms, inputs })
+      paid.push(payoutAt(offer.terms, `${result.index.value}`).paid)
+    }
+    expect(paid).to.deep.equal([10_000n, 0n])
   })
 
   it('makes an offer for each station that has a price, and names the others', async () => {

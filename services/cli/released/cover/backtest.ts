@@ -6,7 +6,7 @@ import * as fallback from '@nexus/cover/backtest/fallback'
 import type { HistoryData } from '@nexus/cover/backtest/history/seasons'
 import * as tables from '@nexus/cover/backtest/history/station-tables'
 import { stationSplitter, tableBytes } from '@nexus/cover/backtest/history/stations'
-import { streamHistory } from '@nexus/cover/backtest/node/history-files'
+import { readHistoryFile, streamHistory } from '@nexus/cover/backtest/node/history-files'
 import { nodeHost } from '@nexus/cover/backtest/node/host'
 import { loadStudy } from '@nexus/cover/backtest/node/load-study'
 import * as run from '@nexus/cover/backtest/run'
@@ -65,7 +65,6 @@ export {
 export { type StationTable, stationSplitter, stationsAre, tableBytes } from '@nexus/cover/backtest/history/stations'
 export { certificateText, dossier } from '@nexus/cover/backtest/node/dossier'
 export {
-  readHistoryFile as historyIn,
   readHistoryFiles as joinedHistory,
   streamHistory as textsOf,
 } from '@nexus/cover/backtest/node/history-files'
@@ -115,6 +114,8 @@ export { readStudy } from '../../src/cover/backtest/study.ts'
 export { type Target, writeOutputs } from '../../src/cover/backtest/write.ts'
 
 export type Study = Omit<HostedStudy, 'host'>
+
+export const historyIn = readHistoryFile
 
 const onDisk = <T>(study: T) => ({ ...study, host: nodeHost })
 

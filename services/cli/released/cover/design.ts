@@ -2,8 +2,8 @@
 import type { Report } from '@nexus/cover/backtest/report'
 import { feedSource } from '@nexus/cover/design/feed-source'
 import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
-import * as deploy from '../../src/cover/design/deploy.ts'
 import { parseWhole } from '../../src/cover/design/options.ts'
+import * as deploy from '../../src/legacy/cover/deploy.ts'
 import type { WriteOptions } from '../../src/shared/transact.ts'
 
 export { requireSource } from '@nexus/cover/design/sale'

@@ -7,69 +7,58 @@ import { cutTableText, extendCut, readCut } from '@nexus/cover/grid/table'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
-import { Command } from 'commander'
-import { withExample } from '../shared/example.ts'
+import type { Command } from 'commander'
+import { action, build, group } from '../shared/define.ts'
+import { type Input, jsonOption, optional, optionalList, repeated, required } from '../shared/fields.ts'
+import { withFlagNames } from '../shared/flag-names.ts'
 import { emit } from '../shared/output.ts'
 import { lineProgress } from '../shared/progress.ts'
 
-interface CutCommandOptions {
-  place?: string[]
-  places?: string
-  variable?: string
-  from?: string
-  stepDays?: string
-  source?: string
-  to?: string
-  mirror?: string
-  out: string
-  json?: true
+const cutOptions = {
+  source: optional(
+    'name',
+    `Instead of files: fetch only the cells of the places from a published grid, ${Object.entries(published)
+      .map(([name, { title }]) => `${name} (${title})`)
+      .join(' or ')}`,
+  ),
+  place: repeated(
+    'place',
+    'Latitude and longitude of a place, with or without a name before them, such as "Niamey 13.5, 2.1"; can be repeated',
+  ),
+  places: optional('file', 'Table with the columns place, lat and lon, or a GeoJSON file with districts'),
+  variable: optional('name', 'Variable of the files (default: the rain, or the only one)'),
+  from: optional(
+    'day',
+    'First day of a GeoTIFF whose name does not say it, such as 2024-01-01; with --source, the first month to fetch, such as 1991-01',
+  ),
+  to: optional('month', 'With --source, the last month to fetch (default: the newest)'),
+  mirror: optional('url', 'With --source, another server with the same files'),
+  stepDays: optional(
+    'n',
+    'Days from one band of a GeoTIFF to the next, 10 for dekads (default: a day or a month, as its name says)',
+  ),
+  out: required('file', 'Table to write, such as niamey.csv. One that this command wrote gets the new days'),
+  ...jsonOption,
 }
+type CutCommandOptions = Input<typeof cutOptions>
+
+const cut = action({
+  description:
+    'Write a table with the values of a few cells: rain, temperature or another variable by day. Each operator of a cover does this with the public files; the table names them with their hashes.',
+  example: 'chirps-v3.0.2023.days_p05.nc chirps-v3.0.2024.days_p05.nc --place "Niamey 13.5, 2.1" --out niamey.csv',
+  args: {
+    files: optionalList('files', 'NetCDF (.nc) or GeoTIFF (.tif) files, such as those of CHIRPS, ERA5 or ERA5-Land'),
+  },
+  options: cutOptions,
+  run: ({ files = [], ...options }) => withFlagNames(cutOptions, () => writeCut(files, options)),
+})
 
 export function command(): Command {
-  const grid = new Command('grid').description('Cut the data of places out of gridded data, such as satellite rain')
-  withExample(
-    grid
-      .command('cut')
-      .description(
-        'Write a table with the values of a few cells: rain, temperature or another variable by day. Each operator of a cover does this with the public files; the table names them with their hashes.',
-      )
-      .argument('[files...]', 'NetCDF (.nc) or GeoTIFF (.tif) files, such as those of CHIRPS, ERA5 or ERA5-Land')
-      .option(
-        '--source <name>',
-        `Instead of files: fetch only the cells of the places from a published grid, ${Object.entries(published)
-          .map(([name, { title }]) => `${name} (${title})`)
-          .join(' or ')}`,
-      )
-      .option(
-        '--place <place>',
-        'Latitude and longitude of a place, with or without a name before them, such as "Niamey 13.5, 2.1"; can be repeated',
-        (value: string, all: string[] = []) => [...all, value],
-      )
-      .option('--places <file>', 'Table with the columns place, lat and lon, or a GeoJSON file with districts')
-      .option('--variable <name>', 'Variable of the files (default: the rain, or the only one)')
-      .option(
-        '--from <day>',
-        'First day of a GeoTIFF whose name does not say it, such as 2024-01-01; with --source, the first month to fetch, such as 1991-01',
-      )
-      .option('--to <month>', 'With --source, the last month to fetch (default: the newest)')
-      .option('--mirror <url>', 'With --source, another server with the same files')
-      .option(
-        '--step-days <n>',
-        'Days from one band of a GeoTIFF to the next, 10 for dekads (default: a day or a month, as its name says)',
-      )
-      .requiredOption(
-        '--out <file>',
-        'Table to write, such as niamey.csv. One that this command wrote gets the new days',
-      )
-      .option('--json', 'Print the result as one JSON document')
-      .action(cut),
-    'grid cut chirps-v3.0.2023.days_p05.nc chirps-v3.0.2024.days_p05.nc --place "Niamey 13.5, 2.1" --out niamey.csv',
-  )
-  return grid
+  return build('grid', group('Cut the data of places out of gridded data, such as satellite rain', { cut }))
 }
 
-async function cut(files: readonly string[], options: CutCommandOptions): Promise<void> {
-  const { place = [], places, out, json } = options
+async function writeCut(files: readonly string[], options: CutCommandOptions): Promise<void> {
+  const { place, places, out, json } = options
   const areas = [...place.map(parsePlace), ...(places === undefined ? [] : await readAreas(places))]
   if (areas.length === 0)
     throw inputError('usage', 'no place given: add --place "13.5, 2.1", or --places with a table or GeoJSON file')

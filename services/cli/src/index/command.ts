@@ -1,16 +1,16 @@
 import { basename } from 'node:path'
-import { eqlOf, unanchoredEql } from '@nexus/evidence/aep/eql'
-import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { unanchoredEql } from '@nexus/evidence/aep/eql'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import type { NamedInput } from '@nexus/evidence/packs/compute'
+import { expectedEql } from '@nexus/evidence/packs/expected-eql'
 import { type IndexRun, runIndex } from '@nexus/evidence/packs/index-run'
 import { readInputFile } from '@nexus/evidence/packs/input-file'
-import { pinnedDatasetOf } from '@nexus/evidence/packs/provenance'
 import { sparkline } from '@nexus/evidence/packs/sparkline'
 import { unitOfIndex } from '@nexus/evidence/packs/units'
-import { sha256Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
-import { Command } from 'commander'
-import { withExample } from '../shared/example.ts'
+import type { Command } from 'commander'
+import { action, build, group } from '../shared/define.ts'
+import { type Input, jsonOption, optional, optionalList, repeated, required } from '../shared/fields.ts'
 import { levelText } from '../shared/level.ts'
 import { emit } from '../shared/output.ts'
 
@@ -18,42 +18,32 @@ import { emit } from '../shared/output.ts'
 const SLOW_BYTES = 8 * 1024 * 1024
 const PLOT_WIDTH = 72
 
-interface RunOptions {
-  input: string[]
-  param?: string[]
-  source?: string
-  from?: string
-  to?: string
-  decimals?: string
-  json?: true
+const runOptions = {
+  input: { ...repeated('file', 'File with the measurements; repeat for several files'), isRequired: true },
+  param: repeated('name=value', 'Parameter of the model or data source; repeat for several'),
+  source: optional('adapter', 'File format: usgs-geojson, ghcn-daily or csv (default: detected from the content)'),
+  from: optional('time', 'Start of the time window, such as 2012-01-01 (default: start of the data)'),
+  to: optional('time', 'End of the time window, exclusive (default: end of the data)'),
+  decimals: optional('n', 'Decimal places of the index, 0 to 9 (default: set by the model)', parseDecimals),
+  ...jsonOption,
 }
 
-const collect = (value: string, before: string[] = []) => [...before, value]
+const run = action({
+  description: 'Compute an index from measurements, and show how it changed over time',
+  example: 'dry-spell days=90 --input seattle-weather.csv --from 2012-01-01 --to 2013-01-01',
+  args: {
+    model: required('model', 'How to compute the index: quake-max-magnitude, rain-sum-extreme, dry-spell, spi, …'),
+    settings: optionalList('name=value', 'Parameters of the model or data source, same as --param'),
+  },
+  options: runOptions,
+  run: ({ model, settings = [], ...options }) => printIndex(model, settings, options),
+})
 
 export function command(): Command {
-  const index = new Command('index').description(
-    'Compute an index, such as rainfall or earthquake magnitude, from raw data',
-  )
-  withExample(
-    index
-      .command('run')
-      .description('Compute an index from measurements, and show how it changed over time')
-      .argument('<model>', 'How to compute the index: quake-max-magnitude, rain-sum-extreme, dry-spell, spi, …')
-      .argument('[name=value...]', 'Parameters of the model or data source, same as --param')
-      .requiredOption('--input <file>', 'File with the measurements; repeat for several files', collect)
-      .option('--param <name=value>', 'Parameter of the model or data source; repeat for several', collect)
-      .option('--source <adapter>', 'File format: usgs-geojson, ghcn-daily or csv (default: detected from the content)')
-      .option('--from <time>', 'Start of the time window, such as 2012-01-01 (default: start of the data)')
-      .option('--to <time>', 'End of the time window, exclusive (default: end of the data)')
-      .option('--decimals <n>', 'Decimal places of the index, 0 to 9 (default: set by the model)')
-      .option('--json', 'Print the result as one JSON document')
-      .action(run),
-    'index run dry-spell days=90 --input seattle-weather.csv --from 2012-01-01 --to 2013-01-01',
-  )
-  return index
+  return build('index', group('Compute an index, such as rainfall or earthquake magnitude, from raw data', { run }))
 }
 
-async function run(model: string, more: string[], options: RunOptions): Promise<void> {
+async function printIndex(model: string, more: string[], options: Input<typeof runOptions>): Promise<void> {
   const catalogue = loadCatalogue()
   catalogue.model(model) // a misspelt name is told before files are read
   const inputs = await readInputs(options.input)
@@ -61,14 +51,14 @@ async function run(model: string, more: string[], options: RunOptions): Promise<
   const ran = await runIndex({
     catalogue,
     model,
-    settings: [...(options.param ?? []), ...more],
+    settings: [...options.param, ...more],
     inputs,
     ...(source === undefined ? {} : { adapter: source }),
     ...(from === undefined ? {} : { from }),
     ...(to === undefined ? {} : { to }),
-    ...(decimals === undefined ? {} : { decimals: wholeNumber(decimals) }),
+    ...(decimals === undefined ? {} : { decimals }),
   })
-  const eql = levelOf(catalogue, ran, inputs)
+  const eql = expectedEql(catalogue, ran, inputs)
   const { series, index, quality } = ran.result
   const document = {
     model: ran.model.id,
@@ -96,36 +86,9 @@ async function readInputs(files: readonly string[]): Promise<NamedInput[]> {
   return inputs
 }
 
-function wholeNumber(text: string): number {
+function parseDecimals(text: string): number {
   if (!/^\d$/.test(text)) throw inputError('usage', `invalid --decimals "${text}": expected a whole number from 0 to 9`)
   return Number(text)
-}
-
-/** The level of these files as evidence once a quorum has anchored them: known are the bytes that a pack pins, with its word for source, licence and uncertainty. */
-function levelOf(catalogue: Catalogue, { model, source, result }: IndexRun, inputs: readonly NamedInput[]): number {
-  const datasets = inputs.map(({ bytes }) => pinnedDatasetOf(catalogue, bytes))
-  const records = inputs.map(({ name, bytes }, i) => {
-    const dataset = datasets[i]
-    const access = dataset?.access.kind === 'pinned' ? dataset.access : null
-    return {
-      name,
-      adapter: source.adapter,
-      url: access?.url ?? null,
-      licence: dataset?.licence ?? null,
-      retrievedAt: access?.retrievedAt ?? null,
-      sha256: sha256Hex(bytes),
-      bytes: bytes.length,
-    }
-  })
-  const pack = catalogue.packs().find(({ models }) => models.some(({ id }) => id === model.id))
-  return eqlOf({
-    inputs: records,
-    claims: { uncertainty: datasets[0]?.uncertainty ?? null, quality: result.quality },
-    model: {
-      model: { version: model.version },
-      catalogue: pack === undefined ? null : { pack: pack.id, version: pack.version },
-    },
-  })
 }
 
 /** The meaning of a flag for a cover, where its name does not say it. */

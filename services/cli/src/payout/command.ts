@@ -6,40 +6,35 @@ import { plotPayout } from '@nexus/cover/terms/plot'
 import { triggerOf } from '@nexus/cover/terms/trigger'
 import type { WrittenTerms } from '@nexus/cover/terms/written'
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import { Command } from 'commander'
-import { withExample } from '../shared/example.ts'
+import type { Command } from 'commander'
+import { action, build, group } from '../shared/define.ts'
+import { jsonOption, required } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
 import { readCoverFile } from '../shared/terms-file.ts'
 
-interface QuoteOptions {
-  terms: string
-  value: string
-  json?: true
-}
+const quote = action({
+  description: 'Calculate the payout at an index value, and show the payout curve',
+  example: '--terms terms.json --value 6.4',
+  options: {
+    terms: required('file', 'Insurance terms (JSON), or a table with one row per phase of the season (CSV)'),
+    value: required('index', 'Index value in the unit of the terms, such as 6.4'),
+    ...jsonOption,
+  },
+  async run({ terms: file, value, json }) {
+    const cover = await readCoverFile(file)
+    if (cover.kind === 'phases') {
+      const phases = cover.phases.map(phase => ({ ...phase, payout: phasePayout(phase, value) }))
+      return emit(json === true, { value, phases, note: ONE_WINDOW }, () => describePhases(phases, value))
+    }
+    const { document } = cover
+    const { formula, unit } = document
+    const found = { ...quotePayout(document, value), unit, trigger: triggerOf(formula, unit) }
+    emit(json === true, found, () => describe(document, found))
+  },
+})
 
 export function command(): Command {
-  const payout = new Command('payout').description('Calculate what an insurance policy would pay at an index value')
-  withExample(
-    payout
-      .command('quote')
-      .description('Calculate the payout at an index value, and show the payout curve')
-      .requiredOption('--terms <file>', 'Insurance terms (JSON), or a table with one row per phase of the season (CSV)')
-      .requiredOption('--value <index>', 'Index value in the unit of the terms, such as 6.4')
-      .option('--json', 'Print the result as one JSON document')
-      .action(async ({ terms: file, value, json }: QuoteOptions) => {
-        const cover = await readCoverFile(file)
-        if (cover.kind === 'phases') {
-          const phases = cover.phases.map(phase => ({ ...phase, payout: phasePayout(phase, value) }))
-          return emit(json === true, { value, phases, note: ONE_WINDOW }, () => describePhases(phases, value))
-        }
-        const { document } = cover
-        const { formula, unit } = document
-        const found = { ...quotePayout(document, value), unit, trigger: triggerOf(formula, unit) }
-        emit(json === true, found, () => describe(document, found))
-      }),
-    'payout quote --terms terms.json --value 6.4',
-  )
-  return payout
+  return build('payout', group('Calculate what an insurance policy would pay at an index value', { quote }))
 }
 
 function describe({ terms, formula, unit }: WrittenTerms, quote: PayoutQuote & { trigger: string }): string {

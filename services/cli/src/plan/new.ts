@@ -2,31 +2,30 @@ import { basename, extname } from 'node:path'
 import { parseMoney } from '@nexus/cover/backtest/money'
 import { parseSeason, seasonText } from '@nexus/cover/backtest/season'
 import { designText } from '@nexus/cover/design/write'
+import { createFloodPlan } from '@nexus/cover/plan/flood-plan'
 import { readPlan } from '@nexus/cover/plan/read'
-import type { WrittenPlan } from '@nexus/cover/plan/schema'
 import { planText } from '@nexus/cover/plan/words'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
+import { type Input, jsonOption, optional } from '../shared/fields.ts'
 import { requireAbsent } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
 import { terminalQuestions } from '../shared/questions.ts'
 
-interface NewOptions {
-  name?: string
-  place?: string
-  season?: string
-  river?: string
-  flow?: string
-  readiness?: string
-  activation?: string
-  json?: true
+export const newOptions = {
+  name: optional('text', 'name of the plan'),
+  place: optional('text', 'where the people live'),
+  season: optional('days', 'first and last day, such as 06-01..09-30'),
+  river: optional('id', 'ID of the river at GEOGLOWS, as its map shows it'),
+  flow: optional('amount', 'flow above which it floods, in m3/s by the model of GEOGLOWS'),
+  readiness: optional('budget', 'money to prepare, such as "5000 USD"'),
+  activation: optional('budget', 'money for the people, such as "20000 USD"'),
+  ...jsonOption,
 }
 
-const GEOGLOWS = 'https://geoglows.ecmwf.int/api/v2/forecastensembles'
-
 /** Writes a plan for floods of one river, on the forecasts of GEOGLOWS. */
-export async function newPlan(file: string, given: NewOptions): Promise<void> {
+export async function newPlan(file: string, given: Input<typeof newOptions>): Promise<void> {
   if (extname(file).toLowerCase() !== '.json')
     throw inputError('usage', `${file} must end in .json, such as ${basename(file, extname(file))}.json`)
   await requireAbsent(file)
@@ -48,69 +47,32 @@ export async function newPlan(file: string, given: NewOptions): Promise<void> {
     const name = await ask(given.name, { flag: '--name', text: 'What is the plan called?', read: text('a name') })
     const place = await ask(given.place, { flag: '--place', text: 'Where do the people live?', read: text('a place') })
     const season = await ask(given.season, {
-      ...{ flag: '--season', text: 'From which day to which can it flood, such as 06-01..09-30?' },
+      flag: '--season',
+      text: 'From which day to which can it flood, such as 06-01..09-30?',
       read: answer => seasonText(parseSeason(answer)),
     })
     const river = await ask(given.river, {
-      ...{ flag: '--river', text: 'Which ID has the river on the map of GEOGLOWS?' },
+      flag: '--river',
+      text: 'Which ID has the river on the map of GEOGLOWS?',
       read: matching(/^\d{9}$/, 'an ID of nine digits'),
     })
     const flow = await ask(given.flow, {
-      ...{ flag: '--flow', text: 'Above which flow does it flood, in m3/s by the model of GEOGLOWS?' },
+      flag: '--flow',
+      text: 'Above which flow does it flood, in m3/s by the model of GEOGLOWS?',
       read: matching(/^\d{1,7}(\.\d{1,3})?$/, 'a flow such as 2500'),
     })
     const readiness = await ask(given.readiness, {
-      ...{ flag: '--readiness', text: 'How much money is for preparations, such as "5000 USD"?', read: money },
+      flag: '--readiness',
+      text: 'How much money is for preparations, such as "5000 USD"?',
+      read: money,
     })
     const activation = await ask(given.activation, {
-      ...{ flag: '--activation', text: 'How much money is for the people, such as "20000 USD"?', read: money },
+      flag: '--activation',
+      text: 'How much money is for the people, such as "20000 USD"?',
+      read: money,
     })
     const today = new Date().toISOString().slice(0, 10)
-    const plan: WrittenPlan = {
-      version: 1,
-      ...{ name, place, season },
-      sources: {
-        geoglows: {
-          ...{ kind: 'forecast', title: 'GEOGLOWS forecast', service: 'geoglows', model: 'GEOGLOWS 2' },
-          thresholdsFrom: today,
-          options: {
-            address: `${GEOGLOWS}/${river}?format=json&date={issue-compact}`,
-            value: 'ensemble_{01..51}',
-            expects: `metadata.river_id=${river}; metadata.units.short=cms`,
-            unit: 'm3/s',
-          },
-        },
-      },
-      conditions: {
-        'flood-possible': { source: 'geoglows', members: `> ${flow}`, is: '>= 30', days: '3..7' },
-        'flood-likely': { source: 'geoglows', members: `> ${flow}`, is: '>= 50', days: '1..5' },
-      },
-      phases: [
-        {
-          name: 'readiness',
-          when: 'flood-possible or flood-likely',
-          budget: readiness,
-          payees: 'helpers.csv',
-          messages: [],
-        },
-        {
-          name: 'activation',
-          when: 'flood-likely',
-          budget: activation,
-          payees: 'people.csv',
-          messages: ['flood-likely'],
-        },
-      ],
-      messages: {
-        'flood-likely': {
-          en: {
-            headline: `Flood likely: ${place}`,
-            text: `A flood is likely within five days. You get money now, so that you can prepare.`,
-            instruction: 'Bring people, animals and papers to a safe place.',
-          },
-        },
-      },
-    }
+    const plan = createFloodPlan({ name, place, season, river, flow, readiness, activation, today })
     const written = designText(plan)
     const read = readPlan(written, file)
     await writeFileDurably(file, new TextEncoder().encode(written))

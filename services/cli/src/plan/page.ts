@@ -1,8 +1,9 @@
 import { amountText } from '@nexus/cover/backtest/money'
+import type { PastRecord } from '@nexus/cover/plan/backtest'
 import { planText } from '@nexus/cover/plan/words'
 import { html, Markup } from '@nexus/evidence/aep/html'
 import { STYLE } from '@nexus/evidence/aep/page-style'
-import { type PastRecord, pastText } from './record.ts'
+import { pastText } from './record.ts'
 
 const OUTCOMES = {
   before: 'people were paid before it',

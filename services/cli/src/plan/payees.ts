@@ -14,22 +14,25 @@ import { bad, type Finding, good, unknown } from '@nexus/runtime/finding'
 import { ordersAt, tokenOf } from '../fiat/shared.ts'
 import { kindsOf, writeProblems } from '../pay/import.ts'
 import { MAX_BYTES, people as peopleText, reading } from '../pay/shared.ts'
+import { type Input, optional, required } from '../shared/fields.ts'
 import { readBytes } from '../shared/files.ts'
 import { emitFindings } from '../shared/findings.ts'
-import { type LookOptions, look } from '../shared/look.ts'
+import { look, lookOptions } from '../shared/look.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { planIn } from './file.ts'
 
-interface PayeesOptions extends LookOptions {
-  provider: string
-  connection?: string
-  phase?: string
-  rate?: string
-  country?: string
-  currency?: string
-  account?: string
-  asset?: string
+export const payeesOptions = {
+  ...lookOptions,
+  provider: required('name', 'who pays, as for `nexus pay import`'),
+  connection: optional('file', 'address and credentials of the provider (JSON), to ask it for each person'),
+  phase: optional('name', 'check only the people and the budget of this phase'),
+  rate: optional('number', "what the provider pays for one unit of the plan's currency, such as 129"),
+  country: optional('code', 'country of the phone numbers, such as UG (default: that of the template)'),
+  currency: optional('code', 'currency in which people are paid, such as UGX (default: that of the template)'),
+  account: optional('address', 'account of the provider on chain, to check its deposit for bonds too'),
+  asset: optional('symbol', 'token of the deposit, if the chain has several'),
 }
+type PayeesOptions = Input<typeof payeesOptions>
 
 /** When readiness begins: whether everybody on the lists can be paid, and whether the provider has the money. */
 export async function checkPayees(file: string, options: PayeesOptions): Promise<void> {

@@ -1,28 +1,6 @@
 import { amountText, type Money } from '@nexus/cover/backtest/money'
-import type { PastFlood, PastPayment } from '@nexus/cover/plan/floods'
-import type { Plan } from '@nexus/cover/plan/schema'
-
-/** One phase in the past, as donors want to know it. */
-export interface PhaseRecord {
-  name: string
-  payments: readonly PastPayment[]
-  /** Mean cost of a year. */
-  yearlyAssets: bigint
-  budget: Money
-  /** `once in 3.0 seasons` */
-  often: string
-}
-
-export interface PastRecord {
-  plan: Plan
-  seasons: readonly string[]
-  phases: readonly PhaseRecord[]
-  /** Of the last phase, which pays the people. */
-  floods: readonly PastFlood[]
-  /** Days without an answer, by the reason. */
-  unknown: Readonly<Record<string, number>>
-  judgedDays: number
-}
+import type { PastRecord } from '@nexus/cover/plan/backtest'
+import type { PastFlood } from '@nexus/cover/plan/floods'
 
 const daysText = (n: number): string => (n === 1 ? '1 day' : `${n} days`)
 const money = (assets: bigint, of: Money): string => `${amountText(assets, of)} ${of.currency}`

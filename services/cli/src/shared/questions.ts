@@ -1,20 +1,8 @@
 import { createInterface } from 'node:readline/promises'
+import type { Question, Questions } from '@nexus/cover/design/questions'
 import { inputError, NexusError } from '@nexus/kit/errors'
 
-/** One thing that a command has to know. */
-export interface Question<T> {
-  /** The option that answers it. */
-  flag: string
-  text: string
-  /** @throws NexusError for an answer that is of no use */
-  read: (answer: string) => T
-}
-
-export interface Questions {
-  /** The value of the option, else the user's answer. */
-  ask<T>(given: string | undefined, question: Question<T>): Promise<T>
-  close(): void
-}
+export type { Question, Questions }
 
 /** Asks on the terminal until the answer is of use. Without a terminal, an option that is missing is an error. */
 export function terminalQuestions(input: NodeJS.ReadStream, output: NodeJS.WriteStream): Questions {

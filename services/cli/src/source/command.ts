@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
+import { understand } from '@nexus/cover/design/describe-series'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { download } from '@nexus/evidence/packs/http'
@@ -7,37 +8,39 @@ import { readInputFile } from '@nexus/evidence/packs/input-file'
 import { MAX_INPUT_BYTES } from '@nexus/evidence/packs/limits'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
-import { Command } from 'commander'
-import { withExample } from '../shared/example.ts'
+import type { Command } from 'commander'
+import { action, build, group } from '../shared/define.ts'
+import { type Input, jsonOption, optional, optionalList, required } from '../shared/fields.ts'
 import { requireAbsent } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
 import { terminalQuestions } from '../shared/questions.ts'
-import { understand } from './understand.ts'
 
-interface NewOptions {
-  out?: string
-  json?: true
+const newOptions = {
+  out: optional('file', 'Where to save what an address gave (default: its last part)'),
+  ...jsonOption,
 }
+
+const create = action({
+  description:
+    'Read a series of numbers once, show what was understood, and ask for the rest. The answer has the settings for `nexus cover new` and for operators.',
+  example: 'prices.csv value=price "where=food=beans"',
+  args: {
+    address: required('address', 'Where the data are: an https address or a file'),
+    settings: optionalList('name=value', 'What you know already, such as value=price'),
+  },
+  options: newOptions,
+  run: ({ address, settings = [], ...options }) => describeSource(address, settings, options),
+})
 
 export function command(): Command {
-  const source = new Command('source').description('Describe a public series of numbers, so that covers can rest on it')
-  withExample(
-    source
-      .command('new')
-      .description(
-        'Read a series of numbers once, show what was understood, and ask for the rest. The answer has the settings for `nexus cover new` and for operators.',
-      )
-      .argument('<address>', 'Where the data are: an https address or a file')
-      .argument('[name=value...]', 'What you know already, such as value=price')
-      .option('--out <file>', 'Where to save what an address gave (default: its last part)')
-      .option('--json', 'Print the result as one JSON document')
-      .action(describeSource),
-    'source new prices.csv value=price "where=food=beans"',
-  )
-  return source
+  return build('source', group('Describe a public series of numbers, so that covers can rest on it', { new: create }))
 }
 
-async function describeSource(address: string, words: readonly string[], options: NewOptions): Promise<void> {
+async function describeSource(
+  address: string,
+  words: readonly string[],
+  options: Input<typeof newOptions>,
+): Promise<void> {
   const given = Object.fromEntries(words.map(settingOf))
   const isRemote = /^https?:\/\//i.test(address)
   const file = isRemote ? (options.out ?? (path.basename(new URL(address).pathname) || 'series.txt')) : address
@@ -81,7 +84,10 @@ async function fetched(url: string): Promise<Uint8Array> {
   const answer = await download(
     { url, headers: {} },
     {
-      ...{ fetch: globalThis.fetch, timeoutMs: 60_000, maxBytes: MAX_INPUT_BYTES, bytesBefore: 0 },
+      fetch: globalThis.fetch,
+      timeoutMs: 60_000,
+      maxBytes: MAX_INPUT_BYTES,
+      bytesBefore: 0,
       clock: { nowSeconds: () => Math.floor(Date.now() / 1000) },
     },
   )

@@ -1,6 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
-import type { Address } from 'viem'
+import type { Address, Hex } from 'viem'
 import { missingText } from '../backtest/documents/findings.ts'
 import { doubtsText } from '../backtest/doubts.ts'
 import { type PhasePrice, premiumPercent, pricePhases } from '../backtest/price.ts'
@@ -21,6 +21,7 @@ export interface Offer {
 export interface OfferBasis extends PhasePrice {
   place: string
   phase: string
+  feedId: Hex
   /** Signs of a broken or moved instrument in the history, a sentence each. */
   doubts: string[]
 }
@@ -53,7 +54,7 @@ export async function offerDesign(study: Study, options: SaleOptions, onPlace?: 
         terms: renderTerms(terms, formula, feed),
         premiumPercent: premiumPercent(price.premiumAssets, price.sumInsuredAssets),
       })
-      result.basis.push({ place, phase: phase.name, ...price, doubts })
+      result.basis.push({ place, phase: phase.name, feedId: terms.feedId, ...price, doubts })
     }
   }
   const { offers, skipped } = result

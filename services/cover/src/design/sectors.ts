@@ -10,14 +10,20 @@ const series = (
   settings: Template['settings'],
   needs = ['value'],
 ): Template => ({
-  ...{ title, side, settings, needs },
+  title,
+  side,
+  settings,
+  needs,
   index: 'series',
 })
 
 export const sectorTemplates: Readonly<Record<string, Template>> = {
   // pastures and fields
   'little-green': series('too little green for herds', 'less', {
-    ...{ operation: 'mean', by: 'value', unit: 'ndvi', decimals: 3 },
+    operation: 'mean',
+    by: 'value',
+    unit: 'ndvi',
+    decimals: 3,
   }),
   'dry-soil': series('soil too dry for crops', 'less', { operation: 'mean', by: 'value', decimals: 3 }),
   // energy
@@ -46,6 +52,8 @@ export const sectorTemplates: Readonly<Record<string, Template>> = {
   // finance
   'food-prices': series('food dearer than a year before', 'more', { operation: 'mean', by: 'month', normal: -1 }),
   'crop-price': series('a crop cheaper than in five years', 'less', {
-    ...{ operation: 'mean', by: 'month', normal: '-5..-1' },
+    operation: 'mean',
+    by: 'month',
+    normal: '-5..-1',
   }),
 }

@@ -1,4 +1,4 @@
-import { codeOfFeed } from '@nexus/evidence/aep/catalogued'
+import { findVouchingPack } from '@nexus/evidence/aep/catalogued'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
 import { inputError } from '@nexus/kit/errors'
@@ -81,7 +81,7 @@ export function createPhaseTerms(
     decimals: design.index.decimals,
     uncertainty: design.uncertainty,
   })
-  if (sale.minEql > 1 && codeOfFeed(catalogue, feed).catalogue === null)
+  if (sale.minEql > 1 && findVouchingPack(catalogue, feed) === null)
     throw inputError(
       'eql-out-of-reach',
       `no pack lists the source "${feed.source.dataset}" as it is described here, so evidence on it has level 1: leave out \`minEql\``,

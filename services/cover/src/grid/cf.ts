@@ -102,7 +102,7 @@ function chooseVariable(known: readonly CfVariable[], wanted: string | null): Cf
     known.length === 0 ? 'bad-grid' : 'which-variable',
     known.length === 0
       ? 'the file has no variable with latitude and longitude'
-      : `the file has several variables: add --variable with one of: ${names}`,
+      : `the file has several variables: add \`variable\` with one of: ${names}`,
   )
 }
 

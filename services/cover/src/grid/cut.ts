@@ -55,7 +55,7 @@ export async function cutGrids(
     const grid = await openGrid(file, variable)
     try {
       if (grid.times !== null && (from ?? stepDays) !== null)
-        throw inputError('usage', `${file} has its own dates: leave out --from and --step-days`)
+        throw inputError('usage', `${file} has its own dates: leave out \`from\` and \`stepDays\``)
       const ownDays = grid.times === null ? (stepDays ?? bandDays(file, from)) : 1
       const times = grid.times ?? bandTimes(grid, file, from, ownDays)
       const hours = times.length > 1 ? ((times[1] ?? 0) - (times[0] ?? 0)) / 3_600_000 : 24 * ownDays
@@ -161,7 +161,7 @@ function bandTimes({ steps }: Grid, file: string, from: string | null, stepDays:
   if (first === null)
     throw inputError(
       'no-date',
-      `nothing in ${file} says which day it has: add --from with the day of its first band, such as 2024-01-01`,
+      `nothing in ${file} says which day it has: add \`from\` with the day of its first band, such as 2024-01-01`,
     )
   return Array.from({ length: steps }, (_, n) => first + n * stepDays * DAY_MS)
 }
@@ -176,7 +176,7 @@ function partIn(name: string): number | null {
 function bandDays(file: string, from: string | null): number {
   const name = from ?? basename(file)
   if (partIn(name) !== null)
-    throw inputError('which-period', `${file} can have a dekad or a pentad: add --step-days 10, or 5`)
+    throw inputError('which-period', `${file} can have a dekad or a pentad: add \`stepDays\` 10, or 5`)
   return /(?<!\d)(?:19|20)\d\d[-._]?(?:0[1-9]|1[0-2])(?![-._]?\d)/.test(name) ? MONTH_DAYS : 1
 }
 const MONTH_DAYS = 30

@@ -108,7 +108,8 @@ class RemoteFile {
       if (status !== 206) throw new HttpError(this.url, status)
       const data = await response.arrayBuffer()
       return {
-        ...{ ok: true, status },
+        ok: true,
+        status,
         getHeader: (name: string) => response.headers.get(name) ?? undefined,
         getData: async () => data,
       }

@@ -31,7 +31,7 @@ export function detectVariable(file: string, asked: string | null): string {
   if (found !== undefined) return found
   throw inputError(
     'which-variable',
-    `nothing in ${file} says what it measures: add --variable with ${NAMES.map(([, name]) => name).join(', ')} or another name`,
+    `nothing in ${file} says what it measures: add \`variable\` with ${NAMES.map(([, name]) => name).join(', ')} or another name`,
   )
 }
 

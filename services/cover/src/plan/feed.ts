@@ -45,7 +45,10 @@ export function feedOf(plan: Plan, phase: Pick<PlanPhase, 'when'>, catalogue: Ca
     source.kind === 'forecast' ? [`${source.model}, thresholds of ${source.thresholdsFrom}`] : [],
   )
   return feedSpecFor({
-    ...{ catalogue, model: 'plan', adapter: 'plan', uncertainty: plan.uncertainty ?? null },
+    catalogue,
+    model: 'plan',
+    adapter: 'plan',
+    uncertainty: plan.uncertainty ?? null,
     params: Object.fromEntries([
       ['rule', rule],
       ...conditions.flatMap(([name, one]) => prefixed(name, conditionSettings(one, plan.sources[one.source]))),

@@ -37,7 +37,9 @@ export async function pastOf(
 ): Promise<{ seasons: readonly Season[]; phases: readonly PhasePast[] }> {
   const season = parseSeason(plan.season)
   const seasons = seasonsWithin(season, history.first, history.end).map(({ year, first, end }) => ({
-    ...{ name: seasonName(season, year), first: formatDay(first), end: formatDay(end) },
+    name: seasonName(season, year),
+    first: formatDay(first),
+    end: formatDay(end),
   }))
   const phases: PhasePast[] = []
   for (const phase of plan.phases) phases.push(await phasePast(plan, phase, { catalogue, history, seasons }))

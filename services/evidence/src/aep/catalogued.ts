@@ -38,19 +38,24 @@ const isVouchedFor = (catalogue: CodeCatalogue, { source: { adapter, dataset, op
 
 const bundle = ({ entry, codeFiles }: CataloguedCode): CodeBundle => ({ entry, files: codeFiles })
 
-/** The code of a feed, and the pack that vouches for it, for buildPack. @throws NexusError of the catalogue */
-export function codeOfFeed(
-  catalogue: CodeCatalogue,
-  feed: FeedSpec,
-): Pick<BuildInput, 'model' | 'source' | 'catalogue'> {
+/** The pack that vouches for a feed's model and source; null if none does. */
+export function findVouchingPack(catalogue: CodeCatalogue, feed: FeedSpec): BuildInput['catalogue'] {
   const pack = catalogue
     .packs()
     .find(({ models }) =>
       models.some(({ id, version, listed = true }) => listed && id === feed.model && version === feed.modelVersion),
     )
+  return pack === undefined || !isVouchedFor(catalogue, feed) ? null : { pack: pack.id, version: pack.version }
+}
+
+/** The code of a feed, and the pack that vouches for it, for buildPack. @throws NexusError of the catalogue */
+export function codeOfFeed(
+  catalogue: CodeCatalogue,
+  feed: FeedSpec,
+): Pick<BuildInput, 'model' | 'source' | 'catalogue'> {
   return {
     model: bundle(catalogue.model(feed.model, feed.modelVersion)),
     source: bundle(catalogue.source(feed.source.adapter, feed.source.codeHash)),
-    catalogue: pack === undefined || !isVouchedFor(catalogue, feed) ? null : { pack: pack.id, version: pack.version },
+    catalogue: findVouchingPack(catalogue, feed),
   }
 }

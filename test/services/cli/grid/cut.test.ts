@@ -4,6 +4,7 @@ import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { cutGrid } from '@nexus/lib/index'
 import { expect } from 'chai'
 import { parsePlace, readAreas } from '../../../../services/cover/src/grid/areas.ts'
 import { cutGrids } from '../../../../services/cover/src/grid/cut.ts'
@@ -97,8 +98,17 @@ describe('nexus grid cut', () => {
     expect(await of(month, null)).to.deep.equal(['rain (mm)', 'date', '2024-05', '2.2'])
     expect(await of(green, null)).to.deep.equal(['ndvi', 'date', '2016-05-08', '2.2'])
     const problemOf = async (file: string) => (await of(file, null).catch(error => error)).message
-    expect(await problemOf(part)).to.include('add --step-days 10, or 5')
-    expect(await problemOf(map)).to.include('add --variable with ndvi')
+    expect(await problemOf(part)).to.include('add `stepDays` 10, or 5')
+    expect(await problemOf(map)).to.include('add `variable` with ndvi')
+  })
+
+  it('gives a program the table that the command writes', async () => {
+    writeGeoTiff(at('sdk-rain-2024-02-28.tif'), rain, -9999)
+    const [file, place] = [at('sdk-rain-2024-02-28.tif'), 'Niamey 13.5, 2.1']
+    const { history } = await cutGrid({ files: [file], places: [place] })
+    expect(history).to.include('Niamey,2024-02-29,2.21\n')
+    await nexus(['grid', 'cut', file, '--place', place, '--out', at('sdk.csv')])
+    expect(readFileSync(at('sdk.csv'), 'utf8')).to.equal(history)
   })
 
   it('takes the mean of a district, by the size of its cells', async () => {

@@ -16,7 +16,7 @@ export const deploy = action({
   options: { ...deployOptions, ...writeOptions },
   run: input =>
     withFlagNames(deployOptions, async () => {
-      const { planDesign } = await import('./deploy.ts')
+      const { planDesign } = await import('../../legacy/cover/deploy.ts')
       await transact(input, await planDesign(input.design, input), { requires: coversOf })
     }),
 })

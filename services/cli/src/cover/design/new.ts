@@ -1,28 +1,24 @@
 import { basename, dirname, extname, relative, resolve } from 'node:path'
-import { indexPhases, readHistory } from '@nexus/cover/backtest/history/seasons'
-import { hasSeveralStations, stationTables } from '@nexus/cover/backtest/history/station-tables'
-import { tableBytes } from '@nexus/cover/backtest/history/stations'
 import { readBadYears } from '@nexus/cover/backtest/losses'
 import { moneyText, parseMoney } from '@nexus/cover/backtest/money'
 import { readHistoryFiles } from '@nexus/cover/backtest/node/history-files'
 import { nodeHost } from '@nexus/cover/backtest/node/host'
 import { designSources } from '@nexus/cover/backtest/node/load-study'
-import { parseSeason, type Season, seasonText } from '@nexus/cover/backtest/season'
-import { seasonTotals } from '@nexus/cover/backtest/season-total'
+import { parseSeason, seasonText } from '@nexus/cover/backtest/season'
 import { describeIndex } from '@nexus/cover/design/describe-index'
 import { type DesignIndex, readDesign } from '@nexus/cover/design/design'
-import { type Found, fitToBadYears, type Village } from '@nexus/cover/design/fit'
+import type { Found } from '@nexus/cover/design/fit'
+import { type FittedRules, fitRules, suggestRules } from '@nexus/cover/design/from-history'
 import { phasesOfTable } from '@nexus/cover/design/from-table'
-import { RAIN, type WrittenDesign, type WrittenGauges } from '@nexus/cover/design/schema'
-import { type Shape, shapes, suggestPays, type Template, templates } from '@nexus/cover/design/templates'
+import { RAIN, type WrittenDesign, type WrittenGauges, type WrittenRule } from '@nexus/cover/design/schema'
+import { type Shape, shapes, type Template, templates } from '@nexus/cover/design/templates'
 import { designText } from '@nexus/cover/design/write'
 import { type PublishedGrid, published, publishedNamed } from '@nexus/cover/grid/products'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { readInputFile } from '@nexus/evidence/packs/input-file'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
-import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
-import { inputError, NexusError } from '@nexus/kit/errors'
+import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { requireAbsent } from '../../shared/files.ts'
 import { emit } from '../../shared/output.ts'
@@ -228,7 +224,7 @@ async function fromTemplate(
     ...(model === null ? {} : { index: template.index }),
     ...(Object.keys(settings).length === 0 ? {} : { settings }),
   }
-  const withRules = (pays: readonly Rule[]) => {
+  const withRules = (pays: readonly WrittenRule[]) => {
     const phases = seasons.map((season, n) => {
       const rule = pays[n]
       return { season: seasonText(season), ...(rule === undefined ? {} : { pays: rule }) }
@@ -241,115 +237,43 @@ async function fromTemplate(
   const index: DesignIndex = { model, ...describeIndex(catalogue)(model, settings) }
   const shape = oneOf(Object.fromEntries(shapes.map(one => [one, one])), options.payout ?? 'ramp', 'payout') as Shape
   const asSettings = Object.entries(settings).map(([key, value]) => `${key}=${value}`)
-  if (options.losses !== undefined) {
-    const [season, ...more] = seasons
-    if (model !== null || template.side !== 'less' || season === undefined || more.length > 0)
-      throw inputError('usage', '--losses fits a cover against drought with one --season: use --template drought')
-    return {
-      ...about,
-      ...(await fitted(asked, { station, season, settings: asSettings, index, file: options.losses })),
-    }
+  const [season, ...more] = seasons
+  const { losses } = options
+  const canFit = model === null && template.side === 'less' && more.length === 0
+  if (losses !== undefined && !canFit)
+    throw inputError('usage', '--losses fits a cover against drought with one --season: use --template drought')
+  const history = {
+    ...(await readHistoryFiles([station])),
+    host: nodeHost,
+    catalogue,
+    design: { settings: asSettings, index },
   }
-  const rulesFrom = async (bytes: Uint8Array): Promise<Rule[]> => {
-    const history = await readHistory({ catalogue, file: station, bytes, model, adapter: null, settings: asSettings })
-    const indexed = await indexPhases(
-      history,
-      seasons.map(season => ({ season, ...(model === null ? { params: { lostDayMm: 'mean' } } : {}) })),
-      MAX_MISSING_DAYS,
-    )
-    return indexed.map(years =>
-      suggestPays(
-        years.flatMap(({ x }) => (x === null ? [] : [x])),
-        index,
-        shape,
-        template.side,
-      ),
-    )
+  if (losses !== undefined && season !== undefined) {
+    const fitted = await fitRules(history, { season, badYears: await readBadYearsFile(losses), file: losses })
+    asked.notes.push(...fitNotes(fitted))
+    return { ...about, ...fitted.design }
   }
-  const history = { ...(await readHistoryFiles([station])), host: nodeHost, design: { settings: asSettings, index } }
-  try {
-    // a file that is too large to be read at once has many stations
-    if (history.parts === undefined) return { ...about, ...withRules(await rulesFrom(history.bytes)) }
-  } catch (error) {
-    if (!(await hasSeveralStations(error, history))) throw error
-  }
-  const places = []
-  for (const table of (await stationTables(history)).values()) {
-    const { name } = table
-    const rules = await rulesFrom(tableBytes(table)).catch(error => {
-      throw error instanceof NexusError
-        ? inputError(error.code, `${name}: ${error.message}`, error.details, error)
-        : error
-    })
-    places.push({ name, pays: rules.length === 1 ? (rules[0] ?? '') : rules })
-  }
-  return { ...about, ...withRules([]), places }
+  const suggested = await suggestRules(history, { seasons, shape, side: template.side })
+  return suggested.kind === 'single'
+    ? { ...about, ...withRules(suggested.rules) }
+    : { ...about, ...withRules([]), places: suggested.places }
 }
 
-type Rule = string | Record<string, string>
-
-/** The days and the rain that tell the bad years from the others, at one place or at many, and how far to trust them. */
-async function fitted(
-  { catalogue, notes }: Asked,
-  given: { station: string; season: Season; settings: readonly string[]; index: DesignIndex; file: string },
-): Promise<Pick<WrittenDesign, 'season' | 'pays' | 'places'>> {
-  const { station, season, settings, index, file } = given
-  const measured = { ...(await readHistoryFiles([station])), host: nodeHost, design: { settings, index } }
-  const badYears = await badYearsIn(file)
-  const villageIn = async (own: Uint8Array, bad: ReadonlySet<number>): Promise<Village> => {
-    const history = await readHistory({ catalogue, file: station, bytes: own, model: null, adapter: null, settings })
-    const [indexed = []] = await indexPhases(history, [{ season, params: { lostDayMm: 'mean' } }], MAX_MISSING_DAYS)
-    const totalOf = seasonTotals(history.dataset, MAX_MISSING_DAYS, 'mean')
-    return { years: indexed.map(({ year }) => year), bad, totalOf }
-  }
-  // without names of places, the years are those of the only station
-  const bad = badYears.get('')
-  if (bad !== undefined && measured.parts !== undefined)
-    throw inputError('which-place', `${station} has many places: add a column with their names to ${file}`)
-  const tables = bad === undefined ? [...(await stationTables(measured))] : []
-  const strange = [...badYears.keys()].find(name => name !== '' && !tables.some(([key]) => key === name))
-  if (strange !== undefined)
-    throw inputError('no-station', `${file} has bad years of "${strange}", and ${station} has no rain of it`)
-  const remembered = tables.filter(([key]) => badYears.has(key))
-  const villages =
-    bad === undefined
-      ? await Promise.all(
-          remembered.map(([key, table]) => villageIn(tableBytes(table), badYears.get(key) ?? new Set())),
-        )
-      : [await villageIn(measured.bytes, bad)]
-  const fit = fitToBadYears(season, villages)
-  const text = (x: bigint) => `${trimDecimal(unscaleDecimal(x, index.decimals))} ${index.unit}`
-  const rules = (fit?.rules ?? []).map(rule =>
-    rule === null || rule.trigger <= rule.exit ? null : { [text(rule.trigger)]: '0 %', [text(rule.exit)]: '100 %' },
-  )
-  const left = remembered.flatMap(([, { name }], n) => (rules[n] ? [] : [name]))
-  if (fit === null || rules.every(rule => rule === null))
-    throw inputError(
-      'too-few-years',
-      `${station} and ${file} have too few years together: 10 with rain, and 3 bad ones among them, are needed`,
-    )
-  const { found, unseen } = fit
-  const of = ({ hits, bad, falsePays }: Found) =>
+/** How far to trust a fitted rule. */
+function fitNotes({ design, found, unseen, leftOut }: FittedRules): string[] {
+  const score = ({ hits, bad, falsePays }: Found) =>
     `${hits} of ${bad} bad years, and pays in ${falsePays} other${falsePays === 1 ? '' : 's'}`
-  const at = bad === undefined ? ` of ${remembered.length - left.length} places` : ''
-  notes.push(
-    `Fitted to the bad years${at}, from ${seasonText(fit.season)}: it finds ${of(found)}`,
-    `Fitted to one half of the years and tried on the other, it finds ${of(unseen)}. Expect that of the years to come`,
-    ...(left.length === 0
+  const at = design.places === undefined ? '' : ` of ${design.places.length} places`
+  return [
+    `Fitted to the bad years${at}, from ${design.season}: it finds ${score(found)}`,
+    `Fitted to one half of the years and tried on the other, it finds ${score(unseen)}. Expect that of the years to come`,
+    ...(leftOut.length === 0
       ? []
-      : [`Left out, with fewer than 10 years or 3 bad ones: ${left.map(printable).join(', ')}`]),
-  )
-  const about = { season: seasonText(fit.season) }
-  const [only] = rules
-  if (bad !== undefined && only) return { ...about, pays: only }
-  const places = remembered.flatMap(([, { name }], n) => {
-    const pays = rules[n]
-    return pays ? [{ name, pays }] : []
-  })
-  return { ...about, places }
+      : [`Left out, with fewer than 10 years or 3 bad ones: ${leftOut.map(printable).join(', ')}`]),
+  ]
 }
 
-async function badYearsIn(file: string): Promise<ReadonlyMap<string, ReadonlySet<number>>> {
+async function readBadYearsFile(file: string): Promise<ReadonlyMap<string, ReadonlySet<number>>> {
   try {
     return readBadYears(await readInputFile(file), parseMoney('1 USD'))
   } catch (error) {
@@ -376,9 +300,6 @@ async function settingsFor(
 
 /** The model and the source of any series of numbers. */
 const SERIES = 'series'
-
-/** To suggest a rule, a year need not be complete. */
-const MAX_MISSING_DAYS = 5
 
 function splitSetting(setting: string): [string, string] {
   const equals = setting.indexOf('=')

@@ -7,7 +7,7 @@ import { Refusal } from '../../../../oracles/shared/refusal.ts'
 import { parse } from '../../../../oracles/sources/series/parse.ts'
 import { type Row, rowsOf } from '../../../../oracles/sources/series/rows.ts'
 import { timeFields } from '../../../../oracles/sources/series/times.ts'
-import type { Questions } from '../shared/questions.ts'
+import type { Questions } from './questions.ts'
 
 /** A source that was tried on a sample of its data. */
 export interface Understood {

@@ -10,21 +10,20 @@ import { slug } from '@nexus/cover/design/slug'
 import { createCoverTerms, type DesignTerms } from '@nexus/cover/design/to-terms'
 import { assetAt } from '@nexus/cover/onchain/asset'
 import { formulaId } from '@nexus/cover/terms/formula'
-import { componentIdOf, templateKey } from '@nexus/governance/registry/component'
+import { componentIdOf, proposedComponents, templateKey } from '@nexus/governance/registry/component'
 import { registryAt } from '@nexus/governance/registry/contracts'
 import { parseVersion } from '@nexus/governance/registry/version'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { planCover } from '../../legacy/cover/publish.ts'
-import { bindBy, partsInFiles } from '../../legacy/cover/terms-file.ts'
-import { isKnown } from '../../legacy/policy/actions.ts'
+import { readDesignStudy } from '../../cover/backtest/study.ts'
+import type { DeployInput } from '../../cover/design/options.ts'
 import { writeJson } from '../../shared/files.ts'
 import { reading } from '../../shared/network.ts'
 import { rows } from '../../shared/output.ts'
 import { parseAddress } from '../../shared/suite.ts'
 import type { Deps, Plan, PlannedCall } from '../../shared/write.ts'
-import { readDesignStudy } from '../backtest/study.ts'
-import type { DeployInput } from './options.ts'
+import { planCover } from './publish.ts'
+import { bindBy, partsInFiles } from './terms-file.ts'
 
 /** Reads the design before the chain is asked, so that a mistake in it shows at once. */
 export async function planDesign(file: string, options: DeployInput): Promise<(deps: Deps) => Promise<Plan>> {
@@ -109,12 +108,12 @@ async function planTemplates(
   const registry = { address: registryAt(network.manifest, 'component'), abi: componentRegistryAbi } as const
   const version = parseVersion(`${year}.0.0`)
   const documents = covers.flatMap(cover => cover.documents.flatMap(document => document ?? []))
+  const proposed = new Set((await reading(() => proposedComponents(network))).map(({ componentId }) => componentId))
   const calls: PlannedCall[] = []
   for (const [n, { formula, terms }] of documents.entries()) {
     const name = `${componentName(design.name)}${documents.length === 1 ? '' : `-${n + 1}`}`
     const id = componentIdOf('template', account.address, name, version)
-    if (await isKnown(() => network.client.readContract({ ...registry, functionName: 'statusOf', args: [id] })))
-      continue
+    if (proposed.has(id)) continue
     const content = [formulaId(formula), terms.feedId] as const
     const release = { name, version, contentHash: templateKey(...content), sbomHash: hashOf(certificate), uri }
     calls.push({

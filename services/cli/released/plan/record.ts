@@ -1,0 +1,2 @@
+export type { PastRecord, PhaseRecord } from '@nexus/cover/plan/backtest'
+export { pastText } from '../../src/plan/record.ts'

@@ -1,0 +1,134 @@
+/** Suggests the attachment and exhaustion points of a cover from its history. */
+import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import { inputError, NexusError } from '@nexus/kit/errors'
+import { indexPhases, readHistory } from '../backtest/history/seasons.ts'
+import { hasSeveralStations, stationTables } from '../backtest/history/station-tables.ts'
+import { tableBytes } from '../backtest/history/stations.ts'
+import { type Season, seasonText } from '../backtest/season.ts'
+import { seasonTotals } from '../backtest/season-total.ts'
+import type { History, Host } from '../backtest/study.ts'
+import { type Found, fitToBadYears, type Village } from './fit.ts'
+import type { DesignIndex } from './phase.ts'
+import type { WrittenRule } from './schema.ts'
+import { type Shape, suggestPays, type Template } from './templates.ts'
+
+/** A history, and how to read it. */
+export interface HistoryForDesign extends History {
+  host: Host
+  catalogue: Catalogue
+  design: { index: DesignIndex; settings: readonly string[] }
+}
+
+/** To suggest a rule, a year need not be complete. */
+const MAX_MISSING_DAYS = 5
+
+const readStation = ({ catalogue, file, design }: HistoryForDesign, bytes: Uint8Array) =>
+  readHistory({ catalogue, file, bytes, model: design.index.model, adapter: null, settings: design.settings })
+
+export type SuggestedRules =
+  | { kind: 'single'; rules: WrittenRule[] }
+  | { kind: 'portfolio'; places: { name: string; pays: WrittenRule | WrittenRule[] }[] }
+
+/** One payout rule for each season; for a history with several stations, such rules for each station. */
+export async function suggestRules(
+  history: HistoryForDesign,
+  { seasons, shape, side }: { seasons: readonly Season[]; shape: Shape; side: Template['side'] },
+): Promise<SuggestedRules> {
+  const { index } = history.design
+  const phases = seasons.map(season => ({ season, ...(index.model === null ? { params: { lostDayMm: 'mean' } } : {}) }))
+  const rulesFrom = async (bytes: Uint8Array): Promise<WrittenRule[]> => {
+    const indexed = await indexPhases(await readStation(history, bytes), phases, MAX_MISSING_DAYS)
+    return indexed.map(years =>
+      suggestPays(
+        years.flatMap(({ x }) => (x === null ? [] : [x])),
+        index,
+        shape,
+        side,
+      ),
+    )
+  }
+  try {
+    // a file that is too large to be read at once has many stations
+    if (history.parts === undefined) return { kind: 'single', rules: await rulesFrom(history.bytes) }
+  } catch (error) {
+    if (!(await hasSeveralStations(error, history))) throw error
+  }
+  const places = []
+  for (const table of (await stationTables(history)).values()) {
+    const { name } = table
+    const rules = await rulesFrom(tableBytes(table)).catch(error => {
+      throw error instanceof NexusError
+        ? inputError(error.code, `${name}: ${error.message}`, error.details, error)
+        : error
+    })
+    places.push({ name, pays: rules.length === 1 ? (rules[0] ?? '') : rules })
+  }
+  return { kind: 'portfolio', places }
+}
+
+export interface FittedRules {
+  design: { season: string; pays?: WrittenRule; places?: { name: string; pays: WrittenRule }[] }
+  /** The basis risk on all years, and on years that the fit has not seen. */
+  found: Found
+  unseen: Found
+  /** Places with fewer than 10 years, or fewer than 3 bad ones. */
+  leftOut: readonly string[]
+}
+
+/**
+ * Finds the days and the rain that tell the bad years from the others, at one place or at many.
+ * @param badYears by the plain name of a place, or under '' for the only station
+ * @param file the name of their table, for errors
+ * @throws NexusError `which-place`, `no-station`, `too-few-years`
+ */
+export async function fitRules(
+  measured: HistoryForDesign,
+  { season, badYears, file }: { season: Season; badYears: ReadonlyMap<string, ReadonlySet<number>>; file: string },
+): Promise<FittedRules> {
+  const station = measured.file
+  const { index } = measured.design
+  const readVillage = async (own: Uint8Array, bad: ReadonlySet<number>): Promise<Village> => {
+    const history = await readStation(measured, own)
+    const [indexed = []] = await indexPhases(history, [{ season, params: { lostDayMm: 'mean' } }], MAX_MISSING_DAYS)
+    const totalOf = seasonTotals(history.dataset, MAX_MISSING_DAYS, 'mean')
+    return { years: indexed.map(({ year }) => year), bad, totalOf }
+  }
+  // without names of places, the years are those of the only station
+  const bad = badYears.get('')
+  if (bad !== undefined && measured.parts !== undefined)
+    throw inputError('which-place', `${station} has many places: add a column with their names to ${file}`)
+  const tables = bad === undefined ? [...(await stationTables(measured))] : []
+  const strange = [...badYears.keys()].find(name => name !== '' && !tables.some(([key]) => key === name))
+  if (strange !== undefined)
+    throw inputError('no-station', `${file} has bad years of "${strange}", and ${station} has no rain of it`)
+  const remembered = tables.filter(([key]) => badYears.has(key))
+  const villages =
+    bad === undefined
+      ? await Promise.all(
+          remembered.map(([key, table]) => readVillage(tableBytes(table), badYears.get(key) ?? new Set())),
+        )
+      : [await readVillage(measured.bytes, bad)]
+  const fit = fitToBadYears(season, villages)
+  const text = (x: bigint) => `${trimDecimal(unscaleDecimal(x, index.decimals))} ${index.unit}`
+  const rules = (fit?.rules ?? []).map(rule =>
+    rule === null || rule.trigger <= rule.exit ? null : { [text(rule.trigger)]: '0 %', [text(rule.exit)]: '100 %' },
+  )
+  const leftOut = remembered.flatMap(([, { name }], n) => (rules[n] ? [] : [name]))
+  if (fit === null || rules.every(rule => rule === null))
+    throw inputError(
+      'too-few-years',
+      `${station} and ${file} have too few years together: 10 with rain, and 3 bad ones among them, are needed`,
+    )
+  const [only] = rules
+  const places = remembered.flatMap(([, { name }], n) => {
+    const pays = rules[n]
+    return pays ? [{ name, pays }] : []
+  })
+  return {
+    design: { season: seasonText(fit.season), ...(bad !== undefined && only ? { pays: only } : { places }) },
+    found: fit.found,
+    unseen: fit.unseen,
+    leftOut,
+  }
+}

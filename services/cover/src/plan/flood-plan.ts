@@ -1,0 +1,73 @@
+import type { WrittenPlan } from './schema.ts'
+
+const GEOGLOWS = 'https://geoglows.ecmwf.int/api/v2/forecastensembles'
+
+export interface FloodPlanInput {
+  name: string
+  place: string
+  season: string
+  /** The ID of the river at GEOGLOWS. */
+  river: string
+  /** The flow above which it floods, in m3/s. */
+  flow: string
+  /** The budgets of the two phases, such as "5000 USD". */
+  readiness: string
+  activation: string
+  /** The day on which the threshold was chosen. */
+  today: string
+}
+
+/** A plan for floods of one river, on the forecasts of GEOGLOWS. */
+export function createFloodPlan(input: FloodPlanInput): WrittenPlan {
+  const { name, place, season, river, flow, readiness, activation, today } = input
+  return {
+    version: 1,
+    name,
+    place,
+    season,
+    sources: {
+      geoglows: {
+        kind: 'forecast',
+        title: 'GEOGLOWS forecast',
+        service: 'geoglows',
+        model: 'GEOGLOWS 2',
+        thresholdsFrom: today,
+        options: {
+          address: `${GEOGLOWS}/${river}?format=json&date={issue-compact}`,
+          value: 'ensemble_{01..51}',
+          expects: `metadata.river_id=${river}; metadata.units.short=cms`,
+          unit: 'm3/s',
+        },
+      },
+    },
+    conditions: {
+      'flood-possible': { source: 'geoglows', members: `> ${flow}`, is: '>= 30', days: '3..7' },
+      'flood-likely': { source: 'geoglows', members: `> ${flow}`, is: '>= 50', days: '1..5' },
+    },
+    phases: [
+      {
+        name: 'readiness',
+        when: 'flood-possible or flood-likely',
+        budget: readiness,
+        payees: 'helpers.csv',
+        messages: [],
+      },
+      {
+        name: 'activation',
+        when: 'flood-likely',
+        budget: activation,
+        payees: 'people.csv',
+        messages: ['flood-likely'],
+      },
+    ],
+    messages: {
+      'flood-likely': {
+        en: {
+          headline: `Flood likely: ${place}`,
+          text: `A flood is likely within five days. You get money now, so that you can prepare.`,
+          instruction: 'Bring people, animals and papers to a safe place.',
+        },
+      },
+    },
+  }
+}

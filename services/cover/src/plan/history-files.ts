@@ -1,0 +1,74 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
+import path from 'node:path'
+import { readInputFile } from '@nexus/evidence/packs/input-file'
+import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
+import { inputError } from '@nexus/kit/errors'
+import { parseDay } from '../../../../oracles/shared/calendar.ts'
+import { parse as parseSeries } from '../../../../oracles/sources/series/v2/parse.ts'
+import type { History } from './past.ts'
+import type { Plan } from './schema.ts'
+
+/** Days of floods, from any table with a column of dates. */
+export async function readFloodDays(file: string): Promise<readonly string[]> {
+  const text = new TextDecoder().decode(await readInputFile(file))
+  const found = text.split(/\r?\n/).flatMap(line => /\b\d{4}-\d{2}-\d{2}\b/.exec(line)?.[0] ?? [])
+  if (found.length === 0) throw inputError('no-floods', `${file} has no dates such as 2024-10-14`)
+  return found.filter(day => parseDay(day) !== null).sort()
+}
+
+/** The files that the plan names as `history`. With `{issue}` in a name, there is one for each day. */
+export function openPlanHistory(plan: Plan, folder: string): History {
+  const patterns = new Map(
+    Object.entries(plan.sources).flatMap(([name, { history }]) =>
+      history === undefined ? [] : [[name, path.resolve(folder, history)] as const],
+    ),
+  )
+  const without = Object.values(plan.conditions).find(({ source }) => !patterns.has(source))
+  if (without !== undefined)
+    throw inputError(
+      'no-history',
+      `the source ${without.source} has no "history": write the file with its past into the plan`,
+    )
+  const isWhole = (source: string) => !/\{issue/.test(patterns.get(source) ?? '')
+  const days = [...patterns].flatMap(([name, pattern]) => (isWhole(name) ? [] : issueDays(pattern)))
+  const known = days.length > 0 ? days : [...patterns].flatMap(([name, file]) => firstAndLastDay(plan, name, file))
+  if (known.length === 0) throw inputError('no-history', 'the files with the past have no days')
+  return {
+    first: Math.min(...known),
+    end: Math.max(...known) + 1,
+    isWhole,
+    async documentOf(source, day) {
+      const file = (patterns.get(source) ?? '')
+        .replace('{issue-compact}', day.replaceAll('-', ''))
+        .replace('{issue}', day)
+      const bytes = await readFile(file).catch((error: NodeJS.ErrnoException) => {
+        if (error.code === 'ENOENT' && !isWhole(source)) return null
+        throw inputError('no-such-file', `${file} cannot be read: ${error.message}`, { file }, error)
+      })
+      return bytes === null ? null : new Uint8Array(bytes)
+    },
+  }
+}
+
+/** The days for which there is a file. */
+function issueDays(pattern: string): readonly number[] {
+  const [before = '', after = ''] = path.basename(pattern).split(/\{issue(?:-compact)?\}/)
+  return readdirSync(path.dirname(pattern)).flatMap(name => {
+    if (!name.startsWith(before) || !name.endsWith(after)) return []
+    const text = name.slice(before.length, name.length - after.length).replace(/^(\d{4})(\d{2})(\d{2})$/, '$1-$2-$3')
+    return parseDay(text) ?? []
+  })
+}
+
+/** First and last day of a series in one file. */
+function firstAndLastDay(plan: Plan, name: string, file: string): readonly number[] {
+  const source = plan.sources[name]
+  if (source?.kind !== 'gauge') return []
+  try {
+    const { observations } = parseSeries(new Uint8Array(readFileSync(file)), source.options)
+    return [observations[0], observations.at(-1)].flatMap(one => parseDay(one?.time.slice(0, 10) ?? '') ?? [])
+  } catch (error) {
+    throw refusalAsInputError(error)
+  }
+}

@@ -1,0 +1,88 @@
+import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+import { verificationError } from '@nexus/kit/errors'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import type { Address } from 'viem'
+import { formatDay, SECONDS_PER_DAY } from '../../../../oracles/shared/calendar.ts'
+import { parseMoney } from '../backtest/money.ts'
+import { parseSeason, seasonDays } from '../backtest/season.ts'
+import { LEAST_REPORTING_SECONDS } from '../terms/terms.ts'
+import { feedOf } from './feed.ts'
+import { checkService } from './forecast-services.ts'
+import type { Plan } from './schema.ts'
+
+const ONE = '1000000000000000000'
+/** The donor has what was not needed back six weeks after that. */
+const REPORT_DAYS = 30
+/** All is paid at 1, and nothing below. */
+const FORMULA = { rounding: 'down', knots: [{ x: '1', below: '0', at: ONE, above: ONE }] }
+
+/**
+ * A plan as a pool of the donor, with one cover for each phase: any reading of the season pays it, once. The pool file names the terms of
+ * a phase as `NAME.json`.
+ * @throws NexusError `thresholds-changed`
+ */
+export function createPlanPool(
+  plan: Plan,
+  catalogue: Catalogue,
+  { year, asset, manager }: { year: number; asset: string; manager: Address },
+) {
+  const { first, end } = seasonDays(parseSeason(plan.season), year)
+  for (const [name, source] of Object.entries(plan.sources)) {
+    if (source.kind !== 'forecast') continue
+    const [refusal] = checkService(source.service, source.thresholdsFrom, formatDay(end - 1)).refusals
+    if (refusal !== undefined) throw verificationError('thresholds-changed', `${name}: ${refusal}`, { source: name })
+  }
+  const [from, to] = [first * SECONDS_PER_DAY, end * SECONDS_PER_DAY]
+  const phases = plan.phases.map(phase => ({
+    name: phase.name,
+    budget: parseMoney(phase.budget, 'budget'),
+    feed: feedOf(plan, phase, catalogue),
+  }))
+  const total = phases.reduce((sum, { budget }) => sum + budget.assets, 0n)
+  const terms = phases.map(({ name, feed }) => ({
+    name,
+    json: {
+      version: 1,
+      feed,
+      xDecimals: 0,
+      formula: FORMULA,
+      coverAssets: '1',
+      readings: 'any',
+      waitingSeconds: 0,
+      window: { from: formatUtcSeconds(from), to: formatUtcSeconds(to) },
+      minEql: plan.uncertainty === undefined ? 1 : 2,
+      reportingDeadline: formatUtcSeconds(to + LEAST_REPORTING_SECONDS),
+    },
+  }))
+  const pool = {
+    // nobody pays for these covers: who gives the money puts up none for complaints
+    version: 1,
+    asset,
+    manager,
+    isManagerSeller: true,
+    complaintBond: '0',
+    startsAt: formatUtcSeconds(from - SECONDS_PER_DAY),
+    // friends of operators may be on the list, so a lie must cost more than it wins
+    maxBondPercent: 100,
+    offers: phases.map(({ name, budget }) => ({
+      terms: `${name}.json`,
+      premiumPercent: 0,
+      reportDays: REPORT_DAYS,
+      // rounded up, so that the whole budget fits
+      maxPercent: Number((budget.assets * 10_000n + total - 1n) / total) / 100,
+    })),
+  }
+  // For observatories of earlier releases, which do not follow the sold covers.
+  // a reading for each day: what was known when it ended, with the forecast that was issued then
+  const jobs = phases.flatMap(({ name, feed }) =>
+    Array.from({ length: end - first }, (_, n) => ({
+      name: `${plan.name}, ${name}, ${formatDay(first + n)}`,
+      feed,
+      window: {
+        from: formatUtcSeconds(from + n * SECONDS_PER_DAY),
+        to: formatUtcSeconds(from + (n + 1) * SECONDS_PER_DAY),
+      },
+    })),
+  )
+  return { terms, pool, jobs }
+}
