@@ -17,10 +17,11 @@ if (existsSync(built))
     resolve(specifier, context, next) {
       const isImport = context.conditions.includes('import')
       if (!isImport || !isPackage(specifier) || !isSource(context.parentURL)) return next(specifier, context)
+      const { parentURL } = context // `next` writes its argument into `context`
       try {
         return next(specifier, { ...context, parentURL: built.href })
       } catch {
-        return next(specifier, context) // imported since the last `npm ci`
+        return next(specifier, { ...context, parentURL }) // imported since the last `npm ci`
       }
     },
   })
