@@ -91,7 +91,7 @@ function toOption(key: string, field: Field): Option {
   }[field.kind]
   const option = new Option(flags, field.help).makeOptionMandatory(field.isRequired).hideHelp(field.hidden === true)
   if (field.kind === 'repeated') option.argParser((text: string, earlier: string[] = []) => [...earlier, text])
-  if (field.kind === 'repeated' && !field.isRequired) option.default([], 'none')
+  if (field.kind === 'repeated' && !field.isRequired && !field.absentByDefault) option.default([], 'none')
   if (field.parse.choices) option.choices(field.parse.choices)
   if (field.default !== undefined) option.default(field.default)
   if (field.env) option.env(field.env)

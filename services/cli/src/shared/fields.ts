@@ -19,6 +19,8 @@ export interface Field<T = unknown> {
   /** The key of an option that excludes this one. */
   conflicts?: string
   hidden?: true
+  /** A `repeated` option that was not given is absent, not an empty list. */
+  absentByDefault?: true
   /** Runs before any field is parsed, and may change the values of the command. */
   before?: (command: Command) => void
   /** Never set. It carries the type of the parsed value. */
@@ -67,6 +69,13 @@ export const optionalList = <T = string>(
 /** An option that may be given several times: `--set A --set B`. Without it, the list is empty. */
 export const repeated = <T = string>(placeholder: string, help: string, parse?: Parser<T>): Field<NoInfer<T>[]> =>
   field('repeated', placeholder, help, false, parse)
+
+/** As `repeated`, but absent if it is not given, for options whose help names another default. */
+export const optionalRepeated = <T = string>(
+  placeholder: string,
+  help: string,
+  parse?: Parser<T>,
+): Field<NoInfer<T>[] | undefined> => ({ ...field('repeated', placeholder, help, false, parse), absentByDefault: true })
 
 export const flag = (help: string): Field<true | undefined> => field('flag', '', help, false)
 

@@ -49,14 +49,14 @@ export function transact(
   return settings.revertIsInputError ? run() : asVerdict(run)
 }
 
-/** A command that sends nothing may run without a key. It fails when its plan reads the account. */
+/** Without a key, a command fails only when it reads the account. So a dry run may need none, and wrong input is reported first. */
 async function openDeps(options: TransactOptions, settings: TransactSettings): Promise<Deps> {
   const { sender, requires, abi = eventsAndErrorsAbi, signer } = settings
   const network = await openNetwork(options)
   requires?.(network.manifest)
-  const isKeyless = !signer && !namesKey(options) && (options.dryRun || options.asCalls)
-  if (!isKeyless) return { network, abi, account: await (signer ?? signerOf)(options) }
-  if (sender === 'anyone') return { network, abi, account: toAccount(zeroAddress) }
+  if (signer || namesKey(options)) return { network, abi, account: await (signer ?? signerOf)(options) }
+  if (sender === 'anyone' && (options.dryRun || options.asCalls))
+    return { network, abi, account: toAccount(zeroAddress) }
   return {
     network,
     abi,
@@ -74,9 +74,11 @@ async function confirmAndSend(options: ConsentOptions, deps: Deps, plan: Plan): 
   const sent = go ? await send(deps, calls) : []
   const executed = go && execute ? await reading(() => execute(sent)) : undefined
   const note = go ? await after?.(sent) : undefined
-  emit(options.json === true, { effects, sent: go, transactions: sent, ...executed?.json }, () =>
-    hasWork ? [sentText(go, sent), executed?.text, note].filter(Boolean).join('\n') : text,
+  const unsentText = plan.unsentText ?? (hasWork ? sentText(false, []) : text)
+  emit(options.json === true, { effects, sent: go, transactions: sent, ...plan.json, ...executed?.json }, () =>
+    go ? [sentText(go, sent), executed?.text, note].filter(Boolean).join('\n') : unsentText,
   )
+  if (go) await plan.verify?.()
 }
 
 /** Events that create something, and the field with the ID that later commands take. */

@@ -32,12 +32,18 @@ export interface Plan {
   effects: Record<string, unknown>
   /** The same for people. */
   text: string
+  /** More fields of the command's document. Those of `execute` replace them. */
+  json?: Record<string, unknown>
   /** The first step after the user has agreed. */
   before?: () => Promise<void>
   /** Work after the calls that is no fixed list, such as a deployment. Its `json` joins the command's document. */
   execute?: (sent: readonly SentCall[]) => Promise<{ json: Record<string, unknown>; text: string }>
   /** The last step. It may return a note for people. */
   after?: (sent: readonly SentCall[]) => Promise<string> | Promise<void>
+  /** The output for people when nothing is sent. */
+  unsentText?: string
+  /** Runs after all was sent and printed. It throws if the command must fail. */
+  verify?: () => Promise<void>
 }
 
 export interface Deps {
