@@ -114,9 +114,57 @@ export {
 
 // Governance
 
-// Funding rounds
-
 // Contracts
 export type { Manifest } from '@nexus/chain/manifest'
+// Funding rounds
+export {
+  type ClaimShareErrorCode,
+  type ClaimShareParameters,
+  type ClaimShareReturnType,
+  claimShare,
+  type PrepareClaimShareReturnType,
+  prepareClaimShare,
+} from './actions/claim-share.ts'
+export {
+  type ContributeErrorCode,
+  type ContributeParameters,
+  type ContributeReturnType,
+  contribute,
+  type PrepareContributeParameters,
+  type PrepareContributeReturnType,
+  prepareContribute,
+} from './actions/contribute.ts'
+export {
+  type EstimateMatchErrorCode,
+  type EstimateMatchParameters,
+  type EstimateMatchReturnType,
+  estimateMatch,
+} from './actions/estimate-match.ts'
+export {
+  type GetDonorErrorCode,
+  type GetDonorParameters,
+  type GetDonorReturnType,
+  getDonor,
+} from './actions/get-donor.ts'
+export {
+  type GetRoundErrorCode,
+  type GetRoundParameters,
+  type GetRoundReturnType,
+  getRound,
+} from './actions/get-round.ts'
+export {
+  type GetRoundsErrorCode,
+  type GetRoundsParameters,
+  type GetRoundsReturnType,
+  getRounds,
+} from './actions/get-rounds.ts'
 export { parseManifest } from './actions/parse-manifest.ts'
+export {
+  type PrepareRegisterDonorReturnType,
+  prepareRegisterDonor,
+  type RegisterDonorErrorCode,
+  type RegisterDonorParameters,
+  type RegisterDonorReturnType,
+  registerDonor,
+} from './actions/register-donor.ts'
 export { sendPrepared } from './write.ts'

@@ -1,7 +1,50 @@
-import type { Address } from 'viem'
+import { inputError } from '@nexus/kit/errors'
+import { type Address, getAddress, zeroAddress } from 'viem'
+import { matchFromPool, type RoundDescription } from './describe.ts'
+import { checkDonations, type Donation, type DonationMode } from './donation.ts'
+import { forecast } from './forecast.ts'
+import { unitsOf } from './ledger.ts'
 import type { RoundOnChain } from './round.ts'
 
-/** The round as it would be if somebody gave so much more of its asset, by project. `forecast` then says what that changes. */
+export interface EstimateRequest {
+  donations: readonly Donation[]
+  /** By default `set`. */
+  mode?: DonationMode | undefined
+  /** The donor, whose earlier donations change the result. By default a new one. */
+  account?: Address | undefined
+}
+
+/** Amounts are base units of the round's asset. */
+export interface ProjectEstimate {
+  projectId: number
+  matchedAssets: bigint
+  /** The difference from its match now. It is negative where others gain of a fixed pool. */
+  changeAssets: bigint
+}
+
+/** Computes the match of every project as if these donations were the last. @throws NexusError `bad-gift`, `no-such-token`, `no-such-project` */
+export function estimateDonations(round: RoundDescription, request: EstimateRequest): ProjectEstimate[] {
+  const { state } = round
+  const donor = getAddress(request.account ?? zeroAddress)
+  const addedUnits = new Map<number, bigint>()
+  for (const { projectId, token, assets } of checkDonations(round, request.donations)) {
+    if (state.projects[projectId]?.status !== 'accepted')
+      throw inputError('no-such-project', `the round has no accepted project ${projectId}`, { projectId })
+    const earlier = state.given.find(one => one.projectId === projectId && one.contributor === donor)
+    const before = earlier?.byToken.get(token) ?? 0n
+    const after = request.mode === 'add' ? before + assets : assets
+    const added = unitsOf(token, after, state.terms.others) - unitsOf(token, before, state.terms.others)
+    addedUnits.set(projectId, (addedUnits.get(projectId) ?? 0n) + added)
+  }
+  const changed = { ...state, given: withGifts(state, donor, addedUnits).given.filter(({ units }) => units > 0n) }
+  const computed = addedUnits.size === 0 ? round.forecast : forecast(changed)
+  return round.projects.map(({ projectId, matchedAssets: now }) => {
+    const matchedAssets = matchFromPool(changed, computed, projectId)
+    return { projectId, matchedAssets, changeAssets: matchedAssets - now }
+  })
+}
+
+/** The round as it would be if a donor gave so many more units of its asset, by project. */
 export function withGifts(round: RoundOnChain, contributor: Address, more: ReadonlyMap<number, bigint>): RoundOnChain {
   const left = new Map(more)
   const given = round.given.map(one => {
@@ -11,7 +54,9 @@ export function withGifts(round: RoundOnChain, contributor: Address, more: Reado
     return { ...one, units: one.units + added }
   })
   const first = [...left].map(([projectId, units]) => ({
-    ...{ projectId, contributor, units },
+    projectId,
+    contributor,
+    units,
     byToken: new Map([[0, units]]),
   }))
   return { ...round, given: [...given, ...first] }

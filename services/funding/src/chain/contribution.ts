@@ -1,0 +1,77 @@
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { type Readable, reading } from '@nexus/cover/onchain/reading'
+import { inputError } from '@nexus/kit/errors'
+import { type Account, type Address, type Hex, isAddressEqual } from 'viem'
+import { type Change, changesOf, giftsBefore } from './changes.ts'
+import { checkDonations, type Donation, type DonationMode } from './donation.ts'
+import { attestationForDonation } from './donor.ts'
+import { type GiftWish, giftWord } from './gift.ts'
+import { planPayment } from './payment.ts'
+import type { RoundTokens } from './tokens.ts'
+
+export interface ContributionRequest {
+  donations: readonly Donation[]
+  /** By default `set`, which is safe to repeat. */
+  mode?: DonationMode | undefined
+  /** The UID of the attestation that the account is one person. Only its first donation needs one. By default it is looked up. */
+  attestation?: Hex | undefined
+}
+
+export interface Contribution {
+  /** The approvals that are needed, then the donation. */
+  calls: PlannedCall[]
+  /** The account's totals afterwards, for the projects and tokens that were named. */
+  donations: GiftWish[]
+  /** For each token, the base units that the account pays (`due`) or gets back (`back`). */
+  changes: Change[]
+  /** The number of signed permits (ERC-2612) that replace approvals. */
+  permitCount: number
+}
+
+export const roundCall = (round: Address, functionName: string, args: readonly unknown[] = []): PlannedCall => ({
+  label: functionName,
+  address: round,
+  abi: quadraticRoundAbi,
+  functionName,
+  args,
+})
+
+/** @throws NexusError `bad-gift`, `no-such-token`, `no-attestation`, `other-account`, `paid-by-other` */
+export async function planContribution(
+  network: Readable,
+  round: RoundTokens,
+  account: Account,
+  request: ContributionRequest,
+): Promise<Contribution> {
+  const { address } = account
+  const wanted = checkDonations(round, request.donations)
+  if (wanted.length === 0) throw inputError('bad-gift', 'no donation given: name at least one project')
+  const attestation = await attestationForDonation(network, round, address, request.attestation)
+  const earlier = await reading(() => giftsBefore(network, round.address, address, wanted))
+  const totals = request.mode === 'add' ? earlier.map(gift => addToEarlier(gift, address)) : earlier
+  const donations = checkDonations(round, totals)
+  const changes = changesOf(totals, { contributor: address, payer: address })
+  const { permits, approvals } = await planPayment(network, round, account, changes)
+  const words = donations.map(giftWord)
+  const call =
+    permits.length > 0
+      ? roundCall(round.address, 'contributeWithPermit', [attestation, words, permits])
+      : roundCall(round.address, 'contribute', [attestation, words])
+  return {
+    calls: [...approvals, approvals.length > 0 ? { ...call, afterOthers: true } : call],
+    donations,
+    changes,
+    permitCount: permits.length,
+  }
+}
+
+function addToEarlier<T extends GiftWish & { before: bigint; payer: Address }>(gift: T, account: Address): T {
+  const { projectId, before, payer } = gift
+  if (before === 0n || isAddressEqual(payer, account)) return { ...gift, assets: before + gift.assets }
+  throw inputError(
+    'paid-by-other',
+    `${payer} paid for the earlier donation to project ${projectId}, so this account cannot add to it: withdraw it first`,
+    { projectId, payer },
+  )
+}

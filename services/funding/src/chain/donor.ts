@@ -1,0 +1,82 @@
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { type Readable, reading } from '@nexus/cover/onchain/reading'
+import { inputError } from '@nexus/kit/errors'
+import { revertDataOf } from '@nexus/runtime/failures'
+import { type Address, type Hex, isAddressEqual, zeroAddress, zeroHash } from 'viem'
+import { findAttestation } from './gate.ts'
+import type { GiftWish } from './gift.ts'
+import { roundsOn } from './network.ts'
+import { personAt } from './person.ts'
+import { readRound } from './round.ts'
+import type { RoundTokens } from './tokens.ts'
+
+export interface Donor {
+  account: Address
+  isRegistered: boolean
+  /** The attestation with which the account registered. */
+  attestation: Hex | null
+  /** The attester revoked it, so anyone can remove the account. */
+  isRevoked: boolean
+  /** The account was removed, and its donations can be refunded from this time on, in unix seconds. */
+  refundableFrom: number | null
+  /** The nonce of its next signed ballot. */
+  nonce: bigint
+  /** One entry for each project and token. */
+  donations: GiftWish[]
+}
+
+export const readBallotNonce = ({ client }: Readable, round: Address, account: Address): Promise<bigint> =>
+  reading(() =>
+    client.readContract({ address: round, abi: quadraticRoundAbi, functionName: 'nonceOf', args: [account] }),
+  )
+
+export async function readDonor(network: Readable, round: RoundTokens, account: Address): Promise<Donor> {
+  const [person, nonce, { given }] = await reading(() =>
+    Promise.all([
+      personAt(network, round, account),
+      readBallotNonce(network, round.address, account),
+      readRound(roundsOn(network), round.address),
+    ]),
+  )
+  const donations = given
+    .filter(({ contributor }) => isAddressEqual(contributor, account))
+    .flatMap(({ projectId, byToken }) => [...byToken].map(([token, assets]) => ({ projectId, token, assets })))
+  return { ...person, nonce, donations }
+}
+
+/**
+ * Finds the attestation with which an account can register in a round.
+ * @throws NexusError `no-attestation`; `other-account` if the same person is registered with another account
+ */
+export const requireAttestation = (network: Readable, round: RoundTokens, account: Address): Promise<Hex> =>
+  reading(async () => {
+    const found = await findAttestation(roundsOn(network), round.terms.gate, account).catch(error => {
+      if (revertDataOf(error) === undefined) throw error
+      return null // the gate is no AttestationGate, and has no list to search
+    })
+    if (!found)
+      throw inputError(
+        'no-attestation',
+        `${account} is not registered in this round yet, and no valid attestation of it was found: ask the round's attester for one`,
+        { account },
+      )
+    const other = await network.client.readContract({
+      address: round.address,
+      abi: quadraticRoundAbi,
+      functionName: 'accountOf',
+      args: [found.identity],
+    })
+    if (other === zeroAddress || isAddressEqual(other, account)) return found.attestation
+    throw inputError('other-account', `this person is registered with ${other}: donate with that account`, { other })
+  })
+
+/** The attestation that goes with a donation: zero once the account is registered. */
+export async function attestationForDonation(
+  network: Readable,
+  round: RoundTokens,
+  account: Address,
+  given?: Hex,
+): Promise<Hex> {
+  const { isRegistered } = await reading(() => personAt(network, round, account))
+  return isRegistered ? zeroHash : (given ?? requireAttestation(network, round, account))
+}

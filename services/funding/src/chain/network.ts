@@ -1,0 +1,21 @@
+import type { Manifest } from '@nexus/chain/manifest'
+import type { Readable } from '@nexus/cover/onchain/reading'
+import { inputError } from '@nexus/kit/errors'
+import type { Address } from 'viem'
+import type { RoundsOnChain } from './terms.ts'
+
+/** The addresses of the contracts for funding rounds. @throws NexusError `no-funding` */
+export function requireFunding({ funding }: Manifest): NonNullable<Manifest['funding']> {
+  if (funding) return funding
+  throw inputError('no-funding', 'funding rounds are not available on this chain: its manifest has no round factory')
+}
+
+/** The gate of rounds whose terms name none: `nexus round gate --save` writes it. */
+export const defaultGate = ({ contracts }: Manifest): Address | undefined => contracts?.['AttestationGate']
+
+/** @throws NexusError `no-funding` */
+export const roundsOn = ({ client, manifest }: Readable): RoundsOnChain => ({
+  client,
+  factory: requireFunding(manifest).factory,
+  fromBlock: BigInt(manifest.deployedAtBlock),
+})

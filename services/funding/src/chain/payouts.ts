@@ -1,0 +1,63 @@
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { type Readable, reading } from '@nexus/cover/onchain/reading'
+import { type Sender, simulateCall } from '@nexus/cover/onchain/send-calls'
+import { inputError, NexusError } from '@nexus/kit/errors'
+import type { Address } from 'viem'
+import { roundCall } from './contribution.ts'
+import { lineOf } from './line.ts'
+import type { RoundOnChain } from './round.ts'
+import { tokensOf } from './terms.ts'
+
+export interface ProjectPayout {
+  call: PlannedCall
+  token: number
+  assets: bigint
+}
+
+/**
+ * Finds what a project can collect now: its donations in each token, and the released part of its match.
+ * @param recipient simulates the calls, because only it can choose `to`
+ * @throws NexusError `nothing-due`, `other-result`
+ */
+export async function planProjectPayouts(
+  recipient: Sender,
+  round: RoundOnChain,
+  projectId: number,
+  to: Address,
+): Promise<ProjectPayout[]> {
+  const { leaf, path } = lineOf(round, projectId)
+  const candidates = [
+    ...tokensOf(round.terms).map((_, token) => ({
+      token,
+      call: roundCall(round.address, 'collectContributed', [projectId, token, to]),
+    })),
+    { token: 0, call: roundCall(round.address, 'collectMatch', [projectId, to, leaf, path]) },
+  ]
+  const payouts: ProjectPayout[] = []
+  for (const candidate of candidates) {
+    const assets = await simulateCall(recipient, candidate.call).catch(error => {
+      if (error instanceof NexusError && error.details['reason'] === 'Rounds_NothingToPay') return undefined
+      throw error
+    })
+    if (typeof assets === 'bigint') payouts.push({ ...candidate, assets })
+  }
+  if (payouts.length > 0) return payouts
+  throw inputError('nothing-due', `project ${projectId} has nothing to collect now`, { projectId })
+}
+
+/** The base units that a funder of the matching pool can get back. Null in a matched round of the first release: the commons gets the rest. */
+export async function readPoolRefund(
+  { client }: Readable,
+  { address, status, unmatchedAssets }: RoundOnChain,
+  funder: Address,
+): Promise<bigint | null> {
+  const isFirstRelease = unmatchedAssets === null
+  if (isFirstRelease && status === 'matched') return null
+  const functionName = isFirstRelease ? 'fundedBy' : 'refundablePool'
+  return reading(() => client.readContract({ address, abi: quadraticRoundAbi, functionName, args: [funder] }))
+}
+
+/** Whether all that is left over belongs to the funders of the pool, because no project forfeited anything. */
+export const isLeftoverForFunders = ({ status, leftoverAssets, unmatchedAssets }: RoundOnChain): boolean =>
+  status === 'matched' && leftoverAssets > 0n && leftoverAssets === unmatchedAssets

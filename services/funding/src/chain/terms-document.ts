@@ -1,0 +1,93 @@
+import { requireMatchPosts } from '@nexus/chain/frozen'
+import type { Manifest } from '@nexus/chain/manifest'
+import { inputError } from '@nexus/kit/errors'
+import { explainIssues } from '@nexus/kit/issues'
+import { parseUtcSeconds } from '@nexus/kit/time'
+import { getAddress, isAddress, zeroAddress } from 'viem'
+import { z } from 'zod'
+import { defaultGate } from './network.ts'
+import { isPosted, offeredVariants, type RoundTerms, variantNames } from './terms.ts'
+
+const address = z.string().refine(text => isAddress(text), 'an address')
+const time = z.string().regex(/^\d{4}-\d\d-\d\d/, 'a UTC time such as 2026-02-01T00:00:00Z')
+const whole = z.string().regex(/^[1-9]\d{0,38}$/, 'a whole number above 0, as text')
+const bps = z.int().min(1).max(10_000)
+
+const schema = z.strictObject({
+  version: z.literal(1),
+  /** A symbol of the manifest, or an address. */
+  asset: z.string().min(1),
+  variant: z.enum(variantNames),
+  capBps: bps.default(10_000),
+  applyUntil: time,
+  contributeFrom: time,
+  contributeUntil: time,
+  reviewUntil: time,
+  payoutUntil: time,
+  reviewer: address,
+  /** Left out: the gate in the manifest. */
+  gate: address.optional(),
+  /** Of `pairwise`: M, in base units. */
+  parameter: whole.optional(),
+  milestoneBps: z.array(bps).min(1).max(6).default([10_000]),
+  others: z
+    .array(z.strictObject({ token: address, unitsWad: whole }))
+    .max(7)
+    .default([]),
+  metadataURI: z.string().min(1).max(2_048),
+})
+
+/**
+ * Checks the terms of a new round. `asset` stays as it was written.
+ * @param file names the document in errors
+ * @throws NexusError `bad-terms`, `no-posted-results`
+ */
+export function parseRoundTerms(
+  file: string,
+  json: unknown,
+  manifest: Manifest,
+): Omit<RoundTerms, 'asset'> & { asset: string } {
+  const parsed = schema.safeParse(json)
+  if (!parsed.success) throw inputError('bad-terms', `${file}: ${explainIssues(parsed.error, json)[0]}`, { file })
+  const { parameter, variant, others, milestoneBps } = parsed.data
+  if (!(offeredVariants as readonly string[]).includes(variant))
+    throw inputError(
+      'bad-terms',
+      `${file}: new rounds no longer offer the variant ${variant}: use ${offeredVariants.join(', ')}`,
+      { file, variant },
+    )
+  if (isPosted(variant) !== (parameter !== undefined))
+    throw inputError(
+      'bad-terms',
+      `${file}: ${isPosted(variant) ? `parameter is missing: the variant ${variant} needs it` : `remove parameter: the variant ${variant} has none`}`,
+      {
+        file,
+      },
+    )
+  const sum = milestoneBps.reduce((a, b) => a + b, 0)
+  if (sum !== 10_000)
+    throw inputError('bad-terms', `${file}: milestoneBps add up to ${sum}, expected 10000`, { file, sum })
+  const gate = parsed.data.gate ?? defaultGate(manifest)
+  if (!gate)
+    throw inputError('bad-terms', `${file}: gate is missing: give its address, or run \`nexus round gate --save\``, {
+      file,
+    })
+  const { data } = parsed
+  return {
+    asset: data.asset,
+    variant,
+    milestoneBps,
+    capBps: data.capBps,
+    metadataURI: data.metadataURI,
+    applyUntil: parseUtcSeconds(data.applyUntil),
+    contributeFrom: parseUtcSeconds(data.contributeFrom),
+    reviewUntil: parseUtcSeconds(data.reviewUntil),
+    contributeUntil: parseUtcSeconds(data.contributeUntil),
+    payoutUntil: parseUtcSeconds(data.payoutUntil),
+    reviewer: getAddress(data.reviewer),
+    gate: getAddress(gate),
+    results: isPosted(variant) ? requireMatchPosts(manifest) : zeroAddress,
+    postedParameter: BigInt(parameter ?? 0),
+    others: others.map(one => ({ token: getAddress(one.token), unitsWad: BigInt(one.unitsWad) })),
+  }
+}

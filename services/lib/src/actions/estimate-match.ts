@@ -1,0 +1,23 @@
+import type { RoundDescription } from '@nexus/funding/chain/describe'
+import { type EstimateRequest, estimateDonations, type ProjectEstimate } from '@nexus/funding/chain/estimate'
+
+export interface EstimateMatchParameters extends EstimateRequest {
+  /** The result of `getRound`. */
+  round: RoundDescription
+}
+/** One entry for each project, by its number. */
+export type EstimateMatchReturnType = ProjectEstimate[]
+export type EstimateMatchErrorCode = 'bad-gift' | 'no-such-token' | 'no-such-project'
+
+/**
+ * Estimates how donations would change the match of each project. The result is exact if nothing else changes before the review ends.
+ * It asks no chain, so a page can call it on each key press.
+ * @throws NexusError with an `EstimateMatchErrorCode`
+ * @example
+ * const description = await getRound(client, { manifest, round })
+ * const [first] = estimateMatch({ round: description, donations: [{ projectId: 0, assets: 10_000_000n }] })
+ * console.log(first?.changeAssets)
+ */
+export function estimateMatch(parameters: EstimateMatchParameters): EstimateMatchReturnType {
+  return estimateDonations(parameters.round, parameters)
+}

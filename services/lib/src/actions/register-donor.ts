@@ -1,0 +1,57 @@
+import { type SentCall, simulateCall } from '@nexus/cover/onchain/send-calls'
+import { roundCall } from '@nexus/funding/chain/contribution'
+import { requireAttestation } from '@nexus/funding/chain/donor'
+import { readRoundTokens } from '@nexus/funding/chain/tokens'
+import type { Address, Client, Hex } from 'viem'
+import type { SendErrorCode } from '../errors.ts'
+import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
+import type { GetRoundErrorCode } from './get-round.ts'
+
+export interface RegisterDonorParameters extends WriteParameters {
+  /** The address of the round. */
+  round: Address
+  /** The UID of the attestation that the account is one person. By default it is looked up. */
+  attestation?: Hex
+}
+export interface PrepareRegisterDonorReturnType extends Prepared {
+  attestation: Hex
+}
+export interface RegisterDonorReturnType {
+  attestation: Hex
+  transactions: SentCall[]
+}
+export type RegisterDonorErrorCode = SendErrorCode | GetRoundErrorCode | 'no-attestation' | 'other-account'
+
+/**
+ * Simulates `registerDonor` and returns its call. It sends nothing.
+ * @throws NexusError with a `RegisterDonorErrorCode`
+ * @example
+ * const { calls, attestation } = await prepareRegisterDonor(client, { manifest, round })
+ */
+export async function prepareRegisterDonor(
+  client: Client,
+  parameters: RegisterDonorParameters,
+): Promise<PrepareRegisterDonorReturnType> {
+  const sender = await connectSender(client, parameters)
+  const round = await readRoundTokens(sender.network, parameters.round)
+  const attestation =
+    parameters.attestation ?? (await requireAttestation(sender.network, round, sender.account.address))
+  const call = roundCall(round.address, 'register', [attestation])
+  await simulateCall(sender, call)
+  return { calls: [call], attestation }
+}
+
+/**
+ * Registers an account as a person in a round. The first `contribute` does this too. An account whose attestation was revoked keeps
+ * its donations if it registers with a new one before the review ends.
+ * @throws NexusError with a `RegisterDonorErrorCode`
+ * @example
+ * await registerDonor(client, { manifest, round })
+ */
+export async function registerDonor(
+  client: Client,
+  parameters: RegisterDonorParameters,
+): Promise<RegisterDonorReturnType> {
+  const { calls, attestation } = await prepareRegisterDonor(client, parameters)
+  return { attestation, transactions: await sendPrepared(client, { ...parameters, calls }) }
+}
