@@ -1,0 +1,42 @@
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { type Readable, reading } from '@nexus/cover/onchain/reading'
+import { inputError } from '@nexus/kit/errors'
+import { type Address, encodeFunctionData } from 'viem'
+import { ordersAt, toMulticalls } from './contract.ts'
+import type { OrderFile } from './order-file.ts'
+import type { Vault } from './vault.ts'
+
+/**
+ * Plans the calls that open the orders of a file. It leaves out those that were opened before.
+ * @param approval.name names the file in errors
+ * @param approval.vault the approver's own copy, which must know every payee
+ * @throws NexusError `wrong-chain`, `not-approver`, `unknown-payee`
+ */
+export async function planApproval(
+  { client, manifest }: Readable,
+  { name, file, approver, vault }: { name: string; file: OrderFile; approver: Address; vault: Vault },
+): Promise<{ calls: PlannedCall[]; orders: OrderFile['orders'] }> {
+  const at = ordersAt(manifest)
+  if (file.chainId !== manifest.chainId || file.contract !== at.address)
+    throw inputError('wrong-chain', `${name} is for another chain or deployment`, { file: name })
+  const states = await reading(() =>
+    Promise.all(
+      file.orders.map(({ orderId }) => client.readContract({ ...at, functionName: 'progressOf', args: [orderId] })),
+    ),
+  )
+  const orders = file.orders.filter((_, n) => states[n]?.[0] === 0)
+  const other = orders.find(({ recipient }) => recipient.approver !== approver)
+  if (other)
+    throw inputError('not-approver', `these orders must be approved by ${other.recipient.approver}`, {
+      ...other.recipient,
+    })
+  const unknown = orders.filter(({ order }) => vault.get(order.payee) === null).length
+  if (unknown > 0)
+    throw inputError('unknown-payee', `the vault does not know ${unknown} of the payees: ask who signed this file`, {
+      unknown,
+    })
+  const data = orders.map(({ recipient, order, signature }) =>
+    encodeFunctionData({ abi: at.abi, functionName: 'open', args: [recipient, order, signature] }),
+  )
+  return { calls: toMulticalls(manifest, data, count => `open ${count} orders`), orders }
+}

@@ -1,0 +1,71 @@
+/** Reads of FiatOrders, and calls to it, for the people who order payments. */
+import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
+import type { Manifest } from '@nexus/chain/manifest'
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { type Readable, reading } from '@nexus/cover/onchain/reading'
+import { inputError } from '@nexus/kit/errors'
+import { type Address, erc20Abi, type Hex } from 'viem'
+
+/** @throws NexusError `no-fiat-orders` */
+export function ordersAt({ fiatOrders }: Manifest) {
+  if (fiatOrders) return { address: fiatOrders, abi: fiatOrdersAbi } as const
+  throw inputError(
+    'no-fiat-orders',
+    'this deployment has no contract for payouts to bank accounts: the manifest names none',
+  )
+}
+
+/** The account on chain at which a person's money arrives. */
+export const readInbox = ({ client, manifest }: Readable, recipientId: Hex): Promise<Address> =>
+  reading(() => client.readContract({ ...ordersAt(manifest), functionName: 'accountOf', args: [recipientId] }))
+
+/** The base units that a person is owed: what the contract keeps, and what waits in the inbox. */
+export async function readOwed(network: Readable, recipientId: Hex, asset: Address): Promise<bigint> {
+  const { client, manifest } = network
+  const inbox = await readInbox(network, recipientId)
+  const [kept, waiting] = await reading(() =>
+    Promise.all([
+      client.readContract({ ...ordersAt(manifest), functionName: 'owedOf', args: [recipientId, asset] }),
+      client.readContract({ address: asset, abi: erc20Abi, functionName: 'balanceOf', args: [inbox] }),
+    ]),
+  )
+  return kept + waiting
+}
+
+/** About 5 million gas. */
+const MAX_BATCH = 50
+
+/** Packs encoded calls into multicalls. @param label describes a multicall of so many calls */
+export function toMulticalls(
+  manifest: Manifest,
+  data: readonly Hex[],
+  label: (count: number) => string,
+): PlannedCall[] {
+  return Array.from({ length: Math.ceil(data.length / MAX_BATCH) }, (_, n) => {
+    const batch = data.slice(n * MAX_BATCH, (n + 1) * MAX_BATCH)
+    return { ...ordersAt(manifest), label: label(batch.length), functionName: 'multicall', args: [batch] }
+  })
+}
+
+/** Adds to the balance from which a provider's bonds are taken. */
+export function depositCalls(manifest: Manifest, provider: Address, asset: Address, assets: bigint): PlannedCall[] {
+  const at = ordersAt(manifest)
+  return [
+    {
+      label: 'let the contract take the money',
+      address: asset,
+      abi: erc20Abi,
+      functionName: 'approve',
+      args: [at.address, assets],
+    },
+    { ...at, label: 'deposit', functionName: 'deposit', args: [asset, provider, assets], afterOthers: true },
+  ]
+}
+
+/** Takes out a provider's money that no order needs as a bond. */
+export const withdrawCall = (manifest: Manifest, asset: Address, assets: bigint): PlannedCall => ({
+  ...ordersAt(manifest),
+  label: 'withdraw',
+  functionName: 'withdraw',
+  args: [asset, assets],
+})

@@ -1,0 +1,61 @@
+import type { Sender } from '@nexus/cover/onchain/send-calls'
+import { revertDataOf } from '@nexus/runtime/chain'
+import { readEvents } from '@nexus/runtime/events'
+import { zeroAddress } from 'viem'
+import { ordersAt } from './contract.ts'
+import type { Order } from './order.ts'
+import { receiptCodeOf } from './receipt-code.ts'
+
+export type Network = Sender['network']
+
+/** As in OrderState. */
+export const STATES = ['none', 'open', 'sent', 'paid', 'returned'] as const
+
+export interface KnownOrder {
+  orderId: `0x${string}`
+  /** Code of its receipt. */
+  code: string
+  order: Order
+  state: (typeof STATES)[number]
+  /** The contract lets anyone give the money back: the provider did not take it in time, or took it and vanished. */
+  isLeft: boolean
+  /** There is no answer yet, and there should be. */
+  isLate: boolean
+  /** The provider said nothing, so its bond can be taken. */
+  isSilent: boolean
+}
+
+/** All orders that were ever opened, or those of one recipient, oldest first. */
+export async function knownOrders({ client, manifest }: Network, recipientId?: `0x${string}`): Promise<KnownOrder[]> {
+  const at = ordersAt(manifest)
+  const { timestamp } = await client.getBlock()
+  /** Earlier contracts return fewer orders, so this is simulated, not computed. */
+  const isReturnable = async (order: Order) => {
+    const call = { ...at, functionName: 'giveBack', args: [order], account: zeroAddress } as const
+    try {
+      await client.simulateContract(call)
+      return true
+    } catch (error) {
+      if (revertDataOf(error) === undefined) throw error
+      return false
+    }
+  }
+  const events = await readEvents(client, {
+    ...at,
+    eventName: 'OrderOpened',
+    strict: true,
+    fromBlock: BigInt(manifest.deployedAtBlock),
+    ...(recipientId ? { args: { recipientId } } : {}),
+  } as const)
+  return Promise.all(
+    events.map(async ({ args: { orderId, order }, blockNumber }) => {
+      const code = receiptCodeOf(blockNumber, orderId)
+      const progress = await client.readContract({ ...at, functionName: 'progressOf', args: [orderId] })
+      const [index, hasBond, isReported] = progress
+      const state = STATES[index] ?? 'none'
+      const isLate = state === 'sent' && timestamp >= BigInt(order.answerBy)
+      const isLeft = (isLate || (state === 'open' && timestamp >= BigInt(order.sendBy))) && (await isReturnable(order))
+      return { orderId, code, order, state, isLeft, isLate, isSilent: isLate && hasBond && !isReported && !isLeft }
+    }),
+  )
+}

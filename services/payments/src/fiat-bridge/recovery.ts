@@ -1,0 +1,125 @@
+/** Gets back the money of orders whose provider is late or silent. */
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { reading } from '@nexus/cover/onchain/reading'
+import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
+import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { httpTransport } from '@nexus/runtime/transport'
+import { decodeFunctionData, encodeFunctionData, type Hex } from 'viem'
+import { type Answers, proverOf } from './answers.ts'
+import { anchorData, askMembers } from './committee.ts'
+import { ordersAt, toMulticalls } from './contract.ts'
+import { knownOrders, type Network } from './known-orders.ts'
+import { feedOf } from './order.ts'
+
+const TIMEOUT_MS = 30_000
+
+/** Ends orders that no provider took in time or whose provider vanished, and takes the bonds of silent providers. */
+export async function planRecovery(
+  network: Network,
+): Promise<{ calls: PlannedCall[]; returned: number; bonds: number }> {
+  const { abi } = ordersAt(network.manifest)
+  const orders = await reading(() => knownOrders(network))
+  const left = orders.filter(({ isLeft }) => isLeft)
+  const silent = orders.filter(({ isSilent }) => isSilent)
+  const data = [
+    ...left.map(({ order }) => encodeFunctionData({ abi, functionName: 'giveBack', args: [order] })),
+    ...silent.map(({ order }) => encodeFunctionData({ abi, functionName: 'takeBond', args: [order] })),
+  ]
+  const calls = toMulticalls(network.manifest, data, count => `end ${count} ${count === 1 ? 'order' : 'orders'}`)
+  return { calls, returned: left.length, bonds: silent.length }
+}
+
+/**
+ * Asks the payment committee to sign that orders of one provider were not paid, and plans the call that anchors this.
+ * @throws NexusError `wrong-order`, `no-committee`, `not-confirmed`
+ */
+export async function planUnpaid(
+  network: Network,
+  ids: readonly string[],
+  memberUrls: readonly string[],
+): Promise<{ call: PlannedCall; answers: Answers; signatures: number }> {
+  const { client, manifest } = network
+  const at = ordersAt(manifest)
+  const orders = (await reading(() => knownOrders(network))).filter(({ orderId }) => ids.includes(orderId))
+  const [first] = orders
+  const wrong = orders.find(({ state, order }) => state !== 'sent' || order.provider !== first?.order.provider)
+  if (!first || orders.length < new Set(ids).size || wrong)
+    throw inputError(
+      'wrong-order',
+      'give the IDs of orders that one provider took and did not answer: see `nexus fiat show --out`',
+      {
+        order: wrong?.orderId ?? null,
+      },
+    )
+  const feedId = feedOf(manifest.chainId, at.address, first.order.provider)
+  const { timestamp } = await reading(() => client.getBlock())
+  const answers: Answers = {
+    feedId,
+    sequence: (await readLatestSequence(network, feedId)) + 1,
+    from: Number(timestamp) - 86_400,
+    to: Number(timestamp),
+    answers: orders.map(({ orderId }) => ({ orderId, isPaid: false })),
+  }
+  const transport = httpTransport()
+  const replies = await askMembers(transport, memberUrls, answers, TIMEOUT_MS).finally(() => transport.close())
+  const committee = await readCommittee(network)
+  const { data, signatures } = await anchorData(
+    { chainId: manifest.chainId, registry: manifest.registry },
+    committee,
+    answers,
+    replies,
+  )
+  if (!data)
+    throw tryAgainError(
+      'not-confirmed',
+      `${signatures} of ${committee.quorum} needed members confirm this: ask the others to look`,
+      {
+        signatures,
+        quorum: committee.quorum,
+      },
+    )
+  const { functionName, args = [] } = decodeFunctionData({ abi: evidenceRegistryAbi, data })
+  const label = 'state that they were not paid'
+  const call = { label, address: manifest.registry, abi: evidenceRegistryAbi, functionName, args }
+  return { call, answers, signatures }
+}
+
+/** Plans the call that applies final answers of the committee to the orders that still wait for one. */
+export async function planAnswers(
+  network: Network,
+  answers: Answers,
+): Promise<{ calls: PlannedCall[]; orders: number }> {
+  const at = ordersAt(network.manifest)
+  const said = new Set<string>(answers.answers.map(({ orderId }) => orderId))
+  const orders = (await reading(() => knownOrders(network))).filter(
+    one => said.has(one.orderId) && one.state === 'sent',
+  )
+  const prove = proverOf(answers)
+  const data = orders.map(({ orderId, order }) =>
+    encodeFunctionData({ abi: at.abi, functionName: 'answer', args: [order, prove(orderId)] }),
+  )
+  const calls = data.length === 0 ? [] : [{ ...at, label: 'answer', functionName: 'multicall', args: [data] }]
+  return { calls, orders: orders.length }
+}
+
+const readLatestSequence = async ({ client, manifest }: Network, feedId: Hex): Promise<number> => {
+  const call = {
+    address: manifest.registry,
+    abi: evidenceRegistryAbi,
+    functionName: 'latestOf',
+    args: [feedId],
+  } as const
+  const latest = await unlessRefused(() => client.readContract(call))
+  return 'value' in latest ? latest.value[0].sequence : 0
+}
+
+async function readCommittee({ client, manifest }: Network) {
+  const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
+  const version = await reading(() => client.readContract({ ...registry, functionName: 'currentConfigVersion' }))
+  if (version === 0) throw inputError('no-committee', 'no committee is in force', {})
+  const [operators, quorum] = await reading(() =>
+    client.readContract({ ...registry, functionName: 'configuration', args: [version] }),
+  )
+  return { version, quorum, operators: operators.map(one => one.toLowerCase() as Hex) }
+}

@@ -1,0 +1,106 @@
+import type { Asset } from '@nexus/cover/onchain/asset'
+import { reading } from '@nexus/cover/onchain/reading'
+import type { DueOrders } from '@nexus/cover/terms/distribution/fiat'
+import { inputError } from '@nexus/kit/errors'
+import { type Address, type Hex, type LocalAccount, zeroHash } from 'viem'
+import { currencyDecimals } from '../currency.ts'
+import type { Template } from '../template.ts'
+import { ordersAt, readOwed } from './contract.ts'
+import { railOf } from './files.ts'
+import { knownOrders, type Network } from './known-orders.ts'
+import { currencyHex, exchange, type Order, orderIdOf, orderTypedData, railHex, recipientIdOf } from './order.ts'
+import type { OrderFile } from './order-file.ts'
+
+export interface OrderRequest {
+  /** The newest payee of each person in the vault, with the person's `recipientKey`. */
+  people: readonly { payee: Hex; id: Hex }[]
+  approver: Address
+  provider: Address
+  template: Template
+  asset: Asset
+  /** Units of the currency for one token; 1e18 = 1. */
+  rateWad: bigint
+  /** The provider has so long to take an order, and then so long to answer. */
+  sendSeconds: number
+  answerSeconds: number
+  /** Also pays people whose payment was returned and whose account is still the same. */
+  retry: boolean
+  /** A keeper's list. Only its people are paid. The keeper is not trusted: amounts are read from the chain. */
+  due?: DueOrders | undefined
+}
+
+export interface SignedOrders {
+  file: OrderFile
+  /** People without an order because their last payment to the same account was returned. */
+  refusedBefore: number
+  /** People of the keeper's list who are not in the vault. */
+  notInVault: number
+}
+
+/** Signs an order for each person who is owed money. @throws NexusError `same-person`, `other-orders` */
+export async function signOwedOrders(
+  network: Network,
+  initiator: LocalAccount,
+  request: OrderRequest,
+): Promise<SignedOrders> {
+  const { approver, provider, template, asset, due } = request
+  const { chainId } = network.manifest
+  const contract = ordersAt(network.manifest).address
+  if (approver === initiator.address)
+    throw inputError('same-person', 'the approver must be another account than the one that signs the orders', {
+      approver,
+    })
+  if (due) requireOwn(due, { chainId, contract, asset: asset.address, initiator: initiator.address, approver })
+  const { timestamp } = await reading(() => network.client.getBlock())
+  const sendBy = Number(timestamp) + request.sendSeconds
+  const wanted = due && new Set(due.owed.map(({ recipientId }) => recipientId))
+  const chosen = request.people
+    .map(({ payee, id }) => {
+      const recipient = { initiator: initiator.address, approver, id }
+      return { payee, recipient, recipientId: recipientIdOf(recipient) }
+    })
+    .filter(({ recipientId }) => wanted?.has(recipientId) ?? true)
+  const file: OrderFile = { chainId, contract, orders: [] }
+  let refusedBefore = 0
+  for (const { payee, recipient, recipientId } of chosen) {
+    const owed = await readOwed(network, recipientId, asset.address)
+    const { assets, amount } = exchange(owed, request.rateWad, asset.decimals, currencyDecimals(template.currency))
+    if (amount === 0n) continue
+    const last = (await reading(() => knownOrders(network, recipientId))).at(-1)
+    const isReturned = last?.state === 'returned'
+    if (isReturned && last.order.payee === payee && !request.retry) {
+      refusedBefore++
+      continue
+    }
+    const order: Order = {
+      recipientId,
+      asset: asset.address,
+      assets,
+      amount,
+      currency: currencyHex(template.currency),
+      rail: railHex(railOf(template)),
+      provider,
+      payee,
+      sendBy,
+      answerBy: sendBy + request.answerSeconds,
+      replaces: isReturned ? last.orderId : zeroHash,
+    }
+    const signature = await initiator.signTypedData(orderTypedData(chainId, contract, order))
+    file.orders.push({ orderId: orderIdOf(chainId, contract, order), recipient, order, signature })
+  }
+  return { file, refusedBefore, notInVault: wanted ? wanted.size - chosen.length : 0 }
+}
+
+/** @throws NexusError `other-orders` if the keeper prepared them for another network, token or officer */
+function requireOwn(
+  due: DueOrders,
+  own: Pick<DueOrders, 'chainId' | 'contract' | 'asset' | 'initiator' | 'approver'>,
+): void {
+  for (const field of ['chainId', 'contract', 'asset', 'initiator', 'approver'] as const)
+    if (`${due[field]}` !== `${own[field]}`.toLowerCase())
+      throw inputError(
+        'other-orders',
+        `the keeper's file of due orders is for the ${field} ${due[field]}, not ${own[field]}: check your key, manifest and options`,
+        { field },
+      )
+}
