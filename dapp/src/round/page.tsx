@@ -1,9 +1,8 @@
-import { withGifts } from '@nexus/funding/chain/estimate'
-import { forecast } from '@nexus/funding/chain/forecast'
-import { unitsOf } from '@nexus/funding/chain/ledger'
+import { MOST_GIFT } from '@nexus/funding/chain/gift'
 import { dataText } from '@nexus/governance/published-text'
+import { estimateMatch } from '@nexus/lib/actions/estimate-match'
 import { useDeferredValue, useMemo, useState } from 'react'
-import { type Address, zeroAddress } from 'viem'
+import type { Address } from 'viem'
 import { assetsIn } from '../ui/amount.tsx'
 import { Select } from '../ui/form.tsx'
 import { Headline } from '../ui/headline.tsx'
@@ -34,18 +33,20 @@ type Typed = Readonly<Record<number, string>>
 function RoundScreen({ state, changed }: { state: RoundState; changed: () => void }) {
   const words = useRoundWords()
   const { say, locale } = words
-  const { round, asset, tokens, said } = state
+  const { description, round, asset, tokens } = state
   const { terms, projects, poolAssets, phase } = round
   const [token, setToken] = useState(0)
   const [typed, setTyped] = useState<Typed>({})
   const [account, setAccount] = useState<Address | null>(null)
   const gifts = useMemo(() => giftsIn(typed, state, token), [typed, state, token])
   const counted = useDeferredValue(gifts) // a large round takes longer to compute than a key press
-  const after = useMemo(() => {
-    if (counted.size === 0) return said
-    const units = [...counted].map(([id, assets]) => [id, unitsOf(token, assets, round.terms.others)] as const)
-    return forecast(withGifts(round, account ?? zeroAddress, new Map(units)))
-  }, [counted, token, account, round, said])
+  const estimates = useMemo(() => {
+    // A project may have left the round since the amount was typed.
+    const donations = [...counted]
+      .filter(([projectId]) => description.projects[projectId]?.status === 'accepted')
+      .map(([projectId, assets]) => ({ projectId, token, assets }))
+    return estimateMatch({ round: description, donations, mode: 'add', account: account ?? undefined })
+  }, [counted, token, account, description])
   const title = formats.amount(locale, poolAssets, asset)
   const name = dataText(terms.metadataURI)
   const isOpen = phase === 'contribution'
@@ -89,7 +90,7 @@ function RoundScreen({ state, changed }: { state: RoundState; changed: () => voi
             key={project.projectId}
             state={state}
             project={project}
-            after={after}
+            estimate={estimates[project.projectId]}
             giftAsset={tokens[token] ?? asset}
             {...(isOpen && {
               typed: typed[project.projectId] ?? '',
@@ -141,7 +142,7 @@ function giftsIn(typed: Typed, { round, asset, tokens }: RoundState, token: numb
   return new Map(
     round.projects.flatMap(({ projectId, status }) => {
       const assets = assetsIn(typed[projectId] ?? '', tokens[token] ?? asset)
-      return assets !== null && status === 'accepted' ? [[projectId, assets] as const] : []
+      return assets !== null && assets <= MOST_GIFT && status === 'accepted' ? [[projectId, assets] as const] : []
     }),
   )
 }

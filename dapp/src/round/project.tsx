@@ -1,6 +1,6 @@
 import type { Asset } from '@nexus/cover/onchain/asset'
-import type { Forecast } from '@nexus/funding/chain/forecast'
-import type { ProjectOnChain, RoundOnChain } from '@nexus/funding/chain/round'
+import type { ProjectEstimate } from '@nexus/funding/chain/estimate'
+import type { ProjectOnChain } from '@nexus/funding/chain/round'
 import { AmountField } from '../ui/amount.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useRead } from '../ui/read.ts'
@@ -17,15 +17,11 @@ export function useTitle({ projectId, uri, dossierHash }: ProjectOnChain): strin
   return language === 'ar' ? `\u2068${data}\u2069` : data // so that quotes and dots around it stay in their place
 }
 
-/** The part of the pool that a project gets. The variant `clr-fund` adds up what people gave and what is matched. */
-const ofPool = ({ terms }: RoundOnChain, { matched }: Forecast, { projectId, contributed }: ProjectOnChain): bigint =>
-  (matched[projectId] ?? 0n) - (terms.variant === 'clr-fund' ? contributed : 0n)
-
 interface ProjectProps {
   state: RoundState
   project: ProjectOnChain
-  /** With what the reader typed. */
-  after: Forecast
+  /** With the donations that the reader typed. */
+  estimate: ProjectEstimate | undefined
   typed?: string
   /** The token in which gifts are typed. */
   giftAsset: Asset
@@ -33,13 +29,13 @@ interface ProjectProps {
   type?: (text: string) => void
 }
 
-export function Project({ state: { round, asset, said }, project, after, typed = '', giftAsset, type }: ProjectProps) {
+export function Project({ state: { round, asset }, project, estimate, typed = '', giftAsset, type }: ProjectProps) {
   const { say, locale } = useRoundWords()
   const title = useTitle(project)
   const { status, contributed, contributors, uri, heldUntil } = project
   const amount = (assets: bigint) => formats.amount(locale, assets, asset)
   const isFinal = round.status === 'matched'
-  const [before, matched] = [ofPool(round, said, project), ofPool(round, after, project)]
+  const { matchedAssets: matched = 0n, changeAssets = 0n } = estimate ?? {}
   return (
     <li>
       <h3>{title}</h3>
@@ -72,8 +68,7 @@ export function Project({ state: { round, asset, said }, project, after, typed =
                 changed={type}
               />
               <p role="status">
-                {matched > before &&
-                  say('project.through-you', { more: formats.about(locale, matched - before, asset) })}
+                {changeAssets > 0n && say('project.through-you', { more: formats.about(locale, changeAssets, asset) })}
               </p>
             </>
           )}

@@ -1,14 +1,16 @@
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
-import { matchDifferences } from '@nexus/funding/chain/compare'
-import { type Difference, type Forecast, forecast, isPostRight, tallyDifferences } from '@nexus/funding/chain/forecast'
-import { type RoundOnChain, readRound } from '@nexus/funding/chain/round'
+import type { Asset } from '@nexus/cover/onchain/asset'
+import type { RoundDescription } from '@nexus/funding/chain/describe'
+import type { Difference, Forecast } from '@nexus/funding/chain/forecast'
+import type { RoundOnChain } from '@nexus/funding/chain/round'
 import type { RoundsOnChain } from '@nexus/funding/chain/terms'
+import { getToken } from '@nexus/funding/chain/tokens'
 import { inputError } from '@nexus/kit/errors'
-import { revertDataOf } from '@nexus/runtime/failures'
 import { type Address, zeroAddress } from 'viem'
 import type { Suite } from '../chain/open.ts'
 
 export interface RoundState {
+  /** The result of `getRound`. The other fields are its parts. */
+  description: RoundDescription
   round: RoundOnChain
   asset: Asset
   /** Tokens that people can give, by their numbers in the round; the first is its asset. */
@@ -28,21 +30,18 @@ export const roundsOn = ({ client, chain, manifest }: Suite): RoundsOnChain => (
 })
 
 /** @throws NexusError `no-such-round` */
-export async function readRoundState(suite: Suite, address: Address): Promise<RoundState> {
-  const missing = () => inputError('no-such-round', `there is no funding round ${address}`)
-  if (!suite.manifest.funding) throw missing()
-  const round = await readRound(roundsOn(suite), address).catch(error => {
-    throw revertDataOf(error) === undefined ? error : missing()
-  })
-  const read = (token: Address) => assetAt(suite, token)
-  const [asset, others] = await Promise.all([
-    read(round.terms.asset),
-    Promise.all(round.terms.others.map(({ token }) => read(token))),
-  ])
-  const said = forecast(round)
+export async function readRoundState({ base, manifest }: Suite, address: Address): Promise<RoundState> {
+  if (!manifest.funding) throw inputError('no-such-round', `there is no funding round ${address}`)
+  const { getRound } = await import('@nexus/lib/actions/get-round') // the list of rounds on the first page does not need it
+  const description = await getRound(base, { manifest, round: address })
+  const { state, tokens, forecast, differences, isPostRight } = description
   return {
-    ...{ round, asset, tokens: [asset, ...others], said },
-    differences: [...tallyDifferences(round), ...(await matchDifferences(suite, round, said))],
-    isPostRight: isPostRight(round, said),
+    description,
+    round: state,
+    asset: getToken(description, 0),
+    tokens,
+    said: forecast,
+    differences,
+    isPostRight,
   }
 }
