@@ -1,9 +1,9 @@
 import { writeManifest } from '@nexus/chain/manifest'
 import { chooseAttestations, ensureAttestations } from '@nexus/deploy/network/attestations'
 import { readAttestationService, residentSchemaId } from '@nexus/funding/chain/eas'
+import { requireFunding } from '@nexus/funding/chain/network'
 import { ensureSingletonFactory } from '@nexus/runtime/create2'
 import type { PublicClient } from 'viem'
-import { fundingOf } from '../round/chain.ts'
 import type { WriteOptions } from '../shared/act.ts'
 import { openNetwork, reading } from '../shared/network.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
@@ -22,7 +22,7 @@ export async function deployAttestations(options: AttestationsOptions): Promise<
   const network = await openNetwork(options)
   const { manifest } = network
   const client = network.client as PublicClient
-  const funding = fundingOf(manifest)
+  const funding = requireFunding(manifest)
   const earlier = funding.attestations
   const isEas = earlier && (await reading(() => readAttestationService(client, earlier))).kind === 'eas'
   const kept = isEas ? earlier : undefined

@@ -1,43 +1,41 @@
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
-import { erc20Abi } from 'viem'
-import type { WriteOptions } from '../shared/act.ts'
+import { depositCalls, ordersAt, withdrawCall } from '@nexus/payments/fiat-bridge/contract'
+import { required } from '../shared/fields.ts'
 import { rows } from '../shared/output.ts'
-import { act, ordersAt, tokenOf } from './shared.ts'
+import { transaction } from '../shared/transaction.ts'
+import { assetField } from './fields.ts'
+import { tokenOf } from './shared.ts'
 
-type MoneyOptions = WriteOptions & { asset?: string }
-
-/** Adds to the balance from which a provider's bonds are taken. */
-export const deposit = (amount: string, options: MoneyOptions): Promise<void> =>
-  act(options, async ({ network, account }) => {
-    const at = ordersAt(network.manifest)
-    const asset = await tokenOf(network, options.asset)
-    const assets = parseAmount(amount, asset)
-    const approve = { label: 'let the contract take the money', address: asset.address, abi: erc20Abi }
+export const deposit = transaction({
+  description: 'As a provider: deposit money for bonds. Each order needs a bond of the same amount.',
+  example: '"5000 USDC"',
+  args: { amount: required('amount', 'Amount with its token, such as "5000 USDC"') },
+  options: { asset: assetField },
+  requires: ordersAt,
+  async plan(input, { network, account }) {
+    const asset = await tokenOf(network, input.asset)
+    const assets = parseAmount(input.amount, asset)
     return {
-      calls: [
-        { ...approve, functionName: 'approve', args: [at.address, assets] },
-        {
-          ...at,
-          label: 'deposit',
-          functionName: 'deposit',
-          args: [asset.address, account.address, assets],
-          afterOthers: true,
-        },
-      ],
+      calls: depositCalls(network.manifest, account.address, asset.address, assets),
       effects: { provider: account.address, assets },
       text: rows('Deposit money for bonds', [['amount', amountText(assets, asset)]]),
     }
-  })
+  },
+})
 
-/** Takes out what no order needs as a bond. */
-export const withdraw = (amount: string, options: MoneyOptions): Promise<void> =>
-  act(options, async ({ network, account }) => {
-    const at = ordersAt(network.manifest)
-    const asset = await tokenOf(network, options.asset)
-    const assets = parseAmount(amount, asset)
+export const withdraw = transaction({
+  description: 'As a provider: take out money that no order needs as a bond',
+  example: '"5000 USDC"',
+  args: { amount: required('amount', 'Amount with its token, such as "5000 USDC"') },
+  options: { asset: assetField },
+  requires: ordersAt,
+  async plan(input, { network, account }) {
+    const asset = await tokenOf(network, input.asset)
+    const assets = parseAmount(input.amount, asset)
     return {
-      calls: [{ ...at, label: 'withdraw', functionName: 'withdraw', args: [asset.address, assets] }],
+      calls: [withdrawCall(network.manifest, asset.address, assets)],
       effects: { provider: account.address, assets },
       text: rows('Withdraw money', [['amount', amountText(assets, asset)]]),
     }
-  })
+  },
+})

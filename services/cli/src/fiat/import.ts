@@ -2,28 +2,22 @@ import { existsSync } from 'node:fs'
 import { FIAT_COLUMNS } from '@nexus/cover/terms/distribution/fiat-table'
 import { csvLines } from '@nexus/kit/csv'
 import { inputError } from '@nexus/kit/errors'
+import { readInbox } from '@nexus/payments/fiat-bridge/contract'
 import { recipientIdOf } from '@nexus/payments/fiat-bridge/order'
 import { createVaultKey, openVault } from '@nexus/payments/fiat-bridge/vault'
 import { readPeople } from '@nexus/payments/people'
 import { readTemplate } from '@nexus/payments/template'
 import { writeProblems } from '../pay/import.ts'
 import { count, lines, MAX_BYTES, nameOf, now, people, reading, writePrivate } from '../pay/shared.ts'
+import type { Input } from '../shared/fields.ts'
 import { readBytes, requireAbsent } from '../shared/files.ts'
-import { type NetworkOptions, openNetwork, reading as readingChain } from '../shared/network.ts'
+import { openNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
-import { ordersAt, type VaultOptions, vaultFiles } from './shared.ts'
+import type { importOptions } from './fields.ts'
+import { vaultFiles } from './shared.ts'
 
-interface ImportOptions extends VaultOptions, NetworkOptions {
-  template: string
-  consent: string
-  by?: string
-  initiator?: string
-  approver?: string
-  accounts?: string
-  dryRun?: true
-  json?: true
-}
+type ImportOptions = Input<typeof importOptions>
 
 /** Keeps the people of a spreadsheet in the vault, and writes the accounts on chain where their money can arrive. */
 export async function importPayees(file: string, options: ImportOptions): Promise<void> {
@@ -48,14 +42,11 @@ export async function importPayees(file: string, options: ImportOptions): Promis
     }
     if (pair && options.accounts) {
       const network = await openNetwork(options)
-      const rows = await readingChain(() =>
-        Promise.all(
-          read.people.map(async ({ person, amount }) => {
-            const recipientId = recipientIdOf({ ...pair, id: vault.recipientKey(person) })
-            const call = { ...ordersAt(network.manifest), functionName: 'accountOf', args: [recipientId] } as const
-            return [await network.client.readContract(call), `${amount}`, recipientId, pair.initiator, pair.approver]
-          }),
-        ),
+      const rows = await Promise.all(
+        read.people.map(async ({ person, amount }) => {
+          const recipientId = recipientIdOf({ ...pair, id: vault.recipientKey(person) })
+          return [await readInbox(network, recipientId), `${amount}`, recipientId, pair.initiator, pair.approver]
+        }),
       )
       const [account, ...forKeepers] = FIAT_COLUMNS
       await writePrivate(options.accounts, csvLines([[account, 'weight', ...forKeepers], ...rows]))

@@ -1,15 +1,11 @@
-import { amountText, assetAt } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/cover/onchain/asset'
 import { inputError, tryAgainError, verificationError } from '@nexus/kit/errors'
-import { formatUtcSeconds } from '@nexus/kit/time'
 import { moneyText } from '@nexus/payments/currency'
 import { currencyCode, railName } from '@nexus/payments/fiat-bridge/order'
-import { readReceiptCode, receiptCodeOf } from '@nexus/payments/fiat-bridge/receipt-code'
-import { readEvents } from '@nexus/runtime/events'
+import { findReceipt } from '@nexus/payments/fiat-bridge/receipt'
+import { readReceiptCode } from '@nexus/payments/fiat-bridge/receipt-code'
 import { type LookOptions, look } from '../shared/look.ts'
-import type { Network } from '../shared/network.ts'
 import { emit, rows } from '../shared/output.ts'
-import { STATES } from './known-orders.ts'
-import { ordersAt } from './shared.ts'
 
 const MEANINGS = {
   none: 'the contract does not know this order',
@@ -18,41 +14,6 @@ const MEANINGS = {
   paid: 'the payment committee has confirmed the payment, and its answer is final',
   returned: 'it was not paid, and the money is owed to the person again',
 } as const
-
-/** The code names the block of its order, so the cost does not grow with the age of the chain. */
-async function findReceipt(network: Network, { code, blockNumber }: { code: string; blockNumber: bigint }) {
-  const { client } = network
-  const at = ordersAt(network.manifest)
-  const isOfChain = blockNumber >= network.manifest.deployedAtBlock && blockNumber <= (await client.getBlockNumber())
-  const range = { fromBlock: blockNumber, toBlock: blockNumber }
-  const opened = isOfChain ? await readEvents(client, { ...at, eventName: 'OrderOpened', strict: true, ...range }) : []
-  const found = opened.find(({ args }) => receiptCodeOf(blockNumber, args.orderId) === code)
-  if (!found)
-    throw verificationError(
-      'no-such-payment',
-      `no payment of this network has the code ${code}: check it for typing errors`,
-      { code },
-    )
-  const { order } = found.args
-  // The ID is computed from the order, so the state below is that of these amounts, whatever the endpoint's event says.
-  const orderId = await client.readContract({ ...at, functionName: 'orderIdOf', args: [order] })
-  const [[state], account, asset, { timestamp }] = await Promise.all([
-    client.readContract({ ...at, functionName: 'progressOf', args: [orderId] }),
-    client.readContract({ ...at, functionName: 'accountOf', args: [order.recipientId] }),
-    assetAt(network, order.asset),
-    client.getBlock({ blockNumber }),
-  ])
-  const approvedAt = formatUtcSeconds(Number(timestamp))
-  return {
-    orderId,
-    order,
-    account,
-    asset,
-    approvedAt,
-    state: STATES[state] ?? 'none',
-    transaction: found.transactionHash,
-  }
-}
 
 /** Shows the payment of a receipt from the chain alone. It needs no vault, and names no person. */
 export async function checkReceipt(text: string, options: LookOptions): Promise<void> {

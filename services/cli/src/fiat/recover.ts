@@ -1,40 +1,72 @@
-import { encodeFunctionData } from 'viem'
+import { answersSchema } from '@nexus/payments/fiat-bridge/answers'
+import { ordersAt } from '@nexus/payments/fiat-bridge/contract'
+import { planAnswers, planRecovery, planUnpaid } from '@nexus/payments/fiat-bridge/recovery'
+import { parseConfig } from '@nexus/runtime/config'
 import { count } from '../pay/shared.ts'
-import type { WriteOptions } from '../shared/act.ts'
-import { reading } from '../shared/network.ts'
+import { required, requiredList } from '../shared/fields.ts'
+import { readJson, requireAbsent, writeJson } from '../shared/files.ts'
 import { rows } from '../shared/output.ts'
-import { knownOrders } from './known-orders.ts'
-import { act, ordersAt } from './shared.ts'
+import { transaction } from '../shared/transaction.ts'
 
-const MAX_BATCH = 50
-
-/** Ends orders that no provider took in time or whose provider vanished, and takes the bonds of providers that said nothing. */
-export const recover = (options: WriteOptions): Promise<void> =>
-  act(options, async ({ network }) => {
-    const at = ordersAt(network.manifest)
-    const orders = await reading(() => knownOrders(network))
-    const [left, silent] = [orders.filter(({ isLeft }) => isLeft), orders.filter(({ isSilent }) => isSilent)]
-    const data = [
-      ...left.map(({ order }) => encodeFunctionData({ abi: at.abi, functionName: 'giveBack', args: [order] })),
-      ...silent.map(({ order }) => encodeFunctionData({ abi: at.abi, functionName: 'takeBond', args: [order] })),
-    ]
-    const batches = Array.from({ length: Math.ceil(data.length / MAX_BATCH) }, (_, n) =>
-      data.slice(n * MAX_BATCH, (n + 1) * MAX_BATCH),
-    )
+export const recover = transaction({
+  description:
+    'Get back the money of orders that no provider took in time, and take the bonds of providers that did not answer. Anyone can do this.',
+  example: '',
+  requires: ordersAt,
+  async plan(_, { network }) {
+    const { calls, returned, bonds } = await planRecovery(network)
     return {
-      calls: batches.map(batch => ({
-        ...at,
-        label: `end ${count(batch.length, 'order')}`,
-        functionName: 'multicall',
-        args: [batch],
-      })),
-      effects: { returned: left.length, bonds: silent.length },
+      calls,
+      effects: { returned, bonds },
       text:
-        data.length === 0
+        calls.length === 0
           ? 'no provider is late'
           : rows('Act on providers that are late', [
-              ['money comes back', count(left.length, 'order')],
-              ['bonds are lost', count(silent.length, 'order')],
+              ['money comes back', count(returned, 'order')],
+              ['bonds are lost', count(bonds, 'order')],
             ]),
     }
-  })
+  },
+})
+
+export const unpaid = transaction({
+  description:
+    'Have the payment committee state that orders of a silent provider were not paid, so that the money comes back',
+  example: '0x… --member https://member-1.example.org https://member-2.example.org --out answers.json',
+  args: { orders: requiredList('orders', 'IDs of the orders') },
+  options: {
+    member: requiredList('urls', 'URLs of the members of the committee'),
+    out: required('file', 'New file for the answers, which `nexus fiat apply` needs'),
+  },
+  requires: ordersAt,
+  async plan({ orders: ids, member, out }, { network }) {
+    await requireAbsent(out)
+    const { call, answers, signatures } = await planUnpaid(network, ids, member)
+    const orders = answers.answers.length
+    return {
+      calls: [call],
+      effects: { orders, signatures },
+      text: rows('State that orders were not paid', [
+        ['orders', `${orders}`],
+        ['confirmed by', count(signatures, 'member')],
+        ['next', `once nobody can dispute it any more: nexus fiat apply ${out}`],
+      ]),
+      before: () => writeJson(out, answers),
+    }
+  },
+})
+
+export const apply = transaction({
+  description: 'Apply answers of the payment committee, once nobody can dispute them any more. Anyone can do this.',
+  example: 'answers.json',
+  args: { file: required('file', 'File from `nexus fiat unpaid`') },
+  requires: ordersAt,
+  async plan({ file }, { network }) {
+    const { calls, orders } = await planAnswers(network, parseConfig(await readJson(file), answersSchema, file))
+    return {
+      calls,
+      effects: { orders },
+      text: orders === 0 ? 'all these orders have an answer' : `Answer ${count(orders, 'order')}`,
+    }
+  },
+})

@@ -1,38 +1,15 @@
 import { homedir } from 'node:os'
 import path from 'node:path'
-import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
-import type { Manifest } from '@nexus/chain/manifest'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import type { Readable } from '@nexus/cover/onchain/reading'
-import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { inputError } from '@nexus/kit/errors'
 import { openVault, type Vault, type VaultEntry } from '@nexus/payments/fiat-bridge/vault'
-import type { Command } from 'commander'
 import type { Address } from 'viem'
-import { acting } from '../shared/act.ts'
-import { asVerdict } from '../shared/refusal.ts'
+import type { Input } from '../shared/fields.ts'
 import { parseAddress } from '../shared/suite.ts'
+import type { vaultOptions } from './fields.ts'
 
-/** @throws NexusError `no-fiat-orders` */
-export function ordersAt({ fiatOrders }: Manifest) {
-  if (fiatOrders) return { address: fiatOrders, abi: fiatOrdersAbi } as const
-  throw inputError(
-    'no-fiat-orders',
-    'this deployment has no contract for payouts to bank accounts: the manifest names none',
-  )
-}
-
-export const { act } = acting({ abi: eventsAndErrorsAbi, requires: ordersAt, verdict: asVerdict })
-
-export interface VaultOptions {
-  vault?: string
-  vaultKey?: string
-}
-
-export const withVault = (command: Command): Command =>
-  command
-    .option('--vault <folder>', 'Folder with the encrypted names and account numbers (default: ~/.nexus/payees)')
-    .option('--vault-key <file>', 'Key of the vault; keep it apart from its backups (default: ~/.nexus/payees.key)')
+export type VaultOptions = Input<typeof vaultOptions>
 
 export const vaultFiles = ({ vault, vaultKey }: VaultOptions): { folder: string; keyFile: string } => {
   const home = path.join(process.env['HOME'] || homedir(), '.nexus')

@@ -2,12 +2,12 @@ import { csvText } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { currencyDecimals } from '@nexus/payments/currency'
+import { knownOrders } from '@nexus/payments/fiat-bridge/known-orders'
 import { currencyCode } from '@nexus/payments/fiat-bridge/order'
 import { count, lines, writePrivate } from '../pay/shared.ts'
 import { requireAbsent } from '../shared/files.ts'
 import { type LookOptions, look } from '../shared/look.ts'
 import { emit } from '../shared/output.ts'
-import { knownOrders } from './known-orders.ts'
 import { type VaultOptions, vaultOf } from './shared.ts'
 
 /** The answer for a person who asks. */

@@ -2,28 +2,21 @@ import path from 'node:path'
 import { csvText } from '@nexus/kit/csv'
 import { inputError } from '@nexus/kit/errors'
 import { moneyText } from '@nexus/payments/currency'
+import { type KnownOrder, knownOrders } from '@nexus/payments/fiat-bridge/known-orders'
 import { currencyCode } from '@nexus/payments/fiat-bridge/order'
 import { httpGateway, readGateway, type Sms } from '@nexus/payments/sms/gateway'
 import { isNew, outboxMigrations, release, type Sent, sendAll, writeAll } from '@nexus/payments/sms/outbox'
 import { languageOf, type SmsEvent, smsLanguages, smsText } from '@nexus/payments/sms/text'
 import { openStore } from '@nexus/runtime/sqlite'
 import { count, lines, writePrivate } from '../pay/shared.ts'
+import type { Input } from '../shared/fields.ts'
 import { requireAbsent } from '../shared/files.ts'
-import { type LookOptions, look } from '../shared/look.ts'
+import { look } from '../shared/look.ts'
 import { emit } from '../shared/output.ts'
-import { type KnownOrder, knownOrders } from './known-orders.ts'
-import { type Known, newestOf, type VaultOptions, vaultFiles, vaultOf } from './shared.ts'
+import type { smsOptions } from './fields.ts'
+import { type Known, newestOf, vaultFiles, vaultOf } from './shared.ts'
 
-interface SmsOptions extends LookOptions, VaultOptions {
-  pages: string
-  language: string
-  payer?: string
-  ask?: string
-  out?: string
-  gateway?: string
-  again?: true
-  dryRun?: true
-}
+type SmsOptions = Input<typeof smsOptions>
 
 /** The next message for a person, if there is one. */
 function eventOf({ state, isLate }: KnownOrder): SmsEvent | null {

@@ -2,21 +2,19 @@ import { csvText } from '@nexus/kit/csv'
 import { openLink, readConnection } from '@nexus/payments/connection'
 import { importOf, keepName, namesOf, type Payment, paymentsOf } from '@nexus/payments/ledger'
 import { countNames, inTurns, type NameCheck, type NameCounts } from '@nexus/payments/name-check'
+import type { Input } from '../shared/fields.ts'
 import { requireAbsent } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
-import { type LedgerOptions, lines, namesText, numberOf, withLedgerOf, writePrivate } from './shared.ts'
+import type { checkOptions } from './fields.ts'
+import { lines, namesText, numberOf, withLedgerOf, writePrivate } from './shared.ts'
 
 /** Opening the ledger takes longer than an answer. */
 const KEEP_AFTER = 200
 
-interface CheckOptions {
-  connection: string
-  out?: string
-  json?: true
-}
+type CheckOptions = Input<typeof checkOptions>
 
 /** Asks the bank for the names of an import. Who was answered clearly is not asked again. */
-export async function checkNames(text: string, options: CheckOptions & LedgerOptions): Promise<void> {
+export async function checkNames(text: string, options: CheckOptions): Promise<void> {
   const number = numberOf(text)
   if (options.out) await requireAbsent(options.out)
   const read = () =>
@@ -49,7 +47,7 @@ export async function checkNames(text: string, options: CheckOptions & LedgerOpt
 /** Shows how many names match, and writes a table of the others. */
 export async function tellNames(
   all: readonly { person: string; name: string; found: NameCheck | undefined }[],
-  { out, json }: Omit<CheckOptions, 'connection'>,
+  { out, json }: Pick<CheckOptions, 'out' | 'json'>,
   next: string,
 ): Promise<void> {
   const counts: NameCounts = countNames(all.map(({ found }) => found?.result))

@@ -11,22 +11,13 @@ import { type Problem, readPeople } from '@nexus/payments/people'
 import { readTemplate } from '@nexus/payments/template'
 import { placeText } from '@nexus/runtime/postgres'
 import { writeOutputs } from '../cover/backtest/write.ts'
+import type { Input } from '../shared/fields.ts'
 import { readBytes } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
-import { count, folderOf, lines, MAX_BYTES, nameOf, now, people, reading, type TrialOptions, using } from './shared.ts'
+import type { importOptions } from './fields.ts'
+import { count, folderOf, lines, MAX_BYTES, nameOf, now, people, reading, using } from './shared.ts'
 
-interface ImportOptions extends TrialOptions {
-  provider: string
-  purpose?: string
-  country?: string
-  currency?: string
-  balance?: string
-  decimalMark?: '.' | ','
-  encoding?: string
-  retry?: true
-  firstDay?: string
-  by?: string
-}
+type ImportOptions = Input<typeof importOptions>
 
 export async function importFile(file: string, options: ImportOptions): Promise<void> {
   const { provider, purpose, country, currency, dryRun = false } = options

@@ -3,16 +3,12 @@ import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
 import { isBank, readTemplate } from '@nexus/payments/template'
 import { terminationSignal } from '@nexus/runtime/lifecycle'
+import type { Input } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
+import type { sandboxOptions } from './fields.ts'
 import { count, lines } from './shared.ts'
 
-interface SandboxOptions {
-  days?: string
-  port?: string
-  provider?: string
-  tokenFile?: string
-  json?: true
-}
+type SandboxOptions = Input<typeof sandboxOptions>
 
 /** A bank or provider to practise with. Only this command loads it: nothing that pays in earnest does. */
 export async function runSandbox(folder: string, options: SandboxOptions): Promise<void> {

@@ -2,12 +2,12 @@ import { inputError } from '@nexus/kit/errors'
 import { endAccess, invite } from '@nexus/payments/approvers'
 import { terminationSignal } from '@nexus/runtime/lifecycle'
 import { addressOf } from '../shared/address.ts'
+import type { Input } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
-import { type LedgerOptions, now, openLedgerOf, using, withLedgerOf } from './shared.ts'
+import type { inviteOptions, serveOptions } from './fields.ts'
+import { now, openLedgerOf, using, withLedgerOf } from './shared.ts'
 
-interface ServeOptions extends LedgerOptions {
-  listen: string
-}
+type ServeOptions = Input<typeof serveOptions>
 
 /** Serves the page on which people approve imports with a login of their own. */
 export async function servePage(options: ServeOptions): Promise<void> {
@@ -40,10 +40,7 @@ export async function servePage(options: ServeOptions): Promise<void> {
   await server.close()
 }
 
-interface InviteOptions extends LedgerOptions {
-  url: string
-  end?: true
-}
+type InviteOptions = Input<typeof inviteOptions>
 
 /** Makes a link that gives one person an access of their own, or ends their access. */
 export function inviteApprover(name: string, options: InviteOptions): void {

@@ -8,6 +8,8 @@ import { hasLedger, openLedger, type Payment } from '@nexus/payments/ledger'
 import type { NameCounts } from '@nexus/payments/name-check'
 import { isPostgresUrl } from '@nexus/runtime/postgres'
 import type { Store } from '@nexus/runtime/sqlite'
+import type { Input } from '../shared/fields.ts'
+import type { ledgerOptions, trialOptions } from './fields.ts'
 
 export const MAX_BYTES = 128 * 1024 * 1024
 
@@ -19,13 +21,8 @@ export const writePrivate = (file: string, text: string): Promise<void> =>
     throw inputError('not-written', message, { file }, cause)
   })
 
-export interface LedgerOptions {
-  ledger?: string
-  json?: true
-}
-export interface TrialOptions extends LedgerOptions {
-  dryRun?: true
-}
+export type LedgerOptions = Input<typeof ledgerOptions>
+export type TrialOptions = Input<typeof trialOptions>
 
 /** Where the ledger is: a folder, or the URL of a PostgreSQL database. @throws NexusError `which-ledger` */
 export function folderOf({ ledger }: LedgerOptions): string {

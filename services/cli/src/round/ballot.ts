@@ -1,24 +1,10 @@
-import { type Ballot, giftBallotTypedData } from '@nexus/funding/chain/ballot'
-import { type GiftWish, giftWord, MOST_GIFT } from '@nexus/funding/chain/gift'
+import { MOST_GIFT } from '@nexus/funding/chain/gift'
+import type { SignedBallot } from '@nexus/funding/chain/signed-ballot'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
-import { type Account, type Address, getAddress, type Hex, isAddress, isHash } from 'viem'
+import { getAddress, type Hex, isAddress, isHash } from 'viem'
 import { z } from 'zod'
 import { readJson } from '../shared/files.ts'
-import type { RoundPermit } from './permit.ts'
-
-export type { Ballot }
-
-/** Gifts that somebody signed, as they are handed on. */
-export interface SignedBallot {
-  chainId: number
-  round: Address
-  ballot: Ballot
-  gifts: readonly GiftWish[]
-  /** Of the contributor, where that one pays. */
-  permits: readonly RoundPermit[]
-  signature: Hex
-}
 
 const address = z
   .string()
@@ -57,8 +43,12 @@ const schema = z.strictObject({
     .max(256),
   permits: z.array(
     z.strictObject({
-      ...{ token: z.int().min(0).max(7), v: z.int().min(27).max(28), deadline: seconds, assets: whole },
-      ...{ r: hash, s: hash },
+      token: z.int().min(0).max(7),
+      v: z.int().min(27).max(28),
+      deadline: seconds,
+      assets: whole,
+      r: hash,
+      s: hash,
     }),
   ),
   signature: z
@@ -83,20 +73,3 @@ export const ballotDocument = ({ ballot, gifts, permits, ...rest }: SignedBallot
   gifts: gifts.map(gift => ({ ...gift, assets: `${gift.assets}` })),
   permits: permits.map(permit => ({ ...permit, assets: `${permit.assets}` })),
 })
-
-/** Signs without a chain. */
-export function signBallot(
-  account: Account,
-  { chainId, round, ballot, gifts }: Pick<SignedBallot, 'chainId' | 'round' | 'ballot' | 'gifts'>,
-): Promise<Hex> {
-  if (!account.signTypedData) throw new Error('this key cannot sign typed data')
-  return account.signTypedData(giftBallotTypedData({ chainId, round, ballot, gifts }))
-}
-
-/** The arguments of `contributeFor`. */
-export const relayed = ({ ballot, gifts, signature }: SignedBallot, permits: readonly RoundPermit[]) => [
-  ballot,
-  gifts.map(giftWord),
-  permits,
-  signature,
-]

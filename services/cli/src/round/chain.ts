@@ -1,58 +1,62 @@
-import type { Manifest } from '@nexus/chain/manifest'
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
-import { type RoundOnChain, readRound } from '@nexus/funding/chain/round'
-import { type RoundsOnChain, type RoundTerms, readTerms, tokensOf } from '@nexus/funding/chain/terms'
-import { inputError } from '@nexus/kit/errors'
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { roundsOn } from '@nexus/funding/chain/network'
+import { readRound } from '@nexus/funding/chain/round'
+import { type RoundTokens, readRoundTokens } from '@nexus/funding/chain/tokens'
+import { inputError, NexusError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
-import type { RecordCall } from '../shared/act-by-role.ts'
-import type { Network } from '../shared/network.ts'
+import type { NamedCall, NamedPlan } from '../shared/named-calls.ts'
+import { type Network, reading } from '../shared/network.ts'
 import { parseAddress } from '../shared/suite.ts'
+import { phaseOf, type RoundView } from './text.ts'
 
-export { personAt } from '@nexus/funding/chain/person'
+/** Runs reads of a round. Commands report an unknown round as the factory's revert, with exit status 3. */
+export const readingRound = <T>(work: () => Promise<T>): Promise<T> =>
+  reading(work).catch(error => {
+    throw error instanceof NexusError && error.code === 'no-such-round' ? error.cause : error
+  })
 
-type Funding = NonNullable<Manifest['funding']>
-
-/** @throws NexusError `no-funding` */
-export function fundingOf({ funding }: Manifest): Funding {
-  if (funding) return funding
-  throw inputError('no-funding', 'funding rounds are not available on this chain: its manifest has no round factory')
-}
-
-/** The gate of rounds whose terms name none: `nexus round gate --save` writes it. */
-export const defaultGate = ({ contracts }: Manifest): Address | undefined => contracts?.['AttestationGate']
-
-export const roundsOn = ({ client, manifest }: Network): RoundsOnChain => ({
-  client,
-  factory: fundingOf(manifest).factory,
-  fromBlock: BigInt(manifest.deployedAtBlock),
-})
-
-/** A round's terms, and its tokens by number. A name for what it is in, where a token gives one. */
-export interface RoundTokens {
-  address: Address
-  terms: RoundTerms
-  tokens: readonly Asset[]
-}
-
-const describe = (network: Network, address: Address): Promise<Asset> =>
-  assetAt(network, address).catch(() => ({ address, symbol: 'units', decimals: 0 }))
-
-export async function tokensAt(network: Network, text: string): Promise<RoundTokens> {
-  const address = parseAddress(text)
-  const terms = await readTerms(roundsOn(network), address)
-  return { address, terms, tokens: await Promise.all(tokensOf(terms).map(token => describe(network, token))) }
-}
-
-export type RoundView = RoundTokens & { round: RoundOnChain }
+export const tokensAt = (network: Network, text: string): Promise<RoundTokens> =>
+  readingRound(() => readRoundTokens(network, parseAddress(text)))
 
 export async function roundAt(network: Network, text: string): Promise<RoundView> {
   const known = await tokensAt(network, text)
-  return { ...known, round: await readRound(roundsOn(network), known.address) }
+  return { ...known, round: await reading(() => readRound(roundsOn(network), known.address)) }
 }
 
-export const onRound = (address: Address, functionName: string, args: readonly unknown[] = []): RecordCall => ({
-  ...{ contract: 'QuadraticRound', address, function: functionName, args },
+export const onRound = (address: Address, functionName: string, args: readonly unknown[] = []): NamedCall => ({
+  contract: 'QuadraticRound',
+  address,
+  function: functionName,
+  args,
 })
+
+/** Names a call to a round, or the approval of one of its tokens. */
+export const toNamedCall = ({ address, functionName, args }: PlannedCall): NamedCall => ({
+  ...onRound(address, functionName, args),
+  contract: functionName === 'approve' ? 'Asset' : 'QuadraticRound',
+})
+
+/** Plans one step of a round. It adds the round and its phase to what the user sees. */
+export async function planStep(
+  network: Network,
+  round: Address,
+  describe: (view: RoundView) => NamedPlan | Promise<NamedPlan>,
+): Promise<NamedPlan> {
+  const view = await roundAt(network, round)
+  const step = await readingRound(async () => describe(view))
+  const { phase, what } = phaseOf(view.round)
+  return {
+    ...step,
+    effects: { round: view.address, ...step.effects },
+    rows: [['round', view.address], ['phase', `${phase}: ${what}`], ...step.rows],
+  }
+}
+
+/** Plans a call that takes no argument. */
+export const planPlainStep =
+  (functionName: 'voidBallots' | 'adoptResult' | 'lapse', title: string) =>
+  ({ round }: { round: Address }, { network }: { network: Network }): Promise<NamedPlan> =>
+    planStep(network, round, () => ({ title, calls: [onRound(round, functionName)], effects: {}, rows: [] }))
 
 /** @throws NexusError `bad-project`, `no-such-project` */
 export function projectOf({ round }: RoundView, text: string) {
@@ -84,16 +88,5 @@ export function tokenNamed({ tokens }: RoundTokens, text = '0'): number {
     {
       text,
     },
-  )
-}
-
-/** @throws NexusError for a number that the round has no token of */
-export function tokenOf({ tokens }: RoundTokens, index: number): Asset {
-  const token = tokens[index]
-  if (token) return token
-  throw inputError(
-    'no-such-token',
-    `token ${index} does not exist: the round accepts tokens 0 to ${tokens.length - 1}`,
-    { index },
   )
 }

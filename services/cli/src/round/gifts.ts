@@ -1,9 +1,9 @@
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { checkDonations } from '@nexus/funding/chain/donation'
 import { type GiftWish, MOST_GIFT } from '@nexus/funding/chain/gift'
+import { getToken, type RoundTokens } from '@nexus/funding/chain/tokens'
 import { inputError } from '@nexus/kit/errors'
-import { parseProject, type RoundTokens, tokenNamed, tokenOf } from './chain.ts'
-
-export { type Change, changesOf, giftsBefore } from '@nexus/funding/chain/changes'
+import { parseProject, tokenNamed } from './chain.ts'
 
 /**
  * `PROJECT=AMOUNT`: the amount in base units of `--token`, or with the symbol of a token of the round.
@@ -14,29 +14,24 @@ export function parseGift(tokens: RoundTokens, text: string, byDefault?: string)
   if (at < 1)
     throw inputError(
       'bad-gift',
-      `invalid donation "${text}": expected PROJECT=AMOUNT, such as 0="12.50 ${tokenOf(tokens, 0).symbol}"`,
+      `invalid donation "${text}": expected PROJECT=AMOUNT, such as 0="12.50 ${getToken(tokens, 0).symbol}"`,
       { text },
     )
   const amount = text.slice(at + 1).trim()
   const symbol = /\s*([A-Za-z]\S*)$/.exec(amount)?.[1]
   const token = tokenNamed(tokens, symbol ?? byDefault)
-  const assets = parseAmount(amount, tokenOf(tokens, token))
+  const assets = parseAmount(amount, getToken(tokens, token))
   if (assets > MOST_GIFT)
     throw inputError('bad-gift', `invalid donation "${text}": expected at most ${MOST_GIFT} base units`, { text })
   return { projectId: parseProject(text.slice(0, at)), token, assets }
 }
 
 export function parseGifts(tokens: RoundTokens, texts: readonly string[], byDefault?: string): GiftWish[] {
-  const gifts = texts.map(text => parseGift(tokens, text, byDefault))
-  const seen = new Set<string>()
-  for (const { projectId, token } of gifts) {
-    const key = `${projectId} ${token}`
-    if (seen.has(key))
-      throw inputError('bad-gift', `project ${projectId} is given twice: add up the amounts`, { projectId })
-    seen.add(key)
-  }
-  return gifts
+  return checkDonations(
+    tokens,
+    texts.map(text => parseGift(tokens, text, byDefault)),
+  )
 }
 
 export const giftText = (tokens: RoundTokens, { projectId, token, assets }: GiftWish): string =>
-  `project ${projectId}: ${assets === 0n ? 'nothing' : amountText(assets, tokenOf(tokens, token))}`
+  `project ${projectId}: ${assets === 0n ? 'nothing' : amountText(assets, getToken(tokens, token))}`

@@ -1,88 +1,14 @@
-import { requireMatchPosts } from '@nexus/chain/frozen'
-import { isPosted, offeredVariants, type RoundTerms, variantNames } from '@nexus/funding/chain/terms'
-import { inputError } from '@nexus/kit/errors'
-import { explainIssues } from '@nexus/kit/issues'
-import { parseUtcSeconds } from '@nexus/kit/time'
-import { type Address, getAddress, isAddress, zeroAddress } from 'viem'
-import { z } from 'zod'
+import { type RoundTerms, variantNames } from '@nexus/funding/chain/terms'
+import { parseRoundTerms } from '@nexus/funding/chain/terms-document'
 import { assetOf } from '../commons/options.ts'
 import { readJson } from '../shared/files.ts'
 import type { Network } from '../shared/network.ts'
-import { defaultGate } from './chain.ts'
 
-const address = z.string().refine(text => isAddress(text), 'an address')
-const time = z.string().regex(/^\d{4}-\d\d-\d\d/, 'a UTC time such as 2026-02-01T00:00:00Z')
-const whole = z.string().regex(/^[1-9]\d{0,38}$/, 'a whole number above 0, as text')
-const bps = z.int().min(1).max(10_000)
-
-const schema = z.strictObject({
-  version: z.literal(1),
-  /** A symbol of the manifest, or an address. */
-  asset: z.string().min(1),
-  variant: z.enum(variantNames),
-  capBps: bps.default(10_000),
-  applyUntil: time,
-  contributeFrom: time,
-  contributeUntil: time,
-  reviewUntil: time,
-  payoutUntil: time,
-  reviewer: address,
-  /** Left out: the gate in the manifest. */
-  gate: address.optional(),
-  /** Of `pairwise`: M, in base units. */
-  parameter: whole.optional(),
-  milestoneBps: z.array(bps).min(1).max(6).default([10_000]),
-  others: z
-    .array(z.strictObject({ token: address, unitsWad: whole }))
-    .max(7)
-    .default([]),
-  metadataURI: z.string().min(1).max(2_048),
-})
-
-/** Reads a round's terms, and refuses what no round can have with its place. @throws NexusError `bad-terms` */
+/** @throws NexusError `bad-terms` */
 export async function readTermsFile(network: Network, file: string): Promise<RoundTerms> {
-  const json = await readJson(file)
-  const parsed = schema.safeParse(json)
-  if (!parsed.success) throw inputError('bad-terms', `${file}: ${explainIssues(parsed.error, json)[0]}`, { file })
-  const { parameter, variant, others, milestoneBps } = parsed.data
-  if (!(offeredVariants as readonly string[]).includes(variant))
-    throw inputError(
-      'bad-terms',
-      `${file}: new rounds no longer offer the variant ${variant}: use ${offeredVariants.join(', ')}`,
-      { file, variant },
-    )
-  if (isPosted(variant) !== (parameter !== undefined))
-    throw inputError(
-      'bad-terms',
-      `${file}: ${isPosted(variant) ? `parameter is missing: the variant ${variant} needs it` : `remove parameter: the variant ${variant} has none`}`,
-      {
-        file,
-      },
-    )
-  const sum = milestoneBps.reduce((a, b) => a + b, 0)
-  if (sum !== 10_000)
-    throw inputError('bad-terms', `${file}: milestoneBps add up to ${sum}, expected 10000`, { file, sum })
-  const gate = parsed.data.gate ?? defaultGate(network.manifest)
-  if (!gate)
-    throw inputError('bad-terms', `${file}: gate is missing: give its address, or run \`nexus round gate --save\``, {
-      file,
-    })
-  const { address: asset } = await assetOf(network, { asset: parsed.data.asset })
-  const at = (name: 'applyUntil' | 'contributeFrom' | 'contributeUntil' | 'reviewUntil' | 'payoutUntil') =>
-    parseUtcSeconds(parsed.data[name])
-  return {
-    ...{ asset, variant, milestoneBps, capBps: parsed.data.capBps, metadataURI: parsed.data.metadataURI },
-    ...{ applyUntil: at('applyUntil'), contributeFrom: at('contributeFrom'), reviewUntil: at('reviewUntil') },
-    ...{ contributeUntil: at('contributeUntil'), payoutUntil: at('payoutUntil') },
-    reviewer: checksum(parsed.data.reviewer),
-    gate: checksum(gate),
-    results: isPosted(variant) ? requireMatchPosts(network.manifest) : zeroAddress,
-    postedParameter: BigInt(parameter ?? 0),
-    others: others.map(one => ({ token: checksum(one.token), unitsWad: BigInt(one.unitsWad) })),
-  }
+  const terms = parseRoundTerms(file, await readJson(file), network.manifest)
+  return { ...terms, asset: (await assetOf(network, { asset: terms.asset })).address }
 }
-
-const checksum = (text: string): Address => getAddress(text)
 
 /** The terms in the form of the contract's `openRound`. */
 export const termsArgument = (terms: RoundTerms) => ({ ...terms, variant: variantNames.indexOf(terms.variant) })

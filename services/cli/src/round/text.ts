@@ -1,14 +1,17 @@
 import { amountText } from '@nexus/cover/onchain/asset'
 import { bar, percent } from '@nexus/funding/bars'
+import { phaseEndsAt } from '@nexus/funding/chain/describe'
 import { type Difference, type Forecast, isPostRight } from '@nexus/funding/chain/forecast'
 import type { RemovedDonor, RoundOnChain } from '@nexus/funding/chain/round'
 import { isPosted } from '@nexus/funding/chain/terms'
+import { getToken, type RoundTokens } from '@nexus/funding/chain/tokens'
 import { largest } from '@nexus/funding/share'
 import { printable } from '@nexus/kit/printable'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { table } from '../fund/text.ts'
 import { type Row, rows } from '../shared/output.ts'
-import { type RoundTokens, type RoundView, tokenOf } from './chain.ts'
+
+export type RoundView = RoundTokens & { round: RoundOnChain }
 
 const BAR = 32
 const MOST_ROWS = 40
@@ -18,36 +21,30 @@ export const LAPSED = 'no result became final in time, so every match is 0'
 export const WRONG_RESULT =
   'the round has adopted a result that its donations do not give, and pays other matches than these'
 
-/** The steps that are possible in a phase, and until when; unix seconds. */
-export function phaseOf({ phase, terms, timestamp, hasLapsed }: RoundOnChain): {
-  phase: string
-  what: string
-  until: number | null
-} {
-  if (hasLapsed)
-    return {
-      phase,
-      what: `${LAPSED}. Projects get only their donations, and the pool goes back to its funders`,
-      until: null,
-    }
-  const isApplying = timestamp < terms.applyUntil
+/** The phase of a round, what is possible in it, and until when, in unix seconds. */
+export const phaseOf = (round: RoundOnChain): { phase: string; what: string; until: number | null } => ({
+  phase: round.phase,
+  what: phaseText(round),
+  until: phaseEndsAt(round),
+})
+
+function phaseText({ phase, terms, timestamp, hasLapsed }: RoundOnChain): string {
+  if (hasLapsed) return `${LAPSED}. Projects get only their donations, and the pool goes back to its funders`
   switch (phase) {
     case 'application':
-      return isApplying
-        ? { phase, what: 'projects can apply', until: terms.applyUntil }
-        : { phase, what: 'the reviewer accepts or rejects applications', until: terms.contributeFrom }
+      return timestamp < terms.applyUntil ? 'projects can apply' : 'the reviewer accepts or rejects applications'
     case 'contribution':
-      return { phase, what: 'people can donate', until: terms.contributeUntil }
+      return 'people can donate'
     case 'review':
-      return { phase, what: 'the reviewer can disqualify projects', until: terms.reviewUntil }
+      return 'the reviewer can disqualify projects'
     case 'matching':
-      return { phase, what: isPosted(terms.variant) ? POSTED : PUSHED, until: null }
+      return isPosted(terms.variant) ? POSTED : PUSHED
     case 'payout':
       return timestamp < terms.payoutUntil
-        ? { phase, what: 'projects are paid by milestone', until: terms.payoutUntil }
-        : { phase, what: 'projects can collect all that is left of their match', until: null }
+        ? 'projects are paid by milestone'
+        : 'projects can collect all that is left of their match'
     default:
-      return { phase, what: 'all money can be refunded', until: null }
+      return 'all money can be refunded'
   }
 }
 
@@ -82,7 +79,7 @@ function leftoverNote(view: RoundView): string {
   if (leftoverAssets === 0n) return view.round.hasLapsed ? ', the pool was returned to its funders' : ''
   return forfeited === 0n
     ? ', for the funders of the pool'
-    : `, of which ${amountText(forfeited, tokenOf(view, 0))} was forfeited and goes to the commons`
+    : `, of which ${amountText(forfeited, getToken(view, 0))} was forfeited and goes to the commons`
 }
 
 function removalText({ address, terms, timestamp }: RoundOnChain, donor: RemovedDonor): string {
@@ -105,7 +102,7 @@ function checkText(round: RoundOnChain, said: Forecast, differences: readonly Di
 /** A round for people: where it stands, and the match as bars, as large as they would be now. */
 export function roundText(view: RoundView, said: Forecast, differences: readonly Difference[]): string {
   const { round, tokens } = view
-  const asset = tokenOf(view, 0)
+  const asset = getToken(view, 0)
   const text = (assets: bigint) => amountText(assets, asset)
   const { phase, what, until } = phaseOf(round)
   const isStanding = round.status === 'matched'

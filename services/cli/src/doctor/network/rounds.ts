@@ -1,17 +1,17 @@
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { readAttestationService } from '@nexus/funding/chain/eas'
 import { readGate } from '@nexus/funding/chain/gate'
+import { defaultGate, requireFunding } from '@nexus/funding/chain/network'
 import { readEvents } from '@nexus/runtime/events'
 import { bad, type Finding, good } from '@nexus/runtime/finding'
 import type { Address } from 'viem'
-import { defaultGate, fundingOf } from '../../round/chain.ts'
 import type { Network } from '../../shared/network.ts'
 
 const ADD_SERVICE = '`nexus deploy attestations`'
 const ADD_GATE = '`nexus round gate --attester ADDRESS --threshold 1 --save`'
 
 export async function checkAttestations({ client, manifest }: Network): Promise<Finding> {
-  const { attestations } = fundingOf(manifest)
+  const { attestations } = requireFunding(manifest)
   if (!attestations) return bad('EAS', 'the manifest names no attestation service, which rounds need', ADD_SERVICE)
   const service = await readAttestationService(client, attestations)
   if (service.kind === 'no-contract') return bad('EAS', `${attestations} has no code on this chain`, ADD_SERVICE)
@@ -35,7 +35,7 @@ export async function checkGate(network: Network): Promise<Finding> {
 /** The gate of the newest round. */
 async function lastGate({ client, manifest }: Network): Promise<Address | undefined> {
   const opened = await readEvents(client, {
-    address: fundingOf(manifest).factory,
+    address: requireFunding(manifest).factory,
     abi: roundFactoryAbi,
     eventName: 'RoundOpened',
     fromBlock: BigInt(manifest.deployedAtBlock),

@@ -1,0 +1,1 @@
+export { type PlannedClaims, planClaims } from '@nexus/cover/onchain/distribution/claims'

@@ -1,0 +1,1 @@
+export { type KnownOrder, knownOrders } from '@nexus/payments/fiat-bridge/known-orders'

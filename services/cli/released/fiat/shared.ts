@@ -1,0 +1,14 @@
+import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
+import { ordersAt } from '@nexus/payments/fiat-bridge/contract'
+import type { Command } from 'commander'
+import { vaultOptions } from '../../src/fiat/fields.ts'
+import { acting } from '../../src/shared/act.ts'
+import { addOptions } from '../../src/shared/define.ts'
+import { asVerdict } from '../../src/shared/refusal.ts'
+
+export { ordersAt } from '@nexus/payments/fiat-bridge/contract'
+export { type Known, newestOf, tokenOf, type VaultOptions, vaultFiles, vaultOf } from '../../src/fiat/shared.ts'
+
+export const withVault = (command: Command): Command => addOptions(command, vaultOptions)
+
+export const { act } = acting({ abi: eventsAndErrorsAbi, requires: ordersAt, verdict: asVerdict })

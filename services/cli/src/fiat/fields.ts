@@ -1,0 +1,66 @@
+import { byField } from '../pay/fields.ts'
+import { flag, jsonOption, optional, required, withDefault } from '../shared/fields.ts'
+import { lookOptions } from '../shared/look.ts'
+import { networkOptions } from '../shared/network-options.ts'
+import { signerOptions } from '../shared/signer.ts'
+
+export const vaultOptions = {
+  vault: optional('folder', 'Folder with the encrypted names and account numbers (default: ~/.nexus/payees)'),
+  vaultKey: optional('file', 'Key of the vault; keep it apart from its backups (default: ~/.nexus/payees.key)'),
+}
+
+export const assetField = optional('token', 'Symbol or address of the token (default: the only one of the deployment)')
+const templateField = required(
+  'name',
+  'How people are paid: mobile-money, bank, or a file of your own (.json), as `nexus pay import` takes them with --provider',
+)
+
+export const importOptions = {
+  template: templateField,
+  consent: required('text', 'How these people agreed that you keep their data, such as "signed forms, May"'),
+  by: byField,
+  initiator: optional('address', 'Account that will sign the orders of these people'),
+  approver: optional('address', 'Account of another person, who will approve them'),
+  accounts: optional('file', 'New table of their accounts on chain, for `nexus distribution list`'),
+  dryRun: flag('Show what would happen, but write nothing'),
+  ...networkOptions,
+  ...vaultOptions,
+  ...jsonOption,
+}
+
+export const orderOptions = {
+  approver: optional('address', 'Account of the person who approves, as in the import'),
+  due: optional(
+    'file',
+    'File from the folder "orders" of a keeper. It names the approver and the token, and only its people are paid',
+  ),
+  provider: required('address', 'Account of the provider that pays'),
+  template: templateField,
+  rate: required('number', 'Agreed rate: how much of the currency one token is worth, such as 0.92'),
+  out: required('file', 'New file for the orders. It names no person'),
+  asset: assetField,
+  sendDays: withDefault(optional('days', 'Days in which the provider can take the orders'), '7'),
+  answerDays: withDefault(optional('days', 'Days after that in which it must answer'), '21'),
+  retry: flag('Pay also those again whose payment was refused and whose account is still the same'),
+  dryRun: flag('Show what would happen, but write nothing'),
+  ...networkOptions,
+  ...signerOptions,
+  ...vaultOptions,
+  ...jsonOption,
+}
+
+export const smsOptions = {
+  pages: required('url', 'Your web pages, such as https://pay.example.org: messages link to the receipt'),
+  out: optional('file', 'New table (CSV) of numbers and messages, to upload to a gateway'),
+  gateway: optional('file', 'Gateway that sends them (JSON), described in services/payments/src/sms/README.md'),
+  payer: optional('name', 'Who pays, as people know it. Without it, messages look like those of strangers'),
+  ask: optional('phone', 'Phone number or place where people can ask'),
+  language: withDefault(
+    optional('language', 'For people whose language is not in the spreadsheet: en, fr, es, sw or ar'),
+    'en',
+  ),
+  again: flag('Send those again that the gateway refused or did not answer'),
+  dryRun: flag('Show how many would be sent, but send nothing'),
+  ...lookOptions,
+  ...vaultOptions,
+}

@@ -1,0 +1,72 @@
+import { windowsEncodings } from '@nexus/kit/tables/windows'
+import { flag, jsonOption, oneOf, optional, required, withDefault } from '../shared/fields.ts'
+
+export const ledgerOptions = {
+  ledger: optional(
+    'folder',
+    'Ledger, which knows who was paid: a folder, or the URL of a PostgreSQL database (default: DATABASE_URL, or ~/.nexus/payments)',
+  ),
+  ...jsonOption,
+}
+export const trialOptions = { ...ledgerOptions, dryRun: flag('Show what would happen, but write nothing') }
+
+export const connectionField = required(
+  'file',
+  'Address and credentials of the bank (JSON), described in services/payments/README.md',
+)
+export const byField = optional('name', 'Your name (default: your user name on this computer)')
+
+export const importOptions = {
+  provider: required(
+    'name',
+    'Who pays: mobile-money, bank, or a file of your own (.json): a template, or the settings of a bank account',
+  ),
+  purpose: optional('name', 'What is paid. Each person gets one payment for it (default: the name of the file)'),
+  country: optional('code', 'Country of the phone numbers, such as UG (default: that of the template)'),
+  currency: optional('code', 'Currency of the amounts, such as UGX (default: that of the template)'),
+  decimalMark: optional('mark', 'What stands before the decimals of amounts, if that is not clear', oneOf(['.', ','])),
+  encoding: optional(
+    'name',
+    'How a text file that is not Unicode was saved, if that is not clear',
+    oneOf<string>(windowsEncodings),
+  ),
+  balance: optional(
+    'amount',
+    'What your account at the provider holds, such as 181200000: nothing is imported if it is too low',
+  ),
+  firstDay: optional(
+    'date',
+    'Pay one place a day from this day on, such as 2026-05-04, so that agents have enough cash. The spreadsheet needs the column place',
+  ),
+  retry: flag('Pay also those again whose payment was refused and whose number is still the same'),
+  by: byField,
+  ...trialOptions,
+}
+
+export const checkOptions = {
+  connection: connectionField,
+  out: optional('file', 'New table (CSV) of the people whose name does not match'),
+  ...ledgerOptions,
+}
+
+export const serveOptions = {
+  listen: withDefault(optional('host:port', 'Where browsers reach it'), '127.0.0.1:7440'),
+  ...ledgerOptions,
+}
+
+export const inviteOptions = {
+  url: withDefault(optional('url', 'Address of the page, as the person reaches it'), 'http://127.0.0.1:7440'),
+  end: flag('End the access of this person'),
+  ...ledgerOptions,
+}
+
+export const sandboxOptions = {
+  days: optional('count', 'Let so many days pass, write what the bank answers until then, and stop'),
+  port: optional('number', 'Run until it is stopped, and take files over HTTP too, on this computer only'),
+  provider: optional(
+    'name',
+    'Be a provider that takes spreadsheets, such as mobile-money or a template of your own (.json), in place of a bank',
+  ),
+  tokenFile: optional('file', 'Over HTTP, take only requests with the bearer token in this file'),
+  ...jsonOption,
+}

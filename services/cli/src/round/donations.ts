@@ -1,0 +1,273 @@
+import { amountText } from '@nexus/cover/onchain/asset'
+import type { Change } from '@nexus/funding/chain/changes'
+import type { GiftWish } from '@nexus/funding/chain/gift'
+import { personAt } from '@nexus/funding/chain/person'
+import { planRelay, type SignedBallot, signBallot, signNextBallot } from '@nexus/funding/chain/signed-ballot'
+import { getToken, type RoundTokens } from '@nexus/funding/chain/tokens'
+import { inputError } from '@nexus/kit/errors'
+import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
+import { prepareContribute } from '@nexus/lib/actions/contribute'
+import { getDonor } from '@nexus/lib/actions/get-donor'
+import { type Account, type Address, type Hex, zeroHash } from 'viem'
+import { action } from '../shared/define.ts'
+import { sending } from '../shared/example.ts'
+import { type Input, jsonOption, optional, optionalList, required, requiredList } from '../shared/fields.ts'
+import { requireAbsent, writeJson } from '../shared/files.ts'
+import type { NamedPlan } from '../shared/named-calls.ts'
+import { manifestOf, type Network, openNetwork, reading } from '../shared/network.ts'
+import { networkOptions } from '../shared/network-options.ts'
+import { emit, type Row, rows } from '../shared/output.ts'
+import { parseHash } from '../shared/release.ts'
+import { signerOf, signerOptions } from '../shared/signer.ts'
+import { parseAddress } from '../shared/suite.ts'
+import { transaction } from '../shared/transaction.ts'
+import type { Deps } from '../shared/write.ts'
+import { ballotDocument, readBallot } from './ballot.ts'
+import {
+  onRound,
+  parseProject,
+  planPlainStep,
+  planStep,
+  projectOf,
+  tokenNamed,
+  tokensAt,
+  toNamedCall,
+} from './chain.ts'
+import { EXAMPLE_ACCOUNT, EXAMPLE_HASH, EXAMPLE_ROUND, projectArgument, roundArgument, tokenField } from './fields.ts'
+import { giftText, parseGifts } from './gifts.ts'
+
+const giftArguments = {
+  round: roundArgument,
+  gifts: requiredList(
+    'gifts',
+    'Donations as PROJECT=AMOUNT, such as 0="12.50 nxUSD", or 0=12500000 in base units. Each replaces your earlier donation to that project',
+  ),
+}
+const giftOptions = {
+  token: optional('token', 'Token of amounts without a symbol, by symbol or number (default: the main token)'),
+  attestation: optional('uid', 'ID of the attestation that you are one person; needed once per round', parseHash),
+}
+
+const donationRows = (round: RoundTokens, gifts: readonly GiftWish[], changes: readonly Change[]): Row[] => [
+  ...gifts.map((gift, n): Row => [n === 0 ? 'donations' : '', giftText(round, gift)]),
+  ...changes.flatMap(({ token, due, back }): Row[] => [
+    ...(due > 0n ? [['you pay', amountText(due, getToken(round, token))] as const] : []),
+    ...(back > 0n ? [['you get back', amountText(back, getToken(round, token))] as const] : []),
+  ]),
+]
+
+/** The SDK would look the attestation up. A command registers an account only when its user names one. */
+async function requireAttestationFlag(
+  network: Network,
+  round: RoundTokens,
+  account: Address,
+  attestation?: Hex,
+): Promise<void> {
+  if (attestation || (await reading(() => personAt(network, round, account))).isRegistered) return
+  throw inputError('no-attestation', `${account} is not registered in this round yet: add --attestation UID`, {
+    account,
+  })
+}
+
+async function planDonations(
+  { network, account }: Deps,
+  round: RoundTokens,
+  { title, gifts, attestation }: { title: string; gifts: readonly GiftWish[]; attestation?: Hex | undefined },
+): Promise<NamedPlan> {
+  await requireAttestationFlag(network, round, account.address, attestation)
+  const { calls, changes, permitCount } = await prepareContribute(network.client, {
+    manifest: network.manifest,
+    account,
+    round: round.address,
+    donations: gifts,
+    attestation,
+    simulate: false, // `transact` does
+  })
+  return {
+    title,
+    calls: calls.map(toNamedCall),
+    effects: { round: round.address, contributor: account.address, gifts, changes, permits: permitCount },
+    rows: [['round', round.address], ...donationRows(round, gifts, changes)],
+  }
+}
+
+export const give = transaction({
+  description:
+    'Donate to one or more projects, or change what you donate. You pay the difference, or get it back. Your first donation in a round needs --attestation.',
+  example: `${EXAMPLE_ROUND} 0="40 nxUSD" 1="10 nxUSD" --attestation ${EXAMPLE_HASH}`,
+  args: giftArguments,
+  options: giftOptions,
+  async plan({ round, gifts, token, attestation }, deps) {
+    const known = await tokensAt(deps.network, round)
+    return planDonations(deps, known, { title: 'Donate', gifts: parseGifts(known, gifts, token), attestation })
+  },
+})
+
+export const withdraw = transaction({
+  description: 'Take back your donations to some projects, or to all if you name none',
+  example: `${EXAMPLE_ROUND} 1`,
+  args: {
+    round: roundArgument,
+    projects: optionalList('projects', 'Number of the project in the round, starting at 0', parseProject),
+  },
+  async plan({ round, projects = [] }, deps) {
+    const { client, manifest } = deps.network
+    const account = deps.account.address
+    const known = await tokensAt(deps.network, round)
+    const { donations } = await getDonor(client, { manifest, round, account })
+    const gifts = donations
+      .filter(({ projectId }) => projects.length === 0 || projects.includes(projectId))
+      .map(donation => ({ ...donation, assets: 0n }))
+    if (gifts.length === 0)
+      throw inputError('nothing-given', `nothing to withdraw: ${account} has no such donations in this round`, {
+        account,
+      })
+    return planDonations(deps, known, { title: 'Withdraw donations', gifts })
+  },
+})
+
+const ballotOptions = {
+  out: required('file', 'New file to write the ballot to'),
+  deadline: required('time', 'When the ballot expires, in UTC, such as 2026-03-20T00:00:00Z'),
+  payer: optional('address', 'Account that pays for the donations (default: you)', parseAddress),
+  nonce: optional('n', 'Nonce of the ballot, from `nexus round person`; needed without --rpc'),
+  ...networkOptions,
+  ...signerOptions,
+  ...jsonOption,
+}
+type BallotInput = Input<typeof giftArguments & typeof giftOptions & typeof ballotOptions>
+
+export const signBallotCommand = action({
+  description:
+    'Sign donations into a file (a ballot) that someone else can send, and even pay for. Works offline: without --rpc, give --nonce and write amounts in base units.',
+  example: `${EXAMPLE_ROUND} 0="25 nxUSD" --deadline 2026-03-20T00:00:00Z --out dia.ballot ${sending}`,
+  args: giftArguments,
+  options: { ...giftOptions, ...ballotOptions },
+  async run(input) {
+    const { out } = input
+    await requireAbsent(out)
+    const signed = await (input.rpc ? signOnline : signOffline)(input, await signerOf(input))
+    await writeJson(out, ballotDocument(signed))
+    const { ballot, gifts, permits } = signed
+    emit(input.json === true, { ...ballotDocument(signed), file: out }, () =>
+      rows(`Ballot signed and written to ${out}`, [
+        ['contributor', ballot.contributor],
+        ['payer', ballot.payer],
+        ['nonce', `${ballot.nonce}`],
+        ['valid until', formatUtcSeconds(ballot.deadline)],
+        ...gifts.map(
+          ({ projectId, assets, token }): Row => [`project ${projectId}`, `${assets} base units of token ${token}`],
+        ),
+        ...(permits.length > 0
+          ? [['permits', `${permits.length}, which let the round collect the money`] as const]
+          : []),
+      ]),
+    )
+  },
+})
+
+async function signOnline(input: BallotInput, account: Account): Promise<SignedBallot> {
+  const network = await openNetwork(input)
+  const round = await tokensAt(network, input.round)
+  const gifts = parseGifts(round, input.gifts, input.token)
+  await requireAttestationFlag(network, round, account.address, input.attestation)
+  return signNextBallot(network, round, account, {
+    gifts,
+    payer: input.payer ?? account.address,
+    deadline: parseUtcSeconds(input.deadline),
+    attestation: input.attestation,
+  })
+}
+
+/** Without a chain, amounts are base units and tokens are numbers. */
+async function signOffline(input: BallotInput, account: Account): Promise<SignedBallot> {
+  const { nonce = '', payer = account.address, attestation = zeroHash } = input
+  if (!/^\d{1,18}$/.test(nonce))
+    throw inputError(
+      'no-nonce',
+      'a nonce is required to sign offline: add --nonce N, shown by `nexus round person`, or --rpc URL',
+    )
+  const gifts = input.gifts.map(text => {
+    const [, projectId, assets] = /^(\d{1,5})=(\d{1,34})$/.exec(text) ?? []
+    if (projectId === undefined || assets === undefined)
+      throw inputError(
+        'bad-gift',
+        `invalid donation "${text}": offline, expected PROJECT=AMOUNT in base units, such as 0=12500000`,
+        { text },
+      )
+    return { projectId: Number(projectId), token: Number(input.token ?? 0), assets: BigInt(assets) }
+  })
+  const deadline = parseUtcSeconds(input.deadline)
+  const ballot = { contributor: account.address, nonce: BigInt(nonce), attestation, payer, deadline }
+  const unsigned = { chainId: manifestOf(input).chainId, round: input.round, ballot, gifts }
+  return { ...unsigned, permits: [], signature: await signBallot(account, unsigned) }
+}
+
+export const relay = transaction({
+  description:
+    'Send a ballot that someone else signed. Anyone can, unless the ballot names a payer: then only that account can.',
+  example: 'dia.ballot',
+  args: { ballot: required('ballot', 'File written by `nexus round sign-ballot`') },
+  async plan({ ballot: file }, deps) {
+    const signed = await readBallot(file)
+    const { network, account } = deps
+    const { chainId } = network.manifest
+    if (signed.chainId !== chainId)
+      throw inputError(
+        'wrong-chain',
+        `the ballot ${file} is for chain ${signed.chainId}, but the manifest is for chain ${chainId}`,
+        { file },
+      )
+    const { ballot, gifts, round } = signed
+    const known = await tokensAt(network, round)
+    const { calls, changes } = await planRelay(network, known, account, signed)
+    return {
+      title:
+        ballot.payer === ballot.contributor ? 'Send a signed ballot' : 'Send a signed ballot and pay for its donations',
+      calls: calls.map(toNamedCall),
+      effects: { round, ...ballot, gifts, changes },
+      rows: [
+        ['round', round],
+        ['contributor', `${ballot.contributor}, whose donations these are`],
+        ['payer', ballot.payer],
+        ['valid until', formatUtcSeconds(ballot.deadline)],
+        ...donationRows(known, gifts, changes),
+      ],
+    } satisfies NamedPlan
+  },
+})
+
+export const voidBallots = transaction({
+  description: 'Invalidate all ballots that you signed for a round and that are not sent yet',
+  example: `${EXAMPLE_ROUND}`,
+  args: { round: roundArgument },
+  plan: planPlainStep('voidBallots', 'Invalidate your signed ballots'),
+})
+
+export const refund = transaction({
+  description:
+    'Refund a donation of a removed account, to a disqualified project, or in a cancelled round. Anyone can do this.',
+  example: `${EXAMPLE_ROUND} 1 ${EXAMPLE_ACCOUNT}`,
+  args: {
+    round: roundArgument,
+    project: projectArgument,
+    contributor: required('contributor', 'Address of the account that donated', parseAddress),
+  },
+  options: { token: tokenField },
+  plan: ({ round, project, contributor, token: named }, { network }) =>
+    planStep(network, round, view => {
+      const { projectId } = projectOf(view, project)
+      const token = tokenNamed(view, named)
+      const given = view.round.given.find(one => one.projectId === projectId && one.contributor === contributor)
+      const assets = given?.byToken.get(token) ?? 0n
+      return {
+        title: 'Refund a donation',
+        calls: [onRound(round, 'refund', [projectId, contributor, token])],
+        effects: { projectId, contributor, token, assets },
+        rows: [
+          ['project', `${projectId}`],
+          ['refund', `${amountText(assets, getToken(view, token))}, donated by ${contributor}`],
+        ],
+      }
+    }),
+})

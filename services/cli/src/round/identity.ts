@@ -1,0 +1,240 @@
+import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
+import { writeManifest } from '@nexus/chain/manifest'
+import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
+import { planAttestations, readOwnGate, revokeCall } from '@nexus/funding/chain/attester'
+import {
+  readAttestationService,
+  registerSchemaCall,
+  residentSchemaId,
+  schemaRegistryAbi,
+} from '@nexus/funding/chain/eas'
+import { attestationsAbi } from '@nexus/funding/chain/gate'
+import { requireFunding } from '@nexus/funding/chain/network'
+import { type ColumnNames, plainPerson, type Resident, readResidents } from '@nexus/funding/residents'
+import { inputError } from '@nexus/kit/errors'
+import { type Address, type Hex, zeroAddress, zeroHash } from 'viem'
+import { deployContract } from '../shared/deploy.ts'
+import { flag, optional, required } from '../shared/fields.ts'
+import { readBytes } from '../shared/files.ts'
+import { lastRun } from '../shared/last-run.ts'
+import { reading } from '../shared/network.ts'
+import { rows } from '../shared/output.ts'
+import { parseHash } from '../shared/release.ts'
+import { parseAddress } from '../shared/suite.ts'
+import { transaction } from '../shared/transaction.ts'
+import { send } from '../shared/write.ts'
+import { onRound, planStep } from './chain.ts'
+import { EXAMPLE_ACCOUNT, EXAMPLE_HASH, EXAMPLE_ROUND, roundArgument } from './fields.ts'
+
+const parseScore = (code: string) => (text: string, name: string) => {
+  if (/^\d{1,78}$/.test(text)) return BigInt(text)
+  throw inputError(code, `invalid ${name} "${text}": expected a whole number`, { text })
+}
+
+const gateArgument = required('gate', 'Address of the identity check, from `nexus round gate`', parseAddress)
+
+export const gate = transaction({
+  description:
+    'Deploy the identity check for a round, which decides who counts as a person. Anyone can; the contract has no privileges.',
+  example: `--attester ${EXAMPLE_ACCOUNT} --threshold 20000`,
+  options: {
+    attester: required('address', 'Account whose attestations are accepted', parseAddress),
+    threshold: required('score', 'Lowest score that a person needs in their attestation', parseScore('bad-threshold')),
+    schema: optional(
+      'hash',
+      "Schema of the attestations (default: the ID of 'bytes32 identity,uint256 score')",
+      parseHash,
+    ),
+    attestations: optional(
+      'address',
+      'Ethereum Attestation Service (EAS) contract (default: from the manifest)',
+      parseAddress,
+    ),
+    save: flag('Write it into the manifest, as the gate of rounds whose terms name none'),
+  },
+  abi: schemaRegistryAbi,
+  revertIsInputError: true,
+  async plan(input, deps) {
+    const { network } = deps
+    const { attester, threshold } = input
+    const { client, manifest } = network
+    const named = input.attestations ?? requireFunding(manifest).attestations
+    if (named === undefined)
+      throw inputError(
+        'no-attestations',
+        'the manifest has no attestation service: run `nexus deploy attestations`, or add --attestations ADDRESS',
+      )
+    const attestations = parseAddress(named)
+    const service = await reading(() => readAttestationService(client, attestations, input.schema))
+    if (service.kind === 'no-contract')
+      throw inputError(
+        'no-attestations',
+        `${attestations} has no code on this chain: give the address of an attestation service`,
+        { attestations },
+      )
+    const { schema } = service
+    const registry = service.kind === 'eas' && !service.isRegistered ? service.registry : undefined
+    if (registry && schema !== residentSchemaId)
+      throw inputError(
+        'unknown-schema',
+        `the schema ${schema} is not registered with ${attestations}: register it first, or leave out --schema`,
+        { attestations, schema },
+      )
+    return {
+      calls: registry ? [{ label: 'register', ...registerSchemaCall(registry) }] : [],
+      effects: { attestations, schema, attester, threshold },
+      text: rows('Deploy an identity check', [
+        ['EAS contract', attestations],
+        ['schema', registry ? `${schema}, which this registers first` : schema],
+        ['attester', attester],
+        ['threshold', `${threshold}`],
+      ]),
+      json: { gate: null, transactions: undefined }, // the deployment is no call, so a list of calls would mislead
+      async execute() {
+        const address = await deployContract(network, deps.account, {
+          contract: 'AttestationGate',
+          abi: attestationGateAbi,
+          args: [attestations, schema, attester, threshold, zeroAddress, zeroHash, 0],
+        })
+        if (input.save) {
+          const contracts = { ...manifest.contracts, AttestationGate: address }
+          writeManifest(input.manifest ?? lastRun.manifest, { ...manifest, contracts })
+        }
+        const deployed = address.toLowerCase()
+        return { json: { gate: deployed }, text: `identity check deployed at ${deployed}` }
+      },
+    }
+  },
+})
+
+async function parseResidents(
+  input: ColumnNames & Partial<Record<'account' | 'person' | 'list', string>>,
+): Promise<Resident[]> {
+  const { account, person, list } = input
+  try {
+    if (list !== undefined && account === undefined && person === undefined)
+      return readResidents(await readBytes(list), input)
+    if (list === undefined && account !== undefined && person !== undefined)
+      return [{ account: parseAddress(account).toLowerCase() as Address, person: plainPerson(person) }]
+  } catch (error) {
+    throw refusalAsInputError(error, list === undefined ? {} : { file: list })
+  }
+  throw inputError('usage', 'give either an account with --person ID, or a table of residents with --list FILE')
+}
+
+export const attest = transaction({
+  description:
+    'Attest that residents are persons: one by account and number in your register, or a table of them. Prints the attestation that each needs for donating. Only the attester of the identity check can. Running it again skips those who are attested.',
+  example: `${EXAMPLE_ROUND} --list residents.csv`,
+  args: { gate: gateArgument, account: optional('account', 'Address of the resident') },
+  options: {
+    person: optional('id', 'Number of the resident in your register. On chain it becomes a pseudonym'),
+    list: optional('file', 'Table of residents instead, as CSV or .xlsx, with columns such as "account" and "person"'),
+    accountColumn: optional('name', 'Name of the column of accounts, if it is called something else'),
+    personColumn: optional('name', 'Name of the column of persons, if it is called something else'),
+    score: optional(
+      'n',
+      'Score in the attestation (default: the lowest that the identity check accepts)',
+      parseScore('bad-score'),
+    ),
+  },
+  abi: attestationsAbi,
+  revertIsInputError: true,
+  async plan(input, deps) {
+    const residents = await parseResidents(input)
+    const { network, account } = deps
+    const gate = await readOwnGate(network, input.gate, account.address)
+    const { score = gate.threshold } = input
+    if (score < gate.threshold)
+      throw inputError('bad-score', `--score ${score} is too low: this identity check wants at least ${gate.threshold}`)
+    const { calls, existing } = await planAttestations(network, account, { gate, residents, score })
+    /** The output is only the table, because users write it to a file. */
+    const table = (uids: ReadonlyMap<string, Hex>) => {
+      const attested = residents.map(one => ({ account: one.account, attestation: uids.get(one.account) ?? null }))
+      const lines = attested.map(one => `${one.account},${one.attestation ?? ''}`)
+      return { json: { attested }, text: ['account,attestation', ...lines].join('\n') }
+    }
+    const before = table(existing)
+    const plan = {
+      calls: [],
+      effects: { gate: input.gate, residents: residents.length, score },
+      text: rows('Attest residents', [
+        ['residents', `${residents.length}, of whom ${existing.size} have a valid attestation already`],
+        ['score', `${score}`],
+        ['transactions', `${calls.length}`],
+      ]),
+      json: { ...before.json, transactions: undefined }, // the document lists attestations instead
+      unsentText: before.text,
+    }
+    if (calls.length === 0) return plan
+    return {
+      ...plan,
+      async execute() {
+        const transactions = await send(deps, calls)
+        const uids = new Map<string, Hex>(existing)
+        for (const { events } of transactions) {
+          const { recipient, uid } = (events[0]?.args ?? {}) as { recipient?: Address; uid?: Hex } // as `Attested` has them
+          if (recipient && uid) uids.set(recipient.toLowerCase(), uid)
+        }
+        return table(uids)
+      },
+    }
+  },
+})
+
+export const revoke = transaction({
+  description:
+    'Revoke the attestation of a person, such as one made by mistake. Only the attester of the identity check can.',
+  example: `${EXAMPLE_ROUND} ${EXAMPLE_HASH}`,
+  args: { gate: gateArgument, attestation: required('attestation', 'ID of the attestation', parseHash) },
+  abi: attestationsAbi,
+  revertIsInputError: true,
+  async plan({ gate, attestation }, { network, account }) {
+    return {
+      calls: [revokeCall(await readOwnGate(network, gate, account.address), attestation)],
+      effects: { attestation },
+      text: rows('Revoke an attestation', [['attestation', attestation]]),
+      json: { attestation },
+    }
+  },
+})
+
+export const register = transaction({
+  description:
+    'Register as a person in a round. Optional: your first `nexus round give` does the same. If your attestation was revoked, register with the new one before the review ends, so that your donations stay.',
+  example: `${EXAMPLE_ROUND} --attestation ${EXAMPLE_HASH}`,
+  args: { round: roundArgument },
+  options: {
+    attestation: required('uid', 'ID of the attestation that you are one person', parseHash),
+    account: optional(
+      'address',
+      'Account whose revoked attestation you renew (default: your own). Anyone can do this',
+      parseAddress,
+    ),
+  },
+  plan: ({ round, attestation, account }, { network }) =>
+    planStep(network, round, () => ({
+      title: account ? 'Renew the attestation of an account' : 'Register as a person',
+      calls: [
+        account
+          ? onRound(round, 'renewAttestation', [account, attestation])
+          : onRound(round, 'register', [attestation]),
+      ],
+      effects: { attestation, ...(account ? { account } : {}) },
+      rows: [...(account ? [['account', account] as const] : []), ['attestation', attestation]],
+    })),
+})
+
+export const strike = transaction({
+  description:
+    'Remove an account whose attestation was revoked. Unless it registers again, its donations can be refunded after half the time of the review. Anyone can do this.',
+  example: `${EXAMPLE_ROUND} ${EXAMPLE_ACCOUNT}`,
+  args: { round: roundArgument, account: required('account', 'Address of the account', parseAddress) },
+  plan: ({ round, account }, { network }) =>
+    planStep(network, round, () => ({
+      title: 'Remove an account whose attestation was revoked',
+      calls: [onRound(round, 'strike', [account])],
+      effects: { account },
+      rows: [['account', account]],
+    })),
+})

@@ -1,0 +1,174 @@
+import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { matchDifferences } from '@nexus/funding/chain/compare'
+import { roundCall } from '@nexus/funding/chain/contribution'
+import { type Forecast, forecast } from '@nexus/funding/chain/forecast'
+import { overTheCap } from '@nexus/funding/chain/heaviest'
+import { matchingCalls } from '@nexus/funding/chain/matching'
+import { isLeftoverForFunders, readPoolRefund } from '@nexus/funding/chain/payouts'
+import { isPosted } from '@nexus/funding/chain/terms'
+import { getToken } from '@nexus/funding/chain/tokens'
+import { inputError, verificationError } from '@nexus/kit/errors'
+import type { Address } from 'viem'
+import { countFlag } from '../fund/options.ts'
+import { optional, required, withDefault } from '../shared/fields.ts'
+import type { Network } from '../shared/network.ts'
+import { reading } from '../shared/network.ts'
+import { rows } from '../shared/output.ts'
+import { parseAddress } from '../shared/suite.ts'
+import { sentText } from '../shared/transact.ts'
+import { transaction } from '../shared/transaction.ts'
+import { type SentCall, send, simulate } from '../shared/write.ts'
+import { onRound, planStep, roundAt } from './chain.ts'
+import { EXAMPLE_ACCOUNT, EXAMPLE_ROUND, roundArgument } from './fields.ts'
+
+const MAX_BATCH = 1_000
+const say = (line: string) => process.stderr.write(`${line}\n`)
+const parseBatch = (text: string, name: string) => countFlag(name, text, MAX_BATCH)
+
+export const fund = transaction({
+  description:
+    'Pay into the matching pool of a round. Anyone can do this. With the amount 0, add money that was sent to the address of the round by a plain transfer; after the review, send it to the commons.',
+  example: `${EXAMPLE_ROUND} "500 nxUSD"`,
+  args: {
+    round: roundArgument,
+    amount: required('amount', 'Amount in base units, or with its token, such as "12.50 nxUSD"'),
+  },
+  plan: ({ round, amount }, { network }) =>
+    planStep(network, round, view => {
+      const { poolAssets, timestamp, terms } = view.round
+      const asset = getToken(view, 0)
+      const assets = parseAmount(amount, asset)
+      if (assets === 0n)
+        return {
+          title: 'Recover money that was sent to the round by a plain transfer',
+          calls: [onRound(round, 'fundPool', [0n])],
+          effects: { assets, poolAssets },
+          rows: [
+            timestamp < terms.reviewUntil
+              ? ['goes to', 'the matching pool; what is not matched of it goes to the commons']
+              : ['goes to', 'the commons'],
+          ],
+        }
+      return {
+        title: 'Pay into the matching pool',
+        calls: [
+          { contract: 'Asset', address: asset.address, function: 'approve', args: [round, assets] },
+          onRound(round, 'fundPool', [assets]),
+        ],
+        effects: { assets, poolAssets: poolAssets + assets },
+        rows: [
+          ['you pay', amountText(assets, asset)],
+          ['new pool', amountText(poolAssets + assets, asset)],
+        ],
+      }
+    }),
+})
+
+export const push = transaction({
+  description:
+    'Calculate the match of every project on chain, in as many transactions as it takes. Anyone can do this once the review has ended.',
+  example: `${EXAMPLE_ROUND} --batch 50`,
+  args: { round: roundArgument },
+  options: { batch: withDefault(optional('n', 'Projects per transaction, 1 to 1000', parseBatch), '200') },
+  async plan({ round, batch }, deps) {
+    const view = await roundAt(deps.network, round)
+    const { round: state } = view
+    if (isPosted(state.terms.variant))
+      throw inputError(
+        'posted',
+        `the match of this round is calculated off chain: post the result with \`nexus fund post ${round}\`, and apply it with \`nexus round adopt ${round}\` once it is final`,
+      )
+    await simulate(deps, roundCall(round, 'tally', [BigInt(batch)]))
+    const asset = getToken(view, 0)
+    const expected = forecast(state)
+    const freezes = overTheCap(state)
+    const projects = state.projects.length
+    const matchedAssets = expected.matched.reduce((sum, one) => sum + one, 0n)
+    return {
+      calls: [],
+      effects: { round, projects, batch, freezes, matchedAssets },
+      text: rows('Calculate the match of all projects', [
+        ['round', round],
+        ['projects', `${projects}, at most ${batch} per transaction`],
+        ['reach the cap', `${freezes.length}`],
+        ['total match', `${amountText(matchedAssets, asset)}, ${amountText(expected.leftoverAssets, asset)} left over`],
+      ]),
+      async execute() {
+        const transactions: SentCall[] = []
+        for await (const { call, progress } of matchingCalls(deps.network, state, batch)) {
+          say(progress)
+          transactions.push(...(await send(deps, [call])))
+        }
+        return { json: { transactions }, text: sentText(true, transactions) }
+      },
+      verify: () => verifyMatch(deps.network, round, expected),
+    }
+  },
+})
+
+/** @throws NexusError `differs` */
+async function verifyMatch(network: Network, round: Address, expected: Forecast): Promise<void> {
+  const view = await roundAt(network, round)
+  const differences = await reading(() => matchDifferences(network, view.round, expected))
+  if (differences.length > 0)
+    throw verificationError('differs', 'the match on chain differs from the match calculated from the donations', {
+      projects: differences.map(({ projectId, computed, onChain }) => ({ projectId, computed, onChain })),
+    })
+  const leftover = amountText(view.round.leftoverAssets, getToken(view, 0))
+  say(`The match is final and correct; ${leftover} of the pool left over.`)
+}
+
+export const refundPool = transaction({
+  description:
+    'Refund an account its part of what is left of the matching pool, or all it paid if the round was cancelled. Anyone can do this.',
+  example: `${EXAMPLE_ROUND} ${EXAMPLE_ACCOUNT}`,
+  args: {
+    round: roundArgument,
+    funder: required('funder', 'Address of the account that paid into the pool', parseAddress),
+  },
+  plan: ({ round, funder }, { network }) =>
+    planStep(network, round, async view => {
+      const assets = await readPoolRefund(network, view.round, funder)
+      if (assets === null)
+        throw inputError(
+          'for-commons',
+          `what is left of the pool of this round goes to the commons, by the rule it was opened with: use \`nexus round leftover ${round}\``,
+          { round },
+        )
+      return {
+        title: 'Refund a payment into the matching pool',
+        calls: [onRound(round, 'refundPool', [funder])],
+        effects: { funder, assets },
+        rows: [
+          ['paid by', funder],
+          ['refund', amountText(assets, getToken(view, 0))],
+        ],
+      }
+    }),
+})
+
+export const leftover = transaction({
+  description:
+    'Send what projects forfeited to the commons, the shared fund; in rounds of the first release, also what is left of the matching pool. Anyone can do this.',
+  example: `${EXAMPLE_ROUND}`,
+  args: { round: roundArgument },
+  plan: ({ round }, { network }) =>
+    planStep(network, round, view => {
+      if (isLeftoverForFunders(view.round))
+        throw inputError(
+          'for-funders',
+          `no project forfeited anything, so nothing goes to the commons. What is left of the pool goes back to who paid it: use \`nexus round refund-pool ${round} FUNDER\``,
+          { round },
+        )
+      return {
+        title: 'Send what is left over to the commons',
+        calls: [onRound(round, 'sendLeftover')],
+        effects: {},
+        rows: [],
+        result: assets => ({
+          effects: { assets },
+          rows: [['amount', amountText(assets as bigint, getToken(view, 0))]],
+        }), // as it returns
+      }
+    }),
+})

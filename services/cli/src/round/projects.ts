@@ -1,0 +1,193 @@
+import { amountText } from '@nexus/cover/onchain/asset'
+import { getToken } from '@nexus/funding/chain/tokens'
+import { inputError } from '@nexus/kit/errors'
+import { type Address, type Hex, keccak256, toBytes } from 'viem'
+import { type Input, optional, required } from '../shared/fields.ts'
+import { readText } from '../shared/files.ts'
+import { type NamedPlan, roleOptions } from '../shared/named-calls.ts'
+import type { ReasonOptions } from '../shared/reason.ts'
+import { reasonHashOf, reasonOptions } from '../shared/reason.ts'
+import { parseHash } from '../shared/release.ts'
+import { parseAddress } from '../shared/suite.ts'
+import { transaction } from '../shared/transaction.ts'
+import type { Deps } from '../shared/write.ts'
+import { onRound, planStep, projectOf } from './chain.ts'
+import { BY_REVIEWER, EXAMPLE_ACCOUNT, EXAMPLE_ROUND, projectArgument, roundArgument } from './fields.ts'
+
+const dossierOptions = {
+  dossier: optional('file', 'Application document of the project (UTF-8); its keccak256 hash goes on chain'),
+  dossierHash: optional('hash', 'Hash of the application document, instead of the file'),
+}
+export type DossierOptions = Input<typeof dossierOptions>
+
+async function readDossierHash({ dossier, dossierHash }: DossierOptions): Promise<Hex> {
+  if ((dossier === undefined) === (dossierHash === undefined))
+    throw inputError('usage', 'the application document is missing: give either --dossier FILE or --dossier-hash HASH')
+  return dossier === undefined
+    ? parseHash(`${dossierHash}`, '--dossier-hash')
+    : keccak256(toBytes(await readText(dossier)))
+}
+
+export const apply = transaction({
+  description: 'Apply to a round with a project. The account that applies is the one that will be paid.',
+  example: `${EXAMPLE_ROUND} --dossier wells.md --uri https://city.example/wells`,
+  args: { round: roundArgument },
+  options: { uri: required('uri', 'Web address where the application document can be read'), ...dossierOptions },
+  async plan(input, { network }) {
+    const { round, uri } = input
+    const dossierHash = await readDossierHash(input)
+    return planStep(network, round, () => ({
+      title: 'Apply with a project',
+      calls: [onRound(round, 'applyAsProject', [dossierHash, uri])],
+      effects: { dossierHash, uri },
+      rows: [
+        ['document hash', dossierHash],
+        ['document at', uri],
+      ],
+    }))
+  },
+})
+
+const review = (accepted: boolean, exampleReason: string) =>
+  transaction({
+    description: `${accepted ? 'Accept' : 'Reject'} the application of a project. ${BY_REVIEWER}`,
+    example: `${EXAMPLE_ROUND} ${EXAMPLE_ACCOUNT} --dossier wells.md --reason "${exampleReason}"`,
+    args: {
+      round: roundArgument,
+      applicant: required('applicant', 'Address of the account that applied', parseAddress),
+    },
+    options: { ...dossierOptions, ...reasonOptions, ...roleOptions },
+    async plan(input, { network }) {
+      const { round, applicant } = input
+      const dossierHash = await readDossierHash(input)
+      const reasonHash = await reasonHashOf(input)
+      return planStep(network, round, ({ terms }) => ({
+        title: accepted ? 'Accept an application' : 'Reject an application',
+        calls: [onRound(round, 'review', [applicant, dossierHash, accepted, reasonHash])],
+        effects: { applicant, dossierHash, accepted, reasonHash },
+        rows: [
+          ['applicant', applicant],
+          ['document hash', dossierHash],
+          ['reason hash', reasonHash],
+        ],
+        only: terms.reviewer,
+        result: projectId =>
+          accepted ? { effects: { projectId }, rows: [['project', `${projectId}`]] } : { effects: {}, rows: [] },
+      }))
+    },
+  })
+
+export const accept = review(true, 'three villages asked for it')
+export const reject = review(false, 'a private house')
+
+interface ProjectInput {
+  round: Address
+  project: string
+}
+
+/** Plans the reviewer's decision about one project. */
+export const planDecision =
+  (functionName: 'disqualify' | 'release', title: string) =>
+  async (input: ProjectInput & ReasonOptions & { evidence?: string }, { network }: Deps): Promise<NamedPlan> => {
+    const hash = input.evidence === undefined ? await reasonHashOf(input) : parseHash(input.evidence, '--evidence')
+    return planStep(network, input.round, view => {
+      const { projectId, recipient, contributed } = projectOf(view, input.project)
+      return {
+        title,
+        calls: [onRound(view.address, functionName, [projectId, hash])],
+        effects: { projectId, recipient, hash },
+        rows: [
+          ['project', `${projectId} ${recipient}`],
+          ['donations', amountText(contributed, getToken(view, 0))],
+          [functionName === 'release' ? 'evidence hash' : 'reason hash', hash],
+        ],
+        only: view.terms.reviewer,
+      }
+    })
+  }
+
+export const disqualify = transaction({
+  description: `Remove a project from a round before the review ends, so that its donations can be refunded. ${BY_REVIEWER}`,
+  example: `${EXAMPLE_ROUND} 2 --reason "the same project twice"`,
+  args: { round: roundArgument, project: projectArgument },
+  options: { ...roleOptions, ...reasonOptions },
+  plan: planDecision('disqualify', 'Disqualify a project'),
+})
+
+export const release = transaction({
+  description: `Release the next milestone payment of a project. ${BY_REVIEWER}`,
+  example: `${EXAMPLE_ROUND} 0 --reason "the wells give water"`,
+  args: { round: roundArgument, project: projectArgument },
+  options: {
+    evidence: optional('hash', 'Hash of the evidence that the milestone was reached, instead of a reason'),
+    ...roleOptions,
+    ...reasonOptions,
+  },
+  plan: planDecision('release', 'Release the next milestone payment'),
+})
+
+/** Plans a step of a project's recipient, or of the address that is to become it. */
+export const planRecipientStep =
+  (functionName: 'leaveRound' | 'endRecipientProposal' | 'acceptRecipient', title: string) =>
+  ({ round, project }: ProjectInput, { network }: Deps): Promise<NamedPlan> =>
+    planStep(network, round, view => {
+      const { projectId, recipient } = projectOf(view, project)
+      return {
+        title,
+        calls: [onRound(round, functionName, [projectId])],
+        effects: { projectId, recipient },
+        rows: [['project', `${projectId} ${recipient}`]],
+      }
+    })
+
+export const leave = transaction({
+  description:
+    'Take your own project out of a round before the review ends, so that its donations can be refunded. Only its recipient can.',
+  example: `${EXAMPLE_ROUND} 2`,
+  args: { round: roundArgument, project: projectArgument },
+  plan: planRecipientStep('leaveRound', 'Leave the round with a project'),
+})
+
+export const proposeRecipient = transaction({
+  description: `Propose another address to be paid for a project that lost its key. It can accept after 30 days; until then only the present recipient can collect. ${BY_REVIEWER}`,
+  example: `${EXAMPLE_ROUND} 0 ${EXAMPLE_ACCOUNT} --reason "the phone with the key was stolen"`,
+  args: {
+    round: roundArgument,
+    project: projectArgument,
+    account: required('account', 'Address that is to be paid from then on', parseAddress),
+  },
+  options: { ...roleOptions, ...reasonOptions },
+  async plan(input, { network }) {
+    const { round, project, account } = input
+    const reasonHash = await reasonHashOf(input)
+    return planStep(network, round, view => {
+      const { projectId, recipient } = projectOf(view, project)
+      return {
+        title: 'Propose another address to be paid for a project',
+        calls: [onRound(round, 'proposeRecipient', [projectId, account, reasonHash])],
+        effects: { projectId, recipient, newRecipient: account, reasonHash },
+        rows: [
+          ['project', `${projectId} ${recipient}`],
+          ['new recipient', `${account}, which can accept after 30 days unless the present one objects`],
+          ['reason hash', reasonHash],
+        ],
+        only: view.terms.reviewer,
+      }
+    })
+  },
+})
+
+export const rejectRecipient = transaction({
+  description: 'Reject the proposed new recipient of a project. The present recipient and the reviewer can.',
+  example: `${EXAMPLE_ROUND} 0`,
+  args: { round: roundArgument, project: projectArgument },
+  plan: planRecipientStep('endRecipientProposal', 'Reject the proposed recipient'),
+})
+
+export const acceptRecipient = transaction({
+  description:
+    'Become the recipient of a project, 30 days after the reviewer proposed it. Only the proposed address can.',
+  example: `${EXAMPLE_ROUND} 0`,
+  args: { round: roundArgument, project: projectArgument },
+  plan: planRecipientStep('acceptRecipient', 'Become the recipient of a project'),
+})
