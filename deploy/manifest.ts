@@ -9,12 +9,12 @@ type SuiteAddresses = Omit<Manifest, 'chainId' | 'genesis' | 'deployedAtBlock' |
 /** A chain gets these when the powers are handed over. */
 const isLater = (place: string): boolean => /^(disputeBond$|governance\.)/.test(place)
 
-/** New networks do without. */
+/** `nexus deploy` leaves these out even where it deploys the other frozen contracts. */
 export const earlierContracts: readonly string[] = ['NipRegistry', 'CharterRegistry']
 
 /**
  * The part of a manifest that every deployment has.
- * @param at finds a contract by its name in the modules; undefined for an earlier one that is not there
+ * @param at finds a contract by its name in the modules; undefined for a frozen one that is not there
  */
 export function suiteAddresses(at: (name: string) => Address | undefined): SuiteAddresses {
   const addresses: Record<string, unknown> = {}

@@ -1,6 +1,6 @@
-import { buildModule } from '@nomicfoundation/ignition-core'
-import { assignFunctions } from './nexus.ts'
-import { railsModule } from './rails.ts'
+import { buildModule, type IgnitionModuleBuilder } from '@nomicfoundation/ignition-core'
+import { assignFunctions, type Core } from './nexus.ts'
+import { coreRailsModule, railsModule } from './rails.ts'
 
 /** As `Share` in the contract: what stays, and who has the rest; the zero address where all stays. */
 export interface CommonsShare {
@@ -9,8 +9,7 @@ export interface CommonsShare {
 }
 
 /** The commons. Its shares, in the order of `InflowSource`, are for good: another share is another fund. */
-export const commonsModule = buildModule('Commons', m => {
-  const suite = m.useModule(railsModule)
+function deployCommons<Suite extends Core>(m: IgnitionModuleBuilder, suite: Suite) {
   const { access, registry } = suite
   // a beneficiary is not known before there is a chain, unless all stays, as it does where nothing else is said
   const everything: CommonsShare = { keptBps: 10_000, beneficiary: `0x${'00'.repeat(20)}` }
@@ -20,4 +19,9 @@ export const commonsModule = buildModule('Commons', m => {
   const commons = m.contract('CommonsFund', [access, registry, shares])
   assignFunctions(m, access, commons, 'CommonsFund')
   return { ...suite, commons }
-})
+}
+
+export const coreCommonsModule = buildModule('Commons', m => deployCommons(m, m.useModule(coreRailsModule)))
+
+/** The same, with the frozen books and registries. */
+export const commonsModule = buildModule('Commons', m => deployCommons(m, m.useModule(railsModule)))

@@ -3,23 +3,38 @@ import { type Role, roles } from '@nexus/governance/powers/roles'
 import { buildModule, type IgnitionModuleBuilder } from '@nomicfoundation/ignition-core'
 import { zeroAddress } from 'viem'
 import { easArtifact } from '../eas.ts'
-import { commonsModule } from './commons.ts'
+import { commonsModule, coreCommonsModule } from './commons.ts'
+import { deployExtensions } from './extensions.ts'
 import { deployRest } from './legacy/rest.ts'
+import type { Core } from './nexus.ts'
 
 export { localSeasons } from './legacy/seasons.ts'
 
-/** The whole suite on a local chain: a stablecoin of no value, and every role with one account. */
-export function deployLocalSuite(m: IgnitionModuleBuilder) {
-  const suite = m.useModule(commonsModule)
+/** What a local chain needs beside the suite: a stablecoin of no value, EAS, and every role with one account. */
+function deployLocalServices(m: IgnitionModuleBuilder, { access }: Core) {
   const asset = m.contract('TestStablecoin', ['Nexus Test Dollar', 'nxUSD', 6])
   const granted = (roles as readonly Role[])
     .filter(({ heldBy }) => !heldBy)
     .map(({ id, name }) =>
-      m.call(suite.access, 'grantRole', [id, m.getParameter<string>('governor'), 0], { id: `grant_${name}` }),
+      m.call(access, 'grantRole', [id, m.getParameter<string>('governor'), 0], { id: `grant_${name}` }),
     )
   const schemas = m.contract('SchemaRegistry', easArtifact('SchemaRegistry'))
   const attestations = m.contract('EAS', easArtifact('EAS'), [schemas])
   m.call(schemas, 'register', [RESIDENT_SCHEMA, zeroAddress, true])
+  return { asset, attestations, granted }
+}
+
+/** Today's contracts on a local chain. */
+export const localSuiteModule = buildModule('Local', m => {
+  const suite = m.useModule(coreCommonsModule)
+  const { asset, attestations } = deployLocalServices(m, suite)
+  return { ...suite, asset, attestations, ...deployExtensions(m, { ...suite, asset }) }
+})
+
+/** The same, with the frozen contracts that exist once on a chain. */
+export function deployLocalSuite(m: IgnitionModuleBuilder) {
+  const suite = m.useModule(commonsModule)
+  const { asset, attestations, granted } = deployLocalServices(m, suite)
   return { ...suite, asset, attestations, ...deployRest(m, { ...suite, asset }), granted }
 }
 

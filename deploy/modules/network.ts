@@ -1,7 +1,8 @@
 import { type Role, roles } from '@nexus/governance/powers/roles'
-import { buildModule } from '@nomicfoundation/ignition-core'
+import { buildModule, type IgnitionModuleBuilder } from '@nomicfoundation/ignition-core'
 import { keccak256, stringToHex } from 'viem'
-import { commonsModule } from './commons.ts'
+import { commonsModule, coreCommonsModule } from './commons.ts'
+import { deployExtensions, type ExtensionDeps } from './extensions.ts'
 import { grievanceTerms } from './grievance.ts'
 import { deployPolicyPool } from './legacy/pool.ts'
 import type { PostedResultTerms } from './legacy/posted.ts'
@@ -12,37 +13,56 @@ const COMPENSATION_LIMIT = 1
 /** Each setting of the commons names the decision that it rests on. */
 const FIRST_DECISION = keccak256(stringToHex('the parameters of the deployment'))
 
-export interface NetworkModuleOptions {
+export interface SuiteOptions {
   /** Deploys a stablecoin that anyone can mint, with a million for the deployer, instead of using the token of the parameter `asset`. */
   testToken: boolean
   /** Draws arbiters by time; otherwise by blocks. */
   timedDraws: boolean
-  /** Deploys and lists a pool for policies too, as earlier versions did. */
+}
+
+export interface NetworkModuleOptions extends SuiteOptions {
+  /** Deploys and lists a pool for policies too. */
   pool: boolean
   posted: PostedResultTerms
 }
 
-/** The whole suite on a public chain. The deployer holds every role that no contract holds, until the powers are handed over. */
-export const networkModule = ({ testToken, timedDraws, pool: withPool, posted }: NetworkModuleOptions) =>
+/** The token, the beacon, the deployer's roles and the first limit of the commons. */
+function setUpNetwork(
+  m: IgnitionModuleBuilder,
+  { access, commons }: Pick<ExtensionDeps, 'access' | 'commons'>,
+  { testToken, timedDraws }: SuiteOptions,
+) {
+  const token = testToken ? m.contract('TestStablecoin', ['Nexus Test Dollar', 'nxUSD', 6]) : undefined
+  if (token) m.call(token, 'mint', [m.getParameter('governor'), 1_000_000_000_000n])
+  const asset = token ?? m.getParameter<string>('asset')
+  const beacon = timedDraws
+    ? m.contract('RandomBeacon', [
+        m.getParameter<number>('genesisAt'),
+        m.getParameter<number>('periodSeconds'),
+        m.getParameter<string>('publicKey'),
+      ])
+    : undefined
+  for (const { id, name, heldBy } of roles as readonly Role[])
+    if (!heldBy) m.call(access, 'grantRole', [id, m.getParameter('governor'), 0], { id: `grant_${name}` })
+  // without a limit the commons compensate nobody; it is in force after two weeks
+  const limit = m.getParameter<bigint>('compensationLimitAssets', grievanceTerms.mostClaimAssets)
+  m.call(commons, 'announce', [asset, COMPENSATION_LIMIT, limit, FIRST_DECISION])
+  return { asset, ...(beacon ? { beacon } : {}) }
+}
+
+/** Today's contracts on a public chain. The deployer holds every role that no contract holds, until the powers are handed over. */
+export const networkSuiteModule = (options: SuiteOptions) =>
+  buildModule('Network', m => {
+    const suite = m.useModule(coreCommonsModule)
+    return { ...suite, ...deployExtensions(m, { ...suite, ...setUpNetwork(m, suite, options) }) }
+  })
+
+/** The same, with the frozen contracts. */
+export const networkModule = (options: NetworkModuleOptions) =>
   buildModule('Network', m => {
     const suite = m.useModule(commonsModule)
-    const { access, policyBook } = suite
-    const token = testToken ? m.contract('TestStablecoin', ['Nexus Test Dollar', 'nxUSD', 6]) : undefined
-    if (token) m.call(token, 'mint', [m.getParameter('governor'), 1_000_000_000_000n])
-    const asset = token ?? m.getParameter<string>('asset')
-    const beacon = timedDraws
-      ? m.contract('RandomBeacon', [
-          m.getParameter<number>('genesisAt'),
-          m.getParameter<number>('periodSeconds'),
-          m.getParameter<string>('publicKey'),
-        ])
-      : undefined
-    for (const { id, name, heldBy } of roles as readonly Role[])
-      if (!heldBy) m.call(access, 'grantRole', [id, m.getParameter('governor'), 0], { id: `grant_${name}` })
-    const rest = deployRest(m, { ...suite, asset, posted, ...(beacon ? { beacon } : {}) })
-    // without a limit the commons compensate nobody; it is in force after two weeks
-    const limit = m.getParameter<bigint>('compensationLimitAssets', grievanceTerms.mostClaimAssets)
-    m.call(suite.commons, 'announce', [asset, COMPENSATION_LIMIT, limit, FIRST_DECISION])
-    if (withPool) deployPolicyPool(m, { access, policyBook, asset })
+    const deps = { ...suite, ...setUpNetwork(m, suite, options) }
+    const rest = deployRest(m, { ...deps, posted: options.posted })
+    if (options.pool) deployPolicyPool(m, deps)
     return { ...suite, ...rest }
   })

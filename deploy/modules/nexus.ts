@@ -25,39 +25,40 @@ export function assignFunctions(
   })
 }
 
-/** Evidence, cover and the registries: the part of the suite that every pool shares. The deployer is its first admin. */
-export const nexusModule = buildModule('Nexus', m => {
+/** Evidence, terms and components: the part of the suite that all others build on. The deployer is its first admin. */
+function deployCore(m: IgnitionModuleBuilder) {
   const access = m.contract('AccessManager', [m.getParameter('admin')])
   // with the history of each window, from which covers are paid
   const registry = m.contract('WindowRegistry', [access, m.getParameter('challengeSeconds')], {
     id: 'EvidenceRegistry',
   })
   const termsStore = m.contract('TermsStore', [access])
+  const componentRegistry = m.contract('ComponentRegistry', [access, registry, termsStore])
+  for (const { id, name } of roles) m.call(access, 'labelRole', [id, name], { id: `label_${name}` })
+  assignFunctions(m, access, registry, 'EvidenceRegistry')
+  assignFunctions(m, access, termsStore, 'TermsStore')
+  assignFunctions(m, access, componentRegistry, 'ComponentRegistry')
+  for (const { id, name, heldBy } of roles as readonly Role[])
+    if (heldBy === 'ComponentRegistry') m.call(access, 'grantRole', [id, componentRegistry, 0], { id: `grant_${name}` })
+  return { access, registry, termsStore, componentRegistry }
+}
+
+export type Core = ReturnType<typeof deployCore>
+
+export const coreModule = buildModule('Nexus', deployCore)
+
+/** The core, with the frozen books and registries. */
+export const nexusModule = buildModule('Nexus', m => {
+  const core = deployCore(m)
+  const { access, registry, termsStore } = core
   const policyBook = m.contract('PolicyBook', [access, registry, termsStore])
   const coverStore = m.contract('CoverStore', [termsStore, registry])
   const coverBook = m.contract('CoverBook', [access, coverStore])
   const nipRegistry = m.contract('NipRegistry', [access])
-  const componentRegistry = m.contract('ComponentRegistry', [access, registry, termsStore])
   const charterRegistry = m.contract('CharterRegistry', [access, termsStore])
-  for (const { id, name } of roles) m.call(access, 'labelRole', [id, name], { id: `label_${name}` })
-  assignFunctions(m, access, registry, 'EvidenceRegistry')
-  assignFunctions(m, access, termsStore, 'TermsStore')
   assignFunctions(m, access, policyBook, 'PolicyBook')
   assignFunctions(m, access, coverBook, 'CoverBook')
   assignFunctions(m, access, nipRegistry, 'NipRegistry')
-  assignFunctions(m, access, componentRegistry, 'ComponentRegistry')
   assignFunctions(m, access, charterRegistry, 'CharterRegistry')
-  for (const { id, name, heldBy } of roles as readonly Role[])
-    if (heldBy === 'ComponentRegistry') m.call(access, 'grantRole', [id, componentRegistry, 0], { id: `grant_${name}` })
-  return {
-    access,
-    registry,
-    termsStore,
-    policyBook,
-    coverStore,
-    coverBook,
-    nipRegistry,
-    componentRegistry,
-    charterRegistry,
-  }
+  return { ...core, policyBook, coverStore, coverBook, nipRegistry, charterRegistry }
 })

@@ -1,9 +1,8 @@
-import { buildModule } from '@nomicfoundation/ignition-core'
-import { assignFunctions, nexusModule } from './nexus.ts'
+import { buildModule, type IgnitionModuleBuilder } from '@nomicfoundation/ignition-core'
+import { assignFunctions, type Core, coreModule, nexusModule } from './nexus.ts'
 
 /** The contracts that all rails share, and the factory that opens them. */
-export const railsModule = buildModule('Rails', m => {
-  const suite = m.useModule(nexusModule)
+function deployRails<Suite extends Core>(m: IgnitionModuleBuilder, suite: Suite) {
   const { access, registry, componentRegistry } = suite
   const competence = m.contract('CompetenceCredentials', [access])
   const railBook = m.contract('RailBook', [access, competence, componentRegistry])
@@ -18,4 +17,9 @@ export const railsModule = buildModule('Rails', m => {
   assignFunctions(m, access, railBook, 'RailBook')
   assignFunctions(m, access, railFactory, 'RailFactory')
   return { ...suite, competence, railBook, evidenceGuard, effectsGuard, railFactory }
-})
+}
+
+export const coreRailsModule = buildModule('Rails', m => deployRails(m, m.useModule(coreModule)))
+
+/** The same, with the frozen books and registries. */
+export const railsModule = buildModule('Rails', m => deployRails(m, m.useModule(nexusModule)))

@@ -9,20 +9,20 @@ import { assignFunctions } from './nexus.ts'
 type Contract = NamedArtifactContractDeploymentFuture<string>
 
 /** The contracts that operators' bonds need. They are in the same token as covers, so that they can make good what covers lost. */
-export interface StakingGround {
+export interface BondDeps {
   access: Contract
   registry: Contract
-  policyBook: Contract
-  coverBook: Contract
   coverPools: Contract
   asset: Contract | ModuleParameterRuntimeValue<string>
   commons: Contract | ModuleParameterRuntimeValue<string>
 }
 
-/** Bonds and fees of operators. The contract for bonds announces committees in the registry from then on. */
-export function deployStaking(m: IgnitionModuleBuilder, ground: StakingGround) {
-  const { access, registry, policyBook, coverBook, coverPools, asset, commons } = ground
-  const compensation = m.contract('PolicyCompensation', [policyBook, coverBook])
+/**
+ * Bonds and fees of operators. The contract for bonds announces committees in the registry from then on.
+ * @param otherBooks contracts beside PoolCompensation whose covers the bonds compensate; none can be added later
+ */
+export function deployBonds(m: IgnitionModuleBuilder, deps: BondDeps, otherBooks: readonly Contract[] = []) {
+  const { access, registry, coverPools, asset, commons } = deps
   const poolCompensation = m.contract('PoolCompensation', [access, coverPools])
   assignFunctions(m, access, poolCompensation, 'PoolCompensation')
   const settings = {
@@ -32,12 +32,12 @@ export function deployStaking(m: IgnitionModuleBuilder, ground: StakingGround) {
     rewardAssets: m.getParameter('accuserRewardAssets', 50_000_000n),
     accuseSeconds: m.getParameter('accuseSeconds', 30 * 86_400),
   }
-  const books = [compensation, poolCompensation]
+  const books = [...otherBooks, poolCompensation]
   const bonds = m.contract('EvidenceBonds', [access, registry, settings, commons, books], { id: 'OperatorBonds' })
   assignFunctions(m, access, bonds, 'OperatorBonds')
   for (const { id, name, heldBy } of roles as readonly Role[])
     if (heldBy === 'OperatorBonds') m.call(access, 'grantRole', [id, bonds, 0], { id: `grant_${name}_OperatorBonds` })
   const commonsBps = m.getParameter('operatorFeeCommonsBps', 1_000n)
   const fees = m.contract('FeedFees', [registry, commons, commonsBps, m.getParameter('feeClaimSeconds', 30 * 86_400)])
-  return { operatorBonds: bonds, compensation, poolCompensation, feedFees: fees }
+  return { operatorBonds: bonds, poolCompensation, feedFees: fees }
 }

@@ -24,6 +24,7 @@ export async function deployContracts(node: PlainNode, reader: Reader): Promise<
   await reader.follow('1. An account')
   const deployer = addressIn(reader, 'deployer/keystore.json', 'address')
   await node.request('anvil_setBalance', deployer, ether)
+  await reader.write('2. The contracts', 'json', 'parameters.json')
   await reader.follow('2. The contracts')
   const [holder] = accounts.holders
   Object.assign(reader.names, { ASSET: reader.manifest().assets['nxUSD'], HOLDER: holder.address, DEPLOYER: deployer })

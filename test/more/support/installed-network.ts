@@ -125,8 +125,8 @@ export async function deployNetwork(startsAt: string, { operatorBond }: { operat
     },
   }
   await network.person('deployer')
-  write('parameters.json', { version: 1, preset: 'testnet', asset: 'test token', operatorBond })
-  await nexus(`deploy ${operatorBond ? '--parameters parameters.json' : '--preset testnet'} --yes`, 'deployer')
+  write('parameters.json', { version: 2, preset: 'testnet', asset: 'test token', operatorBond })
+  await nexus('deploy --parameters parameters.json --yes', 'deployer')
   return network
 }
 export type Network = Awaited<ReturnType<typeof deployNetwork>>

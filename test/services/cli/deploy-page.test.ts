@@ -140,7 +140,7 @@ describe('the page on deploying, on a node without accounts (long)', () => {
     const complete = reader.manifest()
     const gate = complete.contracts?.['AttestationGate'] ?? expect.fail('no gate was saved')
     writeManifest(reader.file('manifest.json'), { ...complete, contracts: { AttestationGate: gate } })
-    await reader.run('nexus deploy --preset testnet')
+    await reader.run('nexus deploy --parameters parameters.json')
     expect(reader.manifest()).to.deep.equal(complete)
     await reader.run('nexus deploy hand-over seats.json')
     expect(await sent()).to.equal(before)

@@ -1,4 +1,4 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { passOnTo, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
@@ -59,6 +59,46 @@ describe('nexus deploy', () => {
     })
   })
 
+  /** Deploys on a new chain. @returns the contracts that `nexus deploy verify` finds, and the gas of all receipts */
+  async function deployAnew(manifest: string, ...args: string[]) {
+    await node?.stop()
+    node = await startPlainNode({ rich: [address], blockTime: 0.1 })
+    const { status, stderr } = await run(...args, '--manifest', manifest, '--yes')
+    expect(status, stderr).to.equal(0)
+    let gas = 0n
+    for (let blockNumber = await node.client.getBlockNumber({ cacheTime: 0 }); blockNumber > 0n; blockNumber--)
+      for (const hash of (await node.client.getBlock({ blockNumber })).transactions)
+        gas += (await node.client.getTransactionReceipt({ hash })).gasUsed
+    const verify = ['deploy', 'verify', '--manifest', manifest, '--rpc', node.url, '--sources', 'sources', '--json']
+    const verified = await nexus(verify, { cwd: folder })
+    expect(verified.status, verified.stderr).to.equal(0)
+    const artifacts: string[] = JSON.parse(verified.stdout).contracts.map((one: { artifact: string }) => one.artifact)
+    return { artifacts, gas, transactions: await node.client.getTransactionCount({ address }) }
+  }
+
+  it('gives the frozen contracts and their sources to released invocations, and none to version 2 (long)', async () => {
+    const released = await deployAnew('released.json', '--preset', 'testnet')
+    const input = JSON.parse(await readFile(path.join(folder, 'sources/CoverBook.json'), 'utf8'))
+    expect(input.sources['project/contracts/capital/covers/CoverBook.sol'].content).to.include('contract CoverBook')
+
+    await writeFile(path.join(folder, 'parameters.json'), JSON.stringify({ version: 2, preset: 'testnet' }))
+    const current = await deployAnew('manifest.json', '--parameters', 'parameters.json')
+    const frozen = ['PolicyBook', 'CoverStore', 'CoverBook', 'PolicyCompensation', 'MatchPosts']
+    expect([...current.artifacts, ...frozen]).to.have.members(released.artifacts)
+    for (const [version, { gas, transactions }] of [released, current].entries())
+      console.log(`      version ${version + 1}: ${gas.toLocaleString('en')} gas in ${transactions} transactions`)
+
+    const env = { ...process.env, NEXUS_RPC: node?.url, NEXUS_MANIFEST: 'manifest.json' }
+    for (const [code, ...args] of [
+      ['no-policy-book', 'policy', 'show', '--policy', '1'],
+      ['no-covers', 'cover', 'show', '--policy', '1'],
+      ['no-posted-results', 'fund', 'posts', address],
+    ]) {
+      const { status, stderr } = await nexus([...args, '--json'], { cwd: folder, env })
+      expect([status, JSON.parse(stderr).code], stderr).to.deep.equal([2, code])
+    }
+  })
+
   it('refuses parameters that a contract would refuse, before anything is sent', async () => {
     node = await startPlainNode({ rich: [address], blockTime: 1 })
     const file = path.join(folder, 'parameters.json')
@@ -72,6 +112,11 @@ describe('nexus deploy', () => {
     expect(await refusal({ challengeWindow: '31 days' })).to.match(
       /EvidenceRegistry refuses these parameters: Evidence_ChallengeOutOfRange\(2678400, 3600, 2592000\)/,
     )
+    expect(await refusal({ version: 2, postedResults: { clock: '3 days' } })).to.match(
+      /postedResults is for a frozen contract/,
+    )
+    const pool = { name: 'Pool', symbol: 'POOL', reportingLag: '1 day' }
+    expect(await refusal({ version: 2, pool })).to.match(/pool is for a frozen contract.*"version": 1/)
     expect(await refusal({ complaints: { bond: '5 EUR' } })).to.match(/expected nxUSD/)
     expect(await node.client.getTransactionCount({ address })).to.equal(0)
   })

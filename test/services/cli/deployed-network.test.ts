@@ -139,7 +139,8 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
   const credential = ['--until', '2030-01-01', '--reason', 'a mediator']
 
   it('prints the steps that are left', async () => {
-    const printed = await send(deployer, 'deploy', '--preset', 'testnet')
+    await writeFile(file('network.json'), JSON.stringify({ version: 2, preset: 'testnet' }))
+    const printed = await send(deployer, 'deploy', '--parameters', 'network.json')
     for (const command of ['deploy operators', 'deploy stores', 'round gate', 'credential issue', 'commons fund'])
       expect(printed).to.include(`nexus ${command} `)
     const found = await missing()

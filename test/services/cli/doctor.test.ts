@@ -1,5 +1,5 @@
-import type { ChainRules } from '@nexus/cli/deploy/rules'
 import { compareRules } from '@nexus/cli/doctor/chains'
+import type { ChainRules } from '@nexus/deploy/network/rules'
 import { expect } from 'chai'
 import { nexus } from '../../support/nexus.ts'
 

@@ -211,6 +211,27 @@ describe('the settlement of a cover', () => {
   })
 })
 
+describe('a cover of a pool with seasons', () => {
+  let world: World
+  after(() => world?.stop())
+
+  it('is sold, settled and re-derived on the frozen artifacts (long)', async () => {
+    world = await startChain(settlingModule)
+    await world.open()
+    const covers = await openCovers(world)
+    const document = world.terms('0', '60')
+    const pool = await covers.useSeasonPool(document)
+    const cover = await covers.bind([document], accounts.holders[0])
+    expect(cover >> 96n).to.equal(BigInt(pool))
+    await world.anchor({ sequence: 1 })
+    const tx = await covers.settle(cover, [document])
+    const result = await reconstruct({ tx, rpcUrl: world.url, packs: packSource(world.store), book: covers.book })
+    expect(failing(result)).to.deep.equal([])
+    // 1.5 mm is a quarter of the way from 0 to 6 mm
+    expect(result.steps.find(({ step }) => step === 'amount')?.actual).to.include({ paidAssets: '750000000' })
+  })
+})
+
 describe('the running time of a registry', () => {
   it('stands still during each pause, also during one that is not over', () => {
     const pauses = [

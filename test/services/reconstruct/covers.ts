@@ -1,6 +1,7 @@
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import { coverStoreAbi } from '@nexus/chain/abi/CoverStore'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
+import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { coverQuoteTypedData } from '@nexus/cover/legacy/cover/quote'
@@ -8,9 +9,11 @@ import { policyIdOf } from '@nexus/cover/legacy/policy/quote'
 import { coverHash, coverStruct, parseCover } from '@nexus/cover/terms/covers/terms'
 import { encodeFormula } from '@nexus/cover/terms/formula'
 import { bindableTerms, type TermsDocument, termsHash, termsStruct } from '@nexus/cover/terms/terms'
+import { localSeasons } from '@nexus/deploy/modules/legacy/seasons'
 import { toHex } from '@nexus/kit/canonical'
 import { feedSpecBytes } from '@nexus/kit/feed'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
+import { ownArtifact } from '@nexus/runtime/create2'
 import { type Abi, erc20Abi, type Hex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { CHAIN_ID, type World } from './fixture.ts'
@@ -27,20 +30,63 @@ export async function openCovers({ rpc, clock, deployed, asset, termsStore, regi
     return address
   }
   const [book, store] = [addressOf('Nexus#CoverBook'), addressOf('Nexus#CoverStore')]
-  const pool = addressOf('Local#CoverPool')
+  let pool = addressOf('Local#CoverPool')
   const call = (from: Account, address: Hex, abi: Abi, functionName: string, ...args: unknown[]) =>
     rpc.send(from, { address, abi, functionName, args })
 
-  for (const who of [depositor, sponsor]) {
-    await mint(who.address, 10n ** 12n)
-    await call(who, asset, erc20Abi, 'approve', pool, 10n ** 12n)
+  async function fund(): Promise<void> {
+    for (const who of [depositor, sponsor]) {
+      await mint(who.address, 10n ** 12n)
+      await call(who, asset, erc20Abi, 'approve', pool, 10n ** 12n)
+    }
+    await call(depositor, pool, riskPoolAbi, 'deposit', 10n ** 11n, depositor.address)
   }
-  await call(depositor, pool, riskPoolAbi, 'deposit', 10n ** 11n, depositor.address)
+  await fund()
   let nonce = 0n
 
   return {
     book,
     store,
+    /** Deploys a pool with seasons whose first season begins in ten days and allows these terms. Later covers are bought from it. */
+    async useSeasonPool({ terms }: TermsDocument): Promise<Hex> {
+      const { deployer } = accounts
+      const startsAt = (await clock.nowSeconds()) + 10 * DAY
+      const seasons = {
+        ...localSeasons(startsAt),
+        periodSeconds: 200 * DAY,
+        coverSeconds: 120 * DAY,
+        maxDeadlineSeconds: 600 * DAY,
+        minJuniorBps: 0,
+        minPremiumBps: 0,
+      }
+      const args = [asset, 'Season pool', 'SEASON', addressOf('Nexus#AccessManager'), book, seasons]
+      const hash = await rpc.walletOf(deployer).deployContract({ ...ownArtifact('SeasonPool'), args })
+      pool = (await rpc.client.waitForTransactionReceipt({ hash })).contractAddress ?? '0x'
+      const { feedId, formulaId, minEql, evidence, readings } = termsStruct(bindableTerms({ terms }))
+      const limits = {
+        maxGroupAssets: 10n ** 11n,
+        expectedLossWad: 10n ** 15n,
+        maxWindowSeconds: 90 * DAY,
+        minWaitingSeconds: 0,
+        group: 1,
+      }
+      await call(governor, book, coverBookAbi, 'listPool', pool)
+      // no role was given the functions of this pool, so they are the admin's
+      await call(deployer, pool, seasonPoolAbi, 'setUnderwriter', underwriter.address, true)
+      await call(deployer, pool, seasonPoolAbi, 'setUnderwriterLimit', underwriter.address, 10n ** 11n)
+      await call(
+        deployer,
+        pool,
+        seasonPoolAbi,
+        'setTemplateLimits',
+        { feedId, formulaId, minEql, evidence, readings },
+        limits,
+      )
+      await fund()
+      await clock.moveTo(startsAt)
+      return pool
+    },
+
     /** @param limits fields of a cover file */
     async bind(documents: readonly TermsDocument[], holder: Account, limits: object = {}): Promise<bigint> {
       for (const { feed, formula, terms } of documents) {

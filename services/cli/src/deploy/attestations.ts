@@ -4,13 +4,12 @@ import { readAttestationService, residentSchemaId } from '@nexus/funding/chain/e
 import { requireFunding } from '@nexus/funding/chain/network'
 import { ensureSingletonFactory } from '@nexus/runtime/create2'
 import type { PublicClient } from 'viem'
-import type { WriteOptions } from '../shared/act.ts'
-import { openNetwork, reading } from '../shared/network.ts'
-import { emit, type Row, rows } from '../shared/output.ts'
-import { signerOf } from '../shared/signer.ts'
+import { reading } from '../shared/network.ts'
+import { type Row, rows } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
+import { transact, type WriteOptions } from '../shared/transact.ts'
 import { commandWallet } from '../shared/wallet.ts'
-import { consent } from '../shared/write.ts'
+import type { Deps, Plan } from '../shared/write.ts'
 
 interface AttestationsOptions extends WriteOptions {
   manifest: string
@@ -18,8 +17,10 @@ interface AttestationsOptions extends WriteOptions {
 }
 
 /** Gives a network its attestation service (EAS) and registers the schema of residents. */
-export async function deployAttestations(options: AttestationsOptions): Promise<void> {
-  const network = await openNetwork(options)
+export const deployAttestations = (options: AttestationsOptions): Promise<void> =>
+  transact(options, deps => planAttestations(deps, options), { sender: 'anyone', revertIsInputError: true })
+
+async function planAttestations({ network, account }: Deps, options: AttestationsOptions): Promise<Plan> {
   const { manifest } = network
   const client = network.client as PublicClient
   const funding = requireFunding(manifest)
@@ -30,22 +31,21 @@ export async function deployAttestations(options: AttestationsOptions): Promise<
   const { address } = plan
   const replaced: Row[] =
     earlier && earlier !== address ? [['replaces', `${earlier}; gates that exist keep using it`]] : []
-  const go = await consent(
-    options,
-    rows('Set up the attestation service (EAS)', [
+  return {
+    calls: [],
+    effects: { address, schema: residentSchemaId },
+    text: rows('Set up the attestation service (EAS)', [
       ['address', `${address}, ${plan.contracts.length > 0 ? 'deployed if it is missing' : 'on chain already'}`],
       ['schema', `${residentSchemaId}, registered if it is missing`],
       ...replaced,
       ['writes', options.manifest],
     ]),
-  )
-  if (go) {
-    const wiring = { client, wallet: commandWallet(network.client, await signerOf(options)) }
-    if (plan.contracts.length > 0) await reading(() => ensureSingletonFactory(wiring))
-    await reading(() => ensureAttestations(wiring, plan))
-    writeManifest(options.manifest, { ...manifest, funding: { ...funding, attestations: address } })
+    async execute() {
+      const wiring = { client, wallet: commandWallet(network.client, account) }
+      if (plan.contracts.length > 0) await ensureSingletonFactory(wiring)
+      await ensureAttestations(wiring, plan)
+      writeManifest(options.manifest, { ...manifest, funding: { ...funding, attestations: address } })
+      return { json: {}, text: `${options.manifest} names the attestation service ${address}` }
+    },
   }
-  emit(options.json === true, { effects: { address, schema: residentSchemaId }, sent: go }, () =>
-    go ? `${options.manifest} names the attestation service ${address}` : 'nothing was sent',
-  )
 }

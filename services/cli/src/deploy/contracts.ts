@@ -1,13 +1,15 @@
 import { existsSync } from 'node:fs'
 import { rename } from 'node:fs/promises'
+import { isFrozen } from '@nexus/chain/contracts'
 import { type Manifest, readManifest, writeManifest } from '@nexus/chain/manifest'
 import { assetAt } from '@nexus/cover/onchain/asset'
 import { easArtifact } from '@nexus/deploy/eas'
-import { earlierContracts, suiteAddresses } from '@nexus/deploy/manifest'
+import { suiteAddresses } from '@nexus/deploy/manifest'
 import { chooseAttestations, withAttestations } from '@nexus/deploy/network/attestations'
 import { carryOut, contractsThere } from '@nexus/deploy/network/carry-out'
 import { rehearse } from '@nexus/deploy/network/rehearse'
 import { checkRequirements, etherText, FEE_MARGIN, type Finding } from '@nexus/deploy/network/requirements'
+import type { ChainRules } from '@nexus/deploy/network/rules'
 import { inputError } from '@nexus/kit/errors'
 import { hasSameBlocks, identifyChain } from '@nexus/runtime/chain-identity'
 import { systemClock } from '@nexus/runtime/clock'
@@ -19,10 +21,10 @@ import { findingsText } from '../shared/findings.ts'
 import { type Network, openChain, reading } from '../shared/network.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
 import { type SignerOptions, signerOf } from '../shared/signer.ts'
+import { confirmAndExecute } from '../shared/transact.ts'
 import { commandWallet } from '../shared/wallet.ts'
-import { type ConsentOptions, consent } from '../shared/write.ts'
+import type { ConsentOptions } from '../shared/write.ts'
 import { type presetNames, presetParameters, readParameters, type WrittenParameters } from './parameters.ts'
-import type { ChainRules } from './rules.ts'
 import { type Settings, settingsOf, testToken } from './settings.ts'
 
 export interface DeployOptions extends SignerOptions, ConsentOptions {
@@ -74,7 +76,13 @@ export async function placeContracts(options: DeployOptions, isFeeChosen: boolea
   const codeOf = (name: string) =>
     (name === 'EAS' || name === 'SchemaRegistry' ? easArtifact(name) : ownArtifact(name)).bytecode
   const { findings, cost } = await checkRequirements({
-    ...{ client: client as PublicClient, deployer: account.address, plan, codeOf, rehearsal, there, draws },
+    client: client as PublicClient,
+    deployer: account.address,
+    plan,
+    codeOf,
+    rehearsal,
+    there,
+    draws,
   })
   const maxGweiPerGas = isFeeChosen ? maxFee : Math.min(maxFee, gweiUp(cost.weiPerGas * FEE_MARGIN))
   const text = [
@@ -104,15 +112,21 @@ export async function placeContracts(options: DeployOptions, isFeeChosen: boolea
     })
   }
   const effects = { chainId, deployer: account.address, findings, cost, manifest }
-  const go = await consent(options, text)
-  if (go) {
+  const { document } = await confirmAndExecute(options, { effects, text, execute })
+  return { effects, sent: document.sent }
+
+  async function execute() {
     writeManifest(unfinished(options.manifest), manifest)
     const wallet = commandWallet(client, account)
     const say = (line: string) => process.stderr.write(`${line}\n`)
-    await reading(() => ensureSingletonFactory({ client: client as PublicClient, wallet, say, maxGweiPerGas }))
+    await ensureSingletonFactory({ client: client as PublicClient, wallet, say, maxGweiPerGas })
     await carryOut(
       {
-        ...{ client: client as PublicClient, chainId, account, clock: systemClock, pollMs: client.pollingInterval },
+        client: client as PublicClient,
+        chainId,
+        account,
+        clock: systemClock,
+        pollMs: client.pollingInterval,
         maxGweiPerGas,
         maxTipPerGas: cost.tipPerGas,
         say,
@@ -120,8 +134,8 @@ export async function placeContracts(options: DeployOptions, isFeeChosen: boolea
       plan,
     )
     await rename(unfinished(options.manifest), options.manifest)
+    return { json: {}, text: '' }
   }
-  return { effects, sent: go }
 }
 
 function withRules(written: WrittenParameters, rules: ChainRules, symbol: string): WrittenParameters {
@@ -189,14 +203,15 @@ function manifestOf(
   attestations: Address,
   chain: Pick<Manifest, 'chainId' | 'genesis' | 'checkpoint' | 'deployedAtBlock'>,
 ): Manifest {
+  const find = (name: string) => plan.contracts.find(one => one.name === name)?.address
   const at = (name: string): Address => {
-    const found = plan.contracts.find(one => one.name === name)
-    if (found) return found.address
+    const address = find(name)
+    if (address) return address
     throw new Error(`the deployment has no ${name}`)
   }
   const isTimed = plan.contracts.some(({ name }) => name === 'TimedPanels')
   const suite = suiteAddresses(name =>
-    earlierContracts.includes(name) ? undefined : at(name === 'GrievancePanels' && isTimed ? 'TimedPanels' : name),
+    isFrozen(name) ? find(name) : at(name === 'GrievancePanels' && isTimed ? 'TimedPanels' : name),
   )
   return {
     ...chain,

@@ -1,5 +1,5 @@
-import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { writeManifest } from '@nexus/chain/manifest'
+import { getUnderwrittenPools } from '@nexus/cover/legacy/pool/underwritten'
 import { assetAt, parseAmount } from '@nexus/cover/onchain/asset'
 import { awaitEarlier } from '@nexus/deploy/network/carry-out'
 import { foundedSafe, foundNvm } from '@nexus/governance/found'
@@ -9,15 +9,14 @@ import { type Role, roles } from '@nexus/governance/powers/roles'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { systemClock } from '@nexus/runtime/clock'
-import { type Address, getAddress, type PublicClient } from 'viem'
+import type { Address, PublicClient } from 'viem'
 import { examineBeforeHandOver } from '../doctor/network/examine.ts'
-import type { WriteOptions } from '../shared/act.ts'
 import { findingsText } from '../shared/findings.ts'
-import { type Network, openNetwork, reading } from '../shared/network.ts'
+import { openNetwork, reading } from '../shared/network.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
 import { signerOf } from '../shared/signer.ts'
+import { confirmAndExecute, type WriteOptions } from '../shared/transact.ts'
 import { commandWallet } from '../shared/wallet.ts'
-import { consent } from '../shared/write.ts'
 import { planIssuers } from './issuers.ts'
 import { readSeatsFile, type SeatsFile } from './seats-file.ts'
 
@@ -52,7 +51,7 @@ export async function handOverSeats(seats: SeatsFile, options: WriteOptions & { 
       `${account.address} cannot hand over the powers: ${admins.join(', ') || 'nobody'} can`,
       { admins },
     )
-  const underwrites = await poolsUnderwritten(network, account.address)
+  const underwrites = await getUnderwrittenPools(network, account.address)
   const issuers = await reading(() => planIssuers(network, account.address))
   const left = [
     ...underwrites.map(name => `underwriter of the pool ${name}, until the institutions remove it`),
@@ -67,34 +66,29 @@ export async function handOverSeats(seats: SeatsFile, options: WriteOptions & { 
     ...(missing.length > 0 ? [warning] : []),
     'This cannot be undone: from then on, only the six institutions can change anything.',
   ].join('\n')
-  const go = await consent(options, text)
-  const handed = go ? await reading(run) : undefined
-  if (handed) writeManifest(options.manifest, handed.manifest)
-  const summary = handed && {
-    safe: handed.established.safe,
-    nvm: handed.established.nvm,
-    restrictedFunctions: handed.powers.functions.length,
-    conditions: handed.conditions.length,
-  }
-  return {
-    document: { effects: { ...seats, bond, left, missing }, sent: go, ...summary },
-    text: summary
-      ? `${summary.restrictedFunctions} restricted functions are with the Safe ${summary.safe} and the contracts of the suite, and with nobody else; ${options.manifest} names them`
-      : 'nothing was sent',
-  }
+  return confirmAndExecute(options, { effects: { ...seats, bond, left, missing }, text, execute })
 
-  async function run() {
+  async function execute() {
     const wiring = {
       client,
       wallet: commandWallet(network.client, account),
       say: (line: string) => process.stderr.write(`${line}\n`),
     }
     await issuers.removeDeployer(wiring)
-    return handOverTo({
-      ...{ wiring, manifest, bond },
+    const handed = await handOverTo({
+      wiring,
+      manifest,
+      bond,
       formerHolders: [{ name: 'whoever deployed it', address: account.address, abi: [] }],
       establish: calls => foundNvm({ ...wiring, ...founding, seats: seats.seats, termEndsAt: seats.termEndsAt, calls }),
     })
+    writeManifest(options.manifest, handed.manifest)
+    const { nvm } = handed.established
+    const restrictedFunctions = handed.powers.functions.length
+    return {
+      json: { safe: handed.established.safe, nvm, restrictedFunctions, conditions: handed.conditions.length },
+      text: `${restrictedFunctions} restricted functions are with the Safe ${handed.established.safe} and the contracts of the suite, and with nobody else; ${options.manifest} names them`,
+    }
   }
 }
 
@@ -120,15 +114,4 @@ function powerRows(holders: ReadonlyMap<bigint, readonly Address[]>, safe: Addre
       ],
     ),
   ]
-}
-
-/** An underwriter commits the capital of a pool. It is no role, so that it does not move with them. */
-async function poolsUnderwritten({ client, manifest }: Network, account: Address): Promise<string[]> {
-  const found: string[] = []
-  for (const [name, address] of Object.entries(manifest.pools)) {
-    const pool = { address, abi: riskPoolAbi } as const
-    const args = [getAddress(account)] as const
-    if (await reading(() => client.readContract({ ...pool, functionName: 'isUnderwriter', args }))) found.push(name)
-  }
-  return found
 }

@@ -1,4 +1,5 @@
-import { operatorBondsAbi } from '@nexus/chain/abi/OperatorBonds'
+import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
+import { type ChainRules, firstSeatOf, readRules } from '@nexus/deploy/network/rules'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { parseUtcSeconds } from '@nexus/kit/time'
@@ -10,7 +11,6 @@ import { signerOf } from '../shared/signer.ts'
 import { type PlannedCall, send } from '../shared/write.ts'
 import { type DeployOptions, placeContracts } from './contracts.ts'
 import { handOverSeats } from './hand-over.ts'
-import { type ChainRules, firstSeatOf, readRules } from './rules.ts'
 import type { SeatsFile } from './seats-file.ts'
 
 export interface JoinOptions extends DeployOptions {
@@ -75,7 +75,7 @@ async function announce(options: JoinOptions, committee: NonNullable<ChainRules[
   const call: PlannedCall = {
     label: 'announce the operators',
     address: manifest.operatorBonds ?? '0x',
-    abi: operatorBondsAbi,
+    abi: evidenceBondsAbi,
     functionName: 'announce',
     args: [operators, pqKeyHashes, quorum, BigInt(from), from],
   }

@@ -1,42 +1,36 @@
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
-import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import type { Manifest } from '@nexus/chain/manifest'
+import { amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
 import { inputError } from '@nexus/kit/errors'
-import { assetOf } from '../commons/options.ts'
-import { sentText, type WriteOptions } from '../shared/act.ts'
-import { openNetwork, reading } from '../shared/network.ts'
-import { emit, listed, rows } from '../shared/output.ts'
-import { signerOf } from '../shared/signer.ts'
-import { parseAddress } from '../shared/suite.ts'
-import { consent, type PlannedCall, send } from '../shared/write.ts'
-import { testToken } from './settings.ts'
+import type { Address } from 'viem'
+import type { Network } from '../shared/network.ts'
+import { listed, rows } from '../shared/output.ts'
+import type { Plan } from '../shared/write.ts'
+import { testToken } from './test-token.ts'
+
+/** @throws NexusError `no-test-token` */
+export function requireTestToken({ assets }: Manifest): Address {
+  const address = assets[testToken.symbol]
+  if (address) return address
+  throw inputError(
+    'no-test-token',
+    `this network does not use the test token ${testToken.symbol}: send its own token from a wallet`,
+  )
+}
 
 /** Gives accounts the test token, for their bonds, premiums and donations. */
-export async function mintTestToken(texts: string[], options: WriteOptions & { amount: string }): Promise<void> {
-  const accounts = texts.map(text => parseAddress(text))
-  const network = await openNetwork(options)
-  if (!network.manifest.assets[testToken.symbol])
-    throw inputError(
-      'no-test-token',
-      `this network does not use the test token ${testToken.symbol}: send its own token from a wallet`,
-    )
-  const token = await reading(() => assetOf(network, { asset: testToken.symbol }))
-  const assets = parseAmount(options.amount, token)
-  const account = await signerOf(options)
-  const calls = accounts.map(
-    (to): PlannedCall => ({
+export async function planMint(network: Network, accounts: readonly Address[], amount: string): Promise<Plan> {
+  const token = await assetAt(network, requireTestToken(network.manifest))
+  const assets = parseAmount(amount, token)
+  return {
+    calls: accounts.map(to => ({
       label: 'mint',
       address: token.address,
       abi: testStablecoinAbi,
       functionName: 'mint',
       args: [to, assets],
-    }),
-  )
-  const go = await consent(
-    options,
-    rows('Mint test tokens', [...listed('accounts', accounts), ['each gets', amountText(assets, token)]]),
-  )
-  const sent = go ? await send({ network, account, abi: testStablecoinAbi }, calls) : []
-  emit(options.json === true, { effects: { accounts, assets: `${assets}` }, sent: go, transactions: sent }, () =>
-    sentText(go, sent),
-  )
+    })),
+    effects: { accounts, assets: `${assets}` },
+    text: rows('Mint test tokens', [...listed('accounts', accounts), ['each gets', amountText(assets, token)]]),
+  }
 }

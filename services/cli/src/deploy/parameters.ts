@@ -29,7 +29,8 @@ const address = z
 const share = z.strictObject({ kept: percent, beneficiary: address })
 
 const schema = z.strictObject({
-  version: z.literal(1),
+  /** Version 1 also deploys the frozen contracts. */
+  version: z.literal([1, 2]),
   /** Tells two deployments of one account apart that have the same parameters. */
   name: z.string().min(1).max(64).default('nexus'),
   preset: z.enum(['public', 'testnet']).default('public'),
@@ -50,16 +51,30 @@ const schema = z.strictObject({
   commons: z.strictObject({ fees: share, leftovers: share, slashes: share, gifts: share }).partial().default({}),
   complaints: z
     .strictObject({
-      ...{ answer: duration, settle: duration, draw: duration, commit: duration, reveal: duration, appeal: duration },
-      ...{ bond: amount, appealBond: amount, reward: amount, penalty: amount, maxClaim: amount, arbiterBond: amount },
+      answer: duration,
+      settle: duration,
+      draw: duration,
+      commit: duration,
+      reveal: duration,
+      appeal: duration,
+      bond: amount,
+      appealBond: amount,
+      reward: amount,
+      penalty: amount,
+      maxClaim: amount,
+      arbiterBond: amount,
       compensationLimit: amount,
     })
     .partial()
     .default({}),
   postedResults: z
     .strictObject({
-      ...{ postBond: amount, challengeBond: amount, reward: percent },
-      ...{ posting: duration, challenge: duration, clock: duration },
+      postBond: amount,
+      challengeBond: amount,
+      reward: percent,
+      posting: duration,
+      challenge: duration,
+      clock: duration,
     })
     .partial()
     .default({}),
@@ -73,11 +88,19 @@ export const presetNames = ['testnet'] as const
 export const presetParameters = (preset: (typeof presetNames)[number]): WrittenParameters =>
   schema.parse({ version: 1, preset })
 
+function frozenFieldProblems({ version, pool, postedResults }: WrittenParameters): string[] {
+  if (version === 1) return []
+  const given = [...(pool ? ['pool'] : []), ...(Object.keys(postedResults).length > 0 ? ['postedResults'] : [])]
+  return given.map(
+    field => `${field} is for a frozen contract, which version 2 leaves out: remove it, or use "version": 1`,
+  )
+}
+
 /** @throws NexusError `bad-parameters` with the place of what is wrong */
 export async function readParameters(file: string): Promise<WrittenParameters> {
   const json = await readJson(file)
   const parsed = schema.safeParse(json)
-  if (parsed.success) return parsed.data
-  const problems = explainIssues(parsed.error, json)
+  const problems = parsed.success ? frozenFieldProblems(parsed.data) : explainIssues(parsed.error, json)
+  if (parsed.success && problems.length === 0) return parsed.data
   throw inputError('bad-parameters', `${file}: ${problems[0]}`, { file, problems })
 }

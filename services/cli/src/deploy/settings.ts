@@ -4,7 +4,7 @@ import { earlierContracts } from '@nexus/deploy/manifest'
 import type { CommonsShare } from '@nexus/deploy/modules/commons'
 import { grievanceTerms } from '@nexus/deploy/modules/grievance'
 import { localPostedResultTerms } from '@nexus/deploy/modules/legacy/posted'
-import { type NetworkModuleOptions, networkModule } from '@nexus/deploy/modules/network'
+import { type NetworkModuleOptions, networkModule, networkSuiteModule } from '@nexus/deploy/modules/network'
 import { quicknet } from '@nexus/deploy/modules/quicknet'
 import { type Plan, planOf } from '@nexus/deploy/network/plan'
 import { canonicalBytes, sha256Hex } from '@nexus/kit/canonical'
@@ -123,7 +123,7 @@ export function settingsOf(written: WrittenParameters, deployer: Address, asset:
   }
   return {
     plan: planOf(
-      networkModule(options),
+      written.version === 1 ? networkModule(options) : networkSuiteModule(options),
       parameters,
       sha256Hex(canonicalBytes({ ...written, deployer })),
       earlierContracts,

@@ -1,6 +1,7 @@
+import { type ChainRules, readRules } from '@nexus/deploy/network/rules'
 import { NexusError } from '@nexus/kit/errors'
 import { bad, type Finding, good, unknown } from '@nexus/runtime/finding'
-import { type ChainRules, readRules, ruleTexts } from '../deploy/rules.ts'
+import { ruleTexts } from '../deploy/rule-texts.ts'
 import { openNetwork } from '../shared/network.ts'
 
 interface Rules {

@@ -1,45 +1,39 @@
-import { Command } from 'commander'
-import { withExample } from '../shared/example.ts'
+import type { Command } from 'commander'
+import { action, build } from '../shared/define.ts'
+import { jsonOption, optional, repeated } from '../shared/fields.ts'
 import { emitFindings } from '../shared/findings.ts'
-import { type NetworkOptions, withNetwork } from '../shared/network-options.ts'
+import { networkOptions } from '../shared/network-options.ts'
 import { compareChains } from './chains.ts'
 import { examineNetwork } from './network/examine.ts'
-import { examineRelease, type ReleaseOptions } from './release.ts'
+import { examineRelease } from './release.ts'
 
-interface DoctorOptions extends ReleaseOptions, NetworkOptions {
-  chain: readonly string[]
-  json?: true
-}
+const doctor = action({
+  description:
+    'Say what a network still needs before covers, rounds and complaints work. It also checks that the software on this computer is what was released, and says where chains of the same institutions differ. It changes nothing; exit status 3 if something is wrong, 75 if a part of the network could not be checked. A relayer, a keeper and a gateway have a doctor of their own.',
+  example: '--rpc $RPC_URL --manifest manifest.json',
+  options: {
+    ...networkOptions,
+    release: optional('file', 'Signed statement of the release, NAME.intoto.json: a file or a web address'),
+    releaseKey: optional('key', 'Public key of who released it'),
+    log: optional('log', 'Public log that must name the release too: a folder or a web address'),
+    logKey: optional('key', 'Public key of the log'),
+    chain: repeated(
+      'manifest=url',
+      'Manifest of a chain and its JSON-RPC URL. Give it once for each chain: all are compared with the first',
+    ),
+    ...jsonOption,
+  },
+  async run(options, self) {
+    const isTyped = ['rpc', 'manifest'].some(name => self.getOptionValueSource(name) === 'cli')
+    // NEXUS_RPC alone does not add the network to a question about something else
+    const isOnlySubject = options.rpc !== undefined && options.chain.length === 0 && options.release === undefined
+    const release = await examineRelease(options)
+    const network = isTyped || isOnlySubject ? await examineNetwork(options) : []
+    const chains = await compareChains(options.chain)
+    emitFindings(options.json === true, [...release, ...network, ...chains], {
+      isComplete: network.every(({ state }) => state !== 'unknown'),
+    })
+  },
+})
 
-export const command = (): Command =>
-  withExample(
-    withNetwork(new Command('doctor'))
-      .description(
-        'Say what a network still needs before covers, rounds and complaints work. It also checks that the software on this computer is what was released, and says where chains of the same institutions differ. It changes nothing; exit status 3 if something is wrong, 75 if a part of the network could not be checked. A relayer, a keeper and a gateway have a doctor of their own.',
-      )
-      .option('--release <file>', 'Signed statement of the release, NAME.intoto.json: a file or a web address')
-      .option('--release-key <key>', 'Public key of who released it')
-      .option('--log <log>', 'Public log that must name the release too: a folder or a web address')
-      .option('--log-key <key>', 'Public key of the log')
-      .option(
-        '--chain <manifest=url>',
-        'Manifest of a chain and its JSON-RPC URL. Give it once for each chain: all are compared with the first',
-        (value: string, all: readonly string[]) => [...all, value],
-        [],
-      )
-      .option('--json', 'Print the result as one JSON document')
-      .action(examine),
-    'doctor --rpc $RPC_URL --manifest manifest.json',
-  )
-
-async function examine(options: DoctorOptions, self: Command): Promise<void> {
-  const isTyped = ['rpc', 'manifest'].some(name => self.getOptionValueSource(name) === 'cli')
-  // NEXUS_RPC alone does not add the network to a question about something else
-  const isOnlySubject = options.rpc !== undefined && options.chain.length === 0 && options.release === undefined
-  const release = await examineRelease(options)
-  const network = isTyped || isOnlySubject ? await examineNetwork(options) : []
-  const chains = await compareChains(options.chain)
-  emitFindings(options.json === true, [...release, ...network, ...chains], {
-    isComplete: network.every(({ state }) => state !== 'unknown'),
-  })
-}
+export const command = (): Command => build('doctor', doctor)

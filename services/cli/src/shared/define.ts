@@ -48,13 +48,15 @@ export function action<A extends Fields = NoFields, O extends Fields = NoFields>
   }
 }
 
+/** @param defaultName the subcommand that runs if the user names none */
 export const group =
-  (description: string, commands: Record<string, Definition>): Definition =>
+  (description: string, commands: Record<string, Definition>, defaultName?: string): Definition =>
   path => {
     const command = new Command(path.at(-1)).description(description)
     const built = Object.entries(commands).map(([name, define]) => define([...path, name]))
     const isLegacy = (one: Command) => Number(one.helpGroup() === LEGACY_HEADING)
-    for (const one of built.sort((a, b) => isLegacy(a) - isLegacy(b))) command.addCommand(one)
+    for (const one of built.sort((a, b) => isLegacy(a) - isLegacy(b)))
+      command.addCommand(one, { isDefault: one.name() === defaultName })
     return command
   }
 

@@ -67,18 +67,28 @@ async function openDeps(options: TransactOptions, settings: TransactSettings): P
 }
 
 async function confirmAndSend(options: ConsentOptions, deps: Deps, plan: Plan): Promise<void> {
+  const { document, text } = await runPlan(options, plan, calls => send(deps, calls))
+  emit(options.json === true, document, () => text)
+  if (document.sent) await plan.verify?.()
+}
+
+/** For work that `transact` cannot run: a deployment has no manifest yet, and one command may have several plans. The caller prints the result. */
+export const confirmAndExecute = (options: ConsentOptions, plan: Omit<Plan, 'calls' | 'verify'>) =>
+  runPlan(options, { ...plan, calls: [] }, async () => [])
+
+async function runPlan(options: ConsentOptions, plan: Plan, sendAll: (calls: Plan['calls']) => Promise<SentCall[]>) {
   const { calls, effects, text, before, execute, after } = plan
   const hasWork = calls.length > 0 || execute !== undefined
   const go = hasWork && (await consent(options, text))
   if (go) await before?.()
-  const sent = go ? await send(deps, calls) : []
+  const sent = go ? await sendAll(calls) : []
   const executed = go && execute ? await reading(() => execute(sent)) : undefined
   const note = go ? await after?.(sent) : undefined
   const unsentText = plan.unsentText ?? (hasWork ? sentText(false, []) : text)
-  emit(options.json === true, { effects, sent: go, transactions: sent, ...plan.json, ...executed?.json }, () =>
-    go ? [sentText(go, sent), executed?.text, note].filter(Boolean).join('\n') : unsentText,
-  )
-  if (go) await plan.verify?.()
+  return {
+    document: { effects, sent: go, transactions: sent, ...plan.json, ...executed?.json },
+    text: go ? [sentText(go, sent), executed?.text, note].filter(Boolean).join('\n') : unsentText,
+  }
 }
 
 /** Events that create something, and the field with the ID that later commands take. */

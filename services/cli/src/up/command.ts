@@ -6,91 +6,78 @@ import type { Outcome } from '@nexus/practice/local/outcome'
 import { silentProgress, terminalProgress } from '@nexus/practice/local/progress'
 import { shortSummary, summary } from '@nexus/practice/local/summary'
 import { terminationSignal } from '@nexus/runtime/lifecycle'
-import { Command, Option } from 'commander'
-import { withExample } from '../shared/example.ts'
+import type { Command } from 'commander'
+import { action, build } from '../shared/define.ts'
+import { flag, jsonOption, negated, oneOf, optional, repeated, withDefault } from '../shared/fields.ts'
 import { lastRun } from '../shared/last-run.ts'
 import { emit } from '../shared/output.ts'
 import { readSource } from '../shared/source.ts'
 
-interface Options {
-  once?: true
-  resume?: true
-  story?: 'early-action'
-  source: string[]
-  dir: string
-  short?: true
-  quiet?: true
-  json?: true
-}
-
-export function command(): Command {
-  const up = new Command('up')
-    .description(
-      'Start the whole system on a local chain and run an example on it: sensor data becomes evidence, evidence triggers payouts, and each payout is verified',
-    )
-    .option('--once', 'Stop when the example is done, instead of keeping the services running')
-    .option('--resume', 'Serve the chain and evidence packs of the last run again, without a new run')
-    .addOption(
-      new Option('--story <name>', 'Tell another story, and stop: people are paid before a flood').choices([
-        'early-action',
-      ]),
-    )
-    .option(
-      '--source <name=file>',
+const up = action({
+  description:
+    'Start the whole system on a local chain and run an example on it: sensor data becomes evidence, evidence triggers payouts, and each payout is verified',
+  example: '--once',
+  options: {
+    once: flag('Stop when the example is done, instead of keeping the services running'),
+    resume: flag('Serve the chain and evidence packs of the last run again, without a new run'),
+    story: optional('name', 'Tell another story, and stop: people are paid before a flood', oneOf(['early-action'])),
+    source: repeated(
+      'name=file',
       'Have the operators also read this file with measurements, such as village-rain=rain.csv; can be repeated',
-      (value: string, all: string[]) => [...all, value],
-      [],
-    )
-    .option('--dir <folder>', 'Folder to keep the run in', lastRun.root)
-    .option('--short', 'Print only the main results')
-    .option('--quiet', 'Print no progress')
-    .option('--json', 'Print the result as one JSON document')
-    .action(async ({ once, resume, story, source, dir, short, quiet, json }: Options) => {
-      if (once && resume)
-        throw inputError('usage', '--once and --resume cannot be combined: --resume keeps running until you stop it')
-      if (story && (resume || source.length > 0))
-        throw inputError('usage', '--story cannot be combined with --resume or --source')
-      const folder = path.resolve(dir)
-      const sources = Object.fromEntries(await Promise.all(source.map(readSource)))
-      const progress = quiet ? silentProgress : terminalProgress(process.stderr)
-      if (story) {
-        const { earlyActionText, runEarlyAction } = await import('@nexus/practice/local/early-action/story')
-        const outcome = await runEarlyAction({ folder, progress })
-        emit(json === true, outcome, () => earlyActionText(outcome))
-        if (!outcome.ok) process.exitCode = ExitCode.verification
-        return
-      }
-      const { resumeRun, serve } = await import('@nexus/practice/local/stay-up')
-      if (resume) {
-        const stopped = terminationSignal() // from now on: whoever sees a page may stop us before the last one is served
-        const serving = await resumeRun(folder, progress, sources)
-        emit(json === true, serving.endpoints, () => serving.text)
-        await stopped
-        return serving.stop()
-      }
-      const { runMainJob } = await import('@nexus/practice/local/up')
-      const run = await runMainJob({ folder, progress, sources })
-      const { outcome, rows, unexpected, pages } = run
-      const next = nextCommands(folder, outcome, pages)
-      emit(json === true, outcome, () =>
-        short
-          ? shortSummary(outcome, rows, unexpected, [...next, `${program} up --once   # the whole report`])
-          : summary(outcome, rows, unexpected, next),
-      )
+    ),
+    dir: withDefault(optional('folder', 'Folder to keep the run in'), lastRun.root),
+    legacy: negated('Leave out the frozen contracts of earlier releases; the example uses none of them'),
+    short: flag('Print only the main results'),
+    quiet: flag('Print no progress'),
+    ...jsonOption,
+  },
+  async run({ once, resume, story, source, dir, legacy, short, quiet, json }) {
+    if (once && resume)
+      throw inputError('usage', '--once and --resume cannot be combined: --resume keeps running until you stop it')
+    if (story && (resume || source.length > 0))
+      throw inputError('usage', '--story cannot be combined with --resume or --source')
+    const folder = path.resolve(dir)
+    const sources = Object.fromEntries(await Promise.all(source.map(readSource)))
+    const progress = quiet ? silentProgress : terminalProgress(process.stderr)
+    if (story) {
+      const { earlyActionText, runEarlyAction } = await import('@nexus/practice/local/early-action/story')
+      const outcome = await runEarlyAction({ folder, progress, legacy })
+      emit(json === true, outcome, () => earlyActionText(outcome))
       if (!outcome.ok) process.exitCode = ExitCode.verification
-      try {
-        if (once) return
-        const stopped = terminationSignal()
-        const serving = await serve(folder, run.stack, progress)
-        process.stderr.write(`${serving.text}\n`)
-        await stopped
-        await serving.stop()
-      } finally {
-        await run.stop()
-      }
-    })
-  return withExample(up, 'up --once')
-}
+      return
+    }
+    const { resumeRun, serve } = await import('@nexus/practice/local/stay-up')
+    if (resume) {
+      const stopped = terminationSignal() // from now on: whoever sees a page may stop us before the last one is served
+      const serving = await resumeRun(folder, progress, sources)
+      emit(json === true, serving.endpoints, () => serving.text)
+      await stopped
+      return serving.stop()
+    }
+    const { runMainJob } = await import('@nexus/practice/local/up')
+    const run = await runMainJob({ folder, progress, sources, legacy })
+    const { outcome, rows, unexpected, pages } = run
+    const next = nextCommands(folder, outcome, pages)
+    emit(json === true, outcome, () =>
+      short
+        ? shortSummary(outcome, rows, unexpected, [...next, `${program} up --once   # the whole report`])
+        : summary(outcome, rows, unexpected, next),
+    )
+    if (!outcome.ok) process.exitCode = ExitCode.verification
+    try {
+      if (once) return
+      const stopped = terminationSignal()
+      const serving = await serve(folder, run.stack, progress)
+      process.stderr.write(`${serving.text}\n`)
+      await stopped
+      await serving.stop()
+    } finally {
+      await run.stop()
+    }
+  },
+})
+
+export const command = (): Command => build('up', up)
 
 const checkout = path.relative(process.cwd(), fileURLToPath(new URL('../../../../nexus', import.meta.url)))
 const program = import.meta.url.includes('/node_modules/')

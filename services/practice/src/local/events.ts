@@ -1,5 +1,6 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import type { Manifest } from '@nexus/chain/manifest'
 import type { Hex } from '@nexus/kit/canonical'
 import { unpackHeader } from '@nexus/kit/report'
@@ -26,7 +27,7 @@ export interface Settlement {
 export function chainEvents({ client }: LocalRpc, manifest: Manifest) {
   const fromBlock = BigInt(manifest.deployedAtBlock)
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi, fromBlock }
-  const book = { address: manifest.policyBook, abi: policyBookAbi, fromBlock }
+  const book = () => ({ address: requirePolicyBook(manifest), abi: policyBookAbi, fromBlock })
 
   const anchors = async (): Promise<Anchored[]> =>
     (await readEvents(client, { ...registry, eventName: 'AepAnchored', strict: true })).map(
@@ -39,12 +40,12 @@ export function chainEvents({ client }: LocalRpc, manifest: Manifest) {
       }),
     )
   const settlements = async (): Promise<Settlement[]> =>
-    (await readEvents(client, { ...book, eventName: 'Settled', strict: true })).map(({ args, transactionHash }) => ({
+    (await readEvents(client, { ...book(), eventName: 'Settled', strict: true })).map(({ args, transactionHash }) => ({
       ...args,
       txHash: transactionHash,
     }))
   const closings = async () =>
-    (await readEvents(client, { ...book, eventName: 'PolicyClosed', strict: true })).map(({ args }) => args)
+    (await readEvents(client, { ...book(), eventName: 'PolicyClosed', strict: true })).map(({ args }) => args)
 
   return {
     anchors,

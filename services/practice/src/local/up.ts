@@ -52,6 +52,8 @@ export interface RunOptions {
   progress: Progress
   /** Data sets that the operators read beside those of the example. */
   sources?: OwnSources
+  /** Whether the frozen contracts are deployed too, although the story uses none. True if left out. */
+  legacy?: boolean
   /** When the services are configured; none has started yet. */
   onConfigured?: (rpcUrl: string) => Promise<void>
   /** Between two steps of the story, with everything that runs. */
@@ -69,7 +71,14 @@ export interface Run {
 }
 
 /** The main job on a fresh local chain. Everything it started keeps running until `stop`. */
-export async function runMainJob({ folder, progress, sources = {}, onConfigured, onStep }: RunOptions): Promise<Run> {
+export async function runMainJob({
+  folder,
+  progress,
+  sources = {},
+  legacy = true,
+  onConfigured,
+  onStep,
+}: RunOptions): Promise<Run> {
   const began = performance.now()
   const unlock = lockFolder(folder)
   const stops: (() => Promise<void> | void)[] = [unlock]
@@ -95,7 +104,7 @@ export async function runMainJob({ folder, progress, sources = {}, onConfigured,
     stops.push(stopCommandWorker)
     const manifest = await progress.step('deploy the contracts with `nexus deploy`', async () => {
       await clock.moveBy(DAY) // the command compares `blockTime` with the chain's blocks
-      return deployNetwork({ rpc, layout }, PARAMETERS)
+      return deployNetwork({ rpc, layout }, { ...PARAMETERS, version: legacy ? 1 : 2 })
     })
     if (!manifest.devices) throw new Error('the manifest has no register of stations')
     const network = { rpc, layout, manifest }

@@ -1,10 +1,8 @@
-import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { readAttestationService } from '@nexus/funding/chain/eas'
 import { readGate } from '@nexus/funding/chain/gate'
 import { defaultGate, requireFunding } from '@nexus/funding/chain/network'
-import { readEvents } from '@nexus/runtime/events'
+import { getNewestGate } from '@nexus/funding/chain/newest-gate'
 import { bad, type Finding, good } from '@nexus/runtime/finding'
-import type { Address } from 'viem'
 import type { Network } from '../../shared/network.ts'
 
 const ADD_SERVICE = '`nexus deploy attestations`'
@@ -21,7 +19,7 @@ export async function checkAttestations({ client, manifest }: Network): Promise<
 }
 
 export async function checkGate(network: Network): Promise<Finding> {
-  const address = defaultGate(network.manifest) ?? (await lastGate(network))
+  const address = defaultGate(network.manifest) ?? (await getNewestGate(network))
   if (!address) return bad('gate', 'no gate says who counts as a person in a round', ADD_GATE)
   const { attestations, schema, attester } = await readGate(network, address)
   const service = await readAttestationService(network.client, attestations, schema)
@@ -30,16 +28,4 @@ export async function checkGate(network: Network): Promise<Finding> {
   if (service.kind === 'eas' && !service.isRegistered)
     return bad('gate', `${address} asks for the schema ${schema}, which its EAS does not know`, ADD_GATE)
   return good('gate', `${address} accepts the attestations of ${attester}`)
-}
-
-/** The gate of the newest round. */
-async function lastGate({ client, manifest }: Network): Promise<Address | undefined> {
-  const opened = await readEvents(client, {
-    address: requireFunding(manifest).factory,
-    abi: roundFactoryAbi,
-    eventName: 'RoundOpened',
-    fromBlock: BigInt(manifest.deployedAtBlock),
-    strict: true,
-  })
-  return opened.at(-1)?.args.gate
 }

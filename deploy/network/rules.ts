@@ -2,14 +2,13 @@ import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { assetAt } from '@nexus/cover/onchain/asset'
+import { reading } from '@nexus/cover/onchain/reading'
+import type { Network } from '@nexus/governance/contracts'
 import type { FirstSeat } from '@nexus/governance/establish'
 import { readSeats, type SeatView } from '@nexus/governance/seats'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
-import { formatUtcSeconds } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, size } from 'viem'
-import { span } from '../rail/text.ts'
-import { type Network, reading } from '../shared/network.ts'
 
 export interface Committee {
   operators: readonly Address[]
@@ -35,8 +34,10 @@ export const readRules = (network: Network): Promise<ChainRules> =>
     const { client, manifest } = network
     const { registry, operatorBonds, disputeBond, governance } = manifest
     const challengeSeconds = await client.readContract({
-      ...{ address: registry, abi: evidenceRegistryAbi, functionName: 'challengeSeconds' },
-    } as const)
+      address: registry,
+      abi: evidenceRegistryAbi,
+      functionName: 'challengeSeconds',
+    })
     const tokens = async (token: Address, assets: bigint) =>
       trimDecimal(unscaleDecimal(assets, (await assetAt(network, token)).decimals))
     const bonds = operatorBonds && ({ address: operatorBonds, abi: evidenceBondsAbi } as const)
@@ -69,11 +70,25 @@ async function readCommittee({ client, manifest }: Network): Promise<Committee |
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   const version = await client.readContract({ ...registry, functionName: 'currentConfigVersion' })
   const announced = await readEvents(client, {
-    ...{ ...registry, eventName: 'ConfigurationAnnounced', strict: true },
+    ...registry,
+    eventName: 'ConfigurationAnnounced',
+    strict: true,
     fromBlock: BigInt(manifest.deployedAtBlock),
   } as const)
   const found = announced.findLast(({ args }) => args.configVersion === version)?.args
   return found ? { operators: found.operators, pqKeyHashes: found.pqKeyHashes, quorum: found.quorum } : null
+}
+
+/** Time for the transaction, and for clocks that differ. */
+const SPARE_SECONDS = 3_600
+
+/** The earliest start of a new committee, in unix seconds. The first one begins immediately, later ones after a challenge window. */
+export async function getEarliestCommitteeStart({ client, manifest }: Network): Promise<number> {
+  const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
+  const current = await client.readContract({ ...registry, functionName: 'currentConfigVersion' })
+  const notice = await client.readContract({ ...registry, functionName: 'challengeSeconds' })
+  const { timestamp } = await client.getBlock()
+  return Number(timestamp) + (current === 0 ? 0 : notice + SPARE_SECONDS)
 }
 
 /** The same holder on another chain. The owner that stands for a key is a contract, which is put there too. */
@@ -87,21 +102,4 @@ export function firstSeatOf({
   const named = isOwnerContract ? {} : { owner }
   if (size(key.key) === 64) return { ...named, p256: key.key }
   return size(key.key) === 32 ? { ...named, slhDsa: key.key } : { ...named, signer }
-}
-
-const NONE = 'none'
-
-/** By name, in words that are the same where the rules are. */
-export function ruleTexts(rules: ChainRules): [name: string, value: string][] {
-  const { committee, seats } = rules
-  const members = committee?.operators.map((operator, n) => `${operator} with ${committee.pqKeyHashes[n]}`).sort()
-  return [
-    ['institutions', seats?.map(({ signer }) => signer).join(', ') ?? 'the powers are not handed over'],
-    ['terms', seats?.map(({ termEndsAt }) => formatUtcSeconds(termEndsAt).slice(0, 10)).join(', ') ?? NONE],
-    ['committee', committee ? `${committee.quorum} of ${members?.join(', ')}` : NONE],
-    ['bonds', rules.operatorBond ?? NONE],
-    ['rewards', rules.accuserReward ?? NONE],
-    ['disputes', rules.disputeBond ?? NONE],
-    ['challenge', span(rules.challengeSeconds)],
-  ]
 }

@@ -1,0 +1,14 @@
+import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
+import { type Address, getAddress } from 'viem'
+import { type Readable, reading } from '../../onchain/reading.ts'
+
+/** The names of the manifest's pools whose capital an account may commit. That is no role, so a hand-over does not move it. */
+export async function getUnderwrittenPools({ client, manifest }: Readable, account: Address): Promise<string[]> {
+  const found: string[] = []
+  for (const [name, address] of Object.entries(manifest.pools)) {
+    const pool = { address, abi: riskPoolAbi } as const
+    const args = [getAddress(account)] as const
+    if (await reading(() => client.readContract({ ...pool, functionName: 'isUnderwriter', args }))) found.push(name)
+  }
+  return found
+}

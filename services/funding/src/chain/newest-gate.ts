@@ -1,0 +1,17 @@
+import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import type { SmallChainReader } from '@nexus/runtime/chain-reader'
+import { readEvents } from '@nexus/runtime/events'
+import type { Address } from 'viem'
+
+/** The gate of the newest round; undefined if there is no round. */
+export async function getNewestGate({ client, manifest }: SmallChainReader): Promise<Address | undefined> {
+  if (!manifest.funding) return undefined
+  const opened = await readEvents(client, {
+    address: manifest.funding.factory,
+    abi: roundFactoryAbi,
+    eventName: 'RoundOpened',
+    fromBlock: BigInt(manifest.deployedAtBlock),
+    strict: true,
+  })
+  return opened.at(-1)?.args.gate
+}
