@@ -1,7 +1,7 @@
+import { isFrozen } from '@nexus/chain/contracts'
 import type { Powers } from '@nexus/governance/powers/powers'
 import { type Role, roles } from '@nexus/governance/powers/roles'
 import type { Address } from 'viem'
-import { earlierContracts } from './manifest.ts'
 
 const ADMIN = {
   id: 0n,
@@ -23,8 +23,9 @@ export function powersPage(
   nameOf: (address: Address) => string,
   conditions: readonly { reads: string }[],
 ): string {
-  const isEarlier = ({ functions }: Role) => Object.keys(functions).every(name => earlierContracts.includes(name))
-  const all = [ADMIN, ...(roles as readonly Role[]).filter(role => !isEarlier(role))]
+  const present = new Set(functions.map(({ contract }) => contract))
+  const isUnused = (role: Role) => Object.keys(role.functions).every(name => isFrozen(name) && !present.has(name))
+  const all = [ADMIN, ...(roles as readonly Role[]).filter(role => !isUnused(role))]
   const rows = all.map(({ id, name, may, mayNever }) => {
     const who = (holders.get(id) ?? []).map(nameOf).sort().join(', ') || 'nobody'
     const opens = functions.filter(({ gate }) => 'role' in gate && gate.role === id)
@@ -32,9 +33,7 @@ export function powersPage(
     return `| **${name}** | ${who} | ${may} | ${mayNever} | ${once(names).join(', ') || '–'} |`
   })
   const others = functions.flatMap(({ contract, function: title, gate }) =>
-    'only' in gate && !earlierContracts.includes(contract)
-      ? [`| \`${contract}.${title.replace(/\(.*$/, '')}\` | ${gate.only} |`]
-      : [],
+    'only' in gate ? [`| \`${contract}.${title.replace(/\(.*$/, '')}\` | ${gate.only} |`] : [],
   )
   return [
     '# Powers',
@@ -42,7 +41,7 @@ export function powersPage(
     'Who can do what that not everybody can, read from a chain on which the suite was deployed, the powers handed over and a rail opened: every function',
     'that changes anything was called by a stranger, and whoever turned them away was asked whom they would let in. `npm run powers` writes this page; a test',
     'compares it with a chain of its own. What each role may and may never do is written in [roles.ts](../services/governance/src/powers/roles.ts).',
-    'It also has the roles that only networks of earlier versions need.',
+    'It also has the roles and functions of the [frozen contracts](released/README.md).',
     '',
     '## Roles of the AccessManager',
     '| Role | Held by | May | May never | Functions |',

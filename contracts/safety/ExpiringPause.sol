@@ -93,13 +93,6 @@ abstract contract ExpiringPause is IExpiringPause, AccessManaged {
     /// @dev For inheritors that keep a copy of the end where they read it more cheaply.
     function _afterPause(uint40 until) internal virtual {}
 
-    /// @dev A deadline that fell into the last pause, moved behind it with all that was left of it when the pause began; any
-    /// other as it is. For deadlines of which nobody knows when they were set.
-    function _movedByPause(uint256 deadline) internal view returns (uint256) {
-        (uint256 from, uint256 until) = (_pausedFrom, _ownUntil);
-        return from <= deadline && deadline < until ? until + (deadline - from) : deadline;
-    }
-
     function _requireNotPaused() internal view {
         if (block.timestamp < _pausedUntil) revert Pause_Paused(_pausedUntil);
     }

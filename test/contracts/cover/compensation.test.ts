@@ -15,6 +15,7 @@ import {
   open,
   people,
   productIdOf,
+  roles,
   running,
   settle,
   termsOf,
@@ -59,6 +60,27 @@ describe('Covers of pools whose evidence was false', () => {
     await w.bonds.compensate(w.compensation, cover)
     expect(await collect(w, cover, who.holder)).to.equal(whole(2_400))
     expect(await collect(w, cover, who.carol)).to.equal(whole(900))
+  })
+
+  it('wait for evidence that is open, and leave out what is void or below the level of their product', async () => {
+    const { cover, aepId, prove } = await paidBy(100n)
+    const { disputer, adjudicator } = await roles()
+    const due = async () => {
+      const packs = encoded(await historyOf(w, cover))
+      return (await w.compensation.dueWithoutFalse(cover, aepId, w.bonds, packs)).dueAssets
+    }
+    await prove()
+    await startCommittee(w, 2n)
+    const later = (value: bigint, choice = {}) => anchorPack(w, value, window(), { configVersion: 3, ...choice })
+    await expect(due()).to.be.revertedWithCustomError(w.compensation, 'Corrected_NotSettled').withArgs(ethers.ZeroHash)
+    const disputed = await later(900n)
+    await w.registry.connect(disputer).dispute(disputed, hash('why'))
+    await later(300n)
+    await later(800n, { eql: w.product.minEql - 1 })
+    await time.increase(2 * CHALLENGE)
+    await expect(due()).to.be.revertedWithCustomError(w.compensation, 'Corrected_NotSettled').withArgs(disputed)
+    await w.registry.connect(adjudicator).voidDisputed(disputed, hash('why'))
+    expect(await due()).to.equal(whole(1_200)) // 30 % of 4,000
   })
 
   it('give their pool back what it paid too much', async () => {

@@ -125,6 +125,16 @@ describe('The evidence that counts for a cover (INV-CAP-25)', () => {
     }
   })
 
+  it('is not a later pack below the level of the product', async () => {
+    const { w, holder, window, eager } = await networkHelpers.loadFixture(sold)
+    await goTo(window.to)
+    await anchorPack(w, 400n, window)
+    await anchorPack(w, 900n, window, { eql: w.product.minEql - 1 })
+    await networkHelpers.time.increase(CHALLENGE)
+    await settle(w, eager)
+    expect(await collect(w, eager, holder)).to.equal(400n * UNIT)
+  })
+
   it('still counts after the reporting deadline', async () => {
     const { w, holder, window, eager } = await networkHelpers.loadFixture(sold)
     await goTo(window.to)

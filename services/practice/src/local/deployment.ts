@@ -1,3 +1,4 @@
+import { isFrozen } from '@nexus/chain/contracts'
 import { type Manifest, writeManifest } from '@nexus/chain/manifest'
 import { type DeploymentParameters, type DeployOptions, deployModule } from '@nexus/deploy/deploy'
 import { suiteAddresses } from '@nexus/deploy/manifest'
@@ -61,7 +62,7 @@ export async function deployLocal(
     return address
   }
   const genesis = await client.getBlock({ blockNumber: 0n })
-  const suite = suiteAddresses(contract)
+  const suite = suiteAddresses(name => (isFrozen(name) ? byName.get(name) : contract(name)))
   const manifest: Manifest = {
     chainId: await client.getChainId(),
     genesis: genesis.hash,

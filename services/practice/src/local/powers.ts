@@ -1,6 +1,7 @@
 import { mkdirSync } from 'node:fs'
 import path from 'node:path'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
+import { localSuiteModule } from '@nexus/deploy/modules/local'
 import { powersPage } from '@nexus/deploy/powers-page'
 import { requireHandedOver } from '@nexus/governance/powers/handover'
 import { readPowers } from '@nexus/governance/powers/powers'
@@ -9,11 +10,11 @@ import { type Address, isAddressEqual } from 'viem'
 import { accounts } from './accounts.ts'
 import { chainClock } from './clock.ts'
 import { heirsOf, suiteContracts } from './contracts.ts'
+import { deployLocal } from './deployment.ts'
 import { handOver } from './governance/hand-over.ts'
 import { openRail } from './governance/open-rail.ts'
 import { runLayout } from './layout.ts'
 import { seats } from './nvm.ts'
-import { deployReleased } from './released/deployment.ts'
 import { localRpc } from './rpc.ts'
 
 /** Deploys the suite on a chain of its own in `folder`, hands the powers over, opens a rail, and says who holds what then. */
@@ -23,16 +24,22 @@ export async function powersOfFreshChain(folder: string): Promise<string> {
   try {
     const rpc = localRpc(chain.url)
     const layout = runLayout(folder)
-    const deployed = await deployReleased(chain.url, rpc, layout)
+    const { manifest: deployed } = await deployLocal(localSuiteModule, chain.url, rpc, layout, {})
     const clock = chainClock(rpc.request)
     const { established, manifest, disputeBond, conditions } = await handOver({
-      ...{ rpc, manifest: deployed, layout, clock },
+      rpc,
+      manifest: deployed,
+      layout,
+      clock,
     })
     await openRail({ rpc, manifest, clock, railsUrl: 'http://127.0.0.1' }, seats(rpc, established.nvm), () => {})
     const { rails } = manifest
     if (!rails) throw new Error('the manifest has no rails')
     const [governor, timelock, membership, treasury] = await rpc.client.readContract({
-      ...{ address: rails.factory, abi: railFactoryAbi, functionName: 'railOf', args: [1n] },
+      address: rails.factory,
+      abi: railFactoryAbi,
+      functionName: 'railOf',
+      args: [1n],
     })
     const contracts = suiteContracts(manifest, { governor, timelock, membership, treasury })
     const powers = await readPowers(rpc.client, manifest.accessManager, contracts, BigInt(manifest.deployedAtBlock))
