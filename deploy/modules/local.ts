@@ -42,3 +42,6 @@ export const localModule = buildModule('Local', m => {
   const { granted: _, ...contracts } = deployLocalSuite(m)
   return contracts
 })
+
+/** For `npx hardhat ignition deploy`. */
+export default localSuiteModule
