@@ -16,9 +16,9 @@ const blocks = (language: string) =>
   [...page.matchAll(/^```(\w+)\n([\s\S]*?)^```$/gm)].flatMap(([, name, text = '']) => (name === language ? [text] : []))
 const words = (line: string) => [...line.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, word]) => quoted ?? word ?? '')
 /** These send transactions, and ask first. */
-const SENDS = /^nexus (cover deploy|pool (offer|deposit|buy))/
+const SENDS = /^nexus pool (offer|deposit|buy)/
 
-describe('the page for builders', () => {
+describe('the walkthrough of docs/cover.md', () => {
   let folder: string
   let run: Awaited<ReturnType<typeof startBuildersRun>>
 
@@ -69,10 +69,9 @@ describe('the page for builders', () => {
     )
 
   it('leads from a rain gauge to its payout, which is computed again', async () => {
-    const [rain = '', [design = '', pool = '']] = [blocks('csv')[0], blocks('json')]
+    const [rain = '', design = ''] = [blocks('csv')[0], blocks('json')[0]]
     writeFileSync(path.join(folder, 'rain.csv'), rain)
     writeFileSync(path.join(folder, 'gauge.json'), design)
-    writeFileSync(path.join(folder, 'pool.json'), pool)
     const [start = '', ...lines] = blocks('sh').join('').trim().split('\n')
     const [, source = ''] = /^nexus up --source (\S+)$/.exec(start) ?? expect.fail(`it starts with ${start}`)
     const [name, file = ''] = source.split('=')
@@ -104,13 +103,9 @@ describe('the page for builders', () => {
     const uncertainty = { value: '±5 %', source: 'certificate of the gauge' }
     writeFileSync(path.join(folder, 'long-rains.json'), JSON.stringify({ ...JSON.parse(text), uncertainty }))
     env['NEXUS_KEY_ENV'] = 'UNDERWRITER_KEY'
-    await type('nexus cover deploy long-rains.json --year 2028 --asset nxUSD')
-    const cover = 'long-rains-2028/kisumu-long-rains'
-    const pool = {
-      ...{ version: 1, asset: 'nxUSD', manager: env['UNDERWRITER'], startsAt: '2027-06-01T00:00:00Z' },
-      offers: ['sowing', 'flowering'].map(phase => ({ terms: `${cover}-${phase}.json`, premiumPercent: 10 })),
-    }
-    writeFileSync(path.join(folder, 'pool.json'), JSON.stringify(pool))
+    await type(
+      'nexus cover pool long-rains.json --year 2028 --asset nxUSD --manager $UNDERWRITER --starts-at 2027-06-01T00:00:00Z --out pool.json',
+    )
     env['POOL'] = poolIn(await type('nexus pool offer pool.json'))
     env['NEXUS_KEY_ENV'] = 'INVESTOR_KEY'
     await type('nexus pool deposit $POOL --amount "500 nxUSD"')

@@ -30,8 +30,8 @@ describe('the page for somebody who did not get a payout (long)', () => {
 
   before(async () => {
     world = await startComplaints()
-    Object.assign(names, { COVER: `${world.policyId}`, YOU: world.household.address })
-    await writeFile(world.file('claim.txt'), 'The rain took my roof. Policy 7 paid nothing.\n')
+    Object.assign(names, { COVER: world.coverId, YOU: world.household.address })
+    await writeFile(world.file('claim.txt'), 'The rain took my roof. My cover paid nothing.\n')
     await writeFile(world.file('gauge.jpg'), Uint8Array.of(0xff, 0xd8, 0xff))
     // the insurer's bond does not do: the commons pays the rest
     await world.act(underwriter, 'grievance', 'bonds', 'post', '400 nxUSD')

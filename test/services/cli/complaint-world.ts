@@ -1,22 +1,49 @@
+import { writeFile } from 'node:fs/promises'
 import { competenceCredentialsAbi } from '@nexus/chain/abi/CompetenceCredentials'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
-import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
-import { suite as makeSuite } from '@nexus/practice/local/released/suite'
-import { scenario, seconds } from '@nexus/practice/local/scenario'
+import { seconds } from '@nexus/practice/local/scenario'
 import { expect } from 'chai'
-import { type Abi, erc20Abi, type Hex, keccak256, stringToBytes, zeroHash } from 'viem'
+import { type Abi, erc20Abi, type Hex, keccak256, stringToBytes, toHex, zeroHash } from 'viem'
 import { startRecords } from './records.ts'
 
 export const UNIT = 1_000_000n
 const DAY = 86_400
 const { governor, sponsor, underwriter, arbiters } = accounts
 const [household] = accounts.holders
+const START = '2018-01-01'
 
-/** A household with a policy, the underwriter who sold it, and arbiters who can be drawn. */
+const pool = {
+  version: 1,
+  asset: 'nxUSD',
+  manager: underwriter.address,
+  startsAt: '2018-01-02T00:00:00Z',
+  complaintBond: '0',
+  offers: [{ terms: 'terms.json', premiumPercent: 5 }],
+}
+const terms = {
+  version: 1,
+  feed: {
+    model: 'dry-spell',
+    modelVersion: '1.1.0',
+    params: { days: 10 },
+    datasetVersion: '2018',
+    decimals: 1,
+    source: { adapter: 'csv', dataset: 'village-rain', options: {} },
+    uncertainty: null,
+  },
+  xDecimals: 1,
+  formula: { rounding: 'down', knots: [{ x: '5 mm', below: '100 %', at: '100 %', above: '0 %' }] },
+  coverAssets: '1',
+  window: { from: '2018-01-11T00:00:00Z', to: '2018-01-21T00:00:00Z' },
+  minEql: 1,
+  waitingSeconds: DAY,
+  reportingDeadline: '2018-09-01T00:00:00Z',
+}
+
+/** A household with a cover, the manager of its pool, and arbiters who can be drawn. */
 export async function startComplaints() {
-  const { wet } = scenario(loadCatalogue()).covers
-  const world = await startRecords({ start: `${wet.boundAt}T00:00:00Z` })
+  const world = await startRecords({ start: `${START}T00:00:00Z` })
   const { rpc, manifest, clock, act, file } = world
   const [asset] = Object.values(manifest.assets)
   const { rails } = manifest
@@ -24,15 +51,19 @@ export async function startComplaints() {
   const send = (from: Account, address: Hex, abi: Abi, functionName: string, args: readonly unknown[]) =>
     rpc.send(from, { address, abi, functionName, args })
 
-  const suite = makeSuite(rpc, manifest)
-  await suite.deposit(accounts.depositors[0], 1_000_000n * UNIT)
-  await suite.publishFeed(wet)
-  const policyId = await suite.bind(wet, household)
-
-  for (const one of [household, underwriter, governor, ...arbiters])
+  for (const one of [household, underwriter, governor, sponsor, ...arbiters])
     await send(governor, asset, testStablecoinAbi, 'mint', [one.address, 1_000n * UNIT])
+
+  await writeFile(file('terms.json'), JSON.stringify(terms))
+  await writeFile(file('pool.json'), JSON.stringify(pool))
+  const { poolId } = (await act(underwriter, 'pool', 'offer', file('pool.json'))).json().effects
+  await act(sponsor, 'pool', 'deposit', poolId, '--amount', '800 nxUSD')
+  await clock.moveBy(2 * DAY)
+  await act(sponsor, 'pool', 'buy', poolId, '--offer', '0', '--amount', '800 nxUSD', '--holder', household.address)
+  const coverId = toHex(BigInt(poolId) + 2n, { size: 32 })
+
   const field = keccak256(stringToBytes('arbitration'))
-  const until = seconds(wet.boundAt) + 900 * DAY
+  const until = seconds(START) + 900 * DAY
   await send(governor, rails.competence, competenceCredentialsAbi, 'setIssuer', [governor.address, field, true])
   for (const arbiter of arbiters) {
     const hash = await rpc.walletOf(sponsor).sendTransaction({ to: arbiter.address, value: 10n ** 18n })
@@ -61,6 +92,6 @@ export async function startComplaints() {
   }
   const balance = (account: Account) =>
     rpc.client.readContract({ address: asset, abi: erc20Abi, functionName: 'balanceOf', args: [account.address] })
-  return { ...world, household, policyId, decide, balance }
+  return { ...world, household, coverId, decide, balance }
 }
 export type ComplaintWorld = Awaited<ReturnType<typeof startComplaints>>

@@ -10,7 +10,6 @@ import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { ownArtifact } from '@nexus/runtime/create2'
 import { expect } from 'chai'
 import { type Abi, getAddress, type Hex } from 'viem'
-import { commands, files } from '../../support/insurers-page.ts'
 import { nexus as runNexus } from '../../support/nexus.ts'
 import { CHAIN_ID, startChain, type World } from '../reconstruct/fixture.ts'
 
@@ -303,20 +302,6 @@ describe('nexus cover', () => {
     expect(terms.feed.source).to.include({ adapter: 'river-csv', dataset: 'levels' })
     const quoted = ['--terms', path.join(file('river-2013'), 'river-terms.json'), '--value', '5.25']
     expect((await nexus(keeper, 'payout', 'quote', ...quoted, '--json')).json()).to.include({ paidAssets: '100000000' })
-  })
-
-  it('sells as the page for insurers says', async () => {
-    await writeFile(file('kisumu.csv'), await readFile(file('ahero.csv')))
-    for (const { name, text } of files) await writeFile(file(name), text)
-    const values: Record<string, string> = { URL: world.url, FILE: file('manifest.json'), KEY: 'THE_KEY' }
-    const onChain = commands.filter(args => args.includes('--rpc'))
-    expect(onChain.map(([, name]) => name)).to.deep.equal(['deploy', 'report'])
-    for (const args of onChain) {
-      const yes = args.includes('--key-env') ? ['--yes'] : []
-      const words = args.map(word => values[word] ?? (/\.(json|csv)$/.test(word) ? file(word) : word))
-      const { status, stderr } = await nexus(keeper, ...words, ...yes)
-      expect(status, stderr).to.equal(0)
-    }
   })
 
   it('reports what was sold by pool, window and place, with a row for each cover', async () => {

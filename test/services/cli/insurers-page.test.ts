@@ -1,9 +1,12 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { blocks, commands, files, rules } from '../../support/insurers-page.ts'
 import { nexus } from '../../support/nexus.ts'
+import { startRecords } from './records.ts'
 
 /** Made-up rain of 42 years as GHCN-Daily gives it, the same each time. One year in seven is dry, and some days are missing. */
 function madeUpRain(): string {
@@ -42,7 +45,6 @@ describe('the page for insurers (long)', () => {
   }
 
   it('has commands that work, and shows what they answer', async () => {
-    // those that need a chain are run in cover.test.ts
     const local = commands.filter(args => !args.includes('--rpc'))
     expect(local).to.have.length.above(4)
     const answers: string[] = []
@@ -54,6 +56,35 @@ describe('the page for insurers (long)', () => {
         answers.filter(answer => answer.includes(text)),
         `${text}\nis none of these answers:\n\n${answers.join('\n')}`,
       ).to.have.length.above(0)
+  })
+
+  it('opens a pool from the file that it wrote, with an offer for each phase', async () => {
+    const world = await startRecords({ start: '2026-12-01T00:00:00Z' })
+    try {
+      const { underwriter } = accounts
+      await world.rpc.send(underwriter, {
+        address: world.manifest.assets['nxUSD'] ?? expect.fail('no token'),
+        abi: testStablecoinAbi,
+        functionName: 'mint',
+        args: [underwriter.address, 100_000_000n],
+      })
+      const values: Record<string, string> = { URL: world.chain.url, FILE: world.manifestFile }
+      const env = { PATH: process.env['PATH'], KEY: underwriter.privateKey }
+      const onChain = commands.filter(args => args.includes('--rpc'))
+      expect(onChain.map(([, name]) => name)).to.deep.equal(['offer', 'report'])
+      for (const args of onChain) {
+        const yes = args.includes('--key-env') ? ['--yes'] : []
+        const { status, stderr } = await nexus([...args.map(word => values[word] ?? word), ...yes], {
+          cwd: folder,
+          env,
+        })
+        expect(status, stderr).to.equal(0)
+      }
+      const audit = await world.read('pool', 'audit')
+      expect(audit).to.include('2027-03-01').and.include('2027-04-16')
+    } finally {
+      await world.stop()
+    }
   })
 
   it('has payout rules that are read', async () => {
