@@ -248,28 +248,22 @@ describe('the subgraph beside a local chain', () => {
     await assertEqualToChain({ of: [expectedEntities, ...funding] })
   })
 
-  it('answers the questions in its README', async () => {
-    const readme = readFileSync(new URL('../../subgraph/README.md', import.meta.url), 'utf8')
-    const questions = [...readme.matchAll(/```graphql\n(.*?)```/gs)].map(([, question]) => question ?? '')
-    assert.equal(questions.length, 10)
-    // evidence that is open: as of the beginning, when all of it was; decisions that are ready: now
-    const times = ['0', '0', '0', '0', '0', String(await told.clock.nowSeconds()), '0', '0', '0', '0']
-    const answers = []
-    for (const [i, question] of questions.entries())
-      answers.push(await query<Record<string, unknown[]>>(question, { now: times[i] }))
-    const [offered, payout, open, books, household, decided, railed, round, posts, complained] = answers
-    for (const kind of ['coverPools', 'poolHoldings']) assert.notEqual(offered?.[kind]?.length, 0, kind)
-    assert.equal(payout?.['settlements']?.length, 1)
-    assert.notEqual(open?.['aeps']?.length, 0)
-    for (const kind of ['decisions', 'ready', 'seats']) assert.notEqual(decided?.[kind]?.length, 0, kind)
-    for (const kind of ['rails', 'specifications']) assert.notEqual(railed?.[kind]?.length, 0, kind)
-    assert.equal(round?.['rounds']?.length, 1)
-    for (const kind of ['matchPosts', 'postChallenges']) assert.notEqual(posts?.[kind]?.length, 0, kind)
-    for (const kind of ['arbiters', 'grievanceStatistics_collection'])
-      assert.notEqual(complained?.[kind]?.length, 0, kind)
-    assert.equal((complained as unknown as { grievanceCase: Row }).grievanceCase['state'], 'CLOSED')
-    for (const kind of ['policies', 'seasons']) assert.notEqual(household?.[kind]?.length, 0, kind)
-    for (const kind of ['policies', 'pools', 'operators']) assert.notEqual(books?.[kind]?.length, 0, kind)
+  it('answers the queries in its README, and those on earlier contracts', async () => {
+    const pages = ['subgraph/README.md', 'docs/released/subgraph.md'].map(page => readFileSync(page, 'utf8'))
+    const queries = [...pages.join('').matchAll(/```graphql\n(.*?)```/gs)].map(([, text]) => text ?? '')
+    assert.equal(queries.length, 11)
+    const mayBeEmpty = ['disputes', 'operatorOffences']
+    const answers: Record<string, unknown> = {}
+    for (const text of queries) {
+      // decisions that are ready: now; evidence and results that are open: at the beginning, when all of them were
+      const now = text.startsWith('query Decisions') ? String(await told.clock.nowSeconds()) : '0'
+      const answer = await query<Record<string, unknown>>(text, { now })
+      for (const [field, rows] of Object.entries(answer))
+        if (Array.isArray(rows) && !mayBeEmpty.includes(field)) assert.notEqual(rows.length, 0, field)
+      Object.assign(answers, answer)
+    }
+    for (const field of ['settlements', 'rounds']) assert.equal((answers[field] as Row[]).length, 1, field)
+    assert.equal((answers['grievanceCase'] as Row)['state'], 'CLOSED')
   })
 
   it('follows pools with fixed offers until their last cover is closed', async () => {
