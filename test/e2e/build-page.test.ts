@@ -104,9 +104,9 @@ describe('the walkthrough of docs/cover.md', () => {
     writeFileSync(path.join(folder, 'long-rains.json'), JSON.stringify({ ...JSON.parse(text), uncertainty }))
     env['NEXUS_KEY_ENV'] = 'UNDERWRITER_KEY'
     await type(
-      'nexus cover pool long-rains.json --year 2028 --asset nxUSD --manager $UNDERWRITER --starts-at 2027-06-01T00:00:00Z --out pool.json',
+      'nexus cover pool long-rains.json --year 2028 --asset nxUSD --manager $UNDERWRITER --starts-at 2027-06-01T00:00:00Z --out phases.json',
     )
-    env['POOL'] = poolIn(await type('nexus pool offer pool.json'))
+    env['POOL'] = poolIn(await type('nexus pool offer phases.json'))
     env['NEXUS_KEY_ENV'] = 'INVESTOR_KEY'
     await type('nexus pool deposit $POOL --amount "500 nxUSD"')
     await type('nexus clock 2027-06-01T00:00:00Z')

@@ -7,22 +7,46 @@ import { renderBenchmarks } from '../../scripts/bench-docs.ts'
 const tracked = execFileSync('git', ['ls-files', '-z'], { encoding: 'utf8' }).split('\0').filter(Boolean)
 const pages = tracked.filter(file => file.endsWith('.md') && existsSync(file))
 
-/** Targets of a page's links, anchors left out; code is not looked at. */
-function linksOf(page: string): string[] {
-  const text = readFileSync(page, 'utf8').replace(/```[\s\S]*?```/g, '')
-  return [...text.matchAll(/\]\(([^)\s]+)\)/g)]
-    .map(match => (match[1] ?? '').replace(/#.*$/, ''))
-    .filter(target => target !== '' && !/^[a-z]+:/.test(target))
+const readProse = (page: string) => readFileSync(page, 'utf8').replace(/```[\s\S]*?```/g, '')
+
+/** The links of a page to files of the repository. Code blocks are skipped. */
+function readLinks(page: string): { link: string; file: string; anchor: string | undefined }[] {
+  const links = [...readProse(page).matchAll(/\]\(([^)\s]+)\)/g)].map(([, link = '']) => link)
+  return links
+    .filter(link => !/^[a-z]+:/.test(link))
+    .map(link => {
+      const [target, anchor] = link.split('#')
+      return { link: `${page} → ${link}`, file: target ? path.join(path.dirname(page), target) : page, anchor }
+    })
 }
+
+/** The anchors that GitHub gives a page's headings. */
+const readAnchors = (page: string): string[] =>
+  [...readProse(page).matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) =>
+    heading
+      .toLowerCase()
+      .replace(/\]\([^)]*\)|[^\p{L}\p{N}_ -]/gu, '')
+      .replaceAll(' ', '-'),
+  )
 
 describe('the documentation', () => {
   it('links only to what is there', () => {
-    const broken = pages.flatMap(page =>
-      linksOf(page)
-        .filter(target => !existsSync(path.join(path.dirname(page), target)))
-        .map(target => `${page} → ${target}`),
-    )
-    expect(broken).to.deep.equal([])
+    const broken = pages.flatMap(readLinks).filter(({ file }) => !existsSync(file))
+    expect(broken.map(({ link }) => link)).to.deep.equal([])
+  })
+
+  it('links only to headings that exist', () => {
+    const broken = pages
+      .flatMap(readLinks)
+      .filter(({ file, anchor }) => anchor && pages.includes(file) && !readAnchors(file).includes(anchor))
+    expect(broken.map(({ link }) => link)).to.deep.equal([])
+  })
+
+  it('lists every page of docs/ on its first page, or on that of earlier contracts', () => {
+    const indexes = ['docs/README.md', 'docs/released/README.md']
+    const listed = [...indexes, ...indexes.flatMap(readLinks).map(({ file }) => file)]
+    const manual = pages.filter(page => page.startsWith('docs/') && !page.startsWith('docs/adr/'))
+    expect(manual.filter(page => !listed.includes(page))).to.deep.equal([])
   })
 
   it('has nothing left to fill in', () => {

@@ -2,6 +2,8 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { getPool } from '@nexus/lib/actions/get-pool'
+import { getPools } from '@nexus/lib/actions/get-pools'
 import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { blocks, commands, files, rules } from '../../support/insurers-page.ts'
@@ -80,8 +82,11 @@ describe('the page for insurers (long)', () => {
         })
         expect(status, stderr).to.equal(0)
       }
-      const audit = await world.read('pool', 'audit')
-      expect(audit).to.include('2027-03-01').and.include('2027-04-16')
+      const { manifest, rpc } = world
+      const poolId = (await getPools(rpc.client, { manifest })).pools[0]?.poolId ?? expect.fail('no pool')
+      const { offers } = await getPool(rpc.client, { manifest, poolId })
+      const starts = offers.map(({ windowStartsAt }) => new Date(windowStartsAt * 1000).toISOString().slice(0, 10))
+      expect(starts).to.deep.equal(['2027-03-01', '2027-04-16'])
     } finally {
       await world.stop()
     }
