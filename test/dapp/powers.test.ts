@@ -6,10 +6,10 @@ import { safeAbi } from '@nexus/governance/safe-abi'
 import type { SeatView } from '@nexus/governance/seats'
 import { expect } from 'chai'
 import { type Address, encodeFunctionData, getAddress, type Hex } from 'viem'
-import { powersGiven } from '../../dapp/src/decision/powers.ts'
 import { summaryOf } from '../../dapp/src/decision/summary.ts'
 import { termOver } from '../../dapp/src/decision/term-over.ts'
 import { en } from '../../dapp/src/words/en.ts'
+import { powersGiven } from '../../services/governance/src/powers/given.ts'
 
 const at = (n: number): Address => getAddress(`0x${`${n}`.padStart(40, '0')}`)
 const [manager, policyBook, safe, stranger] = [at(11), at(12), at(13), at(14)]

@@ -1,12 +1,7 @@
-import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { type BallotFile, ballotDocument } from '@nexus/governance/ballot-file'
-import {
-  ballotDigest,
-  ballotTypedData,
-  type ChoiceName,
-  choiceNames,
-  rationaleHashOf,
-} from '@nexus/governance/decision'
+import { ballotDigest, ballotTypedData, type ChoiceName } from '@nexus/governance/decision'
+import { relayCall } from '@nexus/governance/nvm/relay'
+import { castCall, unsignedBallot } from '@nexus/governance/nvm/vote'
 import type { SeatView } from '@nexus/governance/seats'
 import { type Address, type Hex, isAddressEqual, parseAbi, toFunctionSelector } from 'viem'
 import type { Suite } from '../chain/open.ts'
@@ -22,17 +17,8 @@ export interface Answer {
   reason: string
 }
 
-const moduleOf = ({ manifest }: Suite): Address => manifest.governance?.nvm ?? '0x'
-
-function unsigned(suite: Suite, seat: SeatView, { decisionId, choice, reason }: Answer): BallotFile {
-  return {
-    ...{ chainId: suite.chain.chainId, module: moduleOf(suite), decisionId, choice },
-    ...{ seatId: seat.seatId, seatEpoch: seat.epoch },
-    ...{ rationale: reason, rationaleHash: rationaleHashOf(reason) },
-    signer: { kind: 'other' },
-    signature: null,
-  }
-}
+const unsigned = (suite: Suite, seat: SeatView, { decisionId, choice, reason }: Answer): BallotFile =>
+  unsignedBallot(suite, seat, { decisionId, choice, rationale: reason })
 
 /** The seat whose key an account is. */
 export const seatOf = (seats: readonly SeatView[], account: Address): SeatView | undefined =>
@@ -80,14 +66,13 @@ export async function castAsOwner(
   suite: Suite,
   wallet: Wallet,
   seats: readonly SeatView[],
-  { decisionId, choice, reason }: Answer,
+  answer: Answer,
 ): Promise<boolean | null> {
   const account = await connect(wallet)
   const seat = account && seats.find(({ owner }) => isAddressEqual(owner, account))
   if (!seat) return null
   await switchTo(suite, wallet)
-  const args = [decisionId, seat.seatId, choiceNames.indexOf(choice), rationaleHashOf(reason)]
-  const call = { address: moduleOf(suite), abi: nexusValidationModuleAbi, functionName: 'cast', args }
+  const call = castCall(suite, unsigned(suite, seat, answer))
   return (await isAccepted(suite, account, call)) && sendAndFollow(suite, wallet, account, call)
 }
 
@@ -96,13 +81,7 @@ export async function carry(suite: Suite, wallet: Wallet, ballot: BallotFile): P
   const account = await connect(wallet)
   if (!account) return false
   await switchTo(suite, wallet)
-  const { decisionId, seatId, choice, rationaleHash, signature } = ballot
-  const call = {
-    address: moduleOf(suite),
-    abi: nexusValidationModuleAbi,
-    functionName: 'relay',
-    args: [decisionId, [{ seatId, choice: choiceNames.indexOf(choice), rationaleHash, signature }]],
-  }
+  const call = relayCall(suite, ballot.decisionId, [ballot])
   return (await isAccepted(suite, account, call)) && sendAndFollow(suite, wallet, account, call)
 }
 

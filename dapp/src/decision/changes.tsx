@@ -1,15 +1,17 @@
+import type { RailAddresses } from '@nexus/governance/contracts'
 import { callLines, type DecodedCall } from '@nexus/governance/decode'
 import type { Transfer } from '@nexus/governance/money'
-import { revertDataOf } from '@nexus/runtime/failures'
+import { powersGiven } from '@nexus/governance/powers/given'
+import { tryAsTimelock, tryCalls } from '@nexus/governance/try-calls'
 import { lazy, Suspense } from 'react'
-import type { Address } from 'viem'
+import type { Address, GetBalanceParameters } from 'viem'
+import { getBalance } from 'viem/actions'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
 import { Loading } from '../ui/loading.tsx'
 import { useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
 import { useWords } from '../words/words.tsx'
-import { powersGiven } from './powers.ts'
 import { summaryOf } from './summary.ts'
 
 /** The effects of calls, in a sentence each, and the money that they move. */
@@ -47,11 +49,13 @@ export function Warnings({ calls }: { calls: readonly DecodedCall[] }) {
   )
 }
 
+type Caller = Address | RailAddresses
+
 interface ExactProps {
   calls: readonly DecodedCall[]
   cited: readonly { aepId: string; state: string }[]
-  /** Who would make the calls; nothing is tried without. */
-  by?: Address | undefined
+  /** The account or the rail that would make the calls; nothing is tried without. */
+  by?: Caller | undefined
 }
 
 /** For who wants to know exactly. */
@@ -74,11 +78,11 @@ export function Exact({ calls, cited, by }: ExactProps) {
 const TRY_EVERY_MS = 60_000
 
 /** Whether the calls would work, on the state as it is now. Nothing is sent. */
-function Tried({ calls, by }: { calls: readonly DecodedCall[]; by: Address }) {
+function Tried({ calls, by }: { calls: readonly DecodedCall[]; by: Caller }) {
   const { say } = useWords()
-  const { client } = useSuite()
+  const suite = useSuite()
   const key = `tried ${calls.map(({ to, data }) => to + data).join()}`
-  const { data: failing } = useRead(key, () => failingCalls(client, calls, by), TRY_EVERY_MS)
+  const { data: failing } = useRead(key, () => failingCalls(suite, calls, by), TRY_EVERY_MS)
   if (!failing) return null
   if (failing.length === 0) return <p>✓ {say('decision.works')}</p>
   return (
@@ -89,17 +93,16 @@ function Tried({ calls, by }: { calls: readonly DecodedCall[]; by: Address }) {
   )
 }
 
-async function failingCalls(client: Suite['client'], calls: readonly DecodedCall[], account: Address) {
-  const works = await Promise.all(
-    calls.map(({ to, value, data }) =>
-      client.call({ account, to, value, data }).then(
-        () => true,
-        error => {
-          if (revertDataOf(error) !== undefined) return false
-          throw error
-        },
-      ),
-    ),
-  )
-  return calls.filter((_, n) => !works[n])
+/** @returns null if no call fails, but some could not be tried */
+async function failingCalls(suite: Suite, calls: readonly DecodedCall[], by: Caller) {
+  const client = {
+    call: suite.client.call,
+    getBalance: (parameters: GetBalanceParameters) => getBalance(suite.base, parameters),
+  }
+  const { reverts, notChecked } =
+    typeof by === 'string'
+      ? { reverts: await tryCalls(client, by, calls), notChecked: [] }
+      : await tryAsTimelock({ client, manifest: suite.manifest }, by, calls)
+  if (reverts.length === 0 && notChecked.length > 0) return null
+  return calls.filter((_, n) => reverts.some(({ index }) => index === n))
 }

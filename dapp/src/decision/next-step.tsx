@@ -1,6 +1,5 @@
-import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
-import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
-import { actionArgs } from '@nexus/governance/rail/proposal'
+import { executionCall } from '@nexus/governance/nvm/execute'
+import { stepCall } from '@nexus/governance/rail/calls'
 import { useSuite } from '../chain/suite.tsx'
 import { useRailWords } from '../rail/words.ts'
 import { Action } from '../wallet/action.tsx'
@@ -34,34 +33,15 @@ function NextStep({ name, step, call, changed }: NextStepProps) {
 }
 
 export function ExecuteDecision({ decision, changed }: { decision: Decision; changed: () => void }) {
-  const { manifest } = useSuite()
-  const { id, proposal, contextHash } = decision
-  const call = {
-    ...{ address: manifest.governance?.nvm ?? '0x', abi: nexusValidationModuleAbi, functionName: 'execute' },
-    args: [id, proposal.calls, contextHash],
-  } as const
-  return <NextStep name={id} step="execute" call={call} changed={changed} />
+  const call = executionCall(useSuite(), decision)
+  return <NextStep name={decision.id} step="execute" call={call} changed={changed} />
 }
 
 /** The next step of a rail's proposal, and the button to stop it. */
 export function ProposalSteps({ proposal, changed }: { proposal: Proposal; changed: () => void }) {
-  const { state, rail, id } = proposal
-  const steps = [
-    ...(state === 'succeeded' ? (['queue'] as const) : []),
-    ...(state === 'queued' && proposal.now >= proposal.eta ? (['execute'] as const) : []),
-    ...(['pending', 'active', 'succeeded', 'queued'].includes(state) ? (['cancel'] as const) : []),
-  ]
-  const args = actionArgs({
-    calls: proposal.calls.map(({ to, value, data }) => ({ to, value, data })),
-    description: proposal.description,
-  })
-  return steps.map(step => (
-    <NextStep
-      key={step}
-      name={`${id}`}
-      step={step}
-      call={{ address: rail.governor, abi: railGovernorAbi, functionName: step, args }}
-      changed={changed}
-    />
-  ))
+  return proposal.steps
+    .filter(step => step !== 'vote')
+    .map(step => (
+      <NextStep key={step} name={`${proposal.id}`} step={step} call={stepCall(proposal, step)} changed={changed} />
+    ))
 }

@@ -1,10 +1,10 @@
 import { readDecisions } from '@nexus/governance/decisions'
 import { asRailReads, type DecodedCall, decodeCalls } from '@nexus/governance/decode'
+import { readOpenProposals } from '@nexus/governance/rail/open-proposals'
 import type { Suite } from '../chain/open.ts'
 import { Links } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { useWords } from '../words/words.tsx'
-import { openProposals } from './proposal-read.ts'
 import { summaryOf } from './summary.ts'
 
 interface Item {
@@ -18,7 +18,7 @@ interface Item {
 async function readOpen(suite: Suite): Promise<Item[]> {
   const [decisions, proposals] = await Promise.all([
     suite.manifest.governance ? readDecisions(suite) : [],
-    openProposals(suite),
+    readOpenProposals(suite),
   ])
   const open = decisions.filter(({ state }) => ['open', 'passed', 'ready'].includes(state)).toReversed()
   return [

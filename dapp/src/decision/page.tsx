@@ -1,5 +1,4 @@
 import { shortId } from '@nexus/governance/decision'
-import { canBeVetoed } from '@nexus/governance/decisions'
 import { lazy, Suspense } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { Facts } from '../ui/lists.tsx'
@@ -19,26 +18,17 @@ const AssessmentView = lazy(() => import('./assessment.tsx').then(one => ({ defa
 const GivenVote = lazy(() => import('./given-vote.tsx').then(({ GivenVote }) => ({ default: GivenVote })))
 
 /** Where a decision stands, and until when that can change. */
-function standing({ say, locale }: Words, { state, rule, tally, readyAt, expiresAt, now }: Decision): string[] {
-  const left = (at: number) => formats.duration(locale, at - now)
-  const vetoes = canBeVetoed(rule) ? [say('decision.vetoes', { vetoes: rule.vetoes - tally.veto.length })] : []
-  switch (state) {
-    case 'open':
-      return [
-        say('decision.left', { left: left(expiresAt) }),
-        say('decision.open', { yes: rule.yes - tally.yes.length }),
-        ...vetoes,
-      ]
-    case 'passed':
-      return [say('decision.passed', { left: left(readyAt ?? now) }), ...vetoes]
-    case 'ready':
-      return [say('decision.ready'), ...vetoes]
-    case 'executed':
-      return [say('decision.executed')]
-    case 'killed':
-      return [say('decision.killed')]
-    default:
-      return [say('decision.expired')]
+function standing({ say, locale }: Words, { state, next, now }: Decision): string[] {
+  if (!next) return [say(state === 'executed' || state === 'killed' ? `decision.${state}` : 'decision.expired')]
+  const left = formats.duration(locale, next.endsAt - now)
+  const vetoes = next.vetoesToKill === null ? [] : [say('decision.vetoes', { vetoes: next.vetoesToKill })]
+  switch (next.step) {
+    case 'vote':
+      return [say('decision.left', { left }), say('decision.open', { yes: next.yesNeeded }), ...vetoes]
+    case 'wait':
+      return [say('decision.passed', { left }), ...vetoes]
+    case 'execute':
+      return [say('decision.ready'), say('decision.left', { left }), ...vetoes]
   }
 }
 
@@ -49,10 +39,9 @@ export function DecisionPage({ id, query }: { id: string; query: string }) {
   const { data: decision, again: voted, pending } = useLive(`decision ${id}`, suite => readDecisionPage(suite, id))
   if (!decision) return pending
   const given = new URLSearchParams(query).get('vote') // a signed vote
-  const { calls, money, rule, state, ballots, cited, reason, assessment, proposal } = decision
-  const canBeDone = ['open', 'passed', 'ready'].includes(state)
-  const canStop = canBeVetoed(rule) && canBeDone
-  const link = proposal.rationaleURI.startsWith('https://') ? proposal.rationaleURI : null
+  const { calls, money, next, ballots, cited } = decision
+  const { rationale, rationaleUrl, assessment } = decision.untrusted
+  const canStop = next !== null && next.vetoesToKill !== null
   return (
     <article className="decision">
       <Changes calls={calls} money={money} />
@@ -73,12 +62,12 @@ export function DecisionPage({ id, query }: { id: string; query: string }) {
         </Suspense>
       )}
       <div className="actions">
-        {state === 'open' && <Vote decision={decision} choice="yes" voted={voted} />}
+        {next?.step === 'vote' && <Vote decision={decision} choice="yes" voted={voted} />}
         {canStop && <Vote decision={decision} choice="veto" voted={voted} />}
-        {state === 'ready' && <ExecuteDecision decision={decision} changed={voted} />}
+        {next?.step === 'execute' && <ExecuteDecision decision={decision} changed={voted} />}
         <Share />
       </div>
-      {state === 'open' && (
+      {next?.step === 'vote' && (
         <details>
           <summary>{say('vote.others')}</summary>
           <div className="actions">
@@ -89,11 +78,17 @@ export function DecisionPage({ id, query }: { id: string; query: string }) {
         </details>
       )}
       <h2>{say('decision.why')}</h2>
-      {reason ? <blockquote dir="auto">{reason}</blockquote> : !link && <p>{say('decision.no-reason')}</p>}
-      {link && (
-        <a href={link} rel="noreferrer">
-          {link}
+      {rationale && <blockquote dir="auto">{rationale}</blockquote>}
+      {rationaleUrl?.startsWith('https://') ? (
+        <a href={rationaleUrl} rel="noreferrer">
+          {rationaleUrl}
         </a>
+      ) : (
+        !rationale && (
+          <p>
+            {say('decision.no-reason')} {rationaleUrl && <code>{rationaleUrl}</code>}
+          </p>
+        )
       )}
       <h2>{say('decision.answers')}</h2>
       {ballots.length === 0 && <p>{say('decision.no-answers')}</p>}
@@ -103,7 +98,7 @@ export function DecisionPage({ id, query }: { id: string; query: string }) {
           `${say(`choice.${choice}`)} ${counts ? '' : say('decision.not-counted')}`,
         ])}
       />
-      <Exact calls={calls} cited={cited} by={canBeDone ? manifest.governance?.safe : undefined} />
+      <Exact calls={calls} cited={cited} by={next ? manifest.governance?.safe : undefined} />
     </article>
   )
 }

@@ -1,5 +1,6 @@
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { contractsOf } from '@nexus/governance/contracts'
+import type { Given } from '@nexus/governance/powers/given'
 import { roles } from '@nexus/governance/powers/roles'
 import { readSeats } from '@nexus/governance/seats'
 import { type Address, isAddressEqual } from 'viem'
@@ -9,7 +10,6 @@ import { useRailWords } from '../rail/words.ts'
 import { useRead } from '../ui/read.ts'
 import { balanceOf } from '../wallet/approval.ts'
 import * as formats from '../words/formats.ts'
-import type { Given } from './powers.ts'
 
 /** Contracts that decide over money of the commons; those of `NO_MONEY` over none; all others over what covers pay. */
 const COMMONS = /^(CommonsFund|Grievance|Arbiter|RespondentBonds)/

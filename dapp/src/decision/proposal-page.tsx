@@ -1,34 +1,44 @@
 import { WAD } from '@nexus/cover/terms/formula'
+import { useRailWords } from '../rail/words.ts'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
 import * as formats from '../words/formats.ts'
-import { useWords, type Words } from '../words/words.tsx'
+import type { Words } from '../words/words.tsx'
 import { Changes, Exact } from './changes.tsx'
 import { ProposalSteps } from './next-step.tsx'
 import { type Proposal, readProposalPage } from './proposal-read.ts'
 import { ProposalVote } from './proposal-vote.tsx'
 
 /** Other conditions that it waits for, while it can still be carried out. */
-function obstacles({ say }: Words, { state, track, consented, cited }: Proposal): string[] {
-  if (!['pending', 'active', 'succeeded', 'queued'].includes(state)) return []
+function obstacles(
+  { say }: ReturnType<typeof useRailWords>,
+  { state, steps, needsConsent, cited }: Proposal,
+): string[] {
+  if (steps.length === 0) return []
+  const cites = (wanted: string) => cited.some(evidence => evidence.state === wanted)
   return [
-    ...(track === 'rail and NVM' && !consented ? [say('proposal.consent')] : []),
-    ...(cited.some(evidence => evidence.state === 'disputed') ? [say('proposal.disputed')] : []),
+    ...(needsConsent ? [say('proposal.consent')] : []),
+    ...(cites('disputed') ? [say('proposal.disputed')] : []),
+    ...(cites('void') ? [say('evidence.is-void')] : []),
+    ...(cites('anchored') && state === 'queued' ? [say('evidence.is-anchored')] : []),
   ]
 }
 
-function standing({ say, locale }: Words, { state, deadline, snapshot, eta, now }: Proposal): string {
+function standing({ say, locale }: Pick<Words, 'say' | 'locale'>, proposal: Proposal): string {
+  const { state, votingStartsAt, votingEndsAt, readyAt, describedAt: now } = proposal
   const left = (at: number) => formats.duration(locale, at - now)
   switch (state) {
     case 'pending':
-      return say('proposal.pending', { left: left(snapshot) })
+      return say('proposal.pending', { left: left(votingStartsAt) })
     case 'active':
-      return say('decision.left', { left: left(deadline) })
+      return say('decision.left', { left: left(votingEndsAt) })
     case 'succeeded':
       return say('proposal.succeeded')
     case 'queued':
-      return eta > now ? say('decision.passed', { left: left(eta) }) : say('proposal.queued')
+      return readyAt !== null && readyAt > now
+        ? say('decision.passed', { left: left(readyAt) })
+        : say('proposal.queued')
     case 'executed':
       return say('decision.executed')
     case 'canceled':
@@ -41,7 +51,7 @@ function standing({ say, locale }: Words, { state, deadline, snapshot, eta, now 
 }
 
 export function ProposalPage({ rail: railId, id }: { rail: string; id: string }) {
-  const words = useWords()
+  const words = useRailWords()
   const { say, locale } = words
   const {
     data: proposal,
@@ -49,15 +59,14 @@ export function ProposalPage({ rail: railId, id }: { rail: string; id: string })
     pending,
   } = useLive(`proposal ${railId} ${id}`, suite => readProposalPage(suite, railId, id))
   if (!proposal) return pending
-  const { rail, calls, money, votes, cited, description, state } = proposal
+  const { rail, calls, money, votes, cited, steps, untrusted } = proposal
   const all = votes.for + votes.against + votes.abstain
-  const isOpen = ['pending', 'active', 'succeeded', 'queued'].includes(state)
   // Votes are counted in a unit of the rail's own: what they are of all says more.
   const share = (part: bigint) => formats.percent(locale, all === 0n ? 0n : (part * WAD) / all)
   return (
     <article className="decision">
       <p>
-        <a href={`#/rail/${rail.id}`}>{say('proposal.of', { rail: rail.name })}</a>
+        <a href={`#/rail/${rail.id}`}>{say('proposal.of', { rail: untrusted.railName })}</a>
       </p>
       <Changes calls={calls} money={money} />
       <ul className="standing">
@@ -66,13 +75,13 @@ export function ProposalPage({ rail: railId, id }: { rail: string; id: string })
         ))}
       </ul>
       <div className="actions">
-        {state === 'active' && <ProposalVote proposal={proposal} choice="yes" voted={voted} />}
-        {state === 'active' && <ProposalVote proposal={proposal} choice="no" voted={voted} />}
+        {steps.includes('vote') && <ProposalVote proposal={proposal} choice="yes" voted={voted} />}
+        {steps.includes('vote') && <ProposalVote proposal={proposal} choice="no" voted={voted} />}
         <ProposalSteps proposal={proposal} changed={voted} />
         <Share />
       </div>
       <h2>{say('decision.why')}</h2>
-      <blockquote dir="auto">{description}</blockquote>
+      <blockquote dir="auto">{untrusted.rationale}</blockquote>
       <h2>{say('proposal.votes')}</h2>
       <Facts
         rows={[
@@ -81,7 +90,7 @@ export function ProposalPage({ rail: railId, id }: { rail: string; id: string })
           [say('proposal.abstained'), share(votes.abstain)],
         ]}
       />
-      <Exact calls={calls} cited={cited} by={isOpen ? proposal.rail.timelock : undefined} />
+      <Exact calls={calls} cited={cited} by={steps.length > 0 ? rail : undefined} />
     </article>
   )
 }

@@ -1,4 +1,4 @@
-import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
+import { readVotingPower, voteCall } from '@nexus/governance/rail/calls'
 import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { Action } from '../wallet/action.tsx'
@@ -8,8 +8,7 @@ import { Impossible } from '../wallet/sending.tsx'
 import { useWords } from '../words/words.tsx'
 import type { Proposal } from './proposal-read.ts'
 
-/** As in GovernorCountingSimple. */
-const supports = { no: 0, yes: 1 } as const
+const supports = { no: 'against', yes: 'for' } as const
 
 interface ProposalVoteProps {
   proposal: Proposal
@@ -21,13 +20,10 @@ interface ProposalVoteProps {
 export function ProposalVote({ proposal, choice, voted }: ProposalVoteProps) {
   const { say } = useWords()
   const suite = useSuite()
-  const governor = { address: proposal.rail.governor, abi: railGovernorAbi } as const
 
   async function plan(account: Address): Promise<Call[]> {
-    const args = [account, BigInt(proposal.snapshot)] as const
-    const votes = await suite.client.readContract({ ...governor, functionName: 'getVotes', args })
-    if (votes === 0n) throw new Impossible(say('vote.no-member'))
-    const cast = { ...governor, functionName: 'castVote', args: [proposal.id, supports[choice]] }
+    if ((await readVotingPower(suite, proposal, account)) === 0n) throw new Impossible(say('vote.no-member'))
+    const cast = voteCall(proposal, supports[choice])
     if (!(await isAccepted(suite, account, cast))) throw new Impossible(say('vote.not-accepted'))
     return [cast]
   }

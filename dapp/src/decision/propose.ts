@@ -1,5 +1,9 @@
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
-import { choiceNames, decisionIdOf, type Proposal, rationaleHashOf } from '@nexus/governance/decision'
+import { decisionIdOf, type Proposal } from '@nexus/governance/decision'
+import { moduleAt } from '@nexus/governance/nvm/module'
+import { openingCall, randomNonce } from '@nexus/governance/nvm/open'
+import { encodeRationale } from '@nexus/governance/nvm/rationale'
+import { castCall } from '@nexus/governance/nvm/vote'
 import { readSeats } from '@nexus/governance/seats'
 import { type Address, isAddressEqual, type Log, parseEventLogs } from 'viem'
 import type { Suite } from '../chain/open.ts'
@@ -16,23 +20,17 @@ export async function proposeCalls(
   reason: string,
   words: Pick<Words, 'say' | 'locale'>,
 ): Promise<Call[] | null> {
-  const { governance, chainId } = suite.manifest
-  const seat = governance && (await readSeats(suite)).find(({ owner }) => isAddressEqual(owner, account))
+  const seat = suite.manifest.governance && (await readSeats(suite)).find(({ owner }) => isAddressEqual(owner, account))
   if (!seat) return null
   const over = termOver(words, seat)
   if (over) throw new Impossible(over)
   const { seatId, epoch } = seat
-  const rationaleHash = rationaleHashOf(reason)
-  const proposal: Proposal = {
-    ...{ seatId, rationaleHash, rationaleURI: `data:,${encodeURIComponent(reason)}`, citedAeps: [] },
-    nonce: BigInt(Date.now()), // so that the same part can be stopped again for the same reason
-    calls,
-  }
-  const { id } = decisionIdOf({ chainId, module: governance.nvm }, proposal, epoch)
-  const module = { address: governance.nvm, abi: nexusValidationModuleAbi }
+  const rationale = encodeRationale({ rationale: reason })
+  const proposal: Proposal = { seatId, nonce: randomNonce(), calls, ...rationale, citedAeps: [] }
+  const { id: decisionId } = decisionIdOf(moduleAt(suite), proposal, epoch)
   return [
-    { ...module, functionName: 'open', args: [proposal, '0x'] },
-    { ...module, functionName: 'cast', args: [id, seatId, choiceNames.indexOf('yes'), rationaleHash] },
+    openingCall(suite, proposal),
+    castCall(suite, { decisionId, seatId, choice: 'yes', rationaleHash: rationale.rationaleHash }),
   ]
 }
 

@@ -1,6 +1,6 @@
 import type { DecodedCall } from '@nexus/governance/decode'
+import { powersGiven } from '@nexus/governance/powers/given'
 import type { MessageKey, Say } from '../words/messages.ts'
-import { powersGiven } from './powers.ts'
 
 /** Plain names of the most important powers, by contract and function. */
 const acts: Readonly<Record<string, MessageKey>> = {

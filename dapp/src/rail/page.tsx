@@ -24,11 +24,11 @@ export function RailPage({ id }: { id: string }) {
     settings.guardian !== zeroAddress &&
       ([say('rail.guardian'), <Account key="guardian" address={settings.guardian} />] as const),
   ] as const
-  const links = proposals.map(({ id, calls, state, deadline, cited }) => ({
+  const links = proposals.map(({ id, calls, state, votingEndsAt, cited }) => ({
     href: `#/proposal/${rail.id}/${id}`,
     main: summaryOf(words, calls)[0] ?? say('act.nothing'),
     about: [
-      say(`proposal.is-${state}`, { until: formats.moment(locale, deadline) }),
+      say(`proposal.is-${state}`, { until: formats.moment(locale, votingEndsAt) }),
       ...new Set(cited.map(evidence => say(`evidence.is-${evidence.state}`))),
     ].join(' '),
   }))

@@ -7,25 +7,19 @@ import {
   openedCharters,
   readClauses,
 } from '@nexus/governance/legacy/charter/clauses'
-import {
-  createdProposals,
-  findRail,
-  type ProposalView,
-  type Rail,
-  readProposal,
-  readRail,
-} from '@nexus/governance/rail/read'
+import { type RailProposalDescription, readProposalDescriptions } from '@nexus/governance/rail/describe'
+import { findRail, type Rail, readRail } from '@nexus/governance/rail/read'
 import { type AbiFunction, isAddressEqual, toFunctionSelector } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { balanceOf } from '../wallet/approval.ts'
 
 /** Older proposals have their own links. */
-const MOST_LISTED = 10
+const MAX_LISTED = 10
 
 export interface RailState {
   rail: Awaited<ReturnType<typeof readRail>>
   /** Newest first. */
-  proposals: readonly ProposalView[]
+  proposals: readonly RailProposalDescription[]
   treasury: readonly { assets: bigint; asset: Asset }[]
   /** Those that the members of the rail can amend. */
   charters: readonly Charter[]
@@ -34,9 +28,9 @@ export interface RailState {
 /** @throws NexusError `no-such-rail`, `bad-rail` */
 export async function readRailState(suite: Suite, id: string): Promise<RailState> {
   const found = await findRail(suite, id)
-  const [rail, created, treasury, charters] = await Promise.all([
+  const [rail, { proposals }, treasury, charters] = await Promise.all([
     readRail(suite, found),
-    createdProposals(suite, found),
+    readProposalDescriptions(suite, found, MAX_LISTED),
     Promise.all(
       Object.values(suite.manifest.assets).map(async token => ({
         assets: await balanceOf(suite, token, found.treasury),
@@ -45,9 +39,7 @@ export async function readRailState(suite: Suite, id: string): Promise<RailState
     ),
     chartersOf(suite, found),
   ])
-  const newest = created.slice(-MOST_LISTED).toReversed()
-  const proposals = await Promise.all(newest.map(one => readProposal(suite, found, one)))
-  return { rail, proposals, treasury, charters }
+  return { rail, proposals: proposals.toReversed(), treasury, charters }
 }
 
 export interface Charter {

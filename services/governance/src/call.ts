@@ -1,4 +1,5 @@
-import type { Address, Hex } from 'viem'
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { type Address, encodeFunctionData, type Hex } from 'viem'
 
 /** A call that a decision makes. */
 export interface Call {
@@ -6,3 +7,5 @@ export interface Call {
   value: bigint
   data: Hex
 }
+
+export const encodeCall = (call: PlannedCall): Call => ({ to: call.address, value: 0n, data: encodeFunctionData(call) })

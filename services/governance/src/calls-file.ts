@@ -1,6 +1,14 @@
 import { inputError, type NexusError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
-import { type AbiFunction, type AbiParameter, encodeFunctionData, getAddress, type Hex, isAddress } from 'viem'
+import {
+  type AbiFunction,
+  type AbiParameter,
+  type Address,
+  encodeFunctionData,
+  getAddress,
+  type Hex,
+  isAddress,
+} from 'viem'
 import { toFunctionSignature } from 'viem/utils'
 import { z } from 'zod'
 import type { Call } from './class-table.ts'
@@ -32,6 +40,17 @@ export function parseCalls(json: unknown, contracts: readonly Named[]): Call[] {
       at: '',
     })
   return json.map((one: unknown, index) => parseCall(one, contracts, `calls[${index}]`))
+}
+
+/** A call as bytes, or by the names of its contract and function. */
+export type CallInput =
+  | { to: Address; data: Hex; value?: bigint }
+  | { contract: string; function: string; args?: readonly unknown[]; value?: bigint }
+
+/** Checks and encodes the calls of a program, as `parseCalls` does for a file. @throws NexusError `bad-calls`, `no-such-contract` */
+export function encodeCalls(calls: readonly CallInput[], contracts: readonly Named[]): Call[] {
+  const json = JSON.stringify(calls ?? null, (_, value) => (typeof value === 'bigint' ? `${value}` : value))
+  return parseCalls(JSON.parse(json), contracts)
 }
 
 function parseCall(json: unknown, contracts: readonly Named[], at: string): Call {

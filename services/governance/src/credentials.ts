@@ -6,6 +6,7 @@ import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, isHash, keccak256, stringToHex, toFunctionSelector } from 'viem'
 import { railsOf } from './contracts.ts'
+import { deskTerms } from './grievance/terms.ts'
 
 /** The fields that contracts of a network ask for, and what a credential allows there. A rail can ask for others. */
 export const knownFields: ReadonlyMap<string, string> = new Map([
@@ -92,3 +93,53 @@ export async function listCredentials(
     return { id: credentialId, holder, field, level, issuer, expiresAt, state }
   })
 }
+
+/** The lowest level that counts in a field. Panels draw only arbiters from the level in the terms of complaints. */
+export const readMinLevel = async (chain: SmallChainReader, field: Hex): Promise<number> =>
+  fieldName(field) === 'arbitration' ? (await deskTerms(chain)).terms.leastLevel : 1
+
+/**
+ * Sorts accounts into those that need a credential, and the valid credentials of the others.
+ * @throws NexusError `has-credential` if an account has a valid one of another level
+ */
+export async function findMissingCredentials(
+  chain: SmallChainReader,
+  accounts: Address[],
+  field: Hex,
+  level: number,
+): Promise<{ missing: Address[]; kept: CredentialView[] }> {
+  const kept = (await listCredentials(chain, { holder: accounts, field })).filter(({ state }) => state === 'valid')
+  const other = kept.find(one => one.level !== level)
+  if (other)
+    throw inputError(
+      'has-credential',
+      `${other.holder} has a valid credential of level ${other.level}: revoke it first with \`nexus credential revoke ${other.id}\``,
+      { holder: other.holder, id: `${other.id}` },
+    )
+  return { missing: accounts.filter(account => !kept.some(({ holder }) => holder === account)), kept }
+}
+
+/** Tells whether an account is an issuer of a field, can appoint itself, or neither. */
+export async function readIssuerStatus(
+  chain: SmallChainReader,
+  account: Address,
+  field: Hex,
+): Promise<{ status: 'issuer' | 'can-appoint' | 'none'; issuers: Address[] }> {
+  const issuers = (await listIssuers(chain)).filter(one => one.field === field).map(one => one.issuer)
+  if (issuers.includes(account)) return { status: 'issuer', issuers }
+  return { status: (await managesIssuers(chain, account)) ? 'can-appoint' : 'none', issuers }
+}
+
+/** @throws NexusError `no-such-credential`, `not-valid` */
+export async function findValidCredential(chain: SmallChainReader, id: string): Promise<CredentialView> {
+  const credential = (await listCredentials(chain)).find(one => `${one.id}` === id)
+  if (!credential)
+    throw inputError('no-such-credential', `there is no credential "${id}": \`nexus credential show\` lists them`)
+  const { state } = credential
+  if (state !== 'valid') throw inputError('not-valid', `credential ${id} is ${state} already`, { state })
+  return credential
+}
+
+/** The issuer and the holder call `revoke`. Any other sender needs the role COMPETENCE for `revokeFor`. */
+export const revokeFunction = ({ issuer, holder }: CredentialView, sender: Address | null): 'revoke' | 'revokeFor' =>
+  sender === issuer || sender === holder ? 'revoke' : 'revokeFor'

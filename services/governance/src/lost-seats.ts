@@ -5,6 +5,7 @@ import { readEvents } from '@nexus/runtime/events'
 import { revertDataOf } from '@nexus/runtime/failures'
 import { type Address, type Hex, zeroAddress } from 'viem'
 import { governanceOf, type Network } from './contracts.ts'
+import { readSeats, type SeatView } from './seats.ts'
 
 /** How many other seats replace the holder of a lost one. */
 export const SEATS_NEEDED = 4
@@ -47,6 +48,18 @@ export async function standInOf({ client }: Network, lostSeats: Address, seatId:
     ...{ address: lostSeats, abi: lostSeatsAbi, functionName: 'standInOf', args: [seatId] },
   } as const)
   return standIn === zeroAddress ? null : standIn
+}
+
+export interface SeatWithStandIn extends SeatView {
+  standIn: Address | null
+}
+
+/** Reads the seats that are held, each with its stand-in. */
+export async function readSeatsWithStandIns(network: Network): Promise<SeatWithStandIn[]> {
+  const [seats, lostSeats] = await Promise.all([readSeats(network), lostSeatsOf(network)])
+  return Promise.all(
+    seats.map(async seat => ({ ...seat, standIn: lostSeats && (await standInOf(network, lostSeats, seat.seatId)) })),
+  )
 }
 
 export interface ReplacementView {

@@ -1,5 +1,6 @@
 import { assetAt, type Unit } from '@nexus/cover/onchain/asset'
-import type { Address } from 'viem'
+import { NexusError } from '@nexus/kit/errors'
+import { type Address, isAddressEqual } from 'viem'
 import type { DecodedCall } from './decode.ts'
 
 interface Moved {
@@ -37,10 +38,30 @@ export function moneyOf(calls: readonly DecodedCall[]): Moved[] {
 
 export const ETHER: Unit = { symbol: 'ETH', decimals: 18 }
 
-export const readMoney = (chain: Parameters<typeof assetAt>[0], calls: readonly DecodedCall[]): Promise<Transfer[]> =>
+type TokenReader = Parameters<typeof assetAt>[0]
+
+/** The money that calls move or promise, with the unit of each amount. */
+export const readMoney = (chain: TokenReader, calls: readonly DecodedCall[]): Promise<Transfer[]> =>
   Promise.all(
-    moneyOf(calls).map(async one => ({
-      ...one,
-      token: one.asset === null ? ETHER : await assetAt(chain, one.asset),
-    })),
+    moneyOf(calls).map(async one => ({ ...one, token: one.asset === null ? ETHER : await readUnit(chain, one.asset) })),
   )
+
+/**
+ * A proposer can name any address as a token. A token that the manifest does not list goes by its address, because it could give itself
+ * the symbol of a listed one. One that reports no decimals is counted in base units, so that it cannot hide the decision.
+ */
+export async function readUnit(chain: TokenReader, address: Address): Promise<Unit> {
+  const { manifest } = chain
+  if (!manifest || Object.values(manifest.assets).some(listed => isAddressEqual(listed, address)))
+    return assetAt(chain, address)
+  try {
+    return { ...(await assetAt(chain, address)), symbol: `of token ${address}` }
+  } catch (error) {
+    if (!isOddToken(error)) throw error
+    return { symbol: `base units of token ${address}`, decimals: 0 }
+  }
+}
+
+/** The address answered, but not as an ERC-20 token does. A failed request is something else. */
+export const isOddToken = (error: unknown): boolean =>
+  error instanceof NexusError && ['no-contract', 'would-revert', 'bad-answer'].includes(error.code)

@@ -1,7 +1,8 @@
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
-import { type Address, getAddress, type Hex, size, slice } from 'viem'
+import { inputError } from '@nexus/kit/errors'
+import { type Address, getAddress, type Hex, isAddressEqual, size, slice } from 'viem'
 import { governanceOf, type Network } from './contracts.ts'
-import { algorithmOf } from './seat-key.ts'
+import { keyAlgorithm } from './public-key.ts'
 
 export const MOST_SEATS = 7
 
@@ -38,13 +39,34 @@ export async function readSeat({ client, manifest }: Network, seatId: number): P
   }
 }
 
+/** @throws NexusError `vacant-seat` */
+export async function requireSeat(network: Network, seatId: number): Promise<SeatView> {
+  const isValid = Number.isInteger(seatId) && seatId >= 0 && seatId < MOST_SEATS
+  const seat = isValid ? await readSeat(network, seatId) : null
+  if (seat) return seat
+  throw inputError('vacant-seat', `seat ${seatId} is vacant: choose a seat that is held`, { seatId })
+}
+
+/** Finds a seat by its number or, without one, by its owner. @throws NexusError `vacant-seat`, `no-seat` */
+export async function findSeat(network: Network, seatId: number | undefined, owner: Address): Promise<SeatView> {
+  if (seatId !== undefined) return requireSeat(network, seatId)
+  const seat = (await readSeats(network)).find(one => isAddressEqual(one.owner, owner))
+  if (seat) return seat
+  throw inputError('no-seat', `${owner} owns no seat: use the account of a seat, or name the seat and its holder`, {
+    account: owner,
+  })
+}
+
 async function holderKey(client: Network['client'], address: Address): Promise<SeatView['key']> {
   const code = await client.getCode({ address })
   return { kind: code && code !== '0x' ? 'contract' : 'account', address }
 }
 
 const verifierKey = (verifier: Address, key: Hex): SeatView['key'] => ({
-  ...{ kind: 'verifier', verifier, key, algorithm: algorithmOf(key) },
+  kind: 'verifier',
+  verifier,
+  key,
+  algorithm: keyAlgorithm(key),
 })
 
 /** Held seats only. */

@@ -1,7 +1,7 @@
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { type Address, getAddress, type Hex, isAddress, recoverAddress, size } from 'viem'
 import { z } from 'zod'
-import { isSignedBy } from './seat-key.ts'
+import { isSignedBy } from './private-key.ts'
 
 /** Fields of files that seats sign and pass on. */
 export const address: z.ZodType<Address> = z

@@ -31,10 +31,17 @@ export { type ChainErrorCode, isNexusError, isRevert, type RevertError, type Sen
 
 // Pools and covers
 
+// Contracts
+export type { Manifest } from '@nexus/chain/manifest'
 export type { CoverDescription, CoverReading, CoverStep } from '@nexus/cover/onchain/pools/describe-cover'
 export type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 export type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
 export type { OfferDefinition, PoolDefinition } from '@nexus/cover/onchain/pools/pool-file'
+// Governance
+export type { CallInput } from '@nexus/governance/calls-file'
+export type { DecisionDescription } from '@nexus/governance/nvm/describe'
+export type { SeatHolder } from '@nexus/governance/nvm/holder'
+export type { RailProposalDescription } from '@nexus/governance/rail/describe'
 // Payouts
 export type { PaidCover, PaidReading, PayoutDescription } from '@nexus/payout/reconstruct/describe'
 export {
@@ -53,6 +60,7 @@ export {
   type PrepareCancelCoverReturnType,
   prepareCancelCover,
 } from './actions/cancel-cover.ts'
+export * from './actions/cancel-rail-proposal.ts'
 export {
   type CheckPayoutErrorCode,
   type CheckPayoutParameters,
@@ -60,6 +68,15 @@ export {
   checkPayout,
   type PayoutStep,
 } from './actions/check-payout.ts'
+// Funding rounds
+export {
+  type ClaimShareErrorCode,
+  type ClaimShareParameters,
+  type ClaimShareReturnType,
+  claimShare,
+  type PrepareClaimShareReturnType,
+  prepareClaimShare,
+} from './actions/claim-share.ts'
 export {
   type CollectErrorCode,
   type CollectParameters,
@@ -69,6 +86,15 @@ export {
   prepareCollect,
 } from './actions/collect.ts'
 export {
+  type ContributeErrorCode,
+  type ContributeParameters,
+  type ContributeReturnType,
+  contribute,
+  type PrepareContributeParameters,
+  type PrepareContributeReturnType,
+  prepareContribute,
+} from './actions/contribute.ts'
+export {
   type DepositErrorCode,
   type DepositParameters,
   type DepositReturnType,
@@ -76,6 +102,14 @@ export {
   type PrepareDepositReturnType,
   prepareDeposit,
 } from './actions/deposit.ts'
+export {
+  type EstimateMatchErrorCode,
+  type EstimateMatchParameters,
+  type EstimateMatchReturnType,
+  estimateMatch,
+} from './actions/estimate-match.ts'
+export * from './actions/execute-decision.ts'
+export * from './actions/execute-rail-proposal.ts'
 export {
   type GetCoverErrorCode,
   type GetCoverParameters,
@@ -88,6 +122,14 @@ export {
   type GetCoversReturnType,
   getCovers,
 } from './actions/get-covers.ts'
+export * from './actions/get-decision.ts'
+export * from './actions/get-decisions.ts'
+export {
+  type GetDonorErrorCode,
+  type GetDonorParameters,
+  type GetDonorReturnType,
+  getDonor,
+} from './actions/get-donor.ts'
 export { type GetPoolErrorCode, type GetPoolParameters, type GetPoolReturnType, getPool } from './actions/get-pool.ts'
 export {
   type GetPoolsErrorCode,
@@ -95,57 +137,8 @@ export {
   type GetPoolsReturnType,
   getPools,
 } from './actions/get-pools.ts'
-export {
-  type OpenPoolErrorCode,
-  type OpenPoolParameters,
-  type OpenPoolReturnType,
-  openPool,
-  type PrepareOpenPoolReturnType,
-  prepareOpenPool,
-} from './actions/open-pool.ts'
-export {
-  type PrepareSettleCoverReturnType,
-  prepareSettleCover,
-  type SettleCoverErrorCode,
-  type SettleCoverParameters,
-  type SettleCoverReturnType,
-  settleCover,
-} from './actions/settle-cover.ts'
-
-// Governance
-
-// Contracts
-export type { Manifest } from '@nexus/chain/manifest'
-// Funding rounds
-export {
-  type ClaimShareErrorCode,
-  type ClaimShareParameters,
-  type ClaimShareReturnType,
-  claimShare,
-  type PrepareClaimShareReturnType,
-  prepareClaimShare,
-} from './actions/claim-share.ts'
-export {
-  type ContributeErrorCode,
-  type ContributeParameters,
-  type ContributeReturnType,
-  contribute,
-  type PrepareContributeParameters,
-  type PrepareContributeReturnType,
-  prepareContribute,
-} from './actions/contribute.ts'
-export {
-  type EstimateMatchErrorCode,
-  type EstimateMatchParameters,
-  type EstimateMatchReturnType,
-  estimateMatch,
-} from './actions/estimate-match.ts'
-export {
-  type GetDonorErrorCode,
-  type GetDonorParameters,
-  type GetDonorReturnType,
-  getDonor,
-} from './actions/get-donor.ts'
+export * from './actions/get-rail-proposal.ts'
+export * from './actions/get-rail-proposals.ts'
 export {
   type GetRoundErrorCode,
   type GetRoundParameters,
@@ -158,7 +151,18 @@ export {
   type GetRoundsReturnType,
   getRounds,
 } from './actions/get-rounds.ts'
+export {
+  type OpenPoolErrorCode,
+  type OpenPoolParameters,
+  type OpenPoolReturnType,
+  openPool,
+  type PrepareOpenPoolReturnType,
+  prepareOpenPool,
+} from './actions/open-pool.ts'
 export { parseManifest } from './actions/parse-manifest.ts'
+export * from './actions/propose-decision.ts'
+export * from './actions/propose-to-rail.ts'
+export * from './actions/queue-rail-proposal.ts'
 export {
   type PrepareRegisterDonorReturnType,
   prepareRegisterDonor,
@@ -167,4 +171,16 @@ export {
   type RegisterDonorReturnType,
   registerDonor,
 } from './actions/register-donor.ts'
+export {
+  type PrepareSettleCoverReturnType,
+  prepareSettleCover,
+  type SettleCoverErrorCode,
+  type SettleCoverParameters,
+  type SettleCoverReturnType,
+  settleCover,
+} from './actions/settle-cover.ts'
+export * from './actions/simulate-decision.ts'
+export * from './actions/simulate-rail-proposal.ts'
+export * from './actions/vote-on-decision.ts'
+export * from './actions/vote-on-rail-proposal.ts'
 export { sendPrepared } from './write.ts'

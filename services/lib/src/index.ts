@@ -1,13 +1,16 @@
 /** The SDK in Node: the actions of actions.ts, and the functions that read files. */
+
 import { type Manifest, readManifest as readManifestFile } from '@nexus/chain/manifest'
 import { feedCatalogue } from '@nexus/cover/terms/feed-catalogue'
 import { quotePayout } from '@nexus/cover/terms/payout'
 import { readTerms } from '@nexus/cover/terms/written'
 import { readPackFile } from '@nexus/evidence/aep/folder'
 import { verifyAndRecompute } from '@nexus/evidence/aep/recompute'
+import type { OpenFork } from '@nexus/governance/fork'
 import { readProofFile } from '@nexus/payout/reconstruct/proof/file'
 import { reconstruct } from '@nexus/payout/reconstruct/reconstruct'
 import { firstOf, packSource } from '@nexus/payout/reconstruct/store'
+import { openFork as openLocalFork } from '@nexus/runtime/localchain/fork'
 import type { Client } from 'viem'
 import {
   type CheckPayoutParameters,
@@ -122,4 +125,13 @@ export function payoutAt(terms: unknown, value: string): Payout {
 export const readManifest = (file: string): Manifest => readManifestFile(file)
 
 export { type CutGridErrorCode, type CutGridParameters, type CutGridReturnType, cutGrid } from './actions/cut-grid.ts'
+
+/**
+ * Starts a fork of a chain in this process, for `simulateDecision` and `simulateRailProposal`. It needs Node, and loads Hardhat at its
+ * first use.
+ * @example
+ * const { changes } = await simulateDecision(client, { manifest, decisionId, openFork })
+ */
+export const openFork: OpenFork = source => openLocalFork(source)
+
 export * from './actions.ts'

@@ -1,10 +1,11 @@
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
+import { MIN_EVIDENCE_SECONDS } from '@nexus/governance/commons/award'
 import { type SettingName, type Source, settings, sources } from '@nexus/governance/commons/fund'
 import { inputError } from '@nexus/kit/errors'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, isAddress, keccak256, pad, stringToBytes } from 'viem'
-import { type ReasonOptions, reasonHashOf } from '../shared/act-by-role.ts'
 import type { Network } from '../shared/network.ts'
+import { type ReasonOptions, reasonHashOf } from '../shared/reason.ts'
 import { parseHash } from '../shared/release.ts'
 import { parseAddress } from '../shared/suite.ts'
 
@@ -97,8 +98,6 @@ export interface MilestoneOptions {
   deadline?: string
 }
 
-const EVIDENCE_SECONDS = 180 * 86_400
-
 export function milestoneOf({ feed, atLeast, atMost, from, to, minEql, deadline }: MilestoneOptions) {
   const threshold = atLeast ?? atMost
   if (threshold === undefined || (atLeast !== undefined && atMost !== undefined))
@@ -116,9 +115,13 @@ export function milestoneOf({ feed, atLeast, atMost, from, to, minEql, deadline 
   const until = parseUtcSeconds(to)
   return {
     milestone: {
-      ...{ feedId: parseHash(feed, '--feed'), threshold: BigInt(threshold) },
-      ...{ from: parseUtcSeconds(from), to: until, minEql: Number(minEql), atLeast: atLeast !== undefined },
+      feedId: parseHash(feed, '--feed'),
+      threshold: BigInt(threshold),
+      from: parseUtcSeconds(from),
+      to: until,
+      minEql: Number(minEql),
+      atLeast: atLeast !== undefined,
     },
-    deadline: deadline === undefined ? until + EVIDENCE_SECONDS : parseUtcSeconds(deadline),
+    deadline: deadline === undefined ? until + MIN_EVIDENCE_SECONDS : parseUtcSeconds(deadline),
   }
 }

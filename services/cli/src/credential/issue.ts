@@ -2,64 +2,80 @@ import { governanceOf } from '@nexus/governance/contracts'
 import {
   fieldId,
   fieldName,
+  findMissingCredentials,
   knownFields,
-  listCredentials,
-  listIssuers,
   MAX_LEVEL,
-  managesIssuers,
+  readIssuerStatus,
+  readMinLevel,
 } from '@nexus/governance/credentials'
-import { deskTerms } from '@nexus/governance/grievance/terms'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
-import { type Address, getAddress, type Hex, zeroAddress } from 'viem'
-import {
-  act,
-  type ReasonOptions,
-  type RecordCall,
-  type RecordPlan,
-  reasonHashOf,
-  type WriteOptions,
-} from '../shared/act-by-role.ts'
+import { type Address, zeroAddress } from 'viem'
+import { action } from '../shared/define.ts'
+import { sending } from '../shared/example.ts'
+import { type Input, optional, required, requiredList, withDefault } from '../shared/fields.ts'
+import type { NamedCall, NamedPlan } from '../shared/named-calls.ts'
 import { type Network, openNetwork, reading } from '../shared/network.ts'
 import { emit, listed, type Row } from '../shared/output.ts'
+import { reasonHashOf } from '../shared/reason.ts'
 import { parseAddress } from '../shared/suite.ts'
-import type { SentCall } from '../shared/write.ts'
+import { transact } from '../shared/transact.ts'
+import type { Deps, SentCall } from '../shared/write.ts'
 import { setIssuerCall } from './issuer.ts'
+import { ADDRESS, FIELDS, senderSettings, sendOptions } from './options.ts'
 
-interface IssueOptions extends WriteOptions, ReasonOptions {
-  field: string
-  level?: string
-  until: string
+const args = { accounts: requiredList('holder', 'Accounts that get the credential', parseHolder) }
+const fields = {
+  field: withDefault(optional('name', FIELDS), 'arbitration'),
+  level: optional(
+    'n',
+    `1 to ${MAX_LEVEL} (default: for arbitration the lowest that panels draw, otherwise 1)`,
+    parseLevel,
+  ),
+  until: required('time', 'When it expires, in UTC, such as 2029-03-01', text => parseUtcSeconds(text)),
+  ...sendOptions,
 }
 
-/** Issues a credential to each holder. Who has one already keeps it, so a run that was cut off can be repeated. */
-export async function issue(texts: string[], options: IssueOptions): Promise<void> {
-  const wanted = [...new Set(texts.map(text => getAddress(parseAddress(text))))]
-  if (wanted.includes(zeroAddress)) throw inputError('bad-holder', 'the zero address cannot hold a credential')
+export const issue = action({
+  description:
+    'Issue a credential to each account that has no valid one. Only an issuer of the field can; an account with the role COMPETENCE appoints itself first. With --as-calls, the six institutions issue it.',
+  example: `${ADDRESS} --until 2029-03-01 --reason "Ten years as a mediator" ${sending}`,
+  args,
+  options: fields,
+  run: issueCredentials,
+})
+
+/** An account keeps a credential that it has, so an interrupted run can be repeated. */
+async function issueCredentials(options: Input<typeof args> & Input<typeof fields>): Promise<void> {
+  const { accounts, until: expiresAt } = options
   const field = fieldId(options.field)
-  const expiresAt = parseUtcSeconds(options.until)
   const evidenceHash = await reasonHashOf(options)
   const network = await openNetwork(options)
   const { timestamp } = await reading(() => network.client.getBlock())
   if (expiresAt <= timestamp)
     throw inputError('bad-time', `--until is in the past: it is ${formatUtcSeconds(Number(timestamp))} on this chain`)
-  const isArbiter = fieldName(field) === 'arbitration'
-  const minLevel = isArbiter ? (await reading(() => deskTerms(network))).terms.leastLevel : 1
-  const level = options.level === undefined ? minLevel : parseLevel(options.level)
-  const holders = await withoutCredential(network, wanted, field, level)
+  const minLevel = await reading(() => readMinLevel(network, field))
+  const level = options.level ?? minLevel
+  const { missing: holders, kept } = await reading(() =>
+    findMissingCredentials(network, [...new Set(accounts)], field, level),
+  )
+  for (const one of kept)
+    process.stderr.write(
+      `${one.holder} keeps credential ${one.id}, which is valid until ${formatUtcSeconds(one.expiresAt)}\n`,
+    )
   if (holders.length === 0)
     return emit(options.json === true, { effects: { holders }, sent: false }, () => 'each has this credential already')
 
   const use = knownFields.get(fieldName(field))
   const issues = holders.map(
-    (holder): RecordCall => ({
+    (holder): NamedCall => ({
       contract: 'CompetenceCredentials',
       function: 'issue',
       args: [holder, field, level, expiresAt, evidenceHash],
     }),
   )
-  const plan = async (_: Network, account: () => Promise<Address>): Promise<RecordPlan> => {
-    const issuer = options.asCalls ? governanceOf(network.manifest).safe : await account()
+  const plan = async (deps: Deps): Promise<NamedPlan> => {
+    const issuer = options.asCalls ? governanceOf(network.manifest).safe : deps.account.address
     // a decision is carried out days later, so it brings its own appointment
     const appoints = options.asCalls || (await needsAppointment(network, issuer, options.field))
     const rows: Row[] = [
@@ -77,7 +93,7 @@ export async function issue(texts: string[], options: IssueOptions): Promise<voi
       after: async sent => issuedText(sent),
     }
   }
-  await act(options, plan, { restricted: options.asCalls === true })
+  await transact(options, plan, senderSettings(options))
 }
 
 function parseLevel(text: string): number {
@@ -85,27 +101,16 @@ function parseLevel(text: string): number {
   throw inputError('bad-level', `invalid --level "${text}": expected a whole number from 1 to ${MAX_LEVEL}`, { text })
 }
 
-/** @throws NexusError `has-credential` if somebody has a valid one of another level */
-async function withoutCredential(network: Network, wanted: Address[], field: Hex, level: number): Promise<Address[]> {
-  const all = await reading(() => listCredentials(network, { holder: wanted, field }))
-  const held = all.filter(({ state }) => state === 'valid')
-  const other = held.find(one => one.level !== level)
-  if (other)
-    throw inputError(
-      'has-credential',
-      `${other.holder} has a valid credential of level ${other.level}: revoke it first with \`nexus credential revoke ${other.id}\``,
-      { holder: other.holder, id: `${other.id}` },
-    )
-  for (const { holder, id, expiresAt } of held)
-    process.stderr.write(`${holder} keeps credential ${id}, which is valid until ${formatUtcSeconds(expiresAt)}\n`)
-  return wanted.filter(account => !held.some(({ holder }) => holder === account))
+function parseHolder(text: string): Address {
+  const holder = parseAddress(text)
+  if (holder === zeroAddress) throw inputError('bad-holder', 'the zero address cannot hold a credential')
+  return holder
 }
 
 /** @throws NexusError `not-issuer` if the account is no issuer and cannot appoint itself */
 async function needsAppointment(network: Network, account: Address, field: string): Promise<boolean> {
-  const issuers = (await listIssuers(network)).filter(one => one.field === fieldId(field)).map(one => one.issuer)
-  if (issuers.includes(account)) return false
-  if (await managesIssuers(network, account)) return true
+  const { status, issuers } = await reading(() => readIssuerStatus(network, account, fieldId(field)))
+  if (status !== 'none') return status === 'can-appoint'
   const ways = [
     ...(issuers.length > 0 ? [`sign as ${issuers.join(' or ')}`] : []),
     network.manifest.governance

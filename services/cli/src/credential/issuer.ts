@@ -1,27 +1,43 @@
 import { fieldId } from '@nexus/governance/credentials'
 import type { Address, Hex } from 'viem'
-import { act, type RecordCall, type RecordPlan, type WriteOptions } from '../shared/act-by-role.ts'
+import { group } from '../shared/define.ts'
+import { optionalList, required, withDefault } from '../shared/fields.ts'
+import type { NamedCall } from '../shared/named-calls.ts'
 import { parseAddress } from '../shared/suite.ts'
+import { transaction } from '../shared/transaction.ts'
+import { ADDRESS, FIELDS } from './options.ts'
 
-export const setIssuerCall = (issuer: Address, field: Hex, allowed: boolean): RecordCall => ({
+export const setIssuerCall = (account: Address, field: Hex, allowed: boolean): NamedCall => ({
   contract: 'CompetenceCredentials',
   function: 'setIssuer',
-  args: [issuer, field, allowed],
+  args: [account, field, allowed],
 })
 
-export const setIssuer =
-  (allowed: boolean) =>
-  async (text: string, options: WriteOptions & { field: string[] }): Promise<void> => {
-    const issuer = parseAddress(text)
-    const fields = options.field.map(fieldId)
-    const plan: RecordPlan = {
-      title: allowed ? 'Appoint an issuer of credentials' : 'Remove an issuer of credentials',
-      calls: fields.map(field => setIssuerCall(issuer, field, allowed)),
-      effects: { issuer, fields, allowed },
-      rows: [
-        ['issuer', issuer],
-        ['fields', options.field.join(', ')],
-      ],
-    }
-    await act(options, async () => plan, { restricted: true })
-  }
+const setIssuer = (allowed: boolean, description: string) =>
+  transaction({
+    description,
+    example: `${ADDRESS} --field arbitration`,
+    args: { account: required('address', 'Account of the issuer', parseAddress) },
+    options: { field: withDefault(optionalList('names', `One or more of: ${FIELDS}`), 'arbitration') },
+    sender: 'role',
+    async plan({ account, field: names }) {
+      const fields = names.map(fieldId)
+      return {
+        title: allowed ? 'Appoint an issuer of credentials' : 'Remove an issuer of credentials',
+        calls: fields.map(field => setIssuerCall(account, field, allowed)),
+        effects: { issuer: account, fields, allowed },
+        rows: [
+          ['issuer', account],
+          ['fields', names.join(', ')],
+        ],
+      }
+    },
+  })
+
+export const issuer = group('Say who may issue credentials', {
+  add: setIssuer(true, 'Let an account issue credentials. Needs the role COMPETENCE.'),
+  remove: setIssuer(
+    false,
+    'Stop an account from issuing credentials. Those it issued stay. Needs the role COMPETENCE.',
+  ),
+})

@@ -1,28 +1,36 @@
-import { fieldName, listCredentials } from '@nexus/governance/credentials'
-import { inputError } from '@nexus/kit/errors'
-import { act, type ReasonOptions, type RecordPlan, reasonHashOf, type WriteOptions } from '../shared/act-by-role.ts'
-import type { Network } from '../shared/network.ts'
+import { fieldName, findValidCredential, revokeFunction } from '@nexus/governance/credentials'
+import { action } from '../shared/define.ts'
+import { sending } from '../shared/example.ts'
+import { required } from '../shared/fields.ts'
+import type { NamedPlan } from '../shared/named-calls.ts'
+import { reading } from '../shared/network.ts'
+import { reasonHashOf } from '../shared/reason.ts'
+import { transact } from '../shared/transact.ts'
+import type { Deps } from '../shared/write.ts'
+import { senderSettings, sendOptions } from './options.ts'
 
-export async function revoke(text: string, options: WriteOptions & ReasonOptions): Promise<void> {
-  const reasonHash = await reasonHashOf(options)
-  const plan = async (network: Network, account: () => Promise<string>): Promise<RecordPlan> => {
-    const credential = (await listCredentials(network)).find(({ id }) => `${id}` === text)
-    if (!credential)
-      throw inputError('no-such-credential', `there is no credential "${text}": \`nexus credential show\` lists them`)
-    const { id, holder, issuer, field, level, state } = credential
-    if (state !== 'valid') throw inputError('not-valid', `credential ${id} is ${state} already`, { state })
-    const signer = options.asCalls ? undefined : await account()
-    const isOwn = signer === issuer || signer === holder
-    return {
-      title: 'Revoke a credential',
-      calls: [{ contract: 'CompetenceCredentials', function: isOwn ? 'revoke' : 'revokeFor', args: [id, reasonHash] }],
-      effects: { id: `${id}`, holder, field, reasonHash },
-      rows: [
-        ['credential', `${id}: ${fieldName(field)}, level ${level}`],
-        ['holder', holder],
-        ['issuer', issuer],
-      ],
+export const revoke = action({
+  description: 'Revoke a credential from now on. Its issuer and its holder can, and so can the role COMPETENCE.',
+  example: `3 --reason "Retired" ${sending}`,
+  args: { id: required('id', 'Number of the credential, as `nexus credential show` prints it') },
+  options: sendOptions,
+  async run(input) {
+    const reasonHash = await reasonHashOf(input)
+    async function plan(deps: Deps): Promise<NamedPlan> {
+      const credential = await reading(() => findValidCredential(deps.network, input.id))
+      const { id, holder, issuer, field, level } = credential
+      const name = revokeFunction(credential, input.asCalls ? null : deps.account.address)
+      return {
+        title: 'Revoke a credential',
+        calls: [{ contract: 'CompetenceCredentials', function: name, args: [id, reasonHash] }],
+        effects: { id: `${id}`, holder, field, reasonHash },
+        rows: [
+          ['credential', `${id}: ${fieldName(field)}, level ${level}`],
+          ['holder', holder],
+          ['issuer', issuer],
+        ],
+      }
     }
-  }
-  await act(options, plan, { restricted: options.asCalls === true })
-}
+    await transact(input, plan, senderSettings(input))
+  },
+})

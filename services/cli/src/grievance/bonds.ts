@@ -1,93 +1,65 @@
-import { amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
-import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
-import { grievanceAssets, viewBond, viewReserved } from '@nexus/governance/grievance/accounts'
+/** Commands for the bonds from which respondents pay compensation. */
+import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { readGrievanceToken, viewBond } from '@nexus/governance/grievance/accounts'
+import { describeBond } from '@nexus/governance/grievance/bonds'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { Command } from 'commander'
-import { withWrite } from '../shared/act.ts'
-import { act, type WriteOptions } from '../shared/act-by-role.ts'
-import { withExample } from '../shared/example.ts'
-import { type LookOptions, look, withLook } from '../shared/look.ts'
-import { emit, rows } from '../shared/output.ts'
+import type { Address } from 'viem'
+import { optional, required } from '../shared/fields.ts'
+import { type Network, reading } from '../shared/network.ts'
+import { rows } from '../shared/output.ts'
+import { query } from '../shared/query.ts'
 import { parseAddress } from '../shared/suite.ts'
-import { ADDRESS, AMOUNT, approval, SEND } from './options.ts'
+import { transaction } from '../shared/transaction.ts'
+import { ADDRESS, AMOUNT, approval } from './options.ts'
 
-/** The bonds of respondents, for the compensation that they may owe. */
-export function bondCommands(bonds: Command): void {
-  withExample(withLook(bonds.command('show')), `grievance bonds show ${ADDRESS}`)
-    .description('Show the bond of a respondent, when it can be released, and what grievance cases owe the account')
-    .argument('<address>', 'Account of the respondent')
-    .action(show)
-  withExample(withWrite(bonds.command('post')), `grievance bonds post "150 nxUSD" ${SEND}`)
-    .description('Add to a bond. You pay, for your own bond or that of another account. Anyone can do this.')
-    .argument('<amount>', AMOUNT)
-    .option('--for <address>', 'Account that the bond belongs to (default: your own)')
-    .action(post)
-  for (const [name, functionName, what, title] of simple)
-    withExample(withWrite(bonds.command(name)), `grievance bonds ${name} ${SEND}`)
-      .description(what)
-      .action((options: WriteOptions) => simply(functionName, title, options))
-  withExample(withWrite(bonds.command('release')), `grievance bonds release ${ADDRESS} ${SEND}`)
-    .description(
-      'Release a bond whose notice period is over, except what open cases claim. `nexus grievance collect` then pays it out. Anyone can do this.',
-    )
-    .argument('<address>', 'Account of the respondent')
-    .action(release)
-}
+const respondentArgument = { respondent: required('address', 'Account of the respondent', parseAddress) }
 
-const simple = [
-  [
-    'announce',
-    'giveNotice',
-    'Give notice to take your present bond back. The notice period is longer than any open case can last.',
-    'Give notice to take your bond back',
-  ],
-  ['keep', 'takeNoticeBack', 'Cancel the notice and keep your bond in place', 'Cancel the notice'],
-] as const
-
-async function show(text: string, options: LookOptions): Promise<void> {
-  const respondent = parseAddress(text)
-  const { bond, reserved, token } = await look(options, async network => {
-    const [found, kept, { asset }] = await Promise.all([
-      viewBond(network, respondent),
-      unlessRefused(() => viewReserved(network, respondent)),
-      grievanceAssets(network),
-    ])
-    // contracts of the first release reserve nothing
-    return { bond: found, reserved: 'value' in kept ? kept.value : null, token: await assetAt(network, asset) }
-  })
-  const releasableAt = bond.releasableAt === 0 ? null : formatUtcSeconds(bond.releasableAt)
-  const noticed = reserved?.noticedAssets ?? (releasableAt ? bond.bondAssets : 0n)
-  const forNewCases = reserved?.setAsideAt ? bond.bondAssets - noticed : bond.bondAssets
-  const document = {
-    respondent,
-    bondAssets: `${bond.bondAssets}`,
-    claimedAssets: reserved && `${reserved.reservedAssets}`,
-    forNewCasesAssets: `${forNewCases}`,
-    noticedAssets: `${noticed}`,
-    releasableAt,
-    owedAssets: `${bond.owedAssets}`,
-  }
-  emit(options.json === true, document, () =>
-    rows(respondent, [
+const show = query({
+  description: 'Show the bond of a respondent, when it can be released, and what grievance cases owe the account',
+  example: ADDRESS,
+  args: respondentArgument,
+  async read({ respondent }, network) {
+    const [bond, { token }] = await Promise.all([describeBond(network, respondent), readGrievanceToken(network)])
+    const releasableAt = bond.releasableAt === null ? null : formatUtcSeconds(bond.releasableAt)
+    return { bond: { respondent, ...bond, releasableAt }, token }
+  },
+  json: ({ bond }) => bond,
+  text({ bond, token }) {
+    const { claimedAssets, noticedAssets, releasableAt } = bond
+    return rows(bond.respondent, [
       ['bond', amountText(bond.bondAssets, token)],
-      ...(reserved ? [['open claims', amountText(reserved.reservedAssets, token)] as const] : []),
-      ['for new cases', amountText(forNewCases, token)],
-      ['notice', releasableAt ? `${amountText(noticed, token)} can be released from ${releasableAt}` : 'none given'],
+      ...(claimedAssets === null ? [] : [['open claims', amountText(claimedAssets, token)] as const]),
+      ['for new cases', amountText(bond.forNewCasesAssets, token)],
+      [
+        'notice',
+        releasableAt ? `${amountText(noticedAssets, token)} can be released from ${releasableAt}` : 'none given',
+      ],
       ['to collect', amountText(bond.owedAssets, token)],
-    ]),
-  )
+    ])
+  },
+})
+
+async function readBond(network: Network, respondent: Address) {
+  const [{ bondAssets }, ledger] = await Promise.all([
+    reading(() => viewBond(network, respondent)),
+    readGrievanceToken(network),
+  ])
+  return { bondAssets, ...ledger }
 }
 
-async function post(text: string, options: WriteOptions & { for?: string }): Promise<void> {
-  await act(options, async (network, account) => {
-    const respondent = options.for === undefined ? await account() : parseAddress(options.for)
-    const { asset, spender } = await grievanceAssets(network)
-    const [token, { bondAssets }] = await Promise.all([assetAt(network, asset), viewBond(network, respondent)])
-    const assets = parseAmount(text, token)
+const post = transaction({
+  description: 'Add to a bond. You pay, for your own bond or that of another account. Anyone can do this.',
+  example: '"150 nxUSD"',
+  args: { amount: required('amount', AMOUNT) },
+  options: { for: optional('address', 'Account that the bond belongs to (default: your own)', parseAddress) },
+  async plan(input, deps) {
+    const respondent = input.for ?? deps.account.address
+    const { bondAssets, token, spender } = await readBond(deps.network, respondent)
+    const assets = parseAmount(input.amount, token)
     return {
       title: 'Add to a bond',
       calls: [
-        ...approval(asset, spender, assets),
+        ...approval(token.address, spender, assets),
         { contract: 'RespondentBonds', function: 'bondFor', args: [respondent, assets] },
       ],
       effects: { respondent, assets: `${assets}`, bondAssets: `${bondAssets + assets}` },
@@ -96,28 +68,31 @@ async function post(text: string, options: WriteOptions & { for?: string }): Pro
         ['bond', `${amountText(bondAssets, token)} → ${amountText(bondAssets + assets, token)}`],
       ],
     }
-  })
-}
+  },
+})
 
-async function simply(functionName: (typeof simple)[number][1], title: string, options: WriteOptions): Promise<void> {
-  await act(options, async (network, account) => {
-    const respondent = await account()
-    const { bondAssets } = await viewBond(network, respondent)
-    const { asset } = await grievanceAssets(network)
-    return {
-      title,
-      calls: [{ contract: 'RespondentBonds', function: functionName, args: [] }],
-      effects: { respondent, bondAssets: `${bondAssets}` },
-      rows: [['bond', amountText(bondAssets, await assetAt(network, asset))]],
-    }
+const notice = (name: 'giveNotice' | 'takeNoticeBack', title: string, description: string) =>
+  transaction({
+    description,
+    example: '',
+    async plan(_, { network, account: { address: respondent } }) {
+      const { bondAssets, token } = await readBond(network, respondent)
+      return {
+        title,
+        calls: [{ contract: 'RespondentBonds', function: name, args: [] }],
+        effects: { respondent, bondAssets: `${bondAssets}` },
+        rows: [['bond', amountText(bondAssets, token)]],
+      }
+    },
   })
-}
 
-async function release(text: string, options: WriteOptions): Promise<void> {
-  const respondent = parseAddress(text)
-  await act(options, async network => {
-    const [{ bondAssets }, { asset }] = await Promise.all([viewBond(network, respondent), grievanceAssets(network)])
-    const token = await assetAt(network, asset)
+const release = transaction({
+  description:
+    'Release a bond whose notice period is over, except what open cases claim. `nexus grievance collect` then pays it out. Anyone can do this.',
+  example: ADDRESS,
+  args: respondentArgument,
+  async plan({ respondent }, { network }) {
+    const { bondAssets, token } = await readBond(network, respondent)
     return {
       title: 'Release the bond of a respondent',
       calls: [{ contract: 'RespondentBonds', function: 'release', args: [respondent] }],
@@ -131,5 +106,17 @@ async function release(text: string, options: WriteOptions): Promise<void> {
         rows: [['released', amountText(released as bigint, token)]], // what release returns
       }),
     }
-  })
+  },
+})
+
+export const bonds = {
+  show,
+  post,
+  announce: notice(
+    'giveNotice',
+    'Give notice to take your bond back',
+    'Give notice to take your present bond back. The notice period is longer than any open case can last.',
+  ),
+  keep: notice('takeNoticeBack', 'Cancel the notice', 'Cancel the notice and keep your bond in place'),
+  release,
 }

@@ -1,30 +1,31 @@
-import { Command } from 'commander'
-import { arbiterCommands } from './arbiters.ts'
-import { bondCommands } from './bonds.ts'
-import { caseCommands } from './cases.ts'
-import { listCommand } from './list.ts'
-import { moneyCommands } from './money.ts'
-import { orderCommands } from './orders.ts'
-import { panelCommands } from './panel.ts'
-import { settlementCommands } from './settlement.ts'
-import { termsCommands } from './terms.ts'
+import type { Command } from 'commander'
+import { build, group } from '../shared/define.ts'
+import { arbiters } from './arbiters.ts'
+import { bonds } from './bonds.ts'
+import { cases } from './cases.ts'
+import { list } from './list.ts'
+import { money } from './money.ts'
+import { orders } from './orders.ts'
+import { panel } from './panel.ts'
+import { settlement } from './settlement.ts'
+import { caseRules } from './terms.ts'
 
 export function command(): Command {
-  const grievance = new Command('grievance').description(
-    'File and answer complaints. A panel of arbiters decides each case and can order compensation or other remedies.',
+  return build(
+    'grievance',
+    group(
+      'File and answer complaints. A panel of arbiters decides each case and can order compensation or other remedies.',
+      {
+        list,
+        ...cases,
+        ...settlement,
+        ...panel,
+        ...orders,
+        ...money,
+        ...caseRules,
+        bonds: group('Manage the deposits (bonds) from which respondents pay what a case orders', bonds),
+        arbiters: group('List the arbiters who can be drawn for a panel, or become one', arbiters),
+      },
+    ),
   )
-  listCommand(grievance)
-  caseCommands(grievance)
-  settlementCommands(grievance)
-  panelCommands(grievance)
-  orderCommands(grievance)
-  moneyCommands(grievance)
-  termsCommands(grievance)
-  bondCommands(
-    grievance.command('bonds').description('Manage the deposits (bonds) from which respondents pay what a case orders'),
-  )
-  arbiterCommands(
-    grievance.command('arbiters').description('List the arbiters who can be drawn for a panel, or become one'),
-  )
-  return grievance
 }

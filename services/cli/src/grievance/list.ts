@@ -6,24 +6,14 @@ import { openHearings } from '@nexus/governance/grievance/hearing'
 import { type NextStep, nextStep, type Turn } from '@nexus/governance/grievance/next'
 import { paymentsTo } from '@nexus/governance/grievance/payments'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { Command } from 'commander'
 import type { Address } from 'viem'
 import { hearingRows } from '../dispute/words.ts'
-import { withExample } from '../shared/example.ts'
-import { type LookOptions, look, withLook } from '../shared/look.ts'
+import { optional } from '../shared/fields.ts'
 import type { Network } from '../shared/network.ts'
-import { emit, rows } from '../shared/output.ts'
+import { rows } from '../shared/output.ts'
+import { query } from '../shared/query.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { ADDRESS } from './options.ts'
-
-export function listCommand(grievance: Command): void {
-  withExample(withLook(grievance.command('list')), `grievance list --account ${ADDRESS}`)
-    .description(
-      'List open cases and hearings on evidence, what happens next in each, and who has to act. With --account, list the cases of that account and what it can collect.',
-    )
-    .option('--account <address>', 'Account that is a party or an arbiter of the cases')
-    .action(list)
-}
 
 interface Listed {
   standing: CaseStanding
@@ -41,29 +31,36 @@ const names: Record<Turn, string> = {
   nobody: 'nobody',
 }
 
-async function list(options: LookOptions & { account?: string }): Promise<void> {
-  const account = options.account === undefined ? undefined : parseAddress(options.account)
-  const { cases, hearings, token, owed } = await look(options, network => read(network, account))
-  const document = {
+export const list = query({
+  description:
+    'List open cases and hearings on evidence, what happens next in each, and who has to act. With --account, list the cases of that account and what it can collect.',
+  example: `--account ${ADDRESS}`,
+  options: { account: optional('address', 'Account that is a party or an arbiter of the cases', parseAddress) },
+  read: ({ account }, network) => read(network, account),
+  json: ({ cases, hearings, owed }) => ({
     cases: cases.map(({ standing, parts, next }) => ({
-      ...{ caseId: `${standing.caseId}`, parts, state: standing.state, outcome: standing.outcome },
-      ...{ complainant: standing.complainant, respondent: standing.respondent },
+      caseId: `${standing.caseId}`,
+      parts,
+      state: standing.state,
+      outcome: standing.outcome,
+      complainant: standing.complainant,
+      respondent: standing.respondent,
       claimedAssets: `${standing.claimedAssets}`,
       deadline: standing.deadline === 0 ? null : formatUtcSeconds(standing.deadline),
-      ...{ waitsFor: next.turn, next: next.text },
+      waitsFor: next.turn,
+      next: next.text,
     })),
     hearings,
     collectableAssets: owed === null ? null : `${owed}`,
-  }
-  emit(options.json === true, document, () =>
+  }),
+  text: ({ cases, hearings, token, owed }, { account }) =>
     [
       ...(cases.length === 0 ? [account ? `${account} has no cases.` : 'There are no open cases.'] : []),
       ...cases.map(one => caseRows(one, token)),
       ...hearings.map(one => rows(`Evidence pack ${one.aepId}`, hearingRows(one))),
       ...(owed ? [`To collect: ${amountText(owed, token)}, with \`nexus grievance collect ${account}\``] : []),
     ].join('\n'),
-  )
-}
+})
 
 async function read(network: Network, account: Address | undefined) {
   const found = await casesOf(network, account)

@@ -1,37 +1,23 @@
+/** Payments into the ledger and out of it. Deciding a case moves entries; only these move tokens. */
 import { amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
-import { grievanceAssets } from '@nexus/governance/grievance/accounts'
+import { readGrievanceToken } from '@nexus/governance/grievance/accounts'
 import { paymentsTo, unpaidText } from '@nexus/governance/grievance/payments'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
-import type { Command } from 'commander'
-import { withWrite } from '../shared/act.ts'
-import { act, type WriteOptions } from '../shared/act-by-role.ts'
-import { withExample } from '../shared/example.ts'
+import { required } from '../shared/fields.ts'
+import { reading } from '../shared/network.ts'
 import { parseAddress } from '../shared/suite.ts'
-import { ADDRESS, AMOUNT, approval, onCase, parseCase, planOn, SEND } from './options.ts'
+import { transaction } from '../shared/transaction.ts'
+import { ADDRESS, AMOUNT, approval, caseStep } from './options.ts'
 
-/** Payments into the ledger and out of it. Deciding a case moves entries; only these move tokens. */
-export function moneyCommands(grievance: Command): void {
-  withExample(withWrite(grievance.command('collect')), `grievance collect ${ADDRESS} ${SEND}`)
-    .description(
-      'Pay an account everything that grievance cases owe it: compensation, settlements and returned bonds. Anyone can do this.',
+const collect = transaction({
+  description:
+    'Pay an account everything that grievance cases owe it: compensation, settlements and returned bonds. Anyone can do this.',
+  example: ADDRESS,
+  args: { owner: required('address', 'Account to pay', parseAddress) },
+  async plan({ owner }, { network }) {
+    const { asset, bondAssets, commonsAssets, missingAssets, unpaid, calls } = await reading(() =>
+      paymentsTo(network, owner),
     )
-    .argument('<address>', 'Account to pay')
-    .action(collect)
-  onCase(
-    grievance,
-    'forward',
-    'Send money that is left over from a closed case to the commons. Anyone can do this.',
-  ).action(forward)
-  withExample(withWrite(grievance.command('give')), `grievance give "100 nxUSD" ${SEND}`)
-    .description('Donate to the reserve that pays the arbiters. Anyone can do this.')
-    .argument('<amount>', AMOUNT)
-    .action(give)
-}
-
-async function collect(text: string, options: WriteOptions): Promise<void> {
-  const owner = parseAddress(text)
-  await act(options, async network => {
-    const { asset, bondAssets, commonsAssets, missingAssets, unpaid, calls } = await paymentsTo(network, owner)
     const token = await assetAt(network, asset)
     const assets = bondAssets + commonsAssets
     const notes = unpaid.map(one => `Case ${one.caseId}: ${unpaidText(one, token)}`)
@@ -51,30 +37,33 @@ async function collect(text: string, options: WriteOptions): Promise<void> {
       ],
       after: async () => [`${owner} got ${amountText(assets, token)}.`, ...notes].join('\n'),
     }
-  })
-}
+  },
+})
 
-async function forward(text: string, options: WriteOptions): Promise<void> {
-  await act(options, network =>
-    planOn(network, text, 'Send the rest of a case to the commons', {
-      ...{ contract: 'GrievanceLedger', function: 'forward', args: [parseCase(text)] },
-    }),
-  )
-}
+const forward = caseStep({
+  contract: 'GrievanceLedger',
+  function: 'forward',
+  title: 'Send the rest of a case to the commons',
+  description: 'Send money that is left over from a closed case to the commons. Anyone can do this.',
+})
 
-async function give(text: string, options: WriteOptions): Promise<void> {
-  await act(options, async network => {
-    const { asset, spender } = await grievanceAssets(network)
-    const token = await assetAt(network, asset)
-    const assets = parseAmount(text, token)
+const give = transaction({
+  description: 'Donate to the reserve that pays the arbiters. Anyone can do this.',
+  example: '"100 nxUSD"',
+  args: { amount: required('amount', AMOUNT) },
+  async plan({ amount }, { network }) {
+    const { token, spender } = await readGrievanceToken(network)
+    const assets = parseAmount(amount, token)
     return {
       title: 'Donate to the reserve for arbiters',
       calls: [
-        ...approval(asset, spender, assets),
+        ...approval(token.address, spender, assets),
         { contract: 'GrievanceLedger', function: 'giveToReserve', args: [assets] },
       ],
       effects: { assets: `${assets}` },
       rows: [['amount', `${amountText(assets, token)}; you cannot take this back`]],
     }
-  })
-}
+  },
+})
+
+export const money = { collect, forward, give }

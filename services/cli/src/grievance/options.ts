@@ -5,33 +5,24 @@ import { caseStanding } from '@nexus/governance/grievance/case'
 import { nextStep } from '@nexus/governance/grievance/next'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { Command } from 'commander'
 import { type Address, bytesToHex, type Hex } from 'viem'
 import { z } from 'zod'
-import { withWrite } from '../shared/act.ts'
-import type { RecordCall, RecordPlan } from '../shared/act-by-role.ts'
-import { withExample } from '../shared/example.ts'
-import type { Network } from '../shared/network.ts'
+import { required } from '../shared/fields.ts'
+import type { NamedCall, NamedPlan } from '../shared/named-calls.ts'
+import { type Network, reading } from '../shared/network.ts'
+import { transaction } from '../shared/transaction.ts'
 
 export const CASE = 'Number of the case'
 export const AMOUNT = 'Amount with its symbol, such as "12.50 nxUSD", or a whole number of base units'
 export const ADDRESS = '0x70997970C51812dc3A010C7d01b50e0d17dc79C8'
 export const PACK = '0x9a40c7d1b3e85f62a7c90e14d8b36f25c1e7a04bd92f8365e0b1c4a7f6d83e59'
-export const SEND = '--rpc $RPC_URL --key-env PRIVATE_KEY'
-
-/**
- * A command that is sent about one case.
- * @param example what follows the number of the case
- */
-export const onCase = (parent: Command, name: string, what: string, example = ''): Command =>
-  withExample(withWrite(parent.command(name)), `grievance ${name} 17 ${example && `${example} `}${SEND}`)
-    .description(what)
-    .argument('<case>', CASE)
 
 export const parseCase = (text: string): bigint => {
   if (/^[1-9]\d{0,18}$/.test(text)) return BigInt(text)
   throw inputError('bad-case', `invalid case number "${text}": expected a whole number from 1`, { text })
 }
+
+export const caseArgument = { caseId: required('case', CASE, parseCase) }
 
 export const parseRail = (text: string): bigint => {
   if (/^(0|[1-9]\d{0,17})$/.test(text)) return BigInt(text)
@@ -55,22 +46,23 @@ export const plain = (value: unknown): unknown =>
   JSON.parse(JSON.stringify(value, (_, v) => (typeof v === 'bigint' ? `${v}` : v)))
 
 /** The approval before a bond can be taken; none for a bond of 0. */
-export const approval = (asset: Address, spender: Address, assets: bigint): RecordCall[] =>
+export const approval = (asset: Address, spender: Address, assets: bigint): NamedCall[] =>
   assets === 0n ? [] : [{ contract: 'Asset', address: asset, function: 'approve', args: [spender, assets] }]
 
-/** One call about one case, with where it stands. */
-export async function planOn(
+/** Plans calls about one case, and shows its parties and its state. */
+export async function planOnCase(
   network: Network,
-  text: string,
+  caseId: bigint,
   title: string,
-  ...calls: RecordCall[]
-): Promise<RecordPlan> {
-  const view = await caseStanding(network, parseCase(text))
+  ...calls: NamedCall[]
+): Promise<NamedPlan> {
+  const view = await reading(() => caseStanding(network, caseId))
   const until = view.deadline === 0 ? null : formatUtcSeconds(view.deadline)
   // the commits of a hearing end earlier
   const ends = view.state === 'hearing' ? ', with reveals until' : ' until'
   return {
-    ...{ title, calls },
+    title,
+    calls,
     effects: { caseId: `${view.caseId}`, state: view.state, until },
     rows: [
       ['case', `${view.caseId}, ${view.complainant} against ${view.respondent}`],
@@ -79,6 +71,21 @@ export async function planOn(
     after: () => afterwards(network, view.caseId),
   }
 }
+
+/** Defines a command whose one call takes only the number of the case. */
+export const caseStep = (step: {
+  contract: NamedCall['contract']
+  function: string
+  title: string
+  description: string
+}) =>
+  transaction({
+    description: step.description,
+    example: '17',
+    args: caseArgument,
+    plan: ({ caseId }, { network }) =>
+      planOnCase(network, caseId, step.title, { contract: step.contract, function: step.function, args: [caseId] }),
+  })
 
 /** Where a case stands once something was done about it. */
 export async function afterwards(network: Network, caseId: bigint): Promise<string> {

@@ -1,78 +1,70 @@
+/** Commands that carry out a ruling, or record that it was not carried out. */
 import { orderKinds } from '@nexus/governance/grievance/case'
 import { inputError } from '@nexus/kit/errors'
-import type { Command } from 'commander'
 import { keccak256, stringToBytes } from 'viem'
-import { act, type WriteOptions } from '../shared/act-by-role.ts'
+import { required } from '../shared/fields.ts'
 import { readText } from '../shared/files.ts'
+import type { NamedCall } from '../shared/named-calls.ts'
 import { parseHash } from '../shared/release.ts'
-import { onCase, PACK, parseCase, planOn } from './options.ts'
+import { transaction } from '../shared/transaction.ts'
+import { caseArgument, caseStep, PACK, planOnCase } from './options.ts'
 
-/** Commands that carry out a ruling, or record that it was not carried out. */
-export function orderCommands(grievance: Command): void {
-  for (const [name, what, title] of simple)
-    onCase(grievance, name, what).action((text: string, options: WriteOptions) =>
-      act(options, network =>
-        planOn(network, text, title, { contract: 'GrievanceOrders', function: name, args: [parseCase(text)] }),
-      ),
-    )
-  onCase(
-    grievance,
-    'prove-correction',
-    'Prove that an ordered correction was made, with a final revision of the evidence pack. Anyone can do this.',
-    PACK,
-  )
-    .argument('<aep>', 'ID of the revised evidence pack')
-    .action(proveCorrection)
-  onCase(
-    grievance,
-    'apologise',
-    'Publish an ordered apology. Only the respondent can do this.',
-    '--text-file apology.md --uri https://example.org/apology.md',
-  )
-    .requiredOption('--text-file <file>', 'Text of the apology (UTF-8); its hash goes on chain')
-    .requiredOption('--uri <uri>', 'Where the apology is published')
-    .action(apologise)
-  onCase(grievance, 'miss', 'Record that an order was not carried out in time. Anyone can do this.', 'apology')
-    .argument('<order>', `Kind of order: ${orderKinds.join(', ')}`)
-    .action(miss)
-}
+const ordersCall = (name: string, ...args: unknown[]): NamedCall => ({
+  contract: 'GrievanceOrders',
+  function: name,
+  args,
+})
 
-const simple = [
-  [
-    'award',
+const award = caseStep({
+  contract: 'GrievanceOrders',
+  function: 'award',
+  title: 'Award compensation',
+  description:
     'Award the compensation that a ruling ordered, as far as the commons has the money. `nexus commons collect` then pays it out. Anyone can do this.',
-    'Award compensation',
-  ],
-  [
-    'proceed',
-    'Take the next step of an ordered suspension or delisting of a component. Anyone can do this.',
-    'Proceed against a component',
-  ],
-] as const
+})
 
-async function apologise(text: string, options: WriteOptions & { textFile: string; uri: string }): Promise<void> {
-  const textHash = keccak256(stringToBytes(await readText(options.textFile)))
-  await act(options, network =>
-    planOn(network, text, 'Publish an apology', {
-      ...{ contract: 'GrievanceOrders', function: 'apologise', args: [parseCase(text), textHash, options.uri] },
-    }),
-  )
-}
+const proceed = caseStep({
+  contract: 'GrievanceOrders',
+  function: 'proceed',
+  title: 'Proceed against a component',
+  description: 'Take the next step of an ordered suspension or delisting of a component. Anyone can do this.',
+})
 
-async function miss(text: string, kind: string, options: WriteOptions): Promise<void> {
+const proveCorrection = transaction({
+  description:
+    'Prove that an ordered correction was made, with a final revision of the evidence pack. Anyone can do this.',
+  example: `17 ${PACK}`,
+  args: { ...caseArgument, aep: required('aep', 'ID of the revised evidence pack', parseHash) },
+  plan: ({ caseId, aep }, { network }) =>
+    planOnCase(network, caseId, 'Prove a correction', ordersCall('proveCorrection', caseId, aep)),
+})
+
+const apologise = transaction({
+  description: 'Publish an ordered apology. Only the respondent can do this.',
+  example: '17 --text-file apology.md --uri https://example.org/apology.md',
+  args: caseArgument,
+  options: {
+    textFile: required('file', 'Text of the apology (UTF-8); its hash goes on chain'),
+    uri: required('uri', 'Where the apology is published'),
+  },
+  async plan({ caseId, textFile, uri }, { network }) {
+    const textHash = keccak256(stringToBytes(await readText(textFile)))
+    return planOnCase(network, caseId, 'Publish an apology', ordersCall('apologise', caseId, textHash, uri))
+  },
+})
+
+function parseOrderKind(kind: string): number {
   const index = (orderKinds as readonly string[]).indexOf(kind)
-  if (index < 0)
-    throw inputError('bad-order', `unknown order "${kind}"; use one of: ${orderKinds.join(', ')}`, { kind })
-  await act(options, network =>
-    planOn(network, text, 'Record a missed order', {
-      ...{ contract: 'GrievanceOrders', function: 'miss', args: [parseCase(text), index] },
-    }),
-  )
+  if (index >= 0) return index
+  throw inputError('bad-order', `unknown order "${kind}"; use one of: ${orderKinds.join(', ')}`, { kind })
 }
 
-async function proveCorrection(text: string, aep: string, options: WriteOptions): Promise<void> {
-  const args = [parseCase(text), parseHash(aep, 'aep')]
-  await act(options, network =>
-    planOn(network, text, 'Prove a correction', { contract: 'GrievanceOrders', function: 'proveCorrection', args }),
-  )
-}
+const miss = transaction({
+  description: 'Record that an order was not carried out in time. Anyone can do this.',
+  example: '17 apology',
+  args: { ...caseArgument, order: required('order', `Kind of order: ${orderKinds.join(', ')}`, parseOrderKind) },
+  plan: ({ caseId, order }, { network }) =>
+    planOnCase(network, caseId, 'Record a missed order', ordersCall('miss', caseId, order)),
+})
+
+export const orders = { award, proceed, 'prove-correction': proveCorrection, apologise, miss }

@@ -1,50 +1,25 @@
 import { existsSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
-import { amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
-import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
-import { grievanceAssets, viewBond, viewReserved } from '@nexus/governance/grievance/accounts'
-import { type CaseStanding, caseStanding } from '@nexus/governance/grievance/case'
+import { type Asset, amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { readGrievanceToken } from '@nexus/governance/grievance/accounts'
+import { readShortfall } from '@nexus/governance/grievance/bonds'
+import { caseStanding } from '@nexus/governance/grievance/case'
 import { grievanceAt } from '@nexus/governance/grievance/contracts'
 import { settlementData } from '@nexus/governance/grievance/settlement'
 import { inputError } from '@nexus/kit/errors'
 import { parseUtcSeconds } from '@nexus/kit/time'
-import type { Command } from 'commander'
-import { type Address, erc20Abi, isAddressEqual, keccak256, stringToBytes } from 'viem'
+import { isAddressEqual, keccak256, stringToBytes } from 'viem'
 import { z } from 'zod'
-import { act, type WriteOptions } from '../shared/act-by-role.ts'
-import { withExample } from '../shared/example.ts'
+import { action } from '../shared/define.ts'
+import { sending } from '../shared/example.ts'
+import { flag, type Input, optional, required, withDefault } from '../shared/fields.ts'
 import { readJson, readText } from '../shared/files.ts'
-import { type Network, openNetwork } from '../shared/network.ts'
+import { openNetwork, reading } from '../shared/network.ts'
+import { networkOptions } from '../shared/network-options.ts'
 import { emit } from '../shared/output.ts'
-import { signerOf, withSigner } from '../shared/signer.ts'
-import { approval, CASE, hex32, onCase, parseCase, planOn, SEND } from './options.ts'
-
-export function settlementCommands(grievance: Command): void {
-  withExample(
-    withSigner(grievance.command('sign-settlement')),
-    `grievance sign-settlement 17 --file settlement.json --pays "300 nxUSD" --text agreement.md --expires 2027-03-01 ${SEND}`,
-  )
-    .description(
-      'Sign a settlement between the parties. Creates the file if it does not exist, else adds your signature to it. Nothing is sent.',
-    )
-    .argument('<case>', CASE)
-    .requiredOption('--file <file>', 'Settlement file; pass it to the other party to sign')
-    .option('--pays <amount>', 'Amount that the respondent pays, such as "300 nxUSD", or in base units', '0')
-    .option('--apology', 'The respondent also has to publish an apology')
-    .option('--text <file>', 'Text of the agreement (UTF-8). Required for a new settlement')
-    .option('--expires <time>', 'Time by which the settlement must be on chain (UTC). Required for a new settlement')
-    .option('--rpc <url>', "URL of the chain's JSON-RPC endpoint")
-    .option('--manifest <file>', 'File with the addresses of the contracts (default: that of the last run)')
-    .action(signSettlement)
-  onCase(
-    grievance,
-    'settle',
-    'Close a case with a settlement that both parties have signed. Anyone can do this; the respondent itself, if its bond is too small.',
-    '--file settlement.json',
-  )
-    .requiredOption('--file <file>', 'Settlement file with both signatures')
-    .action(settle)
-}
+import { signerOf, signerOptions } from '../shared/signer.ts'
+import { transaction } from '../shared/transaction.ts'
+import { approval, caseArgument, hex32, planOnCase } from './options.ts'
 
 const settlementFile = z.strictObject({
   caseId: z.string(),
@@ -56,7 +31,7 @@ const settlementFile = z.strictObject({
 })
 type SettlementFile = z.infer<typeof settlementFile>
 
-async function readSettlement(file: string, text: string): Promise<SettlementFile> {
+async function readSettlement(file: string, caseId: bigint): Promise<SettlementFile> {
   const parsed = settlementFile.safeParse(await readJson(file))
   if (!parsed.success)
     throw inputError(
@@ -64,104 +39,93 @@ async function readSettlement(file: string, text: string): Promise<SettlementFil
       `${file} is not a settlement file: create one with \`nexus grievance sign-settlement\``,
       { file },
     )
-  if (parsed.data.caseId !== text)
-    throw inputError('other-case', `${file} is a settlement of case ${parsed.data.caseId}, not of case ${text}`, {
+  if (parsed.data.caseId !== `${caseId}`)
+    throw inputError('other-case', `${file} is a settlement of case ${parsed.data.caseId}, not of case ${caseId}`, {
       file,
     })
   return parsed.data
 }
 
-interface SettlementOptions {
-  file: string
-  pays: string
-  apology?: true
-  text?: string
-  expires?: string
+const termsOptions = {
+  file: required('file', 'Settlement file; pass it to the other party to sign'),
+  pays: withDefault(optional('amount', 'Amount that the respondent pays, such as "300 nxUSD", or in base units'), '0'),
+  apology: flag('The respondent also has to publish an apology'),
+  text: optional('file', 'Text of the agreement (UTF-8). Required for a new settlement'),
+  expires: optional('time', 'Time by which the settlement must be on chain (UTC). Required for a new settlement'),
 }
 
-async function signSettlement(
-  text: string,
-  options: SettlementOptions & {
-    rpc?: string
-    manifest?: string
-    keystore?: string
-    passphrase?: string
-    keyEnv?: string
-  },
-): Promise<void> {
-  const caseId = parseCase(text)
-  const network = await openNetwork(options)
-  const account = await signerOf(options)
-  const { rail } = grievanceAt(network.manifest)
-  let terms: SettlementFile
-  if (existsSync(options.file)) terms = await readSettlement(options.file, text)
-  else {
-    if (!options.text || !options.expires)
-      throw inputError('usage', `${options.file} does not exist yet: add --text FILE and --expires TIME to create it`)
-    const { asset } = await grievanceAssets(network)
-    terms = {
-      ...{ caseId: text, assets: `${parseAmount(options.pays, await assetAt(network, asset))}` },
-      ...{ apology: options.apology === true, textHash: keccak256(stringToBytes(await readText(options.text))) },
-      ...{ expiresAt: parseUtcSeconds(options.expires), signatures: {} },
-    }
+async function newSettlement(caseId: bigint, input: Input<typeof termsOptions>, token: Asset): Promise<SettlementFile> {
+  const { file, pays, apology, text, expires } = input
+  if (!text || !expires)
+    throw inputError('usage', `${file} does not exist yet: add --text FILE and --expires TIME to create it`)
+  return {
+    caseId: `${caseId}`,
+    assets: `${parseAmount(pays, token)}`,
+    apology: apology === true,
+    textHash: keccak256(stringToBytes(await readText(text))),
+    expiresAt: parseUtcSeconds(expires),
+    signatures: {},
   }
-  const { signatures, assets, apology, textHash, expiresAt } = terms
-  const message = { caseId, assets: BigInt(assets), apology, textHash, expiresAt }
-  const signature = await account.signTypedData(settlementData(network.manifest.chainId, rail, message))
-  const signed = { ...terms, signatures: { ...signatures, [account.address]: signature } }
-  await writeFile(options.file, `${JSON.stringify(signed, null, 2)}\n`)
-  const pays = amountText(message.assets, await assetAt(network, (await grievanceAssets(network)).asset))
-  emit(
-    false,
-    null,
-    () => `${account.address} has signed: the respondent pays ${pays}${apology ? ' and publishes an apology' : ''}.`,
-  )
 }
 
-async function settle(text: string, options: WriteOptions & { file: string }): Promise<void> {
-  const { assets, apology, textHash, expiresAt, signatures } = await readSettlement(options.file, text)
-  await act(options, async (network, account) => {
-    const one = await caseStanding(network, parseCase(text))
-    const { complainant, respondent } = one
-    const [theirs, other] = [signatures[complainant], signatures[respondent]]
-    if (!theirs || !other)
+const signSettlement = action({
+  description:
+    'Sign a settlement between the parties. Creates the file if it does not exist, else adds your signature to it. Nothing is sent.',
+  example: `17 --file settlement.json --pays "300 nxUSD" --text agreement.md --expires 2027-03-01 ${sending}`,
+  args: caseArgument,
+  options: { ...termsOptions, ...networkOptions, ...signerOptions },
+  async run(input) {
+    const { caseId, file } = input
+    const network = await openNetwork(input)
+    const account = await signerOf(input)
+    const { rail } = grievanceAt(network.manifest)
+    const { token } = await readGrievanceToken(network)
+    const terms = existsSync(file) ? await readSettlement(file, caseId) : await newSettlement(caseId, input, token)
+    const { signatures, assets, apology, textHash, expiresAt } = terms
+    const message = { caseId, assets: BigInt(assets), apology, textHash, expiresAt }
+    const signature = await account.signTypedData(settlementData(network.manifest.chainId, rail, message))
+    const signed = { ...terms, signatures: { ...signatures, [account.address]: signature } }
+    await writeFile(file, `${JSON.stringify(signed, null, 2)}\n`)
+    const pays = `${amountText(message.assets, token)}${apology ? ' and publishes an apology' : ''}`
+    emit(false, null, () => `${account.address} has signed: the respondent pays ${pays}.`)
+  },
+})
+
+const settle = transaction({
+  description:
+    'Close a case with a settlement that both parties have signed. Anyone can do this; the respondent itself, if its bond is too small.',
+  example: '17 --file settlement.json',
+  args: caseArgument,
+  options: { file: required('file', 'Settlement file with both signatures') },
+  async plan({ caseId, file }, { network, account }) {
+    const { assets, apology, textHash, expiresAt, signatures } = await readSettlement(file, caseId)
+    const standing = await reading(() => caseStanding(network, caseId))
+    const { complainant, respondent } = standing
+    const [byComplainant, byRespondent] = [signatures[complainant], signatures[respondent]]
+    if (!byComplainant || !byRespondent)
       throw inputError(
         'not-signed',
-        `${theirs ? respondent : complainant} has not signed ${options.file} yet: both parties must sign with \`nexus grievance sign-settlement\``,
-        {},
+        `${byComplainant ? respondent : complainant} has not signed ${file} yet: both parties must sign with \`nexus grievance sign-settlement\``,
       )
     const terms = { assets: BigInt(assets), apology, textHash, expiresAt }
-    const { asset, spender } = await grievanceAssets(network)
-    const token = await assetAt(network, asset)
-    const fromRespondent = await beyondBond(network, one, terms.assets)
-    const isRespondent = isAddressEqual(await account(), respondent)
-    const plan = await planOn(
-      ...([network, text, 'Settle a case'] as const),
-      ...(isRespondent ? approval(asset, spender, fromRespondent) : []),
-      { contract: 'GrievanceRail', function: 'settle', args: [one.caseId, terms, theirs, other] },
-    )
-    if (!isRespondent && (await allowanceOf(network, asset, respondent, spender)) < fromRespondent)
+    const { token, spender } = await readGrievanceToken(network)
+    const { shortfallAssets, isApproved } = await reading(() => readShortfall(network, standing, terms.assets))
+    const isRespondent = isAddressEqual(account.address, respondent)
+    if (!isRespondent && !isApproved)
       throw inputError(
         'respondent-pays',
-        `${respondent} has to send this settlement itself: its bond has ${amountText(fromRespondent, token)} too little that other open cases do not claim`,
-        { respondent, assets: `${fromRespondent}` },
+        `${respondent} has to send this settlement itself: its bond has ${amountText(shortfallAssets, token)} too little that other open cases do not claim`,
+        { respondent, assets: `${shortfallAssets}` },
       )
+    const approving = isRespondent ? approval(token.address, spender, shortfallAssets) : []
+    const plan = await planOnCase(network, caseId, 'Settle a case', ...approving, {
+      contract: 'GrievanceRail',
+      function: 'settle',
+      args: [caseId, terms, byComplainant, byRespondent],
+    })
     const then = `the respondent pays ${amountText(terms.assets, token)}${apology ? ' and has to publish an apology' : ''}; the case is closed`
     return { ...plan, effects: { ...plan.effects, assets, apology }, rows: [...plan.rows, ['result', then]] }
-  })
-}
+  },
+})
 
-/** The amount that the respondent has to pay beside its bond. */
-async function beyondBond(network: Network, one: CaseStanding, assets: bigint): Promise<bigint> {
-  const [{ bondAssets }, reserved] = await Promise.all([
-    viewBond(network, one.respondent),
-    unlessRefused(() => viewReserved(network, one.respondent)),
-  ])
-  // contracts of the first release reserve nothing
-  const others = 'value' in reserved ? reserved.value.reservedAssets - one.claimedAssets : 0n
-  const free = bondAssets > others ? bondAssets - others : 0n
-  return assets > free ? assets - free : 0n
-}
-
-const allowanceOf = ({ client }: Network, asset: Address, owner: Address, spender: Address): Promise<bigint> =>
-  client.readContract({ address: asset, abi: erc20Abi, functionName: 'allowance', args: [owner, spender] })
+export const settlement = { 'sign-settlement': signSettlement, settle }

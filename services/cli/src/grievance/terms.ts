@@ -1,40 +1,17 @@
+/** Commands for the terms under which cases are opened. */
 import { type Asset, amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
-import { grievanceAssets } from '@nexus/governance/grievance/accounts'
+import { readGrievanceToken } from '@nexus/governance/grievance/accounts'
 import { arbiterBond } from '@nexus/governance/grievance/case'
 import { type DeskTerms, deskTerms, termUnits } from '@nexus/governance/grievance/terms'
 import { inputError } from '@nexus/kit/errors'
-import type { Command } from 'commander'
-import { act, type RecordPlan, type WriteOptions, withRole } from '../shared/act-by-role.ts'
-import { withExample } from '../shared/example.ts'
-import { type LookOptions, look, withLook } from '../shared/look.ts'
-import type { Network } from '../shared/network.ts'
-import { emit, type Row, rows } from '../shared/output.ts'
-import { plain, SEND } from './options.ts'
+import { optional, requiredList } from '../shared/fields.ts'
+import { reading } from '../shared/network.ts'
+import { type Row, rows } from '../shared/output.ts'
+import { query } from '../shared/query.ts'
+import { transaction } from '../shared/transaction.ts'
 
 type TermName = keyof DeskTerms
 const names = Object.keys(termUnits) as TermName[]
-
-/** Under which terms cases are opened. */
-export function termsCommands(grievance: Command): void {
-  withExample(withLook(grievance.command('terms')), 'grievance terms --terms-version 1')
-    .description(
-      'Show the rules for new cases: deadlines, bonds and panel sizes. A case keeps the version it was opened under.',
-    )
-    .option('--terms-version <n>', 'Show this version of the rules (default: the latest)')
-    .action(show)
-  withExample(
-    withRole(grievance.command('set-terms')),
-    `grievance set-terms --set answerSeconds=1209600 "bondAssets=12.50 nxUSD" ${SEND}`,
-  )
-    .description(
-      'Change the rules for cases that are opened from now on. Needs the role GRIEVANCE_TERMS, which sets these rules.',
-    )
-    .requiredOption(
-      '--set <name=value...>',
-      `Rules to change, such as answerSeconds=1209600 or "bondAssets=12.50 nxUSD"; the others stay. Names: ${names.join(', ')}`,
-    )
-    .action(set)
-}
 
 function valueText(name: TermName, value: bigint | number, token: Asset): string {
   if (termUnits[name] === 'assets') return amountText(BigInt(value), token)
@@ -46,23 +23,25 @@ const parseVersion = (text: string): number => {
   throw inputError('bad-version', `invalid --terms-version "${text}": expected a whole number from 1`, { text })
 }
 
-async function show(options: LookOptions & { termsVersion?: string }): Promise<void> {
-  const asked = options.termsVersion === undefined ? undefined : parseVersion(options.termsVersion)
-  const { found, bondAssets, token } = await look(options, async network => {
-    const [terms, bond] = await Promise.all([deskTerms(network, asked), arbiterBond(network)])
-    return { found: terms, bondAssets: bond.bondAssets, token: await assetAt(network, bond.asset) }
-  })
-  const document = { version: found.version, terms: plain(found.terms), arbiterBondAssets: `${bondAssets}` }
-  emit(options.json === true, document, () =>
-    rows(`Terms, version ${found.version}`, [
-      ...names.map((name): Row => [name, valueText(name, found.terms[name], token)]),
-      ['arbiter bond', `${amountText(bondAssets, token)}, the same for all versions`],
+const show = query({
+  description:
+    'Show the rules for new cases: deadlines, bonds and panel sizes. A case keeps the version it was opened under.',
+  example: '--terms-version 1',
+  options: { termsVersion: optional('n', 'Show this version of the rules (default: the latest)', parseVersion) },
+  async read({ termsVersion }, network) {
+    const [found, bond] = await Promise.all([deskTerms(network, termsVersion), arbiterBond(network)])
+    return { ...found, arbiterBondAssets: bond.bondAssets, token: await assetAt(network, bond.asset) }
+  },
+  json: ({ token: _, ...document }) => document,
+  text: ({ version, terms, arbiterBondAssets, token }) =>
+    rows(`Terms, version ${version}`, [
+      ...names.map((name): Row => [name, valueText(name, terms[name], token)]),
+      ['arbiter bond', `${amountText(arbiterBondAssets, token)}, the same for all versions`],
     ]),
-  )
-}
+})
 
 /** @throws NexusError `bad-term` for what is no `name=value`, is named twice, or is no number */
-function changesOf(list: readonly string[], token: Asset): Partial<DeskTerms> {
+function parseChanges(list: readonly string[], token: Asset): Partial<DeskTerms> {
   const changes = new Map<TermName, bigint | number>()
   for (const text of list) {
     const [, word, value = ''] = /^(\w+)=(.*)$/.exec(text) ?? []
@@ -84,11 +63,23 @@ function changesOf(list: readonly string[], token: Asset): Partial<DeskTerms> {
   return Object.fromEntries(changes) as Partial<DeskTerms> // each name got the type of its unit
 }
 
-async function set(options: WriteOptions & { set: string[] }): Promise<void> {
-  const plan = async (network: Network): Promise<RecordPlan> => {
-    const [{ version, terms }, { asset }] = await Promise.all([deskTerms(network), grievanceAssets(network)])
-    const token = await assetAt(network, asset)
-    const changes = changesOf(options.set, token)
+const set = transaction({
+  description:
+    'Change the rules for cases that are opened from now on. Needs the role GRIEVANCE_TERMS, which sets these rules.',
+  example: '--set answerSeconds=1209600 "bondAssets=12.50 nxUSD"',
+  options: {
+    set: requiredList(
+      'name=value',
+      `Rules to change, such as answerSeconds=1209600 or "bondAssets=12.50 nxUSD"; the others stay. Names: ${names.join(', ')}`,
+    ),
+  },
+  sender: 'role',
+  async plan(input, { network }) {
+    const [{ version, terms }, { token }] = await Promise.all([
+      reading(() => deskTerms(network)),
+      readGrievanceToken(network),
+    ])
+    const changes = parseChanges(input.set, token)
     const changed = names.filter(name => name in changes && changes[name] !== terms[name])
     if (changed.length === 0)
       throw inputError(
@@ -100,7 +91,7 @@ async function set(options: WriteOptions & { set: string[] }): Promise<void> {
     return {
       title: 'Change the terms of new cases',
       calls: [{ contract: 'GrievanceDesk', function: 'setTerms', args: [next] }],
-      effects: { version: version + 1, terms: plain(next) },
+      effects: { version: version + 1, terms: next },
       rows: [
         ['version', `${version} → ${version + 1}; open cases keep the version they were opened under`],
         ...changed.map(
@@ -108,6 +99,7 @@ async function set(options: WriteOptions & { set: string[] }): Promise<void> {
         ),
       ],
     }
-  }
-  await act(options, plan, { restricted: true })
-}
+  },
+})
+
+export const caseRules = { terms: show, 'set-terms': set }

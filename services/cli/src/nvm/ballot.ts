@@ -1,16 +1,16 @@
 import { type BallotFile, ballotDocument, readBallot } from '@nexus/governance/ballot-file'
-import { governanceOf } from '@nexus/governance/contracts'
-import { ballotDigest, type ChoiceName, choiceNames, MAX_WITHDRAWALS, type ModuleAt } from '@nexus/governance/decision'
-import { readWithdrawals } from '@nexus/governance/decisions'
-import { requireLostSeats } from '@nexus/governance/lost-seats'
+import { MAX_WITHDRAWALS, type ModuleAt } from '@nexus/governance/decision'
+import { moduleAt, parseDecisionId } from '@nexus/governance/nvm/module'
+import { parseChoice, signBallot, withCheckedDeadline, withDeadline } from '@nexus/governance/nvm/vote'
+import { requireSeat } from '@nexus/governance/seats'
 import { inputError } from '@nexus/kit/errors'
-import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
+import { parseUtcSeconds } from '@nexus/kit/time'
 import { getAddress, type Hex, isAddress, isHex } from 'viem'
 import { readJson, requireAbsent, writeJson } from '../shared/files.ts'
-import { manifestOf, type NetworkOptions, openNetwork, reading } from '../shared/network.ts'
-import { seatAt } from './actions.ts'
+import { manifestOf, type NetworkOptions, openNetwork } from '../shared/network.ts'
 import { type HolderOptions, holderOf } from './holder.ts'
-import { parseDecisionId, parseSeatId, parseWhole, type RationaleOptions, rationaleOf } from './options.ts'
+import { parseSeatId, parseWhole, type RationaleOptions, rationaleOf } from './options.ts'
+import { hinted } from './settings.ts'
 
 export interface BallotOptions extends NetworkOptions, HolderOptions, RationaleOptions {
   decision: string
@@ -21,12 +21,6 @@ export interface BallotOptions extends NetworkOptions, HolderOptions, RationaleO
   epoch?: string
   until?: string
   withdrawals?: string
-}
-
-export function parseChoice(text: string): ChoiceName {
-  const choice = choiceNames.find(name => name === text)
-  if (choice) return choice
-  throw inputError('bad-choice', `unknown choice "${text}"; use one of: ${choiceNames.join(', ')}`, { text })
 }
 
 /** Chain and module from flags, so that nothing else is needed on a machine without network; else from the manifest. */
@@ -40,8 +34,7 @@ function moduleIn(options: BallotOptions): ModuleAt {
     const id = Number(parseWhole(chainId, '--chain-id', BigInt(Number.MAX_SAFE_INTEGER)))
     return { chainId: id, module: getAddress(module) }
   }
-  const manifest = manifestOf(options)
-  return { chainId: manifest.chainId, module: governanceOf(manifest).nvm }
+  return moduleAt({ manifest: manifestOf(options) })
 }
 
 /** A seat's answer, in a form that can be signed here or elsewhere. */
@@ -49,7 +42,8 @@ export async function ballotOf(options: BallotOptions): Promise<BallotFile> {
   const seatId = parseSeatId(options.seat)
   const at = moduleIn(options)
   const { text, hash } = await rationaleOf(options)
-  const seat = options.rpc ? await seatAt(await openNetwork(options), seatId) : null
+  const network = options.rpc ? await openNetwork(options) : null
+  const seat = network && (await hinted(() => requireSeat(network, seatId)))
   if (!seat && options.epoch === undefined)
     throw inputError(
       'no-epoch',
@@ -60,9 +54,7 @@ export async function ballotOf(options: BallotOptions): Promise<BallotFile> {
     throw inputError(
       'another-epoch',
       `seat ${seatId} is in epoch ${seat.epoch}, not ${epoch}: correct --epoch or leave it out`,
-      {
-        ...{ seatId, expected: seat.epoch, actual: epoch },
-      },
+      { seatId, expected: seat.epoch, actual: epoch },
     )
   return {
     ...at,
@@ -77,42 +69,20 @@ export async function ballotOf(options: BallotOptions): Promise<BallotFile> {
   }
 }
 
-/**
- * Adds the deadline of `--until`. Once the seat has withdrawn ballots of the decision, a new one counts only with a deadline.
- * @throws NexusError `needs-until`, `older-nvm`, `until-past`
- */
+/** Adds the deadline of `--until`. @throws NexusError `needs-until`, `older-nvm`, `until-past` */
 export async function withEnd(ballot: BallotFile, options: BallotOptions): Promise<BallotFile> {
-  const { decisionId, seatId } = ballot
+  const deadline = options.until === undefined ? undefined : parseUtcSeconds(options.until)
   const network = options.rpc ? await openNetwork(options) : null
-  const withdrawals = network
-    ? await reading(() => readWithdrawals(network, decisionId, seatId))
-    : Number(parseWhole(options.withdrawals ?? '0', '--withdrawals', BigInt(MAX_WITHDRAWALS)))
-  if (options.until === undefined) {
-    if (withdrawals === 0) return ballot
-    throw inputError(
-      'needs-until',
-      `seat ${seatId} has withdrawn its ballots of this decision, so a new one must have an end: add --until TIME`,
-      { seatId, decisionId, withdrawals },
-    )
-  }
-  const deadline = parseUtcSeconds(options.until)
-  if (network) {
-    await reading(() => requireLostSeats(network, 'vote without --until'))
-    const { timestamp } = await reading(() => network.client.getBlock())
-    if (timestamp >= deadline)
-      throw inputError('until-past', `--until ${options.until} is in the past: give a later time`, {
-        until: options.until,
-        now: formatUtcSeconds(Number(timestamp)),
-      })
-  }
-  return { ...ballot, end: { deadline, withdrawals } }
+  return hinted(async () => {
+    if (network) return withCheckedDeadline(network, ballot, deadline)
+    const withdrawals = parseWhole(options.withdrawals ?? '0', '--withdrawals', BigInt(MAX_WITHDRAWALS))
+    return withDeadline(ballot, deadline, Number(withdrawals))
+  })
 }
 
-/** Signs with whichever key is named: a key file, a keystore, the environment. */
-export async function signedBy(ballot: BallotFile, options: HolderOptions): Promise<BallotFile> {
-  const { by, sign } = await holderOf(options)
-  return { ...ballot, signer: by, signature: await sign(ballotDigest(ballot, ballot)) }
-}
+/** Signs with the key that the options name. */
+export const signedBy = async (ballot: BallotFile, options: HolderOptions): Promise<BallotFile> =>
+  signBallot(ballot, await holderOf(options))
 
 /** A ballot that was signed before is not written over. @throws NexusError `file-exists` */
 export async function exportBallot(file: string, ballot: BallotFile): Promise<void> {

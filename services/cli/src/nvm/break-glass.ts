@@ -1,4 +1,3 @@
-import { nexusGuardAbi } from '@nexus/chain/abi/NexusGuard'
 import {
   announcementDigest,
   BREAK_GLASS_SIGNATURES,
@@ -6,27 +5,25 @@ import {
   type BreakGlassStanding,
   breakGlassDocument,
   type OwnerSignature,
-  packedSignatures,
   prepareBreakGlass,
   readBreakGlass,
   safeTxHashOf,
   standingOf,
 } from '@nexus/governance/break-glass'
 import { parseCalls } from '@nexus/governance/calls-file'
-import { contractsOf, governanceOf } from '@nexus/governance/contracts'
+import { contractsOf } from '@nexus/governance/contracts'
 import { asNvmReads, decodeCalls } from '@nexus/governance/decode'
-import { safeAbi } from '@nexus/governance/safe'
-import { readSeats } from '@nexus/governance/seats'
+import { announcementCall, breakGlassCall, requireSameSafe, signAsOwner } from '@nexus/governance/nvm/send-break-glass'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { scrubError } from '@nexus/runtime/secrets'
-import { type Address, type Hex, zeroAddress } from 'viem'
+import type { Hex } from 'viem'
 import { readJson, requireAbsent, writeJson } from '../shared/files.ts'
 import { type Network, reading } from '../shared/network.ts'
 import { type Row, rows } from '../shared/output.ts'
-import { type Deps, type Plan, type PlannedCall, simulate } from '../shared/write.ts'
-import { callRows } from './actions.ts'
+import { type Deps, type Plan, simulate } from '../shared/write.ts'
 import { type HolderOptions, holderOf } from './holder.ts'
+import { callRows } from './rows.ts'
 
 export const breakGlassIn = async (file: string): Promise<BreakGlass> => readBreakGlass(await readJson(file), file)
 
@@ -66,7 +63,10 @@ export async function describe(network: Network, transaction: BreakGlass) {
   const calls = await reading(() => decodeCalls(asNvmReads(network), [{ to, value, data }]))
   const { announcement: announced } = standing
   const document = {
-    ...{ safeTxHash: safeTxHashOf(transaction), nonce, ...standing, calls },
+    safeTxHash: safeTxHashOf(transaction),
+    nonce,
+    ...standing,
+    calls,
     announcement:
       'usableFrom' in announced
         ? {
@@ -96,15 +96,8 @@ export async function describe(network: Network, transaction: BreakGlass) {
 export async function planAnnounce(deps: Deps, transaction: BreakGlass): Promise<Plan> {
   const { network } = deps
   requireSameSafe(network, transaction)
-  const { to, value, data, operation, announcement } = transaction
   const { document, text } = await describe(network, transaction)
-  const content = [to, value, data, operation] as const
-  const call: PlannedCall = {
-    ...{ label: 'announce', address: governanceOf(network.manifest).nvmGuard, abi: nexusGuardAbi },
-    ...(announcement
-      ? { functionName: 'announceFor', args: [announcement.owner, ...content, announcement.signature] }
-      : { functionName: 'announce', args: content }),
-  }
+  const call = announcementCall(transaction)
   await simulate(deps, call)
   return { calls: [call], effects: document, text: `Announce this transaction\n${text}` }
 }
@@ -114,45 +107,12 @@ export async function planBreak(deps: Deps, transaction: BreakGlass): Promise<Pl
   const { network } = deps
   requireSameSafe(network, transaction)
   const { standing, document, text } = await describe(network, transaction)
-  if (standing.isStale)
-    throw inputError(
-      'stale',
-      'the Safe has already used the nonce of this transaction: prepare it again with --calls, and have it signed again',
-      { nonce: transaction.nonce },
-    )
-  if (standing.missing > 0)
-    throw inputError(
-      'too-few-signatures',
-      `${standing.missing} of ${BREAK_GLASS_SIGNATURES} signatures are missing: have more owners sign with --sign`,
-      { signed: standing.signed },
-    )
-  const { to, value, data, operation, signatures } = transaction
-  const call: PlannedCall = {
-    ...{ label: 'execute', address: transaction.safe, abi: safeAbi, functionName: 'execTransaction' },
-    args: [to, value, data, operation, 0n, 0n, 0n, zeroAddress, zeroAddress, packedSignatures(signatures)],
-  }
+  const call = breakGlassCall(transaction, standing)
   await simulate(deps, call)
   return { calls: [call], effects: document, text: `Execute this transaction\n${text}` }
 }
 
-function requireSameSafe({ manifest }: Network, { chainId, safe, guard }: BreakGlass): void {
-  const { safe: expectedSafe, nvmGuard } = governanceOf(manifest)
-  if (chainId !== manifest.chainId || safe !== expectedSafe || guard !== nvmGuard)
-    throw inputError(
-      'another-chain',
-      'this transaction is for a different chain, Safe or guard than the manifest: pass the --manifest that it was prepared with',
-      {
-        expected: { chainId: manifest.chainId, safe: expectedSafe, guard: nvmGuard },
-        actual: { chainId, safe, guard },
-      },
-    )
-}
-
-/**
- * Adds one owner's signature to the file. An account signs without any chain, and so does whoever signs for a contract that owns; a
- * key that has no account owns through a contract, which only the chain can name.
- * @throws NexusError `already-signed`, `not-the-seats-key`
- */
+/** Adds one owner's signature to the file. @throws NexusError `already-signed`, `not-the-seats-key` */
 export async function sign(file: string, options: HolderOptions, network: Network | null): Promise<BreakGlass> {
   const transaction = await breakGlassIn(file)
   const added = await ownerSignature(safeTxHashOf(transaction), options, network)
@@ -181,18 +141,6 @@ async function written(file: string, transaction: BreakGlass): Promise<BreakGlas
 }
 
 async function ownerSignature(digest: Hex, options: HolderOptions, network: Network | null): Promise<OwnerSignature> {
-  const { by, sign: signed } = await holderOf(options)
-  const owner = 'address' in by ? by.address : await ownerByKey(by.publicKey, network)
-  return { owner, signature: await signed(digest), isContract: by.kind !== 'account' }
-}
-
-async function ownerByKey(publicKey: Hex, network: Network | null): Promise<Address> {
-  if (!network)
-    throw inputError('no-rpc', '--pem needs --rpc URL: the chain says which owner contract belongs to this key')
-  const seats = await reading(() => readSeats(network))
-  const seat = seats.find(({ key }) => key.kind === 'verifier' && key.key === publicKey)
-  if (seat) return seat.owner
-  throw inputError('not-the-seats-key', 'no seat has this key: check --pem against `nexus nvm seats`', {
-    key: publicKey,
-  })
+  const holder = await holderOf(options)
+  return reading(() => signAsOwner(network, holder, digest))
 }

@@ -1,11 +1,11 @@
 import { readFile } from 'node:fs/promises'
-import type { BallotSigner } from '@nexus/governance/ballot-file'
-import { readSeatKey, type SeatKey } from '@nexus/governance/seat-key'
+import type { SeatHolder } from '@nexus/governance/nvm/holder'
+import { readSeatKey, type SeatKey } from '@nexus/governance/private-key'
 import type { SeatView } from '@nexus/governance/seats'
 import { inputError } from '@nexus/kit/errors'
 import { requirePrivate } from '@nexus/runtime/private-file'
-import type { Command } from 'commander'
-import type { Address, Hex } from 'viem'
+import type { Address } from 'viem'
+import { optional } from '../shared/fields.ts'
 import { type SignerOptions, signerOf } from '../shared/signer.ts'
 import { parseAddress } from '../shared/suite.ts'
 
@@ -15,19 +15,13 @@ export interface HolderOptions extends SignerOptions {
   wallet?: string
 }
 
-export const withHolder = (command: Command): Command =>
-  command
-    .option(
-      '--pem <file>',
-      'P-256, RSA or SLH-DSA key of the seat (PEM, readable by its owner only). It signs; --keystore or --key-env only pays for gas',
-    )
-    .option('--pem-passphrase <file>', 'File with the passphrase of --pem, if it is encrypted')
-    .option('--wallet <address>', 'Contract that holds the seat (ERC-1271). The key signs on its behalf')
-
-/** Whoever signs for a seat. */
-export interface Holder {
-  by: Exclude<BallotSigner, { kind: 'other' }>
-  sign(digest: Hex): Promise<Hex>
+export const holderOptions = {
+  pem: optional(
+    'file',
+    'P-256, RSA or SLH-DSA key of the seat (PEM, readable by its owner only). It signs; --keystore or --key-env only pays for gas',
+  ),
+  pemPassphrase: optional('file', 'File with the passphrase of --pem, if it is encrypted'),
+  wallet: optional('address', 'Contract that holds the seat (ERC-1271). The key signs on its behalf'),
 }
 
 /** @throws NexusError `secret-readable`, `bad-key-file`, `no-such-file` */
@@ -46,7 +40,7 @@ async function readSecret(file: string): Promise<string> {
 }
 
 /** By a key file; else by an account, for itself or for a contract. */
-export async function holderOf(options: HolderOptions): Promise<Holder> {
+export async function holderOf(options: HolderOptions): Promise<SeatHolder> {
   const { pem, pemPassphrase, wallet } = options
   if (pem && wallet)
     throw inputError('usage', 'use either --pem or --wallet: a seat is held by a key or by a contract, not both')
@@ -62,41 +56,9 @@ export async function holderOf(options: HolderOptions): Promise<Holder> {
   }
 }
 
-const holds = (by: BallotSigner, { key }: SeatView): boolean => {
-  switch (by.kind) {
-    case 'account':
-    case 'contract':
-      return key.kind === by.kind && key.address === by.address
-    case 'other':
-      return true
-    default:
-      return key.kind === 'verifier' && key.key === by.publicKey
-  }
-}
-
-/** Refused here, where it says why, and not by the module. @throws NexusError `not-the-seats-key` */
-export function requireHolder(seat: SeatView, by: BallotSigner, where = ''): void {
-  if (holds(by, seat)) return
-  const hint =
-    seat.key.kind === 'contract' && by.kind === 'account' ? ', which is a contract: add --wallet ADDRESS' : ''
-  throw inputError(
-    'not-the-seats-key',
-    `${where}this key does not hold seat ${seat.seatId}${hint || ': check --seat and the key against `nexus nvm seats`'}`,
-    {
-      ...{ seatId: seat.seatId, signer: by, seat: seat.signer },
-    },
-  )
-}
-
-/** Signs for a seat, or returns `0x` if its owner sends the transaction, which then needs no signature. */
-export async function seatSignature(
-  account: Address,
-  seat: SeatView,
+/** Opens the key of a seat. Null if its owner sends the transaction, which then needs no signature. */
+export const holderUnlessOwner = async (
+  sender: Address,
+  { owner }: SeatView,
   options: HolderOptions,
-  digest: Hex,
-): Promise<Hex> {
-  if (seat.owner === account && !options.pem) return '0x'
-  const { by, sign } = await holderOf(options)
-  requireHolder(seat, by)
-  return sign(digest)
-}
+): Promise<SeatHolder | null> => (owner === sender && !options.pem ? null : holderOf(options))

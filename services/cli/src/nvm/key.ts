@@ -3,8 +3,19 @@ import path from 'node:path'
 import { newSlhDsaKey } from '@nexus/governance/slh-dsa-key'
 import { ownArtifact, placed } from '@nexus/runtime/create2'
 import { concat } from 'viem'
+import { action } from '../shared/define.ts'
+import { jsonOption, required } from '../shared/fields.ts'
 import { emit, rows } from '../shared/output.ts'
 import { writeSecrets } from '../shared/secrets.ts'
+
+export const key = action({
+  description:
+    'Make a new key for a seat that withstands quantum computers (SLH-DSA): an encrypted key and its passphrase, in a folder',
+  example: 'seat',
+  args: { folder: required('folder', 'folder for both files') },
+  options: jsonOption,
+  run: input => makeSeatKey(input.folder, input),
+})
 
 /** Makes a key for a seat that withstands quantum computers, and the file with its passphrase. */
 export async function makeSeatKey(folder: string, { json }: { json?: true }): Promise<void> {

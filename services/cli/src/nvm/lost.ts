@@ -1,33 +1,57 @@
-import { lostSeatsAbi } from '@nexus/chain/abi/LostSeats'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
-import { requireLostSeats, standInTypedData, stopTypedData } from '@nexus/governance/lost-seats'
+import { planStandIn, planStop } from '@nexus/governance/nvm/replace-seat'
 import { replacementDocument } from '@nexus/governance/replacement-file'
+import { requireSeat } from '@nexus/governance/seats'
 import { inputError } from '@nexus/kit/errors'
 import { parseUtcSeconds } from '@nexus/kit/time'
-import { hashTypedData, isHex, size, zeroAddress } from 'viem'
-import { toAccount } from 'viem/accounts'
-import type { WriteOptions } from '../shared/act.ts'
-import { openNetwork, reading } from '../shared/network.ts'
+import { type Address, isHex, size, zeroAddress } from 'viem'
+import { action } from '../shared/define.ts'
+import { flag, optional, required } from '../shared/fields.ts'
+import { openNetwork } from '../shared/network.ts'
 import { emit, rows } from '../shared/output.ts'
 import { asVerdict } from '../shared/refusal.ts'
 import { parseAddress } from '../shared/suite.ts'
+import { transact, type WriteOptions, writeOptions } from '../shared/transact.ts'
+import { transaction } from '../shared/transaction.ts'
 import { type Deps, type Plan, simulate } from '../shared/write.ts'
-import { act, actAsAnyone } from './acting.ts'
-import { seatAt } from './actions.ts'
-import { type HolderOptions, holderOf, requireHolder, seatSignature } from './holder.ts'
+import { type HolderOptions, holderOf, holderOptions, holderUnlessOwner } from './holder.ts'
 import { parseSeatId } from './options.ts'
 import {
-  onLostSeats,
   planAnnounce,
   planComplete,
   prepare,
   replacementIn,
   replacementText,
   sign,
-  underway,
   viewDocument,
   viewText,
 } from './replacement.ts'
+import { byAnyone, bySeat, hinted } from './settings.ts'
+
+export const replaceLostCommand = action({
+  description:
+    'Replace the holder of a seat who has lost the key. Prepare the file (--seat), collect signatures of four other seats (--sign), then announce it (--announce). After 60 days, anyone can complete it (--complete), unless the holder or its stand-in has stopped it. Without any of these, show what is missing.',
+  example: 'seat3.json --sign 1 --key-env PRIVATE_KEY',
+  args: { file: optional('file', 'File that holds the new holder and the signatures; pass it from seat to seat') },
+  options: {
+    seat: optional('n', 'Create the file, to replace the holder of this seat'),
+    owner: optional('address', 'With --seat: account of the new holder, which also becomes an owner of the Safe'),
+    signer: optional(
+      'hex',
+      'With --seat: key of the new holder if it is not the account: an ERC-7913 signer, such as a verifier and a P-256 key',
+    ),
+    termEnds: optional(
+      'time',
+      'With --seat: end of the new term, such as 2028-03-20. At least 90 days after the announcement',
+    ),
+    sign: optional('n', 'Add the signature of this seat to the file. Needs no --rpc'),
+    announce: flag('Announce the replacement on chain, with the signatures in the file. Anyone can do this'),
+    complete: flag('Give the seat to its new holder, from 60 to 90 days after the announcement. Anyone can do this'),
+    ...holderOptions,
+    ...writeOptions,
+  },
+  run: input => replaceLost(input.file, input),
+})
 
 export interface ReplaceOptions extends WriteOptions, HolderOptions {
   seat?: string
@@ -43,9 +67,9 @@ export async function replaceLost(file: string | undefined, options: ReplaceOpti
   const { seat, sign: signing, announce, complete } = options
   if ([seat, signing, announce, complete].filter(Boolean).length > 1)
     throw inputError('usage', 'use only one of --seat, --sign, --announce and --complete at a time')
-  if (complete) return actAsAnyone(options, planComplete)
+  if (complete) return transact(options, planComplete, byAnyone)
   if (file === undefined) throw inputError('usage', 'no file given: only --complete works without one')
-  if (announce) return actAsAnyone(options, async deps => planAnnounce(deps, await replacementIn(file)))
+  if (announce) return transact(options, async deps => planAnnounce(deps, await replacementIn(file)), byAnyone)
   await asVerdict(async () => {
     const made = signing
       ? await sign(file, parseSeatId(signing), options)
@@ -70,82 +94,57 @@ async function prepared(file: string, seat: string, { owner, signer, termEnds, .
     termEndsAt: parseUtcSeconds(termEnds),
   }
   const network = await openNetwork(options)
-  return prepare({ network, account: toAccount(zeroAddress), abi: eventsAndErrorsAbi }, successor, file)
+  return prepare({ network, abi: eventsAndErrorsAbi }, successor, file)
 }
 
-export interface StillHereOptions extends WriteOptions, HolderOptions {
-  seat: string
-}
+export const stillHere = transaction({
+  description:
+    'Stop the replacement of a seat, because its holder is still there. Only the holder and its stand-in can do this.',
+  example: '--seat 3',
+  options: { seat: required('n', 'Number of the seat that is being replaced', parseSeatId), ...holderOptions },
+  ...bySeat,
+  plan: (input, deps) => planStillHere(deps, input.seat, input),
+})
 
-const NOT_BY_FOUR = 'four seats cannot replace a holder here. Only a decision of five seats can, and you can veto it'
-
-export const stillHere = (options: StillHereOptions): Promise<void> =>
-  act(options, async deps => planStop(deps, options))
-
-/** Stops a replacement: by a transaction of the holder or its stand-in, or by a signature of either. */
-async function planStop(deps: Deps, options: StillHereOptions): Promise<Plan> {
-  const { network, account } = deps
-  const seatId = parseSeatId(options.seat)
-  const lostSeats = await reading(() => requireLostSeats(network, NOT_BY_FOUR))
-  const replacement = await underway(network)
-  if (replacement.successor.seatId !== seatId)
-    throw inputError(
-      'no-replacement',
-      `seat ${seatId} is not being replaced, but seat ${replacement.successor.seatId}`,
-      {
-        seatId,
-      },
-    )
-  const { owner, standIn } = replacement
-  const maySend = !options.pem && (account.address === owner || account.address === standIn)
-  const call = maySend
-    ? onLostSeats(lostSeats, 'stop', 'stop', [seatId])
-    : onLostSeats(lostSeats, 'stop', 'stopFor', [seatId, await stopSignature()])
+export async function planStillHere(deps: Deps, seatId: number, keys: HolderOptions): Promise<Plan> {
+  const sender = keys.pem ? null : deps.account.address
+  const { call, replacement } = await hinted(() => planStop(deps.network, seatId, sender, () => holderOf(keys)))
   await simulate(deps, call)
   return {
     calls: [call],
     effects: { replacement: viewDocument(replacement) },
     text: `Stop this replacement\n${viewText(replacement)}`,
   }
-
-  async function stopSignature() {
-    const { by, sign: signed } = await holderOf(options)
-    if (!('address' in by && by.address === standIn)) requireHolder(await seatAt(network, seatId), by)
-    const number = await reading(() =>
-      network.client.readContract({ address: lostSeats, abi: lostSeatsAbi, functionName: 'announcementCount' }),
-    )
-    return signed(hashTypedData(stopTypedData({ chainId: network.manifest.chainId, lostSeats }, { seatId, number })))
-  }
 }
 
-export interface StandInOptions extends WriteOptions, HolderOptions {
-  seat: string
-  name: string
-}
+export const parseStandIn = (text: string): Address => (text === 'none' ? zeroAddress : parseAddress(text))
 
-export const standIn = (options: StandInOptions): Promise<void> => act(options, deps => planStandIn(deps, options))
+export const standIn = transaction({
+  description:
+    'Name an account that can stop a replacement of your seat while you are away. It cannot vote. Only the holder of the seat can do this.',
+  example: '--seat 3 --name 0x90F79bf6EB2c4f870365E785982E1f101E93b906',
+  options: {
+    seat: required('n', 'Number of your seat', parseSeatId),
+    name: required('address', 'Account of the stand-in, or none', parseStandIn),
+    ...holderOptions,
+  },
+  ...bySeat,
+  plan: (input, deps) => planNaming(deps, input.seat, input.name, input),
+})
 
-async function planStandIn(deps: Deps, options: StandInOptions): Promise<Plan> {
+export async function planNaming(deps: Deps, seatId: number, name: Address, keys: HolderOptions): Promise<Plan> {
   const { network, account } = deps
-  const seatId = parseSeatId(options.seat)
-  const named = options.name === 'none' ? zeroAddress : parseAddress(options.name)
-  const lostSeats = await reading(() => requireLostSeats(network, `${NOT_BY_FOUR}, so you need no stand-in`))
-  const seat = await seatAt(network, seatId)
-  const nonce = await reading(() =>
-    network.client.readContract({ address: lostSeats, abi: lostSeatsAbi, functionName: 'nonceOf', args: [seatId] }),
-  )
-  const at = { chainId: network.manifest.chainId, lostSeats }
-  const digest = hashTypedData(standInTypedData(at, { seatId, seatEpoch: seat.epoch, standIn: named, nonce }))
-  const signature = await seatSignature(account.address, seat, options, digest)
-  const call = onLostSeats(lostSeats, 'name the stand-in', 'nameStandIn', [seatId, named, signature])
+  const seat = await hinted(() => requireSeat(network, seatId))
+  const holder = await holderUnlessOwner(account.address, seat, keys)
+  const call = await hinted(() => planStandIn(network, seat, name, holder))
   await simulate(deps, call)
-  const stands = named === zeroAddress ? null : named
+  const named = name === zeroAddress ? null : name
   return {
     calls: [call],
-    effects: { seatId, standIn: stands },
+    effects: { seatId, standIn: named },
     text: rows(`Name who can say that the holder of seat ${seatId} is still there`, [
       ['seat', `${seatId}, owned by ${seat.owner}`],
-      ['stand-in', stands ?? 'nobody'],
+      ['stand-in', named ?? 'nobody'],
       ['can', 'stop a replacement of this seat, and nothing else'],
     ]),
   }

@@ -1,18 +1,15 @@
 import { rationaleHashOf } from '@nexus/governance/decision'
 import { MOST_SEATS } from '@nexus/governance/seats'
 import { inputError } from '@nexus/kit/errors'
-import type { Command } from 'commander'
-import { type Hex, isHash } from 'viem'
+import type { Hex } from 'viem'
+import { optional } from '../shared/fields.ts'
 import { readText } from '../shared/files.ts'
+
+export const DECISION = '0x5d1f0c6be2a94c7f83a1d0e94b7c26f18e35ab90d7c4f2613be08a97d5e4c312'
 
 export function parseSeatId(text: string): number {
   if (/^\d$/.test(text) && Number(text) < MOST_SEATS) return Number(text)
   throw inputError('bad-seat', `invalid seat "${text}": expected 0 to ${MOST_SEATS - 1}`, { text })
-}
-
-export function parseDecisionId(text: string): Hex {
-  if (isHash(text)) return text.toLowerCase() as Hex
-  throw inputError('bad-decision-id', `invalid decision ID "${text}": expected 0x and 64 hex digits`, { text })
 }
 
 export function parseWhole(text: string, what: string, most = 2n ** 64n - 1n): bigint {
@@ -25,10 +22,10 @@ export interface RationaleOptions {
   rationaleFile?: string
 }
 
-export const withRationale = (command: Command): Command =>
-  command
-    .option('--rationale <text>', 'Reason for the decision or vote; its keccak256 hash goes on chain')
-    .option('--rationale-file <file>', 'Read the rationale from this UTF-8 file')
+export const rationaleOptions = {
+  rationale: optional('text', 'Reason for the decision or vote; its keccak256 hash goes on chain'),
+  rationaleFile: optional('file', 'Read the rationale from this UTF-8 file'),
+}
 
 /** Nobody decides without saying why. @throws NexusError `no-rationale` */
 export async function rationaleOf({

@@ -1,41 +1,61 @@
-import { amountText } from '@nexus/cover/onchain/asset'
-import { assessmentIn } from '@nexus/governance/assessment'
 import { shortId } from '@nexus/governance/decision'
 import {
   type AnnouncementView,
-  type DecisionView,
   type EmergencyView,
   readAnnouncements,
-  readDecisions,
   readEmergencies,
 } from '@nexus/governance/decisions'
-import { lostSeatsOf, readReplacement, standInOf } from '@nexus/governance/lost-seats'
-import type { Transfer } from '@nexus/governance/money'
-import { textIn } from '@nexus/governance/published-text'
-import { endTogether, readSeats, type SeatView, seatsMatchOwners } from '@nexus/governance/seats'
+import { readReplacement } from '@nexus/governance/lost-seats'
+import type { DecisionDescription } from '@nexus/governance/nvm/describe'
+import { parseDecisionId } from '@nexus/governance/nvm/module'
+import { ruleText } from '@nexus/governance/nvm/rule-text'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { type Address, type Hex, keccak256, size } from 'viem'
+import { getDecision } from '@nexus/lib/actions/get-decision'
+import { getDecisions } from '@nexus/lib/actions/get-decisions'
+import type { Hex } from 'viem'
+import { optional, optionalList } from '../shared/fields.ts'
 import { type Network, reading } from '../shared/network.ts'
 import { type Row, rows } from '../shared/output.ts'
-import { callRows, citedRows, ruleText } from './actions.ts'
+import { query } from '../shared/query.ts'
+import { parseAepId } from '../shared/suite.ts'
+import { DECISION, rationalesIn } from './options.ts'
 import { viewDocument, viewText } from './replacement.ts'
+import { assessmentRows, callRows, citedRows, effectRows } from './rows.ts'
+
+export const show = query({
+  description:
+    'Show one decision with its votes and what it still needs. Without --decision, list all decisions, emergency pauses, announced break-glass transactions and the replacement of a lost holder.',
+  example: `--decision ${DECISION}`,
+  options: {
+    decision: optional('id', 'ID of the decision', parseDecisionId),
+    aep: optional('id', 'List only decisions that cite this evidence pack', parseAepId),
+    rationales: optionalList(
+      'files',
+      'Text or ballot files. Where the hash of a text is on chain, the text is shown next to it',
+    ),
+  },
+  async read({ decision: decisionId, aep, rationales = [] }, network): Promise<{ document: object; text: string }> {
+    const words = await rationalesIn(rationales)
+    if (!decisionId) return overviewOf(network, words, aep)
+    const decision = await getDecision(network.client, { manifest: network.manifest, decisionId })
+    return { document: decisionDocument(decision, words), text: decisionText(decision, words) }
+  },
+  json: ({ document }) => document,
+  text: ({ text }) => text,
+})
 
 const timeOrNull = (seconds: number | null) => (seconds === null ? null : formatUtcSeconds(seconds))
 
-type Rationales = ReadonlyMap<Hex, string>
+/** Texts from the user's files, by their hashes. */
+export type Rationales = ReadonlyMap<Hex, string>
 
-export const decisionDocument = (
-  { proposal, calls, ballots, ...decision }: DecisionView,
-  words: Rationales = new Map(),
-) => ({
+export const decisionDocument = ({ nextText, ...decision }: DecisionDescription, words: Rationales) => ({
   ...decision,
-  ballots: ballots.map(ballot => ({ ...ballot, rationale: words.get(ballot.rationaleHash) ?? null })),
-  rationale: words.get(proposal.rationaleHash) ?? null,
-  openedBy: proposal.seatId,
-  nonce: proposal.nonce,
-  rationaleHash: proposal.rationaleHash,
-  rationaleURI: proposal.rationaleURI,
-  calls,
+  next: decision.next && { ...decision.next, endsAt: formatUtcSeconds(decision.next.endsAt) },
+  remains: nextText,
+  ballots: decision.ballots.map(ballot => ({ ...ballot, rationale: words.get(ballot.rationaleHash) ?? null })),
+  rationale: words.get(decision.rationaleHash) ?? decision.untrusted.rationale,
+  rationaleURI: decision.untrusted.rationaleUri,
   openedAt: formatUtcSeconds(decision.openedAt),
   quorumAt: timeOrNull(decision.quorumAt),
   readyAt: timeOrNull(decision.readyAt),
@@ -45,39 +65,28 @@ export const decisionDocument = (
 const quoted = (text: string | undefined): string =>
   text === undefined ? '' : ` "${text.replace(/\s+/g, ' ').trim()}"`
 
-/** @param money what its calls pay to whom */
-export function decisionText(
-  decision: DecisionView,
-  words: Rationales = new Map(),
-  money: readonly Transfer[] = [],
-): string {
-  const { proposal, ballots } = decision
-  const published = textIn(proposal.rationaleURI, proposal.rationaleHash)
-  const { assessment, reason } = assessmentIn(published ?? '')
+export function decisionText(decision: DecisionDescription, words: Rationales): string {
+  const { rationale, rationaleUrl } = decision.untrusted
+  const hashAndUrl = [decision.rationaleHash, rationaleUrl].filter(Boolean).join(' ')
   return rows(`Decision ${decision.id}`, [
-    ...(assessment ? [['read first', `${assessment.url}, with the hash ${assessment.hash}`] as const] : []),
+    ...assessmentRows(decision),
     ['number', `${shortId(decision.id)}, as the page and your wallet show it`],
     ['class', decision.class],
     ['state', decision.state],
-    ...money.map(({ to, assets, token }) => ['pays', `${amountText(assets, token)} to ${to}`] as const),
+    ...effectRows(decision),
     ...callRows(decision.calls),
     ['requires', ruleText(decision.rule)],
-    ['opened', `${formatUtcSeconds(decision.openedAt)} by seat ${proposal.seatId}`],
-    [
-      'rationale',
-      published === null
-        ? `${proposal.rationaleHash} ${proposal.rationaleURI}`.trim() + quoted(words.get(proposal.rationaleHash))
-        : `${proposal.rationaleHash}${quoted(reason)}`,
-    ],
+    ['opened', `${formatUtcSeconds(decision.openedAt)} by seat ${decision.openedBy}`],
+    ['rationale', `${hashAndUrl}${quoted(rationale ?? words.get(decision.rationaleHash))}`],
     ...citedRows(decision.cited),
-    ...ballots.map(
+    ...decision.ballots.map(
       ({ seatId, choice, rationaleHash, counts }): Row => [
         `seat ${seatId}`,
         `${choice}${counts ? '' : ' (void: the seat changed its vote, or has a new holder or key)'}, rationale ${rationaleHash}${quoted(words.get(rationaleHash))}`,
       ],
     ),
     ...(decision.readyAt === null ? [] : [['ready at', formatUtcSeconds(decision.readyAt)] as const]),
-    ['still needs', decision.remains],
+    ['still needs', decision.nextText],
   ])
 }
 
@@ -106,7 +115,7 @@ function nextPauseText({ resting, nextAt }: EmergencyView): string {
 
 /** Everything that is before the NVM, and what goes past it. @param aepId only decisions that cite it */
 export async function overviewOf(network: Network, words: Rationales, aepId?: Hex) {
-  const decisions = await reading(() => readDecisions(network, aepId))
+  const decisions = await getDecisions(network.client, { manifest: network.manifest, aepId })
   const announcements = aepId ? [] : await reading(() => readAnnouncements(network))
   const emergencies = aepId ? [] : await reading(() => readEmergencies(network))
   const replacement = aepId ? null : await reading(() => readReplacement(network))
@@ -138,57 +147,5 @@ export async function overviewOf(network: Network, words: Rationales, aepId?: He
   return {
     document,
     text: text.length ? text.join('\n') : 'There are no decisions, emergency pauses or announcements.',
-  }
-}
-
-function keyText(key: SeatView['key']): string {
-  if (key.kind === 'account') return key.address
-  if (key.kind === 'contract') return `${key.address}, a contract that signs by ERC-1271`
-  // an RSA key is four lines long: its hash tells it from another as well
-  const name = size(key.key) <= 64 ? key.key : `with the hash ${keccak256(key.key)}`
-  return `${key.algorithm ?? 'a key'} ${name} by verifier ${key.verifier}`
-}
-
-type SeatWithStandIn = SeatView & { standIn: Address | null }
-
-const seatText = ({ seatId, owner, key, termEndsAt, epoch, lapsed, standIn }: SeatWithStandIn): string =>
-  rows(`Seat ${seatId}${lapsed ? ': term ended, cannot vote' : ''}`, [
-    ['owner', owner],
-    ['key', keyText(key)],
-    ['term', `until ${formatUtcSeconds(termEndsAt)}`],
-    ['epoch', `${epoch}`],
-    ...(standIn ? [['stand-in', standIn] as const] : []),
-  ])
-
-async function withStandIns(network: Network, seats: readonly SeatView[]): Promise<SeatWithStandIn[]> {
-  const lostSeats = await lostSeatsOf(network)
-  return Promise.all(
-    seats.map(async seat => ({
-      ...seat,
-      standIn: lostSeats && (await standInOf(network, lostSeats, seat.seatId)),
-    })),
-  )
-}
-
-export async function seatsOf(network: Network) {
-  const seats = await reading(async () => withStandIns(network, await readSeats(network)))
-  const matches = await reading(() => seatsMatchOwners(network))
-  return {
-    document: {
-      seats: seats.map(seat => ({ ...seat, termEndsAt: formatUtcSeconds(seat.termEndsAt) })),
-      ownersMatch: matches,
-      termsEndTogether: endTogether(seats),
-    },
-    text: [
-      ...seats.map(seatText),
-      matches
-        ? 'The owners of the Safe match the owners of the seats.'
-        : 'WARNING: the owners of the Safe do not match the owners of the seats.',
-      ...(endTogether(seats)
-        ? [
-            'WARNING: all terms end within 60 days of each other. Renew some of them for longer, so that enough seats can always vote.',
-          ]
-        : []),
-    ].join('\n'),
   }
 }

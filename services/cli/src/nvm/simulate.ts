@@ -1,69 +1,76 @@
-import { amountText, assetAt } from '@nexus/cover/onchain/asset'
+import { amountText } from '@nexus/cover/onchain/asset'
 import { parseCalls } from '@nexus/governance/calls-file'
-import { contractsOf, governanceOf } from '@nexus/governance/contracts'
-import { readDecision } from '@nexus/governance/decisions'
-import { asNvmReads, decodeCalls } from '@nexus/governance/decode'
-import { ETHER, readMoney } from '@nexus/governance/money'
-import { type Outcome, simulateAs } from '@nexus/governance/rail/simulate'
+import { contractsOf } from '@nexus/governance/contracts'
+import { ETHER, readUnit } from '@nexus/governance/money'
+import { parseDecisionId } from '@nexus/governance/nvm/module'
+import type { BalanceChange } from '@nexus/governance/rail/effects'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { openFork } from '@nexus/runtime/localchain/fork'
-import { zeroAddress } from 'viem'
+import { type Hex, zeroAddress } from 'viem'
 import { argsText, namer } from '../rail/text.ts'
+import { optional } from '../shared/fields.ts'
 import { readJson } from '../shared/files.ts'
-import { type LookOptions, look } from '../shared/look.ts'
 import type { Network } from '../shared/network.ts'
-import { emit, listed, rows } from '../shared/output.ts'
-import { unforkable } from '../shared/unforkable.ts'
-import { callRows } from './actions.ts'
-import { parseDecisionId } from './options.ts'
+import { listed, rows } from '../shared/output.ts'
+import { query } from '../shared/query.ts'
+import { DECISION } from './options.ts'
+import { callRows } from './rows.ts'
 
-/** Runs the calls as the Safe. Votes, the guards and the constitution are not checked. @throws NexusError `refused` */
-export async function simulateDecision(options: LookOptions & { decision?: string; calls?: string }): Promise<void> {
-  if ((options.decision === undefined) === (options.calls === undefined))
+export const simulate = query({
+  description:
+    'Run the calls of a decision on a fork of the chain, and show whose money and which roles change. Nothing is sent.',
+  example: `--decision ${DECISION} --rpc $RPC_URL`,
+  options: {
+    decision: optional('id', 'ID of the decision', parseDecisionId),
+    calls: optional('file', 'Instead of --decision: calls in the format of `nexus nvm open --calls`'),
+  },
+  read: ({ decision, calls }, network) => showSimulation(network, decision, calls),
+  json: ({ document }) => document,
+  text: ({ text }) => text,
+})
+
+/** @throws NexusError `refused` */
+export async function showSimulation(network: Network, decisionId: Hex | undefined, file: string | undefined) {
+  if ((decisionId === undefined) === (file === undefined))
     throw inputError('usage', 'nothing to simulate: give either --decision ID or --calls FILE')
-  const id = options.decision === undefined ? null : parseDecisionId(options.decision)
-  const wanted = options.calls === undefined ? null : await readJson(options.calls)
-  await look(options, async network => {
-    const { client, manifest } = network
-    const { safe } = governanceOf(manifest)
-    const contracts = contractsOf(manifest)
-    const decision = id && (await readDecision(network, id))
-    const calls = decision ? decision.calls : await decodeCalls(asNvmReads(network), parseCalls(wanted, contracts))
-    const { number, timestamp } = await client.getBlock()
-    const at = Math.max(Number(timestamp), decision?.readyAt ?? 0)
-    const source = { url: `${client.transport.url}`, chainId: manifest.chainId, blockNumber: Number(number) }
-    const fork = await openFork(source).catch(unforkable)
-    const { refused, balances, roles } = await simulateAs(fork.request, safe, calls, at)
-      .catch(unforkable)
-      .finally(() => fork.close())
-    if (refused) {
-      const why = refused.reason ? `${refused.reason}(${refused.args.join(', ')})` : 'no known reason'
-      const message = `call ${(refused.index ?? 0) + 1} would be refused, and so the whole decision: ${why}`
-      throw verificationError('refused', message, { ...refused })
-    }
-    const nameOf = namer(contracts)
-    // an award of the commons moves no token until it is collected
-    const money = await readMoney(network, calls)
-    const changes = await Promise.all(balances.map(one => changeText(network, one, nameOf(one.account))))
-    emit(options.json === true, { blockNumber: number, at: formatUtcSeconds(at), balances, roles, money }, () =>
-      rows(`Simulated execution at ${formatUtcSeconds(at)}`, [
-        ...callRows(calls),
-        ...listed('balances', changes.length > 0 ? changes : ['none changes at once']),
-        ...listed(
-          'pays or awards',
-          money.map(({ to, assets, token }) => `${amountText(assets, token)} to ${nameOf(to)}`),
-        ),
-        ...listed(
-          'roles',
-          roles.map(({ contract, event, args }) => `${nameOf(contract)}: ${event} ${argsText(args)}`),
-        ),
-      ]),
-    )
+  const { client, manifest } = network
+  const contracts = contractsOf(manifest)
+  // The simulator is large, and no other command of the group needs it.
+  const { simulateDecision } = await import('@nexus/lib/actions/simulate-decision')
+  const { openFork } = await import('@nexus/runtime/localchain/fork')
+  const { blockNumber, at, calls, money, refused, changes } = await simulateDecision(client, {
+    manifest,
+    decisionId,
+    calls: file === undefined ? undefined : parseCalls(await readJson(file), contracts),
+    openFork,
   })
+  if (refused) {
+    const why = refused.reason ? `${refused.reason}(${refused.args.join(', ')})` : 'no known reason'
+    const message = `call ${(refused.index ?? 0) + 1} would be refused, and so the whole decision: ${why}`
+    throw verificationError('refused', message, { ...refused })
+  }
+  if (!changes) throw new Error('a simulation on a fork has no changes')
+  const { balances, roles } = changes
+  const name = namer(contracts)
+  const moved = await Promise.all(balances.map(one => changeText(network, one, name(one.account))))
+  return {
+    document: { blockNumber, at: formatUtcSeconds(at), balances, roles, money },
+    text: rows(`Simulated execution at ${formatUtcSeconds(at)}`, [
+      ...callRows(calls),
+      ...listed('balances', moved.length > 0 ? moved : ['none changes at once']),
+      ...listed(
+        'pays or awards',
+        money.map(({ to, assets, token }) => `${amountText(assets, token)} to ${name(to)}`),
+      ),
+      ...listed(
+        'roles',
+        roles.map(({ contract, event, args }) => `${name(contract)}: ${event} ${argsText(args)}`),
+      ),
+    ]),
+  }
 }
 
-async function changeText(network: Network, { token, change }: Outcome['balances'][number], who: string) {
-  const unit = token === zeroAddress ? ETHER : await assetAt(network, token)
+async function changeText(network: Network, { token, change }: BalanceChange, who: string) {
+  const unit = token === zeroAddress ? ETHER : await readUnit(network, token)
   return change > 0n ? `${who} gets ${amountText(change, unit)}` : `${who} loses ${amountText(-change, unit)}`
 }

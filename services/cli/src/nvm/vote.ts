@@ -1,18 +1,65 @@
-import { type BallotFile, ballotDocument, readBallot } from '@nexus/governance/ballot-file'
-import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
+import { type BallotFile, ballotDocument } from '@nexus/governance/ballot-file'
 import { ballotDigest, ballotTypedData, datedBallotTypedData, shortId } from '@nexus/governance/decision'
+import { requireContractOwner } from '@nexus/governance/nvm/holder'
 import { safeBatch } from '@nexus/governance/safe-batch'
+import { requireSeat } from '@nexus/governance/seats'
 import { inputError } from '@nexus/kit/errors'
-import { formatUtcSeconds } from '@nexus/kit/time'
-import { toAccount } from 'viem/accounts'
-import type { WriteOptions } from '../shared/act.ts'
-import { readJson, requireAbsent, writeJson } from '../shared/files.ts'
-import { openNetwork, reading } from '../shared/network.ts'
-import { emit } from '../shared/output.ts'
+import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
+import { type PrepareVoteOnDecisionReturnType, prepareVoteOnDecision } from '@nexus/lib/actions/vote-on-decision'
+import { action } from '../shared/define.ts'
+import { sending } from '../shared/example.ts'
+import { flag, optional } from '../shared/fields.ts'
+import { requireAbsent, writeJson } from '../shared/files.ts'
+import { openNetwork } from '../shared/network.ts'
+import { emit, rows } from '../shared/output.ts'
 import { asVerdict } from '../shared/refusal.ts'
-import { act, actAsAnyone } from './acting.ts'
-import { planCast, planRelay, seatAt } from './actions.ts'
+import { transact, type WriteOptions, writeOptions } from '../shared/transact.ts'
+import type { Deps, Plan } from '../shared/write.ts'
 import { type BallotOptions, ballotOf, completeBallot, exportBallot, signedBy, withEnd } from './ballot.ts'
+import { holderOptions, holderUnlessOwner } from './holder.ts'
+import { DECISION, rationaleOptions } from './options.ts'
+import { showRelays } from './relay.ts'
+import { decisionRows } from './rows.ts'
+import { bySeat, hinted } from './settings.ts'
+
+export const voteCommand = action({
+  description:
+    'Vote on a decision on behalf of a seat, on chain or into a signed ballot file that anyone can send later. Only the holder of the seat can do this.',
+  example: `--decision ${DECISION} --seat 2 --choice yes --rationale "The evidence is final" ${sending}`,
+  options: {
+    decision: optional('id', 'ID of the decision'),
+    seat: optional('n', 'Number of the seat that votes, as listed by `nexus nvm seats`'),
+    choice: optional('choice', 'yes, no, abstain, veto or recuse'),
+    ...rationaleOptions,
+    export: optional(
+      'file',
+      'Write a signed ballot to this new file and send nothing. Works offline with --chain-id, --module and --epoch',
+    ),
+    forSafe: optional(
+      'file',
+      "If the seat belongs to a Safe: write the vote to this new file for the Transaction Builder in Safe's app, where the owners sign it. Needs no key",
+    ),
+    until: optional(
+      'time',
+      'End of a signed ballot, such as 2026-03-20T00:00:00Z. Nobody can send it after that (default: the end of the decision)',
+    ),
+    chainId: optional('n', 'Chain ID, if there is no manifest'),
+    module: optional('address', 'Address of the NVM module, if there is no manifest'),
+    epoch: optional('n', 'Epoch of the seat, if there is no --rpc; `nexus nvm seats` shows it'),
+    withdrawals: optional(
+      'n',
+      'With --until: how often the seat has withdrawn ballots of this decision, if there is no --rpc (default: 0)',
+    ),
+    digestOnly: flag(
+      'Print the digest instead of signing it, for a wallet or device that signs elsewhere. Add --export to keep the unsigned ballot',
+    ),
+    ballot: optional('file', 'Unsigned ballot file to complete with --signature'),
+    signature: optional('hex', 'With --ballot: signature that was made elsewhere'),
+    ...holderOptions,
+    ...writeOptions,
+  },
+  run: vote,
+})
 
 export interface VoteOptions extends WriteOptions, Partial<BallotOptions> {
   export?: string
@@ -45,40 +92,71 @@ export async function vote(options: VoteOptions): Promise<void> {
     await exportBallot(options.export, ballot)
     return tell(options, ballot, exportedText(options.export, ballot))
   }
-  await act(options, async deps => {
-    const { owner } = await seatAt(deps.network, unsigned.seatId)
-    // an owner's own transaction needs no signature beside it; any other key signs, and is carried
-    if (owner !== deps.account.address || options.pem) {
-      const ballot = await signedBy(await withEnd(unsigned, wanted), wanted)
-      return planRelay(deps, [{ ballot, where: 'the ballot' }])
-    }
-    if (options.until !== undefined)
-      throw inputError(
-        'usage',
-        'your vote counts as soon as you send it, so it takes no end: leave out --until, or add --export FILE',
-      )
-    return planCast(deps, unsigned)
-  })
+  await transact(options, deps => planVote(deps, unsigned, wanted), bySeat)
 }
 
-/** The vote of a seat whose owner is a Safe: its own owners sign and send it in Safe's app. */
+const toVote = ({ decisionId, seatId, choice, rationale }: BallotFile) => ({
+  decisionId,
+  seatId,
+  choice,
+  rationale: rationale ?? '',
+})
+
+async function planVote({ network, account }: Deps, unsigned: BallotFile, options: BallotOptions): Promise<Plan> {
+  const { client, manifest } = network
+  const seat = await hinted(() => requireSeat(network, unsigned.seatId))
+  const holder = (await holderUnlessOwner(account.address, seat, options)) ?? undefined
+  if (!holder && options.until !== undefined)
+    throw inputError(
+      'usage',
+      'your vote counts as soon as you send it, so it takes no end: leave out --until, or add --export FILE',
+    )
+  const deadlineAt = options.until === undefined ? undefined : parseUtcSeconds(options.until)
+  const prepared = await hinted(() =>
+    prepareVoteOnDecision(client, { manifest, account, ...toVote(unsigned), holder, deadlineAt }),
+  )
+  const { calls, decision, ballot } = prepared
+  return holder ? showRelays([{ calls, decision, ballots: [ballot] }]) : showCast(prepared)
+}
+
+type Cast = Omit<PrepareVoteOnDecisionReturnType, 'ballot'> & { ballot: Pick<BallotFile, 'choice' | 'rationaleHash'> }
+
+export function showCast({ calls, decision, seat: { seatId, owner }, ballot: { choice, rationaleHash } }: Cast): Plan {
+  return {
+    calls,
+    effects: {
+      decisionId: decision.id,
+      class: decision.class,
+      state: decision.state,
+      calls: decision.calls,
+      ballots: [{ seatId, choice, rationaleHash }],
+    },
+    text: rows(`Vote ${choice} for seat ${seatId}`, [
+      ...decisionRows(decision),
+      ['seat', `${seatId}, owned by ${owner}`],
+      ['rationale', rationaleHash],
+    ]),
+  }
+}
+
+/** Writes the vote of a seat whose owner is a Safe. Its own owners sign and send it in Safe's app. */
 async function exportForSafe(file: string, ballot: BallotFile, options: VoteOptions): Promise<void> {
   const { seatId, choice, decisionId, rationale } = ballot
   await requireAbsent(file)
   const network = await openNetwork(options)
-  const { owner } = await seatAt(network, seatId)
-  if (!(await reading(() => network.client.getCode({ address: owner }))))
-    throw inputError(
-      'not-a-safe',
-      `seat ${seatId} belongs to ${owner}, which is a key and not a Safe: leave out --for-safe, and vote with that key`,
-      { seatId, owner },
-    )
-  const { calls, effects, text } = await asVerdict(() =>
-    planCast({ network, account: toAccount(owner), abi: eventsAndErrorsAbi }, ballot),
+  const { client, manifest } = network
+  const owner = await hinted(() => requireContractOwner(network, seatId))
+  const { calls, effects, text } = showCast(
+    await asVerdict(() => prepareVoteOnDecision(client, { manifest, account: owner, ...toVote(ballot) })),
   )
-  const about = { name: `Vote ${choice} on ${shortId(decisionId)}`, description: `${rationale}` }
-  const { chainId } = network.manifest
-  await writeJson(file, safeBatch({ chainId, safe: owner, createdAtMs: Date.now(), ...about }, calls))
+  const batch = {
+    chainId: manifest.chainId,
+    safe: owner,
+    createdAtMs: Date.now(),
+    name: `Vote ${choice} on ${shortId(decisionId)}`,
+    description: `${rationale}`,
+  }
+  await writeJson(file, safeBatch(batch, calls))
   emit(options.json === true, { effects, file }, () =>
     [text, `Wrote ${file}. In Safe's app, open ${owner}, then the Transaction Builder, and drop the file there.`].join(
       '\n',
@@ -96,10 +174,4 @@ function tell({ json }: VoteOptions, ballot: BallotFile, text: string): void {
   const toSign = ballot.end ? datedBallotTypedData(ballot, ballot, ballot.end) : ballotTypedData(ballot, ballot)
   const typedData = ballot.signature === null ? { typedData: toSign } : {}
   emit(json === true, { ballot: ballotDocument(ballot), ...typedData }, () => text)
-}
-
-export async function relay(files: string[], options: WriteOptions): Promise<void> {
-  const ballots: { ballot: BallotFile; where: string }[] = []
-  for (const file of files) ballots.push({ ballot: await readBallot(await readJson(file), file), where: file })
-  await actAsAnyone(options, deps => planRelay(deps, ballots))
 }

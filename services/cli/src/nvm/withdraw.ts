@@ -1,43 +1,38 @@
-import { withdrawalTypedData } from '@nexus/governance/decision'
-import { readDecision, readWithdrawals } from '@nexus/governance/decisions'
-import { requireLostSeats } from '@nexus/governance/lost-seats'
-import { hashTypedData } from 'viem'
-import type { WriteOptions } from '../shared/act.ts'
-import { reading } from '../shared/network.ts'
+import { parseDecisionId } from '@nexus/governance/nvm/module'
+import { planWithdrawal } from '@nexus/governance/nvm/vote'
+import { requireSeat } from '@nexus/governance/seats'
+import type { Hex } from 'viem'
+import { required } from '../shared/fields.ts'
 import { rows } from '../shared/output.ts'
+import { transaction } from '../shared/transaction.ts'
 import { type Deps, type Plan, simulate } from '../shared/write.ts'
-import { act } from './acting.ts'
-import { decisionRows, moduleAt, onModule, seatAt } from './actions.ts'
-import { type HolderOptions, seatSignature } from './holder.ts'
-import { parseDecisionId, parseSeatId } from './options.ts'
+import { type HolderOptions, holderOptions, holderUnlessOwner } from './holder.ts'
+import { DECISION, parseSeatId } from './options.ts'
+import { decisionRows } from './rows.ts'
+import { bySeat, hinted } from './settings.ts'
 
-export interface WithdrawOptions extends WriteOptions, HolderOptions {
-  decision: string
-  seat: string
-}
+export const withdraw = transaction({
+  description:
+    'Make void what a seat has signed for a decision and nobody has sent. The seat can vote again. Only the holder of the seat can do this.',
+  example: `--decision ${DECISION} --seat 2`,
+  options: {
+    decision: required('id', 'ID of the decision', parseDecisionId),
+    seat: required('n', 'Number of the seat, as listed by `nexus nvm seats`', parseSeatId),
+    ...holderOptions,
+  },
+  ...bySeat,
+  plan: (input, deps) => planWithdraw(deps, input.decision, input.seat, input),
+})
 
-export const withdraw = (options: WithdrawOptions): Promise<void> => act(options, deps => planWithdraw(deps, options))
-
-/** Takes back the vote of a seat, and makes void what it has signed for a decision and nobody has submitted. */
-async function planWithdraw(deps: Deps, options: WithdrawOptions): Promise<Plan> {
+export async function planWithdraw(deps: Deps, decisionId: Hex, seatId: number, keys: HolderOptions): Promise<Plan> {
   const { network, account } = deps
-  const [decisionId, seatId] = [parseDecisionId(options.decision), parseSeatId(options.seat)]
-  const seat = await seatAt(network, seatId)
-  const instead =
-    'a signed ballot stays valid while the decision is open. Vote with `nexus nvm vote` before anyone sends it: only the first vote of a seat counts'
-  await reading(() => requireLostSeats(network, instead))
-  const decision = await reading(() => readDecision(network, decisionId))
-  const withdrawals = await reading(() => readWithdrawals(network, decisionId, seatId))
-  const message = { decisionId, seatId, seatEpoch: seat.epoch, withdrawals }
-  const digest = hashTypedData(withdrawalTypedData(moduleAt(network), message))
-  const signature = await seatSignature(account.address, seat, options, digest)
-  const call = onModule(network, `withdraw ballots of seat ${seatId}`, 'withdrawBallots', [
-    ...[decisionId, seatId, signature],
-  ])
+  const seat = await hinted(() => requireSeat(network, seatId))
+  const holder = await holderUnlessOwner(account.address, seat, keys)
+  const { call, decision, withdrawals } = await hinted(() => planWithdrawal(network, seat, decisionId, holder))
   await simulate(deps, call)
   return {
     calls: [call],
-    effects: { decisionId, seatId, withdrawals: withdrawals + 1 },
+    effects: { decisionId, seatId, withdrawals },
     text: rows(`Withdraw the vote of seat ${seatId}, and all that it has signed for this decision`, [
       ...decisionRows(decision),
       ['seat', `${seatId}, owned by ${seat.owner}`],

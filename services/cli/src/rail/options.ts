@@ -1,57 +1,57 @@
-import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { railsOf } from '@nexus/governance/contracts'
-import { type ProposalFile, parseProposal } from '@nexus/governance/rail/proposal'
-import { type Created, findProposal, findRail, type Rail } from '@nexus/governance/rail/read'
+import { parseProposal } from '@nexus/governance/rail/proposal'
+import { type Rail, resolveRail } from '@nexus/governance/rail/read'
 import { inputError } from '@nexus/kit/errors'
-import type { Command } from 'commander'
+import type { GetRailProposalParameters } from '@nexus/lib/actions/get-rail-proposal'
+import { optional, required } from '../shared/fields.ts'
 import { readJson, readText } from '../shared/files.ts'
+import { type Hints, withHints } from '../shared/hints.ts'
 import { type Network, reading } from '../shared/network.ts'
+import type { TransactSettings } from '../shared/transact.ts'
+
+export const RAIL = 'Number of the rail, or address of its governor (default: the only rail)'
+export const PROPOSAL = 'ID of the proposal, or the file that `nexus rail propose` wrote'
+export const CALLS =
+  'a JSON list of {to, value?, data} or {contract, function, args?, value?}. Contracts go by their names in the manifest, or are RailGovernor, RailTimelock, RailMembership or RailTreasury; write large integers as decimal strings'
+export const PROPOSAL_ID = '0x7b20e95ac41d86f3057be2c9a8d41f60b35e97c1d02f84a6be719c3d5f08a264'
 
 export interface RailOptions {
   rail?: string
 }
 
-export const withRail = (command: Command): Command =>
-  command.option('--rail <number|governor>', 'Number of the rail, or address of its governor (default: the only rail)')
+export const railOptions = { rail: optional('number|governor', RAIL) }
+export const proposalField = required('proposal', PROPOSAL)
 
-/** @throws NexusError `no-rail`: there is none, or there are several and none is named */
-export async function railIn(network: Network, text: string | undefined): Promise<Rail> {
-  if (text !== undefined) return reading(() => findRail(network, text))
-  const factory = { address: railsOf(network.manifest).factory, abi: railFactoryAbi } as const
-  const count = await reading(() => network.client.readContract({ ...factory, functionName: 'railCount' }))
-  if (count === 1n) return reading(() => findRail(network, '1'))
-  throw inputError(
-    'no-rail',
-    count === 0n
-      ? 'there are no rails yet: open one with `nexus rail open`'
-      : `there are ${count} rails: choose one with --rail 1 to --rail ${count}`,
-    {
-      count,
-    },
-  )
+export const byMember = { requires: railsOf } satisfies TransactSettings
+export const byAnyone = { requires: railsOf, sender: 'anyone' } satisfies TransactSettings
+
+const hints: Hints = {
+  'no-rail': ({ count }) =>
+    count === 0n ? 'open one with `nexus rail open`' : `choose one with --rail 1 to --rail ${count}`,
+  'no-description': () => 'give the reason for the proposal with --description',
 }
 
-/** A proposal by its id, whose content the chain has, or by its file. */
-export async function proposalIn(
-  network: Network,
-  { rail: named }: RailOptions,
+/** Runs an action or a read, and names this group's flags in its errors. */
+export const hinted = <T>(work: () => Promise<T>): Promise<T> => withHints(hints, () => reading(work))
+
+/** @throws NexusError `no-rail`: there is none, or there are several and none is named */
+export const railIn = (network: Network, text: string | undefined): Promise<Rail> =>
+  hinted(() => resolveRail(network, text))
+
+/** Parses the ID of a proposal, or reads its file, which also names the rail. @throws NexusError `bad-proposal`, `another-chain` */
+export async function readProposalReference(
+  { manifest }: Network,
+  rail: string | undefined,
   text: string,
-): Promise<{ rail: Rail; created: Created }> {
-  if (/^(0x[0-9a-fA-F]{1,64}|\d{1,78})$/.test(text)) {
-    const rail = await railIn(network, named)
-    return { rail, created: await reading(() => findProposal(network, rail, BigInt(text))) }
-  }
-  const file: ProposalFile = parseProposal(await readJson(text))
-  if (file.chainId !== network.manifest.chainId)
-    throw inputError(
-      'another-chain',
-      `${text}: this proposal is for chain ${file.chainId}, the manifest for chain ${network.manifest.chainId}`,
-      {
-        ...{ file: text, expected: network.manifest.chainId, actual: file.chainId },
-      },
-    )
-  const rail = await railIn(network, file.governor)
-  return { rail, created: await reading(() => findProposal(network, rail, file.proposalId)) }
+): Promise<GetRailProposalParameters> {
+  if (/^(0x[0-9a-fA-F]{1,64}|\d{1,78})$/.test(text)) return { manifest, rail, proposalId: BigInt(text) }
+  const { chainId, governor, proposalId } = parseProposal(await readJson(text))
+  if (chainId === manifest.chainId) return { manifest, rail: governor, proposalId }
+  throw inputError(
+    'another-chain',
+    `${text}: this proposal is for chain ${chainId}, the manifest for chain ${manifest.chainId}`,
+    { file: text, expected: manifest.chainId, actual: chainId },
+  )
 }
 
 /** Words, or a file of words when there is one with that name. */

@@ -1,110 +1,63 @@
-import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
-import type { Call } from '@nexus/governance/class-table'
-import { railsOf } from '@nexus/governance/contracts'
-import { declaration, type Effects } from '@nexus/governance/rail/effects'
-import {
-  actionArgs,
-  type Content,
-  citation,
-  claimedBy,
-  type ProposalFile,
-  proposalIdOf,
-} from '@nexus/governance/rail/proposal'
-import { type Created, type Rail, readContent, readProposal } from '@nexus/governance/rail/read'
-import { type Hex, zeroAddress } from 'viem'
-import { reading } from '../shared/network.ts'
+/** Shows the SDK's prepared calls to the user who confirms them. */
+import type { ProposalPlan, Support } from '@nexus/governance/rail/calls'
+import { prepareCancelRailProposal } from '@nexus/lib/actions/cancel-rail-proposal'
+import { prepareExecuteRailProposal } from '@nexus/lib/actions/execute-rail-proposal'
+import type { GetRailProposalParameters } from '@nexus/lib/actions/get-rail-proposal'
+import { prepareQueueRailProposal } from '@nexus/lib/actions/queue-rail-proposal'
+import { prepareVoteOnRailProposal } from '@nexus/lib/actions/vote-on-rail-proposal'
+import { effectRows } from '../nvm/rows.ts'
 import { rows } from '../shared/output.ts'
-import { type Deps, type Plan, type PlannedCall, simulate } from '../shared/write.ts'
-import { contentRows, proposalText } from './text.ts'
+import type { Deps, Plan } from '../shared/write.ts'
+import { hinted } from './options.ts'
+import { contentRows, describedDocument, proposalText } from './text.ts'
 
-const onGovernor = ({ governor }: Rail, functionName: string, args: readonly unknown[]): PlannedCall => ({
-  ...{ label: functionName, address: governor, abi: railGovernorAbi, functionName, args },
-})
-
-export interface Wanted {
-  calls: readonly Call[]
-  description: string
-  aepIds: readonly Hex[]
-  effects: Effects | null
-}
-
-/** Citation first, declaration of effects last, the proposer's name in the text. */
-export async function planProposal(
-  deps: Deps,
-  rail: Rail,
-  { calls, description, aepIds, effects }: Wanted,
-): Promise<Plan & { file: ProposalFile }> {
-  const { network, account } = deps
-  const { evidenceGuard, effectsGuard } = railsOf(network.manifest)
-  const content: Content = {
-    calls: [
-      ...(aepIds.length ? [citation(evidenceGuard, aepIds)] : []),
-      ...calls,
-      ...(effects ? [declaration(effectsGuard, effects)] : []),
-    ],
-    // who only looks has no name yet, and so another id than who then proposes
-    description: account.address === zeroAddress ? description : claimedBy(account.address, description),
-  }
-  const [targets, values, payloads] = actionArgs(content)
-  const call = onGovernor(rail, 'propose', [targets, values, payloads, content.description])
-  const view = await reading(() => readContent(network, rail, content))
-  await simulate(deps, call)
-  const proposalId = proposalIdOf(content)
+export function showProposing(plan: ProposalPlan): Plan {
+  const { calls, proposalId, railId, proposal, content } = plan
   return {
-    calls: [call],
-    effects: { proposalId, rail: rail.id, governor: rail.governor, description: content.description, ...view },
-    text: rows(`Propose to rail ${rail.id}`, [['proposal', `${proposalId}`], ...contentRows(view)]),
-    file: { chainId: network.manifest.chainId, governor: rail.governor, proposalId, ...content },
+    calls,
+    effects: { proposalId, rail: railId, governor: proposal.governor, description: proposal.description, ...content },
+    text: rows(`Propose to rail ${railId}`, [
+      ['proposal', `${proposalId}`],
+      ...effectRows(plan),
+      ...contentRows(content),
+    ]),
   }
 }
-
-/** As in GovernorCountingSimple. */
-export const supports = { against: 0, for: 1, abstain: 2 } as const
-export type Support = keyof typeof supports
 
 export async function planVote(
-  deps: Deps,
-  rail: Rail,
-  created: Created,
-  { support, reason }: { support: Support; reason: string | undefined },
+  { network, account }: Deps,
+  reference: GetRailProposalParameters,
+  support: Support,
+  reason: string | undefined,
 ): Promise<Plan> {
-  const { client } = deps.network
-  const view = await reading(() => readProposal(deps.network, rail, created))
-  const args = [created.proposalId, supports[support]] as const
-  const call =
-    reason === undefined
-      ? onGovernor(rail, 'castVote', args)
-      : onGovernor(rail, 'castVoteWithReason', [...args, reason])
-  await simulate(deps, call)
-  const votes = await reading(() =>
-    client.readContract({
-      ...{ address: rail.governor, abi: railGovernorAbi, functionName: 'getVotes' },
-      args: [deps.account.address, BigInt(view.snapshot)],
-    } as const),
+  const { calls, proposal, votes } = await hinted(() =>
+    prepareVoteOnRailProposal(network.client, { ...reference, account, support, reason }),
   )
-  const own = `${votes} votes ${support}${votes === 0n ? ': this account had no votes when the voting period started' : ''}`
+  const weight = `${votes} votes ${support}${votes === 0n ? ': this account had no votes when the voting period started' : ''}`
   return {
-    calls: [call],
-    effects: { proposalId: created.proposalId, support, votes, reason: reason ?? null, proposal: view },
-    text: `${proposalText(view)}\n${rows('Vote', [['weight', own]])}`,
+    calls,
+    effects: { proposalId: proposal.id, support, votes, reason: reason ?? null, proposal: describedDocument(proposal) },
+    text: `${proposalText(proposal)}\n${rows('Vote', [['weight', weight]])}`,
   }
 }
 
-const titles = { queue: 'Queue', execute: 'Execute', cancel: 'Cancel' } as const
+const steps = {
+  queue: { title: 'Queue', prepare: prepareQueueRailProposal },
+  execute: { title: 'Execute', prepare: prepareExecuteRailProposal },
+  cancel: { title: 'Cancel', prepare: prepareCancelRailProposal },
+}
+export type Step = keyof typeof steps
 
-/** The call that moves a proposal on, or ends it: the whole content is in the call. */
 export async function planStep(
-  deps: Deps,
-  rail: Rail,
-  created: Created,
-  step: 'queue' | 'execute' | 'cancel',
+  { network, account }: Deps,
+  reference: GetRailProposalParameters,
+  step: Step,
 ): Promise<Plan> {
-  const view = await reading(() => readProposal(deps.network, rail, created))
-  const call = onGovernor(rail, step, actionArgs(created))
-  await simulate(deps, call)
+  const { title, prepare } = steps[step]
+  const { calls, proposal } = await hinted(() => prepare(network.client, { ...reference, account }))
   return {
-    calls: [call],
-    effects: { proposalId: created.proposalId, step, proposal: view },
-    text: `${proposalText(view)}\n${rows(titles[step], [['proposal', `${created.proposalId}`]])}`,
+    calls,
+    effects: { proposalId: proposal.id, step, proposal: describedDocument(proposal) },
+    text: `${proposalText(proposal)}\n${rows(title, [['proposal', `${proposal.id}`]])}`,
   }
 }

@@ -1,10 +1,12 @@
 import type { Call } from '@nexus/governance/class-table'
 import type { Named } from '@nexus/governance/contracts'
 import { callLines, type DecodedCall } from '@nexus/governance/decode'
-import type { ProposalView, RailView, readContent } from '@nexus/governance/rail/read'
+import type { RailProposalDescription } from '@nexus/governance/rail/describe'
+import type { RailView, readContent } from '@nexus/governance/rail/read'
 import type { Simulation } from '@nexus/governance/rail/simulate'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { zeroAddress } from 'viem'
+import { effectRows } from '../nvm/rows.ts'
 import { listed, type Row, rows } from '../shared/output.ts'
 
 const counted = (n: number, unit: string) => `${n} ${unit}${n === 1 ? '' : 's'}`
@@ -39,25 +41,35 @@ export const contentRows = ({
   ['operation ID', operationId],
 ]
 
-/** Of a proposal that replaces the guardian. */
-function guardianRows({ state, replacement }: ProposalView): Row[] {
+/** The description, with the field names that `--json` has always had. */
+export const describedDocument = ({ votingStartsAt, votingEndsAt, readyAt, ...proposal }: RailProposalDescription) => ({
+  ...proposal,
+  description: proposal.untrusted.description,
+  snapshot: votingStartsAt,
+  deadline: votingEndsAt,
+  eta: readyAt ?? 0,
+})
+
+/** Rows for a proposal that replaces the guardian. */
+function guardianRows({ state, replacement }: RailProposalDescription): Row[] {
   if (!replacement || !['succeeded', 'queued'].includes(state)) return []
   if (replacement.objected) return [['guardian', 'has objected']]
   const when = state === 'queued' ? 'until this is executed' : 'once this is queued'
   return [['guardian', `${replacement.guardian} can object ${when}, with \`nexus rail object\``]]
 }
 
-export function proposalText(view: ProposalView): string {
+export function proposalText(view: RailProposalDescription): string {
   const { votes } = view
   return rows(`Proposal ${view.id}: ${view.state}`, [
     ['proposer', view.proposer],
-    ...listed('description', view.description.replaceAll('\n', ' / ').match(/.{1,110}/g) ?? []),
+    ...listed('description', `"${view.untrusted.rationale.replaceAll('\n', ' / ')}"`.match(/.{1,110}/g) ?? []),
+    ...effectRows(view),
     ...contentRows(view),
     [
       'votes',
       `${votes.for} for, ${votes.against} against, ${votes.abstain} abstain${votes.quorum === null ? '' : `; quorum ${votes.quorum}`}`,
     ],
-    ['voting', `${formatUtcSeconds(view.snapshot)} to ${formatUtcSeconds(view.deadline)}`],
+    ['voting', `${formatUtcSeconds(view.votingStartsAt)} to ${formatUtcSeconds(view.votingEndsAt)}`],
     ...(view.track === 'rail and NVM'
       ? [['NVM', view.consented ? 'has consented' : 'has not consented'] as const]
       : []),
@@ -66,7 +78,10 @@ export function proposalText(view: ProposalView): string {
   ])
 }
 
-export function railText({ settings, page, members, ...rail }: RailView, proposals: readonly ProposalView[]): string {
+export function railText(
+  { settings, page, members, ...rail }: RailView,
+  proposals: readonly RailProposalDescription[],
+): string {
   const head = rows(`Rail ${rail.id}: ${rail.name}`, [
     ['governor', rail.governor],
     ['timelock', `${rail.timelock}, delay ${span(settings.timelockDelaySeconds)}`],
@@ -117,7 +132,11 @@ export const argsText = (args: unknown): string =>
   JSON.stringify(args, (_, v) => (typeof v === 'bigint' ? v.toString() : v)) ?? ''
 
 export function simulationText(
-  { calls, simulation, effectsHash }: { calls: readonly DecodedCall[]; simulation: Simulation; effectsHash: string },
+  {
+    calls,
+    simulation,
+    effectsHash,
+  }: { calls: readonly DecodedCall[]; simulation: Omit<Simulation, 'refused'>; effectsHash: string },
   nameOf: (address: string) => string,
 ): string {
   const { at, gasUsed, balances, roles, slots, effects, leftOut } = simulation

@@ -19,12 +19,16 @@ export interface Spec<A extends Fields, O extends Fields> {
   options?: O
   /** The command serves frozen contracts only. The help lists it apart. */
   legacy?: true
+  /** The help of its group leaves the command out. */
+  hidden?: boolean
   /** Text at the end of the help, before the example. */
   moreHelp?: string
   commands?: Record<string, Definition>
 }
 
 export const LEGACY_HEADING = 'For earlier contracts:'
+
+const hiddenCommands = new WeakSet<Command>()
 
 export function action<A extends Fields = NoFields, O extends Fields = NoFields>(
   spec: Spec<A, O> & { run(input: Input<A> & Input<O>, command: Command): unknown },
@@ -35,6 +39,7 @@ export function action<A extends Fields = NoFields, O extends Fields = NoFields>
     for (const field of Object.values(args)) command.addArgument(toArgument(field))
     addOptions(command, options)
     if (spec.legacy) command.helpGroup(LEGACY_HEADING)
+    if (spec.hidden) hiddenCommands.add(command)
     if (spec.moreHelp) command.addHelpText('after', `\n${spec.moreHelp}`)
     withExample(command, [...path, spec.example].join(' ').trim())
     return command.action(async () => {
@@ -56,7 +61,7 @@ export const group =
     const built = Object.entries(commands).map(([name, define]) => define([...path, name]))
     const isLegacy = (one: Command) => Number(one.helpGroup() === LEGACY_HEADING)
     for (const one of built.sort((a, b) => isLegacy(a) - isLegacy(b)))
-      command.addCommand(one, { isDefault: one.name() === defaultName })
+      command.addCommand(one, { isDefault: one.name() === defaultName, hidden: hiddenCommands.has(one) })
     return command
   }
 
@@ -95,7 +100,7 @@ function toOption(key: string, field: Field): Option {
   if (field.kind === 'repeated') option.argParser((text: string, earlier: string[] = []) => [...earlier, text])
   if (field.kind === 'repeated' && !field.isRequired && !field.absentByDefault) option.default([], 'none')
   if (field.parse.choices) option.choices(field.parse.choices)
-  if (field.default !== undefined) option.default(field.default)
+  if (field.default !== undefined) option.default(field.kind === 'list' ? [field.default] : field.default)
   if (field.env) option.env(field.env)
   if (field.conflicts) option.conflicts(field.conflicts)
   return option

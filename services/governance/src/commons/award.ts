@@ -27,3 +27,6 @@ export const redirectTypedData = (chainId: number, fund: Address) =>
     },
     primaryType: 'Redirect',
   }) as const
+
+/** The shortest time between the end of a milestone's period and the deadline for its evidence. */
+export const MIN_EVIDENCE_SECONDS = 180 * 86_400

@@ -1,3 +1,5 @@
+import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
+import { reading } from '@nexus/cover/onchain/reading'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import type { Address } from 'viem'
 import { grievanceContracts } from './contracts.ts'
@@ -47,4 +49,10 @@ export async function viewReserved(chain: SmallChainReader, respondent: Address)
     chain.client.readContract({ ...bonds, functionName: 'setAsideAt', args }),
   ])
   return { reservedAssets, noticedAssets, setAsideAt }
+}
+
+/** Does the same as `grievanceAssets`, and reads the token's symbol and decimals. */
+export async function readGrievanceToken(chain: SmallChainReader): Promise<{ token: Asset; spender: Address }> {
+  const { asset, spender } = await reading(() => grievanceAssets(chain))
+  return { token: await assetAt(chain, asset), spender }
 }

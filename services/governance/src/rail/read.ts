@@ -48,6 +48,22 @@ export async function findRail({ client, manifest }: Network, text: string): Pro
   return { id, governor, timelock, membership, treasury, votes, name }
 }
 
+/** A rail's number, or the address of its governor. */
+export type RailReference = bigint | number | string
+
+/** Finds a rail or, without a reference, the only one. @throws NexusError `no-rail`, `bad-rail`, `no-such-rail` */
+export async function resolveRail(network: Network, reference?: RailReference): Promise<Rail> {
+  if (reference !== undefined) return findRail(network, `${reference}`)
+  const factory = { address: railsOf(network.manifest).factory, abi: railFactoryAbi } as const
+  const count = await network.client.readContract({ ...factory, functionName: 'railCount' })
+  if (count === 1n) return findRail(network, '1')
+  const message =
+    count === 0n
+      ? 'there are no rails yet: a decision of the NVM opens one'
+      : `there are ${count} rails: choose one from 1 to ${count}`
+  throw inputError('no-rail', message, { count })
+}
+
 const KNOWN_FEES = ['premium', 'payout', 'withdrawal', 'data', 'membership']
 const feeName = (kind: Hex): string => KNOWN_FEES.find(name => keccak256(stringToHex(name)) === kind) ?? kind
 
@@ -189,7 +205,11 @@ export async function findProposal(network: Network, rail: Rail, proposalId: big
   })
 }
 
-export async function readProposal(network: Network, rail: Rail, created: Created) {
+export const readProposal = async (network: Network, rail: Rail, created: Created) =>
+  (await readProposalAndTime(network, rail, created)).view
+
+/** @returns the proposal, and the time of the block for which its `waits` hold */
+export async function readProposalAndTime(network: Network, rail: Rail, created: Created) {
   const { client, manifest } = network
   const { proposalId: id, proposer, description } = created
   const governor = { address: rail.governor, abi: railGovernorAbi } as const
@@ -217,7 +237,8 @@ export async function readProposal(network: Network, rail: Rail, created: Create
     votes: { for: forVotes, against: againstVotes, abstain: abstainVotes, quorum },
     ...{ snapshot: Number(snapshot), deadline: Number(deadline), eta: Number(eta) },
   }
-  return { ...view, waits: waitsFor(view, Number(timestamp)) }
+  const now = Number(timestamp)
+  return { view: { ...view, waits: waitsFor(view, now) }, now }
 }
 export type ProposalView = Awaited<ReturnType<typeof readProposal>>
 
@@ -269,8 +290,11 @@ interface Waiting {
   replacement?: GuardianReplacement | null
 }
 
-/** Of the NVM. A rail replaces its guardian without it, unless the guardian objects in time. */
-function consentFor({ track, consented, replacement }: Waiting, now: number): string[] {
+/** The consent of the NVM that is missing, in English. A rail replaces its guardian without it, unless the guardian objects in time. */
+export function consentFor(
+  { track, consented, replacement }: Pick<Waiting, 'track' | 'consented' | 'replacement'>,
+  now: number,
+): string[] {
   if (track === 'rail alone' || consented) return []
   const consent = 'the consent of the NVM to its operation'
   if (!replacement) return [consent]

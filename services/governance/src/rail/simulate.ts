@@ -20,6 +20,7 @@ import {
 import { formatLog } from 'viem/utils'
 import type { Call } from '../class-table.ts'
 import { eventsAndErrorsAbi } from '../contracts.ts'
+import type { Revert } from '../try-calls.ts'
 import {
   type BalanceChange,
   type declaredBy,
@@ -174,7 +175,7 @@ export async function simulateAs(
   for (const [index, call] of calls.entries()) {
     // a node refuses such a transaction before it runs
     if (call.value > hexToBigInt((await request('eth_getBalance', from, 'latest')) as Hex))
-      return { refused: { index, reason: 'InsufficientBalance', args: [], data: '0x' }, balances: [], roles: [] }
+      return { refused: lacksEther(index), balances: [], roles: [] }
     const ran = await run(request, { from, call, notes: [] }, at)
     if (ran.refused) return { refused: { ...ran.refused, index }, balances: [], roles: [] }
     const coins = call.value > 0n ? [from, call.to].map(account => ({ token: zeroAddress, account })) : []
@@ -304,7 +305,7 @@ async function run(request: Request, { from, call, notes }: Operation, at: numbe
   const gasUsed = Number(receipt.gasUsed)
   if (receipt.status !== '0x1') {
     const { returnValue } = trace
-    const refused = refusalOf((returnValue.startsWith('0x') ? returnValue : `0x${returnValue}`) as Hex)
+    const refused = decodeRefusal((returnValue.startsWith('0x') ? returnValue : `0x${returnValue}`) as Hex)
     return { refused, gasUsed, events: [], touched: { balances: [], slots: [] } }
   }
   const balances = new Map<string, BalanceRef>()
@@ -335,7 +336,16 @@ async function run(request: Request, { from, call, notes }: Operation, at: numbe
   }
 }
 
-function refusalOf(data: Hex): Omit<Refusal, 'index'> {
+/** Names the error of the first call that reverted. */
+export function firstRefusal([first]: readonly Revert[]): Refusal | null {
+  if (!first) return null
+  const { index, data } = first
+  return data === null ? lacksEther(index) : { index, ...decodeRefusal(data) }
+}
+
+const lacksEther = (index: number): Refusal => ({ index, reason: 'InsufficientBalance', args: [], data: '0x' })
+
+function decodeRefusal(data: Hex): Omit<Refusal, 'index'> {
   try {
     const { errorName, args = [] } = decodeErrorResult({ abi: eventsAndErrorsAbi, data })
     return { reason: errorName, args: args.map(String), data }

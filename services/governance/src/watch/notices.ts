@@ -1,15 +1,14 @@
-import { amountText } from '@nexus/cover/onchain/asset'
 import { printable } from '@nexus/kit/printable'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Finding } from '@nexus/runtime/alerts/journal'
-import { assessmentIn } from '../assessment.ts'
 import { type ChoiceName, choiceNames, shortId } from '../decision.ts'
-import { type AnnouncementView, canBeVetoed, type DecisionView } from '../decisions.ts'
+import type { AnnouncementView, DecisionView } from '../decisions.ts'
 import { callLines } from '../decode.ts'
+import { powerText, transferText } from '../effects-text.ts'
 import type { HearingView } from '../grievance/hearing.ts'
 import type { ReplacementView } from '../lost-seats.ts'
 import type { Transfer } from '../money.ts'
-import { textIn } from '../published-text.ts'
+import { type DecisionDescription, describeDecision } from '../nvm/describe.ts'
 
 export interface WatchedDecision extends DecisionView {
   money: readonly Transfer[]
@@ -66,7 +65,9 @@ const short = (text: string): string => (text.length > MAX_LINE ? `${text.slice(
 export function noticesOf(watched: Watched, reader: Reader): Finding[] {
   const { decisions, announcements, replacement, rulings, disputes, now } = watched
   return [
-    ...decisions.flatMap(one => [...openNotices(one, now, reader), ...answerNotice(one, reader)]),
+    ...decisions
+      .map(one => describeDecision(one, one.money))
+      .flatMap(one => [...openNotices(one, now, reader), ...answerNotice(one, reader)]),
     ...announcements.filter(({ state }) => state === 'waiting' || state === 'usable').map(announcementNotice),
     ...(replacement ? [replacementNotice(replacement)] : []),
     ...rulings.map(ruling => rulingNotice(ruling, rulings.length)),
@@ -74,60 +75,64 @@ export function noticesOf(watched: Watched, reader: Reader): Finding[] {
   ]
 }
 
-/** The effects of a decision, as the chain has them. Words of others stay on their line. */
-function contentOf({ id, calls, money, proposal }: WatchedDecision, { page }: Reader): string[] {
-  const { assessment, reason } = assessmentIn(textIn(proposal.rationaleURI, proposal.rationaleHash) ?? '')
+/** The effects of a decision. The proposer's text stays on its line. */
+function contentLines(decision: DecisionDescription, { page }: Reader): string[] {
+  const { id, calls, money, powers, openedBy } = decision
+  const { assessment, rationale, rationaleUrl } = decision.untrusted
   const lines = callLines(calls)
   return [
-    ...(assessment ? [`Read first who could be harmed: ${assessment.url}`] : []),
-    ...money.map(({ to, assets, token }) => `It pays ${amountText(assets, token)} to ${to}.`),
+    ...(assessment
+      ? [`Read first who could be harmed: ${assessment.url}`, `Its hash must be ${assessment.hash}.`]
+      : []),
+    ...powers.map(power => `It gives ${powerText(power)}.`),
+    ...money.map(transfer => `It pays ${transferText(transfer)}.`),
     ...lines.slice(0, MAX_LINES),
     ...(lines.length > MAX_LINES ? [`and ${lines.length - MAX_LINES} more lines`] : []),
-    ...(reason ? [`Seat ${proposal.seatId} says why: ${reason}`] : []),
+    ...(rationale ? [`Seat ${openedBy} says why: ${rationale}`] : []),
+    ...(rationaleUrl ? [`Seat ${openedBy} says why at: ${rationaleUrl}`] : []),
     page ? `${page}/#/decision/${id}` : `nexus nvm show --decision ${id}`,
   ].map(line => `    ${short(printable(line))}`)
 }
 
-const answerOf = ({ tally }: DecisionView, seat: number): ChoiceName | undefined =>
+const answerOf = ({ tally }: DecisionDescription, seat: number): ChoiceName | undefined =>
   choiceNames.find(choice => tally[choice].includes(seat))
 
-function openNotices(decision: WatchedDecision, now: number, reader: Reader): Finding[] {
-  const { id, state, rule, tally, expiresAt, readyAt } = decision
+function openNotices(decision: DecisionDescription, now: number, reader: Reader): Finding[] {
+  const { id, rule, next } = decision
   const { seat } = reader
+  if (!next) return []
   const notice = (kind: string, first: string): Finding => ({
-    ...{ kind, subject: id },
-    message: [first, ...contentOf(decision, reader)].join('\n'),
+    kind,
+    subject: id,
+    message: [first, ...contentLines(decision, reader)].join('\n'),
   })
   const name = `Decision ${shortId(id)}`
-  if (state === 'open' && seat !== undefined && answerOf(decision, seat) === undefined) {
-    const isLate = expiresAt - now < rule.voteSeconds * LAST_PART
-    const until = formatUtcSeconds(expiresAt)
-    return [
-      isLate
-        ? notice('vote-soon', `Last reminder: ${name} needs the answer of seat ${seat} until ${until}:`)
-        : notice('vote', `${name} needs the answer of seat ${seat} until ${until}:`),
-    ]
+  const end = formatUtcSeconds(next.endsAt)
+  const leftSeconds = next.endsAt - now
+  if (next.step === 'vote') {
+    if (seat === undefined || answerOf(decision, seat)) return []
+    const text = `${name} needs the answer of seat ${seat} until ${end}:`
+    const isLate = leftSeconds < rule.voteSeconds * LAST_PART
+    return [isLate ? notice('vote-soon', `Last reminder: ${text}`) : notice('vote', text)]
   }
-  if ((state === 'passed' || state === 'ready') && canBeVetoed(rule)) {
-    const from = state === 'ready' ? 'now' : `from ${formatUtcSeconds(readyAt ?? now)}`
-    const more = rule.vetoes - tally.veto.length
-    const isLate = state === 'passed' && (readyAt ?? now) - now < rule.delaySeconds * LAST_PART
-    const said = `${name} has enough yes votes and can be carried out ${from}. Vetoes that would stop it: ${more}.`
-    return [isLate ? notice('veto-soon', `Last reminder: ${said}`) : notice('veto', said)]
-  }
-  return []
+  if (next.vetoesToKill === null) return []
+  const isWaiting = next.step === 'wait'
+  const text = `${name} has enough yes votes and can be carried out ${isWaiting ? `from ${end}` : 'now'}. Vetoes that would stop it: ${next.vetoesToKill}.`
+  const isLate = isWaiting && leftSeconds < rule.delaySeconds * LAST_PART
+  return [isLate ? notice('veto-soon', `Last reminder: ${text}`) : notice('veto', text)]
 }
 
 /** Shows a seat on another screen what its vote counts for, so that a false page cannot hide it. */
-function answerNotice(decision: WatchedDecision, reader: Reader): Finding[] {
+function answerNotice(decision: DecisionDescription, reader: Reader): Finding[] {
   const { seat } = reader
   const choice = seat === undefined ? undefined : answerOf(decision, seat)
-  if (!choice || !['open', 'passed', 'ready'].includes(decision.state)) return []
+  if (!choice || !decision.next) return []
   const first = `Seat ${seat} answered "${choice}" to decision ${shortId(decision.id)}. Is this what you saw? If not, change your vote at once:`
   return [
     {
-      ...{ kind: 'answered', subject: `${decision.id} ${choice}` },
-      message: [first, ...contentOf(decision, reader)].join('\n'),
+      kind: 'answered',
+      subject: `${decision.id} ${choice}`,
+      message: [first, ...contentLines(decision, reader)].join('\n'),
     },
   ]
 }

@@ -195,3 +195,18 @@ async function guardOf(
     holders: (holders.get(gate.role) ?? []).map(address => holderOf(deps, address)),
   }
 }
+
+/** @throws NexusError `which-charter` unless there is exactly one */
+export async function onlyCharterName(deps: CharterDeps): Promise<string> {
+  const all = await listCharters(deps)
+  const [only] = all
+  if (only && all.length === 1) return only.name
+  const known = all.map(({ name }) => name)
+  throw inputError(
+    'which-charter',
+    known.length === 0
+      ? 'there are no charters yet: open one with `nexus charter open`'
+      : `several charters exist; name one of: ${known.join(', ')}`,
+    { known },
+  )
+}

@@ -146,3 +146,26 @@ export async function versionsOf(chain: ChainReader, specName: string, atSeconds
     }
   })
 }
+
+/** Reads the state of a proposal and the hash of its text. */
+export async function readNipState(chain: ChainReader, nipId: bigint): Promise<{ state: NipState; specHash: Hex }> {
+  const registry = registryOf(chain)
+  const [{ specHash }, state] = await Promise.all([
+    chain.client.readContract({ ...registry, functionName: 'nipOf', args: [nipId] }),
+    chain.client.readContract({ ...registry, functionName: 'stateOf', args: [nipId] }),
+  ])
+  return { state: nipStates[state] ?? 'none', specHash }
+}
+
+export type NipMove = 'advance' | 'sendBack' | 'withdraw' | 'lapse'
+
+const transitions: Record<'advance' | 'sendBack', Partial<Record<NipState, NipState>>> = {
+  advance: { draft: 'review', review: 'last-call', 'last-call': 'vote' },
+  sendBack: { review: 'draft', 'last-call': 'review' },
+}
+
+/** The state after a move, or null if the move is not possible. */
+export function stateAfter(move: NipMove, from: NipState): NipState | null {
+  if (move === 'withdraw') return 'withdrawn'
+  return move === 'lapse' ? 'rejected' : (transitions[move][from] ?? null)
+}

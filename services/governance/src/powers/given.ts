@@ -1,10 +1,10 @@
-import type { DecodedCall } from '@nexus/governance/decode'
 import type { Address } from 'viem'
+import type { DecodedCall } from '../decode.ts'
 
 /** The role of the AccessManager that gives and takes all others. */
 const ADMIN = 0n
 
-/** A power that a call gives to somebody. */
+/** A power that a call gives to an account. */
 export type Given = { to: Address } & (
   | { kind: 'everything' }
   /** One vote of the institutions. */

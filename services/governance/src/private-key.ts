@@ -1,15 +1,8 @@
 import { createPrivateKey, createPublicKey, type KeyObject, sign, verify } from 'node:crypto'
 import { inputError } from '@nexus/kit/errors'
 import { p256 } from '@noble/curves/nist.js'
-import {
-  bytesToHex,
-  decodeAbiParameters,
-  encodeAbiParameters,
-  type Hex,
-  hexToBytes,
-  parseAbiParameters,
-  size,
-} from 'viem'
+import { bytesToHex, decodeAbiParameters, encodeAbiParameters, type Hex, hexToBytes } from 'viem'
+import { MIN_RSA_BITS, rsaKeyLayout } from './public-key.ts'
 import { isSignedBySlhDsa, SLH_DSA, slhDsaKey } from './slh-dsa-key.ts'
 
 export const keyKinds = ['p256', 'rsa', 'slh-dsa'] as const
@@ -23,10 +16,6 @@ export interface SeatKey {
   /** p256: r ‖ s with the lower s, over the digest as it is. rsa: PKCS #1 v1.5 over the SHA-256 of the digest. slh-dsa: FIPS 205. */
   sign(digest: Hex): Hex
 }
-
-const rsaKey = parseAbiParameters('bytes exponent, bytes modulus')
-/** The shortest key that the verifier takes. */
-const LEAST_RSA_BITS = 2048
 
 const fromBase64url = (text: string): Hex => bytesToHex(Buffer.from(text, 'base64url'))
 const toBase64url = (bytes: Hex): string => Buffer.from(hexToBytes(bytes)).toString('base64url')
@@ -58,10 +47,10 @@ export function readSeatKey(pem: string, file: string, passphrase?: string): Sea
   if (kty === 'EC' && crv === 'P-256' && d && x && y) return p256Key({ d, x, y })
   if (kty !== 'RSA' || !e || !n) throw bad(`found ${crv ?? kty}`)
   const bits = key.asymmetricKeyDetails?.modulusLength ?? 0
-  if (bits < LEAST_RSA_BITS) throw bad(`and RSA with at least ${LEAST_RSA_BITS} bits, found ${bits}`)
+  if (bits < MIN_RSA_BITS) throw bad(`and RSA with at least ${MIN_RSA_BITS} bits, found ${bits}`)
   return {
     kind: 'rsa',
-    publicKey: encodeAbiParameters(rsaKey, [fromBase64url(e), fromBase64url(n)]),
+    publicKey: encodeAbiParameters(rsaKeyLayout, [fromBase64url(e), fromBase64url(n)]),
     sign: digest => bytesToHex(sign('sha256', hexToBytes(digest), key)),
   }
 }
@@ -93,19 +82,7 @@ export function isSignedBy(kind: KeyKind, publicKey: Hex, digest: Hex, signature
 }
 
 function rsaPublicKey(publicKey: Hex): KeyObject {
-  const [exponent, modulus] = decodeAbiParameters(rsaKey, publicKey)
+  const [exponent, modulus] = decodeAbiParameters(rsaKeyLayout, publicKey)
   const jwk = { kty: 'RSA', e: toBase64url(exponent), n: toBase64url(modulus) }
   return createPublicKey({ format: 'jwk', key: jwk })
-}
-
-/** The algorithm of a verifier's key, as far as its form tells; the verifier decides. */
-export function algorithmOf(publicKey: Hex): string | null {
-  if (size(publicKey) === 64) return 'P-256'
-  if (size(publicKey) === 32) return 'SLH-DSA-SHA2-128s'
-  try {
-    const [, modulus] = decodeAbiParameters(rsaKey, publicKey)
-    return size(modulus) * 8 < LEAST_RSA_BITS ? null : `RSA ${size(modulus) * 8}`
-  } catch {
-    return null
-  }
 }

@@ -1,0 +1,19 @@
+import { findProposal, type ProposalView, readProposal } from '@nexus/governance/rail/read'
+import type { Suite } from '../../src/chain/open.ts'
+import { type Charter, type RailState as Described, readRailState as readDescribed } from '../../src/rail/read.ts'
+
+export type { Charter } from '../../src/rail/read.ts'
+
+export interface RailState {
+  rail: Described['rail']
+  proposals: readonly ProposalView[]
+  treasury: Described['treasury']
+  charters: readonly Charter[]
+}
+
+export async function readRailState(suite: Suite, id: string): Promise<RailState> {
+  const state = await readDescribed(suite, id)
+  const { rail } = state
+  const read = async (proposalId: bigint) => readProposal(suite, rail, await findProposal(suite, rail, proposalId))
+  return { ...state, proposals: await Promise.all(state.proposals.map(one => read(one.id))) }
+}

@@ -1,0 +1,119 @@
+import { amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
+import { filingCost, subjectKinds } from '@nexus/governance/grievance/case'
+import { remediesOf, remedyNames } from '@nexus/governance/grievance/ruling'
+import { sellerOf } from '@nexus/governance/grievance/seller'
+import { saltedHash } from '@nexus/governance/grievance/settlement'
+import { shortageNow, shortageText } from '@nexus/governance/grievance/shortage'
+import { inputError } from '@nexus/kit/errors'
+import { type Hex, toHex, zeroHash } from 'viem'
+import { optional, optionalList, required, withDefault } from '../shared/fields.ts'
+import { readText } from '../shared/files.ts'
+import { reading } from '../shared/network.ts'
+import { parseHash } from '../shared/release.ts'
+import { parseAddress, parsePolicyId } from '../shared/suite.ts'
+import { transaction } from '../shared/transaction.ts'
+import type { SentCall } from '../shared/write.ts'
+import { AMOUNT, afterwards, approval, keep, newSalt, parseRail, requireNew } from './options.ts'
+
+const KINDS = subjectKinds.slice(1).join(', ')
+
+function parseSubject(text: string): { subjectKind: number; subjectId: Hex; policyId: bigint | null } {
+  const [kindText = '', idText] = text.split(':')
+  const subjectKind = (subjectKinds as readonly string[]).indexOf(kindText)
+  if (subjectKind < 0)
+    throw inputError('bad-subject', `unknown subject "${kindText}" in --about; use KIND:ID with one of: ${KINDS}`, {
+      kindText,
+    })
+  if (kindText !== 'policy')
+    return { subjectKind, subjectId: idText === undefined ? zeroHash : parseHash(idText, '--about'), policyId: null }
+  const policyId = parsePolicyId(idText ?? '')
+  return { subjectKind, subjectId: toHex(policyId, { size: 32 }), policyId }
+}
+
+export const open = transaction({
+  description:
+    'Open a case against somebody. Anyone can do this; it costs a bond, which you get back unless the case is dismissed. An equity credential waives the bond.',
+  example: '--about policy:7 --compensation "800 nxUSD" --claim-file claim.txt',
+  options: {
+    respondent: optional(
+      'address',
+      'Account that the complaint is against (default: who sold the policy that --about names)',
+      parseAddress,
+    ),
+    for: optional('address', 'Account that you complain for (default: your own)', parseAddress),
+    rail: withDefault(optional('n', 'Number of the rail that the case concerns; 0 for none', parseRail), '0'),
+    about: optional('kind:id', `Subject of the case, as KIND:ID. KIND is one of: ${KINDS}`, parseSubject),
+    claimFile: required('file', 'Text of the claim (UTF-8). Only a salted hash of it goes on chain'),
+    saltFile: optional(
+      'file',
+      'New file to save the salt in (default: the claim file with .salt added). Keep it: the arbiters need it to check the claim',
+    ),
+    compensation: withDefault(optional('amount', AMOUNT), '0'),
+    remedies: optionalList('names', 'Other remedies to ask for: suspension, delisting, correction, apology'),
+  },
+  async plan(input, { network, account: { address: filer } }) {
+    const { claimFile, saltFile = `${claimFile}.salt`, for: complainant = filer } = input
+    const { subjectKind, subjectId, policyId } = input.about ?? parseSubject('none')
+    const respondent = input.respondent ?? (policyId !== null && (await reading(() => sellerOf(network, policyId))))
+    if (!respondent)
+      throw inputError(
+        'no-respondent',
+        'nobody to complain about: name an account with --respondent ADDRESS, or a policy with --about policy:ID',
+      )
+    const remedies = remediesOf(input.remedies ?? [])
+    const salt = newSalt()
+    requireNew(saltFile)
+    const claimHash = saltedHash(await readText(claimFile), salt)
+    const { bondAssets, waived, asset, spender } = await reading(() => filingCost(network, filer))
+    const token = await assetAt(network, asset)
+    const claimedAssets = parseAmount(input.compensation, token)
+    const shortage = await reading(() => shortageNow(network, [complainant, filer, respondent]))
+    const warning =
+      shortage &&
+      `${shortageText(shortage)}. Arbiters who are listed later do not count. Without a settlement, this case ends without a ruling`
+    const filing = {
+      complainant,
+      respondent,
+      railId: input.rail,
+      subjectKind,
+      subjectId,
+      claimHash,
+      claimedAssets,
+      remedies,
+    }
+    return {
+      title: 'Open a case',
+      calls: [...approval(asset, spender, bondAssets), { contract: 'GrievanceRail', function: 'open', args: [filing] }],
+      effects: {
+        ...filing,
+        remedies: remedyNames(remedies),
+        bondAssets: `${bondAssets}`,
+        waived,
+        ...(warning ? { warning } : {}),
+      },
+      rows: [
+        ['complainant', complainant],
+        ['respondent', respondent],
+        [
+          'asks for',
+          `${amountText(claimedAssets, token)}${remedyNames(remedies)
+            .map(one => `, ${one}`)
+            .join('')}`,
+        ],
+        ['claim', `${claimFile}; keep it and ${saltFile}, because the arbiters need both`],
+        ['bond', waived ? 'waived' : `${amountText(bondAssets, token)}; returned unless the case is dismissed`],
+        ...(warning ? [['warning', warning] as const] : []),
+      ],
+      // without it the claim could not be shown
+      before: () => keep(saltFile, `${salt}\n`),
+      after: sent => afterwards(network, openedBy(sent)),
+    }
+  },
+})
+
+/** The number of the case that a transaction opened. */
+function openedBy(sent: readonly SentCall[]): bigint {
+  const opened = sent.flatMap(({ events }) => events).find(({ event }) => event === 'CaseOpened')
+  if (!opened) throw new Error('the transaction opened no case')
+  return opened.args['caseId'] as bigint
+}

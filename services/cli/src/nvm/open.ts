@@ -1,0 +1,117 @@
+import { assessmentHash } from '@nexus/governance/assessment'
+import { parseCalls } from '@nexus/governance/calls-file'
+import { contractsOf } from '@nexus/governance/contracts'
+import type { OpeningPlan } from '@nexus/governance/nvm/open'
+import type { Rationale } from '@nexus/governance/nvm/rationale'
+import { ruleText } from '@nexus/governance/nvm/rule-text'
+import { inputError } from '@nexus/kit/errors'
+import { prepareProposeDecision } from '@nexus/lib/actions/propose-decision'
+import { type Input, optional, optionalList, required, withDefault } from '../shared/fields.ts'
+import { readBytes, readJson } from '../shared/files.ts'
+import { rows } from '../shared/output.ts'
+import { parseAepId } from '../shared/suite.ts'
+import { transaction } from '../shared/transaction.ts'
+import type { Plan } from '../shared/write.ts'
+import { holderOf, holderOptions } from './holder.ts'
+import { parseSeatId, parseWhole, rationaleOf, rationaleOptions } from './options.ts'
+import { callRows, citedRows, effectRows } from './rows.ts'
+import { bySeat, hinted } from './settings.ts'
+
+const PACK = '0x9a40c7d1b3e85f62a7c90e14d8b36f25c1e7a04bd92f8365e0b1c4a7f6d83e59'
+
+const options = {
+  seat: required('n', 'Number of the seat that opens the decision, as listed by `nexus nvm seats`', parseSeatId),
+  calls: optional(
+    'file',
+    'Calls to execute: a JSON list of {to, value?, data} or {contract, function, args?, value?}. Contracts go by their names in the manifest, such as EvidenceRegistry, RiskPool:NAME or Safe; write large integers as decimal strings',
+  ),
+  contract: optional('name', 'Instead of --calls: contract of a single call, by its name in the manifest'),
+  function: optional('name', 'With --contract: name or signature of the function'),
+  args: withDefault(optional('json', 'With --contract: arguments of the function, as a JSON list'), '[]'),
+  ...rationaleOptions,
+  rationaleUri: withDefault(optional('uri', 'Where the rationale is published'), ''),
+  assessment: optional(
+    'file',
+    'Human-rights assessment that voters see first (docs/human-rights.md). Its hash and the words of the rationale go on chain',
+  ),
+  assessmentUrl: optional('url', 'With --assessment: where everybody has been able to read this file for 14 days'),
+  cite: optionalList('aep', 'IDs of the evidence packs that the decision is based on', parseAepId),
+  nonce: optional('n', 'Number that tells this decision from an identical one (default: random)', (text, name) =>
+    parseWhole(text, name),
+  ),
+  ...holderOptions,
+}
+type Options = Input<typeof options>
+
+export const open = transaction({
+  description:
+    'Open a decision on behalf of a seat. Its calls determine its class, and so the votes and the delay that it needs. Only the holder of the seat can do this.',
+  example: `--seat 2 --calls calls.json --cite ${PACK} --rationale "Pause anchoring until the feed is repaired"`,
+  options,
+  ...bySeat,
+  async plan(input, { network: { client, manifest }, account }) {
+    const parameters = {
+      manifest,
+      account,
+      ...(await readRationale(input)),
+      calls: parseCalls(await readCalls(input), contractsOf(manifest)),
+      seatId: input.seat,
+      citedAeps: input.cite,
+      nonce: input.nonce,
+      holder: input.pem || input.wallet ? await holderOf(input) : undefined,
+    }
+    return showOpening(await hinted(() => prepareProposeDecision(client, parameters)))
+  },
+})
+
+export function showOpening(opening: OpeningPlan): Plan {
+  const { decisionId, rule, seat, proposal, decoded, cited } = opening
+  return {
+    calls: opening.calls,
+    effects: {
+      decisionId,
+      contextHash: opening.contextHash,
+      class: opening.class,
+      rule,
+      seatId: seat.seatId,
+      nonce: proposal.nonce,
+      calls: decoded,
+      cited,
+      rationaleHash: proposal.rationaleHash,
+    },
+    text: rows(`Open a decision of the ${opening.class} class`, [
+      ['decision', decisionId],
+      ['seat', `${seat.seatId}, owned by ${seat.owner}`],
+      ...effectRows(opening),
+      ...callRows(decoded),
+      ['requires', ruleText(rule)],
+      ...citedRows(cited),
+      ['rationale', proposal.rationaleHash],
+    ]),
+  }
+}
+
+async function readRationale(input: Options): Promise<Rationale> {
+  const { assessment: file, assessmentUrl: url, rationaleUri } = input
+  const { text: rationale } = await rationaleOf(input)
+  if (file === undefined && url === undefined) return { rationale, rationaleUri }
+  if (file === undefined || url === undefined || !/^https:\/\/\S+$/.test(url) || rationaleUri !== '')
+    throw inputError(
+      'usage',
+      'an assessment needs --assessment FILE and --assessment-url with an https:// URL, and no --rationale-uri, because the words go on chain',
+    )
+  return { rationale, assessment: { url, hash: assessmentHash(await readBytes(file)) } }
+}
+
+/** Reads the calls from a file, or one call from flags. */
+async function readCalls({ calls, contract, function: name, args }: Options): Promise<unknown> {
+  if ((calls === undefined) === (contract === undefined) || (contract === undefined) !== (name === undefined))
+    throw inputError('usage', 'no calls given: use --calls FILE, or --contract NAME with --function NAME')
+  if (calls !== undefined) return readJson(calls)
+  try {
+    return [{ contract, function: name, args: JSON.parse(args) }]
+  } catch (cause) {
+    const message = `invalid --args: expected a JSON list such as [1, "0x…"] (${(cause as Error).message})`
+    throw inputError('bad-json', message, { args }, cause)
+  }
+}

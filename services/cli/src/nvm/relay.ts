@@ -1,0 +1,62 @@
+import { readBallot } from '@nexus/governance/ballot-file'
+import { hasVoted, type NamedBallot, planRelays, type RelayPlan } from '@nexus/governance/nvm/relay'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import { requiredList } from '../shared/fields.ts'
+import { readJson } from '../shared/files.ts'
+import { type Row, rows } from '../shared/output.ts'
+import { transaction } from '../shared/transaction.ts'
+import { type Deps, type Plan, simulate } from '../shared/write.ts'
+import { decisionRows } from './rows.ts'
+import { byAnyone, hinted } from './settings.ts'
+
+export const relay = transaction({
+  description:
+    'Send signed ballots to the chain. For each decision, this takes one transaction for ballots with an end (--until) and one for the others. Anyone can do this.',
+  example: 'ballot-seat2.json ballot-seat4.json',
+  args: { files: requiredList('ballots', 'Signed ballot files, as `nexus nvm vote --export` writes them') },
+  ...byAnyone,
+  plan: async ({ files }, deps) => planRelay(deps, await readBallots(files)),
+})
+
+export async function readBallots(files: readonly string[]): Promise<NamedBallot[]> {
+  const ballots: NamedBallot[] = []
+  for (const file of files) ballots.push({ ballot: await readBallot(await readJson(file), file), where: file })
+  return ballots
+}
+
+export async function planRelay(deps: Deps, ballots: readonly NamedBallot[]): Promise<Plan> {
+  const plan = showRelays(await hinted(() => planRelays(deps.network, ballots)))
+  for (const call of plan.calls) await simulate(deps, call)
+  return plan
+}
+
+export const showRelays = (plans: readonly RelayPlan[]): Plan => ({
+  calls: plans.flatMap(({ calls }) => calls),
+  effects: { decisions: plans.map(relayDocument) },
+  text: plans.map(relayText).join('\n'),
+})
+
+const relayDocument = ({ decision, ballots }: RelayPlan) => ({
+  decisionId: decision.id,
+  class: decision.class,
+  calls: decision.calls,
+  ballots: ballots.map(({ seatId, choice, rationaleHash, rationale, end }) => ({
+    seatId,
+    choice,
+    rationaleHash,
+    rationale,
+    isNew: !hasVoted(decision, seatId),
+    ...(end && { until: formatUtcSeconds(end.deadline) }),
+  })),
+})
+
+const relayText = ({ decision, ballots }: RelayPlan): string =>
+  rows(`Send ${ballots.length} ballots`, [
+    ...decisionRows(decision),
+    ...ballots.map(
+      ({ seatId, choice }): Row => [
+        'ballot',
+        `seat ${seatId} votes ${choice}${hasVoted(decision, seatId) ? ': ignored, since this seat has already voted' : ''}`,
+      ],
+    ),
+  ])

@@ -1,0 +1,29 @@
+/** Rows that several commands print about a decision. */
+import { shortId } from '@nexus/governance/decision'
+import { callLines, type DecodedCall } from '@nexus/governance/decode'
+import { powerText, transferText } from '@nexus/governance/effects-text'
+import type { DecisionDescription } from '@nexus/governance/nvm/describe'
+import { listed, type Row } from '../shared/output.ts'
+
+export const citedRows = (cited: DecisionDescription['cited']): Row[] =>
+  cited.map(({ aepId, state }) => ['cites', `${aepId}, ${state === 'none' ? 'not anchored' : state}`])
+
+export const callRows = (calls: readonly DecodedCall[]): Row[] => listed('calls', callLines(calls))
+
+export const effectRows = ({ money, powers }: Pick<DecisionDescription, 'money' | 'powers'>): Row[] => [
+  ...powers.map((power): Row => ['gives', powerText(power)]),
+  ...money.map((transfer): Row => ['pays', transferText(transfer)]),
+]
+
+export const assessmentRows = ({ untrusted: { assessment } }: DecisionDescription): Row[] =>
+  assessment ? [['read first', `${assessment.url}, with the hash ${assessment.hash}`]] : []
+
+/** The facts that a user confirms before a transaction about a decision. */
+export const decisionRows = (decision: DecisionDescription): Row[] => [
+  ['decision', `${decision.id}, ${decision.class}, ${decision.state}`],
+  ['number', `${shortId(decision.id)}, as the page and your wallet show it`],
+  ...assessmentRows(decision),
+  ...effectRows(decision),
+  ...callRows(decision.calls),
+  ['still needs', decision.nextText],
+]

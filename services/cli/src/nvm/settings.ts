@@ -1,0 +1,23 @@
+import { reading } from '@nexus/cover/onchain/reading'
+import { governanceOf } from '@nexus/governance/contracts'
+import { type Hints, withHints } from '../shared/hints.ts'
+import type { TransactSettings } from '../shared/transact.ts'
+
+export const bySeat = { requires: governanceOf } satisfies TransactSettings
+export const byAnyone = { requires: governanceOf, sender: 'anyone' } satisfies TransactSettings
+
+export const hints: Hints = {
+  'vacant-seat': () => '`nexus nvm seats` lists the seats that are held',
+  'not-the-seats-key': ({ seatId, isContract }) => {
+    if (seatId === undefined) return undefined
+    return isContract ? 'add --wallet ADDRESS' : 'check --seat and the key against `nexus nvm seats`'
+  },
+  'ballot-unsigned': () => 'complete it with `nexus nvm vote --ballot FILE --signature HEX`',
+  'ballot-withdrawn': () => 'the seat must vote again with --until',
+  'not-a-safe': () => 'leave out --for-safe, and vote with that key',
+  'needs-until': () => 'add --until TIME',
+  'until-past': () => 'give a later --until',
+}
+
+/** Runs an action or a read, and names this group's flags in its errors. */
+export const hinted = <T>(work: () => Promise<T>): Promise<T> => withHints(hints, () => reading(work))

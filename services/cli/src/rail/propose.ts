@@ -1,0 +1,129 @@
+import { writeFile } from 'node:fs/promises'
+import { encodeCall } from '@nexus/governance/call'
+import { parseCalls } from '@nexus/governance/calls-file'
+import { contractsOf, eventsAndErrorsAbi } from '@nexus/governance/contracts'
+import { asRailReads, callLines, decodeCalls } from '@nexus/governance/decode'
+import { planAdmission } from '@nexus/governance/rail/calls'
+import { parseEffects } from '@nexus/governance/rail/effects'
+import { proposalDocument } from '@nexus/governance/rail/proposal'
+import { inputError } from '@nexus/kit/errors'
+import { type ProposeToRailParameters, prepareProposeToRail } from '@nexus/lib/actions/propose-to-rail'
+import type { Address } from 'viem'
+import { toAccount } from 'viem/accounts'
+import { action } from '../shared/define.ts'
+import { sending } from '../shared/example.ts'
+import { type Input, optional, optionalList, required } from '../shared/fields.ts'
+import { readJson } from '../shared/files.ts'
+import { openNetwork } from '../shared/network.ts'
+import { emit, listed, rows } from '../shared/output.ts'
+import { asVerdict } from '../shared/refusal.ts'
+import { namesKey } from '../shared/signer.ts'
+import { parseAddress, parseAepId } from '../shared/suite.ts'
+import { transact, writeOptions } from '../shared/transact.ts'
+import { transaction } from '../shared/transaction.ts'
+import { type Deps, type Plan, simulate } from '../shared/write.ts'
+import { byAnyone, byMember, CALLS, hinted, railIn, railOptions, textOf } from './options.ts'
+import { showProposing } from './plans.ts'
+import { rawCalls } from './text.ts'
+
+const PACK = '0x9a40c7d1b3e85f62a7c90e14d8b36f25c1e7a04bd92f8365e0b1c4a7f6d83e59'
+
+/** Saves the proposal before it is sent, so that the same one can be sent again if the transaction is lost. */
+async function planAndSave(
+  { network: { client, manifest }, account }: Deps,
+  draft: Omit<ProposeToRailParameters, 'manifest'>,
+  out: string | undefined,
+): Promise<Plan> {
+  const prepared = await hinted(() => prepareProposeToRail(client, { ...draft, manifest, account }))
+  const plan = showProposing(prepared)
+  const file = out ?? `proposal-${prepared.proposalId}.json`
+  return {
+    ...plan,
+    effects: { ...plan.effects, file },
+    before: () => writeFile(file, `${JSON.stringify(proposalDocument(prepared.proposal), null, 2)}\n`),
+  }
+}
+
+export const propose = transaction({
+  description:
+    'Propose calls for the members of a rail to vote on. Needs as many votes as the rail requires of proposers.',
+  example: `--calls calls.json --description "Repair the river gauge" --cite ${PACK} --effects simulation.json`,
+  options: {
+    ...railOptions,
+    calls: required('file', `Calls to execute: ${CALLS}`),
+    description: required('text|file', 'Reason for the proposal, as text or as a .md or .txt file'),
+    cite: optionalList(
+      'aep',
+      'IDs of the evidence packs that the proposal is based on. It cannot be executed if one of them is void',
+      parseAepId,
+    ),
+    effects: optional(
+      'file',
+      'Output of `nexus rail simulate --json`. Execution fails if the calls then change anything else',
+    ),
+    out: optional('file', 'Where to save the proposal before it is sent (default: proposal-ID.json)'),
+  },
+  ...byAnyone,
+  async plan(input, deps) {
+    const rail = await railIn(deps.network, input.rail)
+    const draft = {
+      rail: rail.id,
+      calls: parseCalls(await readJson(input.calls), contractsOf(deps.network.manifest, rail)),
+      description: await textOf(input.description),
+      citedAeps: input.cite,
+      effects: input.effects ? parseEffects(await readJson(input.effects)) : undefined,
+    }
+    return planAndSave(deps, draft, input.out)
+  },
+})
+
+function parseReason(text: string): string {
+  if (text.trim() !== '') return text
+  throw inputError('no-reason', '--reason is empty: give the reason to admit this account')
+}
+
+const joinOptions = {
+  ...railOptions,
+  reason: required('text', 'Reason to admit the account. The proposal has the text, the call its hash', parseReason),
+  account: optional('address', 'Account that joins (default: the account of the key)', parseAddress),
+  out: optional('file', 'Where to save the proposal or, without a key, the calls'),
+  ...writeOptions,
+}
+type JoinOptions = Input<typeof joinOptions>
+
+export const join = action({
+  description:
+    'Propose that an account becomes a member of a rail. Without a key, only prepare the calls, for a member to propose.',
+  example: `--reason "Runs the gauge at the old bridge" ${sending}`,
+  options: joinOptions,
+  run(input) {
+    const { account } = input
+    if (namesKey(input)) return transact(input, deps => planJoin(deps, input), byMember)
+    if (account) return asVerdict(() => printAdmission(account, input))
+    throw inputError('no-account', 'no account given: use --account ADDRESS, or a key with --key-env or --keystore')
+  },
+})
+
+async function planJoin(deps: Deps, input: JoinOptions): Promise<Plan> {
+  const rail = await railIn(deps.network, input.rail)
+  const { call, description } = planAdmission(rail, input.account ?? deps.account.address, input.reason)
+  return planAndSave(deps, { rail: rail.id, calls: [encodeCall(call)], description }, input.out)
+}
+
+async function printAdmission(account: Address, input: JoinOptions): Promise<void> {
+  const { out } = input
+  const network = await openNetwork(input)
+  const rail = await railIn(network, input.rail)
+  const { call, description } = planAdmission(rail, account, input.reason)
+  await simulate({ network, account: toAccount(rail.timelock), abi: eventsAndErrorsAbi }, call)
+  const decoded = await decodeCalls(asRailReads(network.manifest, rail), [encodeCall(call)])
+  const calls = rawCalls(decoded)
+  if (out) await writeFile(out, `${JSON.stringify(calls, null, 2)}\n`)
+  emit(input.json === true, { calls, description, rail: rail.id, decoded: decoded[0] }, () =>
+    rows(`Calls for a member of rail ${rail.id} to propose`, [
+      ...listed('action', callLines(decoded)),
+      ['calls', out ?? JSON.stringify(calls)],
+      ['description', description],
+    ]),
+  )
+}

@@ -1,0 +1,46 @@
+import { findComponent, viewComponent } from '@nexus/governance/registry/component'
+import { required } from '../shared/fields.ts'
+import type { NamedCall, NamedPlan } from '../shared/named-calls.ts'
+import { type Network, reading } from '../shared/network.ts'
+import type { Row } from '../shared/output.ts'
+
+export const component = required(
+  'component',
+  'ID of the component, or NAME or NAME@VERSION if only one component has it',
+)
+
+export const registryCall = (name: string, ...args: unknown[]): NamedCall => ({
+  contract: 'ComponentRegistry',
+  function: name,
+  args,
+})
+
+interface ComponentCall {
+  title: string
+  function: string
+  /** The arguments after the component's ID. */
+  args?: readonly unknown[]
+  effects?: Record<string, unknown>
+  rows?: readonly Row[]
+  /** Calls that follow it. */
+  also?: readonly NamedCall[]
+}
+
+/** Plans a call about one component, and shows its name and its present status. */
+export async function planOnComponent(network: Network, text: string, call: ComponentCall): Promise<NamedPlan> {
+  const { title, args = [], effects = {}, rows = [], also = [] } = call
+  const found = await reading(() => findComponent(network, text))
+  const { status, mostEql, feeds } = await reading(() => viewComponent(network, found))
+  const { componentId, kind, name, version } = found
+  return {
+    title,
+    calls: [registryCall(call.function, componentId, ...args), ...also],
+    effects: { componentId, kind, name, version, status, mostEql, linkedFeeds: feeds.length, ...effects },
+    rows: [
+      ['component', `${kind} ${name}@${version}`],
+      ['id', componentId],
+      ['status now', `${status}${feeds.length ? `, linked feeds: ${feeds.length}` : ''}`],
+      ...rows,
+    ],
+  }
+}

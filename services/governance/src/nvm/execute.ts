@@ -1,0 +1,13 @@
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import type { Network } from '../contracts.ts'
+import type { DecisionDescription } from './describe.ts'
+import { moduleCall } from './module.ts'
+
+/** Builds the call that executes a decision. The module stores only a hash, so the call repeats the content. */
+export function executionCall(
+  network: Pick<Network, 'manifest'>,
+  { id, calls, contextHash }: Pick<DecisionDescription, 'id' | 'calls' | 'contextHash'>,
+): PlannedCall {
+  const content = calls.map(({ to, value, data }) => ({ to, value, data }))
+  return moduleCall(network, 'execute', 'execute', [id, content, contextHash])
+}

@@ -1,0 +1,70 @@
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { bytesToBigInt, type Hex, hashTypedData } from 'viem'
+import type { ClassName } from '../class-table.ts'
+import type { Network } from '../contracts.ts'
+import { decisionIdOf, openTypedData, type Proposal } from '../decision.ts'
+import { citedStates, classOf, type DecisionView, type Rule, ruleOf } from '../decisions.ts'
+import { asNvmReads, type DecodedCall, decodeCalls } from '../decode.ts'
+import { readMoney, type Transfer } from '../money.ts'
+import { type Given, powersGiven } from '../powers/given.ts'
+import type { SeatView } from '../seats.ts'
+import { type SeatHolder, signForSeat } from './holder.ts'
+import { moduleAt, moduleCall } from './module.ts'
+
+export interface OpeningPlan {
+  calls: [PlannedCall]
+  decisionId: Hex
+  contextHash: Hex
+  /** The module derives it from the calls. */
+  class: ClassName
+  rule: Rule
+  seat: SeatView
+  proposal: Proposal
+  /** The calls that the decision would execute. */
+  decoded: DecodedCall[]
+  money: Transfer[]
+  powers: Given[]
+  cited: DecisionView['cited']
+}
+
+export const randomNonce = (): bigint => bytesToBigInt(crypto.getRandomValues(new Uint8Array(8)))
+
+/** Builds the call that opens a decision. The owner of the seat sends it; with the holder's signature, anyone can. */
+export function openingCall(
+  network: Pick<Network, 'manifest'>,
+  proposal: Proposal,
+  signature: Hex = '0x',
+): PlannedCall {
+  return moduleCall(network, 'open', 'open', [proposal, signature])
+}
+
+/** @throws NexusError `not-the-seats-key` */
+export async function planOpening(
+  network: Network,
+  seat: SeatView,
+  proposal: Proposal,
+  holder: SeatHolder | null,
+): Promise<OpeningPlan> {
+  const at = moduleAt(network)
+  const { id: decisionId, contextHash } = decisionIdOf(at, proposal, seat.epoch)
+  const [className, decoded, cited] = await Promise.all([
+    classOf(network, proposal.calls),
+    decodeCalls(asNvmReads(network), proposal.calls),
+    citedStates(network, proposal.citedAeps),
+  ])
+  const [rule, money] = await Promise.all([ruleOf(network, className), readMoney(network, decoded)])
+  const digest = hashTypedData(openTypedData(at, { decisionId, seatId: seat.seatId, seatEpoch: seat.epoch }))
+  return {
+    calls: [openingCall(network, proposal, await signForSeat(seat, holder, digest))],
+    decisionId,
+    contextHash,
+    class: className,
+    rule,
+    seat,
+    proposal,
+    decoded,
+    money,
+    powers: powersGiven(decoded),
+    cited,
+  }
+}

@@ -1,0 +1,36 @@
+import { inputError } from '@nexus/kit/errors'
+import type { Hex } from 'viem'
+import { type Assessment, assessmentIn, nameAssessment } from '../assessment.ts'
+import { type Proposal, rationaleHashOf } from '../decision.ts'
+
+export interface Rationale {
+  /** The reason for the decision. Its hash goes on chain. */
+  rationale: string
+  /** Where you publish the text, or `''` for nowhere. By default the text itself goes on chain. */
+  rationaleUri?: string | undefined
+  /** A published human-rights assessment, which voters see first. It needs the text on chain. */
+  assessment?: Assessment | undefined
+}
+
+/** @throws NexusError `no-rationale` */
+export function hashRationale(text: string): Hex {
+  if (text.trim() === '') throw inputError('no-rationale', 'the rationale is empty: write at least one word')
+  return rationaleHashOf(text)
+}
+
+/** Encodes a rationale for a proposal. @throws NexusError `no-rationale`, `bad-assessment` */
+export function encodeRationale({
+  rationale,
+  rationaleUri,
+  assessment,
+}: Rationale): Pick<Proposal, 'rationaleHash' | 'rationaleURI'> {
+  const rationaleHash = hashRationale(rationale)
+  if (!assessment) return { rationaleHash, rationaleURI: rationaleUri ?? `data:,${encodeURIComponent(rationale)}` }
+  const text = nameAssessment(assessment, rationale)
+  if (rationaleUri !== undefined || !assessmentIn(text).assessment)
+    throw inputError(
+      'bad-assessment',
+      'invalid assessment: give its https:// URL and its lower-case hash, and no URI of the rationale, because the text goes on chain',
+    )
+  return { rationaleHash: rationaleHashOf(text), rationaleURI: `data:,${encodeURIComponent(text)}` }
+}

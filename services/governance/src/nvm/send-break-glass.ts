@@ -1,0 +1,83 @@
+/** The calls that announce and send a break-glass transaction, and the signatures of its owners. */
+import { nexusGuardAbi } from '@nexus/chain/abi/NexusGuard'
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { inputError } from '@nexus/kit/errors'
+import { type Address, type Hex, zeroAddress } from 'viem'
+import {
+  BREAK_GLASS_SIGNATURES,
+  type BreakGlass,
+  type BreakGlassStanding,
+  type OwnerSignature,
+  packedSignatures,
+} from '../break-glass.ts'
+import { governanceOf, type Network } from '../contracts.ts'
+import { safeAbi } from '../safe-abi.ts'
+import { readSeats } from '../seats.ts'
+import type { SeatHolder } from './holder.ts'
+
+/** @throws NexusError `another-chain` */
+export function requireSameSafe({ manifest }: Network, { chainId, safe, guard }: BreakGlass): void {
+  const { safe: expectedSafe, nvmGuard } = governanceOf(manifest)
+  if (chainId === manifest.chainId && safe === expectedSafe && guard === nvmGuard) return
+  throw inputError(
+    'another-chain',
+    'this transaction is for a different chain, Safe or guard than the manifest: pass the --manifest that it was prepared with',
+    { expected: { chainId: manifest.chainId, safe: expectedSafe, guard: nvmGuard }, actual: { chainId, safe, guard } },
+  )
+}
+
+/** An owner sends this call. If the transaction has an owner's signed announcement, anyone can. */
+export function announcementCall({ guard, to, value, data, operation, announcement }: BreakGlass): PlannedCall {
+  const call = { label: 'announce', address: guard, abi: nexusGuardAbi }
+  const content = [to, value, data, operation]
+  return announcement
+    ? { ...call, functionName: 'announceFor', args: [announcement.owner, ...content, announcement.signature] }
+    : { ...call, functionName: 'announce', args: content }
+}
+
+/** @throws NexusError `stale`, `too-few-signatures` */
+export function breakGlassCall(transaction: BreakGlass, { isStale, missing, signed }: BreakGlassStanding): PlannedCall {
+  const { safe, to, value, data, operation, nonce, signatures } = transaction
+  if (isStale)
+    throw inputError(
+      'stale',
+      'the Safe has already used the nonce of this transaction: prepare it again with --calls, and have it signed again',
+      { nonce },
+    )
+  if (missing > 0)
+    throw inputError(
+      'too-few-signatures',
+      `${missing} of ${BREAK_GLASS_SIGNATURES} signatures are missing: have more owners sign with --sign`,
+      { signed },
+    )
+  return {
+    label: 'execute',
+    address: safe,
+    abi: safeAbi,
+    functionName: 'execTransaction',
+    args: [to, value, data, operation, 0n, 0n, 0n, zeroAddress, zeroAddress, packedSignatures(signatures)],
+  }
+}
+
+/**
+ * Signs as an owner of the Safe. A key without an account owns through a contract, which only the chain can name.
+ * @throws NexusError `no-rpc`, `not-the-seats-key`
+ */
+export async function signAsOwner(
+  network: Network | null,
+  { by, sign }: SeatHolder,
+  digest: Hex,
+): Promise<OwnerSignature> {
+  const owner = 'address' in by ? by.address : await findOwnerByKey(network, by.publicKey)
+  return { owner, signature: await sign(digest), isContract: by.kind !== 'account' }
+}
+
+async function findOwnerByKey(network: Network | null, publicKey: Hex): Promise<Address> {
+  if (!network)
+    throw inputError('no-rpc', '--pem needs --rpc URL: the chain says which owner contract belongs to this key')
+  const seat = (await readSeats(network)).find(({ key }) => key.kind === 'verifier' && key.key === publicKey)
+  if (seat) return seat.owner
+  throw inputError('not-the-seats-key', 'no seat has this key: check --pem against `nexus nvm seats`', {
+    key: publicKey,
+  })
+}

@@ -1,0 +1,149 @@
+/** The calls by which members propose, vote and execute, and by which a guardian objects. */
+import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
+import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
+import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { inputError } from '@nexus/kit/errors'
+import { type Address, type Hex, keccak256, stringToHex, zeroAddress } from 'viem'
+import type { Call } from '../call.ts'
+import { type Network, railsOf } from '../contracts.ts'
+import { readMoney, type Transfer } from '../money.ts'
+import { type Given, powersGiven } from '../powers/given.ts'
+import type { RailProposalDescription } from './describe.ts'
+import { declaration, type Effects } from './effects.ts'
+import { actionArgs, type Content, citation, claimedBy, type ProposalFile, proposalIdOf } from './proposal.ts'
+import { type Rail, readContent } from './read.ts'
+
+const governorCall = (governor: Address, functionName: string, args: readonly unknown[]): PlannedCall => ({
+  label: functionName,
+  address: governor,
+  abi: railGovernorAbi,
+  functionName,
+  args,
+})
+
+export interface ProposalDraft {
+  calls: readonly Call[]
+  description: string
+  aepIds: readonly Hex[]
+  effects: Effects | null
+}
+
+export interface ProposalPlan {
+  calls: [PlannedCall]
+  proposalId: bigint
+  railId: bigint
+  /** The proposal as it goes on chain. */
+  proposal: ProposalFile
+  /** Its decoded calls, whether it needs the NVM, and the evidence that it cites. */
+  content: Awaited<ReturnType<typeof readContent>>
+  money: Transfer[]
+  powers: Given[]
+}
+
+/**
+ * Puts the citation first, the declared effects last, and the proposer into the description.
+ * @param proposer the zero address for a dry run without a key; the proposal then has another ID than the real one
+ * @throws NexusError `no-description`
+ */
+export async function planProposal(
+  network: Network,
+  rail: Rail,
+  proposer: Address,
+  { calls, description, aepIds, effects }: ProposalDraft,
+): Promise<ProposalPlan> {
+  if (description.trim() === '')
+    throw inputError('no-description', 'the description is empty: give the reason for the proposal')
+  const { evidenceGuard, effectsGuard } = railsOf(network.manifest)
+  const proposal: Content = {
+    calls: [
+      ...(aepIds.length ? [citation(evidenceGuard, aepIds)] : []),
+      ...calls,
+      ...(effects ? [declaration(effectsGuard, effects)] : []),
+    ],
+    description: proposer === zeroAddress ? description : claimedBy(proposer, description),
+  }
+  const [targets, values, payloads] = actionArgs(proposal)
+  const content = await readContent(network, rail, proposal)
+  const proposalId = proposalIdOf(proposal)
+  return {
+    calls: [governorCall(rail.governor, 'propose', [targets, values, payloads, proposal.description])],
+    proposalId,
+    railId: rail.id,
+    proposal: { chainId: network.manifest.chainId, governor: rail.governor, proposalId, ...proposal },
+    content,
+    money: await readMoney(network, content.calls),
+    powers: powersGiven(content.calls),
+  }
+}
+
+/** As in GovernorCountingSimple. */
+export const supports = { against: 0, for: 1, abstain: 2 } as const
+export type Support = keyof typeof supports
+
+/** @throws NexusError `bad-choice` */
+export function voteCall({ id, rail }: RailProposalDescription, support: Support, reason?: string): PlannedCall {
+  if (!Object.hasOwn(supports, support))
+    throw inputError('bad-choice', `unknown vote "${support}"; use one of: ${Object.keys(supports).join(', ')}`)
+  return reason === undefined
+    ? governorCall(rail.governor, 'castVote', [id, supports[support]])
+    : governorCall(rail.governor, 'castVoteWithReason', [id, supports[support], reason])
+}
+
+/** Reads the votes that an account had when voting started. It reverts before that time. */
+export const readVotingPower = (
+  { client }: Network,
+  { rail, votingStartsAt }: RailProposalDescription,
+  account: Address,
+): Promise<bigint> =>
+  client.readContract({
+    address: rail.governor,
+    abi: railGovernorAbi,
+    functionName: 'getVotes',
+    args: [account, BigInt(votingStartsAt)],
+  })
+
+/** The governor stores only a hash, so each step repeats the content. */
+export const stepCall = (
+  { rail, calls, untrusted }: RailProposalDescription,
+  step: 'queue' | 'execute' | 'cancel',
+): PlannedCall => governorCall(rail.governor, step, actionArgs({ calls, description: untrusted.description }))
+
+/** Builds the guardian's objection to its replacement. @throws NexusError `no-objection` */
+export function planObjection({ id, rail, replacement, operationId }: RailProposalDescription): {
+  call: PlannedCall
+  guardian: Address
+} {
+  if (!replacement)
+    throw inputError(
+      'no-objection',
+      'there is nothing to object to: this proposal does not just replace a guardian, or the rail is an older one whose guardian is never replaced without the NVM. A guardian can cancel other proposals with `nexus rail cancel`',
+      { proposalId: id },
+    )
+  return {
+    call: {
+      label: 'object',
+      address: rail.timelock,
+      abi: railTimelockAbi,
+      functionName: 'objectTo',
+      args: [operationId],
+    },
+    guardian: replacement.guardian,
+  }
+}
+
+/** Builds the call by which a rail's timelock admits a member, and the description of its proposal. */
+export const planAdmission = (
+  { membership }: Rail,
+  account: Address,
+  reason: string,
+): { call: PlannedCall; description: string } => ({
+  call: {
+    label: 'admit',
+    address: membership,
+    abi: railMembershipAbi,
+    functionName: 'admit',
+    args: [account, keccak256(stringToHex(reason))],
+  },
+  description: `Admit ${account}: ${reason}`,
+})

@@ -1,0 +1,55 @@
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { type SentCall, simulateCall } from '@nexus/cover/onchain/send-calls'
+import type { DecisionDescription } from '@nexus/governance/nvm/describe'
+import { executionCall } from '@nexus/governance/nvm/execute'
+import type { Client, Hex } from 'viem'
+import type { SendErrorCode } from '../errors.ts'
+import type { DecisionErrorCode } from '../governance-errors.ts'
+import { connectSender, sendPrepared, type WriteParameters } from '../write.ts'
+import { getDecision } from './get-decision.ts'
+
+export interface ExecuteDecisionParameters extends WriteParameters {
+  decisionId: Hex
+}
+
+export interface PrepareExecuteDecisionReturnType {
+  calls: PlannedCall[]
+  decision: DecisionDescription
+}
+
+export interface ExecuteDecisionReturnType {
+  transactions: SentCall[]
+}
+
+export type ExecuteDecisionErrorCode = DecisionErrorCode | SendErrorCode
+
+/**
+ * Simulates the execution of a decision, with its votes, the guards and the constitution. It sends nothing.
+ * @throws NexusError with an `ExecuteDecisionErrorCode`; `would-revert` has the contract's error in `details.reason`
+ * @example
+ * const { calls } = await prepareExecuteDecision(client, { manifest, decisionId })
+ */
+export async function prepareExecuteDecision(
+  client: Client,
+  parameters: ExecuteDecisionParameters,
+): Promise<PrepareExecuteDecisionReturnType> {
+  const sender = await connectSender(client, parameters)
+  const decision = await getDecision(client, parameters)
+  const call = executionCall(sender.network, decision)
+  await simulateCall(sender, call)
+  return { calls: [call], decision }
+}
+
+/**
+ * Executes a decision that has its votes and whose delay has passed. Any account can do this.
+ * @throws NexusError with an `ExecuteDecisionErrorCode`
+ * @example
+ * await executeDecision(client, { manifest, decisionId })
+ */
+export async function executeDecision(
+  client: Client,
+  parameters: ExecuteDecisionParameters,
+): Promise<ExecuteDecisionReturnType> {
+  const { calls } = await prepareExecuteDecision(client, parameters)
+  return { transactions: await sendPrepared(client, { ...parameters, calls }) }
+}

@@ -1,0 +1,41 @@
+import type { Client } from 'viem'
+import {
+  type PreparedRailStep,
+  prepareRailStep,
+  type RailStepErrorCode,
+  type RailStepParameters,
+  type SentRailStep,
+} from '../rail-step.ts'
+import { sendPrepared } from '../write.ts'
+
+export type ExecuteRailProposalParameters = RailStepParameters
+export type PrepareExecuteRailProposalReturnType = PreparedRailStep
+export type ExecuteRailProposalReturnType = SentRailStep
+export type ExecuteRailProposalErrorCode = RailStepErrorCode
+
+/**
+ * Simulates the execution of a proposal. It sends nothing.
+ * @throws NexusError with an `ExecuteRailProposalErrorCode`; `would-revert` has the contract's error in `details.reason`
+ * @example
+ * const { calls } = await prepareExecuteRailProposal(client, { manifest, proposalId })
+ */
+export function prepareExecuteRailProposal(
+  client: Client,
+  parameters: ExecuteRailProposalParameters,
+): Promise<PrepareExecuteRailProposalReturnType> {
+  return prepareRailStep(client, parameters, 'execute')
+}
+
+/**
+ * Executes a queued proposal after its delay. Any account can do this.
+ * @throws NexusError with an `ExecuteRailProposalErrorCode`
+ * @example
+ * await executeRailProposal(client, { manifest, proposalId })
+ */
+export async function executeRailProposal(
+  client: Client,
+  parameters: ExecuteRailProposalParameters,
+): Promise<ExecuteRailProposalReturnType> {
+  const { calls } = await prepareExecuteRailProposal(client, parameters)
+  return { transactions: await sendPrepared(client, { ...parameters, calls }) }
+}

@@ -1,0 +1,27 @@
+import { reading } from '@nexus/cover/onchain/reading'
+import { type DecisionDescription, readDecisionDescription } from '@nexus/governance/nvm/describe'
+import { parseDecisionId } from '@nexus/governance/nvm/module'
+import type { Client, Hex } from 'viem'
+import { connect, type NetworkParameters } from '../connect.ts'
+import type { DecisionErrorCode } from '../governance-errors.ts'
+
+export interface GetDecisionParameters extends NetworkParameters {
+  decisionId: Hex
+}
+
+export type GetDecisionReturnType = DecisionDescription
+
+export type GetDecisionErrorCode = DecisionErrorCode
+
+/**
+ * Describes a decision of the NVM: its calls, the money and powers that they give, the votes, and the next step. The proposer's text
+ * is under `untrusted`.
+ * @throws NexusError with a `GetDecisionErrorCode`
+ * @example
+ * const { state, next, money } = await getDecision(client, { manifest, decisionId })
+ */
+export async function getDecision(client: Client, parameters: GetDecisionParameters): Promise<GetDecisionReturnType> {
+  const decisionId = parseDecisionId(parameters.decisionId)
+  const network = await connect(client, parameters.manifest)
+  return reading(() => readDecisionDescription(network, decisionId))
+}

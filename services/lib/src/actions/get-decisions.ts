@@ -1,0 +1,30 @@
+import { reading } from '@nexus/cover/onchain/reading'
+import { type DecisionDescription, readDecisionDescriptions } from '@nexus/governance/nvm/describe'
+import type { Client, Hex } from 'viem'
+import { connect, type NetworkParameters } from '../connect.ts'
+import type { ChainErrorCode } from '../errors.ts'
+
+export interface GetDecisionsParameters extends NetworkParameters {
+  /** Only decisions that cite this evidence pack. */
+  aepId?: Hex | undefined
+}
+
+export type GetDecisionsReturnType = DecisionDescription[]
+
+export type GetDecisionsErrorCode = ChainErrorCode | 'no-governance'
+
+/**
+ * Describes every decision of the NVM, oldest first.
+ * @throws NexusError with a `GetDecisionsErrorCode`
+ * @example
+ * const decisions = await getDecisions(client, { manifest })
+ * const open = decisions.filter(({ next }) => next !== null)
+ */
+export async function getDecisions(
+  client: Client,
+  parameters: GetDecisionsParameters,
+): Promise<GetDecisionsReturnType> {
+  const network = await connect(client, parameters.manifest)
+  const aepId = parameters.aepId?.toLowerCase() as Hex | undefined // still hex
+  return reading(() => readDecisionDescriptions(network, aepId))
+}

@@ -1,0 +1,35 @@
+import { reading } from '@nexus/cover/onchain/reading'
+import { type RailProposalDescription, readProposalDescriptions } from '@nexus/governance/rail/describe'
+import { resolveRail } from '@nexus/governance/rail/read'
+import type { Client } from 'viem'
+import { connect } from '../connect.ts'
+import type { RailErrorCode } from '../governance-errors.ts'
+import type { RailParameters } from './get-rail-proposal.ts'
+
+export interface GetRailProposalsParameters extends RailParameters {
+  /** Describe only so many of the newest proposals. By default, all. */
+  limit?: number | undefined
+}
+
+export interface GetRailProposalsReturnType {
+  /** How many proposals the rail has. */
+  total: number
+  /** Oldest first. */
+  proposals: RailProposalDescription[]
+}
+
+export type GetRailProposalsErrorCode = RailErrorCode
+
+/**
+ * Describes the proposals of a rail.
+ * @throws NexusError with a `GetRailProposalsErrorCode`
+ * @example
+ * const { proposals } = await getRailProposals(client, { manifest, rail: 1, limit: 10 })
+ */
+export async function getRailProposals(
+  client: Client,
+  { manifest, rail, limit }: GetRailProposalsParameters,
+): Promise<GetRailProposalsReturnType> {
+  const network = await connect(client, manifest)
+  return reading(async () => readProposalDescriptions(network, await resolveRail(network, rail), limit))
+}

@@ -1,0 +1,80 @@
+import { reading } from '@nexus/cover/onchain/reading'
+import { type SentCall, simulateCall } from '@nexus/cover/onchain/send-calls'
+import { type CallInput, encodeCalls } from '@nexus/governance/calls-file'
+import { parseCitations } from '@nexus/governance/citations'
+import { contractsOf } from '@nexus/governance/contracts'
+import { type ProposalPlan, planProposal } from '@nexus/governance/rail/calls'
+import type { Effects } from '@nexus/governance/rail/effects'
+import { resolveRail } from '@nexus/governance/rail/read'
+import type { Client, Hex } from 'viem'
+import type { SendErrorCode } from '../errors.ts'
+import type { RailErrorCode } from '../governance-errors.ts'
+import { connectSender, sendPrepared, type WriteParameters } from '../write.ts'
+import type { RailParameters } from './get-rail-proposal.ts'
+
+export interface ProposeToRailParameters extends WriteParameters, RailParameters {
+  /** The calls that the rail's timelock will make. */
+  calls: readonly CallInput[]
+  /** The reason for the proposal. It goes on chain. */
+  description: string
+  /** The evidence packs that it is based on. It can be executed only when they are final. */
+  citedAeps?: readonly Hex[] | undefined
+  /** `changes.effects` of `simulateRailProposal`. The execution reverts if the calls then have other effects. */
+  effects?: Effects | undefined
+}
+
+export type PrepareProposeToRailReturnType = ProposalPlan
+
+export interface ProposeToRailReturnType {
+  proposalId: bigint
+  transactions: SentCall[]
+}
+
+export type ProposeToRailErrorCode =
+  | RailErrorCode
+  | SendErrorCode
+  | 'bad-calls'
+  | 'no-such-contract'
+  | 'bad-aep-id'
+  | 'no-description'
+
+/**
+ * Checks and simulates the making of a proposal, and tells whether it needs the NVM. It sends nothing.
+ * @throws NexusError with a `ProposeToRailErrorCode`
+ * @example
+ * const { proposalId, content } = await prepareProposeToRail(client, { manifest, calls, description })
+ */
+export async function prepareProposeToRail(
+  client: Client,
+  parameters: ProposeToRailParameters,
+): Promise<PrepareProposeToRailReturnType> {
+  const { manifest, description, effects = null } = parameters
+  const aepIds = parseCitations(parameters.citedAeps)
+  const sender = await connectSender(client, parameters)
+  const { network, account } = sender
+  const rail = await reading(() => resolveRail(network, parameters.rail))
+  const calls = encodeCalls(parameters.calls, contractsOf(manifest, rail))
+  const plan = await reading(() =>
+    planProposal(network, rail, account.address, { calls, description, aepIds, effects }),
+  )
+  await simulateCall(sender, plan.calls[0])
+  return plan
+}
+
+/**
+ * Proposes calls to the members of a rail. The account needs as many votes as the rail requires of proposers.
+ * @throws NexusError with a `ProposeToRailErrorCode`
+ * @example
+ * const { proposalId } = await proposeToRail(client, {
+ *   manifest,
+ *   calls: [{ contract: 'RailTreasury', function: 'pay', args: [asset, technician, 250_000_000n, invoiceHash] }],
+ *   description: 'Repair the river gauge',
+ * })
+ */
+export async function proposeToRail(
+  client: Client,
+  parameters: ProposeToRailParameters,
+): Promise<ProposeToRailReturnType> {
+  const { calls, proposalId } = await prepareProposeToRail(client, parameters)
+  return { proposalId, transactions: await sendPrepared(client, { ...parameters, calls }) }
+}

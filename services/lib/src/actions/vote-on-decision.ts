@@ -1,0 +1,100 @@
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { reading } from '@nexus/cover/onchain/reading'
+import { type SentCall, simulateCall } from '@nexus/cover/onchain/send-calls'
+import type { BallotFile } from '@nexus/governance/ballot-file'
+import type { ChoiceName } from '@nexus/governance/decision'
+import { type DecisionDescription, readDecisionDescription } from '@nexus/governance/nvm/describe'
+import type { SeatHolder } from '@nexus/governance/nvm/holder'
+import { parseDecisionId } from '@nexus/governance/nvm/module'
+import { planRelays } from '@nexus/governance/nvm/relay'
+import { castCall, signBallot, unsignedBallot, withCheckedDeadline } from '@nexus/governance/nvm/vote'
+import { findSeat, type SeatView } from '@nexus/governance/seats'
+import { inputError } from '@nexus/kit/errors'
+import type { Client, Hex } from 'viem'
+import type { SendErrorCode } from '../errors.ts'
+import type { DecisionErrorCode } from '../governance-errors.ts'
+import { connectSender, sendPrepared, type WriteParameters } from '../write.ts'
+
+export interface VoteOnDecisionParameters extends WriteParameters {
+  decisionId: Hex
+  choice: ChoiceName
+  /** The reason for the vote. Only its hash goes on chain. */
+  rationale: string
+  /** The seat that votes. By default, the one that the account owns. */
+  seatId?: number | undefined
+  /** The key of the seat, if the account does not own it. The vote is then a signed ballot, which cannot replace an earlier vote. */
+  holder?: SeatHolder | undefined
+  /** With `holder`: the ballot is void from this time on, in Unix seconds. */
+  deadlineAt?: number | undefined
+}
+
+export interface PrepareVoteOnDecisionReturnType {
+  calls: PlannedCall[]
+  /** As it stands before the vote. */
+  decision: DecisionDescription
+  seat: SeatView
+  /** Its signature is null if the owner of the seat votes. */
+  ballot: BallotFile
+}
+
+export interface VoteOnDecisionReturnType {
+  seatId: number
+  transactions: SentCall[]
+}
+
+export type VoteOnDecisionErrorCode =
+  | DecisionErrorCode
+  | SendErrorCode
+  | 'usage'
+  | 'bad-choice'
+  | 'no-rationale'
+  | 'no-seat'
+  | 'vacant-seat'
+  | 'seat-lapsed'
+  | 'not-the-seats-key'
+  | 'needs-until'
+  | 'until-past'
+  | 'older-nvm'
+
+/**
+ * Checks and simulates a vote. It sends nothing; with `holder`, it signs the ballot.
+ * @throws NexusError with a `VoteOnDecisionErrorCode`
+ * @example
+ * const { calls, decision } = await prepareVoteOnDecision(client, { manifest, decisionId, choice: 'veto', rationale })
+ */
+export async function prepareVoteOnDecision(
+  client: Client,
+  parameters: VoteOnDecisionParameters,
+): Promise<PrepareVoteOnDecisionReturnType> {
+  const { seatId, choice, rationale, holder, deadlineAt } = parameters
+  const decisionId = parseDecisionId(parameters.decisionId)
+  if (deadlineAt !== undefined && !holder)
+    throw inputError('usage', 'the vote of an owner counts as soon as it is sent: leave out the deadline')
+  const sender = await connectSender(client, parameters)
+  const { network, account } = sender
+  const prepared = await reading(async () => {
+    const seat = await findSeat(network, seatId, account.address)
+    const decision = await readDecisionDescription(network, decisionId)
+    const unsigned = unsignedBallot(network, seat, { decisionId, choice, rationale })
+    if (!holder) return { calls: [castCall(network, unsigned)], decision, seat, ballot: unsigned }
+    const ballot = await signBallot(await withCheckedDeadline(network, unsigned, deadlineAt), holder)
+    const plans = await planRelays(network, [{ ballot, where: 'the ballot' }])
+    return { calls: plans.flatMap(({ calls }) => calls), decision, seat, ballot }
+  })
+  for (const call of prepared.calls) await simulateCall(sender, call)
+  return prepared
+}
+
+/**
+ * Votes on a decision of the NVM for a seat. Its owner can vote again, until the decision is executed or killed.
+ * @throws NexusError with a `VoteOnDecisionErrorCode`
+ * @example
+ * await voteOnDecision(client, { manifest, decisionId, choice: 'yes', rationale: 'The evidence is final' })
+ */
+export async function voteOnDecision(
+  client: Client,
+  parameters: VoteOnDecisionParameters,
+): Promise<VoteOnDecisionReturnType> {
+  const { calls, seat } = await prepareVoteOnDecision(client, parameters)
+  return { seatId: seat.seatId, transactions: await sendPrepared(client, { ...parameters, calls }) }
+}

@@ -1,0 +1,39 @@
+/** Queueing, executing and cancelling a rail's proposal differ only in the governor's function. */
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { type SentCall, simulateCall } from '@nexus/cover/onchain/send-calls'
+import { stepCall } from '@nexus/governance/rail/calls'
+import type { RailProposalDescription } from '@nexus/governance/rail/describe'
+import type { Client } from 'viem'
+import {
+  type GetRailProposalErrorCode,
+  type GetRailProposalParameters,
+  getRailProposal,
+} from './actions/get-rail-proposal.ts'
+import type { SendErrorCode } from './errors.ts'
+import { connectSender, type WriteParameters } from './write.ts'
+
+export interface RailStepParameters extends WriteParameters, GetRailProposalParameters {}
+
+export interface PreparedRailStep {
+  calls: PlannedCall[]
+  /** As it stands before the step. */
+  proposal: RailProposalDescription
+}
+
+export interface SentRailStep {
+  transactions: SentCall[]
+}
+
+export type RailStepErrorCode = GetRailProposalErrorCode | SendErrorCode
+
+export async function prepareRailStep(
+  client: Client,
+  parameters: RailStepParameters,
+  step: 'queue' | 'execute' | 'cancel',
+): Promise<PreparedRailStep> {
+  const sender = await connectSender(client, parameters)
+  const proposal = await getRailProposal(client, parameters)
+  const call = stepCall(proposal, step)
+  await simulateCall(sender, call)
+  return { calls: [call], proposal }
+}
