@@ -18,14 +18,10 @@ export { anyValue, ZeroAddress }
 export const HOUR = 3600
 export const DAY = 24 * HOUR
 export const REPORTING_LAG = 13 * DAY
-/** With the challenge window of the mock registry. */
-export const NOTICE = REPORTING_LAG + DAY
 export const UNIT = 10n ** 6n // one whole token
 export const ONE = 10n ** 18n
-export const OFFSET = 10n ** 6n // virtual shares
 export const Status = { none: 0n, active: 1n, paid: 2n, zero: 3n, lapsed: 4n, cancelled: 5n } as const
 export const State = { none: 0, anchored: 1, disputed: 2, final: 3, upheld: 4, void: 5 } as const
-export const Flag = { provisional: 1, revision: 2 } as const
 
 export const hash = (name: string) => keccak256(toUtf8Bytes(name))
 export const FEED = hash('feed')

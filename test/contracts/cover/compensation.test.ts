@@ -1,4 +1,5 @@
 import { expect } from 'chai'
+import { anchor } from '../evidence/world.ts'
 import { ACCUSE, BOND, LIABILITY, REWARD } from '../staking/world.ts'
 import { anchorLie, type Bonded, deploy, encoded, startCommittee, truth } from './bonded.ts'
 import {
@@ -71,7 +72,20 @@ describe('Covers of pools whose evidence was false', () => {
     }
     await prove()
     await startCommittee(w, 2n)
-    const later = (value: bigint, choice = {}) => anchorPack(w, value, window(), { configVersion: 3, ...choice })
+    let sequence = 9_000
+    async function later(value: bigint, choice = {}): Promise<string> {
+      const aepRoot = hash(`later ${++sequence}`)
+      await anchor(w.evidence, {
+        ...w.evidence.report,
+        ...window(),
+        configVersion: 3,
+        value,
+        sequence,
+        aepRoot,
+        ...choice,
+      })
+      return aepRoot
+    }
     await expect(due()).to.be.revertedWithCustomError(w.compensation, 'Corrected_NotSettled').withArgs(ethers.ZeroHash)
     const disputed = await later(900n)
     await w.registry.connect(disputer).dispute(disputed, hash('why'))

@@ -2,7 +2,7 @@ import { bytesToHex, type Hex, hexToBytes, keccak256 } from 'viem'
 
 const HASH = 32
 
-/** A tree by place, as `contracts/funding/posted/MatchTree.sol` has it. */
+/** A tree by place, as the frozen MatchPosts has it. */
 export interface Tree {
   count: number
   /** Levels between the root and the leaves. */
