@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { unzipPack } from '@nexus/evidence/aep/zip'
-import { sha256Hex } from '@nexus/kit/canonical'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { accounts } from '@nexus/practice/local/accounts'
 import { DAY } from '@nexus/practice/local/scenario'
 import { expect } from 'chai'
@@ -17,6 +17,8 @@ import { installWallet } from './support/wallet.ts'
 describe('measurements and operators on the web pages', () => {
   let session: Session
   let page: Page
+  const catalogue = loadCatalogue()
+  const code = [...catalogue.models(), ...catalogue.sources()]
 
   before(async function () {
     session = await startSession(this)
@@ -38,8 +40,8 @@ describe('measurements and operators on the web pages', () => {
     const { model, source } = JSON.parse(new TextDecoder().decode(unzipPack(pack).get('model.json')))
     const response = await route.fetch()
     let body = await response.text()
-    for (const { path, sha256 } of [...model.files, ...source.files])
-      body = body.replaceAll(sha256Hex(readFileSync(new URL(`../../oracles/${path}`, import.meta.url))), sha256)
+    for (const recorded of [model, source])
+      body = body.replaceAll(`${code.find(({ entry }) => entry === recorded.entry)?.codeHash}`, recorded.codeHash)
     await route.fulfill({ response, body })
   }
   const rain = () => session.run.outcome.aeps[0] as { aepId: string; signers: string[] }

@@ -214,7 +214,9 @@ describe('the pages of pools and their covers', () => {
     for (const aepId of proof.packs.keys()) run.packs.delete(`packs/${aepId}.zip`)
     await open(`/payout/${tx}`)
     await choose(encodeProof(proof))
-    expect(await verdicts(7)).to.deep.equal(Array(7).fill('holds'))
+    // The recorded feed names code that was never released, so the pages do not bundle it.
+    expect(await verdicts(7)).to.deep.equal(['holds', 'holds', 'holds', 'not-checked', 'holds', 'holds', 'holds'])
+    await says('does not bundle the model or parser')
   })
 
   it('give depositors their money back once the pool has ended', async () => {

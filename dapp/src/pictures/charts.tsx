@@ -1,5 +1,4 @@
 import type { Formula } from '@nexus/cover/terms/formula'
-import { loadMethod } from '@nexus/evidence/aep/bundled-method'
 import type { Pack } from '@nexus/evidence/aep/open-pack'
 import { canonicalJson } from '@nexus/kit/canonical'
 import { unscaleDecimal } from '@nexus/kit/decimal'
@@ -14,6 +13,7 @@ import { useWords, type Words } from '../words/words.tsx'
 import { Chart } from './chart.tsx'
 import { type Gauge, gaugesOf } from './gauges.ts'
 import { Key } from './key.tsx'
+import { loadMethodByName } from './method.ts'
 import { type Seasons, seasonsOf } from './seasons.ts'
 
 const DAY = 86_400
@@ -28,7 +28,7 @@ interface ChartsProps {
 
 /** Null unless the code of these pages gets the signed result from the data: then it reads them as the operators did. */
 async function drawn({ pack, feed, season, formula }: ChartsProps) {
-  const method = await loadMethod(pack, feed)
+  const method = await loadMethodByName(pack, feed)
   if (!method) return null
   const { dataset, model, window } = method
   if (canonicalJson(model.run(dataset, feed.params, window).index) !== canonicalJson(pack.claims.index)) return null
