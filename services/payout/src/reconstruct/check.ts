@@ -2,59 +2,21 @@
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
 import type { ProofFile } from '@nexus/kit/proof-file'
-import { type Address, type Hex, toHex } from 'viem'
+import { type Address, toHex } from 'viem'
 import { openLegacySettlement } from '../legacy/reconstruct/settlement.ts'
-import type { ChainFacts } from './chain-facts.ts'
 import { describePayout, type PayoutDescription, type SettledCover } from './describe.ts'
-import type { EvidenceFacts } from './facts.ts'
-import type { NamedStep, SharedSteps } from './named-step.ts'
 import { poolChainFactsOf } from './pool-chain-facts.ts'
 import { poolStepsWith } from './pool-chain-steps.ts'
 import type { PoolSettlement } from './pool-settlement.ts'
 import { hintedChain } from './proof/chain.ts'
 import { checkWithPublished } from './proof/published.ts'
 import type { ChainReader } from './reader.ts'
-import { type Result, resultOf } from './result.ts'
-import type { SettlementTransaction } from './settlement.ts'
+import { resultOf } from './result.ts'
+import type { CheckDeps, Reconstruction, StepResult } from './types.ts'
 
 /** All contracts of a deployment that pay on evidence. */
 export const trustedBooks = ({ policyBook, covers, contracts }: Manifest): Address[] =>
   [policyBook, covers?.book, contracts?.['CoverPools']].filter(address => address !== undefined)
-
-export interface StepResult extends Result {
-  /** The chain that states what is expected. */
-  chainId: number
-  /** A number; of a cover from a pool with fixed offers, its ID in hex. */
-  policyId: string
-  step: NamedStep['step']
-  /** Which part of a cover the step is about, from 0; absent where it is about the whole, and for policies. */
-  part?: number
-}
-
-export interface Reconstruction {
-  payoutTx: Hex
-  chainId: number
-  ok: boolean
-  steps: readonly StepResult[]
-  /** Present if the events came from the blocks that a proof file names. */
-  byProof?: true
-}
-
-/** Gets evidence packs from stores, and recomputes them. */
-export interface EvidenceChecker {
-  addPack<F extends ChainFacts>(facts: F): F & EvidenceFacts
-  steps: SharedSteps<EvidenceFacts>
-  /** The proof files that the stores publish for a transaction. */
-  proofs(tx: Hex): AsyncIterable<Uint8Array> | Iterable<Uint8Array>
-}
-
-export interface CheckDeps {
-  chain: ChainReader
-  transaction: SettlementTransaction
-  evidence: EvidenceChecker
-  /** The contracts that are trusted to pay; without them, any. */
-  book?: Address | readonly Address[]
-}
 
 export interface CheckedPayout {
   result: Reconstruction

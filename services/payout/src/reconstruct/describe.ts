@@ -5,12 +5,12 @@ import { payoutAt } from '@nexus/cover/terms/formula'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import type { Address, Hex } from 'viem'
 import type { ChainFacts } from './chain-facts.ts'
-import type { StepResult } from './check.ts'
 import type { NamedStep } from './named-step.ts'
 import type { ChainReader } from './reader.ts'
 import { explainPayout } from './sentence.ts'
 import type { SettlementTransaction } from './settlement.ts'
 import { failureOf } from './step.ts'
+import type { StepResult } from './types.ts'
 import { combineVerdicts, stepVerdict, type Verdict } from './verdict.ts'
 
 export interface PayoutDescription {

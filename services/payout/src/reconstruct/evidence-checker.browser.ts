@@ -13,11 +13,11 @@ import { once } from './book.ts'
 import { callSignatures } from './call-signatures.ts'
 import type { ChainFacts } from './chain-facts.ts'
 import { committee, feed } from './chain-steps.ts'
-import type { EvidenceChecker } from './check.ts'
 import type { EvidenceFacts } from './facts.ts'
 import { createPackSteps } from './pack-steps.ts'
 import type { EvidenceStep } from './step.ts'
 import type { PackSource } from './store.ts'
+import type { EvidenceChecker } from './types.ts'
 
 type Store = string | PackSource
 

@@ -1,7 +1,7 @@
-import type { EvidenceChecker } from './check.ts'
 import { withPack } from './facts.ts'
 import { evidenceSteps } from './steps.ts'
 import { firstOf, type PackSource, packSource } from './store.ts'
+import type { EvidenceChecker } from './types.ts'
 
 /**
  * Verifies packs whole, and runs their own code in a sandbox. Browsers get evidence-checker.browser.ts.

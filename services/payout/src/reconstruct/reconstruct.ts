@@ -3,20 +3,14 @@ import { inputError } from '@nexus/kit/errors'
 import type { ProofFile } from '@nexus/kit/proof-file'
 import type { Address, Hex } from 'viem'
 import { openChain } from './chain.ts'
-import {
-  type CheckedPayout,
-  checkSettlements,
-  checkTransaction,
-  type Reconstruction,
-  type StepResult,
-  trustedBooks,
-} from './check.ts'
+import { type CheckedPayout, checkSettlements, checkTransaction, trustedBooks } from './check.ts'
 import { openEvidence } from './evidence-checker.ts'
 import type { FactsDeps } from './facts.ts'
 import { hintedChain, requireProofOf } from './proof/chain.ts'
 import { checkWithPublished } from './proof/published.ts'
 import { type SettlementTransaction, settlementsOf } from './settlement.ts'
 import { firstOf, type PackSource } from './store.ts'
+import type { Reconstruction } from './types.ts'
 
 export interface ReconstructOptions {
   /** Hash of a transaction that settled or paid a policy or a cover, or several. */
@@ -38,7 +32,8 @@ export interface ReconstructOptions {
   scan?: boolean | undefined
 }
 
-export { type Reconstruction, type StepResult, trustedBooks }
+export { trustedBooks } from './check.ts'
+export type { Reconstruction, StepResult } from './types.ts'
 
 /**
  * Re-derives what a transaction settled, from the chain and stores of packs alone. A step that fails does not stop the others.

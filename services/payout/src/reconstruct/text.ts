@@ -1,7 +1,7 @@
 import { amountText } from '@nexus/cover/onchain/asset'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { Reconstruction, StepResult } from './check.ts'
 import type { PaidCover, PayoutDescription } from './describe.ts'
+import type { Reconstruction, StepResult } from './types.ts'
 import { stepVerdict } from './verdict.ts'
 
 const MOST_CHARACTERS = 400

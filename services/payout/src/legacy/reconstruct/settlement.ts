@@ -1,8 +1,8 @@
 import { policyChainFactsOf } from '../../reconstruct/chain-facts.ts'
 import { amount, formula, terms, transfer } from '../../reconstruct/chain-steps.ts'
-import type { CheckDeps } from '../../reconstruct/check.ts'
 import type { SettledCover } from '../../reconstruct/describe.ts'
 import { type CoverSettlement, isOfCover, type Settlement } from '../../reconstruct/settlement.ts'
+import type { CheckDeps } from '../../reconstruct/types.ts'
 import { coverChainFactsOf } from './cover-chain-facts.ts'
 import { coverStepsWith } from './cover-chain-steps.ts'
 

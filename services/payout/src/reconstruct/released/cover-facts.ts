@@ -1,1 +1,1 @@
-export * from '../../legacy/reconstruct/cover-facts.ts'
+export * from '../../../released/reconstruct/cover-facts.ts'

@@ -1,1 +1,1 @@
-export * from '../../legacy/reconstruct/cover-steps.ts'
+export * from '../../../released/reconstruct/cover-steps.ts'

@@ -1,7 +1,7 @@
 import type { Hex } from 'viem'
-import { type EvidenceFacts, type FactsDeps, withPack } from '../../reconstruct/facts.ts'
-import type { CoverSettlement } from '../../reconstruct/settlement.ts'
-import { type CoverChainFacts, coverChainFactsOf } from './cover-chain-facts.ts'
+import { type CoverChainFacts, coverChainFactsOf } from '../../src/legacy/reconstruct/cover-chain-facts.ts'
+import { type EvidenceFacts, type FactsDeps, withPack } from '../../src/reconstruct/facts.ts'
+import type { CoverSettlement } from '../../src/reconstruct/settlement.ts'
 
 /** The facts that the settlement of a cover needs. As with `Facts`, what is not there fails the steps that need it, and no others. */
 export interface CoverFacts extends CoverChainFacts {
