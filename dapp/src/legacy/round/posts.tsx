@@ -30,7 +30,11 @@ async function readPosts(suite: Suite, round: Address) {
   const [known, posted, token, bondAssets] = await Promise.all([
     knowRound(roundsOn(suite), round),
     readEvents(client, {
-      ...{ ...at, eventName: 'Posted', args: { round }, fromBlock: chain.firstBlock, strict: true },
+      ...at,
+      eventName: 'Posted',
+      args: { round },
+      fromBlock: chain.firstBlock,
+      strict: true,
     } as const),
     client.readContract({ ...at, functionName: 'asset' }),
     client.readContract({ ...at, functionName: 'postBondAssets' }),

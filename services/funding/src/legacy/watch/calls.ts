@@ -39,6 +39,7 @@ export function callOf(action: Action, { posts, self }: Wiring): Call {
 }
 
 export const approval = (key: string, asset: Address, posts: Address, assets: bigint): Call => ({
-  ...{ key, to: asset },
+  key,
+  to: asset,
   data: encodeFunctionData({ abi: erc20Abi, functionName: 'approve', args: [posts, assets] }),
 })

@@ -160,7 +160,10 @@ function ofRound(round: WatchedRound, { posts, nowSeconds }: Scene, poster: Addr
   )
   if (poster && isWaiting && finalPost === 0n && !hasPosted && nowSeconds < postBy)
     actions.push({
-      ...{ kind: 'post', key: `post:${address}:${defeats}`, by: postBy, round: address },
+      kind: 'post',
+      key: `post:${address}:${defeats}`,
+      by: postBy,
+      round: address,
       posting: known.right.posting,
     })
   return actions

@@ -74,7 +74,13 @@ export function createSceneReader(chain: Chain, options: SceneOptions): SceneRea
     )
     const isOpen = status === OPEN
     return {
-      ...{ address, isOpen, finalPost, hasFailed, postBy: Number(postBy), owedToCommons, defeats },
+      address,
+      isOpen,
+      finalPost,
+      hasFailed,
+      postBy: Number(postBy),
+      owedToCommons,
+      defeats,
       known: await knownOf(address, status, deep),
     }
   }
@@ -86,7 +92,10 @@ export function createSceneReader(chain: Chain, options: SceneOptions): SceneRea
     if (done.has(`challenge ${challengeId}`)) return { turn: 'closed', moveBy: 0 }
     const [, , turn, moveBy] = await readChain(() =>
       client.readContract({
-        ...{ address: posts, abi: matchPostsAbi, functionName: 'challengeOf', args: [challengeId] },
+        address: posts,
+        abi: matchPostsAbi,
+        functionName: 'challengeOf',
+        args: [challengeId],
         blockNumber: number,
       } as const),
     )
@@ -141,12 +150,21 @@ export function createSceneReader(chain: Chain, options: SceneOptions): SceneRea
       rest(watchedPosts, challenges, watchedRounds)
       const owedAssets = await readChain(() =>
         client.readContract({
-          ...{ address: posts, abi: matchPostsAbi, functionName: 'owedTo', args: [self], blockNumber: deep.number },
+          address: posts,
+          abi: matchPostsAbi,
+          functionName: 'owedTo',
+          args: [self],
+          blockNumber: deep.number,
         } as const),
       )
       const credits = events.filter(one => one.eventName === 'Credited' && one.args.account === self).length
       const scene = {
-        ...{ nowSeconds: deep.timestamp, posts: watchedPosts, challenges, rounds: watchedRounds, owedAssets, credits },
+        nowSeconds: deep.timestamp,
+        posts: watchedPosts,
+        challenges,
+        rounds: watchedRounds,
+        owedAssets,
+        credits,
         answersFor: postersOf(events, self),
       }
       return { scene, head, deep }

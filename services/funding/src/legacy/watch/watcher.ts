@@ -56,7 +56,12 @@ export async function startWatcher(config: WatchConfig, deps: WatcherDeps = {}):
     const { factory, posts, fromBlock } = config.chain
     const calls = openCalls(database)
     const sender = createSender({
-      ...{ chain, account, calls, clock, log, config: config.transactions },
+      chain,
+      account,
+      calls,
+      clock,
+      log,
+      config: config.transactions,
       errors: [...matchPostsAbi, ...quadraticRoundAbi],
       onStep(step, key) {
         steps.inc({ step })
@@ -65,7 +70,13 @@ export async function startWatcher(config: WatchConfig, deps: WatcherDeps = {}):
     })
     let bonds: Bonds | undefined
     const workDeps = {
-      ...{ chain, log, sender, calls, posts, self, postResults: config.postResults },
+      chain,
+      log,
+      sender,
+      calls,
+      posts,
+      self,
+      postResults: config.postResults,
       scenes: createSceneReader(chain, { factory, posts, fromBlock: BigInt(fromBlock), self }),
       bonds: async () => (bonds ??= await readBonds(chain, posts)),
       retries: createRetries(clock, config.retryMs, () => false),
