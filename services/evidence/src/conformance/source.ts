@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
-import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { good, unknown } from '@nexus/runtime/finding'
 import { z } from 'zod'
 import { parse } from '../../../../oracles/sources/series/v2/parse.ts'
+import type { Catalogue } from '../packs/catalogue.ts'
 import { attempt, type Conformity } from './conformity.ts'
 import { levelOf } from './sector.ts'
 

@@ -1,8 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
-import { eqlOf } from '@nexus/evidence/aep/eql'
-import type { Catalogue } from '@nexus/evidence/packs/catalogue'
-import { codeClosure, codeHashOf } from '@nexus/evidence/packs/closure'
+import { bad, type Finding, good } from '@nexus/runtime/finding'
+import { eqlOf } from '../aep/eql.ts'
+import type { Catalogue } from '../packs/catalogue.ts'
+import { codeClosure, codeHashOf } from '../packs/closure.ts'
 import {
   type DatasetEntry,
   normalise,
@@ -10,8 +11,7 @@ import {
   readManifest,
   schemaProblem,
   validateTemplate,
-} from '@nexus/evidence/packs/manifest'
-import { bad, type Finding, good } from '@nexus/runtime/finding'
+} from '../packs/manifest.ts'
 import { attempt, type Conformity } from './conformity.ts'
 
 /**
