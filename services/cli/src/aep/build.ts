@@ -16,23 +16,29 @@ import { inputError } from '@nexus/kit/errors'
 import { type FeedSpec, feedSpecSchema } from '@nexus/kit/feed'
 import { explainIssues } from '@nexus/kit/issues'
 import { parseUtcSeconds } from '@nexus/kit/time'
+import { flag, type Input, jsonOption, optional, repeated, required, withDefault } from '../shared/fields.ts'
 import { readJson } from '../shared/files.ts'
 import { levelText } from '../shared/level.ts'
 import { emit } from '../shared/output.ts'
 
-export interface BuildOptions {
-  feed: string
-  input: string[]
-  from: string
-  to: string
-  sequence: string
-  out: string
-  url?: string
-  licence?: string
-  retrievedAt?: string
-  provisional?: true
-  json?: true
+export const buildOptions = {
+  feed: required(
+    'file',
+    'Feed specification, or terms that name a feed (JSON); code hashes left out are those of the installed code',
+  ),
+  input: repeated('file', 'Raw data file; repeat for several files'),
+  from: required('time', 'Start of the time window in UTC, such as 2018-02-01'),
+  to: required('time', 'End of the time window in UTC, exclusive'),
+  out: required('path', 'Where to write the pack: a name ending in .zip, or a new folder'),
+  sequence: withDefault(optional('n', 'Number of the pack within its feed; each later pack needs a higher one'), '1'),
+  url: optional('url', 'Web address that the data came from'),
+  licence: optional('id', 'Licence of the data: an SPDX identifier such as CC-BY-4.0, or public-domain'),
+  retrievedAt: optional('time', 'When the data were downloaded, such as 2018-02-08T12:00:00Z'),
+  provisional: flag('Mark the data as provisional: their source may still correct them'),
+  ...jsonOption,
 }
+
+export type BuildOptions = Input<typeof buildOptions>
 
 export async function build(options: BuildOptions): Promise<void> {
   if (options.input.length === 0) throw inputError('usage', 'no raw data given: add --input FILE')

@@ -4,18 +4,24 @@ import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
 import { inputError, NexusError, tryAgainError, verificationError } from '@nexus/kit/errors'
 import { until } from '@nexus/practice/local/poll'
 import { type Answer, httpTransport, type Transport } from '@nexus/runtime/transport'
+import { type Input, jsonOption, optional, withDefault } from '../shared/fields.ts'
 import { emit, rows } from '../shared/output.ts'
 import { load } from './verify.ts'
 
 const REQUEST_MS = 30_000
 const MAX_ANSWER_BYTES = 1_000_000
 
-export interface SendOptions {
-  to?: string
-  wait: string
-  certificates?: string
-  json?: true
+export const sendOptions = {
+  to: { ...optional('url', 'URL of the relayer of any operator'), env: 'NEXUS_OPERATOR' },
+  wait: withDefault(optional('seconds', 'How long to wait'), '60'),
+  certificates: optional(
+    'folder',
+    'Folder of an operator, as `nexus operator init` wrote it: its certificate opens the relayers of its committee',
+  ),
+  ...jsonOption,
 }
+
+export type SendOptions = Input<typeof sendOptions>
 
 /** A relayer's answer about a pack. */
 interface Outcome {

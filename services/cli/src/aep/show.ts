@@ -9,16 +9,19 @@ import { verifyAndRecompute } from '@nexus/evidence/aep/recompute'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { unitOfIndex } from '@nexus/evidence/packs/units'
 import { verificationError } from '@nexus/kit/errors'
+import { type Input, jsonOption, optional } from '../shared/fields.ts'
 import { levelText } from '../shared/level.ts'
 import { emit } from '../shared/output.ts'
 import { readTermsFile } from '../shared/terms-file.ts'
 import { openVerified } from './verify.ts'
 
-export interface ShowOptions {
-  html?: string
-  terms?: string
-  json?: true
+export const showOptions = {
+  html: optional('file', 'Also write a web page with a chart'),
+  terms: optional('file', 'Insurance terms (JSON): also show what they would pay for this index'),
+  ...jsonOption,
 }
+
+export type ShowOptions = Input<typeof showOptions>
 
 export async function show(path: string, { html, terms, json }: ShowOptions): Promise<void> {
   const files = await openVerified(path)

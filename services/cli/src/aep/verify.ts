@@ -8,14 +8,17 @@ import { type Check, type Verification, verifyPack } from '@nexus/evidence/aep/v
 import { unzipPack } from '@nexus/evidence/aep/zip'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError, verificationError } from '@nexus/kit/errors'
+import { type Input, jsonOption, negated, optional, required } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
 import { groupChecks } from './check-groups.ts'
 
-export interface VerifyCommandOptions {
-  aepId?: string
-  recompute: boolean
-  json?: true
+export const verifyOptions = {
+  aepId: optional('hash', 'ID that the pack must have; exit status 3 if it has another'),
+  recompute: negated('Do not run the code in the pack; check hashes and signatures only'),
+  ...jsonOption,
 }
+
+export type VerifyCommandOptions = Input<typeof verifyOptions>
 
 /** A zip stays bytes: whether it is the one zip form of its files is the first thing to check. */
 export async function load(path: string): Promise<Uint8Array | Files> {
@@ -67,10 +70,12 @@ function describe(path: string, { aepId, ok, checks }: Verdict, asked: string | 
   ].join('\n')
 }
 
-export interface ProveOptions {
-  claim: string
-  json?: true
+export const proveOptions = {
+  claim: required('name', 'Claim or file to prove, such as claim/index or inputs/data.csv'),
+  ...jsonOption,
 }
+
+export type ProveOptions = Input<typeof proveOptions>
 
 export async function prove(path: string, { claim, json }: ProveOptions): Promise<void> {
   const files = await openVerified(path)

@@ -1,25 +1,28 @@
+import { countBlocksForDraws } from '@nexus/governance/grievance/blocks-for-draws'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { chainClock } from '@nexus/practice/local/clock'
-import { Command } from 'commander'
-import { withExample } from '../shared/example.ts'
-import { type NetworkOptions, openNetwork, reading, withNetwork } from '../shared/network.ts'
+import type { Command } from 'commander'
+import { action, build } from '../shared/define.ts'
+import { type Input, jsonOption, optional } from '../shared/fields.ts'
+import { openNetwork, reading } from '../shared/network.ts'
+import { networkOptions } from '../shared/network-options.ts'
 import { emit } from '../shared/output.ts'
-import { blocksForDraws } from './draws.ts'
 
-export function command(): Command {
-  const clock = withNetwork(new Command('clock'))
-    .description(
-      'Move the clock of a local chain forward, to try out what happens on a later date. It also mines the blocks that a draw of arbiters waits for. Other chains refuse it. Without a time, print what time it is there.',
-    )
-    .argument('[time]', 'The new time in UTC, such as 2026-03-10T00:00:00Z')
-    .option('--json', 'Print the result as one JSON document')
-    .action(moveClock)
-  return withExample(clock, 'clock 2026-03-10T00:00:00Z --rpc $RPC_URL')
-}
+const clockOptions = { ...networkOptions, ...jsonOption }
 
-async function moveClock(time: string | undefined, options: NetworkOptions & { json?: true }): Promise<void> {
-  const wanted = time === undefined ? undefined : parseUtcSeconds(time)
+const clockCommand = action({
+  description:
+    'Move the clock of a local chain forward, to try out what happens on a later date. It also mines the blocks that a draw of arbiters waits for. Other chains refuse it. Without a time, print what time it is there.',
+  example: '2026-03-10T00:00:00Z --rpc $RPC_URL',
+  args: { time: optional('time', 'The new time in UTC, such as 2026-03-10T00:00:00Z', parseUtcSeconds) },
+  options: clockOptions,
+  run: input => moveClock(input.time, input),
+})
+
+export const command = (): Command => build('clock', clockCommand)
+
+async function moveClock(wanted: number | undefined, options: Input<typeof clockOptions>): Promise<void> {
   const network = await openNetwork(options)
   // methods of a local chain, which viem has no types for
   const request = (method: string, ...params: unknown[]) =>
@@ -36,7 +39,7 @@ async function moveClock(time: string | undefined, options: NetworkOptions & { j
         now: formatUtcSeconds(now),
       },
     )
-  const blocks = await reading(() => blocksForDraws(network, wanted))
+  const blocks = await reading(() => countBlocksForDraws(network, wanted, line => process.stderr.write(`${line}\n`)))
   for (let mined = 0n; mined < blocks; mined++) await request('evm_mine')
   // each of those blocks took a second
   const reached = blocks > 0n ? Math.max(wanted, (await clock.nowSeconds()) + 1) : wanted

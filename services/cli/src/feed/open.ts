@@ -1,54 +1,71 @@
-import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { indexRoundsAbi } from '@nexus/chain/abi/IndexRounds'
+import { readChallengeSeconds } from '@nexus/cover/onchain/feed-contract'
 import { decimalsText } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
-import type { WriteOptions } from '../shared/act.ts'
+import { DAY } from '@nexus/kit/time'
 import { type Deployment, deployContract, tryDeployment } from '../shared/deploy.ts'
-import { openNetwork, reading } from '../shared/network.ts'
-import { emit, rows } from '../shared/output.ts'
-import { asVerdict } from '../shared/refusal.ts'
-import { signerOf } from '../shared/signer.ts'
-import { consent } from '../shared/write.ts'
+import { flag, type Input, optional, required, withDefault } from '../shared/fields.ts'
+import { reading } from '../shared/network.ts'
+import { rows } from '../shared/output.ts'
+import { transaction } from '../shared/transaction.ts'
+import type { Deps, Plan } from '../shared/write.ts'
 import { feedNamed } from './specification.ts'
 
-const DAY = 86_400
 /** The longest text that fits into a word of storage with its length. */
 const MAX_NAME_BYTES = 31
 
-export interface OpenOptions extends WriteOptions {
-  maxAgeDays: string
-  minEql: string
-  provisional?: true
-  name?: string
+const args = {
+  feed: required(
+    'feed',
+    'file with the feed specification (JSON) or with terms that name the feed, or the ID of a published feed',
+  ),
 }
 
-/** Deploys the contract through which others read a feed. Anyone may. */
-export async function open(named: string, options: OpenOptions): Promise<void> {
-  const maxAgeSeconds = Math.round(DAY * numberIn('--max-age-days', options.maxAgeDays, 0, 36_500))
-  const minEql = numberIn('--min-eql', options.minEql, 1, 4)
-  if (!Number.isInteger(minEql)) throw inputError('usage', 'invalid --min-eql: expected 1, 2, 3 or 4')
-  const network = await openNetwork(options)
-  const { client, manifest } = network
-  const { feedId, specification, spec, unit } = await feedNamed(network, named)
-  const name = nameOf(options.name, `${spec.model}, ${spec.source.dataset}`)
+const options = {
+  maxAgeDays: required(
+    'days',
+    'refuse to answer when the latest reading is older: the days between two readings plus the challenge window, or more',
+    parseDays,
+  ),
+  minEql: withDefault(optional('level', 'lowest evidence quality level (EQL) to accept, 1 to 4', parseMinEql), '3'),
+  provisional: flag('also accept provisional readings, which may still be revised'),
+  name: optional('text', 'name that the contract gives itself, at most 31 bytes (default: model and data set)'),
+}
 
-  const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
-  const challengeSeconds = await reading(() => client.readContract({ ...registry, functionName: 'challengeSeconds' }))
+type OpenInput = Input<typeof args> & Input<typeof options>
+
+export const open = transaction({
+  description:
+    "Deploy a contract that gives the latest final reading of a feed, and earlier ones, through Chainlink's AggregatorV3Interface. Anyone can do this.",
+  example: 'rain.json --max-age-days 35',
+  args,
+  options,
+  plan: planFeedContract,
+})
+
+async function planFeedContract(input: OpenInput, deps: Deps): Promise<Plan> {
+  const { network } = deps
+  const { maxAgeDays, minEql } = input
+  const maxAgeSeconds = Math.round(DAY * maxAgeDays)
+  const { feedId, specification, spec, unit } = await feedNamed(network, input.feed)
+  const name = chooseName(input.name, `${spec.model}, ${spec.source.dataset}`)
+
+  const challengeSeconds = await readChallengeSeconds(network)
   if (maxAgeSeconds <= challengeSeconds)
     throw inputError(
       'always-too-old',
-      `--max-age-days ${options.maxAgeDays} is too short: a reading is final ${challengeSeconds / DAY} days after its window at the earliest. Give the days between two readings plus ${challengeSeconds / DAY}, or more`,
+      `--max-age-days ${maxAgeDays} is too short: a reading is final ${challengeSeconds / DAY} days after its window at the earliest. Give the days between two readings plus ${challengeSeconds / DAY}, or more`,
       { maxAgeSeconds, challengeSeconds },
     )
 
-  const account = await signerOf(options)
-  const provisional = options.provisional === true
+  const { account } = deps
+  const provisional = input.provisional === true
   const deployment: Deployment = {
     contract: 'IndexRounds',
     abi: indexRoundsAbi,
-    args: [registry.address, specification, maxAgeSeconds, minEql, provisional, name],
+    args: [network.manifest.registry, specification, maxAgeSeconds, minEql, provisional, name],
   }
-  await asVerdict(() => reading(() => tryDeployment(network, account.address, deployment)))
+  await reading(() => tryDeployment(network, account.address, deployment))
   const text = rows('Let other contracts read a feed', [
     ['name', name],
     ['feed', feedId],
@@ -62,37 +79,51 @@ export async function open(named: string, options: OpenOptions): Promise<void> {
     ],
     ['max age', `${maxAgeSeconds / DAY} days after the end of the measured window`],
   ])
-  const go = await consent(options, text)
-  const address = go ? await reading(() => deployContract(network, account, deployment)) : null
-  const effects = { feedId, name, decimals: spec.decimals, maxAgeSeconds, minEql, acceptsProvisional: provisional }
-  const keeper = address && { chain: { indexRounds: [address] } }
-  emit(options.json === true, { effects, sent: go, address, keeper }, () =>
-    address
-      ? [
+  return {
+    calls: [],
+    text,
+    effects: { feedId, name, decimals: spec.decimals, maxAgeSeconds, minEql, acceptsProvisional: provisional },
+    json: { address: null, keeper: null },
+    async execute() {
+      const address = await deployContract(network, account, deployment)
+      return {
+        json: { address, keeper: { chain: { indexRounds: [address] } } },
+        text: [
           `feed contract ${address}`,
           'It keeps older readings once they are recorded. A keeper does that with this line under "chain" in its configuration:',
           `  "indexRounds": ["${address}"]`,
-        ].join('\n')
-      : 'nothing was sent',
-  )
+        ].join('\n'),
+      }
+    },
+  }
 }
 
-function numberIn(option: string, text: string, min: number, max: number): number {
+function parseDays(text: string, name: string): number {
+  return parseNumber(name, text, 0, 36_500)
+}
+
+function parseMinEql(text: string, name: string): number {
+  const level = parseNumber(name, text, 1, 4)
+  if (Number.isInteger(level)) return level
+  throw inputError('usage', `invalid ${name}: expected 1, 2, 3 or 4`)
+}
+
+function parseNumber(option: string, text: string, min: number, max: number): number {
   const number = /^\d+(\.\d+)?$/.test(text) ? Number(text) : Number.NaN
   if (number >= min && number <= max) return number
   throw inputError('usage', `invalid ${option} "${text}": expected a number from ${min} to ${max}`, { text })
 }
 
-/** @param otherwise is cut where it is too long */
-function nameOf(given: string | undefined, otherwise: string): string {
+/** @param fallback is truncated if it is too long */
+function chooseName(given: string | undefined, fallback: string): string {
   const bytes = Buffer.byteLength(given ?? '')
-  if (given === undefined) return cut(otherwise)
+  if (given === undefined) return truncate(fallback)
   if (bytes > 0 && bytes <= MAX_NAME_BYTES) return given
   throw inputError('usage', `invalid --name: it has ${bytes} bytes, and 1 to ${MAX_NAME_BYTES} fit`, { name: given })
 }
 
-/** To what fits, without half a character. */
-const cut = (text: string): string =>
+/** Truncates a name at a character boundary. */
+const truncate = (text: string): string =>
   Buffer.from(text)
     .subarray(0, MAX_NAME_BYTES)
     .toString()

@@ -3,25 +3,24 @@ import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
 import { runLayout } from '@nexus/practice/local/layout'
 import { people } from '@nexus/practice/local/people'
-import { Command } from 'commander'
-import { withExample } from '../shared/example.ts'
+import type { Command } from 'commander'
+import { action, build } from '../shared/define.ts'
 import { lastManifest, runAt } from '../shared/last-run.ts'
-import type { LookOptions } from '../shared/look.ts'
-import { withLook } from '../shared/look.ts'
+import { type LookOptions, lookOptions } from '../shared/look.ts'
 import { openNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 
-export const command = (): Command =>
-  withExample(
-    withLook(new Command('keys'))
-      .description(
-        'List the accounts of a `nexus up` run with their private keys, and what each may do. Everybody knows these keys: use them on a local chain only. Other chains are refused.',
-      )
-      .action(keys),
-    'keys',
-  )
+const keys = action({
+  description:
+    'List the accounts of a `nexus up` run with their private keys, and what each may do. Everybody knows these keys: use them on a local chain only. Other chains are refused.',
+  example: '',
+  options: lookOptions,
+  run: listKeys,
+})
 
-async function keys({ json, ...options }: LookOptions): Promise<void> {
+export const command = (): Command => build('keys', keys)
+
+async function listKeys({ json, ...options }: LookOptions): Promise<void> {
   await requireLocalRun(options)
   const accounts = people.map(({ name, account: { address, privateKey }, may }) => ({ name, address, privateKey, may }))
   emit(json === true, { accounts }, () =>

@@ -2,8 +2,9 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { runUntilStopped } from '@nexus/runtime/lifecycle'
 import { readNodeConfig } from '@nexus/runtime/node/config'
-import { Command } from 'commander'
-import { withExample } from '../shared/example.ts'
+import type { Command } from 'commander'
+import { action, build, type Definition, group } from '../shared/define.ts'
+import { flag, type Input, jsonOption, optional, optionalList, required, withDefault } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
 import { add } from './add.ts'
 import { backUpNode, restoreNode } from './backup.ts'
@@ -11,16 +12,11 @@ import { examineNode } from './doctor.ts'
 import { prepare } from './prepare.ts'
 import { roles, servicesOf } from './roles.ts'
 
-interface Options {
-  dir: string
-  json?: true
-}
-
-const withDir = (command: Command): Command => command.option('--dir <folder>', 'Folder of the node', 'node')
-const withJson = (command: Command): Command => command.option('--json', 'Print the result as one JSON document')
+const dirOption = { dir: withDefault(optional('folder', 'Folder of the node'), 'node') }
+const nodeOptions = { ...dirOption, ...jsonOption }
 
 /** Each service is a command of this program, run from the node's folder. */
-async function run({ dir, json }: Options): Promise<void> {
+async function run({ dir, json }: Input<typeof nodeOptions>): Promise<void> {
   const { startNode } = await import('@nexus/runtime/node/run')
   const config = readNodeConfig(dir)
   const [main, cwd] = [fileURLToPath(import.meta.resolve('../main.ts')), path.resolve(dir)]
@@ -31,61 +27,62 @@ async function run({ dir, json }: Options): Promise<void> {
   )
 }
 
-export function command(): Command {
-  const node = new Command('node').description(
-    'Run any services of Nexus as one program, with one configuration, one page and one backup',
-  )
-  withExample(
-    withDir(node.command('add'))
-      .description(
-        'Add a service to a node. It is set up with the options of its own command, or taken over as it is with --config',
-      )
-      .argument('<service>', `One of ${Object.keys(roles).join(', ')}`)
-      .argument('[options...]', 'Options of the service, such as --rpc and --manifest, or --config with a file')
-      .option('--name <name>', 'Name of the service in this node (default: the service)')
-      .allowUnknownOption()
-      .action(add),
-    'node add keeper --rpc $RPC_URL --manifest manifest.json',
-  )
-  withExample(
-    withJson(withDir(node.command('run')))
-      .description('Run all services of a node until it is stopped. A service that ends by itself is started again')
-      .action(run),
-    'node run --dir node',
-  )
-  withExample(
-    withJson(withDir(node.command('doctor')))
-      .description(
-        'Find the usual mistakes of each service, with their remedies. It changes nothing; exit status 3 if something is wrong.',
-      )
-      .action(examineNode),
-    'node doctor --dir node',
-  )
-  withExample(
-    withJson(withDir(node.command('backup')))
-      .description('Copy the configurations, keys and databases of all services, also while they run')
-      .requiredOption('--out <folder>', 'New folder for the copy')
-      .action(backUpNode),
-    'node backup --dir node --out /mnt/backup/2027-03-01',
-  )
-  withExample(
-    withJson(withDir(node.command('restore')))
-      .description('Make the folder of a node from a backup')
-      .argument('<backup>', 'Folder from `nexus node backup`')
-      .action(restoreNode),
-    'node restore /mnt/backup/2027-03-01 --dir node',
-  )
-  withExample(
-    withJson(node.command('prepare'))
-      .description('Make a folder with Nexus and Node in it, which runs on a machine without network')
-      .requiredOption('--out <folder>', 'New folder')
-      .option(
-        '--platform <name>',
+/** Options that this command does not know belong to the service. */
+const addService: Definition = words =>
+  action({
+    description:
+      'Add a service to a node. It is set up with the options of its own command, or taken over as it is with --config',
+    example: 'keeper --rpc $RPC_URL --manifest manifest.json',
+    args: {
+      service: required('service', `One of ${Object.keys(roles).join(', ')}`),
+      given: optionalList('options', 'Options of the service, such as --rpc and --manifest, or --config with a file'),
+    },
+    options: { ...dirOption, name: optional('name', 'Name of the service in this node (default: the service)') },
+    run: ({ service, given = [], ...options }) => add(service, given, options),
+  })(words).allowUnknownOption()
+
+const node = group('Run any services of Nexus as one program, with one configuration, one page and one backup', {
+  add: addService,
+  run: action({
+    description: 'Run all services of a node until it is stopped. A service that ends by itself is started again',
+    example: '--dir node',
+    options: nodeOptions,
+    run,
+  }),
+  doctor: action({
+    description:
+      'Find the usual mistakes of each service, with their remedies. It changes nothing; exit status 3 if something is wrong.',
+    example: '--dir node',
+    options: nodeOptions,
+    run: examineNode,
+  }),
+  backup: action({
+    description: 'Copy the configurations, keys and databases of all services, also while they run',
+    example: '--dir node --out /mnt/backup/2027-03-01',
+    options: { ...nodeOptions, out: required('folder', 'New folder for the copy') },
+    run: backUpNode,
+  }),
+  restore: action({
+    description: 'Make the folder of a node from a backup',
+    example: '/mnt/backup/2027-03-01 --dir node',
+    args: { backup: required('backup', 'Folder from `nexus node backup`') },
+    options: nodeOptions,
+    run: input => restoreNode(input.backup, input),
+  }),
+  prepare: action({
+    description: 'Make a folder with Nexus and Node in it, which runs on a machine without network',
+    example: '--platform linux-arm64 --out nexus-for-pi',
+    options: {
+      out: required('folder', 'New folder'),
+      platform: optional(
+        'name',
         'Of the other machine: linux-arm64 for a Raspberry Pi, or linux-x64 (default: this one)',
-      )
-      .option('--indexer', 'Add graph-node and PostgreSQL, which an indexer needs')
-      .action(prepare),
-    'node prepare --platform linux-arm64 --out nexus-for-pi',
-  )
-  return node
-}
+      ),
+      indexer: flag('Add graph-node and PostgreSQL, which an indexer needs'),
+      ...jsonOption,
+    },
+    run: prepare,
+  }),
+})
+
+export const command = (): Command => build('node', node)

@@ -1,4 +1,5 @@
-import { Command } from 'commander'
+import type { Command } from 'commander'
+import { build, group } from '../shared/define.ts'
 import { allow } from './allow.ts'
 import { backup, restore } from './backup.ts'
 import { accuse } from './bonds/accuse.ts'
@@ -13,14 +14,11 @@ import { peers } from './peers.ts'
 import { stakes } from './stakes.ts'
 import { status } from './status.ts'
 
-export function command(): Command {
-  const operator = new Command('operator').description(
-    'Become an operator, an institution that checks and signs evidence, and look after its relayer. docs/operate.md has the steps.',
+export const command = (): Command =>
+  build(
+    'operator',
+    group(
+      'Become an operator, an institution that checks and signs evidence, and look after its relayer. docs/operate.md has the steps.',
+      { init, bond, committee, peers, allow, doctor, status, backup, restore, leave, list, stakes, accuse, claim },
+    ),
   )
-  for (const subcommand of [
-    ...[init, bond, committee, peers, allow, doctor, status, backup, restore],
-    ...[leave, list, stakes, accuse, claim],
-  ])
-    operator.addCommand(subcommand())
-  return operator
-}

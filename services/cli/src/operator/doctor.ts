@@ -1,17 +1,12 @@
 import { relayer } from '@nexus/evidence/relayer/role'
-import { Command } from 'commander'
-import { withExample } from '../shared/example.ts'
+import { action } from '../shared/define.ts'
 import { emitFindings } from '../shared/findings.ts'
-import { type ConfigOptions, withConfig } from './options.ts'
+import { configOptions } from './options.ts'
 
-export const doctor = (): Command =>
-  withExample(
-    withConfig(new Command('doctor'))
-      .description(
-        'Find the usual mistakes of a relayer, each with its remedy: chain, registry, committee, balance, clock, peers, files, events, sources and disk. It changes nothing; exit status 3 if something is wrong.',
-      )
-      .action(async ({ config, json }: ConfigOptions) => {
-        emitFindings(json === true, await relayer.doctor(config))
-      }),
-    'operator doctor --config operator/relayer.json',
-  )
+export const doctor = action({
+  description:
+    'Find the usual mistakes of a relayer, each with its remedy: chain, registry, committee, balance, clock, peers, files, events, sources and disk. It changes nothing; exit status 3 if something is wrong.',
+  example: '--config operator/relayer.json',
+  options: configOptions,
+  run: async ({ config, json }) => emitFindings(json === true, await relayer.doctor(config)),
+})

@@ -4,44 +4,40 @@ import { createOperator } from '@nexus/evidence/relayer/operator/create'
 import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
 import { publicStoresOf } from '@nexus/evidence/relayer/operator/registration'
 import { inputError } from '@nexus/kit/errors'
-import { Command } from 'commander'
-import { withExample } from '../shared/example.ts'
-import { manifestOf, type NetworkOptions, withNetwork } from '../shared/network.ts'
+import { action } from '../shared/define.ts'
+import { type Input, jsonOption, optional, optionalList, withDefault } from '../shared/fields.ts'
+import { manifestOf } from '../shared/network.ts'
+import { networkOptions } from '../shared/network-options.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
-import { readSources, type SourceOptions, withSources } from '../shared/source.ts'
-import { type PublishOptions, parsePublishing, withPublishing } from './publish-options.ts'
+import { readSources, sourceOptions } from '../shared/source.ts'
+import { parsePublishing, publishOptions } from './publish-options.ts'
 
-interface Options extends NetworkOptions, SourceOptions, PublishOptions {
-  dir: string
-  url?: string
-  listen?: string
-  feeds?: string[]
-  device?: string
-  pin?: string
-  keysOf?: string
-  json?: true
+const initOptions = {
+  dir: withDefault(optional('folder', 'New folder for the keys, the configuration and the data'), 'operator'),
+  url: optional('url', 'Where other operators reach your relayer, such as https://relayer.example.org:7420'),
+  listen: optional('host:port', 'Where the relayer listens, if that is not the port of --url on all addresses'),
+  feeds: optionalList('id', 'Feeds to sign (default: all on your datasets, up to 100 packs a day)', parseFeed),
+  device: optional(
+    'file',
+    'Use a key that is in a device, such as an HSM, instead of a new one: docs/operate.md describes the file. Needs --pin',
+  ),
+  pin: optional('file', 'File with the PIN of the device; only you may have read access'),
+  keysOf: optional('folder', 'Be the same operator as in this folder, on another chain: use its keys'),
+  ...networkOptions,
+  ...sourceOptions,
+  ...publishOptions,
+  ...jsonOption,
 }
 
-export const init = (): Command =>
-  withExample(
-    withPublishing(withSources(withNetwork(new Command('init'))))
-      .description(
-        'Make the keys and the configuration of a new operator in a new folder, and print what the committee registers. On a terminal, it asks for what is missing.',
-      )
-      .option('--dir <folder>', 'New folder for the keys, the configuration and the data', 'operator')
-      .option('--url <url>', 'Where other operators reach your relayer, such as https://relayer.example.org:7420')
-      .option('--listen <host:port>', 'Where the relayer listens, if that is not the port of --url on all addresses')
-      .option('--feeds <id...>', 'Feeds to sign (default: all on your datasets, up to 100 packs a day)')
-      .option(
-        '--device <file>',
-        'Use a key that is in a device, such as an HSM, instead of a new one: docs/operate.md describes the file. Needs --pin',
-      )
-      .option('--keys-of <folder>', 'Be the same operator as in this folder, on another chain: use its keys')
-      .option('--pin <file>', 'File with the PIN of the device; only you may have read access')
-      .option('--json', 'Print the result as one JSON document')
-      .action(run),
-    'operator init --url https://relayer.example.org:7420 --rpc $RPC_URL --manifest manifest.json',
-  )
+type Options = Input<typeof initOptions>
+
+export const init = action({
+  description:
+    'Make the keys and the configuration of a new operator in a new folder, and print what the committee registers. On a terminal, it asks for what is missing.',
+  example: '--url https://relayer.example.org:7420 --rpc $RPC_URL --manifest manifest.json',
+  options: initOptions,
+  run,
+})
 
 async function run(options: Options): Promise<void> {
   const answers = await ask([
@@ -49,7 +45,6 @@ async function run(options: Options): Promise<void> {
     ['--rpc', options.rpc, 'JSON-RPC URL of the chain'],
   ])
   const [url, rpc] = [parseUrl('--url', answers[0]), parseUrl('--rpc', answers[1])]
-  const feeds = options.feeds?.map(parseFeed)
   const manifest = manifestOf(options)
   const folder = path.resolve(options.dir)
   const registration = await createOperator({
@@ -58,9 +53,9 @@ async function run(options: Options): Promise<void> {
     listen: listenAt(options.listen, url),
     rpcUrls: [rpc.href],
     manifest,
-    feeds,
+    feeds: options.feeds,
     sources: await readSources(options),
-    device: deviceOf(options),
+    device: parseDevice(options),
     keysOf: options.keysOf,
     ...parsePublishing(options, folder),
   })
@@ -112,7 +107,7 @@ function parseUrl(option: string, text = ''): URL {
   throw inputError('bad-url', `invalid ${option}: expected an http:// or https:// URL`)
 }
 
-function deviceOf({ device, pin }: Options) {
+function parseDevice({ device, pin }: Options) {
   if (device === undefined && pin === undefined) return undefined
   if (device && pin) return { keystoreFile: device, passphraseFile: pin }
   throw inputError('usage', '--device and --pin belong together: give both or neither')

@@ -1,12 +1,13 @@
-import type { Command } from 'commander'
-
-export interface ConfigOptions {
-  config: string
-  json?: true
-}
+import { inputError } from '@nexus/kit/errors'
+import { jsonOption, optional, withDefault } from '../shared/fields.ts'
 
 /** For commands about one operator's relayer. */
-export const withConfig = (command: Command): Command =>
-  command
-    .option('--config <file>', 'Configuration of the relayer', 'operator/relayer.json')
-    .option('--json', 'Print the result as one JSON document')
+export const configOptions = {
+  config: withDefault(optional('file', 'Configuration of the relayer'), 'operator/relayer.json'),
+  ...jsonOption,
+}
+
+export function parseWholeNumber(text: string, name: string): number {
+  if (/^\d{1,9}$/.test(text)) return Number(text)
+  throw inputError('usage', `invalid ${name} "${text}": expected a whole number`)
+}

@@ -3,28 +3,22 @@ import { type PublishConfig, publicUrlSchema, publishSchema } from '@nexus/evide
 import { readCredentials } from '@nexus/evidence/relayer/publish/site'
 import { inputError } from '@nexus/kit/errors'
 import { parseConfig } from '@nexus/runtime/parse-config'
-import type { Command } from 'commander'
-
-export interface PublishOptions {
-  publish?: string
-  publicUrl?: string
-  s3Endpoint?: string
-  s3Region?: string
-  s3Credentials?: string
-}
+import { type Input, optional } from '../shared/fields.ts'
 
 const DEFAULT_REGION = 'us-east-1'
 
-export const withPublishing = (command: Command): Command =>
-  command
-    .option(
-      '--publish <folder|s3-url>',
-      'Where the relayer copies evidence packs for strangers: a folder that a web server serves, or s3://BUCKET/PREFIX. Needs --public-url',
-    )
-    .option('--public-url <url>', 'Where strangers read your evidence packs, such as https://packs.example.org')
-    .option('--s3-credentials <file>', 'JSON file with AccessKeyId and SecretAccessKey; only you may have read access')
-    .option('--s3-region <name>', `Region of the bucket (default: ${DEFAULT_REGION})`)
-    .option('--s3-endpoint <url>', 'URL of the S3 service (default: Amazon S3 in that region)')
+export const publishOptions = {
+  publish: optional(
+    'folder|s3-url',
+    'Where the relayer copies evidence packs for strangers: a folder that a web server serves, or s3://BUCKET/PREFIX. Needs --public-url',
+  ),
+  publicUrl: optional('url', 'Where strangers read your evidence packs, such as https://packs.example.org'),
+  s3Credentials: optional('file', 'JSON file with AccessKeyId and SecretAccessKey; only you may have read access'),
+  s3Region: optional('name', `Region of the bucket (default: ${DEFAULT_REGION})`),
+  s3Endpoint: optional('url', 'URL of the S3 service (default: Amazon S3 in that region)'),
+}
+
+type PublishOptions = Input<typeof publishOptions>
 
 /** @throws NexusError `bad-url` */
 export function parsePublicUrl(option: string, text: string): string {

@@ -1,28 +1,25 @@
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
 import { type OperatorStatus, statusOf } from '@nexus/evidence/relayer/operator/status'
-import { Command } from 'commander'
 import { formatEther } from 'viem'
-import { withExample } from '../shared/example.ts'
+import { action } from '../shared/define.ts'
 import { emit, listed, type Row, rows } from '../shared/output.ts'
-import { type ConfigOptions, withConfig } from './options.ts'
+import { configOptions } from './options.ts'
 
-export const status = (): Command =>
-  withExample(
-    withConfig(new Command('status'))
-      .description(
-        'Show what an operator signed, refused and missed, what waits, and its balance. The relayer can be running or not.',
-      )
-      .action(async ({ config, json }: ConfigOptions) => {
-        const found = await statusOf(readRelayerConfig(config))
-        emit(json === true, found, () => textOf(found))
-      }),
-    'operator status --config operator/relayer.json',
-  )
+export const status = action({
+  description:
+    'Show what an operator signed, refused and missed, what waits, and its balance. The relayer can be running or not.',
+  example: '--config operator/relayer.json',
+  options: configOptions,
+  async run({ config, json }) {
+    const found = await statusOf(readRelayerConfig(config))
+    emit(json === true, found, () => statusText(found))
+  },
+})
 
 const MAX_WAITING = 10
 const megabytes = (bytes: number) => `${(bytes / 1e6).toFixed(1)} MB`
 
-function textOf({ operator, balanceWei, committee, isRecovering, feeds, waiting, disk }: OperatorStatus): string {
+function statusText({ operator, balanceWei, committee, isRecovering, feeds, waiting, disk }: OperatorStatus): string {
   const member = committee?.isMember ? 'in' : 'not in'
   const table: Row[] = feeds.map(({ feedId, signed, refused, missed, latestSequence, unsignedUpTo }) => [
     `${feedId.slice(0, 10)}…`,

@@ -10,37 +10,37 @@ import { checkSource, sourceSchema } from '@nexus/evidence/conformance/source'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { inputError } from '@nexus/kit/errors'
 import { bad, good } from '@nexus/runtime/finding'
-import { Command } from 'commander'
+import type { Command } from 'commander'
 import { groupChecks } from '../aep/check-groups.ts'
 import { load } from '../aep/verify.ts'
-import { withExample } from '../shared/example.ts'
+import { action, build, group } from '../shared/define.ts'
+import { jsonOption, optional, required } from '../shared/fields.ts'
 import { emitFindings } from '../shared/findings.ts'
 
-export function command(): Command {
-  const pack = new Command('pack').description('Check what others make for Nexus')
-  withExample(
-    pack
-      .command('check')
-      .description(
-        'Check whether a sector pack, a described source, an evidence pack, or the results of another implementation of our formats conforms, and to which level',
-      )
-      .argument(
-        '<path>',
-        'A folder with pack.json; an evidence pack; what `nexus source new --json` printed; or files named as those in standards/vectors, with your results',
-      )
-      .option('--code <folder>', 'Folder with the models and sources of a sector pack (default: oracles beside packs)')
-      .option('--json', 'Print the result as one JSON document')
-      .action(async (path: string, { code, json }: { code?: string; json?: true }) => {
-        const { findings, level } = await conformityOf(path, code)
-        const ok = findings.every(({ state }) => state !== 'bad')
-        emitFindings(json === true, ok && level !== null ? [...findings, good('level', level)] : findings)
-      }),
-    'pack check packs/flood',
-  )
-  return pack
-}
+const check = action({
+  description:
+    'Check whether a sector pack, a described source, an evidence pack, or the results of another implementation of our formats conforms, and to which level',
+  example: 'packs/flood',
+  args: {
+    path: required(
+      'path',
+      'A folder with pack.json; an evidence pack; what `nexus source new --json` printed; or files named as those in standards/vectors, with your results',
+    ),
+  },
+  options: {
+    code: optional('folder', 'Folder with the models and sources of a sector pack (default: oracles beside packs)'),
+    ...jsonOption,
+  },
+  async run({ path, code, json }) {
+    const { findings, level } = await checkConformance(path, code)
+    const ok = findings.every(({ state }) => state !== 'bad')
+    emitFindings(json === true, ok && level !== null ? [...findings, good('level', level)] : findings)
+  },
+})
 
-async function conformityOf(path: string, code: string | undefined): Promise<Conformity> {
+export const command = (): Command => build('pack', group('Check what others make for Nexus', { check }))
+
+async function checkConformance(path: string, code: string | undefined): Promise<Conformity> {
   if (!existsSync(path)) throw inputError('cannot-read', `${path} does not exist`, { path })
   const isFolder = statSync(path).isDirectory()
   if (isFolder && existsSync(join(path, 'pack.json'))) return checkSectorPack(path, code, loadCatalogue())

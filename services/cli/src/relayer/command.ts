@@ -1,24 +1,21 @@
 import { relayer as role } from '@nexus/evidence/relayer/role'
-import { Command } from 'commander'
-import { withExample } from '../shared/example.ts'
+import type { Command } from 'commander'
+import { action, build } from '../shared/define.ts'
+import { flag, required } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
 
-interface Options {
-  config: string
-  json?: true
-}
+const relayer = action({
+  description:
+    'Run the relayer of one operator until it is stopped: it checks evidence packs, signs them, and submits them to the chain',
+  example: '--config relayer.json',
+  options: {
+    config: required('file', 'Configuration (JSON), described in services/evidence/relayer/README.md'),
+    json: flag('Once it is ready, print its address and URL as one JSON document'),
+  },
+  run: ({ config, json }) =>
+    role.run(config, started =>
+      emit(json === true, started, () => `relayer of operator ${started.operator} is listening at ${started.url}`),
+    ),
+})
 
-export function command(): Command {
-  const relayer = new Command('relayer')
-    .description(
-      'Run the relayer of one operator until it is stopped: it checks evidence packs, signs them, and submits them to the chain',
-    )
-    .requiredOption('--config <file>', 'Configuration (JSON), described in services/evidence/relayer/README.md')
-    .option('--json', 'Once it is ready, print its address and URL as one JSON document')
-    .action(async ({ config, json }: Options) => {
-      await role.run(config, started =>
-        emit(json === true, started, () => `relayer of operator ${started.operator} is listening at ${started.url}`),
-      )
-    })
-  return withExample(relayer, 'relayer --config relayer.json')
-}
+export const command = (): Command => build('relayer', relayer)

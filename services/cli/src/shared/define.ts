@@ -2,7 +2,7 @@
  * Defines a command as one object. `action` is the general form; `query` (query.ts) reads a chain, and `transaction` (transaction.ts)
  * writes to it.
  */
-import { Argument, Command, Option } from 'commander'
+import { Argument, Command, Option, type OptionValues } from 'commander'
 import { withExample } from './example.ts'
 import type { Field, Fields, Input } from './fields.ts'
 
@@ -43,7 +43,7 @@ export function action<A extends Fields = NoFields, O extends Fields = NoFields>
     if (spec.moreHelp) command.addHelpText('after', `\n${spec.moreHelp}`)
     withExample(command, [...path, spec.example].join(' ').trim())
     return command.action(async () => {
-      const given = command.opts()
+      const given = { ...command.opts(), ...typedForParent(command) }
       const entries = [
         ...Object.entries(args).map(([key, field], n) => [key, parse(field, command.processedArgs[n], key)]),
         ...Object.entries(options).map(([key, field]) => [key, parse(field, given[key], flagName(key))]),
@@ -52,6 +52,12 @@ export function action<A extends Fields = NoFields, O extends Fields = NoFields>
     })
   }
 }
+
+/** The parser gives an option to the parent if both have it, such as `--json` in `observatory init --json`. */
+const typedForParent = ({ parent }: Command): OptionValues =>
+  Object.fromEntries(
+    Object.entries(parent?.opts() ?? {}).filter(([key]) => parent?.getOptionValueSource(key) === 'cli'),
+  )
 
 /** @param defaultName the subcommand that runs if the user names none */
 export const group =

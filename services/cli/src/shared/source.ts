@@ -2,7 +2,7 @@ import { stat } from 'node:fs/promises'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { inputError } from '@nexus/kit/errors'
-import type { Command } from 'commander'
+import { type Input, optional, repeated } from './fields.ts'
 
 /** Evidence with it reaches level 2 at most. */
 const NO_LICENCE = 'none'
@@ -21,25 +21,17 @@ export async function readSource(text: string) {
   return [dataset, { kind: 'pinned', path: path.resolve(file), url, licence: NO_LICENCE }] as const
 }
 
-export interface SourceOptions {
-  source: string[]
-  licence?: string
+export const sourceOptions = {
+  source: repeated(
+    'name=file',
+    'File or https URL with the data of a dataset that is not in the catalogue; can be repeated',
+  ),
+  licence: optional('id', 'Licence of these data, such as CC-BY-4.0. Evidence reaches level 3 only with an open one'),
 }
 
-export const withSources = (command: Command): Command =>
-  command
-    .option(
-      '--source <name=file>',
-      'File or https URL with the data of a dataset that is not in the catalogue; can be repeated',
-      (value: string, all: string[]) => [...all, value],
-      [],
-    )
-    .option(
-      '--licence <id>',
-      'Licence of these data, such as CC-BY-4.0. Evidence reaches level 3 only with an open one',
-    )
+export type SourceOptions = Input<typeof sourceOptions>
 
-/** The datasets of `withSources`, by name. */
+/** The datasets of `sourceOptions`, by name. */
 export async function readSources({ source, licence = NO_LICENCE }: SourceOptions): Promise<Record<string, object>> {
   const sources = source.map(async text => {
     const [, name, baseUrl = ''] = /^([\w-]+)=(https?:\/\/.+)$/.exec(text) ?? []

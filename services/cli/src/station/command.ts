@@ -1,7 +1,7 @@
 import type { Command } from 'commander'
 import { accept, add, doctor, init, run } from './bridge.ts'
 import { importFiles } from './import.ts'
-import { command as loggersGroup } from './loggers.ts'
+import { stationGroup } from './loggers.ts'
 import { order, release } from './output.ts'
 import { announce } from './register/announce.ts'
 import { calibrate } from './register/calibrate.ts'
@@ -11,14 +11,13 @@ import { site } from './register/site.ts'
 import { simulate } from './simulate.ts'
 import { answer, warnings } from './warnings.ts'
 
-export function command(): Command {
-  const station = loggersGroup()
-  const others = [
+export const command = (): Command =>
+  stationGroup({
     init,
     add,
     accept,
     run,
-    importFiles,
+    import: importFiles,
     doctor,
     order,
     release,
@@ -28,10 +27,7 @@ export function command(): Command {
     announce,
     calibrate,
     site,
-    signCheck,
+    'sign-check': signCheck,
     check,
     rain,
-  ]
-  for (const subcommand of others) station.addCommand(subcommand())
-  return station
-}
+  })

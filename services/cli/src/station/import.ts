@@ -12,53 +12,41 @@ import {
 } from '@nexus/evidence/stations/instrument-readings'
 import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
 import { inputError } from '@nexus/kit/errors'
-import type { DateOrder } from '@nexus/kit/tables/dates'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { Command, Option } from 'commander'
-import { withExample } from '../shared/example.ts'
+import { action } from '../shared/define.ts'
+import { type Input, jsonOption, oneOf, optional, optionalList, required, withDefault } from '../shared/fields.ts'
 import { emit, rows } from '../shared/output.ts'
+import { datesField } from './options.ts'
 
-interface Options extends Partial<Record<Metric, string>> {
-  dir: string
-  device: string
-  time?: string[]
-  scale?: string
-  total?: 'ever' | 'midnight'
-  zone?: string
-  dates?: DateOrder
-  stamp: 'end' | 'begin'
-  json?: true
+const importOptions = {
+  device: required('name', 'Name of the logger'),
+  dir: withDefault(optional('folder', 'Folder of the gateway'), 'station'),
+  rain: optional('column', 'Column of the rain'),
+  temperature: optional('column', 'Column of the temperature'),
+  battery: optional('column', 'Column of the battery'),
+  level: optional('column', 'Column of the water level'),
+  time: optionalList('column', 'Column of the time, or those of date and time'),
+  scale: optional('number', 'Rain for each count, such as 0.2'),
+  total: optional('since', 'The rain counts up, for ever or from midnight on', oneOf(['ever', 'midnight'])),
+  zone: optional('offset', "Time zone of the logger's clock, such as +03:00 (default: as the file says, or UTC)"),
+  dates: datesField,
+  stamp: withDefault(
+    optional('which', 'The time of a row is the end of its interval, or the beginning', oneOf(['end', 'begin'])),
+    'end',
+  ),
+  ...jsonOption,
 }
 
-export const importFiles = (): Command =>
-  withExample(
-    new Command('import')
-      .description(
-        'Sign the readings in the files of a logger: Campbell, HOBO, Davis, OTT, Kisters, Vaisala, or any table. The gateway reads the folder, and then whatever comes new. It asks once which columns count.',
-      )
-      .argument('<folder>', 'Folder with the files of one logger')
-      .requiredOption('--device <name>', 'Name of the logger')
-      .option('--dir <folder>', 'Folder of the gateway', 'station')
-      .option('--rain <column>', 'Column of the rain')
-      .option('--temperature <column>', 'Column of the temperature')
-      .option('--battery <column>', 'Column of the battery')
-      .option('--level <column>', 'Column of the water level')
-      .option('--time <column...>', 'Column of the time, or those of date and time')
-      .option('--scale <number>', 'Rain for each count, such as 0.2')
-      .addOption(
-        new Option('--total <since>', 'The rain counts up, for ever or from midnight on').choices(['ever', 'midnight']),
-      )
-      .option('--zone <offset>', "Time zone of the logger's clock, such as +03:00 (default: as the file says, or UTC)")
-      .addOption(new Option('--dates <order>', 'What comes first in 01/03/2026').choices(['dmy', 'mdy']))
-      .addOption(
-        new Option('--stamp <which>', 'The time of a row is the end of its interval, or the beginning')
-          .choices(['end', 'begin'])
-          .default('end'),
-      )
-      .option('--json', 'Print the result as one JSON document')
-      .action(run),
-    'station import /srv/loggernet/ahero --device ahero --dir gateway --zone +03:00',
-  )
+type Options = Input<typeof importOptions> & Partial<Record<Metric, string>>
+
+export const importFiles = action({
+  description:
+    'Sign the readings in the files of a logger: Campbell, HOBO, Davis, OTT, Kisters, Vaisala, or any table. The gateway reads the folder, and then whatever comes new. It asks once which columns count.',
+  example: '/srv/loggernet/ahero --device ahero --dir gateway --zone +03:00',
+  args: { folder: required('folder', 'Folder with the files of one logger') },
+  options: importOptions,
+  run: input => run(input.folder, input),
+})
 
 async function run(folder: string, options: Options): Promise<void> {
   const { dir, device, time, zone, dates, stamp, json } = options

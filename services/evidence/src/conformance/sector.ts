@@ -46,7 +46,9 @@ function codeFindings({ models, sources }: PackManifest, codeDir: string): Findi
   const entries = [
     ...models.map(one => ({ ...one, name: `model ${one.id} ${one.version}`, schema: one.params })),
     ...sources.map(one => ({
-      ...{ ...one, entry: one.parse, schema: one.options },
+      ...one,
+      entry: one.parse,
+      schema: one.options,
       name: `source ${one.adapter} ${one.version ?? '1.0.0'}`,
     })),
   ]

@@ -13,6 +13,10 @@ export interface Check {
   details: Hex
 }
 
+/** As in the contract: a test passes if the error is within the tolerance. */
+export const isPassed = ({ expected, measured, tolerance }: Check): boolean =>
+  (measured < expected ? expected - measured : measured - expected) <= tolerance
+
 const types = {
   Check: [
     { name: 'site', type: 'bytes32' },

@@ -1,46 +1,39 @@
 import { type Asset, amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
+import { readBudget, requireFees } from '@nexus/cover/onchain/fees/budgets'
 import { inputError } from '@nexus/kit/errors'
-import { Command } from 'commander'
-import type { Hex } from 'viem'
-import { withWrite } from '../../shared/act.ts'
-import { act, type RecordCall, type RecordPlan, type WriteOptions } from '../../shared/act-by-role.ts'
-import { sending, withExample } from '../../shared/example.ts'
+import { DAY } from '@nexus/kit/time'
+import { type Input, optional, required } from '../../shared/fields.ts'
+import type { NamedCall, NamedPlan } from '../../shared/named-calls.ts'
 import type { Network } from '../../shared/network.ts'
 import { parseAddress } from '../../shared/suite.ts'
+import { transaction } from '../../shared/transaction.ts'
 import { feedNamed } from '../specification.ts'
-import { budgetAt, feesOf } from './contract.ts'
+import { parseBudgetId } from './budget-id.ts'
 
-const DAY = 86_400
-
-interface FundOptions extends WriteOptions {
-  amount: string
-  fee?: string
-  days?: string
-  asset?: string
+const fundOptions = {
+  amount: required('amount', 'how much to pay in, with its token: "600 USDC"'),
+  fee: optional('amount', 'for each window, shared by the operators who signed it'),
+  days: optional('days', 'days from one window to the next, at most 366; for calendar months: 28'),
+  asset: optional('token', 'symbol or address of the token (default: the only one of the manifest)'),
 }
 
-export const fund = (): Command =>
-  withExample(
-    withWrite(new Command('fund'))
-      .description(
-        'Pay the operators who sign a feed: open a budget that pays a fee for each window. Or add to a budget, whoever opened it.',
-      )
-      .argument('<feed>', 'file with the feed specification (JSON), ID of a published feed, or number of a budget')
-      .requiredOption('--amount <amount>', 'how much to pay in, with its token: "600 USDC"')
-      .option('--fee <amount>', 'for each window, shared by the operators who signed it')
-      .option('--days <days>', 'days from one window to the next, at most 366; for calendar months: 28')
-      .option('--asset <token>', 'symbol or address of the token (default: the only one of the manifest)')
-      .action(pay),
-    `feed fund rain.json --fee "50 USDC" --days 28 --amount "600 USDC" ${sending}`,
-  )
+type FundOptions = Input<typeof fundOptions>
 
-async function pay(named: string, options: FundOptions): Promise<void> {
-  await act(options, network =>
-    /^\d{1,18}$/.test(named) ? added(network, named, options) : opened(network, named, options),
-  )
-}
+export const fund = transaction({
+  description:
+    'Pay the operators who sign a feed: open a budget that pays a fee for each window. Or add to a budget, whoever opened it.',
+  example: 'rain.json --fee "50 USDC" --days 28 --amount "600 USDC"',
+  args: {
+    feed: required('feed', 'file with the feed specification (JSON), ID of a published feed, or number of a budget'),
+  },
+  options: fundOptions,
+  plan: (input, { network }) =>
+    /^\d{1,18}$/.test(input.feed)
+      ? planTopUp(network, parseBudgetId(input.feed), input)
+      : planNewBudget(network, input.feed, input),
+})
 
-async function opened(network: Network, named: string, options: FundOptions): Promise<RecordPlan> {
+async function planNewBudget(network: Network, named: string, options: FundOptions): Promise<NamedPlan> {
   const { fee, days } = options
   if (fee === undefined || days === undefined)
     throw inputError(
@@ -50,10 +43,10 @@ async function opened(network: Network, named: string, options: FundOptions): Pr
   if (!/^\d+(\.\d+)?$/.test(days) || Number(days) <= 0 || Number(days) > 366)
     throw inputError('usage', `invalid --days "${days}": expected days from one window to the next, at most 366`)
   const { feedId } = await feedNamed(network, named)
-  const asset = await assetNamed(network, options.asset)
+  const asset = await chooseAsset(network, options.asset)
   const [feeAssets, assets] = [parseAmount(fee, asset), parseAmount(options.amount, asset)]
   const args = [feedId, asset.address, feeAssets, Math.round(Number(days) * DAY), assets]
-  return planned(network, asset, assets, {
+  return withApproval(network, asset, assets, {
     title: 'Open a budget for the operators of a feed',
     call: { contract: 'FeedFees', function: 'open', args },
     effects: { feedId, feeAssets: `${feeAssets}`, periodSeconds: args[3] },
@@ -64,26 +57,26 @@ async function opened(network: Network, named: string, options: FundOptions): Pr
   })
 }
 
-async function added(network: Network, text: string, { amount }: FundOptions): Promise<RecordPlan> {
-  const budget = await budgetAt(network, text)
+async function planTopUp(network: Network, id: bigint, { amount }: FundOptions): Promise<NamedPlan> {
+  const budget = await readBudget(network, id)
   const assets = parseAmount(amount, budget.asset)
-  return planned(network, budget.asset, assets, {
+  return withApproval(network, budget.asset, assets, {
     title: `Add to budget ${budget.id}`,
     call: { contract: 'FeedFees', function: 'fund', args: [budget.id, assets] },
-    effects: { budget: `${budget.id}`, feedId: budget.feedId as Hex },
+    effects: { budget: `${budget.id}`, feedId: budget.feedId },
     rows: [['feed', budget.feedId]],
   })
 }
 
-const planned = (
+const withApproval = (
   network: Network,
   asset: Asset,
   assets: bigint,
-  { title, call, effects, rows }: Pick<RecordPlan, 'title' | 'effects' | 'rows'> & { call: RecordCall },
-): RecordPlan => ({
+  { title, call, effects, rows }: Pick<NamedPlan, 'title' | 'effects' | 'rows'> & { call: NamedCall },
+): NamedPlan => ({
   title,
   calls: [
-    { contract: 'Asset', address: asset.address, function: 'approve', args: [feesOf(network).address, assets] },
+    { contract: 'Asset', address: asset.address, function: 'approve', args: [requireFees(network).address, assets] },
     call,
   ],
   effects: { ...effects, asset: asset.address, assets: `${assets}` },
@@ -91,7 +84,7 @@ const planned = (
 })
 
 /** @throws NexusError `no-asset` */
-async function assetNamed(network: Network, named: string | undefined): Promise<Asset> {
+async function chooseAsset(network: Network, named: string | undefined): Promise<Asset> {
   const { assets } = network.manifest
   const known = Object.keys(assets)
   const [only] = known

@@ -1,32 +1,24 @@
 import { amountText } from '@nexus/cover/onchain/asset'
-import { formatUtcSeconds } from '@nexus/kit/time'
-import { Command } from 'commander'
-import { withExample } from '../../shared/example.ts'
-import { type LookOptions, look, withLook } from '../../shared/look.ts'
-import { emit, rows } from '../../shared/output.ts'
+import { type Budget, listBudgets } from '@nexus/cover/onchain/fees/budgets'
+import { DAY, formatUtcSeconds } from '@nexus/kit/time'
+import { optional } from '../../shared/fields.ts'
+import { rows } from '../../shared/output.ts'
+import { query } from '../../shared/query.ts'
 import { feedNamed } from '../specification.ts'
-import { type Budget, budgetsOf } from './contract.ts'
 
-const DAY = 86_400
+export const fees = query({
+  description: 'List the budgets that pay the operators of a feed, or of all feeds',
+  example: '--rpc $RPC_URL --manifest manifest.json',
+  args: { feed: optional('feed', 'file with the feed specification (JSON), or ID of a published feed') },
+  read: async ({ feed }, network) =>
+    listBudgets(network, feed === undefined ? undefined : (await feedNamed(network, feed)).feedId),
+  json: budgets => ({
+    budgets: budgets.map(({ id, asset, ...budget }) => ({ budget: id, ...budget, asset: asset.address })),
+  }),
+  text: budgets => budgets.map(budgetText).join('\n\n') || 'no sponsor pays for it',
+})
 
-export const fees = (): Command =>
-  withExample(
-    withLook(new Command('fees'))
-      .description('List the budgets that pay the operators of a feed, or of all feeds')
-      .argument('[feed]', 'file with the feed specification (JSON), or ID of a published feed')
-      .action(async (named: string | undefined, options: LookOptions) => {
-        const found = await look(options, async network =>
-          budgetsOf(network, named === undefined ? undefined : (await feedNamed(network, named)).feedId),
-        )
-        const budgets = found.map(({ id, assets, feeAssets, asset, ...budget }) => ({
-          ...{ budget: `${id}`, ...budget, asset: asset.address, assets: `${assets}`, feeAssets: `${feeAssets}` },
-        }))
-        emit(options.json === true, { budgets }, () => found.map(textOf).join('\n\n') || 'no sponsor pays for it')
-      }),
-    'feed fees --rpc $RPC_URL --manifest manifest.json',
-  )
-
-const textOf = ({ id, feedId, sponsor, asset, feeAssets, periodSeconds, assets, endsAt }: Budget): string =>
+const budgetText = ({ id, feedId, sponsor, asset, feeAssets, periodSeconds, assets, endsAt }: Budget): string =>
   rows(`budget ${id}`, [
     ['feed', feedId],
     ['sponsor', sponsor],

@@ -3,13 +3,12 @@ import { parseSite } from '@nexus/evidence/stations/register/contract'
 import type { LeftOutDay } from '@nexus/evidence/stations/status'
 import { stationsIn } from '@nexus/evidence/stations/survey'
 import { inputError } from '@nexus/kit/errors'
-import { parseUtcSeconds } from '@nexus/kit/time'
+import { DAY, parseUtcSeconds } from '@nexus/kit/time'
 import { packSource } from '@nexus/payout/reconstruct/store'
 import { look } from '../../shared/look.ts'
 import type { StatusOptions } from '../loggers.ts'
 import { leftOutOf } from './left-out.ts'
 
-const DAY = 86_400
 const LEFT_OUT_DAYS = 90
 
 /** Of each station in the table that has an ID in the register. */

@@ -1,0 +1,40 @@
+/** What the modules under `@nexus/cli/feed/` exported in earlier releases. */
+import { type Budget, readBudget } from '@nexus/cover/onchain/fees/budgets'
+import { command } from '../src/feed/command.ts'
+import { parseBudgetId } from '../src/feed/fees/budget-id.ts'
+import { open as openCommand } from '../src/feed/open.ts'
+import { show as showCommand } from '../src/feed/show.ts'
+import type { LookOptions } from '../src/shared/look.ts'
+import type { Network } from '../src/shared/network.ts'
+import type { WriteOptions } from '../src/shared/transact.ts'
+import { invoke } from './invoke.ts'
+import { subcommands } from './subcommands.ts'
+
+export { type Budget, listBudgets as budgetsOf, requireFees as feesOf } from '@nexus/cover/onchain/fees/budgets'
+
+const named = subcommands(command)
+
+export const collect = named('collect')
+export const end = named('end-budget')
+export const fees = named('fees')
+export const fund = named('fund')
+export const pay = named('pay')
+
+export const budgetAt = async (network: Network, text: string): Promise<Budget> =>
+  readBudget(network, parseBudgetId(text))
+
+export interface OpenOptions extends WriteOptions {
+  maxAgeDays: string
+  minEql: string
+  provisional?: true
+  name?: string
+}
+
+export const open = (feed: string, options: OpenOptions): Promise<void> => invoke(openCommand, [feed], options)
+
+export interface ShowOptions extends LookOptions {
+  address: string
+  rounds: string
+}
+
+export const show = (options: ShowOptions): Promise<void> => invoke(showCommand, [], options)

@@ -1,0 +1,12 @@
+import { metricNamed, parseSite } from '@nexus/evidence/stations/register/contract'
+import { optional, required, withDefault } from '../../shared/fields.ts'
+
+export const siteArgument = { site: required('site', 'ID of the site', parseSite) }
+
+/** Its value is the code of the metric. */
+export const metricOption = {
+  metric: withDefault(
+    optional('name', 'What the sensor measures', name => metricNamed(name).code),
+    'rain',
+  ),
+}

@@ -1,0 +1,68 @@
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { hasEvidenceBonds } from '@nexus/chain/frozen'
+import { DAY } from '@nexus/kit/time'
+import type { Address, Hex } from 'viem'
+import { type Readable, reading } from '../reading.ts'
+import { type BondTerms, readBondTerms, requireBonds } from './terms.ts'
+
+/** As in EvidenceBonds: after this notice, a committee without a successor can be closed. */
+const NOTICE_SECONDS = 180 * DAY
+
+/** As in BondState. */
+const bondStates = ['none', 'posted', 'slashed', 'returned'] as const
+
+/** The next step towards getting a bond back. Times are unix seconds. */
+export type BondRelease =
+  | { kind: 'not-posted'; state: 'none' | 'slashed' | 'returned' }
+  | { kind: 'wait'; freeAt: number }
+  | { kind: 'withdraw'; committeeId: Hex; freeAt: number; payer: Address; terms: BondTerms }
+  | {
+      kind: 'give-notice'
+      committeeId: Hex
+      freeAt: number
+      /** The bond is free earlier if a new committee takes over during the notice. */
+      canEndEarlier: boolean
+      terms: BondTerms
+    }
+
+/** @param version of the committee; by default the one in force */
+export async function readBondRelease(network: Readable, operator: Address, version?: number): Promise<BondRelease> {
+  const terms = await readBondTerms(network)
+  const { liabilitySeconds } = terms
+  const { committeeId, bond, endsAt, now } = await reading(() => readBond(network, operator, liabilitySeconds, version))
+  const state = bondStates[bond.state] ?? 'none'
+  if (state !== 'posted') return { kind: 'not-posted', state }
+
+  // In the frozen OperatorBonds, notice frees one bond. In EvidenceBonds, it ends the whole committee.
+  const endsCommittee = hasEvidenceBonds(network.manifest)
+  const ownFreeAt = endsCommittee || bond.freeAt === 0 ? null : bond.freeAt
+  const freeAt = Math.min(endsAt + liabilitySeconds, ownFreeAt ?? Number.POSITIVE_INFINITY)
+  if (now >= freeAt) return { kind: 'withdraw', committeeId, freeAt: now, payer: bond.payer, terms }
+  if (ownFreeAt !== null || now >= endsAt) return { kind: 'wait', freeAt }
+  return {
+    kind: 'give-notice',
+    committeeId,
+    freeAt: now + (endsCommittee ? NOTICE_SECONDS : 0) + liabilitySeconds,
+    canEndEarlier: endsCommittee,
+    terms,
+  }
+}
+
+async function readBond(network: Readable, operator: Address, liabilitySeconds: number, version?: number) {
+  const { client, manifest } = network
+  const bonds = requireBonds(network)
+  const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
+  const configVersion = version ?? (await client.readContract({ ...registry, functionName: 'currentConfigVersion' }))
+  const committeeId = await client.readContract({ ...bonds, functionName: 'committeeOf', args: [configVersion] })
+  const [bond, [, , , activeUntil], block, freeAt] = await Promise.all([
+    client.readContract({ ...bonds, functionName: 'bondOf', args: [committeeId, operator] }),
+    client.readContract({ ...registry, functionName: 'configuration', args: [configVersion] }),
+    client.getBlock(),
+    hasEvidenceBonds(manifest)
+      ? client.readContract({ ...bonds, functionName: 'freeAt', args: [configVersion] })
+      : null,
+  ])
+  // A committee that was closed ended earlier than the registry says.
+  const endsAt = freeAt === null ? activeUntil : Number(freeAt) - liabilitySeconds
+  return { committeeId, bond, endsAt, now: Number(block.timestamp) }
+}

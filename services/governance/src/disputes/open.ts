@@ -1,0 +1,108 @@
+/** The calls that open a dispute, or extend one. */
+import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { amountText, readBalance } from '@nexus/cover/onchain/asset'
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { reading } from '@nexus/cover/onchain/reading'
+import { type Sender, simulateCall } from '@nexus/cover/onchain/send-calls'
+import { inputError } from '@nexus/kit/errors'
+import { erc20Abi, type Hex, isAddressEqual, zeroAddress } from 'viem'
+import { toAccount } from 'viem/accounts'
+import { type DisputeCost, type DisputeView, viewDispute } from './view.ts'
+
+/** @throws NexusError `no-such-evidence`, `not-disputable`, `not-held`, `would-revert` */
+export async function prepareDispute(
+  sender: Sender,
+  aepId: Hex,
+  reasonHash: Hex,
+): Promise<{ calls: PlannedCall[]; dispute: DisputeView }> {
+  const { network } = sender
+  const dispute = await reading(() => viewDispute(network, aepId))
+  const { cost, canBeDisputed } = dispute
+  if (!canBeDisputed) throw notDisputableError(dispute)
+  const onRegistry: PlannedCall = {
+    label: 'dispute',
+    address: network.manifest.registry,
+    abi: evidenceRegistryAbi,
+    functionName: 'dispute',
+    args: [aepId, reasonHash],
+  }
+  // The registry sees the contract that takes the bond as the disputer.
+  await simulateCall(cost ? { ...sender, account: toAccount(cost.contract) } : sender, onRegistry)
+  const calls = cost ? await prepareBondedCalls(sender, cost, 'dispute', [aepId, reasonHash]) : [onRegistry]
+  return { calls, dispute }
+}
+
+export interface PreparedHold {
+  calls: PlannedCall[]
+  dispute: DisputeView
+  /** The bond that the sender pays. */
+  cost: DisputeCost
+  /** Operators pay no bond. */
+  isOperator: boolean
+}
+
+/** Extends a dispute that would end soon. @throws NexusError `no-such-evidence`, `not-brief`, `not-held` */
+export async function prepareHold(sender: Sender, aepId: Hex, reasonHash: Hex): Promise<PreparedHold> {
+  const dispute = await reading(() => viewDispute(sender.network, aepId))
+  const { holdAssets, state, finalAt } = dispute
+  if (!dispute.cost || holdAssets === null)
+    throw inputError(
+      'not-brief',
+      state === 'disputed'
+        ? `the dispute about evidence pack ${aepId} cannot be made longer: it lasts until ${finalAt}`
+        : `evidence pack ${aepId} has no open dispute: it is ${state}`,
+      { aepId, state, finalAt },
+    )
+  const isOperator = await isInCommittee(sender)
+  const cost = { ...dispute.cost, bondAssets: isOperator ? 0n : holdAssets }
+  return { calls: await prepareBondedCalls(sender, cost, 'hold', [aepId, reasonHash]), dispute, cost, isOperator }
+}
+
+async function isInCommittee({ network: { client, manifest }, account }: Sender): Promise<boolean> {
+  const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
+  const [operators] = await reading(async () => {
+    const version = await client.readContract({ ...registry, functionName: 'currentConfigVersion' })
+    return client.readContract({ ...registry, functionName: 'configuration', args: [version] })
+  })
+  return operators.some(one => isAddressEqual(one, account.address))
+}
+
+async function prepareBondedCalls(
+  { network, account }: Sender,
+  { contract, asset, bondAssets }: DisputeCost,
+  functionName: 'dispute' | 'hold',
+  args: readonly [aepId: Hex, reasonHash: Hex],
+): Promise<PlannedCall[]> {
+  const call = { label: functionName, address: contract, abi: disputeBondAbi, functionName, args }
+  if (bondAssets === 0n) return [call]
+  const payer = account.address
+  const balance = await readBalance(network, asset.address, payer)
+  // A dry run without a key has no balance to check.
+  if (payer !== zeroAddress && balance < bondAssets)
+    throw inputError(
+      'not-held',
+      `${payer} cannot pay the bond of ${amountText(bondAssets, asset)}: it holds only ${amountText(balance, asset)}`,
+      { account: payer, balance, bondAssets },
+    )
+  return [
+    {
+      label: `approve the bond of ${amountText(bondAssets, asset)}`,
+      address: asset.address,
+      abi: erc20Abi,
+      functionName: 'approve',
+      args: [contract, bondAssets],
+    },
+    { ...call, afterOthers: true },
+  ]
+}
+
+function notDisputableError({ aepId, state, finalAt }: DisputeView) {
+  const why =
+    state === 'disputed'
+      ? `it is disputed already, and decided by ${finalAt}`
+      : state === 'final'
+        ? `it became final on ${finalAt}`
+        : `a dispute about it ended: it is ${state}`
+  return inputError('not-disputable', `evidence pack ${aepId} cannot be disputed: ${why}`, { aepId, state, finalAt })
+}

@@ -1,0 +1,88 @@
+import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
+import { hasEvidenceBonds } from '@nexus/chain/frozen'
+import { requireBonds } from '@nexus/cover/onchain/operator-bonds/terms'
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import { reading } from '@nexus/cover/onchain/reading'
+import { type Sender, simulateCall } from '@nexus/cover/onchain/send-calls'
+import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
+import { inputError, tryAgainError } from '@nexus/kit/errors'
+import type { Address, Hex } from 'viem'
+import { type DisputeCost, type DisputeView, viewDispute } from './view.ts'
+
+export interface PreparedSettlement {
+  calls: PlannedCall[]
+  dispute: DisputeView
+  cost: DisputeCost
+  /** Bonds go back if the evidence is void. Otherwise they are lost. */
+  isReturned: boolean
+  /** A second bond, which extended the dispute, is paid out too. */
+  settlesHold: boolean
+  /** The disputer's share of the operators' slashed bonds. Null if none is due. */
+  rewardAssets: bigint | null
+}
+
+/**
+ * Pays out the bonds of a dispute that has ended, and the reward once the evidence was proved false.
+ * @throws NexusError `no-such-evidence`, `no-bond`, `not-decided` (exit 75)
+ */
+export async function prepareDisputeSettlement(sender: Sender, aepId: Hex): Promise<PreparedSettlement> {
+  const dispute = await reading(() => viewDispute(sender.network, aepId))
+  const { disputer, cost, state, finalAt } = dispute
+  const reward = cost && (await findReward(sender, cost.contract, aepId))
+  const hold = cost && (await findHoldSettlement(sender, cost.contract, aepId))
+  if (!cost || !(disputer || reward || hold))
+    throw inputError('no-bond', `no bond is waiting for evidence pack ${aepId}: nobody paid one, or it was paid out`, {
+      aepId,
+    })
+  if (state === 'disputed')
+    throw tryAgainError('not-decided', `the dispute is not decided yet: try again after a ruling, or from ${finalAt}`, {
+      aepId,
+      tryAgainAt: finalAt,
+    })
+  const settle: PlannedCall = {
+    label: 'settle',
+    address: cost.contract,
+    abi: disputeBondAbi,
+    functionName: 'settle',
+    args: [aepId],
+  }
+  if (disputer) await simulateCall(sender, settle)
+  return {
+    calls: [...(disputer ? [settle] : []), ...(hold ? [hold] : []), ...(reward ? [reward.call] : [])],
+    dispute,
+    cost,
+    isReturned: state === 'void',
+    settlesHold: hold !== null,
+    rewardAssets: reward?.assets ?? null,
+  }
+}
+
+/** @returns null if no bond extended the dispute, or the dispute is open */
+async function findHoldSettlement(sender: Sender, contract: Address, aepId: Hex): Promise<PlannedCall | null> {
+  const call: PlannedCall = {
+    label: 'settle the bond that held it',
+    address: contract,
+    abi: disputeBondAbi,
+    functionName: 'settleHold',
+    args: [aepId],
+  }
+  const answer = await unlessRefused(() => simulateCall(sender, call))
+  return 'refusal' in answer ? null : call
+}
+
+/** @returns null if none is due, or the network has no rewards */
+async function findReward(
+  sender: Sender,
+  disputes: Address,
+  aepId: Hex,
+): Promise<{ assets: bigint; call: PlannedCall } | null> {
+  if (!hasEvidenceBonds(sender.network.manifest)) return null
+  const call: PlannedCall = {
+    label: 'reward the dispute',
+    ...requireBonds(sender.network),
+    functionName: 'rewardDisputer',
+    args: [disputes, aepId],
+  }
+  const answer = await unlessRefused(() => simulateCall(sender, call))
+  return 'refusal' in answer ? null : { assets: answer.value as bigint, call } // the function returns the amount
+}
