@@ -32,5 +32,6 @@ export async function withFirstBonds(rpc: LocalRpc, manifest: Manifest): Promise
     if (name === 'COMMITTEE') await rpc.send(deployer, { ...access, functionName: 'grantRole', args: [id, bonds, 0] })
   }
   const { compensation: _, ...older } = manifest
-  return { ...older, operatorBonds: bonds }
+  const { PoolCompensation: __, ...contracts } = older.contracts ?? {}
+  return { ...older, contracts, operatorBonds: bonds }
 }
