@@ -1,12 +1,24 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { parseTerms } from '@nexus/cover/terms/terms'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { computeIndex } from '@nexus/evidence/packs/compute'
-import { backtestCover, backtestPortfolio, createOffers, NexusError, payoutAt, priceCover } from '@nexus/lib/index'
+import {
+  backtestCover,
+  backtestPortfolio,
+  createOffers,
+  NexusError,
+  payoutAt,
+  prepareOpenPool,
+  priceCover,
+} from '@nexus/lib/index'
+import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
+import { createPublicClient, http } from 'viem'
 import { nexus } from '../../support/nexus.ts'
+import { startRecords } from '../cli/records.ts'
 
 /** All rain of March 1 and 2 falls on the first day; April 1 and 2 have 20 mm less. */
 const rows = (totals: readonly number[], station = '') =>
@@ -195,6 +207,30 @@ describe('pricing with the SDK', () => {
         startsAt: '2027-01-15T00:00:00Z',
         offers: (await createOffers({ design: text, history, year: 2027 })).offers,
       })
+    })
+
+    it('opens the same pool, at the premium of the back-test (long)', async () => {
+      const world = await startRecords({ start: '2026-12-01T00:00:00Z' })
+      try {
+        const { manifest } = world
+        const { keeper } = accounts
+        const [startsAt, file] = ['2027-01-15T00:00:00Z', path.join(cwd, 'opened.json')]
+        await nexus([...pool, startsAt, '--manager', keeper.address, '--complaint-bond', '0', '--out', file], { cwd })
+        const { poolId } = (await world.act(keeper, 'pool', 'offer', file)).json().effects
+        const client = createPublicClient({ transport: http(world.chain.url) })
+        const { offers } = await createOffers({ design: text, history, year: 2027 })
+        const definition = { asset: 'nxUSD', startsAt, complaintBond: '0', offers }
+        const prepared = await prepareOpenPool(client, { manifest, account: keeper.address, pool: definition })
+        expect(prepared).to.deep.include({ poolId, calls: [] })
+        const premium = await client.readContract({
+          ...coverPoolsOf(manifest),
+          functionName: 'premiumOf',
+          args: [BigInt(prepared.coverIds[0] ?? 0), 200_000_000n],
+        })
+        expect(premium).to.equal(100_000_000n)
+      } finally {
+        await world.stop()
+      }
     })
   })
 })

@@ -1,12 +1,13 @@
 import path from 'node:path'
 import { parseMoney } from '@nexus/cover/backtest/money'
 import { amountText } from '@nexus/cover/onchain/asset'
+import { totalBudgetAssets } from '@nexus/cover/plan/budget'
 import type { Plan } from '@nexus/cover/plan/schema'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { type Link, openLink, readConnection } from '@nexus/payments/connection'
 import { currencyDecimals, moneyText } from '@nexus/payments/currency'
-import { ordersAt } from '@nexus/payments/fiat-bridge/contract'
+import { readProviderDeposit } from '@nexus/payments/fiat-bridge/contract'
 import { exchange } from '@nexus/payments/fiat-bridge/order'
 import { inTurns } from '@nexus/payments/name-check'
 import { type Problem, readPeople } from '@nexus/payments/people'
@@ -118,12 +119,8 @@ async function checkBalance(
 const checkDeposit = (phases: Plan['phases'], account: string, options: PayeesOptions): Promise<Finding> =>
   look(options, async network => {
     const asset = await tokenOf(network, options.asset)
-    const needed = phases.reduce((sum, phase) => {
-      const { assets, decimals } = parseMoney(phase.budget, 'budget')
-      return sum + (assets * 10n ** BigInt(asset.decimals)) / 10n ** BigInt(decimals)
-    }, 0n)
-    const args = [asset.address, parseAddress(account)] as const
-    const held = await network.client.readContract({ ...ordersAt(network.manifest), functionName: 'balanceOf', args })
+    const needed = totalBudgetAssets(phases, asset.decimals)
+    const held = await readProviderDeposit(network, asset.address, parseAddress(account))
     const text = `${amountText(held, asset)} for bonds, and the plan needs ${amountText(needed, asset)}`
     return held >= needed
       ? good('deposit', text)

@@ -32,6 +32,14 @@ export async function readOwed(network: Readable, recipientId: Hex, asset: Addre
   return kept + waiting
 }
 
+/** The base units from which a provider's bonds are taken. */
+export const readProviderDeposit = (
+  { client, manifest }: Readable,
+  asset: Address,
+  provider: Address,
+): Promise<bigint> =>
+  reading(() => client.readContract({ ...ordersAt(manifest), functionName: 'balanceOf', args: [asset, provider] }))
+
 /** About 5 million gas. */
 const MAX_BATCH = 50
 

@@ -8,7 +8,7 @@ import { renderPage } from './page.ts'
 import { attachmentAndExhaustion, placeNote } from './places.ts'
 
 /** All places of a cover on one page that can be sent. */
-export function portfolioPage(name: string, places: readonly Place[], together: Portfolio | null): string {
+export function portfolioPage(name: string, places: readonly Place[], portfolio: Portfolio | null): string {
   const reports = places.flatMap(({ report }) => report ?? [])
   const [first] = reports
   const sumOf = (amountIn: (report: Report) => bigint) =>
@@ -27,12 +27,12 @@ export function portfolioPage(name: string, places: readonly Place[], together: 
     const pays = attachmentAndExhaustion(design).map(([trigger, exit]) => `${trigger} to ${exit}`)
     return html`<tr><th scope="row">${place}</th>${cell(pays.join(', '))}${cell(`${paid} of ${counted}`)}${cell(amountText(expectedLoss.assets, design.limit))}${cell(`${shareAmountText(report, low)} to ${shareAmountText(report, high)}`)}${cell(premium === null ? '' : amountText(premium.assets, design.limit))}<td>${placeNote(report)}</td></tr>`
   })
-  const { years, limit } = together ?? { years: [], limit: null }
+  const { years, limit } = portfolio ?? { years: [], limit: null }
   const main = html`<main>
 ${
-  together === null || limit === null
+  portfolio === null || limit === null
     ? nothing
-    : html`<section><h2>All places together</h2><ul>${portfolioText(together).map(line => html`<li>${line}</li>`)}</ul></section>
+    : html`<section><h2>All places together</h2><ul>${portfolioText(portfolio).map(line => html`<li>${line}</li>`)}</ul></section>
 <figure><div class="plot pays" tabindex="0" role="group" aria-label="Payouts">${barChart({
         title: 'What all places together would have cost in each year',
         unit: limit.currency,
