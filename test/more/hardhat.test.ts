@@ -47,12 +47,8 @@ describe('Hardhat in the repository', () => {
   before(async () => {
     const [port] = await freePorts(1)
     url = `http://127.0.0.1:${port}`
-    const args = [HARDHAT, 'node', '--hostname', '127.0.0.1', '--port', `${port}`, '--chain-id', `${CHAIN_ID}`]
-    node = spawn(process.execPath, args, { cwd: root, stdio: 'ignore' })
-    const client = createPublicClient({ transport: http(url) })
-    await eventually('hardhat node', () => client.getChainId().catch(() => undefined))
     explorer = await startExplorer(url)
-    // The repository's configuration, with a free port and an explorer on this machine.
+    // The repository's configuration, with a free port, an explorer on this machine, and artifacts apart from those of other tests.
     mkdirSync(folder, { recursive: true })
     writeFileSync(
       path.join(folder, 'hardhat.config.ts'),
@@ -60,11 +56,27 @@ describe('Hardhat in the repository', () => {
       export default {
         ...config,
         networks: { ...config.networks, localhost: { type: 'http', url: '${url}' } },
+        paths: { ...config.paths, artifacts: '${folder}/artifacts', cache: '${folder}/cache' },
+        typechain: { dontOverrideCompile: true },
         ignition: { requiredConfirmations: 1 },
         chainDescriptors: { ${CHAIN_ID}: { name: 'test', blockExplorers: { etherscan: { url: '${explorer.url}', apiUrl: '${explorer.url}/api' } } } },
         verify: { ...config.verify, blockscout: { enabled: false }, sourcify: { enabled: false } },
       }`,
     )
+    const args = [
+      HARDHAT,
+      'node',
+      '--hostname',
+      '127.0.0.1',
+      '--port',
+      `${port}`,
+      '--chain-id',
+      `${CHAIN_ID}`,
+      ...config,
+    ]
+    node = spawn(process.execPath, args, { cwd: root, stdio: 'ignore' })
+    const client = createPublicClient({ transport: http(url) })
+    await eventually('hardhat node', () => client.getChainId().catch(() => undefined))
   })
   after(() => {
     node?.kill()
