@@ -1,9 +1,10 @@
-import { executionCall } from '@nexus/governance/nvm/execute'
-import { stepCall } from '@nexus/governance/rail/calls'
+import type { Prepared } from '@nexus/lib/write'
+import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { useRailWords } from '../rail/words.ts'
 import { Action } from '../wallet/action.tsx'
-import type { Call } from '../wallet/send.ts'
+import { useMoneyWords } from '../words/money/texts.ts'
+import { preparedCalls } from './prepared.ts'
 import type { Proposal } from './proposal-read.ts'
 import type { Decision } from './read.ts'
 
@@ -11,13 +12,14 @@ interface NextStepProps {
   /** Of what is decided. */
   name: string
   step: 'queue' | 'execute' | 'cancel'
-  call: Call
+  prepare: (account: Address) => Promise<Prepared>
   changed: () => void
 }
 
 /** After a vote, anybody can move a decision on. */
-function NextStep({ name, step, call, changed }: NextStepProps) {
+function NextStep({ name, step, prepare, changed }: NextStepProps) {
   const { say } = useRailWords()
+  const money = useMoneyWords()
   return (
     <Action
       button={say(`step.${step}`)}
@@ -25,7 +27,7 @@ function NextStep({ name, step, call, changed }: NextStepProps) {
       isMain={step !== 'cancel'}
       text={say(step === 'cancel' ? 'step.cancel-text' : 'step.text')}
       name={`${step}.${name}`}
-      plan={async () => [call]}
+      plan={account => preparedCalls(prepare(account), money.say('send.not-accepted'))}
       changed={changed}
       result={say('step.done')}
     />
@@ -33,15 +35,23 @@ function NextStep({ name, step, call, changed }: NextStepProps) {
 }
 
 export function ExecuteDecision({ decision, changed }: { decision: Decision; changed: () => void }) {
-  const call = executionCall(useSuite(), decision)
-  return <NextStep name={decision.id} step="execute" call={call} changed={changed} />
+  const { base, manifest } = useSuite()
+  async function prepare(account: Address) {
+    const { prepareExecuteDecision } = await import('@nexus/lib/actions/execute-decision')
+    return prepareExecuteDecision(base, { manifest, account, decisionId: decision.id })
+  }
+  return <NextStep name={decision.id} step="execute" prepare={prepare} changed={changed} />
 }
 
 /** The next step of a rail's proposal, and the button to stop it. */
 export function ProposalSteps({ proposal, changed }: { proposal: Proposal; changed: () => void }) {
-  return proposal.steps
+  const { base, manifest } = useSuite()
+  const { id: proposalId, rail, steps } = proposal
+  const prepare = (step: NextStepProps['step']) => async (account: Address) => {
+    const { prepareRailStep } = await import('@nexus/lib/rail-step')
+    return prepareRailStep(base, { manifest, account, rail: rail.id, proposalId }, step)
+  }
+  return steps
     .filter(step => step !== 'vote')
-    .map(step => (
-      <NextStep key={step} name={`${proposal.id}`} step={step} call={stepCall(proposal, step)} changed={changed} />
-    ))
+    .map(step => <NextStep key={step} name={`${proposalId}`} step={step} prepare={prepare(step)} changed={changed} />)
 }

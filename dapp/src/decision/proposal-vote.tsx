@@ -1,11 +1,11 @@
-import { readVotingPower, voteCall } from '@nexus/governance/rail/calls'
+import { readVotingPower } from '@nexus/governance/rail/calls'
 import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { Action } from '../wallet/action.tsx'
 import type { Call } from '../wallet/send.ts'
-import { isAccepted } from '../wallet/send.ts'
 import { Impossible } from '../wallet/sending.tsx'
 import { useWords } from '../words/words.tsx'
+import { preparedCalls } from './prepared.ts'
 import type { Proposal } from './proposal-read.ts'
 
 const supports = { no: 'against', yes: 'for' } as const
@@ -21,11 +21,12 @@ export function ProposalVote({ proposal, choice, voted }: ProposalVoteProps) {
   const { say } = useWords()
   const suite = useSuite()
 
-  async function plan(account: Address): Promise<Call[]> {
+  async function plan(account: Address): Promise<readonly Call[]> {
     if ((await readVotingPower(suite, proposal, account)) === 0n) throw new Impossible(say('vote.no-member'))
-    const cast = voteCall(proposal, supports[choice])
-    if (!(await isAccepted(suite, account, cast))) throw new Impossible(say('vote.not-accepted'))
-    return [cast]
+    const { prepareVoteOnRailProposal } = await import('@nexus/lib/actions/vote-on-rail-proposal')
+    const vote = { rail: proposal.rail.id, proposalId: proposal.id, support: supports[choice] }
+    const preparing = prepareVoteOnRailProposal(suite.base, { manifest: suite.manifest, account, ...vote })
+    return preparedCalls(preparing, say('vote.not-accepted'))
   }
   return (
     <Action

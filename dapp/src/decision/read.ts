@@ -11,7 +11,10 @@ export interface Decision extends DecisionDescription {
   now: number
 }
 
-/** @throws NexusError `no-such-decision` */
+/**
+ * Reads what `getDecision` returns, with the page's small client. The action would load all of viem's public actions first.
+ * @throws NexusError `no-such-decision`
+ */
 export async function readDecisionPage(suite: Suite, id: string): Promise<Decision> {
   const { client, manifest } = suite
   if (!isHash(id) || !manifest.governance) throw inputError('no-such-decision', `there is no decision ${id}`)
