@@ -1,8 +1,8 @@
 /** Builds the SDK for browsers. The result imports nothing: a user's bundler needs no aliases and no polyfills. */
-import { existsSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import path from 'node:path'
-import { type OutputChunk, type Plugin, rolldown } from 'rolldown'
+import { type OutputChunk, type OutputOptions, type Plugin, rolldown } from 'rolldown'
 
 const root = path.resolve(import.meta.dirname, '..')
 
@@ -35,34 +35,39 @@ const nodeModules: Plugin = {
   },
 }
 
-/** Returns one file for each module, so that the user's bundler drops the actions that a page does not call. */
-export async function bundleForBrowsers(entry = BROWSER_ENTRY): Promise<OutputChunk[]> {
+async function bundle(input: string[], options: OutputOptions): Promise<OutputChunk[]> {
   const build = await rolldown({
-    input: path.resolve(root, entry),
+    input: input.map(file => path.resolve(root, file)),
     cwd: root,
     platform: 'browser',
+    preserveEntrySignatures: 'strict',
     plugins: [browserFiles, nodeModules],
     transform: { inject: { Buffer: [standIn('buffer'), 'Buffer'] } },
     onwarn: (warning, warn) => warning.code !== 'INEFFECTIVE_DYNAMIC_IMPORT' && warn(warning),
   })
-  const { output } = await build.generate({
-    preserveModules: true,
-    preserveModulesRoot: root,
-    comments: false,
-    // Bundlers and npm treat folders named node_modules in their own ways.
-    entryFileNames: ({ name }) => `${name.replaceAll('node_modules', 'packages')}.js`,
-  })
+  const { output } = await build.generate({ comments: { annotation: true, jsdoc: false, legal: true }, ...options })
   await build.close()
   return output.filter(part => part.type === 'chunk')
 }
 
+/** Returns `index.js` and its chunks. Each action is a chunk, so that the user's bundler drops those that a page does not call. */
+export function bundleForBrowsers(): Promise<OutputChunk[]> {
+  const listed = readFileSync(path.join(root, BROWSER_ENTRY), 'utf8').matchAll(/from '\.\/(actions\/[^']+)'/g)
+  const actions = new Set([...listed].map(([, file]) => `services/lib/src/${file}`))
+  return bundle([BROWSER_ENTRY, ...actions], {
+    entryFileNames: ({ name }) => (name === 'actions' ? 'index.js' : '[name].js'),
+    chunkFileNames: 'chunks/[name]-[hash].js',
+  })
+}
+
 const NODE_GLOBAL = /(?<![\w.])(process\.(?:env|std\w+|cwd|exit\w*|argv|platform)|import\.meta\.(?:dirname|resolve))/
 
-/** Lists each use of Node in a bundle, such as `services/kit/src/durable.js imports node:fs`. */
-export function findNodeImports(chunks: readonly OutputChunk[]): string[] {
+/** Lists each use of Node that an entry reaches, such as `services/kit/src/durable.js imports node:fs`. */
+export async function findNodeImports(entry = BROWSER_ENTRY): Promise<string[]> {
+  const chunks = await bundle([entry], { preserveModules: true, preserveModulesRoot: root })
   return chunks.flatMap(({ fileName, imports, dynamicImports, code }) => {
     const found = [...imports, ...dynamicImports].filter(id => isBuiltin(id)).map(id => `imports ${id}`)
-    const [, global] = (!fileName.startsWith('packages/') && NODE_GLOBAL.exec(code)) || []
+    const [, global] = (!fileName.includes('node_modules/') && NODE_GLOBAL.exec(code)) || []
     if (global) found.push(`uses ${global}`)
     return found.map(what => `${importChain(chunks, fileName).join(' → ')} ${what}`)
   })

@@ -1,7 +1,7 @@
 /**
  * Builds `dist/`, the content of the npm package; see prepare.mjs for when. Node runs no TypeScript below node_modules, so the sources that
  * `nexus` reaches become JavaScript: types are blanked out, which keeps lines and columns, and imports of workspaces become relative
- * paths. Folders stay as they are here. Only `dapp` is built, into the files that browsers get.
+ * paths. Folders stay as they are here. Only what browsers get is bundled: `dapp`, and the SDK in `browser`.
  *
  * The npm package needs no others: what the sources import of them is built into `dist/node_modules`, where Node looks first. That is a
  * tenth of their size, and every user runs the versions in package-lock.json. `on-demand.ts` fetches the few that cannot be built in.
@@ -10,9 +10,11 @@ import { execFileSync } from 'node:child_process'
 import { cpSync, existsSync, globSync, readFileSync, rmSync } from 'node:fs'
 import { createRequire, stripTypeScriptTypes } from 'node:module'
 import path from 'node:path'
-import ts from 'typescript'
 import { onDemand } from '../services/runtime/src/on-demand.ts'
+import { BROWSER_ENTRY, bundleForBrowsers, findNodeImports } from './browser.ts'
 import { bundlePackages, packageOf, readPackage, write } from './bundle.ts'
+import { writeContractTypes } from './contract-types.ts'
+import { writeDeclarations } from './declarations.ts'
 import { replaceFiles } from './replace-files.ts'
 
 const { dirname, join, relative } = path.posix
@@ -85,8 +87,15 @@ for (const file of sources) {
   write(join(next, toJs(file)), code)
 }
 
-const { outputText } = ts.transpileDeclaration(readFileSync(LIBRARY, 'utf8'), {})
-write(join(next, LIBRARY.replace(/\.ts$/, '.d.ts')), outputText)
+writeDeclarations([LIBRARY, BROWSER_ENTRY], join(next, 'types'))
+const types = relative(dirname(LIBRARY), join('types', toJs(LIBRARY)))
+write(join(next, LIBRARY.replace(/\.ts$/, '.d.ts')), `export * from '${types}'\n`)
+writeContractTypes(next)
+
+const [needsNode] = await findNodeImports()
+if (needsNode) throw new Error(`the SDK does not run in browsers: ${needsNode}`)
+for (const { fileName, code } of await bundleForBrowsers()) write(join(next, 'browser', fileName), code)
+write(join(next, 'browser/package.json'), JSON.stringify({ type: 'module', sideEffects: false }))
 
 const bundled = await bundlePackages(imported, join(next, 'node_modules'))
 

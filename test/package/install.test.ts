@@ -81,7 +81,8 @@ describe('the npm package, installed into an empty folder', () => {
     const own = files.filter(file => file.startsWith('nexus/')).map(file => file.slice('nexus/'.length))
     expect(own).to.include('dist/services/cli/src/main.js')
     expect(own.filter(file => /(^|\/)tests?(\/|$)|\.test\./.test(file))).to.deep.equal([])
-    const typescript = own.filter(file => file.endsWith('.ts') && !file.startsWith('dist/oracles/'))
+    const isExpected = /^dist\/(oracles\/|(types|abis|typechain)\/.*\.d\.ts$)/
+    const typescript = own.filter(file => file.endsWith('.ts') && !isExpected.test(file))
     expect(typescript).to.deep.equal(['dist/services/lib/src/index.d.ts'])
   })
 

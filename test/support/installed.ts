@@ -34,7 +34,10 @@ export interface Installed {
 }
 
 const root = path.resolve(import.meta.dirname, '../..')
-const SOURCES = ['{dapp,deploy,oracles,packs,scripts,services,standards,subgraph}/**', '{nexus,package*.json}']
+const SOURCES = [
+  '{contracts,dapp,deploy,oracles,packs,scripts,services,standards,subgraph}/**',
+  '{nexus,package*.json}',
+]
 const KEEP_MS = 3_600_000
 
 const hashOf = (text: string) => createHash('sha256').update(text).digest('hex').slice(0, 16)

@@ -17,7 +17,7 @@ import type { ChainErrorCode } from '../errors.ts'
 
 export type CheckPayoutParameters = NetworkParameters & {
   /** Stores of evidence packs: URLs, and in Node also folders. By default, the manifest's `publicStores`. */
-  packs?: readonly (string | PackSource)[] | undefined
+  packs?: string | readonly (string | PackSource)[] | undefined
   /** The bytes of the payout's proof file. By default, the file that a store publishes. */
   proof?: Uint8Array | undefined
   /** `true` ignores published proof files and scans all events. `false` never scans. By default it scans if no proof file helps. */
@@ -94,7 +94,8 @@ export type CheckPayoutErrorCode =
  * if (!ok) console.log(steps.filter(step => !step.ok))
  */
 export async function checkPayout(client: Client, parameters: CheckPayoutParameters): Promise<CheckPayoutReturnType> {
-  const { manifest, packs = manifest.publicStores ?? [], scan } = parameters
+  const { manifest, scan } = parameters
+  const packs = [parameters.packs ?? manifest.publicStores ?? []].flat()
   const proof = parameters.proof && parseProof(parameters.proof, 'the proof file')
   const evidence = openEvidence(proof ? [{ zip: async aepId => proof.packs.get(aepId) ?? null }, ...packs] : packs)
   const chain = await connectReader(client, manifest)

@@ -14,7 +14,7 @@ export type GetDonorErrorCode = GetRoundErrorCode
  * Reads whether an account is registered as a person in a round, and what it donates.
  * @throws NexusError with a `GetDonorErrorCode`
  * @example
- * const { isRegistered, donations } = await getDonor(client, { manifest, round, account })
+ * const { isRegistered, donations } = await getDonor(client, { manifest, round, account: account.address })
  */
 export async function getDonor(client: Client, parameters: GetDonorParameters): Promise<GetDonorReturnType> {
   const network = await connect(client, parameters.manifest)

@@ -1,0 +1,74 @@
+/** Writes `nexus/abis` for viem and `nexus/typechain` for ethers 6. Both come from the committed artifacts: nothing is compiled. */
+import { existsSync, globSync, readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import path from 'node:path'
+import ts from 'typescript'
+import { write } from './bundle.ts'
+
+const { join } = path.posix
+const require = createRequire(import.meta.url)
+
+interface Artifact {
+  contractName: string
+  sourceName: string
+  abi: unknown[]
+}
+
+/** A frozen contract has an artifact and no source. */
+const isCurrent = ({ sourceName }: Artifact): boolean => !sourceName.startsWith('contracts/') || existsSync(sourceName)
+
+const currentContracts = (): Artifact[] =>
+  globSync('services/chain/generated/artifacts/*.json')
+    .sort()
+    .map((file): Artifact => JSON.parse(readFileSync(file, 'utf8')))
+    .filter(isCurrent)
+
+/** `coverPoolsAbi`, `erc7913P256VerifierAbi` */
+const abiName = (contract: string): string => `${contract.replace(/^(ERC|.)/, start => start.toLowerCase())}Abi`
+
+const toDeclaration = (code: string): string => ts.transpileDeclaration(code, {}).outputText
+
+export function writeContractTypes(folder: string): void {
+  const contracts = currentContracts()
+  const abis = contracts.map(
+    ({ contractName, abi }) => `export const ${abiName(contractName)} = ${JSON.stringify(abi)}`,
+  )
+  write(join(folder, 'abis/index.js'), `${abis.join('\n')}\n`)
+  write(
+    join(folder, 'abis/index.d.ts'),
+    toDeclaration(abis.map(line => `${line} as const\n`).join('')).replace(/\n +/g, ' '),
+  )
+  writeTypechain(contracts, join(folder, 'typechain'))
+}
+
+/** TypeChain's types, with factories that attach to a contract. Ignition deploys, so they hold no bytecode. */
+function writeTypechain(contracts: readonly Artifact[], folder: string): void {
+  const { parse, extractDocumentation } = require('typechain')
+  const { codegenContractTypings } = require('@typechain/ethers-v6/dist/codegen')
+  const common = require.resolve('@typechain/ethers-v6/static/common.ts')
+  write(join(folder, 'common.d.ts'), readFileSync(common, 'utf8'))
+  const code = ["import { Contract, Interface } from 'ethers'", "import * as abis from '../abis/index.js'", FACTORY]
+  const types = ["import type { ContractRunner } from 'ethers'", "import type * as abis from '../abis/index.js'"]
+  for (const { contractName: name, abi } of contracts) {
+    const typings = codegenContractTypings(parse(abi, name, extractDocumentation('{}')), { node16Modules: true })
+    write(join(folder, `${name}.d.ts`), toDeclaration(typings))
+    code.push(`export const ${name}__factory = /* @__PURE__ */ factory(abis.${abiName(name)})`)
+    types.push(
+      `import type { ${name}, ${name}Interface } from './${name}.js'`,
+      `export type { ${name}, ${name}Interface }`,
+      `export declare const ${name}__factory: {`,
+      `  readonly abi: typeof abis.${abiName(name)}`,
+      `  createInterface(): ${name}Interface`,
+      `  connect(address: string, runner?: ContractRunner | null): ${name}`,
+      '}',
+    )
+  }
+  write(join(folder, 'index.js'), `${code.join('\n')}\n`)
+  write(join(folder, 'index.d.ts'), `${types.join('\n')}\n`)
+}
+
+const FACTORY = `const factory = abi => ({
+  abi,
+  createInterface: () => new Interface(abi),
+  connect: (address, runner) => new Contract(address, abi, runner),
+})`

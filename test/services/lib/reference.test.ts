@@ -1,0 +1,35 @@
+import { readFileSync } from 'node:fs'
+import * as inBrowsers from '@nexus/lib/actions'
+import * as inNode from '@nexus/lib/index'
+import { expect } from 'chai'
+import { readExamples } from '../../support/sdk-exports.ts'
+
+describe("the SDK's reference", () => {
+  const page = readFileSync('docs/program.md', 'utf8')
+  const names = Object.keys(inNode)
+  const rows = page.split('\n').filter(line => line.startsWith('| `'))
+  const listed = rows.flatMap(row =>
+    [...(row.split('|')[1] ?? '').matchAll(/`([a-z]\w*[A-Z]\w*|\w+)[`(]/g)].map(([, name]) => name),
+  )
+
+  it('lists each export in a table', () => {
+    expect(
+      names.filter(name => !listed.includes(name)),
+      'add a row to docs/program.md',
+    ).to.deep.equal([])
+  })
+
+  it('says which exports browsers lack', () => {
+    for (const name of names.filter(name => !(name in inBrowsers)))
+      expect(
+        rows.find(row => row.startsWith(`| \`${name}`)),
+        name,
+      ).to.contain('Node only')
+  })
+
+  it('has an example of each function, which uses it', () => {
+    const examples = readExamples()
+    const lacking = names.filter(name => /^[a-z]/.test(name) && !examples.get(name)?.some(code => code.includes(name)))
+    expect(lacking, 'add an @example to its doc comment').to.deep.equal([])
+  })
+})
