@@ -118,7 +118,7 @@ const browsersOfTheList = {
  */
 const groups: Rolldown.CodeSplittingGroup[] = [
   { name: 'start', tags: ['$initial'] },
-  { name: 'covers', test: /src\/(cover\/read|index\/phrases)\.ts$|onchain\/pools\/read\.ts$/ },
+  { name: 'covers', test: /src\/((legacy\/)?cover\/read|index\/phrases)\.ts$|onchain\/pools\/read\.ts$/ },
   { name: 'parts', test: /src\/(ui\/(form|lists|live)|pictures\/key)\.tsx$/ },
   { name: 'payout', test: /src\/payout\/page\.tsx$/ },
   { name: 'checks', test: /src\/payout\/checks\.tsx$/ },
