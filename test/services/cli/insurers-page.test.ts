@@ -73,7 +73,7 @@ describe('the page for insurers (long)', () => {
       const values: Record<string, string> = { URL: world.chain.url, FILE: world.manifestFile }
       const env = { PATH: process.env['PATH'], KEY: underwriter.privateKey }
       const onChain = commands.filter(args => args.includes('--rpc'))
-      expect(onChain.map(([, name]) => name)).to.deep.equal(['offer', 'report'])
+      expect(onChain.map(([, name]) => name)).to.deep.equal(['offer', 'show'])
       for (const args of onChain) {
         const yes = args.includes('--key-env') ? ['--yes'] : []
         const { status, stderr } = await nexus([...args.map(word => values[word] ?? word), ...yes], {

@@ -2,8 +2,11 @@ import { globSync, readFileSync } from 'node:fs'
 import { expect } from 'chai'
 import type { Command } from 'commander'
 import { commands } from '../../../services/cli/src/commands.ts'
+import { LEGACY_HEADING } from '../../../services/cli/src/shared/define.ts'
 
-const pages = [...globSync('docs/**/*.md'), 'README.md', 'dapp/README.md', 'services/cli/README.md']
+/** These pages cover all generations. */
+const exclude = ['docs/commands.md', 'docs/invariants.md']
+const pages = [...globSync('docs/**/*.md', { exclude }), 'README.md', 'dapp/README.md', 'services/cli/README.md']
 /** Commands that pass their remaining options to another command. */
 const FORWARDING = ['node add']
 
@@ -13,8 +16,8 @@ function readInvocations(page: string): string[][] {
   return [...lines].map(([, line = '']) => line.replace(/"[^"]*"|'[^']*'| # .*| && .*/g, '').split(/ +/))
 }
 
-/** Returns what is wrong with an invocation: an unknown command or option. */
-async function findProblem([name = '', ...words]: string[]): Promise<string | undefined> {
+/** Returns what is wrong with an invocation: an unknown command or option, or a legacy command on a page about today's product. */
+async function findProblem(page: string, [name = '', ...words]: string[]): Promise<string | undefined> {
   if (name === 'help') return undefined
   let command: Command | undefined = (await commands[name]?.load())?.command()
   if (!command) return `no command ${name}`
@@ -29,6 +32,8 @@ async function findProblem([name = '', ...words]: string[]): Promise<string | un
     command = next
     path.push(word)
   }
+  const isLegacy = commands[name]?.job === 'legacy' || command.helpGroup() === LEGACY_HEADING
+  if (isLegacy && !page.startsWith('docs/released/')) return 'it serves earlier contracts only'
   if (FORWARDING.includes(path.join(' '))) return undefined
   // a group can have a default subcommand
   const options = [command, ...command.commands].flatMap(one => one.options)
@@ -37,13 +42,13 @@ async function findProblem([name = '', ...words]: string[]): Promise<string | un
   return unknown && `no option ${unknown}`
 }
 
-describe('the commands in the manual', () => {
-  it('exist, with their options', async () => {
+describe('the commands in the manual (long)', () => {
+  it('exist with their options, and are legacy only on the pages about earlier contracts', async () => {
     const invocations = pages.flatMap(page => readInvocations(page).map(words => ({ page, words })))
-    expect(invocations).to.have.length.above(300)
+    expect(invocations).to.have.length.above(200)
     const problems: string[] = []
     for (const { page, words } of invocations) {
-      const problem = await findProblem(words)
+      const problem = await findProblem(page, words)
       if (problem) problems.push(`${page}: nexus ${words.join(' ')}: ${problem}`)
     }
     expect(problems).to.deep.equal([])
