@@ -95,8 +95,11 @@ export const commands: Record<string, Entry> = {
   station: {
     job: 'operate',
     summary: 'Check rain gauges, and run the gateway that collects their readings',
-    load: ([name] = []) =>
-      ['status', 'visit'].includes(`${name}`) ? import('./station/loggers.ts') : import('./station/command.ts'),
+    load: ([name = ''] = []) => {
+      if (['status', 'visit'].includes(name)) return import('./station/loggers.ts')
+      if (['init', 'add', 'accept', 'run', 'doctor'].includes(name)) return import('./station/bridge.ts')
+      return import('./station/command.ts')
+    },
   },
   indexer: {
     job: 'operate',

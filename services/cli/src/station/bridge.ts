@@ -4,11 +4,13 @@ import { acceptDevices, addDevice, bridgeFiles, type NewBridge, writeBridge } fr
 import { newFolder } from '@nexus/evidence/relayer/operator/new-folder'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
+import type { Command } from 'commander'
 import { addressOf } from '../shared/address.ts'
 import { action } from '../shared/define.ts'
 import { type Input, optional, repeated, required, withDefault } from '../shared/fields.ts'
 import { emitFindings } from '../shared/findings.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
+import { stationGroup } from './loggers.ts'
 import { gatewayOptions } from './options.ts'
 
 const initOptions = {
@@ -88,6 +90,9 @@ export const doctor = action({
   options: gatewayOptions,
   run: async ({ dir, json }) => emitFindings(json === true, await gateway.doctor(path.join(dir, gateway.file))),
 })
+
+/** The group without the commands that need a chain, so that a running gateway does not hold them in memory. */
+export const command = (): Command => stationGroup({ init, add, accept, run, doctor })
 
 async function runInit(options: Input<typeof initOptions>): Promise<void> {
   const { dir, device, receiver, receiverKey, listen, mqtt, json } = options

@@ -17,7 +17,6 @@ export function parseSite(text: string): Hex {
 }
 
 export function metricNamed(name: string): { code: number; unit: string } {
-  const metric = METRICS[name as Metric]
-  if (metric) return metric
+  if (Object.hasOwn(METRICS, name)) return METRICS[name as Metric] // checked just before
   throw inputError('usage', `unknown metric "${name}": use one of: ${Object.keys(METRICS).join(', ')}`)
 }
