@@ -50,8 +50,15 @@ describe('A city with a spreadsheet of 200 residents', () => {
     const client = createPublicClient({ transport: custom(connection.provider), cacheTime: 0 })
     // as far as the page of a round reads it
     const suite = {
-      ...{ client, chain: { firstBlock: 0n } },
-      manifest: { funding: { factory: await r.factory.getAddress() }, assets: { USD: await r.usd.getAddress() } },
+      client,
+      base: client,
+      chain: { firstBlock: 0n },
+      manifest: {
+        chainId: 31_337,
+        deployedAtBlock: 0,
+        funding: { factory: await r.factory.getAddress() },
+        assets: { USD: await r.usd.getAddress() },
+      },
     } as unknown as Suite
     const act = async (from: Hex, calls: readonly Call[]) => {
       for (const call of calls) await send(wallet, from, call)
