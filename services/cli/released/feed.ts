@@ -8,17 +8,17 @@ import type { LookOptions } from '../src/shared/look.ts'
 import type { Network } from '../src/shared/network.ts'
 import type { WriteOptions } from '../src/shared/transact.ts'
 import { invoke } from './invoke.ts'
-import { subcommands } from './subcommands.ts'
+import { detachSubcommand } from './subcommands.ts'
 
 export { type Budget, listBudgets as budgetsOf, requireFees as feesOf } from '@nexus/cover/onchain/fees/budgets'
 
-const named = subcommands(command)
+const named = (name: string) => detachSubcommand(command(), name)
 
-export const collect = named('collect')
-export const end = named('end-budget')
-export const fees = named('fees')
-export const fund = named('fund')
-export const pay = named('pay')
+export const collect = () => named('collect')
+export const end = () => named('end-budget')
+export const fees = () => named('fees')
+export const fund = () => named('fund')
+export const pay = () => named('pay')
 
 export const budgetAt = async (network: Network, text: string): Promise<Budget> =>
   readBudget(network, parseBudgetId(text))

@@ -11,28 +11,28 @@ import { addOptions } from '../src/shared/define.ts'
 import type { Input } from '../src/shared/fields.ts'
 import type { NamedCall, NamedPlan } from '../src/shared/named-calls.ts'
 import type { Network } from '../src/shared/network.ts'
-import { subcommands } from './subcommands.ts'
+import { detachSubcommand } from './subcommands.ts'
 
 export { harmedPolicy, requireOperatorBonds as bondsOf } from '@nexus/cover/legacy/operator-bonds'
 export { findHarmedCover as harmedCover, type Harmed } from '@nexus/cover/onchain/operator-bonds/harm'
 export { type BondTerms, readBondTerms as bondTerms } from '@nexus/cover/onchain/operator-bonds/terms'
 export { computeStakes as stakesOf, type Exposure as Ground, type Stake } from '@nexus/payout/operators/stakes'
 
-const named = subcommands(command)
+const named = (name: string) => detachSubcommand(command(), name)
 
-export const accuse = named('accuse')
-export const backup = named('backup')
-export const bond = named('bond')
-export const claim = named('claim')
-export const committee = named('committee')
-export const doctor = named('doctor')
-export const init = named('init')
-export const leave = named('leave')
-export const list = named('list')
-export const peers = named('peers')
-export const restore = named('restore')
-export const stakes = named('stakes')
-export const status = named('status')
+export const accuse = () => named('accuse')
+export const backup = () => named('backup')
+export const bond = () => named('bond')
+export const claim = () => named('claim')
+export const committee = () => named('committee')
+export const doctor = () => named('doctor')
+export const init = () => named('init')
+export const leave = () => named('leave')
+export const list = () => named('list')
+export const peers = () => named('peers')
+export const restore = () => named('restore')
+export const stakes = () => named('stakes')
+export const status = () => named('status')
 
 export type ConfigOptions = Input<typeof configOptions>
 

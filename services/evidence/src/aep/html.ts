@@ -1,6 +1,6 @@
 import { escapeHtml } from '@nexus/kit/markup'
 
-export { escapeHtml }
+export { escapeHtml } from '@nexus/kit/markup'
 
 /** Markup that is safe to put on a page: made here, from escaped text. */
 export class Markup {

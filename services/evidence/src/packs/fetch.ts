@@ -16,8 +16,8 @@ import type { DatasetEntry } from './manifest.ts'
 import { refusalAsInputError } from './refusal.ts'
 import { documentsOf } from './window-parts.ts'
 
+export { fallbackOf, PLAN } from './feed-sources.ts'
 export { retryAfterMs } from './retry-after.ts'
-export { fallbackOf, PLAN }
 
 /** Where a dataset is obtained from. */
 export type SourceAccess =
