@@ -1,19 +1,17 @@
-import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { amountText } from '@nexus/cover/onchain/asset'
 import { addEpisode, readEpisodes } from '@nexus/governance/agents/episodes'
 import type { SignedMandate } from '@nexus/governance/agents/mandate'
+import { readPremiumAndAllowance } from '@nexus/governance/agents/read-purse'
 import { answerRight, type Purchase, yesCalls } from '@nexus/governance/agents/rights'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
-import { erc20Abi } from 'viem'
-import type { WriteOptions } from '../shared/act.ts'
 import { rows } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { type Deps, type Plan, simulate } from '../shared/write.ts'
-import { act, answersOf, episodesOf, insuredBy, ownerCall, purseIn, readSigned, requireOwner } from './shared.ts'
+import { answersOf, episodesOf, insuredBy, ownerCall, purseIn, readSigned, requireOwner } from './shared.ts'
 
 /** As the owner: carries out what an agent could not do, or refuses it. The words come from the call, not from the agent. */
-export async function answer(file: string, id: string, isYes: boolean, options: WriteOptions): Promise<void> {
+export async function planAnswer(deps: Deps, file: string, id: string, isYes: boolean): Promise<Plan> {
   const mandate = await readSigned(file)
   const draft = (await readEpisodes(episodesOf(file))).find(
     ({ hash, episode }) => hash === id.toLowerCase() && episode.kind === 'draft',
@@ -23,25 +21,23 @@ export async function answer(file: string, id: string, isYes: boolean, options: 
   if (!cover || !coverAssets || !holder)
     throw inputError('no-purchase', `people decide on this draft elsewhere: ${draft.episode.because}`)
   const purchase = { cover, coverAssets: BigInt(coverAssets), holder: parseAddress(holder) }
-  await act(options, async deps => {
-    requireOwner(deps, mandate)
-    const earlier = (await answersOf(deps.network, mandate)).get(draft.hash)
-    if (earlier) {
-      const word = earlier.isYes ? 'carried out' : 'refused'
-      throw inputError('already-answered', `draft ${id} was ${word} already`, { tx: earlier.tx })
-    }
-    const { calls, ...plan } = await planAnswer(deps, mandate, draft.hash, purchase, isYes)
-    const after: Plan['after'] = async ([sent]) => {
-      const about = { agent, cover, holder, coverAssets, answers: draft.hash }
-      const kind = isYes ? 'agreed' : 'refused'
-      const at = new Date().toISOString()
-      await addEpisode(episodesOf(file), { at, kind, ...about, ...(sent ? { tx: sent.tx } : {}) })
-    }
-    return { calls, ...plan, after }
-  })
+  requireOwner(deps, mandate)
+  const earlier = (await answersOf(deps.network, mandate)).get(draft.hash)
+  if (earlier) {
+    const word = earlier.isYes ? 'carried out' : 'refused'
+    throw inputError('already-answered', `draft ${id} was ${word} already`, { tx: earlier.tx })
+  }
+  const plan = await planAnswerCall(deps, mandate, draft.hash, purchase, isYes)
+  const after: Plan['after'] = async ([sent]) => {
+    const about = { agent, cover, holder, coverAssets, answers: draft.hash }
+    const kind = isYes ? 'agreed' : 'refused'
+    const at = new Date().toISOString()
+    await addEpisode(episodesOf(file), { at, kind, ...about, ...(sent ? { tx: sent.tx } : {}) })
+  }
+  return { ...plan, after }
 }
 
-async function planAnswer(
+async function planAnswerCall(
   deps: Deps,
   mandate: SignedMandate,
   draft: Hex,
@@ -52,16 +48,9 @@ async function planAnswer(
   const { owner, pools } = mandate.signed
   const purse = purseIn(mandate)
   const { asset, words } = await insuredBy(deps.network, cover)
-  const { client } = deps.network
-  const [premium, allowance] = await Promise.all([
-    client.readContract({
-      ...{ address: pools, abi: coverPoolsAbi, functionName: 'premiumOf', args: [BigInt(cover), coverAssets] },
-    } as const),
-    client.readContract({
-      ...{ address: asset.address, abi: erc20Abi, functionName: 'allowance', args: [purse, pools] },
-    } as const),
-  ])
-  const calls = isYes ? yesCalls({ asset: asset.address, pools }, purchase, { premium, allowance }) : []
+  const market = { asset: asset.address, pools }
+  const { premium, allowance } = await readPremiumAndAllowance(deps.network, market, purse, purchase)
+  const calls = isYes ? yesCalls(market, purchase, { premium, allowance }) : []
   const label = isYes ? 'buy the cover' : 'refuse the draft'
   const call = await ownerCall(deps, purse, label, calls, answerRight(owner, purse, draft, isYes))
   await simulate(deps, call)

@@ -8,11 +8,10 @@ import { buyCall } from '@nexus/governance/agents/rights'
 import { sha256Hex } from '@nexus/kit/canonical'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
-import type { WriteOptions } from '../shared/act.ts'
 import { rows } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { type Deps, type Plan, type PlannedCall, simulate } from '../shared/write.ts'
-import { act, episodesOf, insuredBy, readSigned } from './shared.ts'
+import { episodesOf, insuredBy, readSigned } from './shared.ts'
 
 export interface Wish {
   cover: Hex
@@ -23,15 +22,17 @@ export interface Wish {
   /** SHA-256 of what the agent looked at. */
   seen: readonly Hex[]
 }
-export type BuyOptions = WriteOptions & Omit<Wish, 'seen'> & { seen?: string[] }
 
 const now = () => new Date().toISOString()
 
 /** As the agent. What the mandate does not allow becomes a draft for its owner. */
-export async function buy(file: string, options: BuyOptions): Promise<void> {
-  const mandate = await readSigned(file)
-  const seen = (options.seen ?? []).map(one => sha256Hex(readFileSync(one)))
-  await act(options, deps => planPurchase(deps, file, mandate, { ...options, seen }, options.dryRun))
+export async function planBuy(
+  deps: Deps,
+  file: string,
+  wish: Omit<Wish, 'seen'> & { seen?: string[]; dryRun?: true },
+): Promise<Plan> {
+  const seen = (wish.seen ?? []).map(one => sha256Hex(readFileSync(one)))
+  return planPurchase(deps, file, await readSigned(file), { ...wish, seen }, wish.dryRun)
 }
 
 export async function planPurchase(
@@ -48,7 +49,11 @@ export async function planPurchase(
   const log = episodesOf(file)
   const request = { agent: mandate.agent.name, cover, holder, coverAssets: `${coverAssets}` }
   const asked: Episode = {
-    ...{ at: now(), kind: 'asked', ...request, reason, ...(model ? { model } : {}) },
+    at: now(),
+    kind: 'asked',
+    ...request,
+    reason,
+    ...(model ? { model } : {}),
     ...(seen.length > 0 ? { seen: [...seen] } : {}),
   }
   const hash = await nextHash(log, asked)

@@ -19,10 +19,8 @@ import { inputError } from '@nexus/kit/errors'
 import { type Address, type Hex, isAddressEqual, parseAbi } from 'viem'
 import type { PrivateKeyAccount } from 'viem/accounts'
 import { offerLine, unlistedAssetText } from '../pool/text.ts'
-import { acting } from '../shared/act.ts'
 import { readJson } from '../shared/files.ts'
 import type { Network } from '../shared/network.ts'
-import { asVerdict } from '../shared/refusal.ts'
 import type { Deps, PlannedCall } from '../shared/write.ts'
 
 /** As OpenZeppelin's tokens refuse. */
@@ -34,11 +32,7 @@ const tokenErrors = parseAbi([
 /** All that can speak when a purse is used. */
 export const purseAbi = [...coverPoolsAbi, ...managerAbi, ...tokenErrors]
 
-export const { act } = acting({
-  abi: purseAbi,
-  requires: coverPoolsOf,
-  verdict: asVerdict,
-})
+export const purseSettings = { abi: purseAbi, requires: coverPoolsOf }
 
 /** The log of a mandate stands beside it. */
 export const episodesOf = (file: string): string => `${file.replace(/\.json$/i, '')}-episodes.jsonl`

@@ -1,36 +1,33 @@
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import { beginCalls, nonceAbi } from '@nexus/governance/agents/begin'
-import { enforcerAt, manager } from '@nexus/governance/agents/enforcers'
+import { createWallet } from '@nexus/cover/onchain/send-calls'
+import { beginCalls } from '@nexus/governance/agents/begin'
 import { ensureFramework } from '@nexus/governance/agents/framework'
 import { type Mandate, parseMandate, type Signed, signMandate } from '@nexus/governance/agents/mandate'
 import { ensurePurse, purseOf } from '@nexus/governance/agents/purse'
+import { readMandateNonce } from '@nexus/governance/agents/read-purse'
 import { inputError } from '@nexus/kit/errors'
-import { type Address, erc20Abi, isAddressEqual, type PublicClient } from 'viem'
+import { erc20Abi, isAddressEqual, type PublicClient } from 'viem'
 import type { PrivateKeyAccount } from 'viem/accounts'
-import type { WriteOptions } from '../shared/act.ts'
 import { readJson, writeJson } from '../shared/files.ts'
-import type { Network } from '../shared/network.ts'
 import { type Row, rows } from '../shared/output.ts'
-import { commandWallet } from '../shared/wallet.ts'
 import type { Deps, Plan, PlannedCall } from '../shared/write.ts'
-import { act, assetIn, insuredBy, ownerCall, totalOf } from './shared.ts'
+import { assetIn, insuredBy, ownerCall, totalOf } from './shared.ts'
 
-export async function sign(file: string, options: WriteOptions & { fund?: string }): Promise<void> {
+/** Once the owner agrees, it deploys what the purse needs, and writes the signatures into the file. */
+export async function planSign(deps: Deps, file: string, fund: string | undefined): Promise<Plan> {
+  const { network, account } = deps
   const document = (await readJson(file)) as object
   const mandate = parseMandate(document)
-  await act(options, async deps => {
-    const { signed, ...plan } = await planSignature(deps, mandate, options.fund)
-    const before = async () => {
-      const { network, account } = deps
-      const client = network.client as PublicClient // it reads and waits, whatever its transport is
-      const wiring = { client, wallet: commandWallet(network.client, account) }
-      await ensureFramework(wiring)
-      await ensurePurse(wiring, account.address, mandate.agent.account)
-      await writeJson(file, { ...document, signed })
-    }
-    return { ...plan, before }
-  })
+  const { signed, ...plan } = await planSignature(deps, mandate, fund)
+  const before = async () => {
+    const client = network.client as PublicClient // it reads and waits, whatever its transport is
+    const wiring = { client, wallet: createWallet(network.client, account) }
+    await ensureFramework(wiring)
+    await ensurePurse(wiring, account.address, mandate.agent.account)
+    await writeJson(file, { ...document, signed })
+  }
+  return { ...plan, before }
 }
 
 /** The owner signs the right to each purchase; then the purse lets the pools take the total, and forgets earlier mandates. */
@@ -47,7 +44,7 @@ async function planSignature(deps: Deps, mandate: Mandate, fund: string | undefi
   const purse = purseOf(owner.address, agent.account)
   const pools = coverPoolsOf(network.manifest).address
   const { chainId } = network.manifest
-  const nonce = (await nonceOf(network, purse)) + 1n
+  const nonce = (await readMandateNonce(network, purse)) + 1n
   const since = { at: new Date().toISOString(), block: Number(await network.client.getBlockNumber()) }
   const limits = { chainId, owner: owner.address, pools, asset: asset.address, nonce, since, maxPremiums }
   const { signed } = await signMandate(owner, mandate, limits)
@@ -96,10 +93,3 @@ const inText = ({ nonce, maxPremiums, ...rest }: Signed) => ({
   nonce: `${nonce}`,
   maxPremiums: maxPremiums.map(String),
 })
-
-/** 0 where the framework is not deployed yet. */
-async function nonceOf({ client }: Network, purse: Address): Promise<bigint> {
-  const address = enforcerAt.NonceEnforcer
-  if ((await client.getCode({ address })) === undefined) return 0n
-  return client.readContract({ address, abi: nonceAbi, functionName: 'currentNonce', args: [manager, purse] })
-}

@@ -1,10 +1,11 @@
 import { amountText } from '@nexus/cover/onchain/asset'
-import { forgetEarlier, nonceAbi } from '@nexus/governance/agents/begin'
+import { forgetEarlier } from '@nexus/governance/agents/begin'
 import { managerAbi, redeemArgs } from '@nexus/governance/agents/delegation'
-import { enforcerAt, manager } from '@nexus/governance/agents/enforcers'
+import { manager } from '@nexus/governance/agents/enforcers'
 import { readEpisodes } from '@nexus/governance/agents/episodes'
 import { linkBytes } from '@nexus/governance/agents/link'
 import { mandateId, type SignedMandate } from '@nexus/governance/agents/mandate'
+import { readMandateNonce } from '@nexus/governance/agents/read-purse'
 import { endRight } from '@nexus/governance/agents/rights'
 import { tryAgainError } from '@nexus/kit/errors'
 import { httpGateway, readGateway } from '@nexus/payments/sms/gateway'
@@ -93,10 +94,7 @@ async function findingsOf(network: Network, file: string, config: Config, option
   const mandate = await readSigned(file)
   const { signed, agent } = mandate
   const id = mandateId(mandate, signed)
-  const nonce = await network.client.readContract({
-    ...{ address: enforcerAt.NonceEnforcer, abi: nonceAbi, functionName: 'currentNonce', args: [manager, id.purse] },
-  } as const)
-  if (nonce !== signed.nonce) return []
+  if ((await readMandateNonce(network, id.purse)) !== signed.nonce) return []
   const linkOf = (asked: Parameters<typeof linkBytes>[0]['asked']) =>
     `${config.page}/#/agent/${coded(Buffer.from(linkBytes({ mandate: id, end: signed.end, asked }).slice(2), 'hex'))}`
 

@@ -1,5 +1,5 @@
 import { coverStoreAbi } from '@nexus/chain/abi/CoverStore'
-import { coversOf } from '@nexus/cover/legacy/cover/read'
+import { coversOf, isCoverPublished } from '@nexus/cover/legacy/cover/read'
 import { coverTemplate } from '@nexus/cover/legacy/cover/template'
 import { type Asset, amountText, assetAt } from '@nexus/cover/onchain/asset'
 import { NO_LIMIT } from '@nexus/cover/terms/covers/formula'
@@ -7,7 +7,7 @@ import { type CoverTerms, coverHash, coverMostAssets, coverStruct } from '@nexus
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Row, rows } from '../../shared/output.ts'
 import { type Deps, type Plan, type PlannedCall, simulate } from '../../shared/write.ts'
-import { isKnown, planTerms } from '../policy/actions.ts'
+import { planTerms } from '../policy/actions.ts'
 import { bindBy, type CoverFile, loadParts, type Parts } from './terms-file.ts'
 
 /** The content of cover terms; what depends on the parts is null while one of them is known by its hash only. */
@@ -72,7 +72,7 @@ export function summaryRows(terms: CoverTerms, parts: Parts | null, asset: Asset
 
 /** Publishes the parts that are not on chain yet, and the cover terms. */
 export async function planCover(deps: Deps, file: CoverFile): Promise<Plan> {
-  const { client, manifest } = deps.network
+  const { manifest } = deps.network
   const store = { address: coversOf(manifest).store, abi: coverStoreAbi } as const
   const { terms, documents } = file
   const parts = await loadParts(deps.network, file)
@@ -81,12 +81,11 @@ export async function planCover(deps: Deps, file: CoverFile): Promise<Plan> {
   // parts may share a feed or a formula, which is published once
   for (const document of documents)
     if (document) for (const call of (await planTerms(deps, document)).calls) calls.set(call.label, call)
-  const isPublished = await isKnown(() =>
-    client.readContract({ ...store, functionName: 'bindingOf', args: [summary.coverHash] }),
-  )
-  if (!isPublished) {
+  if (!(await isCoverPublished(deps.network, summary.coverHash))) {
     const publish: PlannedCall = {
-      ...{ label: `publish cover ${summary.coverHash}`, ...store, functionName: 'publishCover' },
+      label: `publish cover ${summary.coverHash}`,
+      ...store,
+      functionName: 'publishCover',
       args: [coverStruct(terms)],
       ...(calls.size ? { afterOthers: true as const } : {}),
     }

@@ -1,12 +1,11 @@
 import path from 'node:path'
-import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
+import { readTermsByHash } from '@nexus/cover/legacy/policy/read'
 import { type CoverPart, type CoverTerms, isTermsHash, parseCover } from '@nexus/cover/terms/covers/terms'
-import { decodeFormula } from '@nexus/cover/terms/formula'
-import { bindableTerms, type TermsDocument, termsHash, termsOfStruct } from '@nexus/cover/terms/terms'
+import { bindableTerms, type TermsDocument, termsHash } from '@nexus/cover/terms/terms'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
 import { readJson } from '../../shared/files.ts'
-import { type Network, reading } from '../../shared/network.ts'
+import type { Network } from '../../shared/network.ts'
 import { readTermsFile } from '../../shared/terms-file.ts'
 
 /** Cover terms from a file. A part that is named by its hash has no document. */
@@ -65,12 +64,9 @@ export function partsInFiles({ documents }: CoverFile): Parts | null {
 }
 
 /** All parts; those that are named by their hashes are read from the chain. @throws NexusError `unknown-part` */
-export async function loadParts({ client, manifest }: Network, { terms, documents }: CoverFile): Promise<Parts> {
-  const store = { address: manifest.termsStore, abi: termsStoreAbi } as const
+export async function loadParts(network: Network, { terms, documents }: CoverFile): Promise<Parts> {
   const load = async (hash: Hex, i: number): Promise<CoverPart> => {
-    const [struct] = await reading(() =>
-      client.readContract({ ...store, functionName: 'termsOf', args: [hash] }),
-    ).catch(error => {
+    const part = await readTermsByHash(network, hash).catch(error => {
       if (!(error instanceof NexusError) || error.details['reason'] !== 'Terms_UnknownTerms') throw error
       throw inputError(
         'unknown-part',
@@ -79,10 +75,7 @@ export async function loadParts({ client, manifest }: Network, { terms, document
         error,
       )
     })
-    const [header, words] = await reading(() =>
-      client.readContract({ ...store, functionName: 'formulaOf', args: [struct.formulaId] }),
-    )
-    return { terms: termsOfStruct(struct), formula: decodeFormula({ header, words }) }
+    return { terms: part.terms, formula: part.formula }
   }
   const parts = await Promise.all(
     terms.parts.map((hash, i) => {

@@ -1,76 +1,29 @@
-import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
-import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { requirePolicyBook } from '@nexus/chain/frozen'
-import { anchorStateOf } from '@nexus/chain/states'
 import { bindCall } from '@nexus/cover/legacy/bind'
 import { holdCall, lapseCall, settleCall } from '@nexus/cover/legacy/policy/calls'
+import { planTermsCalls } from '@nexus/cover/legacy/policy/publish'
 import { policyIdOf } from '@nexus/cover/legacy/policy/quote'
 import type { SignedQuote } from '@nexus/cover/legacy/policy/quote-file'
-import type { PolicyView } from '@nexus/cover/legacy/policy/read'
+import { type PolicyView, readAnchor, readTermsByHash } from '@nexus/cover/legacy/policy/read'
 import { premiumOf } from '@nexus/cover/legacy/premium'
 import { requireBook } from '@nexus/cover/legacy/quote-file'
 import { amountText, assetAt } from '@nexus/cover/onchain/asset'
-import { encodeFormula } from '@nexus/cover/terms/formula'
 import { mostAssets } from '@nexus/cover/terms/most'
-import { bindableTerms, type TermsDocument, termsHash, termsStruct } from '@nexus/cover/terms/terms'
+import { bindableTerms, type TermsDocument, termsHash } from '@nexus/cover/terms/terms'
 import { unscaleDecimal } from '@nexus/kit/decimal'
-import { inputError, NexusError } from '@nexus/kit/errors'
-import { feedSpecBytes } from '@nexus/kit/feed'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { bytesToHex, type Hex } from 'viem'
+import type { Hex } from 'viem'
 import { requireBindable } from '../../shared/bindable.ts'
-import { reading } from '../../shared/network.ts'
 import { rows } from '../../shared/output.ts'
 import { type Deps, type Plan, type PlannedCall, simulate } from '../../shared/write.ts'
 
-export type { Plan }
-
-/** Whether a store has what is read; any other refusal is an error. */
-export const isKnown = (read: () => Promise<unknown>): Promise<boolean> =>
-  reading(read).then(
-    () => true,
-    error => {
-      if (error instanceof NexusError && /Unknown/.test(String(error.details['reason']))) return false
-      throw error
-    },
-  )
-
 /** Publishes what is not on chain yet: feed specification, formula, terms. */
 export async function planTerms(deps: Deps, document: TermsDocument): Promise<Plan> {
-  const { client, manifest } = deps.network
-  const store = { address: manifest.termsStore, abi: termsStoreAbi } as const
   const terms = bindableTerms(document)
   const hash = termsHash(terms)
-  const { header, words } = encodeFormula(document.formula)
   const asset = await assetAt(deps.network, terms.asset)
   const most = mostAssets(document.formula, terms.coverAssets)
-  const calls: PlannedCall[] = []
-  const feedKnown = await isKnown(() =>
-    client.readContract({ ...store, functionName: 'feedPublishedIn', args: [terms.feedId] }),
-  )
-  if (!feedKnown && !document.feed)
-    throw inputError(
-      'feed-unknown',
-      `feed ${terms.feedId} is not published yet: put its whole specification into the terms document, in place of its ID`,
-      {
-        feedId: terms.feedId,
-      },
-    )
-  if (!feedKnown && document.feed)
-    calls.push({
-      ...{ label: `publish feed ${terms.feedId}`, ...store, functionName: 'publishFeed' },
-      args: [bytesToHex(feedSpecBytes(document.feed))],
-    })
-  if (!(await isKnown(() => client.readContract({ ...store, functionName: 'formulaOf', args: [terms.formulaId] }))))
-    calls.push({
-      ...{ label: `publish formula ${terms.formulaId}`, ...store, functionName: 'publishFormula' },
-      args: [header, words],
-    })
-  if (!(await isKnown(() => client.readContract({ ...store, functionName: 'termsOf', args: [hash] }))))
-    calls.push({
-      ...{ label: `publish terms ${hash}`, ...store, functionName: 'publishTerms', args: [termsStruct(terms)] },
-      ...(calls.length ? { afterOthers: true as const } : {}),
-    })
+  const calls = await planTermsCalls(deps.network, document)
   for (const call of calls) if (!call.afterOthers) await simulate(deps, call)
   const text = rows(calls.length ? 'Publish insurance terms' : 'These terms are already published; nothing to do', [
     ['terms hash', hash],
@@ -93,13 +46,10 @@ export async function planTerms(deps: Deps, document: TermsDocument): Promise<Pl
 
 /** Approves the premium where needed, and binds. */
 export async function planBind(deps: Deps, signed: SignedQuote): Promise<Plan> {
-  const { client, manifest } = deps.network
+  const { manifest } = deps.network
   const { quote } = signed
   requireBook(signed, { chainId: manifest.chainId, book: requirePolicyBook(manifest) })
-  const store = { address: manifest.termsStore, abi: termsStoreAbi } as const
-  const [terms, , most] = await reading(() =>
-    client.readContract({ ...store, functionName: 'termsOf', args: [quote.termsHash] }),
-  )
+  const { terms, mostAssets: most } = await readTermsByHash(deps.network, quote.termsHash)
   const { asset, payer, approval } = await premiumOf(deps, quote)
   const bind: PlannedCall = {
     ...bindCall(signed),
@@ -131,19 +81,8 @@ export async function planBind(deps: Deps, signed: SignedQuote): Promise<Plan> {
   return { calls: approval ? [approval, bind] : [bind], effects, text }
 }
 
-async function evidenceOf({ network }: Deps, aepId: Hex) {
-  const { client, manifest } = network
-  const [feedId, anchor, state] = await reading(() =>
-    client.readContract({
-      ...{ address: manifest.registry, abi: evidenceRegistryAbi, functionName: 'evidenceOf' },
-      args: [aepId],
-    } as const),
-  )
-  return { feedId, ...anchor, state: anchorStateOf(state) }
-}
-
 const evidenceRows = (
-  evidence: Awaited<ReturnType<typeof evidenceOf>>,
+  evidence: Awaited<ReturnType<typeof readAnchor>>,
   { formula }: PolicyView,
 ): [string, string][] => [
   [
@@ -160,7 +99,7 @@ export async function planSettlement(
   policy: PolicyView,
   aepId: Hex,
 ): Promise<Plan> {
-  const evidence = await evidenceOf(deps, aepId)
+  const evidence = await readAnchor(deps.network, aepId)
   const call = { settle: settleCall, lapse: lapseCall }[kind](
     requirePolicyBook(deps.network.manifest),
     policy.policyId,
@@ -205,7 +144,7 @@ export async function planLapse(deps: Deps, policy: PolicyView): Promise<Plan> {
 }
 
 export async function planHold(deps: Deps, policy: PolicyView, aepId: Hex): Promise<Plan> {
-  const evidence = await evidenceOf(deps, aepId)
+  const evidence = await readAnchor(deps.network, aepId)
   const call = holdCall(requirePolicyBook(deps.network.manifest), policy.policyId, aepId)
   await simulate(deps, call)
   return {

@@ -1,35 +1,28 @@
+import { payoutTransactions } from '@nexus/cover/legacy/payouts'
 import { readSold, type Sold } from '@nexus/cover/legacy/sales'
 import { amountText } from '@nexus/cover/onchain/asset'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { Command } from 'commander'
 import type { Hex } from 'viem'
-import { withExample } from '../../shared/example.ts'
-import { type LookOptions, look, withLook } from '../../shared/look.ts'
-import { emit, listed, rows } from '../../shared/output.ts'
+import { optional } from '../../shared/fields.ts'
+import { listed, rows } from '../../shared/output.ts'
+import { query } from '../../shared/query.ts'
 import { parseAddress } from '../../shared/suite.ts'
-import { payoutTransactions } from './payouts.ts'
 
-export function listCommand(policy: Command): void {
-  withExample(withLook(policy.command('list')), 'policy list --holder 0x70997970c51812dc3a010c7d01b50e0d17dc79c8')
-    .description('List policies and covers: who holds them, against what, for which time, and what they paid')
-    .option('--holder <address>', 'Only those of this account')
-    .action(list)
-}
-
-async function list({ holder, ...options }: LookOptions & { holder?: string }): Promise<void> {
-  const account = holder === undefined ? undefined : parseAddress(holder)
-  const sold = await look(options, async network => {
-    const [found, payouts] = await Promise.all([readSold(network, account), payoutTransactions(network)])
+export const list = query({
+  description: 'List policies and covers: who holds them, against what, for which time, and what they paid',
+  example: '--holder 0x70997970c51812dc3a010c7d01b50e0d17dc79c8',
+  options: { holder: optional('address', 'Only those of this account', parseAddress) },
+  moreHelp: 'This lists only what earlier contracts sold. For covers of pools, use: nexus pool show --account ADDRESS',
+  async read({ holder }, network) {
+    const [found, payouts] = await Promise.all([readSold(network, holder), payoutTransactions(network)])
     return found.map((one): Listed => ({ ...one, payouts: payouts.get(one.id) ?? [] }))
-  })
-  emit(options.json === true, { policies: sold.map(documentOf) }, () =>
-    sold.length === 0
-      ? account
-        ? `${account} has no policies.`
-        : 'No policy was sold yet.'
-      : sold.map(text).join('\n'),
-  )
-}
+  },
+  json: sold => ({ policies: sold.map(documentOf) }),
+  text(sold, { holder }) {
+    if (sold.length > 0) return sold.map(text).join('\n')
+    return holder ? `${holder} has no policies.` : 'No policy was sold yet.'
+  },
+})
 
 interface Listed extends Sold {
   /** Transactions that paid. */

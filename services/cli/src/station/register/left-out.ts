@@ -3,7 +3,7 @@ import { readExclusions } from '@nexus/evidence/stations/register/left-out'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import type { PackSource } from '@nexus/payout/reconstruct/store'
 import type { Hex } from 'viem'
-import { policiesOn } from '../../policy/on-feed.ts'
+import { policiesOn } from '@nexus/cover/legacy/on-feed'
 import type { Network } from '../../shared/network.ts'
 
 export interface LeftOut extends Pick<LeftOutStation, 'site' | 'date' | 'reason'> {

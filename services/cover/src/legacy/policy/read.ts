@@ -1,8 +1,9 @@
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { requirePolicyBook } from '@nexus/chain/frozen'
-import { type PolicyStatus, policyStatusOf } from '@nexus/chain/states'
+import { anchorStateOf, type PolicyStatus, policyStatusOf } from '@nexus/chain/states'
 import { inputError } from '@nexus/kit/errors'
 import type { Address, Hex } from 'viem'
 import { type Asset, assetAt } from '../../onchain/asset.ts'
@@ -30,6 +31,28 @@ export async function publishedTerms({ client, manifest }: Readable, termsIndex:
     client.readContract({ ...store, functionName: 'formulaOf', args: [terms.formulaId] }),
   )
   return { terms, termsHash, formula: decodeFormula({ header, words }), mostAssets }
+}
+
+/** @throws NexusError `would-revert` for terms that are not published */
+export async function readTermsByHash({ client, manifest }: Readable, termsHash: Hex): Promise<PublishedTerms> {
+  const store = { address: manifest.termsStore, abi: termsStoreAbi } as const
+  const [struct, , mostAssets] = await reading(() =>
+    client.readContract({ ...store, functionName: 'termsOf', args: [termsHash] }),
+  )
+  const terms = termsOfStruct(struct)
+  const [header, words] = await reading(() =>
+    client.readContract({ ...store, functionName: 'formulaOf', args: [terms.formulaId] }),
+  )
+  return { terms, termsHash, formula: decodeFormula({ header, words }), mostAssets }
+}
+
+/** The reading of an evidence pack, and its state. */
+export async function readAnchor({ client, manifest }: Readable, aepId: Hex) {
+  const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
+  const [feedId, anchor, state] = await reading(() =>
+    client.readContract({ ...registry, functionName: 'evidenceOf', args: [aepId] }),
+  )
+  return { feedId, ...anchor, state: anchorStateOf(state) }
 }
 
 /** A policy as the chain has it. */

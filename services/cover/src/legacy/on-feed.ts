@@ -1,8 +1,8 @@
-import { findSold, salesIn } from '@nexus/cover/legacy/sold'
-import { soldOn } from '@nexus/cover/onchain/pools/sold'
-import type { Terms } from '@nexus/cover/terms/terms'
 import { type Hex, toHex } from 'viem'
-import type { Network } from '../shared/network.ts'
+import { soldOn } from '../onchain/pools/sold.ts'
+import type { Readable } from '../onchain/reading.ts'
+import type { Terms } from '../terms/terms.ts'
+import { findSold, salesIn } from './sold.ts'
 
 /** A policy, or a part of a cover, that pays on a feed. */
 export interface OnFeed extends Pick<Terms, 'from' | 'to'> {
@@ -11,7 +11,7 @@ export interface OnFeed extends Pick<Terms, 'from' | 'to'> {
 }
 
 /** All that were ever bought: covers from pools first, then those of earlier books, each oldest first. */
-export async function policiesOn(network: Network, feedId: Hex): Promise<OnFeed[]> {
+export async function policiesOn(network: Readable, feedId: Hex): Promise<OnFeed[]> {
   const found = (await soldOn(network, feedId)).map(
     ({ coverId, from, to }): OnFeed => ({ policyId: toHex(coverId, { size: 32 }), from, to }),
   )

@@ -1,0 +1,1 @@
+export * from '@nexus/cover/legacy/on-feed'
