@@ -6,6 +6,7 @@ import { feedOf } from '@nexus/cover/plan/feed'
 import { produceAep } from '@nexus/evidence/observatory/produce'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { encodeProof } from '@nexus/kit/proof-file'
+import { getCover } from '@nexus/lib/actions/get-cover'
 import { accounts } from '@nexus/practice/local/accounts'
 import { forecastOf, planFor } from '@nexus/practice/local/early-action/scenario'
 import { DAY, scenario } from '@nexus/practice/local/scenario'
@@ -145,6 +146,12 @@ describe('the pages of pools and their covers', () => {
     const { feedId } = scenario(loadCatalogue()).covers.hualien
     await pools.measure(pool.window, 640n, 901)
     await pools.clock.moveBy(30 * DAY)
+    const { reading, next } = await getCover(pools.rpc.client, { manifest: pools.manifest, coverId: pool.coverId })
+    expect([reading?.value, next?.kind]).to.deep.equal([640n, 'settle'])
+    await open(`/cover/${pool.coverId}`)
+    await says('The result is final. The payout comes next.')
+    await page.locator(`a[href="#/evidence/${reading?.aepId}"]`).first().waitFor()
+    await page.context().close()
     const { client } = pools.rpc
     const packs = await readHistory({ client, manifest: pools.manifest }, { feedId, ...pool.window })
     settled = await pools.rpc.send(accounts.keeper, settleCall(pools.address, BigInt(pool.coverId), packs))

@@ -33,7 +33,8 @@ export function Purchase({ link: { mandate }, wanted, state, asked, changed }: P
   const suite = useSuite()
   const { owner, isStopped } = state
   const { cover, premium, balance, allowance, isYes } = asked
-  const { pool, feed, terms, formula } = cover
+  const { pool, formula } = cover
+  const feed = cover.untrusted?.feed
   const { holder, coverAssets, draft } = wanted
   const amount = (assets: bigint) => formats.amount(locale, assets, pool.asset)
 
@@ -65,7 +66,7 @@ export function Purchase({ link: { mandate }, wanted, state, asked, changed }: P
         <p>
           {indexName(pools, feed)}.{' '}
           {pools.say('cover.time', {
-            period: formats.period(locale, terms.from, terms.to),
+            period: formats.period(locale, cover.windowStartsAt, cover.windowEndsAt),
             trigger: triggerText(pools, feed, triggerOf(formula)),
           })}
         </p>

@@ -1,3 +1,4 @@
+import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { premiumOf } from '@nexus/cover/onchain/pools/shares'
 import { nonceAbi } from '@nexus/governance/agents/begin'
 import { enforcerAt, manager } from '@nexus/governance/agents/enforcers'
@@ -5,13 +6,13 @@ import type { AgentLink } from '@nexus/governance/agents/link'
 import { answersWith } from '@nexus/governance/agents/used'
 import { type Address, erc20Abi, parseAbi } from 'viem'
 import type { Suite } from '../chain/open.ts'
-import { type PoolCover, readPoolCover } from '../pools/read.ts'
+import { readOffer } from '../pools/read.ts'
 import { balanceOf } from '../wallet/approval.ts'
 
 const purseAbi = parseAbi(['function getSigners() view returns (address[])'])
 
 export interface Asked {
-  cover: PoolCover
+  cover: OfferDescription
   premium: bigint
   /** Of the purse. */
   balance: bigint
@@ -41,7 +42,7 @@ export async function readAgent(suite: Suite, { mandate, asked }: AgentLink, poo
   const [owner = purse] = signers
   const state = { owner, isStopped: current !== nonce }
   if (!asked) return { ...state, asked: null }
-  const [cover, answers] = await Promise.all([readPoolCover(suite, asked.cover), answersWith(suite, purse, owner)])
+  const [cover, answers] = await Promise.all([readOffer(suite, asked.cover), answersWith(suite, purse, owner)])
   const { address } = cover.pool.asset
   const [balance, allowance] = await Promise.all([
     balanceOf(suite, address, purse),

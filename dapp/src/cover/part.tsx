@@ -18,11 +18,15 @@ export interface Part {
   formula: Formula
   feed: FeedSpec
   /** Null while nothing was measured: that is not 0. */
-  reading: Reading | null
+  reading: Omit<Reading, 'finalAt'> | null
 }
 
 /** A season in progress is no result: how far it is, such as "so far, after 51 of 92 days". */
-export const progressText = ({ say, locale }: Words, { from, to }: Part['terms'], reading: Reading): string =>
+export const progressText = (
+  { say, locale }: Words,
+  { from, to }: Part['terms'],
+  reading: Pick<Reading, 'to'>,
+): string =>
   say('cover.progress', {
     days: Math.floor((reading.to - from) / DAY_SECONDS),
     all: Math.ceil((to - from) / DAY_SECONDS),

@@ -61,7 +61,8 @@ export async function findByName(suite: Suite, words: Words, text: string): Prom
     readRails(suite),
     suite.manifest.funding ? newestRounds(suite) : [],
   ])
-  const ofPools = new Map([...onSale, ...bought].map(cover => [cover.coverId, cover]))
+  const offered = onSale.map(({ coverId, untrusted }) => ({ coverId, feed: untrusted?.feed }))
+  const ofPools = new Map([...offered, ...bought].map(cover => [cover.coverId, cover]))
   const all: Named[] = [
     ...[...ofPools.values()].flatMap(({ coverId, feed }) =>
       feed

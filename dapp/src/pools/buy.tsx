@@ -1,20 +1,19 @@
-import { buyCall } from '@nexus/cover/onchain/pools/calls'
+import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import { premiumOf } from '@nexus/cover/onchain/pools/shares'
+import { premiumOf, WAD } from '@nexus/cover/onchain/pools/shares'
 import { useState } from 'react'
-import { type Address, type Hex, isAddress, isAddressEqual } from 'viem'
+import { type Address, getAddress, type Hex, isAddress, isAddressEqual } from 'viem'
 import { sumOf, transfersIn } from '../chain/moved.ts'
 import { useSuite } from '../chain/suite.tsx'
 import { AmountField, assetsIn } from '../ui/amount.tsx'
 import { Field } from '../ui/form.tsx'
 import { Share } from '../ui/share.tsx'
-import { approvalCalls, balanceOf } from '../wallet/approval.ts'
 import type { Call } from '../wallet/send.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { BeyondBonds } from './beyond-bonds.tsx'
-import type { PoolCover } from './read.ts'
+import { detailAssets, usePrepare } from './prepare.ts'
 import { SellerBond } from './seller-bond.tsx'
 import { usePoolsWords } from './words.ts'
 
@@ -25,7 +24,7 @@ const linkFor = (coverId: Hex, amount: string, holder: string): string =>
   new URL(`#/cover/${coverId}?${new URLSearchParams({ amount, for: holder })}`, window.location.href).href
 
 interface BuyProps {
-  cover: PoolCover
+  cover: OfferDescription
   /** Values that a link proposes. */
   proposed: { amount: string; holder: string }
   changed: () => void
@@ -38,7 +37,8 @@ export function Buy({ cover, proposed, changed }: BuyProps) {
   const suite = useSuite()
   const [text, setText] = useState(proposed.amount)
   const [holder, setHolder] = useState(proposed.holder)
-  const { coverId, pool, leftAssets, premiumPpm, cancelFeeBps, soldUntil } = cover
+  const prepare = usePrepare()
+  const { coverId, pool, capacityAssets, premiumPpm, cancelFeeBps, cancellationEndsAt } = cover
   const { asset, manager, isManagerSeller } = pool
   const { address } = coverPoolsOf(suite.manifest)
   const amount = (assets: bigint) => formats.amount(locale, assets, asset)
@@ -46,26 +46,29 @@ export function Buy({ cover, proposed, changed }: BuyProps) {
   const price = insured === null ? null : premiumOf(insured, BigInt(premiumPpm))
   const other = isAddress(holder, { strict: false }) ? holder : null
 
-  async function plan(account: Address): Promise<Call[]> {
-    if (insured === null || price === null) throw new Impossible(money.say('pool.no-amount'))
+  async function plan(account: Address): Promise<readonly Call[]> {
+    if (insured === null) throw new Impossible(money.say('pool.no-amount'))
     if (holder && !other) throw new Impossible(say('buy.no-account'))
-    if (isManagerSeller && !isAddressEqual(account, manager)) throw new Impossible(say('buy.manager', { manager }))
-    if (insured > leftAssets) throw new Impossible(say('buy.left', { left: amount(leftAssets) }))
-    const balance = await balanceOf(suite, asset.address, account)
-    if (balance < price)
-      throw new Impossible(money.say('buy.too-little', { balance: amount(balance), price: amount(price) }))
-    if (cover.feed?.model === 'plan') {
-      const { isBelowBonds, planExposure } = await import('@nexus/cover/onchain/pools/exposure')
-      const exposure = await planExposure(suite, asset.address)
-      if (!isBelowBonds(exposure, insured))
-        throw new Impossible(
-          say('plan.bonds', { most: amount(exposure.openAssets + insured), bonds: amount(exposure.bondAssets ?? 0n) }),
-        )
-    }
-    return [
-      ...(await approvalCalls(suite, account, { token: asset.address, spender: address, assets: price })),
-      buyCall(suite.manifest, coverId, insured, other ?? account),
-    ]
+    const { prepareBuyCover } = await import('@nexus/lib/actions/buy-cover')
+    const purchase = { coverId, sumInsuredAssets: insured, holder: getAddress(other ?? account) }
+    const notManager = () => say('buy.manager', { manager })
+    const soldOut = () => say('buy.left', { left: amount(capacityAssets) })
+    return prepare(() => prepareBuyCover(suite.base, { manifest: suite.manifest, account, ...purchase }), {
+      Pools_NotManager: notManager,
+      Pools_SoldOut: soldOut,
+      'bad-amount': soldOut,
+      'bad-address': () => say('buy.no-account'),
+      'insufficient-balance': ({ balanceAssets, neededAssets }) =>
+        money.say('buy.too-little', {
+          balance: amount(detailAssets(balanceAssets)),
+          price: amount(detailAssets(neededAssets)),
+        }),
+      'plans-exceed-bonds': ({ openAssets, bondAssets }) =>
+        say('plan.bonds', {
+          most: amount(detailAssets(openAssets) + insured),
+          bonds: amount(detailAssets(bondAssets)),
+        }),
+    })
   }
 
   return (
@@ -90,7 +93,14 @@ export function Buy({ cover, proposed, changed }: BuyProps) {
           </>
         }
       >
-        <AmountField label={say('buy.sum')} asset={asset} value={text} changed={setText} most={leftAssets} required />
+        <AmountField
+          label={say('buy.sum')}
+          asset={asset}
+          value={text}
+          changed={setText}
+          most={capacityAssets}
+          required
+        />
         <details open={proposed.holder !== ''}>
           <summary>{say('buy.for-others')}</summary>
           <Field
@@ -102,12 +112,14 @@ export function Buy({ cover, proposed, changed }: BuyProps) {
           />
         </details>
         {insured !== null && price !== null && (
-          <p className="price">{say('buy.price', { price: amount(price), most: amount(insured) })}</p>
+          <p className="price">
+            {say('buy.price', { price: amount(price), most: amount((insured * cover.maxPayoutWad) / WAD) })}
+          </p>
         )}
         <p>
-          {cancelFeeBps < ALL_BPS
+          {cancellationEndsAt !== null
             ? say('buy.cancel', {
-                day: formats.day(locale, soldUntil),
+                day: formats.day(locale, cancellationEndsAt),
                 part: formats.percent(locale, BigInt(ALL_BPS - cancelFeeBps) * 10n ** 14n),
               })
             : say('buy.no-cancel')}

@@ -1,4 +1,4 @@
-import { cancelCall } from '@nexus/cover/onchain/pools/calls'
+import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { coverPoolsOf, type PoolHolding, refundOf } from '@nexus/cover/onchain/pools/read'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import { sumOf, transfersIn } from '../chain/moved.ts'
@@ -7,13 +7,13 @@ import { Action } from '../wallet/action.tsx'
 import { Impossible } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
-import type { PoolCover } from './read.ts'
+import { usePrepare } from './prepare.ts'
 import { usePoolsWords } from './words.ts'
 
 export const cancelName = (coverId: Hex, account: Address): string => `cancel.${coverId}.${account}`
 
 interface CancelProps {
-  cover: PoolCover
+  cover: OfferDescription
   holding: PoolHolding
   account: Address
   changed: () => void
@@ -23,17 +23,22 @@ interface CancelProps {
 export function Cancel({ cover, holding: { units }, account, changed }: CancelProps) {
   const { say, locale } = usePoolsWords()
   const money = useMoneyWords()
-  const { manifest } = useSuite()
+  const { base, manifest } = useSuite()
+  const prepare = usePrepare()
   const { pool, coverId } = cover
   const amount = (assets: bigint) => formats.amount(locale, assets, pool.asset)
   return (
     <Action
       button={money.say('cancel.title')}
-      text={units > 0n && say('mine.cancel', { refund: amount(refundOf(cover, units)) })}
+      text={
+        units > 0n &&
+        say('mine.cancel', { refund: amount(refundOf({ ...cover, soldAssets: cover.sumInsuredAssets }, units)) })
+      }
       name={cancelName(coverId, account)}
       plan={async who => {
         if (!isAddressEqual(who, account)) throw new Impossible(money.say('cancel.not-yours'))
-        return [cancelCall(manifest, coverId, units, account)]
+        const { prepareCancelCover } = await import('@nexus/lib/actions/cancel-cover')
+        return prepare(() => prepareCancelCover(base, { manifest, account, coverId, sumInsuredAssets: units }))
       }}
       changed={changed}
       result={logs => {

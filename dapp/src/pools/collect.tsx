@@ -1,26 +1,30 @@
-import { collectCall } from '@nexus/cover/onchain/pools/calls'
-import { coverPoolsOf, type OfferPool, type PoolHolding, poolHoldings } from '@nexus/cover/onchain/pools/read'
-import type { Address } from 'viem'
+import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
+import { coverPoolsOf, type PoolHolding } from '@nexus/cover/onchain/pools/read'
+import type { Address, Hex } from 'viem'
 import { sumOf, transfersIn } from '../chain/moved.ts'
 import { useSuite } from '../chain/suite.tsx'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import { sentBefore } from '../wallet/sent.ts'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
+import { usePrepare } from './prepare.ts'
 
 interface CollectProps {
-  pool: OfferPool
+  pool: PoolDescription
   account: Address
+  /** The cover that this page is about; without one, the pool's capital. */
+  coverId?: Hex | undefined
   /** Of this account. */
   holdings: readonly PoolHolding[]
   changed: () => void
 }
 
 /** Money that is ready for an account: a payout, a price that went back, or capital. */
-export function Collect({ pool, account, holdings, changed }: CollectProps) {
+export function Collect({ pool, coverId, account, holdings, changed }: CollectProps) {
   const { say, locale } = useMoneyWords()
   const suite = useSuite()
-  const { asset } = pool
+  const prepare = usePrepare()
+  const { asset, poolId } = pool
   const amount = (assets: bigint) => formats.amount(locale, assets, asset)
   const ready = holdings.reduce((sum, { collectableAssets }) => sum + collectableAssets, 0n)
   const name = `collect.${holdings[0]?.id}.${account}`
@@ -31,10 +35,13 @@ export function Collect({ pool, account, holdings, changed }: CollectProps) {
       <Sending
         name={name}
         plan={async () => {
-          const ids = holdings.map(({ id }) => id)
-          const now = (await poolHoldings(suite, account, ids)).filter(one => one.collectableAssets > 0n)
-          if (now.length === 0) throw new Impossible(say('pool.nothing'))
-          return now.map(({ id }) => collectCall(suite.manifest, id, account)) // whoever sends it, the account gets it
+          const { prepareCollect } = await import('@nexus/lib/actions/collect')
+          const source = coverId ? { coverId } : { poolId, capitalOnly: true }
+          const calls = await prepare(() =>
+            prepareCollect(suite.base, { manifest: suite.manifest, owner: account, ...source }),
+          )
+          if (calls.length === 0) throw new Impossible(say('pool.nothing'))
+          return calls
         }}
         changed={changed}
         result={logs => {

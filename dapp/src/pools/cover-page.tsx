@@ -1,6 +1,7 @@
+import { type CoverDescription, describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import type { PoolHolding } from '@nexus/cover/onchain/pools/read'
 import type { Address, Hex } from 'viem'
-import { nextOf } from '../cover/next.ts'
+import type { Suite } from '../chain/open.ts'
 import { PartView, progressText } from '../cover/part.tsx'
 import { indexName, indexValue, triggerText } from '../index/phrases.ts'
 import { triggerOf } from '../index/trigger.ts'
@@ -11,17 +12,44 @@ import * as formats from '../words/formats.ts'
 import { Buy } from './buy.tsx'
 import { Cancel } from './cancel.tsx'
 import { Mine } from './mine.tsx'
-import { isOnSale, type MeasuredCover, readMeasuredCover } from './read.ts'
+import { cachedFeeds, keepingTerms } from './read.ts'
 import { UnknownToken } from './unknown-token.tsx'
 import { usePoolsWords } from './words.ts'
 
-const ALL_BPS = 10_000
-
 type Words = ReturnType<typeof usePoolsWords>
 
+const readCover = (suite: Suite, coverId: Hex) =>
+  describeCover(keepingTerms(suite), coverId, { readFeed: cachedFeeds(suite) })
+
+/** The window and its reading, in the form that the picture takes. */
+const toPart = ({ windowStartsAt, windowEndsAt, formula, reading }: CoverDescription) => ({
+  terms: { from: windowStartsAt, to: windowEndsAt },
+  formula,
+  reading: reading && { ...reading, to: reading.measuredUntilAt, isWhole: reading.payoutWad !== null },
+})
+
+const STEP_TEXTS = {
+  'sale-starts': 'cover.sale',
+  'window-starts': 'next.begins',
+  'window-ends': 'next.ends',
+  'reporting-ends': 'next.waits',
+  'becomes-final': 'next.final',
+} as const
+
+function nextText({ say, locale }: Words, { next, reading }: CoverDescription): string | null {
+  if (!next || next.kind === 'collect') return null // the headline says it
+  const hasResult = reading !== null && reading.payoutWad !== null
+  if (next.kind === 'settle') return say(hasResult ? 'next.settles' : 'cover.refunded')
+  if (next.kind === 'becomes-final' && !hasResult) return null
+  return say(STEP_TEXTS[next.kind], { day: formats.day(locale, next.at) })
+}
+
 /** The result, how far the measuring is, or what is insured. */
-function headline(words: Words, { status, payoutWad, reading, feed, terms, formula }: MeasuredCover): [string, string] {
+function headline(words: Words, cover: CoverDescription): [string, string] {
   const { say, locale } = words
+  const { status, payoutWad } = cover
+  const { terms, formula, reading } = toPart(cover)
+  const feed = cover.untrusted?.feed
   if (status === 'refunded') return [say('payout.nothing'), say('cover.refunded')]
   if (payoutWad !== null && payoutWad > 0n)
     return [formats.percent(locale, payoutWad), say(status === 'paid' ? 'cover.paid' : 'cover.paid-so-far')]
@@ -35,29 +63,22 @@ function headline(words: Words, { status, payoutWad, reading, feed, terms, formu
 /** A cover of a pool: people buy it here, follow it, and collect what it pays. */
 export function PoolCoverPage({ id, query }: { id: Hex; query: string }) {
   const words = usePoolsWords()
-  const { say, locale } = words
-  const { data: cover, again: changed, pending } = useLive(`pool cover ${id}`, suite => readMeasuredCover(suite, id))
+  const { say } = words
+  const { data: cover, again: changed, pending } = useLive(`pool cover ${id}`, suite => readCover(suite, id))
   if (!cover) return pending
   const given = new URLSearchParams(query)
   const proposed = { amount: given.get('amount') ?? '', holder: given.get('for') ?? '' }
-  const { coverId, pool, terms, formula, feed, reading, status, reportingDeadline } = cover
+  const { coverId, pool, sale, untrusted } = cover
   const [title, lead] = headline(words, cover)
-  const part = { terms: { ...terms, reportingDeadline }, formula, reading }
-  const next = nextOf({ status: status === 'open' ? 'active' : status, now: pool.now, parts: [part] })
-  const isSold = isOnSale(cover)
   return (
     <article className="payout">
       <Headline title={title} lead={lead} />
-      <p className="next">
-        {pool.now < pool.startsAt
-          ? say('cover.sale', { day: formats.day(locale, pool.startsAt) })
-          : next && say(`next.${next.kind}`, { day: next.at === null ? '' : formats.day(locale, next.at) })}
-      </p>
+      <p className="next">{nextText(words, cover)}</p>
       <UnknownToken pool={pool} />
-      {isSold && <Buy cover={cover} proposed={proposed} changed={changed} />}
-      {feed && <PartView part={{ ...part, feed }} />}
+      {(sale === 'on-sale' || sale === 'sold-out') && <Buy cover={cover} proposed={proposed} changed={changed} />}
+      {untrusted && <PartView part={{ ...toPart(cover), feed: untrusted.feed }} />}
       <h2>{say('mine.title')}</h2>
-      <Mine pool={pool} ids={[coverId]} changed={changed}>
+      <Mine pool={pool} coverId={coverId} changed={changed}>
         {(holding, account, moved) => <Held cover={cover} holding={holding} account={account} changed={moved} />}
       </Mine>
       <p className="actions">
@@ -70,7 +91,7 @@ export function PoolCoverPage({ id, query }: { id: Hex; query: string }) {
 }
 
 interface HeldProps {
-  cover: MeasuredCover
+  cover: CoverDescription
   holding: PoolHolding
   account: Address
   changed: () => void
@@ -78,7 +99,7 @@ interface HeldProps {
 
 function Held({ cover, holding, account, changed }: HeldProps) {
   const { say, locale } = usePoolsWords()
-  const canCancel = cover.pool.now < cover.soldUntil && cover.cancelFeeBps < ALL_BPS
+  const canCancel = cover.cancellationEndsAt !== null && cover.pool.readAt < cover.cancellationEndsAt
   return (
     <>
       {holding.units > 0n && (

@@ -1,15 +1,16 @@
-import { type LayerName, layers } from '@nexus/cover/legacy/pool/read'
 import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Layer } from '@nexus/cover/onchain/pools/deposit'
 import { useState } from 'react'
 import type { Address } from 'viem'
 import { sumOf, transfersIn } from '../chain/moved.ts'
 import { AmountField, assetsIn } from '../ui/amount.tsx'
 import { Choices } from '../ui/form.tsx'
-import { usePaying } from '../wallet/paying.ts'
 import type { Call } from '../wallet/send.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
+
+const layers: readonly Layer[] = ['senior', 'junior']
 
 interface DepositFormProps {
   name: string
@@ -17,17 +18,16 @@ interface DepositFormProps {
   /** The contract that holds the money. */
   pool: Address
   /** Chosen at first. */
-  layer: LayerName
+  layer: Layer
   hasLayers: boolean
   /** @throws Impossible */
-  call(layer: LayerName, assets: bigint, account: Address): Call
+  plan(layer: Layer, assets: bigint, account: Address): Promise<readonly Call[]>
   changed: () => void
 }
 
 /** Puts money into a pool of any kind. */
-export function DepositForm({ name, asset, pool, layer: first, hasLayers, call, changed }: DepositFormProps) {
+export function DepositForm({ name, asset, pool, layer: first, hasLayers, plan, changed }: DepositFormProps) {
   const { say, locale } = useMoneyWords()
-  const pay = usePaying()
   const [text, setText] = useState('')
   const [layer, setLayer] = useState(first)
   const amount = (assets: bigint) => formats.amount(locale, assets, asset)
@@ -37,7 +37,7 @@ export function DepositForm({ name, asset, pool, layer: first, hasLayers, call, 
       name={name}
       plan={async account => {
         if (assets === null) throw new Impossible(say('pool.no-amount'))
-        return pay(account, asset, assets, call(layer, assets, account))
+        return plan(layer, assets, account)
       }}
       changed={changed}
       result={logs =>

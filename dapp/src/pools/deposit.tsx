@@ -1,26 +1,33 @@
-import type { LayerName } from '@nexus/cover/legacy/pool/read'
-import { depositCapitalCall } from '@nexus/cover/onchain/pools/calls'
-import { capitalIdsOf, coverPoolsOf, type OfferPool } from '@nexus/cover/onchain/pools/read'
+import type { Layer } from '@nexus/cover/onchain/pools/deposit'
+import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
+import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import type { Call } from '../wallet/send.ts'
-import { Impossible } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { DepositForm } from './deposit-form.tsx'
+import { detailAssets, usePrepare } from './prepare.ts'
 import { usePoolsWords } from './words.ts'
 
 /** Puts money into a pool that has not started. Its risk and its end are said before any wallet opens. */
-export function Deposit({ pool, changed }: { pool: OfferPool; changed: () => void }) {
+export function Deposit({ pool, changed }: { pool: PoolDescription; changed: () => void }) {
   const { say, locale } = usePoolsWords()
   const money = useMoneyWords()
-  const { manifest } = useSuite()
-  const { asset, seniorRoomAssets } = pool
+  const { base, manifest } = useSuite()
+  const prepare = usePrepare()
+  const { poolId, asset, seniorRoomAssets } = pool
+  const amount = (assets: bigint) => formats.amount(locale, assets, asset)
 
-  function call(layer: LayerName, assets: bigint, account: Address): Call {
-    if (layer === 'senior' && assets > seniorRoomAssets)
-      throw new Impossible(say('pool.no-senior', { most: formats.amount(locale, seniorRoomAssets, asset) }))
-    return depositCapitalCall(manifest, capitalIdsOf(pool.poolId)[layer], assets, account)
+  async function plan(layer: Layer, assets: bigint, account: Address): Promise<readonly Call[]> {
+    const { prepareDeposit } = await import('@nexus/lib/actions/deposit')
+    const tooMuchSenior = () => say('pool.no-senior', { most: amount(seniorRoomAssets) })
+    return prepare(() => prepareDeposit(base, { manifest, account, poolId, assets, layer }), {
+      Pools_TooMuchSenior: tooMuchSenior,
+      'bad-amount': () => money.say('pool.no-amount'),
+      'insufficient-balance': ({ balanceAssets }) =>
+        money.say('pool.too-little', { balance: amount(detailAssets(balanceAssets)) }),
+    })
   }
   return (
     <section>
@@ -33,7 +40,7 @@ export function Deposit({ pool, changed }: { pool: OfferPool; changed: () => voi
         pool={coverPoolsOf(manifest).address}
         layer="junior"
         hasLayers={seniorRoomAssets > 0n}
-        call={call}
+        plan={plan}
         changed={changed}
       />
     </section>

@@ -1,12 +1,14 @@
-import type { OfferPool } from '@nexus/cover/onchain/pools/read'
+import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
 import { useSuite } from '../chain/suite.tsx'
 import type { Link } from '../ui/lists.tsx'
 import { Links } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
-import { capitalOf, listPools } from './read.ts'
+import { listPools } from './read.ts'
 import { usePoolsWords } from './words.ts'
+
+const STATE_TEXTS = { funding: 'pools.takes', selling: 'pools.sells', ended: 'pools.ended' } as const
 
 /** Pools that people can put money into, then the others. */
 export function PoolsPage() {
@@ -15,13 +17,12 @@ export function PoolsPage() {
   const suite = useSuite()
   const { data, pending } = useLive('pools', listPools)
   const earlier = Object.entries(suite.manifest.pools)
-  function linkOf(pool: OfferPool): Link {
-    const { now, startsAt, endsAt } = pool
-    const phase = now < startsAt ? 'pools.takes' : now < endsAt ? 'pools.sells' : 'pools.ended'
+  function linkOf(pool: PoolDescription): Link {
+    const { state, startsAt, endsAt } = pool
     return {
       href: `#/pool/${pool.poolId}`,
-      main: formats.amount(locale, capitalOf(pool), pool.asset),
-      side: say(phase, { day: formats.day(locale, now < startsAt ? startsAt : endsAt) }),
+      main: formats.amount(locale, pool.capitalAssets, pool.asset),
+      side: say(STATE_TEXTS[state], { day: formats.day(locale, state === 'funding' ? startsAt : endsAt) }),
     }
   }
   return (
@@ -29,7 +30,7 @@ export function PoolsPage() {
       <h1>{say('pools.title')}</h1>
       <p>{say('pools.intro')}</p>
       {!data && pending}
-      {data && !data.some(({ now, startsAt }) => now < startsAt) && <p>{say('pools.none')}</p>}
+      {data && !data.some(({ state }) => state === 'funding') && <p>{say('pools.none')}</p>}
       {data && <Links links={data.map(linkOf)} />}
       {earlier.length > 0 && (
         <>

@@ -1,4 +1,5 @@
-import { type OfferPool, type PoolHolding, poolHoldings } from '@nexus/cover/onchain/pools/read'
+import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
+import { capitalIdsOf, type PoolHolding, poolHoldings } from '@nexus/cover/onchain/pools/read'
 import type { ReactNode } from 'react'
 import type { Address, Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
@@ -10,9 +11,9 @@ import { Collect } from './collect.tsx'
 import { usePoolsWords } from './words.ts'
 
 interface MineProps {
-  pool: OfferPool
-  /** The tokens that this page is about. */
-  ids: readonly Hex[]
+  pool: PoolDescription
+  /** The cover that this page is about; without one, the pool's capital. */
+  coverId?: Hex
   changed: () => void
   /** Actions for a token that the account has. */
   children(holding: PoolHolding, account: Address, changed: () => void): ReactNode
@@ -21,9 +22,10 @@ interface MineProps {
 /** The account's tokens. Only a wallet knows the account, and it is asked for nothing else. */
 export const Mine = (props: MineProps) => <Own>{account => <Holdings {...props} account={account} />}</Own>
 
-function Holdings({ pool, ids, account, changed, children }: MineProps & { account: Address }) {
+function Holdings({ pool, coverId, account, changed, children }: MineProps & { account: Address }) {
   const { say } = usePoolsWords()
   const suite = useSuite()
+  const ids = coverId ? [coverId] : Object.values(capitalIdsOf(pool.poolId))
   const key = `holdings ${ids.join()} ${account}`
   const { data, again, pending } = useLive(key, suite => poolHoldings(suite, account, ids))
   if (!data) return pending
@@ -40,7 +42,7 @@ function Holdings({ pool, ids, account, changed, children }: MineProps & { accou
       {held.map(holding => (
         <div key={holding.id}>{children(holding, account, moved)}</div>
       ))}
-      <Collect pool={pool} account={account} holdings={data} changed={moved} />
+      <Collect pool={pool} coverId={coverId} account={account} holdings={data} changed={moved} />
     </>
   )
 }

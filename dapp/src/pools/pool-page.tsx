@@ -1,5 +1,4 @@
-import { capitalIdsOf, type OfferPool } from '@nexus/cover/onchain/pools/read'
-import { payoutOf } from '@nexus/cover/onchain/pools/shares'
+import { capitalIdsOf } from '@nexus/cover/onchain/pools/read'
 import type { Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { Flow } from '../pictures/flow.tsx'
@@ -14,12 +13,11 @@ import { BeyondBonds } from './beyond-bonds.tsx'
 import { coverLink } from './cover-link.ts'
 import { Deposit } from './deposit.tsx'
 import { Mine } from './mine.tsx'
-import { capitalOf, type PoolCover, readPoolWithCovers } from './read.ts'
+import { readPoolWithOffers } from './read.ts'
 import { UnknownToken } from './unknown-token.tsx'
 import { usePoolsWords } from './words.ts'
 
-const phaseOf = ({ now, startsAt, endsAt }: OfferPool) =>
-  now < startsAt ? 'pool.early' : now < endsAt ? 'pool.selling' : 'pool.over'
+const STATE_TEXTS = { funding: 'pool.early', selling: 'pool.selling', ended: 'pool.over' } as const
 
 /** The page is shown with so many covers. The others follow. */
 const FIRST_COVERS = 10
@@ -29,30 +27,29 @@ export function OfferPoolPage({ id }: { id: Hex }) {
   const { say, locale } = words
   const money = useMoneyWords()
   const { config } = useSuite()
-  const first = useLive(`pool ${id}`, suite => readPoolWithCovers(suite, id, FIRST_COVERS))
-  const hasMore = (first.data?.pool.offerCount ?? 0) > FIRST_COVERS
-  const all = useLive(`whole pool ${id} ${hasMore}`, async suite => (hasMore ? readPoolWithCovers(suite, id) : null))
+  const first = useLive(`pool ${id}`, suite => readPoolWithOffers(suite, id, FIRST_COVERS))
+  const hasMore = (first.data?.pool.coverIds.length ?? 0) > FIRST_COVERS
+  const all = useLive(`whole pool ${id} ${hasMore}`, async suite => (hasMore ? readPoolWithOffers(suite, id) : null))
   if (!first.data) return first.pending
   const { pool } = first.data
-  const { covers } = all.data ?? first.data
-  const isWhole = covers.length === pool.offerCount
+  const { offers: covers } = all.data ?? first.data
+  const isWhole = covers.length === pool.coverIds.length
   const changed = first.again
   const { asset, startsAt, endsAt, manager, juniorAssets, seniorAssets, freeAssets } = pool
   const amount = (assets: bigint) => formats.amount(locale, assets, asset)
-  const title = amount(capitalOf(pool))
+  const title = amount(pool.capitalAssets)
   const name = config.names[manager.toLowerCase()]
-  const paidOf = ({ soldAssets, payoutWad }: PoolCover) => payoutOf(soldAssets, payoutWad ?? 0n)
-  const paid = covers.reduce((sum, cover) => sum + paidOf(cover), 0n)
+  const paid = covers.reduce((sum, cover) => sum + (cover.payoutAssets ?? 0n), 0n)
   const locked = covers.reduce(
-    (sum, cover) => sum + (cover.status === 'open' ? cover.soldAssets - paidOf(cover) : 0n),
+    (sum, cover) => sum + (cover.status === 'open' ? cover.sumInsuredAssets - (cover.payoutAssets ?? 0n) : 0n),
     0n,
   )
-  const { junior, senior } = capitalIdsOf(pool.poolId)
+  const { junior } = capitalIdsOf(pool.poolId)
   return (
     <article className="payout">
       <Headline title={title} lead={say('pool.in')} />
       <p className="next">
-        {say(phaseOf(pool), { start: formats.day(locale, startsAt), end: formats.day(locale, endsAt) })}
+        {say(STATE_TEXTS[pool.state], { start: formats.day(locale, startsAt), end: formats.day(locale, endsAt) })}
       </p>
       <UnknownToken pool={pool} />
       <BeyondBonds />
@@ -63,7 +60,11 @@ export function OfferPoolPage({ id }: { id: Hex }) {
           streams={[
             { kind: 'paid', name: say('flow.people'), assets: paid },
             { kind: 'kept', name: money.say('pool.locked'), assets: locked },
-            { kind: 'free', name: pool.now < endsAt ? money.say('pool.free') : say('flow.stays'), assets: freeAssets },
+            {
+              kind: 'free',
+              name: pool.state === 'ended' ? say('flow.stays') : money.say('pool.free'),
+              assets: freeAssets,
+            },
           ]}
         />
       )}
@@ -78,14 +79,14 @@ export function OfferPoolPage({ id }: { id: Hex }) {
           [say('pool.manager'), <Account key="manager" address={manager} />],
         ]}
       />
-      {pool.now < startsAt && (
+      {pool.state === 'funding' && (
         <>
           {!name && <p>{say('pool.stranger')}</p>}
           <Deposit pool={pool} changed={changed} />
         </>
       )}
       <h2>{money.say('pool.mine')}</h2>
-      <Mine pool={pool} ids={[junior, senior]} changed={changed}>
+      <Mine pool={pool} changed={changed}>
         {({ id, units }) => <p>{say(id === junior ? 'mine.junior' : 'mine.senior', { amount: amount(units) })}</p>}
       </Mine>
       <p className="actions">

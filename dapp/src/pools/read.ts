@@ -1,34 +1,19 @@
 import type { Asset } from '@nexus/cover/onchain/asset'
 import { unlessUnreadable } from '@nexus/cover/onchain/feed'
-import {
-  coverIdsOf,
-  coverPoolsOf,
-  type OfferPool,
-  openedPools,
-  type PoolOffer,
-  poolIdOf,
-  tokenIdText,
-  viewOfferPool,
-  viewPoolOffer,
-} from '@nexus/cover/onchain/pools/read'
+import { describeOffer, type OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
+import { describePool, type PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
+import { coverPoolsOf, openedPools, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { payoutOf } from '@nexus/cover/onchain/pools/shares'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
 import { atLeast } from '../chain/newest.ts'
 import type { Suite } from '../chain/open.ts'
-import { feedOf, type Reading, readSoFar } from '../cover/read.ts'
+import { feedOf } from '../cover/read.ts'
 import { keepOnce } from '../ui/read.ts'
 
-/** A cover of a pool, with what it insures. */
-export interface PoolCover extends PoolOffer {
-  pool: OfferPool
-  /** Null where nobody can read how it measures. */
-  feed: FeedSpec | null
-}
-
 /** Products, formulas and the terms of a pool never change, and all its offers need them: each is read once. */
-function keepingTerms(suite: Suite): Suite {
+export function keepingTerms(suite: Suite): Suite {
   const { client } = suite
   const readContract = (call: Parameters<typeof client.readContract>[0]) =>
     ['products', 'productOf', 'formulaOf'].includes(call.functionName)
@@ -44,66 +29,40 @@ function keepingTerms(suite: Suite): Suite {
   return { ...suite, client: { ...client, readContract, getContractEvents } as Suite['client'] } // with the same answers
 }
 
-export async function readPoolCover(suite: Suite, coverId: Hex, known?: OfferPool): Promise<PoolCover> {
-  const pool = known ?? (await viewOfferPool(keepingTerms(suite), poolIdOf(coverId)))
-  const offer = await viewPoolOffer(keepingTerms(suite), pool, coverId)
-  const { feedId } = offer.terms
-  return { ...offer, pool, feed: await keepOnce(`feed ${feedId}`, () => feedOf(suite, feedId).catch(unlessUnreadable)) }
+/** Reads each feed once, and loads the names of its places. */
+export const cachedFeeds = (suite: Suite) => (feedId: Hex) =>
+  keepOnce(`feed ${feedId}`, () => feedOf(suite, feedId).catch(unlessUnreadable))
+
+export const readOffer = (suite: Suite, coverId: Hex, pool?: PoolDescription): Promise<OfferDescription> =>
+  describeOffer(keepingTerms(suite), coverId, { pool, readFeed: cachedFeeds(suite) })
+
+/** @param max only the first offers */
+export async function readPoolWithOffers(suite: Suite, poolId: Hex, max?: number) {
+  const pool = await describePool(keepingTerms(suite), poolId)
+  return { pool, offers: await Promise.all(pool.coverIds.slice(0, max).map(id => readOffer(suite, id, pool))) }
 }
 
-export interface MeasuredCover extends PoolCover {
-  /** Null while nothing was measured: that is not 0. */
-  reading: Reading | null
-}
-
-export async function readMeasuredCover(suite: Suite, coverId: Hex): Promise<MeasuredCover> {
-  const cover = await readPoolCover(suite, coverId)
-  return { ...cover, reading: await readSoFar(suite, cover.terms) }
-}
-
-export const isOnSale = ({ pool, soldUntil }: PoolCover): boolean => pool.now >= pool.startsAt && pool.now < soldUntil
-
-export interface PoolWithCovers {
-  pool: OfferPool
-  covers: readonly PoolCover[]
-}
-
-/** @param max only the first covers */
-export async function readPoolWithCovers(suite: Suite, poolId: Hex, max?: number): Promise<PoolWithCovers> {
-  const pool = await viewOfferPool(keepingTerms(suite), poolId)
-  return {
-    pool,
-    covers: await Promise.all(
-      coverIdsOf(pool)
-        .slice(0, max)
-        .map(id => readPoolCover(suite, id, pool)),
-    ),
-  }
-}
-
-/** Anybody can open pools. So many of the newest are looked at, and those with the most capital are shown. */
-const MOST_READ = 60
-const MOST_LISTED = 12
+/** Anyone can open pools. The page reads this many of the newest, and lists those with the most capital. */
+const MAX_READ = 60
+const MAX_LISTED = 12
 
 /** Pools with capital, in the tokens of this site. */
-export async function listPools(suite: Suite): Promise<OfferPool[]> {
+export async function listPools(suite: Suite): Promise<PoolDescription[]> {
   const opened = await openedPools(suite, Object.values(suite.manifest.assets))
-  const pools = await Promise.all(opened.slice(0, MOST_READ).map(poolId => viewOfferPool(keepingTerms(suite), poolId)))
-  const isLive = ({ endsAt, now }: OfferPool) => now < endsAt
+  const pools = await Promise.all(opened.slice(0, MAX_READ).map(poolId => describePool(keepingTerms(suite), poolId)))
+  const hasEnded = ({ state }: PoolDescription) => Number(state === 'ended')
   return pools
-    .filter(pool => capitalOf(pool) > 0n || pool.now < pool.startsAt)
-    .sort((a, b) => Number(isLive(b)) - Number(isLive(a)) || Number(capitalOf(b) - capitalOf(a)))
-    .slice(0, MOST_LISTED)
+    .filter(({ capitalAssets, state }) => capitalAssets > 0n || state === 'funding')
+    .sort((a, b) => hasEnded(a) - hasEnded(b) || Number(b.capitalAssets - a.capitalAssets))
+    .slice(0, MAX_LISTED)
 }
 
-export const capitalOf = ({ juniorAssets, seniorAssets }: OfferPool): bigint => juniorAssets + seniorAssets
-
 /** Covers that can be bought now or soon. */
-export async function coversOnSale(suite: Suite): Promise<PoolCover[]> {
-  const pools = (await listPools(suite)).filter(({ now, endsAt }) => now < endsAt)
-  const ids = pools.flatMap(pool => coverIdsOf(pool).map(id => ({ id, pool }))).slice(0, MOST_READ)
-  const covers = await Promise.all(ids.map(({ id, pool }) => readPoolCover(suite, id, pool)))
-  return covers.filter(cover => cover.pool.now < cover.soldUntil)
+export async function coversOnSale(suite: Suite): Promise<OfferDescription[]> {
+  const pools = (await listPools(suite)).filter(({ state }) => state !== 'ended')
+  const ids = pools.flatMap(pool => pool.coverIds.map(id => ({ id, pool }))).slice(0, MAX_READ)
+  const offers = await Promise.all(ids.map(({ id, pool }) => readOffer(suite, id, pool)))
+  return offers.filter(({ sale }) => sale !== 'closed')
 }
 
 /** Something that happened to a cover of a pool. */
@@ -119,11 +78,11 @@ export interface PoolItem {
 /** The subject of a cover does not change, so that lists ask for it once. */
 const described = (suite: Suite, coverId: Hex, blockNumber: bigint) =>
   keepOnce(`cover ${coverId} in ${blockNumber}`, async () => {
-    const [{ feed, pool }, { timestamp }] = await Promise.all([
-      readPoolCover(suite, coverId),
+    const [{ untrusted, pool }, { timestamp }] = await Promise.all([
+      readOffer(suite, coverId),
       suite.client.getBlock({ blockNumber }),
     ])
-    return { coverId, feed, asset: pool.asset, at: Number(timestamp) }
+    return { coverId, feed: untrusted?.feed ?? null, asset: pool.asset, at: Number(timestamp) }
   })
 
 /** Covers that were bought, newest first. @param holder only those for this account */

@@ -10,7 +10,7 @@ export async function readSummary(suite: Suite, tx: Hex): Promise<Summary | null
   if (payout) return summaryOf(payout)
   const [coverId] = await poolCoversIn(suite, tx)
   if (!coverId) return null
-  const { readPoolCover } = await import('../pools/read.ts')
-  const { status, payoutWad } = await readPoolCover(suite, coverId)
+  const { readOffer } = await import('../pools/read.ts')
+  const { status, payoutWad } = await readOffer(suite, coverId)
   return status === 'paid' && payoutWad ? { payoutWad: `${payoutWad}` } : null
 }

@@ -1,4 +1,4 @@
-/** The pool file of docs/cover.md, with the terms of its offers inline. */
+/** The pool file of docs/cover.md. */
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { parseUtcSeconds } from '@nexus/kit/time'
@@ -73,7 +73,8 @@ const schema = z.strictObject({
   offers: z
     .array(
       z.strictObject({
-        terms: z.looseObject({}),
+        /** A file may name a terms file here. The command line reads it, and passes its JSON. */
+        terms: z.union([z.string().min(1), z.looseObject({})]),
         premiumPercent: percent(1_600),
         cancelFeePercent: percent(100).default(100),
         maxPercent: percent(100).default(100),
@@ -159,6 +160,8 @@ export async function parsePool(
 }
 
 function parseOffer(offer: z.infer<typeof schema>['offers'][number], poolAsset: Address, catalogue: FeedCatalogue) {
+  if (typeof offer.terms === 'string')
+    throw inputError('bad-pool', `terms is the name of a file, "${offer.terms}": pass the parsed JSON of that file`)
   const written = readTerms(offer.terms, catalogue)
   // Terms that name no asset are paid in the pool's.
   const document = { ...written, terms: { ...written.terms, asset: written.terms.asset ?? poolAsset } }

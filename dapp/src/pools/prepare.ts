@@ -1,0 +1,30 @@
+import { NexusError } from '@nexus/kit/errors'
+import type { Prepared } from '@nexus/lib/write'
+import type { Call } from '../wallet/send.ts'
+import { Impossible } from '../wallet/sending.tsx'
+import { useMoneyWords } from '../words/money/texts.ts'
+
+/** The reader's sentence for each expected failure, by the code of the SDK's error or the name of the contract's. */
+type Explanations = Readonly<Record<string, (details: Record<string, unknown>) => string>>
+
+/** An amount in the details of an error; 0 if there is none. */
+export const detailAssets = (detail: unknown): bigint => (typeof detail === 'bigint' ? detail : 0n)
+
+/**
+ * The function runs a `prepare…` action of the SDK, and throws its refusals as `Impossible`, in the reader's language. Callers import the
+ * action only then: it brings the ABIs of all contracts.
+ */
+export function usePrepare() {
+  const { say } = useMoneyWords()
+  return async (prepare: () => Promise<Prepared>, explanations: Explanations = {}): Promise<readonly Call[]> => {
+    try {
+      return (await prepare()).calls
+    } catch (error) {
+      if (!(error instanceof NexusError)) throw error
+      const isRevert = error.code === 'would-revert'
+      const explain = explanations[isRevert ? `${error.details['reason']}` : error.code]
+      if (explain) throw new Impossible(explain(error.details))
+      throw isRevert || error.code === 'cover-closed' ? new Impossible(say('send.not-accepted')) : error
+    }
+  }
+}
