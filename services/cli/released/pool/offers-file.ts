@@ -1,6 +1,6 @@
 import { type ParsedPool, parsePool } from '@nexus/cover/onchain/pools/pool-file'
 import { feedCatalogue } from '@nexus/cover/terms/feed-catalogue'
-import { withHints } from '../../src/pool/hints.ts'
+import { withPoolHints } from '../../src/pool/hints.ts'
 import { readPoolFile } from '../../src/pool/pool-file.ts'
 import type { Network } from '../../src/shared/network.ts'
 
@@ -15,6 +15,9 @@ export interface OffersFile {
 
 export async function readOffersFile(network: Network, file: string): Promise<OffersFile> {
   const pool = await readPoolFile(file)
-  const { asset: _, ...parsed } = await withHints(() => parsePool(network, pool, { catalogue: feedCatalogue() }), file)
+  const { asset: _, ...parsed } = await withPoolHints(
+    () => parsePool(network, pool, { catalogue: feedCatalogue() }),
+    file,
+  )
   return parsed
 }

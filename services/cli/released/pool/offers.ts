@@ -1,9 +1,9 @@
 import type { Asset } from '@nexus/cover/onchain/asset'
 import { requireWithinBonds } from '@nexus/cover/onchain/pools/exposure'
-import { withHints } from '../../src/pool/hints.ts'
+import { withPoolHints } from '../../src/pool/hints.ts'
 import type { Network } from '../../src/shared/network.ts'
 
 export { planBuy, planCollect, planDeposit as planCapital, planOpenPool as planOffers } from '../../src/pool/plans.ts'
 
 export const requireBonds = (network: Network, asset: Asset, coverId: bigint, coverAssets: bigint): Promise<void> =>
-  withHints(() => requireWithinBonds(network, asset, coverId, coverAssets))
+  withPoolHints(() => requireWithinBonds(network, asset, coverId, coverAssets))

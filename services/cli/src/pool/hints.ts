@@ -9,7 +9,7 @@ const HINTS: Readonly<Record<string, (details: Record<string, unknown>) => strin
 }
 
 /** Runs an action, and names the flags and the file in its errors. @param file that the action's input came from */
-export async function withHints<T>(run: () => Promise<T>, file?: string): Promise<T> {
+export async function withPoolHints<T>(run: () => Promise<T>, file?: string): Promise<T> {
   try {
     return await run()
   } catch (cause) {

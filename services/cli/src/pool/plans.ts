@@ -18,7 +18,7 @@ import { parseJson, readBytes } from '../shared/files.ts'
 import type { NamedPlan } from '../shared/named-calls.ts'
 import { type Row, rows } from '../shared/output.ts'
 import type { Deps, Plan } from '../shared/write.ts'
-import { withHints } from './hints.ts'
+import { withPoolHints } from './hints.ts'
 import { measurementAdvice, measurementText } from './measurement-text.ts'
 import { readPoolFile } from './pool-file.ts'
 import { windowText } from './text.ts'
@@ -27,7 +27,7 @@ const sending = ({ network, account }: Deps) => ({ manifest: network.manifest, a
 
 export async function planOpenPool(deps: Deps, file: string): Promise<Plan> {
   const pool = await readPoolFile(file)
-  const { calls, poolId, startsAt, offers } = await withHints(
+  const { calls, poolId, startsAt, offers } = await withPoolHints(
     () => prepareOpenPool(deps.network.client, { ...sending(deps), pool }),
     file,
   )
@@ -49,7 +49,7 @@ export async function planDeposit(
 ): Promise<Plan> {
   const { network } = deps
   const assets = parseAmount(money.amount, await assetOfPool(network, poolId))
-  const { calls, asset, layer } = await withHints(() =>
+  const { calls, asset, layer } = await withPoolHints(() =>
     prepareDeposit(network.client, { ...sending(deps), poolId, assets, layer: money.layer }),
   )
   const text = rows(`Deposit into pool ${poolId} as ${layer} capital`, [['you pay', amountText(assets, asset)]])
@@ -80,7 +80,7 @@ export async function planBuy(deps: Deps, poolId: Hex, purchase: Purchase): Prom
     households,
     beyondBonds,
   }
-  const { calls, coverId, asset, holder, premiumAssets } = await withHints(
+  const { calls, coverId, asset, holder, premiumAssets } = await withPoolHints(
     () => prepareBuyCover(network.client, parameters),
     list,
   )
@@ -94,7 +94,7 @@ export async function planBuy(deps: Deps, poolId: Hex, purchase: Purchase): Prom
 }
 
 export const planCancel = (deps: Deps, coverId: Hex, amount: string): Promise<Plan> =>
-  withHints(async () => {
+  withPoolHints(async () => {
     const { asset } = await readOpenCover(deps.network, coverId)
     const sumInsuredAssets = parseAmount(amount, asset)
     const { calls, refundAssets } = await prepareCancelCover(deps.network.client, {
@@ -111,7 +111,7 @@ export const planCancel = (deps: Deps, coverId: Hex, amount: string): Promise<Pl
   })
 
 export async function planSettle(deps: Deps, coverId: Hex): Promise<Plan> {
-  const settlement = await withHints(() => prepareSettleCover(deps.network.client, { ...sending(deps), coverId }))
+  const settlement = await withPoolHints(() => prepareSettleCover(deps.network.client, { ...sending(deps), coverId }))
   const { calls, asset, status, payoutAssets, refundAssets, aepIds } = settlement
   const text = rows('Settle a cover', [
     ['cover', coverId],
@@ -142,7 +142,7 @@ export async function planListing({ network }: Deps, poolId: Hex, beyondBonds: b
   // A donor can buy without our commands, and all who are harmed share the same bonds.
   if (!beyondBonds) {
     const asset = await assetOfPool(network, poolId)
-    await withHints(() => requireWithinBonds(network, asset, BigInt(coverIdOf(poolId, 0)), 0n))
+    await withPoolHints(() => requireWithinBonds(network, asset, BigInt(coverIdOf(poolId, 0)), 0n))
   }
   return {
     title: "Let operators' bonds compensate the covers of a pool",

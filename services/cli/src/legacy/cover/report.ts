@@ -1,3 +1,4 @@
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import { readSold, type Sold } from '@nexus/cover/legacy/sales'
 import { amountText } from '@nexus/cover/onchain/asset'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
@@ -16,7 +17,10 @@ export interface ReportOptions extends LookOptions {
 export async function report(options: ReportOptions): Promise<void> {
   const { out } = options
   if (out !== undefined) await requireAbsent(out)
-  const sold = await look(options, readSold)
+  const sold = await look(options, network => {
+    requirePolicyBook(network.manifest)
+    return readSold(network)
+  })
   if (out !== undefined) await writeFileDurably(out, new TextEncoder().encode(bordereau(sold)))
   const groups = exposures(sold)
   emit(options.json === true, { exposures: groups, covers: sold }, () =>

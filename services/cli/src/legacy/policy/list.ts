@@ -1,3 +1,4 @@
+import { requirePolicyBook } from '@nexus/chain/frozen'
 import { payoutTransactions } from '@nexus/cover/legacy/payouts'
 import { readSold, type Sold } from '@nexus/cover/legacy/sales'
 import { amountText } from '@nexus/cover/onchain/asset'
@@ -14,6 +15,7 @@ export const list = query({
   options: { holder: optional('address', 'Only those of this account', parseAddress) },
   moreHelp: 'This lists only what earlier contracts sold. For covers of pools, use: nexus pool show --account ADDRESS',
   async read({ holder }, network) {
+    requirePolicyBook(network.manifest)
     const [found, payouts] = await Promise.all([readSold(network, holder), payoutTransactions(network)])
     return found.map((one): Listed => ({ ...one, payouts: payouts.get(one.id) ?? [] }))
   },
