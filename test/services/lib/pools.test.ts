@@ -318,7 +318,9 @@ describe('the SDK for pools and covers', () => {
     const owner = buyer.address
     expect((await prepareCollect(clientFor(), { manifest, poolId, owner })).assets).to.equal(510n * USD)
     const before = await balance(buyer)
+    expect((await describeCover(february)).next?.kind).to.equal('collect')
     await collect(clientFor(keeper), { manifest, coverId: february, owner })
+    expect((await describeCover(february)).next).to.equal(null)
     expect((await balance(buyer)) - before).to.equal(500n * USD)
     expect(await collect(clientFor(buyer), { manifest, coverId: february })).to.deep.include({
       assets: 0n,

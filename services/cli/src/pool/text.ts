@@ -68,7 +68,7 @@ export function payoutText({ status, payoutWad, payoutAssets, refundAssets, pool
 export function nextText(next: CoverStep | null): string {
   if (!next) return 'nothing: the cover is closed'
   if (next.kind === 'settle') return 'anyone can settle it: nexus pool settle'
-  if (next.kind === 'collect') return 'holders collect what they have not yet: nexus pool withdraw'
+  if (next.kind === 'collect') return 'holders can collect: nexus pool withdraw'
   return {
     'sale-starts': `the sale starts on ${at(next.at)}`,
     'window-starts': `the window starts on ${at(next.at)}`,

@@ -1,9 +1,9 @@
+import { policiesOn } from '@nexus/cover/legacy/on-feed'
 import type { LeftOutStation } from '@nexus/evidence/aep/left-out'
 import { readExclusions } from '@nexus/evidence/stations/register/left-out'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import type { PackSource } from '@nexus/payout/reconstruct/store'
 import type { Hex } from 'viem'
-import { policiesOn } from '@nexus/cover/legacy/on-feed'
 import type { Network } from '../../shared/network.ts'
 
 export interface LeftOut extends Pick<LeftOutStation, 'site' | 'date' | 'reason'> {

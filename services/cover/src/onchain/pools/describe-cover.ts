@@ -1,5 +1,7 @@
 /** The one description of a cover. Commands, pages, MCP tools and messages render it. */
+
 import { type AnchorState, isFinal } from '@nexus/chain/states'
+import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import { readWindow, type Window } from '../../terms/covers/counted.ts'
 import { certainFrom } from '../../terms/covers/expected.ts'
@@ -44,7 +46,7 @@ export type CoverStep =
 export interface CoverDescription extends OfferDescription {
   /** The reading that counts, or would if nothing changed; until there is one, the progress so far. Null before any. */
   reading: CoverReading | null
-  /** Null for a closed cover that pays nothing. */
+  /** Null for a closed cover that has nothing left to collect. */
   next: CoverStep | null
 }
 
@@ -181,14 +183,29 @@ async function findNextStep(
   reportingEndsAt: number,
 ): Promise<CoverStep | null> {
   const { pool, status, windowStartsAt, windowEndsAt } = offer
-  const dueAssets = (offer.payoutAssets ?? 0n) + offer.refundAssets + offer.compensationAssets
-  if (status !== 'open') return dueAssets > 0n ? { kind: 'collect', at: null } : null
+  if (status !== 'open') return (await hasUncollected(network, offer)) ? { kind: 'collect', at: null } : null
   if (offer.sale === 'upcoming') return { kind: 'sale-starts', at: pool.startsAt }
   if (pool.readAt < windowStartsAt) return { kind: 'window-starts', at: windowStartsAt }
   if (await canSettle(network, offer.coverId, packs)) return { kind: 'settle', at: null }
   if (pool.readAt < windowEndsAt) return { kind: 'window-ends', at: windowEndsAt }
   if (!counted && pool.readAt < reportingEndsAt) return { kind: 'reporting-ends', at: reportingEndsAt }
   return { kind: 'becomes-final', at: certainAt }
+}
+
+async function hasUncollected({ client, manifest }: Readable, offer: OfferDescription): Promise<boolean> {
+  const dueAssets = (offer.payoutAssets ?? 0n) + offer.refundAssets + offer.compensationAssets
+  if (dueAssets === 0n) return false
+  const payments = await reading(() =>
+    readEvents(client, {
+      ...coverPoolsOf(manifest),
+      eventName: 'Collected',
+      args: { id: BigInt(offer.coverId) },
+      fromBlock: BigInt(manifest.deployedAtBlock),
+      strict: true,
+    } as const),
+  )
+  // Rounding can keep up to one base unit of each payment in the contract.
+  return payments.reduce((left, { args }) => left - args.assets - 1n, dueAssets) > 0n
 }
 
 /** Asks the contract, which also knows whether bonds let it pay during a dispute. */
