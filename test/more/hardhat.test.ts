@@ -10,7 +10,7 @@ import { feedIdOf } from '@nexus/kit/feed'
 import { accounts } from '@nexus/practice/local/accounts'
 import { freePorts } from '@nexus/runtime/ports'
 import { expect } from 'chai'
-import { type Address, createPublicClient, type Hex, http, parseAbi, parseEther, toHex } from 'viem'
+import { type Address, createPublicClient, type Hex, http, parseAbi, parseEther } from 'viem'
 import { rainFeed, startChain, type World } from '../services/reconstruct/fixture.ts'
 import { installedPackage } from '../support/installed.ts'
 import { eventually } from '../support/process.ts'
@@ -104,7 +104,8 @@ describe('Hardhat in the repository', () => {
     const address = `${deployed['AccessManager']}`
     const admin = '0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266'
     const env = { NEXUS_RPC: url, PRIVATE_KEY: accounts.keeper.privateKey, ETHERSCAN_API_KEY: 'any' }
-    await hardhat(root, 'verify --network nexus', [address, admin, ...config], env)
+    const name = '@openzeppelin/contracts/access/manager/AccessManager.sol:AccessManager'
+    await hardhat(root, 'verify --network nexus --contract', [name, address, admin, ...config], env)
     expect(explorer.verified.get(address.toLowerCase())).to.equal('AccessManager')
   })
 })
@@ -165,7 +166,6 @@ describe('a Hardhat project of its own, with the installed package', () => {
       threshold: 88,
     })
     write('parameters.json', JSON.stringify(parameters))
-    await world.rpc.request('hardhat_setBalance', [accounts.keeper.address, toHex(parseEther('10'))])
     const output = await hardhat(
       project,
       'ignition deploy ignition/modules/RainPledge.ts --parameters parameters.json --network nexus',

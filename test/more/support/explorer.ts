@@ -23,7 +23,9 @@ export async function startExplorer(rpcUrl: string): Promise<Explorer> {
   async function verify(form: URLSearchParams): Promise<string> {
     const address = `${form.get('contractaddress')}`.toLowerCase() as Address
     const [file = '', name = ''] = `${form.get('contractname')}`.split(':')
-    const output = JSON.parse(solc.compile(`${form.get('sourceCode')}`))
+    const input = JSON.parse(`${form.get('sourceCode')}`)
+    input.settings.outputSelection = { [file]: { [name]: ['evm.deployedBytecode.object'] } }
+    const output = JSON.parse(solc.compile(JSON.stringify(input)))
     const compiled = `0x${output.contracts?.[file]?.[name]?.evm.deployedBytecode.object}`
     const isSameCompiler = `v${solc.version()}`.startsWith(`${form.get('compilerversion')}`)
     if (isSameCompiler && compiled === (await client.getCode({ address }))) verified.set(address, name)
