@@ -44,7 +44,7 @@ const hashOf = (text: string) => createHash('sha256').update(text).digest('hex')
 
 /** Changes with every file that the package is built from. */
 function stateOfSources(): string {
-  const files = globSync(SOURCES, { cwd: root, exclude: ['**/node_modules'] }).sort()
+  const files = globSync(SOURCES, { cwd: root, exclude: ['**/node_modules', 'deploy/deployments'] }).sort()
   const states = files.map(file => {
     const stat = statSync(path.join(root, file))
     return stat.isFile() ? `${file} ${stat.size} ${stat.mtimeMs}\n` : ''
