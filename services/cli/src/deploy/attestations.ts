@@ -1,4 +1,5 @@
 import { writeManifest } from '@nexus/chain/manifest'
+import { createWallet } from '@nexus/cover/onchain/send-calls'
 import { chooseAttestations, ensureAttestations } from '@nexus/deploy/network/attestations'
 import { readAttestationService, residentSchemaId } from '@nexus/funding/chain/eas'
 import { requireFunding } from '@nexus/funding/chain/network'
@@ -8,7 +9,6 @@ import { reading } from '../shared/network.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { transact, type WriteOptions } from '../shared/transact.ts'
-import { commandWallet } from '../shared/wallet.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 
 interface AttestationsOptions extends WriteOptions {
@@ -41,7 +41,7 @@ async function planAttestations({ network, account }: Deps, options: Attestation
       ['writes', options.manifest],
     ]),
     async execute() {
-      const wiring = { client, wallet: commandWallet(network.client, account) }
+      const wiring = { client, wallet: createWallet(network.client, account) }
       if (plan.contracts.length > 0) await ensureSingletonFactory(wiring)
       await ensureAttestations(wiring, plan)
       writeManifest(options.manifest, { ...manifest, funding: { ...funding, attestations: address } })

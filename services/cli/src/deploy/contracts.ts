@@ -3,6 +3,7 @@ import { rename } from 'node:fs/promises'
 import { isFrozen } from '@nexus/chain/contracts'
 import { type Manifest, readManifest, writeManifest } from '@nexus/chain/manifest'
 import { assetAt } from '@nexus/cover/onchain/asset'
+import { createWallet } from '@nexus/cover/onchain/send-calls'
 import { easArtifact } from '@nexus/deploy/eas'
 import { suiteAddresses } from '@nexus/deploy/manifest'
 import { chooseAttestations, withAttestations } from '@nexus/deploy/network/attestations'
@@ -22,7 +23,6 @@ import { type Network, openChain, reading } from '../shared/network.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
 import { type SignerOptions, signerOf } from '../shared/signer.ts'
 import { confirmAndExecute } from '../shared/transact.ts'
-import { commandWallet } from '../shared/wallet.ts'
 import type { ConsentOptions } from '../shared/write.ts'
 import { type presetNames, presetParameters, readParameters, type WrittenParameters } from './parameters.ts'
 import { type Settings, settingsOf, testToken } from './settings.ts'
@@ -117,7 +117,7 @@ export async function placeContracts(options: DeployOptions, isFeeChosen: boolea
 
   async function execute() {
     writeManifest(unfinished(options.manifest), manifest)
-    const wallet = commandWallet(client, account)
+    const wallet = createWallet(client, account)
     const say = (line: string) => process.stderr.write(`${line}\n`)
     await ensureSingletonFactory({ client: client as PublicClient, wallet, say, maxGweiPerGas })
     await carryOut(

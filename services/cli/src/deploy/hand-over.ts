@@ -1,6 +1,7 @@
 import { writeManifest } from '@nexus/chain/manifest'
 import { getUnderwrittenPools } from '@nexus/cover/legacy/pool/underwritten'
 import { assetAt, parseAmount } from '@nexus/cover/onchain/asset'
+import { createWallet } from '@nexus/cover/onchain/send-calls'
 import { awaitEarlier } from '@nexus/deploy/network/carry-out'
 import { foundedSafe, foundNvm } from '@nexus/governance/found'
 import { handOverTo } from '@nexus/governance/hand-over'
@@ -16,7 +17,6 @@ import { openNetwork, reading } from '../shared/network.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
 import { signerOf } from '../shared/signer.ts'
 import { confirmAndExecute, type WriteOptions } from '../shared/transact.ts'
-import { commandWallet } from '../shared/wallet.ts'
 import { planIssuers } from './issuers.ts'
 import { readSeatsFile, type SeatsFile } from './seats-file.ts'
 
@@ -71,7 +71,7 @@ export async function handOverSeats(seats: SeatsFile, options: WriteOptions & { 
   async function execute() {
     const wiring = {
       client,
-      wallet: commandWallet(network.client, account),
+      wallet: createWallet(network.client, account),
       say: (line: string) => process.stderr.write(`${line}\n`),
     }
     await issuers.removeDeployer(wiring)

@@ -1,5 +1,6 @@
 import { writeFile } from 'node:fs/promises'
 import { writeManifest } from '@nexus/chain/manifest'
+import { createWallet } from '@nexus/cover/onchain/send-calls'
 import { hearingsCalls } from '@nexus/governance/choose-hearings'
 import { governanceOf } from '@nexus/governance/contracts'
 import { grievanceAt } from '@nexus/governance/grievance/contracts'
@@ -10,7 +11,6 @@ import type { PublicClient } from 'viem'
 import { reading } from '../shared/network.ts'
 import { rows } from '../shared/output.ts'
 import { transact, type WriteOptions } from '../shared/transact.ts'
-import { commandWallet } from '../shared/wallet.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 
 /** Deploys the contract for hearings on a network of an earlier version. Nothing changes until the institutions decide. */
@@ -39,7 +39,7 @@ async function planHearings({ network, account }: Deps, file: string, manifestFi
       ['decision', `${calls.length} calls, saved in ${file}`],
     ]),
     async execute() {
-      const wiring = { client, wallet: commandWallet(network.client, account) }
+      const wiring = { client, wallet: createWallet(network.client, account) }
       await ensureDeployed(wiring, 'EvidenceHearings', artifact, args)
       const written = calls.map(({ to, data }) => ({ to, data }))
       await writeFile(file, `${JSON.stringify(written, null, 2)}\n`)

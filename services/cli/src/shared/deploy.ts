@@ -1,9 +1,9 @@
+import { createWallet } from '@nexus/cover/onchain/send-calls'
 import { revertDataOf } from '@nexus/runtime/chain'
 import { ownArtifact } from '@nexus/runtime/create2'
 import { awaitReceipt } from '@nexus/runtime/receipt'
 import { type Abi, type Account, type Address, ContractFunctionRevertedError, encodeDeployData, getAddress } from 'viem'
 import type { Network } from './network.ts'
-import { commandWallet } from './wallet.ts'
 
 /** A contract of the suite that anyone may deploy. */
 export interface Deployment {
@@ -27,7 +27,7 @@ export async function tryDeployment({ client }: Network, account: Address, deplo
 /** Sends it and waits until it is mined. @returns its address, as manifests have it */
 export async function deployContract({ client }: Network, account: Account, deployment: Deployment): Promise<Address> {
   const { abi, args, contract } = deployment
-  const wallet = commandWallet(client, account)
+  const wallet = createWallet(client, account)
   const hash = await wallet.deployContract({ abi, bytecode: ownArtifact(contract).bytecode, args })
   const say = (line: string) => process.stderr.write(`${line}\n`)
   const { contractAddress } = await awaitReceipt({ client, say }, `deploy ${contract}`, hash)

@@ -1,5 +1,3 @@
-import type { Command } from 'commander'
-import { addOptions } from './define.ts'
 import { jsonOption, optional } from './fields.ts'
 import { runAt, withLastChain } from './last-run.ts'
 import { type Network, type NetworkOptions, openNetwork, reading } from './network.ts'
@@ -16,8 +14,6 @@ export const lookOptions = {
   dir: optional('folder', 'Use the `nexus up` run in this folder (default: the last run in .nexus/last-run)'),
   ...jsonOption,
 }
-
-export const withLook = (command: Command): Command => addOptions(command, lookOptions)
 
 /** On the chain that is named, else on the last run's. A manifest names a chain that has to be reached. */
 export async function look<T>({ rpc, manifest, dir }: LookOptions, use: (network: Network) => Promise<T>): Promise<T> {

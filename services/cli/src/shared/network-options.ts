@@ -1,5 +1,3 @@
-import type { Command } from 'commander'
-import { addOptions } from './define.ts'
 import { optional } from './fields.ts'
 
 export interface NetworkOptions {
@@ -17,5 +15,3 @@ export const networkOptions = {
     env: 'NEXUS_MANIFEST',
   },
 }
-
-export const withNetwork = (command: Command): Command => addOptions(command, networkOptions)

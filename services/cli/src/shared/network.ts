@@ -9,7 +9,7 @@ import { lastManifest } from './last-run.ts'
 import type { NetworkOptions } from './network-options.ts'
 
 export { reading } from '@nexus/cover/onchain/reading'
-export { type NetworkOptions, withNetwork } from './network-options.ts'
+export type { NetworkOptions } from './network-options.ts'
 
 export const manifestOf = ({ manifest }: NetworkOptions): Manifest =>
   manifest ? readManifest(manifest) : lastManifest()

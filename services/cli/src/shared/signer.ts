@@ -2,7 +2,6 @@ import { inputError } from '@nexus/kit/errors'
 import { openKey } from '@nexus/runtime/keystore'
 import type { Command } from 'commander'
 import { type PrivateKeyAccount, privateKeyToAccount } from 'viem/accounts'
-import { addOptions } from './define.ts'
 import { optional } from './fields.ts'
 
 export interface SignerOptions {
@@ -36,8 +35,6 @@ function preferTypedKey(command: Command): void {
   const dropped = isTyped || command.getOptionValue('keyEnv') === undefined ? ['keyEnv'] : keystore
   for (const name of dropped) if (sourceOf(name) === 'env') command.setOptionValue(name, undefined)
 }
-
-export const withSigner = (command: Command): Command => addOptions(command, signerOptions)
 
 export const noKeyError = () =>
   inputError('no-key', 'no signing key given: add --keystore FILE and --passphrase FILE, or --key-env NAME')

@@ -2,9 +2,7 @@ import { createInterface } from 'node:readline/promises'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import { inputError } from '@nexus/kit/errors'
-import type { Command } from 'commander'
 import type { Abi, Account } from 'viem'
-import { addOptions } from './define.ts'
 import { flag, jsonOption } from './fields.ts'
 import type { Network } from './network.ts'
 
@@ -22,8 +20,6 @@ export const consentOptions = {
   dryRun: flag('Show what would happen, but send nothing'),
   ...jsonOption,
 }
-
-export const withConsent = (command: Command): Command => addOptions(command, consentOptions)
 
 /** The calls that will be sent, and their effects. */
 export interface Plan {

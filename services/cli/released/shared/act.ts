@@ -1,13 +1,12 @@
-/** The forms of earlier releases. New commands use `transaction`. */
 import type { Manifest } from '@nexus/chain/manifest'
 import type { Command } from 'commander'
 import type { Abi, Account } from 'viem'
-import { addOptions } from './define.ts'
-import type { SignerOptions } from './signer.ts'
-import { type TransactSettings, transact, type WriteOptions, writeOptions } from './transact.ts'
-import type { Deps, Plan } from './write.ts'
+import { addOptions } from '../../src/shared/define.ts'
+import type { SignerOptions } from '../../src/shared/signer.ts'
+import { type TransactSettings, transact, type WriteOptions, writeOptions } from '../../src/shared/transact.ts'
+import type { Deps, Plan } from '../../src/shared/write.ts'
 
-export { sentText, type WriteOptions } from './transact.ts'
+export { sentText, type WriteOptions } from '../../src/shared/transact.ts'
 
 export const withWrite = (command: Command): Command => addOptions(command, writeOptions)
 

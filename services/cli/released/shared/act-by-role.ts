@@ -1,16 +1,15 @@
-/** The forms of earlier releases. New commands use `transaction`. */
 import type { Command } from 'commander'
 import type { Address } from 'viem'
+import { addOptions } from '../../src/shared/define.ts'
+import { type NamedPlan, roleOptions } from '../../src/shared/named-calls.ts'
+import { type Network, reading } from '../../src/shared/network.ts'
+import { reasonOptions } from '../../src/shared/reason.ts'
+import { type TransactOptions, transact } from '../../src/shared/transact.ts'
 import { withWrite } from './act.ts'
-import { addOptions } from './define.ts'
-import { type NamedPlan, roleOptions } from './named-calls.ts'
-import { type Network, reading } from './network.ts'
-import { reasonOptions } from './reason.ts'
-import { type TransactOptions, transact } from './transact.ts'
 
-export type { NamedCall as RecordCall, NamedPlan as RecordPlan } from './named-calls.ts'
-export { type ReasonOptions, reasonHashOf } from './reason.ts'
-export type { TransactOptions as WriteOptions } from './transact.ts'
+export type { NamedCall as RecordCall, NamedPlan as RecordPlan } from '../../src/shared/named-calls.ts'
+export { type ReasonOptions, reasonHashOf } from '../../src/shared/reason.ts'
+export type { TransactOptions as WriteOptions } from '../../src/shared/transact.ts'
 
 export const withRole = (command: Command): Command => addOptions(withWrite(command), roleOptions)
 

@@ -1,0 +1,2 @@
+export * from '../../src/shared/network.ts'
+export { withNetwork } from './network-options.ts'
