@@ -2,6 +2,7 @@ import { amountText } from '@nexus/cover/onchain/asset'
 import { readDueOrders } from '@nexus/cover/terms/distribution/fiat'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
+import { DAY } from '@nexus/kit/time'
 import { moneyText } from '@nexus/payments/currency'
 import { orderFileText } from '@nexus/payments/fiat-bridge/order-file'
 import { signOwedOrders } from '@nexus/payments/fiat-bridge/sign-orders'
@@ -15,8 +16,6 @@ import { signerOf } from '../shared/signer.ts'
 import { parseAddress } from '../shared/suite.ts'
 import type { orderOptions } from './fields.ts'
 import { newestOf, tokenOf, vaultOf } from './shared.ts'
-
-const DAY = 86_400
 
 type OrderOptions = Input<typeof orderOptions>
 
