@@ -1,1 +1,1 @@
-export { readContractNames as namesOf } from '@nexus/governance/legacy/charter/names'
+export { readNamedContracts as namesOf } from '@nexus/governance/legacy/charter/names'

@@ -9,7 +9,7 @@ import {
   viewCharter,
 } from '@nexus/governance/legacy/charter/charter'
 import { charterOf } from '@nexus/governance/legacy/charter/clauses'
-import { readContractNames } from '@nexus/governance/legacy/charter/names'
+import { readNamedContracts } from '@nexus/governance/legacy/charter/names'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import type { Command } from 'commander'
@@ -29,7 +29,7 @@ const CHARTERING = 'Needs the role CHARTERING, which opens charters and names th
 
 const withNames = async (network: Network): Promise<CharterDeps> => ({
   ...network,
-  ...(await readContractNames(network)),
+  ...(await readNamedContracts(network)),
 })
 
 const list = query({
@@ -140,7 +140,7 @@ const amend = transaction({
     const json = await readJson(input.file)
     const reasonHash = await reasonHashOf(input)
     const { charterId, name } = await reading(() => findCharter(network, input.charter))
-    const { contracts } = await reading(() => readContractNames(network))
+    const { contracts } = await reading(() => readNamedContracts(network))
     const clauses = parseAmendment(json, contracts, network.manifest)
     const { version } = await reading(() => charterOf(network, charterId))
     return {

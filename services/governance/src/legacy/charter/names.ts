@@ -3,7 +3,7 @@ import { contractsOf, type Named, type Network, railContracts, railsOf } from '.
 import type { CharterDeps } from './charter.ts'
 
 /** Names every contract that a clause can refer to: those of the manifest, and those of all rails. */
-export async function readContractNames(network: Network): Promise<Pick<CharterDeps, 'contracts' | 'holders'>> {
+export async function readNamedContracts(network: Network): Promise<Pick<CharterDeps, 'contracts' | 'holders'>> {
   const { manifest } = network
   return {
     contracts: [...contractsOf(manifest), ...(await readRailContracts(network))],
