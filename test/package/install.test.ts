@@ -147,7 +147,7 @@ describe('the npm package, installed into an empty folder', () => {
     mkdirSync(folder, { recursive: true })
     for (const name of ['package.json', 'complete']) writeFileSync(path.join(folder, name), '{}')
     symlinkSync(path.resolve('node_modules'), path.join(folder, 'node_modules'))
-    const main = path.join(installed, 'nexus/dist/services/runtime/localchain/main.js')
+    const main = path.join(installed, 'nexus/dist/services/runtime/src/localchain/main.js')
     const chain = spawn(process.execPath, [main, '--journal', path.join(elsewhere, 'chain.jsonl')], {
       cwd: elsewhere,
       env: { ...process.env, XDG_CACHE_HOME: path.dirname(cache) },
