@@ -2,7 +2,7 @@ import type { Asset } from '@nexus/cover/onchain/asset'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Address } from 'viem'
 import type { Suite } from '../chain/open.ts'
-import { boughtCovers, type PoolItem, paidCovers } from '../pools/read.ts'
+import { boughtCovers, type PoolItem, paidCovers } from '../pools/activity.ts'
 import { findCovers, recentPayouts, sinceWhen } from './read.ts'
 
 /** A payout or a cover in a list, whichever contract it is of. */
