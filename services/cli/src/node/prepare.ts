@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { chmodSync, cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, cpSync, existsSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { newFolder } from '@nexus/evidence/relayer/operator/new-folder'
@@ -63,7 +63,9 @@ function copyPackage(to: string): Fetched {
     execFileSync(process.execPath, ['--disable-warning=ExperimentalWarning', build], { cwd: own, stdio: 'pipe' })
   }
   const root = isCheckout ? own : path.dirname(own)
-  for (const name of ['dist', 'nexus', 'package.json', 'LICENSE', 'README.md'])
+  // `nexus doctor` compares the hash of all files with that of the release.
+  const contracts = globSync('contracts/**/*.sol', { cwd: root })
+  for (const name of ['dist', 'nexus', 'package.json', 'LICENSE', 'README.md', ...contracts])
     cpSync(path.join(root, name), path.join(to, name), { recursive: true })
   // scripts/package.ts writes it
   return (JSON.parse(readFileSync(path.join(to, 'dist', 'package.json'), 'utf8')) as { fetched: Fetched }).fetched
