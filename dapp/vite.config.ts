@@ -32,6 +32,15 @@ const noUndeployedContracts = {
   },
 }
 
+/** The SDK's client has all of viem's actions. This one, which no page calls, would add a parser of ABIs to the first page. */
+const noSignatureChecksOnChain = {
+  name: 'no-signature-checks-on-chain',
+  transform: {
+    filter: { id: /viem\/_esm\/actions\/public\/verifyHash\.js/ },
+    handler: () => "export function verifyHash() { throw new Error('verifyHash is left out of the pages') }",
+  },
+}
+
 /** Zod can write JSON Schemas, in 6 kB that every schema leads to. The pages only read. */
 const noJsonSchemas = {
   name: 'no-json-schemas',
@@ -135,6 +144,7 @@ export default defineConfig({
     browsersOfTheList,
     readingAbis,
     noUndeployedContracts,
+    noSignatureChecksOnChain,
     noJsonSchemas,
     oneCopyOfHashes,
     namesOfPacks,
