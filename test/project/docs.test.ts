@@ -71,9 +71,7 @@ describe('the documentation', () => {
   })
 
   it('numbers each invariant once', () => {
-    const text = ['docs/invariants.md', 'docs/released/contracts/invariants.md']
-      .map(page => readFileSync(page, 'utf8'))
-      .join('')
+    const text = ['docs/invariants.md', 'docs/released/invariants.md'].map(page => readFileSync(page, 'utf8')).join('')
     const numbers = [...text.matchAll(/^\| (INV-[A-Z]+-\d+) /gm)].map(([, n]) => n)
     expect(numbers).to.have.length.above(30)
     expect(new Set(numbers).size).to.equal(numbers.length)
