@@ -58,15 +58,7 @@ export function bumpFees(
   return feePerGas <= cap && baseFeePerGas <= cap ? { feePerGas, tipPerGas } : undefined
 }
 
-/** Ethereum takes no transaction with more gas since EIP-7825. */
-const GAS_CAP = 1n << 24n
-
-/** A quarter more than estimated, as far as a transaction may have it. */
-export function withMargin(gas: bigint, blockGasLimit: bigint): bigint {
-  const wanted = gas + gas / 4n
-  const limit = gas <= GAS_CAP && GAS_CAP < blockGasLimit ? GAS_CAP : blockGasLimit
-  return gas <= limit && wanted > limit ? limit : wanted
-}
+export { withMargin } from './gas-margin.ts'
 
 // The names in releases.
 export { bumpFees as offerFor, type FeeData as Market, readFeeData as readMarket }

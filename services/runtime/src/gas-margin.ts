@@ -1,5 +1,14 @@
 import { type EIP1193RequestFn, MethodNotSupportedRpcError, type Transport } from 'viem'
-import { withMargin } from './fees.ts'
+
+/** Ethereum takes no transaction with more gas since EIP-7825. */
+const GAS_CAP = 1n << 24n
+
+/** A quarter more than estimated, as far as a transaction may have it. */
+export function withMargin(gas: bigint, blockGasLimit: bigint): bigint {
+  const wanted = gas + gas / 4n
+  const limit = gas <= GAS_CAP && GAS_CAP < blockGasLimit ? GAS_CAP : blockGasLimit
+  return gas <= limit && wanted > limit ? limit : wanted
+}
 
 /**
  * Estimates with room: what a call costs may change until it is mined.
