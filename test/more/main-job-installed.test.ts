@@ -1,4 +1,4 @@
-import { appendFileSync, globSync } from 'node:fs'
+import { appendFileSync } from 'node:fs'
 import { expect } from 'chai'
 import type { Address } from 'viem'
 import { eventually, getJson } from '../support/process.ts'
@@ -71,8 +71,11 @@ describe('the main job, with the installed package and no script', () => {
     write('kisumu.csv', HISTORY)
     const drought = '--season 03-01..03-31 --pays "100 mm: 0 %, 20 mm: 100 %"'
     await nexus(`cover new drought.json --template drought --station kisumu.csv ${drought} --limit "100 USD"`)
-    await nexus('cover deploy drought.json --year 2027 --asset nxUSD --yes', 'deployer')
-    const [terms = ''] = globSync('drought-2027/*-terms.json', { cwd: network.file('.') })
+    const sale = `--year 2027 --asset nxUSD --manager ${seller} --starts-at 2027-02-02T00:00:00Z`
+    await nexus(`cover pool drought.json ${sale} --out priced.json`)
+    // The designed terms, for a round premium.
+    const terms = 'drought-terms.json'
+    write(terms, { ...read('priced.json').offers[0].terms, asset: read('manifest.json').assets.nxUSD })
     writePool('drought-pool.json', terms)
     // The same gauge, with a feed of its own: it pays in full if a reading has 50 mm.
     const cloudburst = {
