@@ -12,7 +12,8 @@ const { resolve } = createRequire(import.meta.url)
 /** A contract of the Ethereum Attestation Service (EAS) as its authors ship it. Nothing of it is compiled here. */
 export function easArtifact(name: EasContract): EasArtifact {
   const file = resolve(`@ethereum-attestation-service/eas-contracts/artifacts/contracts/${name}.sol/${name}.json`)
-  return JSON.parse(readFileSync(file, 'utf8'))
+  // Ignition stores the artifact, and stops a second run if it has the format name of Hardhat 2.
+  return { ...JSON.parse(readFileSync(file, 'utf8')), _format: 'hh3-artifact-1' }
 }
 
 /** Chains of the OP Stack have EAS built in. */

@@ -24,6 +24,8 @@ export interface TransactSettings {
   sender?: 'anyone' | 'role'
   /** Throws if the manifest lacks the contracts. It runs before any key is opened. */
   requires?: (manifest: Manifest) => unknown
+  /** Reports a missing key before any fault of the input, as some released commands do. */
+  keyFirst?: true
   /** Events and errors to decode. By default, those of all contracts. */
   abi?: Abi
   /** Reports a revert as `would-revert` (exit 2), as some released commands do. By default it is `refused` (exit 3). */
@@ -57,6 +59,7 @@ async function openDeps(options: TransactOptions, settings: TransactSettings): P
   if (signer || namesKey(options)) return { network, abi, account: await (signer ?? signerOf)(options) }
   if (sender === 'anyone' && (options.dryRun || options.asCalls))
     return { network, abi, account: toAccount(zeroAddress) }
+  if (settings.keyFirst) throw noKeyError()
   return {
     network,
     abi,

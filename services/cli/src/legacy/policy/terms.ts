@@ -7,7 +7,7 @@ import { readTermsFile } from '../../shared/terms-file.ts'
 import { transact, type WriteOptions } from '../../shared/transact.ts'
 import { planTerms } from './actions.ts'
 
-export const policySettings = { abi: suiteAbi, revertIsInputError: true } as const
+export const policySettings = { keyFirst: true, abi: suiteAbi, revertIsInputError: true } as const
 
 /** Checks terms, and publishes them if a chain is named. */
 export async function runTerms(options: WriteOptions & { terms: string }): Promise<void> {
