@@ -52,7 +52,11 @@ export async function readCover(suite: Suite, id: string): Promise<Cover> {
       : 0n,
   }))
   return {
-    ...{ policyId, status: sold.status, paidAssets: sold.paidAssets, now: Number(timestamp), parts },
+    policyId,
+    status: sold.status,
+    paidAssets: sold.paidAssets,
+    now: Number(timestamp),
+    parts,
     asset: await assetAt(suite, first.terms.asset),
     assetAddress: first.terms.asset,
     refundAssets: await refundOf(suite, policyId, sold),
