@@ -9,6 +9,7 @@ import type { RunLayout } from '@nexus/practice/local/layout'
 import { deployReleased } from '@nexus/practice/local/released/deployment'
 import { localRpc } from '@nexus/practice/local/rpc'
 import { type LocalChain, type LocalChainOptions, spawnLocalChain } from '@nexus/runtime/localchain/spawn'
+import { withFirstPools } from './first-pools.ts'
 
 const root = path.resolve(import.meta.dirname, '../..')
 const kept = path.join(root, '.nexus', 'test-chains')
@@ -79,17 +80,20 @@ interface LocalSuiteOptions {
   parameters?: DeploymentParameters | undefined
   /** 0: any free port. */
   port?: number
+  /** The manifest names pools of the first version, with their products, compensation and bonds. */
+  firstPools?: boolean | undefined
 }
 
 /** Starts a chain that has what `nexus up` deploys, and writes its manifest. */
-export async function startLocalSuite({ layout, start, parameters, port }: LocalSuiteOptions) {
-  const { chain, deployed: manifest } = await startDeployedChain({
+export async function startLocalSuite({ layout, start, parameters, port, firstPools }: LocalSuiteOptions) {
+  const { chain, deployed } = await startDeployedChain({
     name: 'local suite',
     parameters,
     journal: layout.journal,
     ...(port ? { port } : {}),
     deploy: ({ url }) => deployReleased(url, localRpc(url), layout, parameters),
   })
+  const manifest = firstPools ? await withFirstPools(localRpc(chain.url), deployed) : deployed
   writeManifest(layout.manifest, manifest)
   if (start) await chainClock(localRpc(chain.url).request).moveTo(parseUtcSeconds(start))
   return { chain, manifest }
