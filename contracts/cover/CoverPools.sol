@@ -1,27 +1,35 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.35;
 
-import {IAccessManaged} from "@openzeppelin/contracts/access/manager/IAccessManaged.sol";
-import {IAccessManager} from "@openzeppelin/contracts/access/manager/IAccessManager.sol";
 import {ERC1155} from "@openzeppelin/contracts/token/ERC1155/ERC1155.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {IERC20Permit} from "@openzeppelin/contracts/token/ERC20/extensions/IERC20Permit.sol";
 import {IERC20Metadata} from "@openzeppelin/contracts/token/ERC20/extensions/IERC20Metadata.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
-import {Base64} from "@openzeppelin/contracts/utils/Base64.sol";
 import {Multicall} from "@openzeppelin/contracts/utils/Multicall.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
-import {Strings} from "@openzeppelin/contracts/utils/Strings.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 
-import {IOracleCommittee} from "../evidence/IOracleCommittee.sol";
+import {AepId} from "../evidence/IEvidenceRegistry.sol";
 import {Pack} from "../evidence/IWindowHistory.sol";
 import {IEvidenceBacking} from "../interfaces/ICompensableCovers.sol";
-import {IDisputeBacking} from "../interfaces/IDisputeBacking.sol";
 import {ISharedCovers} from "../interfaces/ISharedCovers.sol";
-import {CoverState, CoverStatus, ICoverPools, Offer, PoolState, PoolTerms} from "./ICoverPools.sol";
-import {Answer, ICoverProducts, ProductId} from "./ICoverProducts.sol";
+import {
+    CoverLedger,
+    CoverState,
+    CoverStatus,
+    ICoverPools,
+    Offer,
+    OfferDetails,
+    PoolDetails,
+    PoolLedger,
+    PoolState,
+    PoolTerms,
+    Subsidy
+} from "./ICoverPools.sol";
+import {ICoverProducts, Outcome, ProductId, Query} from "./ICoverProducts.sol";
+import {PoolMetadata} from "./PoolMetadata.sol";
 import {PoolShares} from "./PoolShares.sol";
 
 /// @title Pools of capital, and the covers that they sell
@@ -45,13 +53,16 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         uint96 juniorAssets;
         uint96 seniorAssets;
         uint40 pausedSeconds; // of the registry, when the pool was opened
+        uint16 shareBps;
+        bool awaitsConsent;
         // slots 2 to 6
         IERC20 asset;
+        bool paysDuringDispute;
         address manager;
         uint128 earnedAssets;
         uint128 refundedAssets;
         IEvidenceBacking bonds;
-        IDisputeBacking book; // set once the pool is listed, if it names bonds
+        uint128 sharedAssets;
     }
 
     struct Cover {
@@ -64,20 +75,25 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         uint16 maxBps;
         uint64 payoutWad;
         bool hasReading;
-        bool isCompensated; // so that nobody else reads slot 3
+        bool hasExtra; // compensation or a refund, so that nobody else reads slot 3
         CoverStatus status;
         // slot 1: the only one that a purchase writes
         uint96 soldAssets;
         uint96 premiumAssets;
-        // slots 2 and 3
+        bool isSubsidised;
+        uint40 minDeadline;
+        // slots 2 to 4
         ProductId productId;
         uint128 compensationAssets;
+        uint64 refundWad;
+        uint96 disputedAssets;
     }
 
     uint256 private constant JUNIOR = 0;
     uint256 private constant SENIOR = 1;
     uint256 private constant FIRST_COVER = 2;
     uint256 private constant INDEX_MASK = type(uint16).max;
+    uint256 private constant SHARES = INDEX_MASK;
     uint256 private constant ONE_BPS = 10_000;
 
     /// @inheritdoc ICoverPools
@@ -85,6 +101,7 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
 
     mapping(uint256 poolId => Pool) private _pools;
     mapping(uint256 coverId => Cover) private _covers;
+    mapping(uint256 coverId => Subsidy) private _subsidies;
     /// @dev The amount per unit when the account was last credited, in parts of PoolShares.ONE.
     mapping(uint256 id => mapping(address account => uint256)) private _creditedPerUnit;
     /// @dev Credited when units moved, and not collected.
@@ -99,6 +116,35 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
     // ———————————————————————————————————————— opening ————————————————————————————————————————
 
     /// @inheritdoc ICoverPools
+    function openPool(PoolTerms calldata terms, PoolDetails calldata details) external returns (uint256 poolId) {
+        if (details.offers.length != terms.offers.length)
+            revert Pools_LengthMismatch(terms.offers.length, details.offers.length);
+        poolId = _open(terms, abi.encode(terms, details));
+        Pool storage pool = _pools[poolId];
+        if (details.maxBondPercent != 0 || address(details.bonds) != address(0))
+            _limit(pool, details.bonds, details.maxBondPercent);
+        pool.paysDuringDispute = details.paysDuringDispute;
+
+        uint256 shareBps;
+        for (uint256 i = 0; i < details.shares.length; ++i) {
+            shareBps += details.shares[i].bps;
+            _move(address(0), details.shares[i].account, poolId + SHARES, details.shares[i].bps);
+        }
+        if (shareBps > ONE_BPS) revert Pools_BpsOutOfRange(shareBps);
+        pool.shareBps = uint16(shareBps);
+
+        for (uint256 i = 0; i < details.offers.length; ++i) {
+            OfferDetails calldata offer = details.offers[i];
+            (address sponsor, uint16 bps) = (offer.sponsor, offer.subsidyBps);
+            if (bps > ONE_BPS || (bps == 0) != (sponsor == address(0))) revert Pools_BpsOutOfRange(bps);
+            if (bps == 0) continue;
+            uint256 coverId = poolId + FIRST_COVER + i;
+            _covers[coverId].isSubsidised = true;
+            (_subsidies[coverId].sponsor, _subsidies[coverId].bps) = (sponsor, bps);
+        }
+    }
+
+    /// @inheritdoc ICoverPools
     function open(PoolTerms calldata terms) external returns (uint256 poolId) {
         return _open(terms, abi.encode(terms));
     }
@@ -109,24 +155,21 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         IEvidenceBacking bonds,
         uint16 maxBondPercent
     ) external returns (uint256 poolId) {
-        if (maxBondPercent == 0) revert Pools_NoLimit();
-        // a contract of the opener could say whenever it likes how much can be sold
-        address registry = address(products.registry());
-        (bool isBehindEvidence, ) = IAccessManager(IAccessManaged(registry).authority()).canCall(
-            address(bonds),
-            registry,
-            IOracleCommittee.announceConfiguration.selector
-        );
-        if (!isBehindEvidence || address(bonds.asset()) != address(terms.asset))
-            revert Pools_OtherBonds(address(bonds));
         poolId = _open(terms, abi.encode(terms, bonds, maxBondPercent));
-        (_pools[poolId].bonds, _pools[poolId].maxBondPercent) = (bonds, maxBondPercent);
+        _limit(_pools[poolId], bonds, maxBondPercent);
+    }
+
+    /// @inheritdoc ICoverPools
+    function accept(uint256 poolId) external {
+        Pool storage pool = _managed(poolId);
+        if (!pool.awaitsConsent) return;
+        pool.awaitsConsent = false;
+        emit PoolAccepted(poolId, _msgSender());
     }
 
     /// @inheritdoc ICoverPools
     function end(uint256 poolId) external {
-        Pool storage pool = _pools[poolId];
-        if (pool.manager != _msgSender()) revert Pools_NotManager(poolId, _msgSender());
+        Pool storage pool = _managed(poolId);
         uint40 now_ = uint40(block.timestamp);
         if (now_ >= pool.endsAt) revert Pools_Ended(poolId, pool.endsAt);
         if (now_ < pool.startsAt) pool.startsAt = now_;
@@ -135,10 +178,7 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
     }
 
     /// @inheritdoc ICoverPools
-    function setBook(uint256 poolId) external {
-        Pool storage pool = _pools[poolId];
-        if (pool.maxBondPercent != 0 && pool.bonds.isBook(_msgSender())) pool.book = IDisputeBacking(_msgSender());
-    }
+    function setBook(uint256 poolId) external {}
 
     // ———————————————————————————————————————— capital ————————————————————————————————————————
 
@@ -168,27 +208,23 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         uint256 coverAssets,
         address holder
     ) external nonReentrant returns (uint256 premiumAssets) {
-        uint256 poolId = coverId & ~INDEX_MASK;
-        Pool storage pool = _pools[poolId];
-        Cover storage cover = _covers[coverId];
-        uint256 until = _soldUntil(cover);
-        if (until > pool.endsAt) until = pool.endsAt;
-        if (block.timestamp < pool.startsAt || block.timestamp >= until)
-            revert Pools_NotOnSale(coverId, pool.startsAt, until);
-        if (pool.isManagerSeller && _msgSender() != pool.manager) revert Pools_NotManager(poolId, _msgSender());
+        premiumAssets = _issue(coverId, coverAssets, holder);
+        _sell(coverId, coverAssets, premiumAssets);
+    }
 
-        premiumAssets = PoolShares.premiumOf(coverAssets, cover.premiumPpm);
-        uint256 sold = cover.soldAssets + coverAssets;
-        uint256 max = ((uint256(pool.juniorAssets) + pool.seniorAssets) * cover.maxBps) / ONE_BPS;
-        if (sold > max) revert Pools_SoldOut(coverId, sold, max);
-        uint256 left = _leftOf(pool);
-        if (coverAssets > left) revert Pools_SoldOut(coverId, coverAssets, left);
-        pool.freeAssets -= uint128(coverAssets);
-        _insuredPlusOne[pool.asset] += coverAssets;
-        (cover.soldAssets, cover.premiumAssets) = (sold.toUint96(), (cover.premiumAssets + premiumAssets).toUint96());
-        emit CoverBought(coverId, holder, _msgSender(), coverAssets, premiumAssets);
-        _move(address(0), holder, coverId, coverAssets);
-        _receive(pool.asset, premiumAssets);
+    /// @inheritdoc ICoverPools
+    function buyMany(
+        uint256 coverId,
+        uint256[] calldata coverAssets,
+        address[] calldata holders
+    ) external nonReentrant returns (uint256 premiumAssets) {
+        if (coverAssets.length != holders.length) revert Pools_LengthMismatch(holders.length, coverAssets.length);
+        uint256 total;
+        for (uint256 i = 0; i < holders.length; ++i) {
+            total += coverAssets[i];
+            premiumAssets += _issue(coverId, coverAssets[i], holders[i]);
+        }
+        _sell(coverId, total, premiumAssets);
     }
 
     /// @inheritdoc ICoverPools
@@ -202,54 +238,55 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         if (block.timestamp >= until || cover.cancelFeeBps >= ONE_BPS) revert Pools_NotCancellable(coverId, until);
         _move(_msgSender(), address(0), coverId, coverAssets);
         (uint256 sold, uint256 premium) = (cover.soldAssets, cover.premiumAssets);
-        uint256 paid = (premium * coverAssets) / sold;
-        refundAssets = (paid * (ONE_BPS - cover.cancelFeeBps)) / ONE_BPS;
-        (cover.soldAssets, cover.premiumAssets) = (uint96(sold - coverAssets), uint96(premium - paid));
+        uint256 subsidised = _subsidisedOf(coverId, cover);
+        uint256 keptBps = ONE_BPS - cover.cancelFeeBps;
+        // each party's part is rounded by itself, so that neither is paid from the other's
+        uint256 paid = ((premium - subsidised) * coverAssets) / sold;
+        refundAssets = (paid * keptBps) / ONE_BPS;
+        uint256 fee = paid - refundAssets;
         emit CoverCancelled(coverId, _msgSender(), coverAssets, refundAssets);
-        Pool storage pool = _pools[coverId & ~INDEX_MASK];
-        _free(pool, coverAssets, coverAssets, paid - refundAssets);
-        pool.asset.safeTransfer(to, refundAssets);
+        if (subsidised != 0) {
+            uint256 sponsored = (subsidised * coverAssets) / sold;
+            uint256 returned = (sponsored * keptBps) / ONE_BPS;
+            _subsidies[coverId].paidAssets -= uint96(sponsored);
+            _addBudget(coverId, returned);
+            emit SubsidyCancelled(coverId, sponsored, returned);
+            (paid, fee) = (paid + sponsored, fee + sponsored - returned);
+        }
+        (cover.soldAssets, cover.premiumAssets) = (uint96(sold - coverAssets), uint96(premium - paid));
+        _free(coverId, coverAssets, coverAssets, fee);
+        _poolOf(coverId).asset.safeTransfer(to, refundAssets);
     }
 
     /// @inheritdoc ICoverPools
     function settle(uint256 coverId, Pack[] calldata packs) external {
         Cover storage cover = _covers[coverId];
         if (cover.status != CoverStatus.Open) revert Pools_NotOpen(coverId, cover.status);
-        Answer memory answer = products.answerOf(
-            cover.productId,
-            cover.from,
-            cover.to,
-            _pools[coverId & ~INDEX_MASK].pausedSeconds,
-            packs
-        );
-        if (!answer.isOver && !products.productOf(cover.productId).paysAnyReading)
-            _backDisputed(coverId, cover, answer);
-        if (answer.hasReading) {
-            // the highest payout counts, so the order of readings has no effect
-            if (answer.payoutWad > cover.payoutWad) cover.payoutWad = answer.payoutWad;
-            cover.hasReading = true;
-            emit ReadingCounted(coverId, answer.aepId, answer.value, cover.payoutWad);
-        }
-        if (!answer.isOver) return;
-        uint256 sold = cover.soldAssets;
-        if (cover.hasReading) {
-            uint256 paid = PoolShares.payoutOf(sold, cover.payoutWad);
-            _close(coverId, cover, CoverStatus.Paid, sold - paid, cover.premiumAssets);
+        Outcome memory outcome = products.progressOf(queryOf(coverId), packs);
+        if (ProductId.unwrap(outcome.insteadId) != 0) {
+            (cover.productId, cover.minDeadline) = (outcome.insteadId, outcome.insteadDeadline);
+            emit ProductReplaced(coverId, outcome.insteadId);
             return;
         }
-        ProductId insteadId = products.productOf(cover.productId).insteadId;
-        if (ProductId.unwrap(insteadId) == 0) {
-            _close(coverId, cover, CoverStatus.Refunded, sold, 0);
-        } else {
-            cover.productId = insteadId;
-            emit ProductReplaced(coverId, insteadId);
+        // INV-POOL-10: a payout never falls, so the order of settlements has no effect
+        if (outcome.payoutWad > cover.payoutWad) {
+            if (outcome.isDisputed) _countDisputed(coverId, cover, outcome);
+            cover.payoutWad = outcome.payoutWad;
+        } else if (!outcome.isOver && !outcome.isPartial) {
+            revert ICoverProducts.Products_TooEarly(cover.productId, cover.from, cover.to);
         }
+        for (uint256 i = 0; i < outcome.readings.length; ++i) {
+            if (AepId.unwrap(outcome.readings[i].aepId) == 0) continue;
+            cover.hasReading = true;
+            emit ReadingCounted(coverId, outcome.readings[i].aepId, outcome.readings[i].value, cover.payoutWad);
+        }
+        if (outcome.isOver) _close(coverId, cover, outcome.refundWad);
     }
 
     /// @inheritdoc ICoverPools
     function refund(uint256 coverId, uint256 assets) external nonReentrant {
-        _closedCover(coverId);
-        Pool storage pool = _pools[coverId & ~INDEX_MASK];
+        if (_covers[coverId].payoutWad == 0) _closedCover(coverId);
+        Pool storage pool = _poolOf(coverId);
         pool.freeAssets += assets.toUint96();
         pool.refundedAssets += uint128(assets);
         emit PoolRefunded(coverId, _msgSender(), assets);
@@ -259,10 +296,38 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
     /// @inheritdoc ISharedCovers
     function compensate(uint256 coverId, uint256 assets) external nonReentrant {
         Cover storage cover = _closedCover(coverId);
-        cover.isCompensated = true;
+        cover.hasExtra = true;
         cover.compensationAssets += assets.toUint96();
         emit CoverCompensated(coverId, _msgSender(), assets);
-        _receive(_pools[coverId & ~INDEX_MASK].asset, assets);
+        _receive(_poolOf(coverId).asset, assets);
+    }
+
+    // ———————————————————————————————————————— subsidies ———————————————————————————————————————
+
+    /// @inheritdoc ICoverPools
+    function fundSubsidy(uint256 coverId, address seller, uint256 assets) external nonReentrant {
+        Subsidy storage subsidy = _subsidies[coverId];
+        if (_msgSender() != subsidy.sponsor) revert Pools_NotSponsor(coverId, _msgSender());
+        subsidy.seller = seller;
+        // the sum stays within 96 bits, so that no refund to the budget can fail
+        (assets + subsidy.budgetAssets + subsidy.paidAssets).toUint96();
+        _addBudget(coverId, assets);
+        emit SubsidyFunded(coverId, seller, assets);
+        _receive(_poolOf(coverId).asset, assets);
+    }
+
+    /// @inheritdoc ICoverPools
+    function withdrawSubsidy(uint256 coverId, address to) external nonReentrant returns (uint256 assets) {
+        Subsidy storage subsidy = _subsidies[coverId];
+        Pool storage pool = _poolOf(coverId);
+        bool isOnSale = block.timestamp < Math.min(_soldUntil(_covers[coverId]), pool.endsAt);
+        if (_msgSender() != subsidy.sponsor && (isOnSale || to != subsidy.sponsor))
+            revert Pools_NotSponsor(coverId, _msgSender());
+        assets = subsidy.budgetAssets;
+        if (assets == 0) revert Pools_NothingToCollect(coverId, subsidy.sponsor);
+        subsidy.budgetAssets = 0;
+        emit SubsidyWithdrawn(coverId, to, assets);
+        pool.asset.safeTransfer(to, assets);
     }
 
     // ———————————————————————————————————————— payments ————————————————————————————————————————
@@ -277,7 +342,7 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         if (credit != 0) _credits[id][account] = 0;
         _creditedPerUnit[id][account] = perUnit;
         emit Collected(id, account, to, assets);
-        _pools[id & ~INDEX_MASK].asset.safeTransfer(to, assets);
+        _poolOf(id).asset.safeTransfer(to, assets);
     }
 
     /// @inheritdoc ICoverPools
@@ -291,17 +356,7 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
 
     /// @notice A token's name and decimals for wallets, as a data URI of JSON.
     function uri(uint256 id) public view override returns (string memory) {
-        uint256 index = id & INDEX_MASK;
-        string memory kind =
-            index == JUNIOR
-                ? "junior capital"
-                : index == SENIOR
-                    ? "senior capital"
-                    : "cover";
-        uint8 decimals = IERC20Metadata(address(_pools[id - index].asset)).decimals();
-        // solhint-disable-next-line quotes
-        bytes memory json = abi.encodePacked('{"name":"Nexus ', kind, '","decimals":', Strings.toString(decimals), "}");
-        return string.concat("data:application/json;base64,", Base64.encode(json));
+        return PoolMetadata(address(products)).tokenUri(IERC20Metadata(address(_poolOf(id).asset)), uint16(id));
     }
 
     /// @inheritdoc ICoverPools
@@ -377,7 +432,41 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
             });
     }
 
+    /// @inheritdoc ICoverPools
+    function poolLedgerOf(uint256 poolId) external view returns (PoolLedger memory) {
+        Pool storage pool = _pools[poolId];
+        return PoolLedger(pool.awaitsConsent, pool.paysDuringDispute, pool.shareBps, pool.sharedAssets);
+    }
+
+    /// @inheritdoc ICoverPools
+    function coverLedgerOf(uint256 coverId) external view returns (CoverLedger memory) {
+        return CoverLedger(_covers[coverId].refundWad, _covers[coverId].disputedAssets, _subsidies[coverId]);
+    }
+
+    /// @inheritdoc ICoverPools
+    function queryOf(uint256 coverId) public view returns (Query memory query) {
+        (Pool storage pool, Cover storage cover) = (_poolOf(coverId), _covers[coverId]);
+        (query.productId, query.from, query.to) = (cover.productId, cover.from, cover.to);
+        (query.pausedSeconds, query.minDeadline) = (pool.pausedSeconds, cover.minDeadline);
+        query.countsDisputed = pool.paysDuringDispute;
+    }
+
+    /// @inheritdoc ICoverPools
+    function version() external pure returns (uint256) {
+        return 2;
+    }
+
     // ————————————————————————————————————————————————————————————————————————————————————————————————
+
+    /// @param id any token of the pool
+    function _poolOf(uint256 id) private view returns (Pool storage) {
+        return _pools[id & ~INDEX_MASK];
+    }
+
+    function _managed(uint256 poolId) private view returns (Pool storage pool) {
+        pool = _pools[poolId];
+        if (pool.manager != _msgSender()) revert Pools_NotManager(poolId, _msgSender());
+    }
 
     function _idOf(bytes memory text) private pure returns (uint256 poolId) {
         return uint256(keccak256(text)) & ~INDEX_MASK;
@@ -392,7 +481,7 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         for (uint256 i = 0; i < terms.offers.length; ++i) {
             Offer calldata offer = terms.offers[i];
             if (offer.from >= offer.to) revert Pools_EmptyWindow(offer.from, offer.to);
-            products.productOf(offer.productId); // reverts if unknown
+            products.requireOffer(offer.productId, offer.from, offer.to);
             Cover storage cover = _covers[poolId + FIRST_COVER + i];
             (cover.from, cover.to, cover.waitingSeconds) = (offer.from, offer.to, offer.waitingSeconds);
             (cover.premiumPpm, cover.cancelFeeBps, cover.maxBps) = (offer.premiumPpm, offer.cancelFeeBps, offer.maxBps);
@@ -406,6 +495,70 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         if (_insuredPlusOne[terms.asset] == 0) _insuredPlusOne[terms.asset] = 1;
         pool.pausedSeconds = uint40(block.timestamp) - products.registry().runningTime();
         emit PoolOpened(poolId, address(terms.asset), terms.manager, text);
+        if (terms.manager == _msgSender()) emit PoolAccepted(poolId, terms.manager);
+        else pool.awaitsConsent = terms.manager != address(0);
+    }
+
+    function _limit(Pool storage pool, IEvidenceBacking bonds, uint16 maxBondPercent) private {
+        if (maxBondPercent == 0) revert Pools_NoLimit();
+        // a contract of the opener could say whenever it likes how much can be sold
+        if (!products.announcesCommittees(address(bonds)) || address(bonds.asset()) != address(pool.asset))
+            revert Pools_OtherBonds(address(bonds));
+        (pool.bonds, pool.maxBondPercent) = (bonds, maxBondPercent);
+    }
+
+    /// @dev Gives a holder the units of a purchase. `_sell` must follow.
+    function _issue(uint256 coverId, uint256 coverAssets, address holder) private returns (uint256 premiumAssets) {
+        premiumAssets = PoolShares.premiumOf(coverAssets, _covers[coverId].premiumPpm);
+        emit CoverBought(coverId, holder, _msgSender(), coverAssets, premiumAssets);
+        _move(address(0), holder, coverId, coverAssets);
+    }
+
+    /// @dev Checks a sale, locks its sum insured, and takes its premium.
+    function _sell(uint256 coverId, uint256 coverAssets, uint256 premiumAssets) private {
+        uint256 poolId = coverId & ~INDEX_MASK;
+        (Pool storage pool, Cover storage cover) = (_pools[poolId], _covers[coverId]);
+        uint256 until = Math.min(_soldUntil(cover), pool.endsAt);
+        if (block.timestamp < pool.startsAt || block.timestamp >= until)
+            revert Pools_NotOnSale(coverId, pool.startsAt, until);
+        if (pool.isManagerSeller) _managed(poolId);
+        if (pool.awaitsConsent && _msgSender() != pool.manager) revert Pools_NotAccepted(poolId, pool.manager);
+        products.requireOnSale(cover.productId);
+
+        uint256 sold = cover.soldAssets + coverAssets;
+        uint256 max = ((uint256(pool.juniorAssets) + pool.seniorAssets) * cover.maxBps) / ONE_BPS;
+        if (sold > max) revert Pools_SoldOut(coverId, sold, max);
+        uint256 left = _leftOf(pool);
+        if (coverAssets > left) revert Pools_SoldOut(coverId, coverAssets, left);
+        pool.freeAssets -= uint128(coverAssets);
+        _insuredPlusOne[pool.asset] += coverAssets;
+        (cover.soldAssets, cover.premiumAssets) = (sold.toUint96(), (cover.premiumAssets + premiumAssets).toUint96());
+        if (cover.isSubsidised) premiumAssets -= _spendBudget(coverId, premiumAssets);
+        _receive(pool.asset, premiumAssets);
+    }
+
+    function _spendBudget(uint256 coverId, uint256 premiumAssets) private returns (uint256 assets) {
+        Subsidy storage subsidy = _subsidies[coverId];
+        if (_msgSender() != subsidy.seller) revert Pools_NotSeller(coverId, _msgSender());
+        assets = (premiumAssets * subsidy.bps) / ONE_BPS;
+        if (assets > subsidy.budgetAssets) revert Pools_BudgetSpent(coverId, assets, subsidy.budgetAssets);
+        subsidy.budgetAssets -= uint96(assets);
+        subsidy.paidAssets += uint96(assets);
+        emit SubsidySpent(coverId, assets);
+    }
+
+    function _addBudget(uint256 coverId, uint256 assets) private {
+        _subsidies[coverId].budgetAssets += uint96(assets);
+    }
+
+    /// @dev The sponsor's part of a cover's premium.
+    function _subsidisedOf(uint256 coverId, Cover storage cover) private view returns (uint256) {
+        return cover.isSubsidised ? _subsidies[coverId].paidAssets : 0;
+    }
+
+    /// @dev The holders' part of the premium that went back, rounded down.
+    function _refundOf(uint256 coverId, Cover storage cover) private view returns (uint256) {
+        return ((cover.premiumAssets - _subsidisedOf(coverId, cover)) * cover.refundWad) / 1e18;
     }
 
     /// @dev INV-POOL-9: payouts count too, because their evidence can still be proved false. Refunds make no room: anyone can give one.
@@ -418,20 +571,15 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         return Math.min(left, Math.saturatingSub(max, taken));
     }
 
-    /// @dev INV-POOL-10: reverts unless bonds cover what this disputed reading adds. The holders keep it also if no evidence ever counts, and then
-    /// get no premium back: so it must be more than the premium.
-    function _backDisputed(uint256 coverId, Cover storage cover, Answer memory answer) private {
-        uint256 poolId = coverId & ~INDEX_MASK;
-        Pool storage pool = _pools[poolId];
-        uint256 due = PoolShares.payoutOf(cover.soldAssets, answer.payoutWad);
-        uint256 assets = Math.saturatingSub(due, PoolShares.payoutOf(cover.soldAssets, cover.payoutWad));
-        if (
-            address(pool.book) == address(0) ||
-            assets == 0 ||
-            due <= cover.premiumAssets ||
-            !pool.book.backDisputed(poolId, cover.to, pool.bonds, assets)
-        ) revert ICoverProducts.Products_TooEarly(cover.productId, cover.from, cover.to);
-        emit PaidDuringDispute(coverId, answer.aepId, assets);
+    function _countDisputed(uint256 coverId, Cover storage cover, Outcome memory outcome) private {
+        uint256 sold = cover.soldAssets;
+        uint256 assets = PoolShares.payoutOf(sold, outcome.payoutWad) - PoolShares.payoutOf(sold, cover.payoutWad);
+        cover.disputedAssets += uint96(assets);
+        emit PaidDuringDispute(
+            coverId,
+            outcome.readings.length == 1 ? outcome.readings[0].aepId : AepId.wrap(0),
+            assets
+        );
     }
 
     function _closedCover(uint256 coverId) private view returns (Cover storage cover) {
@@ -439,14 +587,34 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         if (cover.status == CoverStatus.Open) revert Pools_NotClosed(coverId);
     }
 
-    function _close(uint256 coverId, Cover storage cover, CoverStatus status, uint256 freed, uint256 earned) private {
+    function _close(uint256 coverId, Cover storage cover, uint64 refundWad) private {
+        CoverStatus status = refundWad == 1e18 && cover.payoutWad == 0 ? CoverStatus.Refunded : CoverStatus.Paid;
         cover.status = status;
+        (uint256 sold, uint256 premium) = (cover.soldAssets, cover.premiumAssets);
+        if (refundWad != 0) {
+            (cover.hasExtra, cover.refundWad) = (true, refundWad);
+            uint256 toHolders = _refundOf(coverId, cover);
+            uint256 toSponsor = (_subsidisedOf(coverId, cover) * refundWad) / 1e18;
+            if (toSponsor != 0) _addBudget(coverId, toSponsor);
+            emit PremiumRefunded(coverId, refundWad, toHolders, toSponsor);
+            premium -= toHolders + toSponsor;
+        }
+        uint256 freed = sold - PoolShares.payoutOf(sold, cover.payoutWad);
+        uint256 earned = _free(coverId, sold, freed, premium);
         emit CoverClosed(coverId, status, freed, earned);
-        _free(_pools[coverId & ~INDEX_MASK], cover.soldAssets, freed, earned);
     }
 
     /// @param insured the sum insured that ends; `freed` of it was not paid
-    function _free(Pool storage pool, uint256 insured, uint256 freed, uint256 earned) private {
+    /// @param premium what is earned now
+    /// @return earned the depositors' part of it. The premium shares' part is rounded down
+    function _free(uint256 coverId, uint256 insured, uint256 freed, uint256 premium) private returns (uint256 earned) {
+        Pool storage pool = _poolOf(coverId);
+        uint256 shared = (premium * pool.shareBps) / ONE_BPS;
+        if (shared != 0) {
+            pool.sharedAssets += uint128(shared);
+            emit PremiumShared(coverId, shared);
+        }
+        earned = premium - shared;
         // all pools of the asset share this total, so it must never make a call fail
         _insuredPlusOne[pool.asset] = Math.saturatingSub(_insuredPlusOne[pool.asset], insured);
         pool.freeAssets += uint128(freed + earned);
@@ -461,10 +629,10 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
     /// @dev The amount given to each unit of a token so far. It never falls, and is 0 while units are made or destroyed.
     function _perUnitOf(uint256 id) private view returns (uint256) {
         uint256 index = id & INDEX_MASK;
+        if (index == SHARES) return PoolShares.perUnit(_poolOf(id).sharedAssets, _poolOf(id).shareBps);
         if (index >= FIRST_COVER) {
             Cover storage cover = _covers[id];
-            uint256 more = cover.isCompensated ? cover.compensationAssets : 0;
-            if (cover.status == CoverStatus.Refunded) more += cover.premiumAssets;
+            uint256 more = cover.hasExtra ? cover.compensationAssets + _refundOf(id, cover) : 0;
             return
                 PoolShares.perUnit(cover.payoutWad, 1e18) +
                 (more == 0 ? 0 : PoolShares.perUnit(more, cover.soldAssets));
@@ -494,9 +662,11 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         _creditedPerUnit[id][account] = perUnit;
     }
 
-    /// @dev Units take along only what they are given later.
+    /// @dev Units take along only what they are given later. So a deposit that is being paid out would look worth more than it is.
     function _update(address from, address to, uint256[] memory ids, uint256[] memory values) internal override {
         for (uint256 i = 0; i < ids.length; ++i) {
+            if (ids[i] & INDEX_MASK <= SENIOR && from != address(0) && block.timestamp >= _poolOf(ids[i]).endsAt)
+                revert Pools_NotTransferable(ids[i], _poolOf(ids[i]).endsAt);
             _credit(ids[i], from);
             _credit(ids[i], to);
         }

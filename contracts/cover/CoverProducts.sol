@@ -1,50 +1,92 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.35;
 
-import {CountedEvidence, Reading, Verdict} from "../capital/covers/CountedEvidence.sol";
-import {EvidenceGrade, ITermsStore, Terms} from "../capital/ITermsStore.sol";
-import {PayoutFormula} from "../capital/PayoutFormula.sol";
-import {AepId, Anchor, AnchorFlags, AnchorState, FeedId} from "../evidence/IEvidenceRegistry.sol";
+import {IAccessManaged} from "@openzeppelin/contracts/access/manager/IAccessManaged.sol";
+import {IAccessManager} from "@openzeppelin/contracts/access/manager/IAccessManager.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+
+import {ITermsStore} from "../capital/ITermsStore.sol";
+import {AepId} from "../evidence/IEvidenceRegistry.sol";
+import {IOracleCommittee} from "../evidence/IOracleCommittee.sol";
 import {IWindowHistory, Pack} from "../evidence/IWindowHistory.sol";
-import {Answer, ICoverProducts, Product, ProductId} from "./ICoverProducts.sol";
+import {IFalseEvidence} from "../interfaces/IFalseEvidence.sol";
+import {BasketMath} from "./BasketMath.sol";
+import {CountedEvidence, Reading, Rules} from "./CountedEvidence.sol";
+import {ICoverPools} from "./ICoverPools.sol";
+import {Answer, Basket, Combine, Counted, ICoverProducts, Outcome, Part, ProductId, Query} from "./ICoverProducts.sol";
+import {PoolMetadata} from "./PoolMetadata.sol";
+import {ProductCatalogue} from "./ProductCatalogue.sol";
+import {Cursor, ProductEvidence} from "./ProductEvidence.sol";
 
 /// @title Insurance products, and their payouts on evidence
-contract CoverProducts is ICoverProducts {
-    uint256 private constant MIN_REPORT_SECONDS = 30 days;
-    /// @dev The longest dispute, and two weeks to settle on what it upheld.
-    uint256 private constant SETTLING_SECONDS = 28 days + 14 days;
+contract CoverProducts is ProductCatalogue, PoolMetadata {
+    /// @dev Pauses, disputes and a missing committee delay a deadline by at most this.
+    uint256 private constant MAX_DELAY_SECONDS = 180 days;
+    /// @dev The least time that a fallback has after the deadline of the product that it replaces.
+    uint256 private constant FALLBACK_SECONDS = 30 days;
 
-    /// @inheritdoc ICoverProducts
-    IWindowHistory public immutable registry;
-    /// @inheritdoc ICoverProducts
-    ITermsStore public immutable termsStore;
     uint256 private immutable _challengeSeconds;
 
-    mapping(ProductId => Product) private _products;
+    /// @inheritdoc ICoverProducts
+    IFalseEvidence public bonds;
 
-    constructor(IWindowHistory registry_, ITermsStore termsStore_) {
-        (registry, termsStore) = (registry_, termsStore_);
+    constructor(IWindowHistory registry_, ITermsStore termsStore_) ProductCatalogue(registry_, termsStore_) {
         _challengeSeconds = registry_.challengeSeconds();
     }
 
     /// @inheritdoc ICoverProducts
-    function publish(Product calldata product) external returns (ProductId productId) {
-        productId = ProductId.wrap(keccak256(abi.encode(product)));
-        if (_products[productId].minEql != 0) return productId;
-        termsStore.feedPublishedIn(product.feedId); // reverts if unknown, as the next one
-        termsStore.formulaOf(product.formulaId);
-        if (ProductId.unwrap(product.insteadId) != 0) productOf(product.insteadId);
-        if (product.minEql == 0 || product.minEql > 4) revert Products_EqlOutOfRange(product.minEql);
-        if (product.reportSeconds < MIN_REPORT_SECONDS)
-            revert Products_ReportTooShort(product.reportSeconds, MIN_REPORT_SECONDS);
-        _products[productId] = product;
-        emit ProductPublished(productId, product.feedId, abi.encode(product));
+    /// @dev Books are fixed when bonds are deployed, so bonds that are older than this contract cannot be passed off as its own.
+    function setBonds(address bonds_, address book) external {
+        if (address(bonds) != address(0)) return;
+        if (
+            !announcesCommittees(bonds_) ||
+            !IFalseEvidence(bonds_).isBook(book) ||
+            address(ICoverPools(book).products()) != address(this)
+        ) revert Products_OtherBonds(bonds_);
+        bonds = IFalseEvidence(bonds_);
+        emit BondsSet(bonds_);
     }
 
     /// @inheritdoc ICoverProducts
-    function productOf(ProductId productId) public view returns (Product memory product) {
-        product = _products[productId];
-        if (product.minEql == 0) revert Products_Unknown(productId);
+    function announcesCommittees(address account) public view returns (bool canAnnounce) {
+        (canAnnounce, ) = IAccessManager(IAccessManaged(address(registry)).authority()).canCall(
+            account,
+            address(registry),
+            IOracleCommittee.announceConfiguration.selector
+        );
+    }
+
+    /// @inheritdoc ICoverProducts
+    function outcomeOf(Query calldata query, Pack[] calldata packs) external view returns (Outcome memory) {
+        Basket memory basket = basketOf(query.productId);
+        return _readBasket(query, basket.parts.length == 0 ? _asBasket(query) : basket, packs);
+    }
+
+    /// @inheritdoc ICoverProducts
+    function progressOf(Query memory query, Pack[] calldata packs) public view returns (Outcome memory outcome) {
+        Basket memory basket = basketOf(query.productId);
+        if (basket.parts.length != 0) return _readBasket(query, basket, packs);
+
+        basket = _asBasket(query);
+        Part memory part = basket.parts[0];
+        Rules memory rules = _rulesOf(query, part, query.minDeadline);
+        Reading[] memory readings = new Reading[](1);
+        if (rules.product.paysAnyReading && rules.runningTime < rules.deadline && block.timestamp < rules.cutoffAt) {
+            if (packs.length == 0) revert Products_TooEarly(part.productId, part.from, part.to);
+            readings[0] = ProductEvidence.readChosen(rules, part, windowsOf(part.productId), packs);
+            outcome = _outcomeOf(basket, readings);
+            outcome.isPartial = true;
+            return outcome;
+        }
+        Cursor memory cursor;
+        readings[0] = ProductEvidence.readHistory(rules, part, windowsOf(part.productId), packs, cursor, true);
+        if (_isMissing(readings[0]) && ProductId.unwrap(rules.product.insteadId) != 0) {
+            outcome.insteadId = rules.product.insteadId;
+            outcome.insteadDeadline = uint40(Math.min(readings[0].deadline + FALLBACK_SECONDS, type(uint40).max));
+            return outcome;
+        }
+        _requireNoMore(packs, cursor);
+        return _outcomeOf(basket, readings);
     }
 
     /// @inheritdoc ICoverProducts
@@ -55,67 +97,110 @@ contract CoverProducts is ICoverProducts {
         uint40 pausedSeconds,
         Pack[] calldata packs
     ) external view returns (Answer memory answer) {
-        Product memory product = productOf(productId);
-        uint256 deadline = uint256(to) + product.reportSeconds - pausedSeconds; // on the registry's running time
-        if (product.paysAnyReading) {
-            answer.isOver = registry.runningTime() >= deadline + _challengeSeconds + SETTLING_SECONDS;
-            if (answer.isOver) return answer;
-            if (packs.length == 0) revert Products_TooEarly(productId, from, to);
-            _readHighest(answer, productId, product, from, to, packs);
-        } else {
-            Terms memory terms;
-            (terms.feedId, terms.from, terms.to, terms.minEql) = (product.feedId, from, to, product.minEql);
-            terms.evidence = product.acceptsProvisional ? EvidenceGrade.Provisional : EvidenceGrade.Final;
-            Reading memory reading = CountedEvidence.read(registry, _challengeSeconds, terms, deadline, packs);
-            answer.isOver = reading.verdict == Verdict.Counts || reading.verdict == Verdict.None;
-            if (!answer.isOver) {
-                // bonds cannot pay a pool back once another product counts
-                if (ProductId.unwrap(product.insteadId) == 0) reading = _readDisputed(terms, deadline, packs);
-                if (reading.verdict != Verdict.Counts) revert Products_TooEarly(productId, from, to);
+        productOf(productId); // a basket has no single reading
+        Query memory query;
+        (query.productId, query.from, query.to, query.pausedSeconds) = (productId, from, to, pausedSeconds);
+        Outcome memory outcome = progressOf(query, packs);
+        answer.isOver = outcome.isOver || ProductId.unwrap(outcome.insteadId) != 0;
+        answer.hasReading = outcome.readings.length != 0 && AepId.unwrap(outcome.readings[0].aepId) != 0;
+        if (!answer.isOver && !answer.hasReading) revert Products_TooEarly(productId, from, to);
+        if (!answer.hasReading) return answer;
+        (answer.aepId, answer.value) = (outcome.readings[0].aepId, outcome.readings[0].value);
+        answer.payoutWad = outcome.payoutWad;
+    }
+
+    function _readBasket(
+        Query memory query,
+        Basket memory basket,
+        Pack[] calldata packs
+    ) private view returns (Outcome memory outcome) {
+        Cursor memory cursor;
+        Reading[] memory readings = new Reading[](basket.parts.length);
+        bool hasFalseAep;
+        for (uint256 i = 0; i < readings.length; ++i) {
+            readings[i] = _readPart(query, basket.parts[i], packs, cursor);
+            if (readings[i].hasFalseAep) hasFalseAep = true;
+        }
+        _requireNoMore(packs, cursor);
+        outcome = _outcomeOf(basket, readings);
+        if (hasFalseAep) outcome.replaceBy = CountedEvidence.replaceBy(_bondsOf(query), query.falseAep);
+    }
+
+    /// @dev The reading of the first product, along its fallbacks, whose evidence is not missing for good.
+    function _readPart(
+        Query memory query,
+        Part memory part,
+        Pack[] calldata packs,
+        Cursor memory cursor
+    ) private view returns (Reading memory reading) {
+        uint256 minDeadline = query.minDeadline;
+        bool isNeeded = true;
+        do {
+            Rules memory rules = _rulesOf(query, part, minDeadline);
+            Reading memory one = ProductEvidence.readHistory(
+                rules,
+                part,
+                windowsOf(part.productId),
+                packs,
+                cursor,
+                isNeeded
+            );
+            if (isNeeded) {
+                if (reading.hasFalseAep) one.hasFalseAep = true;
+                (reading, isNeeded, minDeadline) = (one, _isMissing(one), one.deadline + FALLBACK_SECONDS);
             }
-            if (reading.verdict == Verdict.Counts) _take(answer, product, reading.aepId, reading.value);
+            part.productId = rules.product.insteadId;
+        } while (ProductId.unwrap(part.productId) != 0);
+    }
+
+    function _rulesOf(
+        Query memory query,
+        Part memory part,
+        uint256 minDeadline
+    ) private view returns (Rules memory rules) {
+        rules.product = productOf(part.productId);
+        (rules.formulaHeader, rules.formulaWords) = termsStore.formulaOf(rules.product.formulaId);
+        (rules.registry, rules.bonds) = (registry, _bondsOf(query));
+        (rules.challengeSeconds, rules.runningTime) = (_challengeSeconds, registry.runningTime());
+        (rules.countsDisputed, rules.falseAep) = (query.countsDisputed, query.falseAep);
+        uint256 dueAt = uint256(part.to) + rules.product.reportSeconds;
+        rules.deadline = Math.max(Math.saturatingSub(dueAt, query.pausedSeconds), minDeadline);
+        rules.waitsUntil = rules.cutoffAt = dueAt + MAX_DELAY_SECONDS;
+        // bonds cannot wait for a distant deadline, but a period that has not ended lacks nothing
+        if (AepId.unwrap(query.falseAep) != 0 && part.to <= block.timestamp && address(rules.bonds) != address(0))
+            rules.waitsUntil = Math.min(rules.cutoffAt, CountedEvidence.replaceBy(rules.bonds, query.falseAep));
+    }
+
+    function _bondsOf(Query memory query) private view returns (IFalseEvidence) {
+        return address(query.bonds) == address(0) ? bonds : query.bonds;
+    }
+
+    function _outcomeOf(Basket memory basket, Reading[] memory readings) private pure returns (Outcome memory outcome) {
+        outcome.isOver = true;
+        outcome.readings = new Counted[](readings.length);
+        for (uint256 i = 0; i < readings.length; ++i) {
+            Reading memory reading = readings[i];
+            if (!reading.isOver) outcome.isOver = false;
+            if (AepId.unwrap(reading.openAep) != 0) outcome.openAep = reading.openAep;
+            if (!reading.hasReading) continue;
+            if (reading.isDisputed) outcome.isDisputed = true;
+            outcome.readings[i] = Counted(reading.aepId, reading.value);
         }
+        (uint256 payoutWad, uint256 refundWad) = BasketMath.combine(basket, readings);
+        outcome.payoutWad = uint64(payoutWad); // both are at most 1e18
+        if (outcome.isOver) outcome.refundWad = uint64(refundWad);
     }
 
-    /// @dev The reading that would count now if nobody had opened a brief dispute.
-    function _readDisputed(
-        Terms memory terms,
-        uint256 deadline,
-        Pack[] calldata packs
-    ) private view returns (Reading memory) {
-        uint256 upheldBefore = registry.runningTime() - _challengeSeconds + 1;
-        return CountedEvidence.readAssuming(registry, _challengeSeconds, terms, deadline, packs, upheldBefore);
+    function _asBasket(Query memory query) private pure returns (Basket memory basket) {
+        basket = Basket(Combine.Sum, 1, new Part[](1));
+        basket.parts[0] = Part(query.productId, query.from, query.to, 1);
     }
 
-    function _readHighest(
-        Answer memory answer,
-        ProductId productId,
-        Product memory product,
-        uint40 from,
-        uint40 to,
-        Pack[] calldata packs
-    ) private view {
-        for (uint256 i = 0; i < packs.length; ++i) {
-            AepId aepId = packs[i].aepId;
-            (FeedId feedId, Anchor memory anchor, AnchorState state) = registry.evidenceOf(aepId);
-            bool counts =
-                FeedId.unwrap(feedId) == FeedId.unwrap(product.feedId) &&
-                    (state == AnchorState.Final || state == AnchorState.Upheld) &&
-                    anchor.from >= from &&
-                    anchor.to <= to &&
-                    anchor.eql >= product.minEql &&
-                    (product.acceptsProvisional || anchor.flags & AnchorFlags.PROVISIONAL == 0);
-            if (!counts) revert Products_WrongReading(productId, aepId);
-            _take(answer, product, aepId, anchor.value);
-        }
+    function _isMissing(Reading memory reading) private pure returns (bool) {
+        return reading.isOver && !reading.hasReading;
     }
 
-    /// @dev Keeps the reading that pays more.
-    function _take(Answer memory answer, Product memory product, AepId aepId, int64 value) private view {
-        (uint256 header, uint256[] memory words) = termsStore.formulaOf(product.formulaId);
-        uint256 payoutWad = PayoutFormula.payoutWad(header, words, value);
-        if (answer.hasReading && payoutWad <= answer.payoutWad) return;
-        (answer.hasReading, answer.aepId, answer.value) = (true, aepId, value);
-        answer.payoutWad = uint64(payoutWad); // at most 1e18
+    function _requireNoMore(Pack[] calldata packs, Cursor memory cursor) private pure {
+        if (cursor.next != packs.length) revert Covers_WrongHistory(AepId.unwrap(packs[cursor.next].aepId), 0);
     }
 }

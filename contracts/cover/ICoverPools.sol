@@ -7,9 +7,9 @@ import {AepId} from "../evidence/IEvidenceRegistry.sol";
 import {Pack} from "../evidence/IWindowHistory.sol";
 import {IEvidenceBacking} from "../interfaces/ICompensableCovers.sol";
 import {ISharedCovers} from "../interfaces/ISharedCovers.sol";
-import {ICoverProducts, ProductId} from "./ICoverProducts.sol";
+import {ICoverProducts, ProductId, Query} from "./ICoverProducts.sol";
 
-/// @notice One window of a product, at one price.
+/// @notice One period of a product or basket, at one price.
 struct Offer {
     ProductId productId;
     uint40 from; // unix seconds, inclusive
@@ -24,7 +24,7 @@ struct Offer {
 // solhint-disable-next-line gas-struct-packing
 struct PoolTerms {
     IERC20 asset; // of capital, premiums and payouts; may be a share that earns interest
-    address manager; // can end the pool early, and nothing else
+    address manager; // the seller, who must consent, and can end the pool early; 0: there is none
     bool isManagerSeller; // only the manager buys covers, for their holders; otherwise anybody
     uint40 startsAt; // deposits until then, covers from then on
     uint8 seniorPerJunior; // senior capital can be at most this many times the junior capital; 0: there is none
@@ -32,10 +32,40 @@ struct PoolTerms {
     Offer[] offers;
 }
 
+/// @dev A label for readers. The contract treats all kinds alike.
+enum ShareKind {
+    Commission,
+    Operators,
+    Rail,
+    Author
+}
+
+/// @notice A share of the earned premium that does not go to depositors.
+struct PremiumShare {
+    address account;
+    uint16 bps;
+    ShareKind kind;
+}
+
+struct OfferDetails {
+    bytes32 documentHash; // keccak256 of the offer's public document; 0: there is none
+    address sponsor; // pays a part of every premium of this offer; 0: nobody does
+    uint16 subsidyBps; // that part
+}
+
+/// @notice The rest of a pool's terms. A pool that `open` opens has none of them.
+struct PoolDetails {
+    IEvidenceBacking bonds; // as for `openWithin`; 0 without a limit
+    uint16 maxBondPercent; // 0: no limit
+    bool paysDuringDispute;
+    PremiumShare[] shares;
+    OfferDetails[] offers; // one for each offer
+}
+
 enum CoverStatus {
     Open,
-    Paid, // the evidence counts, also if it pays nothing
-    Refunded // there was no evidence: the premium goes back
+    Paid, // evidence counts, also if it pays nothing
+    Refunded // there was no evidence and no payout: the premium goes back
 }
 
 struct PoolState {
@@ -52,11 +82,32 @@ struct PoolState {
 struct CoverState {
     Offer offer; // with the product that counts now
     CoverStatus status;
-    bool hasReading; // while it is open: of a product that pays any reading, or in a brief dispute
+    bool hasReading; // also while it is open: of an any-reading product, of a basket's part, or in a dispute
     uint64 payoutWad; // part of the sum insured that is paid, so far
     uint96 soldAssets; // sum insured of all holders
     uint96 premiumAssets; // paid for it
     uint128 compensationAssets; // for all holders, because evidence was false
+}
+
+struct PoolLedger {
+    bool awaitsConsent; // of its manager
+    bool paysDuringDispute;
+    uint16 shareBps; // all premium shares together
+    uint128 sharedAssets; // earned by them
+}
+
+struct Subsidy {
+    address sponsor;
+    uint16 bps;
+    address seller; // the only account that can buy; 0 until the sponsor has named one
+    uint96 budgetAssets; // not spent
+    uint96 paidAssets; // the sponsor's part of the cover's premium
+}
+
+struct CoverLedger {
+    uint64 refundWad; // part of the premium that went back when the cover closed
+    uint96 disputedAssets; // part of the payout that was made during a dispute
+    Subsidy subsidy;
 }
 
 /// @title Pools of capital, and the covers that they sell
@@ -69,14 +120,16 @@ struct CoverState {
 /// | until `endsAt` | wait | are bought and cancelled, each until its waiting time begins; pay as evidence becomes final |
 /// | from `endsAt` | collect what no open cover can take, and the rest as covers close | pay as evidence becomes final |
 ///
-/// The token ids of a pool: `poolId` is its junior capital, `poolId + 1` its senior capital, `poolId + 2 + i` the cover of offer i.
-/// Capital ids count deposited assets, cover ids count the sum insured.
+/// The token ids of a pool: `poolId` is its junior capital, `poolId + 1` its senior capital, `poolId + 2 + i` the cover of offer i,
+/// `poolId + 0xffff` its premium shares. Capital ids count deposited assets, cover ids the sum insured, and shares basis points.
 /// @dev Assumes a token that moves what it is told to, and balances that do not shrink by themselves: all pools of one asset share
 /// one balance. Deposits and purchases do not call `onERC1155Received`, so that every contract can hold a cover, and no foreign code
 /// runs. Transfers do.
 interface ICoverPools is ISharedCovers {
-    /// @param terms abi.encode(PoolTerms), or abi.encode(PoolTerms, bonds, maxBondPercent) if bonds limit the pool. Its hash is the pool's id
+    /// @param terms abi.encode of the arguments of `open`, `openPool` or `openWithin`, whose first word is 32, 64 or 96. Its hash is the pool's id
     event PoolOpened(uint256 indexed poolId, address indexed asset, address indexed manager, bytes terms);
+    /// @notice The manager has consented. A manager who opens the pool consents with that.
+    event PoolAccepted(uint256 indexed poolId, address indexed manager);
     event PoolEnded(uint256 indexed poolId, uint40 endsAt);
     event CoverBought(
         uint256 indexed coverId,
@@ -88,12 +141,23 @@ interface ICoverPools is ISharedCovers {
     event CoverCancelled(uint256 indexed coverId, address indexed holder, uint256 coverAssets, uint256 refundAssets);
     /// @param payoutWad part of the sum insured that all readings so far pay
     event ReadingCounted(uint256 indexed coverId, AepId indexed aepId, int64 value, uint64 payoutWad);
-    /// @notice The reading that is counted next is in a brief dispute. Operators' bonds cover the `assets` that it adds to the payout.
+    /// @notice A disputed reading is counted next, and adds `assets` to the payout.
+    /// @param aepId 0 for a basket
     event PaidDuringDispute(uint256 indexed coverId, AepId indexed aepId, uint256 assets);
     /// @notice There was no evidence, and another product counts from now on.
     event ProductReplaced(uint256 indexed coverId, ProductId indexed productId);
     /// @param freedAssets what went back to the pool, with the premium that it earned
     event CoverClosed(uint256 indexed coverId, CoverStatus status, uint256 freedAssets, uint256 earnedAssets);
+    /// @notice Precedes `CoverClosed` if a part of the premium goes back, to all holders and to the sponsor's budget.
+    event PremiumRefunded(uint256 indexed coverId, uint64 refundWad, uint256 holderAssets, uint256 sponsorAssets);
+    /// @notice The premium shares earn this part of a cancellation fee, or of the premium of a cover that closes.
+    event PremiumShared(uint256 indexed coverId, uint256 assets);
+    event SubsidyFunded(uint256 indexed coverId, address indexed seller, uint256 assets);
+    /// @notice The budget paid this part of the premium of the purchases before it.
+    event SubsidySpent(uint256 indexed coverId, uint256 assets);
+    /// @notice A cancellation takes `paidAssets` from the sponsor's part of the premium, and returns `refundAssets` to the budget.
+    event SubsidyCancelled(uint256 indexed coverId, uint256 paidAssets, uint256 refundAssets);
+    event SubsidyWithdrawn(uint256 indexed coverId, address indexed to, uint256 assets);
     event Collected(uint256 indexed id, address indexed account, address indexed to, uint256 assets);
     event PoolRefunded(uint256 indexed coverId, address indexed by, uint256 assets);
     event CoverCompensated(uint256 indexed coverId, address indexed by, uint256 assets);
@@ -115,13 +179,25 @@ interface ICoverPools is ISharedCovers {
     error Pools_NothingToCollect(uint256 id, address account);
     error Pools_NotOwner(address account, address caller);
     error Pools_TransferMismatch(uint256 expected, uint256 received);
+    error Pools_NotAccepted(uint256 poolId, address manager);
+    error Pools_LengthMismatch(uint256 expected, uint256 given);
+    /// @notice Premium shares total at most 10,000 basis points. A subsidy has 1 to 10,000, and a sponsor.
+    error Pools_BpsOutOfRange(uint256 bps);
+    error Pools_NotSponsor(uint256 coverId, address caller);
+    /// @notice Only the seller whom the sponsor named can buy this offer.
+    error Pools_NotSeller(uint256 coverId, address caller);
+    error Pools_BudgetSpent(uint256 coverId, uint256 assets, uint256 budgetAssets);
+    /// @notice Deposits cannot change hands once they are being paid out.
+    error Pools_NotTransferable(uint256 id, uint256 endsAt);
 
-    /// @notice Opens a pool. Anyone can call. The products of its offers must be published.
+    /// @notice Opens a pool. Anyone can call. The products of its offers must be published. It sells once its manager has consented.
+    function openPool(PoolTerms calldata terms, PoolDetails calldata details) external returns (uint256 poolId);
+
+    /// @notice As `openPool`, without details.
     function open(PoolTerms calldata terms) external returns (uint256 poolId);
 
     /// @notice Opens a pool whose covers can pay at most `maxBondPercent` per cent of what operators lose if they sign false evidence. So
     /// nobody who buys or backs its covers depends on disputes alone. Sales stop while they would exceed that.
-    /// Once the pool is listed, a brief dispute does not delay payouts that the bonds cover.
     /// @dev Counts the covers of this pool only. If others could fill the limit with pools of their own, they could stop its sales.
     /// @param bonds the contract that announces committees, with bonds in the token of the pool
     function openWithin(
@@ -130,29 +206,45 @@ interface ICoverPools is ISharedCovers {
         uint16 maxBondPercent
     ) external returns (uint256 poolId);
 
+    /// @notice Gives the manager's consent to be the seller of a pool that another account opened. It cannot be taken back.
+    function accept(uint256 poolId) external;
+
     /// @notice Puts capital into a pool before it starts. It stays there until the pool ends.
     /// @param id `poolId` for junior capital, `poolId + 1` for senior capital
     function deposit(uint256 id, uint256 assets, address to) external;
 
     /// @notice Buys a cover at the price of its offer.
+    /// @return premiumAssets the whole premium. The caller pays it less the subsidy, which is rounded down
     function buy(uint256 coverId, uint256 coverAssets, address holder) external returns (uint256 premiumAssets);
 
-    /// @notice Gives a cover of the caller back, as long as it could be bought, and pays the premium less the fee to `to`.
+    /// @notice As `buy` for each holder, with one payment. The subsidy is rounded once.
+    function buyMany(
+        uint256 coverId,
+        uint256[] calldata coverAssets,
+        address[] calldata holders
+    ) external returns (uint256 premiumAssets);
+
+    /// @notice Names the seller of a subsidised offer, and adds `assets` to its budget. Only for its sponsor.
+    function fundSubsidy(uint256 coverId, address seller, uint256 assets) external;
+
+    /// @notice Sends the unspent budget to `to`. The sponsor can at any time; anyone can send it to the sponsor once sales are over.
+    function withdrawSubsidy(uint256 coverId, address to) external returns (uint256 assets);
+
+    /// @notice Gives a cover of the caller back, as long as it could be bought, and pays the buyer's part of the premium, less the fee, to `to`.
     function cancel(uint256 coverId, uint256 coverAssets, address to) external returns (uint256 refundAssets);
 
     /// @notice Applies evidence to a cover, for all its holders at once. Anyone can call.
-    /// @param packs as `ICoverProducts.answerOf` takes them
+    /// @param packs as `ICoverProducts.progressOf` takes them
     function settle(uint256 coverId, Pack[] calldata packs) external;
 
     /// @notice Sends what `account` was given for its units of a token. Anyone can call; only the account and its operators can name
     /// another receiver.
     function collect(uint256 id, address account, address to) external returns (uint256 assets);
 
-    /// @notice Gives back what a pool paid too much for a closed cover. It goes to those who hold the pool's capital. Anyone can call.
+    /// @notice Gives back what a pool paid too much for a cover that is closed or has paid. It goes to those who hold the pool's capital. Anyone can call.
     function refund(uint256 coverId, uint256 assets) external;
 
-    /// @notice Records that the pool's bonds compensate it through the caller, which is then asked before each payout on disputed evidence. Has no
-    /// effect unless those bonds know the caller as a book.
+    /// @notice Has no effect. It remains for earlier callers: `paysDuringDispute` replaces it.
     function setBook(uint256 poolId) external;
 
     /// @notice Ends a pool now: no more deposits or purchases. Only for its manager.
@@ -184,6 +276,16 @@ interface ICoverPools is ISharedCovers {
     function poolOf(uint256 poolId) external view returns (PoolState memory);
 
     function coverOf(uint256 coverId) external view returns (CoverState memory);
+
+    function poolLedgerOf(uint256 poolId) external view returns (PoolLedger memory);
+
+    function coverLedgerOf(uint256 coverId) external view returns (CoverLedger memory);
+
+    /// @notice Returns what `settle` asks the products.
+    function queryOf(uint256 coverId) external view returns (Query memory);
+
+    /// @notice Returns 2. The first version lacks this function, and all that `openPool` and baskets need.
+    function version() external pure returns (uint256);
 
     function products() external view returns (ICoverProducts);
 }

@@ -4,19 +4,81 @@ pragma solidity ^0.8.35;
 import {FormulaId, ITermsStore} from "../capital/ITermsStore.sol";
 import {AepId, FeedId} from "../evidence/IEvidenceRegistry.sol";
 import {IWindowHistory, Pack} from "../evidence/IWindowHistory.sol";
+import {IFalseEvidence} from "../interfaces/IFalseEvidence.sol";
 
-/// @notice keccak256(abi.encode(product)).
+/// @notice keccak256 of abi.encode(product), abi.encode(product, windows) or abi.encode(basket).
 type ProductId is bytes32;
 
 /// @notice An insured risk, published once for all pools and buyers.
 struct Product {
     FeedId feedId;
     FormulaId formulaId; // which part of the sum insured a value pays
-    ProductId insteadId; // counts if there is no evidence; 0: the premium goes back
-    uint32 reportSeconds; // from the end of a window to the last moment at which its evidence counts; at least 30 days
+    ProductId insteadId; // the fallback: counts if there is no evidence; 0: the premium goes back
+    uint32 reportSeconds; // from the end of an offer's window to its reporting deadline; at least 30 days
     uint8 minEql; // 1…4
     bool acceptsProvisional;
-    bool paysAnyReading; // the highest payout of all readings within the window; otherwise that of the whole window
+    bool paysAnyReading; // the highest payout of its `Windows`; otherwise that of the offer's whole window
+}
+
+/// @notice The windows that count for an any-reading product. The first begins with the offer, and none ends after it.
+struct Windows {
+    uint32 lengthSeconds;
+    uint32 stepSeconds; // from the start of one to the start of the next
+}
+
+enum Combine {
+    Sum,
+    Largest,
+    Smallest
+}
+
+/// @notice A phase or place of a basket.
+struct Part {
+    ProductId productId; // not a basket
+    uint40 from; // unix seconds, inclusive
+    uint40 to; // unix seconds, exclusive
+    uint64 limit; // what its full payout is worth, in the unit of the basket's limit
+}
+
+/// @notice Several products under one limit. It is offered from the start of its first part to the end of its last.
+struct Basket {
+    Combine combine;
+    uint64 limit; // stands for the sum insured; any unit, such as cents of the design
+    Part[] parts;
+}
+
+/// @notice A cover whose evidence is to be read. `ICoverPools.queryOf` returns the one that settles a cover.
+// solhint-disable-next-line gas-struct-packing
+struct Query {
+    ProductId productId;
+    uint40 from;
+    uint40 to;
+    uint40 pausedSeconds; // of the registry, before the cover was offered: later pauses extend its deadline
+    uint40 minDeadline; // running time; for a fallback that has taken over
+    bool countsDisputed;
+    IFalseEvidence bonds; // 0: those of this contract
+    AepId falseAep; // for compensation, which waits for missing evidence only until `Outcome.replaceBy`; otherwise 0
+}
+
+/// @notice The pack that decides one part.
+struct Counted {
+    AepId aepId; // 0: none so far
+    int64 value;
+}
+
+/// @notice What a cover is due, so far.
+// solhint-disable-next-line gas-struct-packing
+struct Outcome {
+    bool isOver; // only a proof of false evidence can change it
+    bool isDisputed; // it counts a disputed pack
+    bool isPartial; // it has only the packs that the caller chose
+    uint64 payoutWad; // part of the sum insured, 1e18 at most
+    uint64 refundWad; // part of the premium that goes back; 0 until it is over
+    ProductId insteadId; // the fallback that takes over now, with its `minDeadline`
+    uint40 insteadDeadline;
+    uint256 replaceBy; // block time; 0 unless `Query.falseAep` is false and came in time to count
+    AepId openAep; // a pack that is not final, and may replace a false one
+    Counted[] readings; // one for each part
 }
 
 /// @notice The result of a window's evidence so far.
@@ -30,34 +92,88 @@ struct Answer {
 }
 
 /// @title Insurance products, and their payouts on evidence
-/// @notice Holds no money, and nobody can change or withdraw a product.
+/// @notice Holds no money, and nobody can change a product. `README.md` says which evidence counts.
 ///
-/// | Product | Counts | Is over |
-/// |---|---|---|
-/// | whole window | the one pack that `CountedEvidence` picks from the window's history | once no other pack can count |
-/// | any reading | each final pack within the window; the highest payout is paid, once | 42 days and a challenge window after `reportSeconds`, so that each dispute has ended and everybody had two weeks to settle |
+/// The *history* of a window is all its packs, in the order of their listing. The history of a product is that of each of its windows,
+/// from the earliest. The *full history* of a cover is, for each part, the history of its product and then of each fallback.
 interface ICoverProducts {
+    /// @param product abi.encode(Product), or abi.encode(Product, Windows)
     event ProductPublished(ProductId indexed productId, FeedId indexed feedId, bytes product);
+    /// @param basket abi.encode(Basket)
+    event BasketPublished(ProductId indexed productId, bytes basket);
+    event DocumentPublished(bytes32 indexed documentHash, bytes document);
+    event BondsSet(address indexed bonds);
 
     error Products_Unknown(ProductId productId);
     error Products_EqlOutOfRange(uint256 minEql);
     error Products_ReportTooShort(uint256 reportSeconds, uint256 min);
     /// @notice Evidence may still come, or is not final.
     error Products_TooEarly(ProductId productId, uint256 from, uint256 to);
-    /// @notice Not final, or not evidence of this product and window.
+    /// @notice Not final, proved false, or not evidence of this product and one of its windows.
     error Products_WrongReading(ProductId productId, AepId aepId);
+    /// @notice Windows need a length, a step and an any-reading product.
+    error Products_BadWindows(uint256 lengthSeconds, uint256 stepSeconds);
+    /// @notice An offer, or a part, must have room for a window. That of a basket must match its parts.
+    error Products_WrongPeriod(ProductId productId, uint256 from, uint256 to);
+    error Products_TooManyWindows(uint256 windows, uint256 max);
+    error Products_PartCount(uint256 parts, uint256 max);
+    error Products_ZeroLimit();
+    error Products_Delisted(FormulaId formulaId, FeedId feedId);
+    /// @notice The committee is closed, and no successor is announced.
+    error Products_NoCommittee();
+    error Products_OtherBonds(address bonds);
+    /// @notice The packs are not the history of a window.
+    error Covers_WrongHistory(bytes32 given, bytes32 expected);
 
-    /// @notice Publishes a product. Its feed and formula must be published in the terms store, and the product that counts instead
-    /// must be published here. Anyone can call; a second call has no effect.
+    /// @notice Publishes a product. Its feed and formula must be published in the terms store and not delisted, and its fallback must be
+    /// published here. The windows of an any-reading product are single days. Anyone can call; a second call has no effect.
     function publish(Product calldata product) external returns (ProductId productId);
 
-    /// @dev Reverts with Products_Unknown.
+    /// @notice As `publish`, for an any-reading product that states its windows.
+    function publishWithWindows(
+        Product calldata product,
+        Windows calldata windows
+    ) external returns (ProductId productId);
+
+    /// @notice Publishes a basket of up to 32 published products. Anyone can call; a second call has no effect.
+    function publishBasket(Basket calldata basket) external returns (ProductId productId);
+
+    /// @notice Logs an offer's document under its keccak256, so that nobody needs a web host to read it.
+    function publishDocument(bytes calldata document) external;
+
+    /// @notice Records the bonds whose proofs make evidence false. They call it when they announce a committee. Only the first call counts.
+    /// @param bonds_ must be able to announce committees
+    /// @param book a book of these bonds whose `products()` is this contract
+    function setBonds(address bonds_, address book) external;
+
+    /// @notice Returns whether the registry takes committees from this account. Only such bonds stand behind evidence.
+    function announcesCommittees(address account) external view returns (bool);
+
+    /// @dev Reverts with Products_Unknown, also for a basket.
     function productOf(ProductId productId) external view returns (Product memory);
 
-    /// @notice Reads the evidence of a window. If only brief disputes hold up the answer for a whole window, and the product names no other one,
-    /// it has the reading that would count without them, and is not over.
-    /// @param pausedSeconds of the registry, that passed before the cover was offered: later pauses extend its deadline
-    /// @param packs of a whole window: all its packs, in order. Of any reading: one or more, until it is over
+    /// @notice Returns zeros for a product that pays on the whole window.
+    function windowsOf(ProductId productId) external view returns (Windows memory);
+
+    /// @notice Returns no parts for anything but a basket.
+    function basketOf(ProductId productId) external view returns (Basket memory);
+
+    /// @notice Reverts unless a product or basket can be offered for this period: it has 1 to 400 windows, and no template is delisted.
+    function requireOffer(ProductId productId, uint40 from, uint40 to) external view;
+
+    /// @notice Reverts if one of its templates is delisted, or nobody could measure it.
+    function requireOnSale(ProductId productId) external view;
+
+    /// @notice Reads all evidence of a cover.
+    /// @param packs its full history
+    function outcomeOf(Query calldata query, Pack[] calldata packs) external view returns (Outcome memory);
+
+    /// @notice As `outcomeOf`, with the fewest packs that settlement needs. It stops where a fallback takes over from a single product.
+    /// @param packs of a basket: its full history. Of a product: its history. Of an any-reading product before its deadline: one or more
+    /// packs that count, whose `listedAt` is ignored
+    function progressOf(Query calldata query, Pack[] calldata packs) external view returns (Outcome memory);
+
+    /// @notice `progressOf` for a single product in a pool that does not pay during disputes. Reverts while there is nothing to count.
     function answerOf(
         ProductId productId,
         uint40 from,
@@ -69,4 +185,6 @@ interface ICoverProducts {
     function registry() external view returns (IWindowHistory);
 
     function termsStore() external view returns (ITermsStore);
+
+    function bonds() external view returns (IFalseEvidence);
 }

@@ -30,11 +30,10 @@ interface IEvidenceBacking {
 /// Who owns a pool and buys its covers loses nothing by false evidence, and can still claim a loss. So where anybody can open a pool, liars
 /// can get a part of their bonds back through covers of their own.
 interface ICompensableCovers {
-    /// @notice Returns what a closed cover would have been paid if all evidence that `bonds.isFalse` had been void, and what it was paid.
-    /// The book applies its own rule for which evidence counts, except for the reporting deadline: evidence that replaces false evidence
-    /// can come later. Final evidence is enough. No ruling is needed.
-    /// @dev Reverts if the cover can still be settled, if `falseAep` is about no window and feed of this cover, and while
-    /// evidence is open that could change the answer. So the answer does not depend on who calls and when.
+    /// @notice Returns what a cover would have been paid if all evidence that `bonds.isFalse` had been void, and what it was paid.
+    /// The book applies its own rule for which evidence counts. Final evidence is enough. No ruling is needed.
+    /// @dev Reverts if the cover is open and has paid nothing, if `falseAep` could not count for it, and while a replacement
+    /// of false evidence is open or awaited. True evidence that comes later can change the answer: report again then.
     /// @param evidence as the book takes it to settle this cover, ABI-encoded
     /// @return holder who is paid
     /// @return asset the token in which the cover pays

@@ -23,6 +23,7 @@ export const poolCompensationAbi = [
   {"inputs":[],"name":"isConsumingScheduledOp","outputs":[{"internalType":"bytes4","name":"","type":"bytes4"}],"stateMutability":"view","type":"function"},
   {"inputs":[{"internalType":"uint256","name":"poolId","type":"uint256"}],"name":"listPool","outputs":[],"stateMutability":"nonpayable","type":"function"},
   {"inputs":[{"internalType":"uint256","name":"poolId","type":"uint256"}],"name":"listedAt","outputs":[{"internalType":"uint256","name":"","type":"uint256"}],"stateMutability":"view","type":"function"},
+  {"inputs":[{"internalType":"uint256","name":"coverId","type":"uint256"}],"name":"paidDuringDispute","outputs":[{"internalType":"uint256","name":"assets","type":"uint256"}],"stateMutability":"view","type":"function"},
   {"inputs":[],"name":"pools","outputs":[{"internalType":"contract ICoverPools","name":"","type":"address"}],"stateMutability":"view","type":"function"},
   {"inputs":[],"name":"products","outputs":[{"internalType":"contract ICoverProducts","name":"","type":"address"}],"stateMutability":"view","type":"function"},
   {"inputs":[{"internalType":"uint256","name":"coverId","type":"uint256"},{"internalType":"uint256","name":"assets","type":"uint256"}],"name":"refund","outputs":[],"stateMutability":"nonpayable","type":"function"},
