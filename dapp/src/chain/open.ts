@@ -1,5 +1,5 @@
 import type { ChainReader } from '@nexus/payout/reconstruct/reader'
-import { isChainOf } from '@nexus/runtime/chain-identity'
+import { confirmChain, isChainOf } from '@nexus/runtime/chain-identity'
 import { type Client, createClient, type PublicClient } from 'viem'
 import {
   call,
@@ -48,6 +48,7 @@ export async function openSuite(config: Config): Promise<Suite> {
   }
   const [chainId, isSame] = await Promise.all([getChainId(base), isChainOf(client, manifest)])
   if (chainId !== manifest.chainId || !isSame) throw new WrongChainError()
+  confirmChain(base, manifest)
   const chain: ChainReader = {
     client,
     chainId,

@@ -1,18 +1,20 @@
 import type { Manifest } from '@nexus/chain/manifest'
 import { NexusError, tryAgainError } from '@nexus/kit/errors'
 import type { ChainReader } from '@nexus/payout/reconstruct/reader'
+import { isChainOf } from '@nexus/runtime/chain-identity'
 import { explainFailure } from '@nexus/runtime/failures'
 import { type Client, createClient } from 'viem'
 import {
   getBlock,
   getBlockNumber,
   getChainId,
+  getCode,
   getContractEvents,
   getTransaction,
   getTransactionReceipt,
   readContract,
 } from 'viem/actions'
-import { requireChain } from './connect.ts'
+import { requireChain, requireSameChain } from './connect.ts'
 import { transportFrom } from './transport.ts'
 
 type Action = (client: unknown, parameters: unknown) => unknown
@@ -46,6 +48,8 @@ export async function connectReader(client: Client, manifest: Manifest): Promise
     getTransactionReceipt: bind(getTransactionReceipt),
     readContract: bind(readContract),
   }
+  const identity = { getBlock: actions.getBlock, getCode: bind(getCode) }
+  await requireSameChain(client, manifest, () => ask('first block', () => isChainOf(identity, manifest)))
   return {
     client: actions,
     chainId,

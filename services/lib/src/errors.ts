@@ -2,6 +2,7 @@ import { NexusError } from '@nexus/kit/errors'
 
 /** The codes of any action that reads a chain. */
 export type ChainErrorCode =
+  | 'usage'
   | 'wrong-chain'
   | 'no-contract'
   | 'would-revert'

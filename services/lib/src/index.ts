@@ -7,6 +7,7 @@ import { readTerms } from '@nexus/cover/terms/written'
 import { readPackFile } from '@nexus/evidence/aep/folder'
 import { verifyAndRecompute } from '@nexus/evidence/aep/recompute'
 import type { OpenFork } from '@nexus/governance/fork'
+import { inputError } from '@nexus/kit/errors'
 import { readProofFile } from '@nexus/payout/reconstruct/proof/file'
 import { reconstruct } from '@nexus/payout/reconstruct/reconstruct'
 import { firstOf, packSource } from '@nexus/payout/reconstruct/store'
@@ -17,6 +18,7 @@ import {
   type CheckPayoutReturnType,
   checkPayout as checkWithClient,
 } from './actions/check-payout.ts'
+import { requireParameters } from './usage.ts'
 
 export interface PayoutCheck {
   /** True if each step led to what is on chain. */
@@ -69,6 +71,9 @@ export function checkPayout(first: Client | string, second: CheckPayoutParameter
 }
 
 async function checkWithUrl(tx: string, options: CheckPayoutOptions): Promise<PayoutCheck> {
+  requireParameters(options, '{ rpc, packs }')
+  if ('manifest' in options && !options.rpc)
+    throw inputError('usage', 'expected a viem client, but got a string: pass createClient({ transport: http(url) })')
   const { rpc, packs = [], proof, books, fromBlock = 0 } = options
   const { ok, steps } = await reconstruct({
     tx,
@@ -112,6 +117,8 @@ export interface Payout {
  * const { paid } = payoutAt(JSON.parse(readFileSync('terms.json', 'utf8')), '6.4')
  */
 export function payoutAt(terms: unknown, value: string): Payout {
+  if (typeof value !== 'string')
+    throw inputError('usage', `expected the value as decimal text, such as '350.5', but got ${String(value)}`)
   const { paidAssets, payoutWad } = quotePayout(readTerms(terms, feedCatalogue()), value)
   return { paid: paidAssets, partWad: payoutWad }
 }

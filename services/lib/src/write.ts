@@ -5,6 +5,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Account, Address, Client } from 'viem'
 import { parseAccount } from 'viem/utils'
 import { connect, type NetworkParameters } from './connect.ts'
+import { requireClientAndManifest } from './usage.ts'
 
 /** Every action that sends transactions takes this. */
 export interface WriteParameters extends NetworkParameters {
@@ -17,8 +18,9 @@ export interface Prepared {
   calls: readonly PlannedCall[]
 }
 
-/** @throws NexusError `no-account`, `wrong-chain` */
+/** @throws NexusError `usage`, `no-account`, `wrong-chain` */
 export async function connectSender(client: Client, parameters: WriteParameters): Promise<Sender> {
+  requireClientAndManifest(client, parameters?.manifest)
   const account = parameters.account ?? client.account
   if (!account) throw inputError('no-account', 'no account given: pass `account`, or a client that has one')
   const network = await connect(client, parameters.manifest)

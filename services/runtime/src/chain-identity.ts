@@ -48,3 +48,16 @@ export async function isChainOf(client: Client & Pick<PublicClient, 'getCode'>, 
   const codes = await Promise.all([manifest.registry, manifest.termsStore].map(address => client.getCode({ address })))
   return codes.every(code => code !== undefined)
 }
+
+const confirmed = new WeakMap<object, Set<string>>()
+
+const identityKey = ({ chainId, genesis, checkpoint, registry }: Manifest): string =>
+  [chainId, genesis, checkpoint?.hash, registry].join()
+
+/** Notes that a client has passed `isChainOf` for a manifest, so that the SDK does not ask again. */
+export function confirmChain(client: object, manifest: Manifest): void {
+  confirmed.set(client, (confirmed.get(client) ?? new Set<string>()).add(identityKey(manifest)))
+}
+
+export const isChainConfirmed = (client: object, manifest: Manifest): boolean =>
+  confirmed.get(client)?.has(identityKey(manifest)) === true

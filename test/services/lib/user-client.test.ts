@@ -2,7 +2,7 @@ import { createRequire } from 'node:module'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import type { Manifest } from '@nexus/chain/manifest'
 import { reading } from '@nexus/cover/onchain/reading'
-import { isNexusError, isRevert, sendPrepared } from '@nexus/lib/actions'
+import { checkPayout, isNexusError, isRevert, sendPrepared } from '@nexus/lib/actions'
 import { connect } from '@nexus/lib/connect'
 import { accounts } from '@nexus/practice/local/accounts'
 import { readEvents } from '@nexus/runtime/events'
@@ -26,12 +26,13 @@ const { sponsor, keeper } = accounts
 
 describe("the SDK with a client from the user's own copy of viem", () => {
   let world: World
-  // Sending needs nothing else of a manifest.
-  const manifest = { chainId: CHAIN_ID } as Manifest
+  let manifest: Manifest
 
   before(async () => {
     expect(users.BaseError).not.to.equal(BaseError)
     world = await startChain(settlingModule)
+    const { hash } = await world.rpc.client.getBlock({ blockNumber: 0n })
+    manifest = { chainId: CHAIN_ID, genesis: hash } as Manifest // sending needs nothing else of it
     for (let n = 0; n < 5; n++) await world.mint(sponsor.address, 100n)
   })
   after(() => world?.stop())
@@ -114,6 +115,26 @@ describe("the SDK with a client from the user's own copy of viem", () => {
       expect(await failure(send(wallet))).to.include({ code: expected })
       expect(asked).to.equal(1)
     })
+
+  it('refuses a manifest of another chain with the same ID, and asks once for the right one', async () => {
+    const asked: string[] = []
+    const wallet = inWallet(request => {
+      asked.push(request.method === 'eth_getBlockByNumber' ? `block ${request.params[0]}` : request.method)
+      return node(request)
+    })
+    const count = (what: string) => asked.filter(one => one === what).length
+    await connect(wallet, manifest)
+    await connect(wallet, { ...manifest })
+    expect(count('block 0x0')).to.equal(1)
+
+    const other: Manifest = { ...manifest, genesis: `0x${'ab'.repeat(32)}` }
+    const sending = sendPrepared(wallet, { manifest: other, calls: [transfer(1n)] })
+    expect(await failure(sending)).to.include({ code: 'wrong-chain' })
+    expect(await failure(checkPayout(wallet, { manifest: other, hash: other.genesis }))).to.include({
+      code: 'wrong-chain',
+    })
+    expect([count('block 0x0'), count('eth_sendTransaction')]).to.deep.equal([3, 0])
+  })
 
   it('refuses a wallet that has switched to another chain', async () => {
     let asked = 0

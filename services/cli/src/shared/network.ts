@@ -1,7 +1,7 @@
 import { type Manifest, readManifest } from '@nexus/chain/manifest'
 import { reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
-import { isChainOf } from '@nexus/runtime/chain-identity'
+import { confirmChain, isChainOf } from '@nexus/runtime/chain-identity'
 import { commandEndpoint } from '@nexus/runtime/command-endpoint'
 import { hostOf } from '@nexus/runtime/secrets'
 import { type Chain, createPublicClient, defineChain, type PublicClient, type Transport } from 'viem'
@@ -56,7 +56,10 @@ export async function openNetwork(options: NetworkOptions): Promise<Network> {
   const rpc = requireRpc(options)
   const client = clientOf(rpc, manifest.chainId, manifest)
   const [chainId, isSame] = await reading(() => Promise.all([client.getChainId(), isChainOf(client, manifest)]))
-  if (chainId === manifest.chainId && isSame) return { manifest, client }
+  if (chainId === manifest.chainId && isSame) {
+    confirmChain(client, manifest)
+    return { manifest, client }
+  }
   const genesis = await client.getBlock({ blockNumber: 0n }).catch(() => undefined)
   throw inputError(
     'wrong-chain',

@@ -6,6 +6,19 @@ import { fileURLToPath, pathToFileURL } from 'node:url'
 const isInstalled = import.meta.url.includes('/node_modules/')
 const hooked = new Set<string>()
 
+/** Node warns that this function is experimental. The user's program did not call it, so only that warning is dropped. */
+function stripTypes(code: string): string {
+  const { emitWarning } = process
+  process.emitWarning = (warning: string | Error, ...rest: unknown[]) => {
+    if (!`${warning}`.startsWith('stripTypeScriptTypes ')) Reflect.apply(emitWarning, process, [warning, ...rest])
+  }
+  try {
+    return stripTypeScriptTypes(code)
+  } finally {
+    process.emitWarning = emitWarning
+  }
+}
+
 /**
  * Models and parsers are TypeScript, and feeds name the hash of that text. Node runs no TypeScript below node_modules, so an installed
  * package removes the types itself. Lines and columns stay where they are. The hook leaves the files of the user's program alone.
@@ -17,7 +30,7 @@ function stripTypesBelow(codeDir: string): void {
   registerHooks({
     load(url, context, next) {
       if (!url.startsWith(folder) || !url.endsWith('.ts')) return next(url, context)
-      const source = stripTypeScriptTypes(readFileSync(fileURLToPath(url), 'utf8'))
+      const source = stripTypes(readFileSync(fileURLToPath(url), 'utf8'))
       return { format: 'module', source, shortCircuit: true }
     },
   })

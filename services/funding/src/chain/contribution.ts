@@ -4,7 +4,7 @@ import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
 import { type Account, type Address, type Hex, isAddressEqual } from 'viem'
 import { type Change, changesOf, giftsBefore } from './changes.ts'
-import { checkDonations, type Donation, type DonationMode } from './donation.ts'
+import { checkDonations, checkMode, type Donation, type DonationMode } from './donation.ts'
 import { attestationForDonation } from './donor.ts'
 import { type GiftWish, giftWord } from './gift.ts'
 import { planPayment } from './payment.ts'
@@ -37,7 +37,7 @@ export const roundCall = (round: Address, functionName: string, args: readonly u
   args,
 })
 
-/** @throws NexusError `bad-gift`, `no-such-token`, `no-attestation`, `other-account`, `paid-by-other` */
+/** @throws NexusError `usage`, `bad-gift`, `no-such-token`, `no-attestation`, `other-account`, `paid-by-other` */
 export async function planContribution(
   network: Readable,
   round: RoundTokens,
@@ -45,11 +45,12 @@ export async function planContribution(
   request: ContributionRequest,
 ): Promise<Contribution> {
   const { address } = account
+  const mode = checkMode(request.mode)
   const wanted = checkDonations(round, request.donations)
   if (wanted.length === 0) throw inputError('bad-gift', 'no donation given: name at least one project')
   const attestation = await attestationForDonation(network, round, address, request.attestation)
   const earlier = await reading(() => giftsBefore(network, round.address, address, wanted))
-  const totals = request.mode === 'add' ? earlier.map(gift => addToEarlier(gift, address)) : earlier
+  const totals = mode === 'add' ? earlier.map(gift => addToEarlier(gift, address)) : earlier
   const donations = checkDonations(round, totals)
   const changes = changesOf(totals, { contributor: address, payer: address })
   const { permits, approvals } = await planPayment(network, round, account, changes)

@@ -14,6 +14,12 @@ export interface Donation {
 /** `set` replaces the account's earlier donation to a project, so 0 withdraws it. `add` gives on top of it. */
 export type DonationMode = 'set' | 'add'
 
+/** A mistyped `add` must not count as `set`, which can take a donation back. @throws NexusError `usage` */
+export function checkMode(mode: DonationMode = 'set'): DonationMode {
+  if (mode === 'set' || mode === 'add') return mode
+  throw inputError('usage', `unknown mode "${mode}"; use one of: set, add`, { mode })
+}
+
 const MAX_PROJECT_ID = 2 ** 32 - 1
 
 /** The contract takes a donation as one packed word: a value outside its field would change another field. @throws NexusError `bad-gift`, `no-such-token` */

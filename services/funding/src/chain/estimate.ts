@@ -1,7 +1,7 @@
 import { inputError } from '@nexus/kit/errors'
 import { type Address, getAddress, zeroAddress } from 'viem'
 import { matchFromPool, type RoundDescription } from './describe.ts'
-import { checkDonations, type Donation, type DonationMode } from './donation.ts'
+import { checkDonations, checkMode, type Donation, type DonationMode } from './donation.ts'
 import { forecast } from './forecast.ts'
 import { unitsOf } from './ledger.ts'
 import type { RoundOnChain } from './round.ts'
@@ -22,8 +22,9 @@ export interface ProjectEstimate {
   changeAssets: bigint
 }
 
-/** Computes the match of every project as if these donations were the last. @throws NexusError `bad-gift`, `no-such-token`, `no-such-project` */
+/** Computes the match of every project as if these donations were the last. @throws NexusError `usage`, `bad-gift`, `no-such-token`, `no-such-project` */
 export function estimateDonations(round: RoundDescription, request: EstimateRequest): ProjectEstimate[] {
+  const mode = checkMode(request.mode)
   const { state } = round
   const donor = getAddress(request.account ?? zeroAddress)
   const addedUnits = new Map<number, bigint>()
@@ -32,7 +33,7 @@ export function estimateDonations(round: RoundDescription, request: EstimateRequ
       throw inputError('no-such-project', `the round has no accepted project ${projectId}`, { projectId })
     const earlier = state.given.find(one => one.projectId === projectId && one.contributor === donor)
     const before = earlier?.byToken.get(token) ?? 0n
-    const after = request.mode === 'add' ? before + assets : assets
+    const after = mode === 'add' ? before + assets : assets
     const added = unitsOf(token, after, state.terms.others) - unitsOf(token, before, state.terms.others)
     addedUnits.set(projectId, (addedUnits.get(projectId) ?? 0n) + added)
   }

@@ -2,6 +2,7 @@ import { type BacktestDescription, describeBacktest } from '@nexus/cover/backtes
 import { type CoverData, createStudy, type LossData } from '@nexus/cover/backtest/from-data'
 import { requireSinglePlace } from '@nexus/cover/backtest/run'
 import { getCatalogue } from '../catalogue.ts'
+import { requireParameters } from '../usage.ts'
 
 export interface BacktestCoverParameters extends CoverData, LossData {}
 
@@ -32,5 +33,6 @@ export type BacktestCoverErrorCode =
  * })
  */
 export async function backtestCover(parameters: BacktestCoverParameters): Promise<BacktestCoverReturnType> {
+  requireParameters(parameters, '{ design, history }')
   return describeBacktest(await requireSinglePlace(createStudy(getCatalogue(), parameters)))
 }

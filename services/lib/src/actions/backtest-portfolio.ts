@@ -4,6 +4,7 @@ import { aggregatePortfolio, type Portfolio } from '@nexus/cover/backtest/portfo
 import { backtestEveryPlace } from '@nexus/cover/backtest/run'
 import type { OnPlace } from '@nexus/cover/backtest/study'
 import { getCatalogue } from '../catalogue.ts'
+import { requireParameters } from '../usage.ts'
 import type { BacktestCoverErrorCode } from './backtest-cover.ts'
 
 export interface BacktestPortfolioParameters extends CoverData {
@@ -30,6 +31,7 @@ export type BacktestPortfolioErrorCode = Exclude<BacktestCoverErrorCode, 'severa
  * const { places, portfolio } = await backtestPortfolio({ design, history: await readFile('stations.csv'), retain: '10000 USD' })
  */
 export async function backtestPortfolio(parameters: BacktestPortfolioParameters): Promise<BacktestPortfolioReturnType> {
+  requireParameters(parameters, '{ design, files }')
   const places = await backtestEveryPlace(createStudy(getCatalogue(), parameters), parameters.onProgress)
   return { places: places.map(describePlace), portfolio: aggregatePortfolio(places, parameters.retain ?? null) }
 }

@@ -7,6 +7,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Address, Client, Hex } from 'viem'
 import { parseRecipient } from '../account.ts'
 import type { SendErrorCode } from '../errors.ts'
+import { requireBoolean } from '../usage.ts'
 import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
 import type { GetCoverErrorCode } from './get-cover.ts'
 
@@ -67,6 +68,7 @@ export async function prepareBuyCover(
   client: Client,
   parameters: BuyCoverParameters,
 ): Promise<PrepareBuyCoverReturnType> {
+  requireBoolean('beyondBonds', parameters.beyondBonds)
   const { sumInsuredAssets, holder, households, beyondBonds = false } = parameters
   const coverId = resolveCoverId(parameters)
   if (holder !== undefined && households !== undefined)

@@ -14,6 +14,7 @@ import { type Address, type Client, type Hex, isHash } from 'viem'
 import { connectReader } from '../chain-reader.ts'
 import type { NetworkParameters } from '../connect.ts'
 import type { ChainErrorCode } from '../errors.ts'
+import { requireBoolean, requireClientAndManifest } from '../usage.ts'
 
 export type CheckPayoutParameters = NetworkParameters & {
   /** Stores of evidence packs: URLs, and in Node also folders. By default, the manifest's `publicStores`. */
@@ -94,6 +95,8 @@ export type CheckPayoutErrorCode =
  * if (!ok) console.log(steps.filter(step => !step.ok))
  */
 export async function checkPayout(client: Client, parameters: CheckPayoutParameters): Promise<CheckPayoutReturnType> {
+  requireClientAndManifest(client, parameters?.manifest)
+  requireBoolean('scan', parameters.scan)
   const { manifest, scan } = parameters
   const packs = [parameters.packs ?? manifest.publicStores ?? []].flat()
   const proof = parameters.proof && parseProof(parameters.proof, 'the proof file')

@@ -2,6 +2,7 @@ import { type CoverData, createStudy } from '@nexus/cover/backtest/from-data'
 import { type DesignOffers, offerDesign } from '@nexus/cover/design/offers'
 import type { SaleOptions } from '@nexus/cover/design/sale'
 import { getCatalogue } from '../catalogue.ts'
+import { requireParameters } from '../usage.ts'
 import type { PriceCoverErrorCode } from './price-cover.ts'
 
 export interface CreateOffersParameters extends CoverData, SaleOptions {}
@@ -24,5 +25,6 @@ export type CreateOffersErrorCode =
  * await openPool(client, { manifest, pool: { asset: 'nxUSD', startsAt: '2027-01-15T00:00:00Z', offers } })
  */
 export async function createOffers(parameters: CreateOffersParameters): Promise<CreateOffersReturnType> {
+  requireParameters(parameters, '{ design, history, year }')
   return offerDesign(createStudy(getCatalogue(), parameters), parameters)
 }

@@ -2,6 +2,7 @@ import { parsePlace } from '@nexus/cover/grid/areas'
 import { cutGrids } from '@nexus/cover/grid/cut'
 import { cutTableText } from '@nexus/cover/grid/table'
 import { inputError } from '@nexus/kit/errors'
+import { requireParameters } from '../usage.ts'
 
 export interface CutGridParameters {
   /** Paths of NetCDF or GeoTIFF files. They can have gigabytes, so only the cells of the places are read. */
@@ -31,6 +32,7 @@ export type CutGridErrorCode = 'bad-grid' | 'bad-place' | 'cannot-read' | 'mixed
  * const { history } = await cutGrid({ files: ['chirps-v3.0.2024.days_p05.nc'], places: ['Niamey 13.5, 2.1'] })
  */
 export async function cutGrid(parameters: CutGridParameters): Promise<CutGridReturnType> {
+  requireParameters(parameters, '{ files, places }')
   const { files, places, variable = null, from = null, stepDays = null } = parameters
   if (files.length === 0 || places.length === 0)
     throw inputError('usage', '`files` and `places` need at least one entry each')

@@ -1,5 +1,6 @@
 import type { RoundDescription } from '@nexus/funding/chain/describe'
 import { type EstimateRequest, estimateDonations, type ProjectEstimate } from '@nexus/funding/chain/estimate'
+import { requireParameters } from '../usage.ts'
 
 export interface EstimateMatchParameters extends EstimateRequest {
   /** The result of `getRound`. */
@@ -7,7 +8,7 @@ export interface EstimateMatchParameters extends EstimateRequest {
 }
 /** One entry for each project, by its number. */
 export type EstimateMatchReturnType = ProjectEstimate[]
-export type EstimateMatchErrorCode = 'bad-gift' | 'no-such-token' | 'no-such-project'
+export type EstimateMatchErrorCode = 'usage' | 'bad-gift' | 'no-such-token' | 'no-such-project'
 
 /**
  * Estimates how donations would change the match of each project. The result is exact if nothing else changes before the review ends.
@@ -19,5 +20,6 @@ export type EstimateMatchErrorCode = 'bad-gift' | 'no-such-token' | 'no-such-pro
  * console.log(first?.changeAssets)
  */
 export function estimateMatch(parameters: EstimateMatchParameters): EstimateMatchReturnType {
+  requireParameters(parameters, '{ round, donations }')
   return estimateDonations(parameters.round, parameters)
 }

@@ -3,6 +3,7 @@ import { type DecisionDescription, readDecisionDescriptions } from '@nexus/gover
 import type { Client, Hex } from 'viem'
 import { connect, type NetworkParameters } from '../connect.ts'
 import type { ChainErrorCode } from '../errors.ts'
+import { requireParameters } from '../usage.ts'
 
 export interface GetDecisionsParameters extends NetworkParameters {
   /** Only decisions that cite this evidence pack. */
@@ -24,6 +25,7 @@ export async function getDecisions(
   client: Client,
   parameters: GetDecisionsParameters,
 ): Promise<GetDecisionsReturnType> {
+  requireParameters(parameters, '{ manifest }')
   const network = await connect(client, parameters.manifest)
   const aepId = parameters.aepId?.toLowerCase() as Hex | undefined // still hex
   return reading(() => readDecisionDescriptions(network, aepId))

@@ -5,6 +5,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Client } from 'viem'
 import { connect, type NetworkParameters } from '../connect.ts'
 import type { ChainErrorCode } from '../errors.ts'
+import { requireParameters } from '../usage.ts'
 
 export interface GetPoolsParameters extends NetworkParameters {
   /** A symbol of the manifest, or an address. Default: the tokens that the manifest lists, since anyone can open a pool in a false one. */
@@ -32,6 +33,7 @@ export type GetPoolsErrorCode = ChainErrorCode | 'no-such-asset' | 'usage'
  * const takingDeposits = pools.filter(pool => pool.state === 'funding')
  */
 export async function getPools(client: Client, parameters: GetPoolsParameters): Promise<GetPoolsReturnType> {
+  requireParameters(parameters, '{ manifest }')
   const { manifest, asset, limit = 50, offset = 0 } = parameters
   if (![limit, offset].every(count => Number.isInteger(count) && count >= 0))
     throw inputError('usage', `invalid limit ${limit} or offset ${offset}: expected whole numbers from 0`)

@@ -2,6 +2,7 @@ import { listRounds, type RoundSummary } from '@nexus/funding/chain/describe'
 import type { Client } from 'viem'
 import { connect, type NetworkParameters } from '../connect.ts'
 import type { ChainErrorCode } from '../errors.ts'
+import { requireParameters } from '../usage.ts'
 
 export type GetRoundsParameters = NetworkParameters
 export type GetRoundsReturnType = RoundSummary[]
@@ -15,5 +16,6 @@ export type GetRoundsErrorCode = ChainErrorCode | 'no-funding'
  * const open = rounds.filter(round => round.phase === 'contribution')
  */
 export async function getRounds(client: Client, parameters: GetRoundsParameters): Promise<GetRoundsReturnType> {
+  requireParameters(parameters, '{ manifest }')
   return listRounds(await connect(client, parameters.manifest))
 }

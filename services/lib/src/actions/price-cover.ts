@@ -4,6 +4,7 @@ import { premiumPercent, requirePremium } from '@nexus/cover/backtest/price'
 import { requireSinglePlace } from '@nexus/cover/backtest/run'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { getCatalogue } from '../catalogue.ts'
+import { requireParameters } from '../usage.ts'
 import type { BacktestCoverErrorCode } from './backtest-cover.ts'
 
 export type PriceCoverParameters = CoverData
@@ -49,6 +50,7 @@ export type PriceCoverErrorCode = BacktestCoverErrorCode | 'bad-loading' | 'no-r
  * })
  */
 export async function priceCover(parameters: PriceCoverParameters): Promise<PriceCoverReturnType> {
+  requireParameters(parameters, '{ design, history }')
   const report = await requireSinglePlace(createStudy(getCatalogue(), parameters))
   const premium = requirePremium(report)
   const { limit } = report.design

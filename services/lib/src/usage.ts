@@ -1,0 +1,34 @@
+/** Checks what types cannot check for a caller in JavaScript. */
+import type { Manifest } from '@nexus/chain/manifest'
+import { inputError } from '@nexus/kit/errors'
+import type { Client } from 'viem'
+
+/** Names only the type: a URL can hold an API key. */
+const typeText = (value: unknown): string =>
+  value === undefined || value === null ? 'nothing' : typeof value === 'object' ? 'another object' : `a ${typeof value}`
+
+/** @param shape the fields that are wanted, such as `{ manifest }` @throws NexusError `usage` */
+export function requireParameters(parameters: unknown, shape: string): void {
+  if (typeof parameters === 'object' && parameters !== null) return
+  throw inputError('usage', `expected the parameters ${shape}, but got ${typeText(parameters)}`)
+}
+
+/** @throws NexusError `usage` */
+export function requireClientAndManifest(client: Client, manifest: Manifest): void {
+  if (typeof client?.request !== 'function')
+    throw inputError(
+      'usage',
+      `expected a viem client, but got ${typeText(client)}: pass createClient({ transport: http(url) })`,
+    )
+  if (typeof manifest?.chainId !== 'number')
+    throw inputError(
+      'usage',
+      `expected a manifest in \`manifest\`, but got ${typeText(manifest)}: pass the result of readManifest(file) or parseManifest(json)`,
+    )
+}
+
+/** A text such as 'false' would count as true. @throws NexusError `usage` */
+export function requireBoolean(name: string, value: unknown): void {
+  if (value === undefined || typeof value === 'boolean') return
+  throw inputError('usage', `expected true or false in \`${name}\`, but got ${typeText(value)}`)
+}
