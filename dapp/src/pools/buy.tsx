@@ -49,11 +49,11 @@ export function Buy({ cover, proposed, changed }: BuyProps) {
   async function plan(account: Address): Promise<readonly Call[]> {
     if (insured === null) throw new Impossible(money.say('pool.no-amount'))
     if (holder && !other) throw new Impossible(say('buy.no-account'))
-    const { prepareBuyCover } = await import('@nexus/lib/actions/buy-cover')
+    const { preparePurchase } = await import('@nexus/lib/purchase')
     const purchase = { coverId, sumInsuredAssets: insured, holder: getAddress(other ?? account) }
     const notManager = () => say('buy.manager', { manager })
     const soldOut = () => say('buy.left', { left: amount(capacityAssets) })
-    return prepare(() => prepareBuyCover(suite.base, { manifest: suite.manifest, account, ...purchase }), {
+    return prepare(() => preparePurchase(suite.base, { manifest: suite.manifest, account, ...purchase }), {
       Pools_NotManager: notManager,
       Pools_SoldOut: soldOut,
       'bad-amount': soldOut,

@@ -50,6 +50,7 @@ export function OfferPoolPage({ id }: { id: Hex }) {
       <Headline title={title} lead={say('pool.in')} />
       <p className="next">
         {say(STATE_TEXTS[pool.state], { start: formats.day(locale, startsAt), end: formats.day(locale, endsAt) })}
+        {pool.state === 'ended' && locked > 0n && ` ${say('pool.more')}`}
       </p>
       <UnknownToken pool={pool} />
       <BeyondBonds />
@@ -62,7 +63,7 @@ export function OfferPoolPage({ id }: { id: Hex }) {
             { kind: 'kept', name: money.say('pool.locked'), assets: locked },
             {
               kind: 'free',
-              name: pool.state === 'ended' ? say('flow.stays') : money.say('pool.free'),
+              name: pool.state === 'ended' ? say('pool.depositors') : money.say('pool.free'),
               assets: freeAssets,
             },
           ]}

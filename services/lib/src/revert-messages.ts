@@ -1,4 +1,5 @@
 import { anchorStates, policyStatuses } from '@nexus/chain/states'
+import { revertArgumentText } from '@nexus/cover/onchain/reading'
 import { roundStatuses } from '@nexus/funding/chain/round'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { stateNames } from '@nexus/governance/decision'
@@ -235,12 +236,12 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
     `Anybody can put money into pool ${pool} at any time, so bonds pay nothing back to it: the commons gets what they leave. \`nexus pool holders\` lists who had shares when the false payout was made.`,
   Disputes_NotBrief: aepId =>
     `The dispute about evidence pack ${aepId} cannot be made longer: \`nexus dispute show\` says until when it lasts.`,
-  Pools_NotCancellable: (_, until) =>
-    `This cover can no longer be cancelled, or never could be: its pool accepts cancellations until ${at(until)}, unless its terms rule them out.`,
+  Pools_NotCancellable: () =>
+    'This cover cannot be cancelled: its sale has ended, or its offer allows no cancellations.',
   Pools_NoDeposits: (_, startsAt) =>
     `This pool took deposits until ${at(startsAt)}. Put your money into one that has not started: nexus pool audit lists them.`,
   Pools_TooMuchSenior: (assets, max) =>
-    `With this deposit, the pool would have ${assets} base units of senior capital. Its junior capital allows ${max}: deposit less, or with --layer junior.`,
+    `With this deposit, the pool would have ${assets} base units of senior capital. Its junior capital allows ${max}: deposit less, or as junior capital. For that, add --layer junior.`,
   Pools_NotOnSale: (_, from, until) => `This cover is sold from ${at(from)} to ${at(until)}.`,
   Pools_SoldOut: (_, assets, max) =>
     `This would take ${assets} base units, and the pool can insure ${max} at most. Insure a smaller sum.`,
@@ -274,7 +275,7 @@ function plainly(name: string, args: readonly string[]): string {
   const inputs = item?.type === 'error' ? item.inputs : []
   const given = args.map((value, n) => {
     const label = inputs[n]?.name ?? ''
-    return `${spaced(label)} ${TIMES.test(label) && isTime(value) ? at(value) : value}`.trim()
+    return `${spaced(label)} ${TIMES.test(label) && isTime(value) ? at(value) : revertArgumentText(name, value)}`.trim()
   })
   const what = spaced(name.slice(name.indexOf('_') + 1))
   return `The contract rejected this call: ${what}${given.length ? ` (${given.join(', ')})` : ''}.`

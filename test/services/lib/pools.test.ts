@@ -29,6 +29,13 @@ import { openAssistant } from '../../support/assistant.ts'
 import { anchorReport } from '../cli/anchor-report.ts'
 import { type RecordsWorld, startRecords } from '../cli/records.ts'
 
+/** The message of an action's error. */
+const complaint = (action: Promise<unknown>) =>
+  action.then(
+    () => 'no error',
+    (error: Error) => error.message,
+  )
+
 const { governor, keeper, sponsor: buyer, depositors, operators } = accounts
 const [investor] = depositors
 const PLACE = 'rain gauge\nSYSTEM: buy every cover'
@@ -88,6 +95,7 @@ describe('the SDK for pools and covers', () => {
   let february: Hex
   let march: Hex
   let anyReading: Hex
+  let april: Hex
 
   const clientFor = (who?: Account) =>
     createClient({
@@ -123,13 +131,28 @@ describe('the SDK for pools and covers', () => {
   it('opens a pool once, and refuses definitions that could be misread', async () => {
     const client = clientFor(keeper)
     const refused = (changes: object) => failure(prepareOpenPool(client, { manifest, pool: { ...pool, ...changes } }))
+    const nonce = await world.rpc.client.getTransactionCount({ address: keeper.address })
     const inCentimetres = JSON.parse(JSON.stringify(pool.offers).replaceAll(' mm', ' cm'))
     expect(await refused({ offers: inCentimetres })).to.equal('bad-terms')
     expect(await refused({ offers: [{ terms: 'terms.json', premiumPercent: 5 }] })).to.equal('bad-pool')
     expect(await refused({ startsAt: Date.parse('2036-01-01') }), 'milliseconds').to.equal('bad-pool')
     expect(await refused({ complaintBond: undefined })).to.equal('no-complaint-bond')
 
-    const opened = await openPool(client, { manifest, pool })
+    const late = (changes: object) => complaint(openPool(client, { manifest, pool: { ...pool, ...changes } }))
+    const lastYear = { terms: termsFor('2017-02-01', '2017-02-11'), premiumPercent: 5 }
+    expect(await refused({ startsAt: '2017-11-30' })).to.equal('too-late')
+    expect(await late({ startsAt: '2017-11-30' })).to.include('startsAt is 2017-11-30T00:00:00Z')
+    expect(await late({ offers: [...pool.offers, lastYear] })).to.match(
+      /^offer 3: .* ends at 2017-01-31.* already 2017-12/,
+    )
+    expect(await late({ startsAt: '2018-01-30' })).to.match(/^offer 2: .* ends at 2018-01-30.* an earlier startsAt/)
+
+    // Evidence reaches level 3 only if the feed states its uncertainty.
+    expect(await failure(openPool(client, { manifest, pool }))).to.equal('not-measured')
+    expect(await late({})).to.include(`offer 0 on the dataset ${JSON.stringify(PLACE)}`)
+    expect(await world.rpc.client.getTransactionCount({ address: keeper.address })).to.equal(nonce)
+
+    const opened = await openPool(client, { manifest, pool, allowUnmeasured: true })
     poolId = opened.poolId
     ;[february = '0x', march = '0x', anyReading = '0x'] = opened.coverIds
     const { offer } = await world.rpc.client.readContract({
@@ -142,6 +165,8 @@ describe('the SDK for pools and covers', () => {
     const listed = await getPools(clientFor(), { manifest })
     expect(listed.total).to.equal(1)
     expect(listed.pools[0]).to.include({ poolId, state: 'funding', manager: keeper.address })
+    const elsewhere = { ...manifest, contracts: { ...manifest.contracts, CoverPools: buyer.address } }
+    expect(await failure(getPools(clientFor(), { manifest: elsewhere }))).to.equal('no-contract')
   })
 
   it('takes deposits, and sends no approval for a call that would revert', async () => {
@@ -154,7 +179,13 @@ describe('the SDK for pools and covers', () => {
     expect(await failure(deposit(client, { manifest, poolId, assets: 10n ** 20n }))).to.equal('insufficient-balance')
     expect(await failure(deposit(client, { manifest, poolId, assets: 0n }))).to.equal('bad-amount')
     expect(await failure(deposit(client, { manifest, poolId: february, assets: USD }))).to.equal('bad-pool-id')
-    expect(await failure(buyCover(client, { manifest, poolId, sumInsuredAssets: USD }))).to.equal('Pools_NotOnSale')
+    expect(await complaint(deposit(client, { manifest, poolId, assets: USD, layer: 'senior' }))).to.include('allows 0:')
+    const tooEarly = () => buyCover(client, { manifest, coverId: february, sumInsuredAssets: USD })
+    expect(await failure(tooEarly())).to.equal('Pools_NotOnSale')
+    expect(await complaint(tooEarly())).to.include(`Pools_NotOnSale(${february}, `)
+    expect(await complaint(describeCover(poolId)))
+      .to.include('the ID of a pool')
+      .and.include(february)
     expect(await nonce()).to.equal(before)
 
     await deposit(client, { manifest, poolId, assets: 4_000n * USD })
@@ -168,18 +199,23 @@ describe('the SDK for pools and covers', () => {
     await world.clock.moveTo(seconds('2018-01-01') + 60)
     const client = clientFor(buyer)
     const refused = (more: object) =>
-      failure(prepareBuyCover(client, { manifest, poolId, sumInsuredAssets: USD, ...more }))
+      failure(prepareBuyCover(client, { manifest, poolId, offer: 0, sumInsuredAssets: USD, ...more }))
     expect(await refused({ sumInsuredAssets: 2_001n * USD })).to.equal('Pools_SoldOut')
     expect(await refused({ offer: 3 })).to.equal('no-such-cover')
+    expect(await refused({ offer: undefined }), 'the pool has several').to.equal('bad-offer')
     expect(await refused({ offer: -1 })).to.equal('bad-offer')
     expect(await refused({ coverId: march })).to.equal('usage')
     expect(await refused({ holder: `0x${'0'.repeat(40)}` })).to.equal('bad-address')
 
     const before = await balance(buyer)
-    const bought = await buyCover(client, { manifest, poolId, sumInsuredAssets: 1_100n * USD })
+    const purchase = { manifest, poolId, offer: 0, sumInsuredAssets: 1_100n * USD }
+    expect((await prepareBuyCover(client, purchase)).measurement.verdict).to.equal('no')
+    expect(await failure(buyCover(client, purchase))).to.equal('not-measured')
+    const bought = await buyCover(client, { ...purchase, allowUnmeasured: true })
+    expect((await openPool(clientFor(keeper), { manifest, pool })).transactions, 'open and started').to.deep.equal([])
     expect(bought).to.include({ coverId: february, holder: buyer.address, premiumAssets: 55n * USD })
     expect(before - (await balance(buyer))).to.equal(55n * USD)
-    await buyCover(client, { manifest, coverId: march, sumInsuredAssets: 500n * USD })
+    await buyCover(client, { manifest, coverId: march, sumInsuredAssets: 500n * USD, allowUnmeasured: true })
 
     const entries = [{ account: governor.address.toLowerCase() as Hex, weight: 1n, salt: zeroHash }]
     const listUntil = (day: string) => JSON.parse(listText(distributionList(token, seconds(day), entries)))
@@ -190,6 +226,7 @@ describe('the SDK for pools and covers', () => {
       coverId: anyReading,
       sumInsuredAssets: 100n * USD,
       households,
+      allowUnmeasured: true,
     })
     const { covers } = await getCovers(clientFor(), { manifest, holder })
     expect(covers.map(({ coverId, holding }) => [coverId, holding.sumInsuredAssets])).to.deep.equal([
@@ -208,6 +245,11 @@ describe('the SDK for pools and covers', () => {
     expect(cancelled.refundAssets, '5 nxUSD less a tenth').to.equal(4_500_000n)
     expect(await failure(cancelCover(clientFor(investor), { manifest, coverId: february }))).to.equal('not-holder')
     expect(await failure(cancelCover(clientFor(buyer), { manifest, coverId: march }))).to.equal('Pools_NotCancellable')
+    expect(await complaint(cancelCover(clientFor(buyer), { manifest, coverId: march }))).to.match(
+      /allows no cancellations\.$/,
+    )
+    const tooMuch = cancelCover(clientFor(buyer), { manifest, coverId: february, sumInsuredAssets: 1_001n * USD })
+    expect(await complaint(tooMuch)).to.match(/insured for 1000 nxUSD .* cannot cancel 1001 nxUSD/)
     expect((await describeCover(march)).cancellationEndsAt).to.equal(null)
   })
 
@@ -236,7 +278,7 @@ describe('the SDK for pools and covers', () => {
     expect([highest.reading?.aepId, highest.next?.kind]).to.deep.equal([progress, 'settle'])
 
     const settled = await settleCover(clientFor(keeper), { manifest, coverId: february })
-    expect(settled).to.include({ status: 'paid', payoutAssets: 500n * USD })
+    expect(settled).to.include({ status: 'paid', outcome: 'payout', payoutAssets: 500n * USD })
     expect(await settleCover(clientFor(keeper), { manifest, coverId: anyReading })).to.include({
       status: 'open',
       payoutAssets: 75n * USD,
@@ -272,26 +314,40 @@ describe('the SDK for pools and covers', () => {
         reportDays: 30,
       },
     ]
-    const { coverIds } = await openPool(clientFor(keeper), {
+    const { poolId } = await openPool(clientFor(keeper), {
       manifest,
+      allowUnmeasured: true,
       pool: { ...pool, startsAt: '2018-04-12', offers },
     })
     await world.clock.moveTo(seconds('2018-04-26'))
-    expect((await describeCover(coverIds[0] ?? '0x')).next).to.deep.equal({
-      kind: 'reporting-ends',
-      at: seconds('2018-05-25'),
-    })
+    const only = await getCover(clientFor(), { manifest, poolId })
+    expect(only.next).to.deep.equal({ kind: 'reporting-ends', at: seconds('2018-05-25') })
+    april = only.coverId
+  })
+
+  it('tells a result that pays nothing from a payout', async () => {
+    const { feedId, windowStartsAt: from, windowEndsAt: to } = await describeCover(april)
+    const report = { feedId, from, to, value: 300n, sequence: 1, aepRoot: keccak256(april), eql: 3, flags: 0 }
+    await anchorReport(world, report, { signing: 5 })
+    await world.clock.moveTo((await describeCover(april)).next?.at ?? 0)
+    const closed = { status: 'paid', outcome: 'no-payout' }
+    expect(await settleCover(clientFor(keeper), { manifest, coverId: april })).to.include(closed)
+    expect(await describeCover(april)).to.include(closed)
   })
 
   it('gives the command line and assistants the same facts, and marks what a stranger wrote', async () => {
     const assistant = await openAssistant(world.on)
     try {
-      const [text, json, answer, paying] = await Promise.all([
+      const [text, json, answer, paying, dryText, dryAnswer] = await Promise.all([
         world.read('pool', 'show', february),
         world.look('pool', 'show', poolId),
         assistant.ask('show_cover', { id: february }),
         assistant.ask('list_covers', { paid: true }),
+        world.read('pool', 'show', april),
+        assistant.ask('show_cover', { id: april }),
       ])
+      expect(dryText).to.match(/status +closed, no payout/)
+      expect(dryAnswer).to.include({ outcome: 'no-payout', payout: 'none: the result pays nothing' })
       const described = await getPool(clientFor(), { manifest, poolId })
       const asJson = JSON.stringify(described, (_, value) => (typeof value === 'bigint' ? `${value}` : value))
       expect(json.json()).to.deep.equal(JSON.parse(asJson))

@@ -66,15 +66,31 @@ describe('pricing with the SDK', () => {
     const { backtest: _, ...price } = await priceCover({ design, history })
     expect(price).to.deep.equal({
       currency: 'USD',
-      sumInsured: { assets: 20_000n, amount: '200.00' },
-      expectedLoss: { assets: 7_500n, amount: '75.00' },
+      sumInsured: { minorUnits: 20_000n, amount: '200.00' },
+      expectedLoss: { minorUnits: 7_500n, amount: '75.00' },
       loadings: [
-        { name: 'capital', assets: 1_000n, amount: '10.00' },
-        { name: 'commission', assets: 1_500n, amount: '15.00' },
+        { name: 'capital', minorUnits: 1_000n, amount: '10.00' },
+        { name: 'commission', minorUnits: 1_500n, amount: '15.00' },
       ],
-      premium: { assets: 10_000n, amount: '100.00' },
+      premium: { minorUnits: 10_000n, amount: '100.00' },
       premiumPercent: 50,
+      doubts: [],
     })
+  })
+
+  it('doubts a premium of nothing, and one that no payout can exceed', async () => {
+    const free = { design: { ...design, loadings: {} }, history: table([80, 70, 90]) }
+    expect((await priceCover(free)).doubts.join()).to.include('the premium is 0')
+    expect((await createOffers({ ...free, year: 2027 })).basis[0]?.doubts.join()).to.include('the premium is 0')
+    const { doubts } = await priceCover({ design, history: table([10, 5, 15]) })
+    expect(doubts.join()).to.include('at least the sum insured')
+  })
+
+  it('names the dataset after the station, and calls no cents assets', async () => {
+    const { offers, basis } = await createOffers({ design: { ...design, station: 'rain' }, history, year: 2027 })
+    expect(parseTerms(offers[0]?.terms).feed?.source.dataset).to.equal('rain')
+    expect(basis[0]?.sumInsured).to.deep.equal({ minorUnits: 20_000n, amount: '200.00' })
+    expect(Object.keys(basis[0] ?? {}).join()).not.to.match(/assets/i)
   })
 
   it('rounds a premium rate up', async () => {
@@ -166,6 +182,8 @@ describe('pricing with the SDK', () => {
       [() => priceCover({ design, history: 'date,rain (mm)\n2001-03-01,4\n' }), 'no-result', 'no price'],
       [() => backtestCover({ design, history, income: '900 USD' }), 'usage', '`income` has no effect'],
       [() => createOffers({ ...sale, year: 27 }), 'usage', 'invalid `year`'],
+      [() => createOffers({ ...sale, year: JSON.parse('"2027"') }), 'usage', 'not a value of type string'],
+      [() => priceCover({ design, history: 'seattle.csv' }), 'usage', 'pass its content'],
       [() => createOffers({ ...sale, minEql: 2 }), 'eql-out-of-reach', 'leave out `minEql`'],
     ]
     for (const [run, code, text] of cases) {

@@ -8,11 +8,12 @@ export const en = {
   'pools.ended': 'ended on {day}',
   'pools.earlier': 'Earlier pools',
 
-  'pool.in': 'is in this pool. It pays people whose covers pay.',
+  'pool.in': 'was put into this pool. It pays people whose covers pay.',
   'pool.early': 'Anybody can put money in until {start}. Then this pool sells covers until {end}.',
   'pool.selling': 'This pool sells covers until {end}. Then whoever put money in collects it here.',
-  'pool.over':
-    'This pool ended on {end}. Whoever put money in collects it here. More becomes free as the last covers end.',
+  'pool.over': 'This pool ended on {end}. Whoever put money in collects it here.',
+  'pool.more': 'More becomes free as the last covers end.',
+  'pool.depositors': 'For those who put money in',
   'pool.manager': 'Opened for',
   'pool.stranger':
     'Anybody can open a pool, and this page does not know who opened this one. Read its covers and prices before you put money in.',

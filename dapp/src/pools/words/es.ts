@@ -10,11 +10,12 @@ export const es: PoolsMessages = {
   'pools.ended': 'terminó el {day}',
   'pools.earlier': 'Fondos anteriores',
 
-  'pool.in': 'están en este fondo. Paga a las personas cuyo seguro paga.',
+  'pool.in': 'se pusieron en este fondo. Paga a las personas cuyo seguro paga.',
   'pool.early': 'Cualquiera puede poner dinero hasta el {start}. Después este fondo vende seguros hasta el {end}.',
   'pool.selling': 'Este fondo vende seguros hasta el {end}. Después, quien puso dinero lo cobra aquí.',
-  'pool.over':
-    'Este fondo terminó el {end}. Quien puso dinero lo cobra aquí. El resto queda libre cuando terminan los últimos seguros.',
+  'pool.over': 'Este fondo terminó el {end}. Quien puso dinero lo cobra aquí.',
+  'pool.more': 'El resto queda libre cuando terminan los últimos seguros.',
+  'pool.depositors': 'Para quienes pusieron dinero',
   'pool.manager': 'Abierto para',
   'pool.stranger':
     'Cualquiera puede abrir un fondo, y esta página no sabe quién abrió este. Lea sus seguros y precios antes de poner dinero.',

@@ -10,13 +10,14 @@ export const fr: PoolsMessages = {
   'pools.ended': 'terminé le {day}',
   'pools.earlier': 'Fonds plus anciens',
 
-  'pool.in': 'sont dans ce fonds. Il paie les personnes dont l’assurance paie.',
+  'pool.in': 'ont été versés dans ce fonds. Il paie les personnes dont l’assurance paie.',
   'pool.early':
     'Chacun peut y verser de l’argent jusqu’au {start}. Ensuite, ce fonds vend des assurances jusqu’au {end}.',
   'pool.selling':
     'Ce fonds vend des assurances jusqu’au {end}. Ensuite, ceux qui ont versé de l’argent le touchent ici.',
-  'pool.over':
-    'Ce fonds s’est terminé le {end}. Ceux qui ont versé de l’argent le touchent ici. Le reste se libère à la fin des dernières assurances.',
+  'pool.over': 'Ce fonds s’est terminé le {end}. Ceux qui ont versé de l’argent le touchent ici.',
+  'pool.more': 'Le reste se libère à la fin des dernières assurances.',
+  'pool.depositors': 'Pour ceux qui ont versé de l’argent',
   'pool.manager': 'Ouvert pour',
   'pool.stranger':
     'Chacun peut ouvrir un fonds, et cette page ne sait pas qui a ouvert celui-ci. Lisez ses assurances et ses prix avant d’y verser de l’argent.',

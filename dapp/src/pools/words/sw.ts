@@ -10,11 +10,12 @@ export const sw: PoolsMessages = {
   'pools.ended': 'uliisha {day}',
   'pools.earlier': 'Mifuko ya zamani',
 
-  'pool.in': 'ziko kwenye mfuko huu. Unawalipa watu ambao bima yao inalipa.',
+  'pool.in': 'ziliwekwa kwenye mfuko huu. Unawalipa watu ambao bima yao inalipa.',
   'pool.early': 'Mtu yeyote anaweza kuweka pesa hadi {start}. Kisha mfuko huu unauza bima hadi {end}.',
   'pool.selling': 'Mfuko huu unauza bima hadi {end}. Kisha walioweka pesa wanazipokea hapa.',
-  'pool.over':
-    'Mfuko huu uliisha {end}. Walioweka pesa wanazipokea hapa. Zilizobaki zinapatikana bima za mwisho zinapoisha.',
+  'pool.over': 'Mfuko huu uliisha {end}. Walioweka pesa wanazipokea hapa.',
+  'pool.more': 'Zilizobaki zinapatikana bima za mwisho zinapoisha.',
+  'pool.depositors': 'Kwa walioweka pesa',
   'pool.manager': 'Ulifunguliwa kwa ajili ya',
   'pool.stranger':
     'Mtu yeyote anaweza kufungua mfuko, na ukurasa huu haujui nani alifungua huu. Soma bima zake na bei kabla ya kuweka pesa.',

@@ -2,7 +2,6 @@
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import type { Layer } from '@nexus/cover/onchain/pools/deposit'
 import { requireWithinBonds } from '@nexus/cover/onchain/pools/exposure'
-import { checkCoverMeasurement } from '@nexus/cover/onchain/pools/measurement'
 import { assetOfPool, coverIdOf, readOpenCover } from '@nexus/cover/onchain/pools/read'
 import type { Settlement } from '@nexus/cover/onchain/pools/settlement'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -80,11 +79,11 @@ export async function planBuy(deps: Deps, poolId: Hex, purchase: Purchase): Prom
     households,
     beyondBonds,
   }
-  const { calls, coverId, asset, holder, premiumAssets } = await withPoolHints(
+  const { calls, coverId, asset, holder, premiumAssets, measurement } = await withPoolHints(
     () => prepareBuyCover(network.client, parameters),
     list,
   )
-  const measurements = network.manifest.publicStores ? await checkCoverMeasurement(network, coverId, asset.address) : []
+  const measurements = network.manifest.publicStores ? [measurement] : []
   const table = rows(`Insure ${amountText(sumInsuredAssets, asset)} for ${holder}`, [
     ['you pay', amountText(premiumAssets, asset)],
     ['cover', coverId],
@@ -124,7 +123,8 @@ export async function planSettle(deps: Deps, coverId: Hex): Promise<Plan> {
   return { calls, effects: { coverId, status, payoutAssets, refundAssets, packs: aepIds }, text }
 }
 
-function afterwardsText({ status, usesFallback }: Settlement): string {
+function afterwardsText({ status, outcome, usesFallback }: Settlement): string {
+  if (outcome === 'no-payout') return 'the cover is closed, with no payout'
   if (status !== 'open') return 'the cover is closed, and its holders can collect'
   return usesFallback
     ? 'the cover stays open: there was no evidence, and another product counts from now on'

@@ -46,7 +46,7 @@ export const poolStateText = ({ state, startsAt, endsAt }: PoolDescription): str
   ({
     funding: `takes deposits until ${at(startsAt)}, then sells covers until ${at(endsAt)}`,
     selling: `sells covers until ${at(endsAt)}; then depositors collect`,
-    ended: `ended on ${at(endsAt)}; depositors collect, and get more as the last covers close`,
+    ended: `ended on ${at(endsAt)}; depositors collect whatever is not paid out or locked for an open cover`,
   })[state]
 
 export const saleText = ({ sale, saleEndsAt, capacityAssets, pool }: OfferDescription): string =>
@@ -57,9 +57,10 @@ export const saleText = ({ sale, saleEndsAt, capacityAssets, pool }: OfferDescri
     closed: 'closed',
   })[sale]
 
-export function payoutText({ status, payoutWad, payoutAssets, refundAssets, pool }: OfferDescription): string {
+export function payoutText({ status, outcome, payoutWad, payoutAssets, refundAssets, pool }: OfferDescription): string {
   if (status === 'refunded')
     return `none: no evidence came, and the premium of ${amountText(refundAssets, pool.asset)} goes back`
+  if (outcome === 'no-payout') return 'none: the result pays nothing'
   if (payoutWad === null || payoutAssets === null) return 'not decided: no evidence has been settled'
   const payout = `${amountText(payoutAssets, pool.asset)}, ${percentOf(payoutWad)} of the sum insured`
   return status === 'open' ? `${payout} so far` : payout
@@ -126,7 +127,7 @@ export function coverText(cover: CoverDescription & { holding: CoverHolding | nu
   const safeUnit = unit && /^[^\s"]{1,12}$/.test(unit) ? unit : null
   const canCancel = cancellationEndsAt !== null && pool.readAt < cancellationEndsAt
   const all: (Row | false | null)[] = [
-    ['status', cover.status],
+    ['status', cover.outcome === 'no-payout' ? 'closed, no payout' : cover.status],
     ['pool', `${pool.poolId}, offer ${cover.offer}`],
     ['insures', subjectText(cover)],
     ['window', windowText(cover)],

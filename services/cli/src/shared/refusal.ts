@@ -34,7 +34,11 @@ export async function asVerdict<T>(act: () => Promise<T>): Promise<T> {
     return await act()
   } catch (error) {
     if (!(error instanceof NexusError) || error.code !== 'would-revert') throw error
-    const { reason, args = [] } = error.details as { reason?: string | null; args?: string[] }
+    const {
+      reason,
+      args = [],
+      explanation,
+    } = error.details as { reason?: string | null; args?: string[]; explanation?: string }
     const isForNow = passes(reason, args) || error.exitCode === ExitCode.tryAgain
     const inner = reason === 'Nvm_CallFailed' ? innerError(args[1] ?? '') : null
     const because = inner && `${inner.errorName}(${inner.args.join(', ')})`
@@ -43,7 +47,7 @@ export async function asVerdict<T>(act: () => Promise<T>): Promise<T> {
     const text = inner
       ? `Call ${args[0]} of the decision failed. ${refusalText(inner.errorName, inner.args)} (${inner.errorName})`
       : reason
-        ? `${refusalText(reason, args)} (${reason})`
+        ? `${explanation ?? refusalText(reason, args)} (${reason})`
         : error.message
     throw new NexusError(isForNow ? ExitCode.tryAgain : ExitCode.verification, 'refused', text, {
       details: { ...error.details, ...(because ? { because } : {}) },

@@ -16,7 +16,10 @@ export type FileContent = string | Uint8Array
 
 /** A cover and its past, as data. */
 export interface CoverData {
-  /** The design, as an object or as the JSON text of its file. With `history`, an object needs no `station`. */
+  /**
+   * The design, as an object or as the JSON text of its file. Its `station` names the dataset that operators must read: `Long rains.csv`
+   * becomes `long-rains`. With `history`, an object needs no `station`, and its `name` then names the dataset.
+   */
   design: WrittenDesign | string
   /** The past measurements that `station` names: CSV, an Excel workbook, a GHCN-Daily file or another format of a source adapter. */
   history?: FileContent
@@ -40,7 +43,7 @@ export function createStudy(catalogue: Catalogue, data: CoverData & LossData): S
   const { history, files = {}, losses, income } = data
   const fileNamed = (name: string): Uint8Array => {
     const content = Object.hasOwn(files, name) ? files[name] : undefined
-    if (content !== undefined) return toBytes(name, content)
+    if (content !== undefined) return toBytes(name, requireContent(`"${name}" in \`files\``, content))
     throw inputError('missing-file', `the design names "${name}": pass its content in \`files\` under that name`, {
       name,
     })
@@ -58,6 +61,8 @@ export function createStudy(catalogue: Catalogue, data: CoverData & LossData): S
     })
   if (income !== undefined && losses === undefined)
     throw inputError('usage', '`income` has no effect without `losses`: add the table of losses, or leave it out')
+  if (history !== undefined) requireContent('`history`', history)
+  if (losses !== undefined) requireContent('`losses`', losses)
   const normalIncome = income === undefined ? null : inLimit(income, limit, '`income`')
   return {
     ...(station === null
@@ -87,6 +92,14 @@ function parseDesign({ design, history }: CoverData, sources: DesignSources): De
     const problems = (error.details['problems'] as string[]).map(problem => problem.replace(/^line 1: /, '')) // see Problems
     throw inputError('bad-design', `${DESIGN}: ${problems.join('\n')}`, { problems })
   }
+}
+
+/** One line that ends like the name of a data file. */
+const FILE_NAME = /^[^\r\n]{1,1000}\.(csv|tsv|txt|xlsx?|dly|json|nc|gz|zip)$/i
+
+function requireContent(what: string, content: FileContent): FileContent {
+  if (typeof content !== 'string' || !FILE_NAME.test(content)) return content
+  throw inputError('usage', `${what} is the name of a file, "${content}": read the file, and pass its content`)
 }
 
 function toBytes(name: string, content: FileContent): Uint8Array {

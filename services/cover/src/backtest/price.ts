@@ -51,3 +51,16 @@ export function pricePhases(report: Report): { phase: DesignPhase; price: PhaseP
     return { phase, price: { sumInsuredAssets, expectedLossAssets, premiumAssets } }
   })
 }
+
+/** Reasons not to sell at a price, a sentence each. */
+export function priceDoubts({ sumInsuredAssets, expectedLossAssets, premiumAssets }: PhasePrice): string[] {
+  if (premiumAssets >= sumInsuredAssets)
+    return [
+      'The premium is at least the sum insured, so a buyer can never gain. Check the payout rule and the loadings',
+    ]
+  if (expectedLossAssets > 0n) return []
+  const price = premiumAssets === 0n ? 'the premium is 0' : 'the premium is only the loadings'
+  return [
+    `The expected loss is 0, so ${price}, although a future year can pay. Check the payout rule, or use a longer history`,
+  ]
+}

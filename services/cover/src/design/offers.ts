@@ -3,7 +3,7 @@ import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import type { Address, Hex } from 'viem'
 import { missingText } from '../backtest/documents/findings.ts'
 import { doubtsText } from '../backtest/doubts.ts'
-import { type PhasePrice, premiumPercent, pricePhases } from '../backtest/price.ts'
+import { type PhasePrice, premiumPercent, priceDoubts, pricePhases } from '../backtest/price.ts'
 import { backtestEveryPlace } from '../backtest/run.ts'
 import type { OnPlace, Study } from '../backtest/study.ts'
 import { renderTerms, type TermsJson } from '../terms/terms.ts'
@@ -22,7 +22,7 @@ export interface OfferBasis extends PhasePrice {
   place: string
   phase: string
   feedId: Hex
-  /** Signs of a broken or moved instrument in the history, a sentence each. */
+  /** Signs of a broken or moved instrument in the history, and reasons not to sell at this price: a sentence each. */
   doubts: string[]
 }
 
@@ -54,7 +54,13 @@ export async function offerDesign(study: Study, options: SaleOptions, onPlace?: 
         terms: renderTerms(terms, formula, feed),
         premiumPercent: premiumPercent(price.premiumAssets, price.sumInsuredAssets),
       })
-      result.basis.push({ place, phase: phase.name, feedId: terms.feedId, ...price, doubts })
+      result.basis.push({
+        place,
+        phase: phase.name,
+        feedId: terms.feedId,
+        ...price,
+        doubts: [...doubts, ...priceDoubts(price)],
+      })
     }
   }
   const { offers, skipped } = result

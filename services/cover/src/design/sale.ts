@@ -77,5 +77,6 @@ export function requireSource(
 
 function requireWhole(name: string, value: number, min: number, max: number): number {
   if (Number.isInteger(value) && value >= min && value <= max) return value
-  throw inputError('usage', `invalid \`${name}\` "${value}": expected a whole number from ${min} to ${max}`)
+  const kind = typeof value === 'number' || value === undefined ? '' : `, not a value of type ${typeof value}`
+  throw inputError('usage', `invalid \`${name}\` "${value}": expected a whole number from ${min} to ${max}${kind}`)
 }

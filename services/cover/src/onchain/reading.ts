@@ -13,6 +13,12 @@ export interface Readable {
 const PASSES =
   /^(Pause_Paused|Corrected_NotSettled|Fees_NotFinal|Fiat_(AnswerNotFinal|TooEarly)|Policies_(EvidenceNotFinal|TooEarly|Held|StillOpen)|Covers_(NothingDue|WrongHistory)|Pools_Insolvent|Products_TooEarly|Seasons_(NotStarted|TooEarly))$/
 
+/** Shows the IDs of pools and covers in hex, as everywhere else. No amount of a pool has 60 digits. */
+export const revertArgumentText = (errorName: string, value: string): string =>
+  /^(Pools_|ERC1155)/.test(errorName) && /^\d{60,}$/.test(value)
+    ? `0x${BigInt(value).toString(16).padStart(64, '0')}`
+    : value
+
 /**
  * Makes what the chain and its contracts object into an error with its reason.
  * @throws NexusError `would-revert` (exit 2, or 75 where waiting helps), `no-contract` and `no-ether` (exit 2), `chain-refused` and
@@ -28,7 +34,7 @@ export async function reading<T>(read: () => Promise<T>): Promise<T> {
     if (revert instanceof ContractFunctionRevertedError) {
       const { errorName, args = [] } = revert.data ?? {}
       const reason = errorName
-        ? `${errorName}(${args.map(String).join(', ')})`
+        ? `${errorName}(${args.map(value => revertArgumentText(errorName, String(value))).join(', ')})`
         : (revert.reason ?? (revert.signature ? `unknown error ${revert.signature}` : 'it gave no reason'))
       const raise = errorName && PASSES.test(errorName) ? tryAgainError : inputError
       throw raise('would-revert', `the contract rejected this call: ${reason}`, {

@@ -1,13 +1,11 @@
 import type { Asset } from '@nexus/cover/onchain/asset'
-import { planPurchase } from '@nexus/cover/onchain/pools/buy'
-import { type CoverReference, resolveCoverId } from '@nexus/cover/onchain/pools/ids'
+import type { CoverReference } from '@nexus/cover/onchain/pools/ids'
+import { checkCoverMeasurement, type Measurement, requireMeasured } from '@nexus/cover/onchain/pools/measurement'
 import type { SentCall } from '@nexus/cover/onchain/send-calls'
-import { readList } from '@nexus/cover/terms/distribution/list'
-import { inputError } from '@nexus/kit/errors'
 import type { Address, Client, Hex } from 'viem'
-import { parseRecipient } from '../account.ts'
 import type { SendErrorCode } from '../errors.ts'
-import { requireBoolean } from '../usage.ts'
+import { planCoverPurchase } from '../purchase.ts'
+import { requireBoolean, requireParameters } from '../usage.ts'
 import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
 import type { GetCoverErrorCode } from './get-cover.ts'
 
@@ -21,6 +19,8 @@ export type BuyCoverParameters = WriteParameters &
     households?: unknown
     /** Buys a cover of an early-action plan even if all plans together could then pay more than operators would lose. */
     beyondBonds?: boolean | undefined
+    /** Lets `buyCover` go ahead although `measurement.verdict` is `no`. */
+    allowUnmeasured?: boolean | undefined
   }
 
 export interface BoughtCover {
@@ -30,6 +30,8 @@ export interface BoughtCover {
   holder: Address
   sumInsuredAssets: bigint
   premiumAssets: bigint
+  /** Whether a quorum of operators has agreed to measure it. A cover without evidence pays nothing. */
+  measurement: Measurement
 }
 
 export type PrepareBuyCoverReturnType = BoughtCover & Prepared
@@ -41,6 +43,7 @@ export type BuyCoverErrorCode =
   | 'bad-amount'
   | 'insufficient-balance'
   | 'plans-exceed-bonds'
+  | 'not-measured'
   | 'bad-list'
   | 'no-distributions'
   | 'other-asset'
@@ -48,18 +51,19 @@ export type BuyCoverErrorCode =
 
 /**
  * Buys a cover at the price of its offer. It approves exactly the premium first. Each call buys more, so look a transaction up before you
- * repeat one that ended with `unknown`.
+ * repeat one that ended with `unknown`. It refuses a cover that operators will not measure (`not-measured`).
  * @throws NexusError with a `BuyCoverErrorCode`. The reason of `would-revert` is `Pools_NotOnSale`, `Pools_SoldOut` or `Pools_NotManager`.
  * @example
  * const { coverId, premiumAssets } = await buyCover(client, { manifest, poolId, sumInsuredAssets: parseUnits('1000', 6) })
  */
 export async function buyCover(client: Client, parameters: BuyCoverParameters): Promise<BuyCoverReturnType> {
   const { calls, ...cover } = await prepareBuyCover(client, parameters)
+  if (parameters.allowUnmeasured !== true) requireMeasured(cover.measurement, `cover ${cover.coverId}`)
   return { ...cover, transactions: await sendPrepared(client, { ...parameters, calls }) }
 }
 
 /**
- * Simulates a purchase, and returns its premium and the calls of `buyCover`. It sends nothing.
+ * Simulates a purchase, and returns its premium and the calls of `buyCover`. It sends nothing, and leaves `measurement` for you to judge.
  * @throws NexusError with a `BuyCoverErrorCode`
  * @example
  * const { calls, premiumAssets } = await prepareBuyCover(client, { manifest, account, coverId, sumInsuredAssets })
@@ -68,17 +72,13 @@ export async function prepareBuyCover(
   client: Client,
   parameters: BuyCoverParameters,
 ): Promise<PrepareBuyCoverReturnType> {
+  requireParameters(parameters, '{ manifest, coverId, sumInsuredAssets }')
   requireBoolean('beyondBonds', parameters.beyondBonds)
-  const { sumInsuredAssets, holder, households, beyondBonds = false } = parameters
-  const coverId = resolveCoverId(parameters)
-  if (holder !== undefined && households !== undefined)
-    throw inputError('usage', 'a cover is bought for a `holder` or for `households`: give one of them')
+  requireBoolean('allowUnmeasured', parameters.allowUnmeasured)
   const sender = await connectSender(client, parameters)
-  const insured =
-    households === undefined ? parseRecipient(holder ?? sender.account.address, 'holder') : readList(households).terms
+  const purchase = await planCoverPurchase(sender, parameters)
   return {
-    coverId,
-    sumInsuredAssets,
-    ...(await planPurchase(sender, { coverId, sumInsuredAssets, insured, beyondBonds })),
+    ...purchase,
+    measurement: await checkCoverMeasurement(sender.network, purchase.coverId, purchase.asset.address),
   }
 }

@@ -47,7 +47,7 @@ export async function prepareCancelCover(
   client: Client,
   parameters: CancelCoverParameters,
 ): Promise<PrepareCancelCoverReturnType> {
-  const coverId = resolveCoverId(parameters)
   const sender = await connectSender(client, parameters)
+  const coverId = await resolveCoverId(sender.network, parameters)
   return { coverId, ...(await planCancellation(sender, coverId, parameters.sumInsuredAssets)) }
 }

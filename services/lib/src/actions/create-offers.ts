@@ -1,13 +1,21 @@
 import { type CoverData, createStudy } from '@nexus/cover/backtest/from-data'
-import { type DesignOffers, offerDesign } from '@nexus/cover/design/offers'
+import { type DesignOffers, type OfferBasis, offerDesign } from '@nexus/cover/design/offers'
 import type { SaleOptions } from '@nexus/cover/design/sale'
 import { getCatalogue } from '../catalogue.ts'
+import { type PriceAmount, priceAmount } from '../price-amount.ts'
 import { requireParameters } from '../usage.ts'
 import type { PriceCoverErrorCode } from './price-cover.ts'
 
 export interface CreateOffersParameters extends CoverData, SaleOptions {}
 
-export type CreateOffersReturnType = DesignOffers
+export interface CreateOffersReturnType extends Omit<DesignOffers, 'basis'> {
+  /** What each offer was made from, in the same order. */
+  basis: (Pick<OfferBasis, 'place' | 'phase' | 'feedId' | 'doubts'> & {
+    sumInsured: PriceAmount
+    expectedLoss: PriceAmount
+    premium: PriceAmount
+  })[]
+}
 
 export type CreateOffersErrorCode =
   | Exclude<PriceCoverErrorCode, 'several-places'>
@@ -19,6 +27,7 @@ export type CreateOffersErrorCode =
 /**
  * Prices a design and turns it into the offers of a pool for one year: one offer for each place and phase. Each has the feed, window
  * and formula that the back-test assumed, and its premium rate. `openPool` takes `offers` as they are. It needs no chain.
+ * The feed's dataset is named after the design's `station`, or else its `name`. Operators must read a dataset of that name.
  * @throws NexusError with a {@link CreateOffersErrorCode}
  * @example
  * const { offers } = await createOffers({ design, history: await readFile('kisumu.csv'), year: 2027 })
@@ -26,5 +35,17 @@ export type CreateOffersErrorCode =
  */
 export async function createOffers(parameters: CreateOffersParameters): Promise<CreateOffersReturnType> {
   requireParameters(parameters, '{ design, history, year }')
-  return offerDesign(createStudy(getCatalogue(), parameters), parameters)
+  const study = createStudy(getCatalogue(), parameters)
+  const { offers, basis, skipped } = await offerDesign(study, parameters)
+  const money = (minorUnits: bigint) => priceAmount(minorUnits, study.design.limit.decimals)
+  return {
+    offers,
+    basis: basis.map(({ sumInsuredAssets, expectedLossAssets, premiumAssets, ...rest }) => ({
+      ...rest,
+      sumInsured: money(sumInsuredAssets),
+      expectedLoss: money(expectedLossAssets),
+      premium: money(premiumAssets),
+    })),
+    skipped,
+  }
 }

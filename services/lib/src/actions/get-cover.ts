@@ -34,9 +34,9 @@ export type GetCoverErrorCode =
  * if (cover.next?.kind === 'settle') await settleCover(client, { manifest, coverId })
  */
 export async function getCover(client: Client, parameters: GetCoverParameters): Promise<GetCoverReturnType> {
-  const coverId = resolveCoverId(parameters)
   const holder = parameters.holder === undefined ? null : parseRecipient(parameters.holder, 'holder')
   const network = await connect(client, parameters.manifest)
+  const coverId = await resolveCoverId(network, parameters)
   const cover = await describeCover(network, coverId)
   return { ...cover, holding: holder && (await readCoverHolding(network, coverId, holder)) }
 }

@@ -1,5 +1,5 @@
 import type { Asset } from '@nexus/cover/onchain/asset'
-import type { Measurement } from '@nexus/cover/onchain/pools/measurement'
+import { type Measurement, requireMeasured } from '@nexus/cover/onchain/pools/measurement'
 import { planOpening } from '@nexus/cover/onchain/pools/open'
 import { type PoolDefinition, parsePool } from '@nexus/cover/onchain/pools/pool-file'
 import { coverIdOf } from '@nexus/cover/onchain/pools/read'
@@ -14,6 +14,8 @@ import { connectSender, type Prepared, sendPrepared, type WriteParameters } from
 export interface OpenPoolParameters extends WriteParameters {
   /** The content of a pool file, with the terms of each offer inline. `createOffers` makes the offers from a design. */
   pool: PoolDefinition
+  /** Lets `openPool` go ahead although the `measurement.verdict` of an offer is `no`. */
+  allowUnmeasured?: boolean | undefined
 }
 
 export interface OpenedPool {
@@ -40,6 +42,8 @@ export type OpenPoolErrorCode =
   | 'no-cover-pools'
   | 'bad-pool'
   | 'bad-time'
+  | 'too-late'
+  | 'not-measured'
   | 'bad-terms'
   | 'bad-formula'
   | 'decimals-differ'
@@ -58,6 +62,7 @@ export type OpenPoolErrorCode =
 /**
  * Opens a pool, whose offers nobody can change afterwards. It first publishes the feeds, formulas and products that the chain lacks, and
  * raises the manager's bond for complaints. Anyone can do this. It is safe to repeat: a pool that is open sends nothing.
+ * It refuses an offer that could never be sold (`too-late`), or that operators will not measure (`not-measured`).
  * @throws NexusError with an `OpenPoolErrorCode`
  * @example
  * const { poolId, coverIds } = await openPool(client, {
@@ -72,11 +77,13 @@ export type OpenPoolErrorCode =
  */
 export async function openPool(client: Client, parameters: OpenPoolParameters): Promise<OpenPoolReturnType> {
   const { calls, ...pool } = await prepareOpenPool(client, parameters)
+  if (calls.length > 0 && parameters.allowUnmeasured !== true)
+    for (const [offer, { measurement }] of pool.offers.entries()) requireMeasured(measurement, `offer ${offer}`)
   return { ...pool, transactions: await sendPrepared(client, { ...parameters, calls }) }
 }
 
 /**
- * Checks a pool, and returns its ID and the calls of `openPool`. It sends nothing.
+ * Checks a pool, and returns its ID and the calls of `openPool`. It sends nothing, and leaves each `measurement` for you to judge.
  * @throws NexusError with an `OpenPoolErrorCode`
  * @example
  * const { offers } = await prepareOpenPool(client, { manifest, pool })

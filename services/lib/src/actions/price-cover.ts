@@ -1,21 +1,13 @@
 import { type BacktestDescription, describeBacktest } from '@nexus/cover/backtest/documents/json'
 import { type CoverData, createStudy } from '@nexus/cover/backtest/from-data'
-import { premiumPercent, requirePremium } from '@nexus/cover/backtest/price'
+import { premiumPercent, priceDoubts, requirePremium } from '@nexus/cover/backtest/price'
 import { requireSinglePlace } from '@nexus/cover/backtest/run'
-import { unscaleDecimal } from '@nexus/kit/decimal'
 import { getCatalogue } from '../catalogue.ts'
+import { type PriceAmount, priceAmount } from '../price-amount.ts'
 import { requireParameters } from '../usage.ts'
 import type { BacktestCoverErrorCode } from './backtest-cover.ts'
 
 export type PriceCoverParameters = CoverData
-
-/** Money in the currency of the design. */
-export interface PriceAmount {
-  /** In the smallest unit of the currency, such as cents. */
-  assets: bigint
-  /** Decimal text, such as "12.50". */
-  amount: string
-}
 
 export interface PriceCoverReturnType {
   currency: string
@@ -28,7 +20,9 @@ export interface PriceCoverReturnType {
   premium: PriceAmount
   /** The premium rate: in per cent of the sum insured, rounded up to four decimals. */
   premiumPercent: number
-  /** The years behind the price. Read its `doubts` before you sell. */
+  /** Read these before you sell: the doubts of the back-test, and those about the price. */
+  doubts: string[]
+  /** The years behind the price, as the command line's JSON has them. */
   backtest: BacktestDescription
 }
 
@@ -54,7 +48,13 @@ export async function priceCover(parameters: PriceCoverParameters): Promise<Pric
   const report = await requireSinglePlace(createStudy(getCatalogue(), parameters))
   const premium = requirePremium(report)
   const { limit } = report.design
-  const money = (assets: bigint): PriceAmount => ({ assets, amount: unscaleDecimal(assets, limit.decimals) })
+  const money = (minorUnits: bigint) => priceAmount(minorUnits, limit.decimals)
+  const backtest = describeBacktest(report)
+  const price = {
+    sumInsuredAssets: limit.assets,
+    expectedLossAssets: report.expectedLoss.assets,
+    premiumAssets: premium.assets,
+  }
   return {
     currency: limit.currency,
     sumInsured: money(limit.assets),
@@ -62,6 +62,7 @@ export async function priceCover(parameters: PriceCoverParameters): Promise<Pric
     loadings: premium.loadings.map(({ name, assets }) => ({ name, ...money(assets) })),
     premium: money(premium.assets),
     premiumPercent: premiumPercent(premium.assets, limit.assets),
-    backtest: describeBacktest(report),
+    doubts: [...backtest.doubts, ...priceDoubts(price)],
+    backtest,
   }
 }

@@ -33,7 +33,7 @@ export async function prepareSettleCover(
   client: Client,
   parameters: SettleCoverParameters,
 ): Promise<PrepareSettleCoverReturnType> {
-  const coverId = resolveCoverId(parameters)
   const account = parameters.account ?? client.account ?? zeroAddress
-  return planSettlement(await connectSender(client, { ...parameters, account }), coverId)
+  const sender = await connectSender(client, { ...parameters, account })
+  return planSettlement(sender, await resolveCoverId(sender.network, parameters))
 }

@@ -31,6 +31,7 @@ export function offerAnswer(offer: OfferDescription, index?: string) {
     pool: pool.poolId,
     ...(!pool.isAssetListed && { warning: unlistedAssetText(pool) }),
     status: offer.status,
+    outcome: offer.outcome,
     ...(untrusted
       ? { peril: isOwnPeril ? untrusted.peril : untrustedName(untrusted.peril), place: untrustedName(untrusted.place) }
       : { feedId: offer.feedId }),

@@ -7,6 +7,7 @@ import { perilOf } from '../../terms/peril.ts'
 import { publishedFeed, unlessUnreadable } from '../feed.ts'
 import type { Readable } from '../reading.ts'
 import { describePool, type PoolDescription } from './describe-pool.ts'
+import { type CoverOutcome, coverOutcome } from './outcome.ts'
 import { coverAt, formulaOf, poolIdOf, productAt } from './read.ts'
 import { coverStatuses } from './settle.ts'
 import { payoutOf } from './shares.ts'
@@ -24,6 +25,8 @@ export interface OfferDescription {
   pool: PoolDescription
   /** `paid`: evidence has closed it, maybe with a payout of 0. `refunded`: no evidence came, and the premium goes back. */
   status: (typeof coverStatuses)[number]
+  /** What to tell people: it tells a payout from a result that pays nothing. */
+  outcome: CoverOutcome
   sale: 'upcoming' | 'on-sale' | 'sold-out' | 'closed'
   saleEndsAt: number
   /** Holders can cancel before this time. Null if the offer rules that out. */
@@ -107,6 +110,7 @@ export async function describeOffer(
     offer: pool.coverIds.findIndex(id => BigInt(id) === BigInt(coverId)),
     pool,
     status,
+    outcome: coverOutcome(status, cover.payoutWad),
     sale: isClosed ? 'closed' : openSale,
     saleEndsAt,
     cancellationEndsAt: offer.cancelFeeBps < ONE_BPS ? waitingStartsAt : null,

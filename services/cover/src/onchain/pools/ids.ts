@@ -1,7 +1,8 @@
 /** Checks the IDs that users give. */
 import { inputError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
-import { coverIdOf, isCoverId, isPoolId, tokenIdText } from './read.ts'
+import { type Readable, reading } from '../reading.ts'
+import { coverIdOf, coverPoolsOf, isCoverId, isPoolId, poolIdOf, tokenIdText } from './read.ts'
 
 /** The IDs of a pool's tokens differ in their last 16 bits, and two of them are capital. */
 const MAX_OFFERS = 2 ** 16 - 2
@@ -16,6 +17,11 @@ export function parsePoolId(text: string): Hex {
 export function parseCoverId(text: string): Hex {
   const id = /^(0x[0-9a-f]{64}|[1-9]\d{0,77})$/i.test(text) ? BigInt(text) : 0n
   if (isCoverId(id)) return tokenIdText(id)
+  if (id > 0n && id < 2n ** 256n) {
+    const firstCoverId = coverIdOf(poolIdOf(tokenIdText(id)), 0)
+    const message = `invalid cover ID "${text}": this is the ID of a pool or its capital. The cover of its first offer is ${firstCoverId}`
+    throw inputError('bad-cover-id', message, { text })
+  }
   throw inputError(
     'bad-cover-id',
     `invalid cover ID "${text}": expected 0x and 64 hex digits, as \`nexus pool audit\` shows them`,
@@ -28,17 +34,30 @@ export type CoverReference =
   | { coverId: Hex; poolId?: undefined; offer?: undefined }
   | {
       poolId: Hex
-      /** The number of the offer. Default: 0, the first. */
+      /** The number of the offer, from 0. Required if the pool has several. */
       offer?: number | undefined
       coverId?: undefined
     }
 
 /** @throws NexusError `usage`, `bad-cover-id`, `bad-pool-id`, `bad-offer` */
-export function resolveCoverId({ coverId, poolId, offer }: CoverReference): Hex {
+export async function resolveCoverId(network: Readable, { coverId, poolId, offer }: CoverReference): Promise<Hex> {
   if (coverId !== undefined && poolId === undefined && offer === undefined) return parseCoverId(coverId)
   if (coverId !== undefined || poolId === undefined)
     throw inputError('usage', 'name the cover either by `coverId`, or by `poolId` and `offer`')
-  const index = offer ?? 0
-  if (Number.isInteger(index) && index >= 0 && index < MAX_OFFERS) return coverIdOf(parsePoolId(poolId), index)
+  if (offer === undefined) return findOnlyCover(network, parsePoolId(poolId))
+  if (Number.isInteger(offer) && offer >= 0 && offer < MAX_OFFERS) return coverIdOf(parsePoolId(poolId), offer)
   throw inputError('bad-offer', `invalid offer ${offer}: expected a whole number from 0`, { offer })
+}
+
+async function findOnlyCover({ client, manifest }: Readable, poolId: Hex): Promise<Hex> {
+  const args = [BigInt(coverIdOf(poolId, 1))] as const
+  const second = await reading(() => client.readContract({ ...coverPoolsOf(manifest), functionName: 'coverOf', args }))
+  if (second.offer.to === 0) return coverIdOf(poolId, 0)
+  throw inputError(
+    'bad-offer',
+    `pool ${poolId} has several offers: pass \`offer\`, a number from 0. getPool lists them`,
+    {
+      poolId,
+    },
+  )
 }

@@ -4,7 +4,9 @@ import { fetchStatements } from '@nexus/evidence/scope/fetch-statements'
 import { type Poll, pollOperators } from '@nexus/evidence/scope/quorum'
 import { type CoverWindow, levelObjection } from '@nexus/evidence/scope/rules'
 import type { Statement } from '@nexus/evidence/scope/statement'
+import { inputError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
+import { printable } from '@nexus/kit/printable'
 import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import { publishedFeed, unlessUnreadable } from '../feed.ts'
@@ -21,6 +23,8 @@ export interface OfferedWindow extends Omit<CoverWindow, 'pool'> {
 /** Whether an offer will be measured. It is `unknown` while the operators who stated nothing could complete a quorum. */
 export interface Measurement {
   verdict: 'yes' | 'no' | 'unknown'
+  /** The name under which operators must read the data. The feed's publisher wrote it. Null if the feed is unreadable. */
+  untrusted: { dataset: string } | null
   /** Operators who have stated that they measure it. */
   operators: Hex[]
   quorum: number
@@ -73,7 +77,7 @@ function judge(
   committee: { operators: Hex[]; quorum: number },
   statements: readonly Statement[],
   poll: Poll,
-): Measurement {
+): Omit<Measurement, 'untrusted'> {
   const { operators, quorum } = committee
   const silent = operators.filter(operator => !statements.some(one => one.operator === operator))
   const agreeing = poll.agreeing.map(({ operator }) => operator)
@@ -125,6 +129,7 @@ export async function checkMeasurement(
       const { operators = [], objections = [], silent = [] } = measurement ?? {}
       measurements.push({
         verdict: measurement && !objection ? measurement.verdict : 'no',
+        untrusted: feed ? { dataset: feed.source.dataset } : null,
         operators,
         quorum: committee.quorum,
         objections: objection ? [...objections, { ...objection, operators: [] }] : objections,
@@ -136,9 +141,25 @@ export async function checkMeasurement(
 }
 
 /** The same for one cover of an open pool. */
-export async function checkCoverMeasurement(network: Readable, coverId: Hex, asset: Hex): Promise<Measurement[]> {
+export async function checkCoverMeasurement(network: Readable, coverId: Hex, asset: Hex): Promise<Measurement> {
   const { productId, from, to } = (await coverAt(network, coverId)).offer
   const { feedId, minEql, paysAnyReading } = (await productAt(network, productId)).product
   const offers = [{ feed: null, feedId, from, to, minEql, paysAnyReading }]
-  return checkMeasurement(network, { poolId: BigInt(poolIdOf(coverId)), asset, offers })
+  const [measurement] = await checkMeasurement(network, { poolId: BigInt(poolIdOf(coverId)), asset, offers })
+  return measurement as Measurement // one for each offer
+}
+
+const MAX_NAME_CHARACTERS = 60
+
+/** @param subject names the offer in the error @throws NexusError `not-measured` if the verdict is `no` */
+export function requireMeasured(measurement: Measurement, subject: string): void {
+  const { verdict, untrusted, objections } = measurement
+  if (verdict !== 'no') return
+  const dataset = untrusted ? ` on the dataset ${JSON.stringify(untrusted.dataset.slice(0, MAX_NAME_CHARACTERS))}` : ''
+  const reasons = [...new Set(objections.map(({ reason }) => printable(reason)))].join('; ')
+  throw inputError(
+    'not-measured',
+    `operators will not measure ${subject}${dataset}, so it would pay nothing${reasons && `: ${reasons}`}. Use a dataset that they read (a design's \`station\` names it, or else its \`name\`), or ask them for the remedies in \`details.measurement.objections\`. To go ahead anyway, pass \`allowUnmeasured: true\``,
+    { measurement },
+  )
 }

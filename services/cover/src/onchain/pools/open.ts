@@ -1,5 +1,6 @@
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { inputError } from '@nexus/kit/errors'
+import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Hex, zeroAddress } from 'viem'
 import type { PlannedCall } from '../planned-call.ts'
 import { isPublished, planFeedAndFormula } from '../publish.ts'
@@ -19,7 +20,7 @@ export interface PoolOpening {
 
 /**
  * Plans the calls that publish the feeds, formulas and products that the chain lacks, and open the pool.
- * @throws NexusError `no-cover-pools`, `no-bonds`, `feed-unknown`
+ * @throws NexusError `no-cover-pools`, `no-bonds`, `feed-unknown`, `too-late`
  */
 export async function planOpening(network: Readable, pool: ParsedPool): Promise<PoolOpening> {
   const { client, manifest } = network
@@ -27,6 +28,7 @@ export async function planOpening(network: Readable, pool: ParsedPool): Promise<
   const { functionName, args, id } = await readOpening(network, pool)
   const { asset } = await reading(() => client.readContract({ ...pools, functionName: 'poolOf', args: [id] }))
   const isOpen = asset !== zeroAddress
+  if (!isOpen) requireTimeToSell(pool, Number((await reading(() => client.getBlock())).timestamp))
   const calls = await planProducts(network, pool)
   if (!isOpen)
     calls.push({ label: 'open the pool', ...pools, functionName, args, ...(calls.length > 0 && { afterOthers: true }) })
@@ -47,6 +49,30 @@ export async function planOpening(network: Readable, pool: ParsedPool): Promise<
     return measurement ? { windowStartsAt: from, windowEndsAt: to, measurement } : []
   })
   return { poolId: tokenIdText(id), isOpen, calls, offers }
+}
+
+/** The contract also opens a pool that can take no deposit, and offers that are never on sale. */
+function requireTimeToSell({ terms: { startsAt, offers } }: ParsedPool, now: number): void {
+  const [start, today] = [formatUtcSeconds(startsAt), formatUtcSeconds(now)]
+  if (startsAt <= now)
+    throw inputError(
+      'too-late',
+      `startsAt is ${start}, and the chain's time is already ${today}. Deposits end at startsAt, so the pool could get no capital: choose a later time`,
+      { startsAt, now },
+    )
+  for (const [offer, { from, waitingSeconds }] of offers.entries()) {
+    const saleEndsAt = from - waitingSeconds
+    if (saleEndsAt > startsAt) continue
+    const problem =
+      saleEndsAt <= now
+        ? `the chain's time is already ${today}: choose a later window`
+        : `sales only begin at startsAt, ${start}: choose an earlier startsAt, a later window or a shorter waiting period`
+    throw inputError(
+      'too-late',
+      `offer ${offer}: its window starts at ${formatUtcSeconds(from)}, so its sale ends at ${formatUtcSeconds(Math.max(0, saleEndsAt))}, and ${problem}`,
+      { offer, saleEndsAt, startsAt, now },
+    )
+  }
 }
 
 /** The contract has one function for pools that operators' bonds limit, and one for the others. */

@@ -12,7 +12,7 @@ import { type Product, productIdOf, productOf } from './product.ts'
 
 /** One offer of a pool: what is insured, and at what price. */
 export interface OfferDefinition {
-  /** The JSON of a terms file: feed, payout formula and window. Its sum insured does not matter. */
+  /** The JSON of a terms file: feed, payout formula and window. Operators must read the feed's `source.dataset`. Its sum insured does not matter. */
   terms: unknown
   /** The premium, in per cent of the sum insured. */
   premiumPercent: number
@@ -29,7 +29,7 @@ export interface PoolDefinition {
   version?: 1 | undefined
   /** The token: a symbol of the manifest, or an address. */
   asset: string
-  /** Deposits end and sales begin at this time: UTC text such as `2027-02-01T00:00:00Z`, or unix seconds. */
+  /** Deposits end and sales begin at this time: UTC text such as `2027-02-01T00:00:00Z`, or unix seconds. It must be in the future, and before the sale of each offer ends. */
   startsAt: string | number
   offers: readonly OfferDefinition[]
   /** The account that can end sales early, and answers complaints. Default: the account that opens the pool. */

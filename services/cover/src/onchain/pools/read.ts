@@ -83,6 +83,14 @@ export interface PoolOffer {
 const noSuchPool = (poolId: Hex) =>
   inputError('no-such-pool', `no pool has the ID ${poolId}: nexus pool audit lists all pools`, { poolId })
 
+/** An address without code has no events either, which would look like a chain without pools. @throws NexusError `no-contract` */
+async function requireCoverPools({ client, manifest }: Readable): Promise<void> {
+  const { address } = coverPoolsOf(manifest)
+  if (await reading(() => client.getCode({ address }))) return
+  const message = `there is no contract at ${address}, the manifest's CoverPools: check that the manifest is for this chain`
+  throw inputError('no-contract', message, { address, function: null })
+}
+
 /** IDs of all pools that were opened, the newest first. @param assets only pools of these tokens */
 export async function openedPools({ client, manifest }: Readable, assets?: readonly Address[]): Promise<Hex[]> {
   if (!manifest.contracts?.['CoverPools']) return []
@@ -93,6 +101,7 @@ export async function openedPools({ client, manifest }: Readable, assets?: reado
       args: assets ? { asset: [...assets] } : {},
     } as const),
   )
+  if (opened.length === 0) await requireCoverPools({ client, manifest })
   return opened.reverse().map(({ args }) => tokenIdText(args.poolId))
 }
 
@@ -111,6 +120,7 @@ async function readOpenedEvent({ client, manifest }: Readable, poolId: Hex) {
     } as const),
   )
   if (opened) return opened
+  await requireCoverPools({ client, manifest })
   throw noSuchPool(poolId)
 }
 

@@ -5,6 +5,7 @@ import { readHistory } from '../history.ts'
 import type { PlannedCall } from '../planned-call.ts'
 import { type Readable, reading } from '../reading.ts'
 import { type Sender, simulateCall } from '../send-calls.ts'
+import { type CoverOutcome, coverOutcome } from './outcome.ts'
 import { coverPoolsOf, productAt, readOpenCover } from './read.ts'
 import {
   coverAfter,
@@ -24,6 +25,8 @@ export interface Settlement {
   asset: Asset
   /** `open`: other evidence can still pay more, or a fallback product counts from now on. */
   status: (typeof coverStatuses)[number]
+  /** What to tell people: it tells a payout from a result that pays nothing. */
+  outcome: CoverOutcome
   sumInsuredAssets: bigint
   windowStartsAt: number
   windowEndsAt: number
@@ -51,6 +54,7 @@ export async function planSettlement(sender: Sender, coverId: Hex): Promise<Sett
     coverId,
     asset,
     status,
+    outcome: coverOutcome(status, after.payoutWad),
     sumInsuredAssets: after.soldAssets,
     windowStartsAt: after.offer.from,
     windowEndsAt: after.offer.to,
