@@ -27,6 +27,12 @@ export function requireClientAndManifest(client: Client, manifest: Manifest): vo
     )
 }
 
+/** For an action that reads its parameters before it connects. @throws NexusError `usage` */
+export function requireNetwork(client: Client, parameters: { manifest: Manifest }, shape: string): void {
+  requireParameters(parameters, shape)
+  requireClientAndManifest(client, parameters.manifest)
+}
+
 /** A text such as 'false' would count as true. @throws NexusError `usage` */
 export function requireBoolean(name: string, value: unknown): void {
   if (value === undefined || typeof value === 'boolean') return

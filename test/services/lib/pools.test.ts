@@ -327,7 +327,7 @@ describe('the SDK for pools and covers', () => {
 
   it('tells a result that pays nothing from a payout', async () => {
     const { feedId, windowStartsAt: from, windowEndsAt: to } = await describeCover(april)
-    const report = { feedId, from, to, value: 300n, sequence: 1, aepRoot: keccak256(april), eql: 3, flags: 0 }
+    const report = { feedId, from, to, value: 300n, sequence: 4, aepRoot: keccak256(april), eql: 3, flags: 0 }
     await anchorReport(world, report, { signing: 5 })
     await world.clock.moveTo((await describeCover(april)).next?.at ?? 0)
     const closed = { status: 'paid', outcome: 'no-payout' }

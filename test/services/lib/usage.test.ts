@@ -3,6 +3,17 @@ import * as sdk from '@nexus/lib/index'
 import { expect } from 'chai'
 import { createClient, custom, zeroAddress, zeroHash } from 'viem'
 
+/** The exports that take no object of parameters. */
+const NO_PARAMETERS = [
+  'NexusError',
+  'isNexusError',
+  'isRevert',
+  'parseManifest',
+  'readManifest',
+  'checkPack',
+  'openFork',
+]
+
 describe('the SDK, called from JavaScript with wrong parameters', () => {
   const client = createClient({ transport: custom({ request: () => expect.fail('the chain was asked') }) })
   const manifest = {
@@ -34,6 +45,18 @@ describe('the SDK, called from JavaScript with wrong parameters', () => {
       const error = await (async () => action(...(args as never[])))().catch((thrown: unknown) => thrown)
       expect(error).to.include({ code: 'usage' }).and.to.have.property('message').that.contains(wanted)
     })
+
+  it('refuses missing parameters in every action', async () => {
+    const actions = Object.entries(sdk).filter(([name]) => !NO_PARAMETERS.includes(name))
+    expect(actions.length).to.be.above(50)
+    for (const [name, action] of actions) {
+      const call = action as (...args: unknown[]) => unknown
+      for (const args of call.length === 1 ? [[]] : [[], [client], [client, {}]]) {
+        const error = await (async () => call(...args))().catch((thrown: unknown) => thrown)
+        expect(error, `${name} with ${args.length} arguments`).to.have.property('code', 'usage')
+      }
+    }
+  })
 
   it('takes a manifest as JSON text, but no path', () => {
     expect(sdk.parseManifest(JSON.stringify(manifest))).to.deep.include(manifest)

@@ -39,6 +39,7 @@ describe("a payout's proof file", () => {
   let pools: Hex
   let coverId: bigint
   let collected: Hex
+  let genesis: Hex
   let ofPolicy: Hex
   let proof: ProofFile
   /** The blocks of what happened. */
@@ -107,6 +108,7 @@ describe("a payout's proof file", () => {
     const packs = listed.map(({ args }) => ({ aepId: args.aepId, listedAt: args.listedAt }))
     at['settlement'] = await blockOf(await onPools(keeper, 'settle', coverId, packs))
     collected = await onPools(keeper, 'collect', coverId, holder.address, holder.address)
+    genesis = (await world.rpc.client.getBlock({ blockNumber: 0n })).hash
     ofPolicy = await world.settle(policy, aepId)
     proof = await proofOf(collected, world)
     cpSync(world.store, file('www', 'packs'), { recursive: true })
@@ -121,7 +123,7 @@ describe("a payout's proof file", () => {
     const { registry, termsStore, book, access } = world
     const manifest = {
       chainId: CHAIN_ID,
-      genesis: zeroHash,
+      genesis,
       deployedAtBlock,
       accessManager: access,
       registry,

@@ -21,7 +21,7 @@ export async function withPoolHints<T>(run: () => Promise<T>, file?: string): Pr
         details: { ...details, reason: 'ERC20InsufficientBalance' },
         cause,
       })
-    const isAboutFile = file !== undefined && ['bad-pool', 'too-late', 'other-asset', 'claims-end-early'].includes(code)
+    const isAboutFile = file !== undefined && ['bad-pool', 'other-asset', 'claims-end-early'].includes(code)
     const text = `${isAboutFile ? `${file}: ` : ''}${message}${HINTS[code]?.(details) ?? ''}`
     throw new NexusError(exitCode, code, text, { details: { ...details, ...(isAboutFile && { file }) }, cause })
   }

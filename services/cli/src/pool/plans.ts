@@ -2,15 +2,16 @@
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import type { Layer } from '@nexus/cover/onchain/pools/deposit'
 import { requireWithinBonds } from '@nexus/cover/onchain/pools/exposure'
+import { checkCoverMeasurement } from '@nexus/cover/onchain/pools/measurement'
 import { assetOfPool, coverIdOf, readOpenCover } from '@nexus/cover/onchain/pools/read'
 import type { Settlement } from '@nexus/cover/onchain/pools/settlement'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { prepareBuyCover } from '@nexus/lib/actions/buy-cover'
 import { prepareCancelCover } from '@nexus/lib/actions/cancel-cover'
 import { prepareCollect } from '@nexus/lib/actions/collect'
 import { prepareDeposit } from '@nexus/lib/actions/deposit'
-import { prepareOpenPool } from '@nexus/lib/actions/open-pool'
 import { prepareSettleCover } from '@nexus/lib/actions/settle-cover'
+import { prepareOpening } from '@nexus/lib/opening'
+import { preparePurchase } from '@nexus/lib/purchase'
 import type { Address, Hex } from 'viem'
 import { MAX_LIST_BYTES } from '../distribution/claims.ts'
 import { parseJson, readBytes } from '../shared/files.ts'
@@ -26,8 +27,8 @@ const sending = ({ network, account }: Deps) => ({ manifest: network.manifest, a
 
 export async function planOpenPool(deps: Deps, file: string): Promise<Plan> {
   const pool = await readPoolFile(file)
-  const { calls, poolId, startsAt, offers } = await withPoolHints(
-    () => prepareOpenPool(deps.network.client, { ...sending(deps), pool }),
+  const { calls, poolId, startsAt, offers, tooLate } = await withPoolHints(
+    () => prepareOpening(deps.network.client, { ...sending(deps), pool }),
     file,
   )
   const measurements = offers.map(({ measurement }) => measurement)
@@ -37,7 +38,8 @@ export async function planOpenPool(deps: Deps, file: string): Promise<Plan> {
     ...offers.map((offer, n): Row => [`offer ${n}`, `${windowText(offer)}; ${measurementText(offer.measurement)}`]),
     ...calls.map(({ label }, n): Row => [`call ${n + 1}`, label]),
   ])
-  const text = [table, ...measurementAdvice(measurements, 'sell')].join('\n')
+  const warnings = tooLate ? ['', `Warning: ${file}: ${tooLate.message}`] : []
+  const text = [table, ...warnings, ...measurementAdvice(measurements, 'sell')].join('\n')
   return { calls, effects: { poolId, calls: calls.length, measurements }, text }
 }
 
@@ -79,11 +81,13 @@ export async function planBuy(deps: Deps, poolId: Hex, purchase: Purchase): Prom
     households,
     beyondBonds,
   }
-  const { calls, coverId, asset, holder, premiumAssets, measurement } = await withPoolHints(
-    () => prepareBuyCover(network.client, parameters),
+  const { calls, coverId, asset, holder, premiumAssets } = await withPoolHints(
+    () => preparePurchase(network.client, parameters),
     list,
   )
-  const measurements = network.manifest.publicStores ? [measurement] : []
+  const measurements = network.manifest.publicStores
+    ? [await checkCoverMeasurement(network, coverId, asset.address)]
+    : []
   const table = rows(`Insure ${amountText(sumInsuredAssets, asset)} for ${holder}`, [
     ['you pay', amountText(premiumAssets, asset)],
     ['cover', coverId],

@@ -3,6 +3,7 @@ import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import { readClaim } from '@nexus/cover/terms/distribution/list'
 import type { Address, Client } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
+import { requireNetwork } from '../usage.ts'
 import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
 
 export interface ClaimShareParameters extends WriteParameters {
@@ -31,6 +32,7 @@ export async function prepareClaimShare(
   client: Client,
   parameters: ClaimShareParameters,
 ): Promise<PrepareClaimShareReturnType> {
+  requireNetwork(client, parameters, '{ manifest, claim }')
   const claim = readClaim(parameters.claim)
   const { calls, assets, at } = await planHouseholdPayouts(await connectSender(client, parameters), claim.terms, [
     claim,

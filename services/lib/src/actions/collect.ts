@@ -6,6 +6,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Address, Client, Hex } from 'viem'
 import { parseRecipient } from '../account.ts'
 import type { SendErrorCode } from '../errors.ts'
+import { requireNetwork } from '../usage.ts'
 import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
 import type { GetCoverErrorCode } from './get-cover.ts'
 
@@ -57,6 +58,7 @@ export async function collect(client: Client, parameters: CollectParameters): Pr
  * const { assets, calls } = await prepareCollect(publicClient, { manifest, poolId, owner })
  */
 export async function prepareCollect(client: Client, parameters: CollectParameters): Promise<PrepareCollectReturnType> {
+  requireNetwork(client, parameters, '{ manifest, coverId }')
   if ((parameters.coverId === undefined) === (parameters.poolId === undefined))
     throw inputError('usage', 'name either a `coverId` or a `poolId` to collect from')
   const source =

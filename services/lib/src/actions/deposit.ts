@@ -4,6 +4,7 @@ import { parsePoolId } from '@nexus/cover/onchain/pools/ids'
 import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import type { Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
+import { requireNetwork } from '../usage.ts'
 import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
 import type { GetPoolErrorCode } from './get-pool.ts'
 
@@ -45,6 +46,7 @@ export async function deposit(client: Client, parameters: DepositParameters): Pr
  * const { calls } = await prepareDeposit(client, { manifest, account, poolId, assets: parseUnits('5000', 6) })
  */
 export async function prepareDeposit(client: Client, parameters: DepositParameters): Promise<PrepareDepositReturnType> {
+  requireNetwork(client, parameters, '{ manifest, poolId, assets }')
   const { assets, layer = 'junior' } = parameters
   const wanted = { poolId: parsePoolId(parameters.poolId), assets, layer }
   return { ...wanted, ...(await planDeposit(await connectSender(client, parameters), wanted)) }

@@ -4,6 +4,7 @@ import { type CoverReference, resolveCoverId } from '@nexus/cover/onchain/pools/
 import type { Address, Client } from 'viem'
 import { parseRecipient } from '../account.ts'
 import { connect, type NetworkParameters } from '../connect.ts'
+import { requireNetwork } from '../usage.ts'
 import type { GetPoolErrorCode } from './get-pool.ts'
 
 export type GetCoverParameters = NetworkParameters &
@@ -34,6 +35,7 @@ export type GetCoverErrorCode =
  * if (cover.next?.kind === 'settle') await settleCover(client, { manifest, coverId })
  */
 export async function getCover(client: Client, parameters: GetCoverParameters): Promise<GetCoverReturnType> {
+  requireNetwork(client, parameters, '{ manifest, coverId }')
   const holder = parameters.holder === undefined ? null : parseRecipient(parameters.holder, 'holder')
   const network = await connect(client, parameters.manifest)
   const coverId = await resolveCoverId(network, parameters)

@@ -3,6 +3,7 @@ import type { Address, Client } from 'viem'
 import { parseRecipient } from '../account.ts'
 import { connect, type NetworkParameters } from '../connect.ts'
 import type { ChainErrorCode } from '../errors.ts'
+import { requireNetwork } from '../usage.ts'
 
 export interface GetCoversParameters extends NetworkParameters {
   holder: Address
@@ -19,6 +20,7 @@ export type GetCoversErrorCode = ChainErrorCode | 'no-cover-pools' | 'bad-addres
  * const due = covers.filter(cover => cover.holding.collectableAssets > 0n)
  */
 export async function getCovers(client: Client, parameters: GetCoversParameters): Promise<GetCoversReturnType> {
+  requireNetwork(client, parameters, '{ manifest, holder }')
   const holder = parseRecipient(parameters.holder, 'holder')
   return describeHeldCovers(await connect(client, parameters.manifest), holder)
 }

@@ -4,6 +4,7 @@ import { parseDecisionId } from '@nexus/governance/nvm/module'
 import type { Client, Hex } from 'viem'
 import { connect, type NetworkParameters } from '../connect.ts'
 import type { DecisionErrorCode } from '../governance-errors.ts'
+import { requireNetwork } from '../usage.ts'
 
 export interface GetDecisionParameters extends NetworkParameters {
   decisionId: Hex
@@ -21,6 +22,7 @@ export type GetDecisionErrorCode = DecisionErrorCode
  * const { state, next, money } = await getDecision(client, { manifest, decisionId })
  */
 export async function getDecision(client: Client, parameters: GetDecisionParameters): Promise<GetDecisionReturnType> {
+  requireNetwork(client, parameters, '{ manifest, decisionId }')
   const decisionId = parseDecisionId(parameters.decisionId)
   const network = await connect(client, parameters.manifest)
   return reading(() => readDecisionDescription(network, decisionId))

@@ -10,6 +10,7 @@ import type { Address, Client, Hex } from 'viem'
 import { parseRecipient } from '../account.ts'
 import { connect, type NetworkParameters } from '../connect.ts'
 import type { ChainErrorCode } from '../errors.ts'
+import { requireNetwork } from '../usage.ts'
 
 export interface GetPoolParameters extends NetworkParameters {
   poolId: Hex
@@ -33,6 +34,7 @@ export type GetPoolErrorCode = ChainErrorCode | 'no-cover-pools' | 'bad-pool-id'
  * const onSale = pool.offers.filter(offer => offer.sale === 'on-sale')
  */
 export async function getPool(client: Client, parameters: GetPoolParameters): Promise<GetPoolReturnType> {
+  requireNetwork(client, parameters, '{ manifest, poolId }')
   const poolId = parsePoolId(parameters.poolId)
   const depositor = parameters.depositor === undefined ? null : parseRecipient(parameters.depositor, 'depositor')
   const network = await connect(client, parameters.manifest)

@@ -4,6 +4,7 @@ import { findProposal, type RailReference, resolveRail } from '@nexus/governance
 import type { Client } from 'viem'
 import { connect, type NetworkParameters } from '../connect.ts'
 import type { RailErrorCode } from '../governance-errors.ts'
+import { requireNetwork } from '../usage.ts'
 
 export interface RailParameters extends NetworkParameters {
   /** The number of the rail, or the address of its governor. By default, the only rail. */
@@ -29,6 +30,7 @@ export async function getRailProposal(
   client: Client,
   parameters: GetRailProposalParameters,
 ): Promise<GetRailProposalReturnType> {
+  requireNetwork(client, parameters, '{ manifest, proposalId }')
   const network = await connect(client, parameters.manifest)
   return reading(async () => {
     const rail = await resolveRail(network, parameters.rail)

@@ -4,6 +4,7 @@ import { resolveRail } from '@nexus/governance/rail/read'
 import type { Client } from 'viem'
 import { connect } from '../connect.ts'
 import type { RailErrorCode } from '../governance-errors.ts'
+import { requireNetwork } from '../usage.ts'
 import type { RailParameters } from './get-rail-proposal.ts'
 
 export interface GetRailProposalsParameters extends RailParameters {
@@ -28,8 +29,10 @@ export type GetRailProposalsErrorCode = RailErrorCode
  */
 export async function getRailProposals(
   client: Client,
-  { manifest, rail, limit }: GetRailProposalsParameters,
+  parameters: GetRailProposalsParameters,
 ): Promise<GetRailProposalsReturnType> {
+  requireNetwork(client, parameters, '{ manifest }')
+  const { manifest, rail, limit } = parameters
   const network = await connect(client, manifest)
   return reading(async () => readProposalDescriptions(network, await resolveRail(network, rail), limit))
 }

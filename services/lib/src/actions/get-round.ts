@@ -2,6 +2,7 @@ import { describeRound, type RoundDescription } from '@nexus/funding/chain/descr
 import type { Address, Client } from 'viem'
 import { connect, type NetworkParameters } from '../connect.ts'
 import type { ChainErrorCode } from '../errors.ts'
+import { requireNetwork } from '../usage.ts'
 
 export interface GetRoundParameters extends NetworkParameters {
   /** The address of the round. */
@@ -19,5 +20,6 @@ export type GetRoundErrorCode = ChainErrorCode | 'no-funding' | 'bad-address' | 
  * for (const { projectId, donatedAssets, matchedAssets } of projects) console.log(projectId, donatedAssets, matchedAssets)
  */
 export async function getRound(client: Client, parameters: GetRoundParameters): Promise<GetRoundReturnType> {
+  requireNetwork(client, parameters, '{ manifest, round }')
   return describeRound(await connect(client, parameters.manifest), parameters.round)
 }

@@ -1,15 +1,12 @@
 import type { Asset } from '@nexus/cover/onchain/asset'
 import { type Measurement, requireMeasured } from '@nexus/cover/onchain/pools/measurement'
-import { planOpening } from '@nexus/cover/onchain/pools/open'
-import { type PoolDefinition, parsePool } from '@nexus/cover/onchain/pools/pool-file'
-import { coverIdOf } from '@nexus/cover/onchain/pools/read'
-import { type SentCall, simulateCall } from '@nexus/cover/onchain/send-calls'
-import { createFeedCatalogue } from '@nexus/cover/terms/complete-feed'
-import { planSellerBond } from '@nexus/governance/grievance/seller-bond'
+import type { PoolDefinition } from '@nexus/cover/onchain/pools/pool-file'
+import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import type { Client, Hex } from 'viem'
-import { getCatalogue } from '../catalogue.ts'
 import type { SendErrorCode } from '../errors.ts'
-import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
+import { prepareOpening } from '../opening.ts'
+import { requireBoolean, requireNetwork } from '../usage.ts'
+import { type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
 
 export interface OpenPoolParameters extends WriteParameters {
   /** The content of a pool file, with the terms of each offer inline. `createOffers` makes the offers from a design. */
@@ -93,14 +90,9 @@ export async function prepareOpenPool(
   client: Client,
   parameters: OpenPoolParameters,
 ): Promise<PrepareOpenPoolReturnType> {
-  const sender = await connectSender(client, parameters)
-  const { network, account } = sender
-  const catalogue = createFeedCatalogue(getCatalogue())
-  const pool = await parsePool(network, parameters.pool, { catalogue, sender: account.address })
-  const { poolId, isOpen, calls: opening, offers } = await planOpening(network, pool)
-  const bond = isOpen ? [] : await planSellerBond(network, pool.terms.manager, pool.complaintBond)
-  const calls = [...bond, ...opening]
-  if (calls[0] && !calls[0].afterOthers) await simulateCall(sender, calls[0])
-  const coverIds = offers.map((_, offer) => coverIdOf(poolId, offer))
-  return { calls, poolId, coverIds, asset: pool.asset, startsAt: pool.terms.startsAt, offers }
+  requireNetwork(client, parameters, '{ manifest, pool }')
+  requireBoolean('allowUnmeasured', parameters.allowUnmeasured)
+  const { tooLate, ...opening } = await prepareOpening(client, parameters)
+  if (tooLate) throw tooLate
+  return opening
 }

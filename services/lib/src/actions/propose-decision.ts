@@ -9,6 +9,7 @@ import { encodeRationale, type Rationale } from '@nexus/governance/nvm/rationale
 import { findSeat } from '@nexus/governance/seats'
 import type { Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
+import { requireNetwork } from '../usage.ts'
 import { connectSender, sendPrepared, type WriteParameters } from '../write.ts'
 
 export interface ProposeDecisionParameters extends WriteParameters, Rationale {
@@ -53,6 +54,7 @@ export async function prepareProposeDecision(
   client: Client,
   parameters: ProposeDecisionParameters,
 ): Promise<PrepareProposeDecisionReturnType> {
+  requireNetwork(client, parameters, '{ manifest, calls, rationale }')
   const { manifest, seatId, holder = null, nonce = randomNonce() } = parameters
   const calls = encodeCalls(parameters.calls, contractsOf(manifest))
   const citedAeps = parseCitations(parameters.citedAeps)

@@ -9,6 +9,7 @@ import { resolveRail } from '@nexus/governance/rail/read'
 import type { Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import type { RailErrorCode } from '../governance-errors.ts'
+import { requireNetwork } from '../usage.ts'
 import { connectSender, sendPrepared, type WriteParameters } from '../write.ts'
 import type { RailParameters } from './get-rail-proposal.ts'
 
@@ -48,6 +49,7 @@ export async function prepareProposeToRail(
   client: Client,
   parameters: ProposeToRailParameters,
 ): Promise<PrepareProposeToRailReturnType> {
+  requireNetwork(client, parameters, '{ manifest, calls, description }')
   const { manifest, description, effects = null } = parameters
   const aepIds = parseCitations(parameters.citedAeps)
   const sender = await connectSender(client, parameters)

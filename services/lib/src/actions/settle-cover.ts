@@ -3,6 +3,7 @@ import { planSettlement, type Settlement } from '@nexus/cover/onchain/pools/sett
 import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import { type Client, zeroAddress } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
+import { requireNetwork } from '../usage.ts'
 import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
 import type { GetCoverErrorCode } from './get-cover.ts'
 
@@ -33,6 +34,7 @@ export async function prepareSettleCover(
   client: Client,
   parameters: SettleCoverParameters,
 ): Promise<PrepareSettleCoverReturnType> {
+  requireNetwork(client, parameters, '{ manifest, coverId }')
   const account = parameters.account ?? client.account ?? zeroAddress
   const sender = await connectSender(client, { ...parameters, account })
   return planSettlement(sender, await resolveCoverId(sender.network, parameters))

@@ -7,6 +7,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Client, Hex } from 'viem'
 import { connect, type NetworkParameters } from '../connect.ts'
 import type { DecisionErrorCode } from '../governance-errors.ts'
+import { requireNetwork } from '../usage.ts'
 import { getDecision } from './get-decision.ts'
 
 export interface SimulateDecisionParameters extends NetworkParameters {
@@ -37,8 +38,10 @@ export type SimulateDecisionErrorCode =
  */
 export async function simulateDecision(
   client: Client,
-  { manifest, decisionId, calls, openFork }: SimulateDecisionParameters,
+  parameters: SimulateDecisionParameters,
 ): Promise<SimulateDecisionReturnType> {
+  requireNetwork(client, parameters, '{ manifest, decisionId }')
+  const { manifest, decisionId, calls, openFork } = parameters
   if ((decisionId === undefined) === (calls === undefined))
     throw inputError('usage', 'nothing to simulate: give either `decisionId` or `calls`')
   const decision = decisionId === undefined ? null : await getDecision(client, { manifest, decisionId })

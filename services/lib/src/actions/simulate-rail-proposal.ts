@@ -7,6 +7,7 @@ import { type ProposalSimulation, simulateProposal } from '@nexus/governance/rai
 import { inputError } from '@nexus/kit/errors'
 import type { Client } from 'viem'
 import { connect } from '../connect.ts'
+import { requireNetwork } from '../usage.ts'
 import { type GetRailProposalErrorCode, getRailProposal, type RailParameters } from './get-rail-proposal.ts'
 
 export interface SimulateRailProposalParameters extends RailParameters {
@@ -42,6 +43,7 @@ export async function simulateRailProposal(
   client: Client,
   parameters: SimulateRailProposalParameters,
 ): Promise<SimulateRailProposalReturnType> {
+  requireNetwork(client, parameters, '{ manifest, proposalId }')
   const { manifest, proposalId, calls, openFork, balancesOnly = false } = parameters
   if ((proposalId === undefined) === (calls === undefined))
     throw inputError('usage', 'nothing to simulate: give either `proposalId` or `calls`')

@@ -13,6 +13,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import type { DecisionErrorCode } from '../governance-errors.ts'
+import { requireNetwork } from '../usage.ts'
 import { connectSender, sendPrepared, type WriteParameters } from '../write.ts'
 
 export interface VoteOnDecisionParameters extends WriteParameters {
@@ -66,6 +67,7 @@ export async function prepareVoteOnDecision(
   client: Client,
   parameters: VoteOnDecisionParameters,
 ): Promise<PrepareVoteOnDecisionReturnType> {
+  requireNetwork(client, parameters, '{ manifest, decisionId, choice, rationale }')
   const { seatId, choice, rationale, holder, deadlineAt } = parameters
   const decisionId = parseDecisionId(parameters.decisionId)
   if (deadlineAt !== undefined && !holder)

@@ -1,5 +1,5 @@
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
-import { inputError } from '@nexus/kit/errors'
+import { inputError, type NexusError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Hex, zeroAddress } from 'viem'
 import type { PlannedCall } from '../planned-call.ts'
@@ -14,13 +14,15 @@ export interface PoolOpening {
   poolId: Hex
   /** The same pool was opened before. */
   isOpen: boolean
+  /** The error `too-late`, if the pool could take no deposit or an offer would never be on sale. */
+  tooLate: NexusError | null
   calls: PlannedCall[]
   offers: { windowStartsAt: number; windowEndsAt: number; measurement: Measurement }[]
 }
 
 /**
  * Plans the calls that publish the feeds, formulas and products that the chain lacks, and open the pool.
- * @throws NexusError `no-cover-pools`, `no-bonds`, `feed-unknown`, `too-late`
+ * @throws NexusError `no-cover-pools`, `no-bonds`, `feed-unknown`
  */
 export async function planOpening(network: Readable, pool: ParsedPool): Promise<PoolOpening> {
   const { client, manifest } = network
@@ -28,7 +30,7 @@ export async function planOpening(network: Readable, pool: ParsedPool): Promise<
   const { functionName, args, id } = await readOpening(network, pool)
   const { asset } = await reading(() => client.readContract({ ...pools, functionName: 'poolOf', args: [id] }))
   const isOpen = asset !== zeroAddress
-  if (!isOpen) requireTimeToSell(pool, Number((await reading(() => client.getBlock())).timestamp))
+  const tooLate = isOpen ? null : checkTimes(pool, Number((await reading(() => client.getBlock())).timestamp))
   const calls = await planProducts(network, pool)
   if (!isOpen)
     calls.push({ label: 'open the pool', ...pools, functionName, args, ...(calls.length > 0 && { afterOthers: true }) })
@@ -48,14 +50,14 @@ export async function planOpening(network: Readable, pool: ParsedPool): Promise<
     const measurement = measurements[index]
     return measurement ? { windowStartsAt: from, windowEndsAt: to, measurement } : []
   })
-  return { poolId: tokenIdText(id), isOpen, calls, offers }
+  return { poolId: tokenIdText(id), isOpen, tooLate, calls, offers }
 }
 
 /** The contract also opens a pool that can take no deposit, and offers that are never on sale. */
-function requireTimeToSell({ terms: { startsAt, offers } }: ParsedPool, now: number): void {
+function checkTimes({ terms: { startsAt, offers } }: ParsedPool, now: number): NexusError | null {
   const [start, today] = [formatUtcSeconds(startsAt), formatUtcSeconds(now)]
   if (startsAt <= now)
-    throw inputError(
+    return inputError(
       'too-late',
       `startsAt is ${start}, and the chain's time is already ${today}. Deposits end at startsAt, so the pool could get no capital: choose a later time`,
       { startsAt, now },
@@ -67,12 +69,13 @@ function requireTimeToSell({ terms: { startsAt, offers } }: ParsedPool, now: num
       saleEndsAt <= now
         ? `the chain's time is already ${today}: choose a later window`
         : `sales only begin at startsAt, ${start}: choose an earlier startsAt, a later window or a shorter waiting period`
-    throw inputError(
+    return inputError(
       'too-late',
       `offer ${offer}: its window starts at ${formatUtcSeconds(from)}, so its sale ends at ${formatUtcSeconds(Math.max(0, saleEndsAt))}, and ${problem}`,
       { offer, saleEndsAt, startsAt, now },
     )
   }
+  return null
 }
 
 /** The contract has one function for pools that operators' bonds limit, and one for the others. */

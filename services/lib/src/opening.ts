@@ -1,0 +1,24 @@
+import { planOpening } from '@nexus/cover/onchain/pools/open'
+import { parsePool } from '@nexus/cover/onchain/pools/pool-file'
+import { coverIdOf } from '@nexus/cover/onchain/pools/read'
+import { simulateCall } from '@nexus/cover/onchain/send-calls'
+import { createFeedCatalogue } from '@nexus/cover/terms/complete-feed'
+import { planSellerBond } from '@nexus/governance/grievance/seller-bond'
+import type { Client } from 'viem'
+import type { OpenPoolParameters } from './actions/open-pool.ts'
+import { getCatalogue } from './catalogue.ts'
+import { connectSender } from './write.ts'
+
+/** `prepareOpenPool`, but it returns `tooLate` in place of throwing it: `nexus pool offer` was released without that refusal. */
+export async function prepareOpening(client: Client, parameters: OpenPoolParameters) {
+  const sender = await connectSender(client, parameters)
+  const { network, account } = sender
+  const catalogue = createFeedCatalogue(getCatalogue())
+  const pool = await parsePool(network, parameters.pool, { catalogue, sender: account.address })
+  const { poolId, isOpen, tooLate, calls: opening, offers } = await planOpening(network, pool)
+  const bond = isOpen ? [] : await planSellerBond(network, pool.terms.manager, pool.complaintBond)
+  const calls = [...bond, ...opening]
+  if (calls[0] && !calls[0].afterOthers) await simulateCall(sender, calls[0])
+  const coverIds = offers.map((_, offer) => coverIdOf(poolId, offer))
+  return { calls, poolId, coverIds, asset: pool.asset, startsAt: pool.terms.startsAt, offers, tooLate }
+}
