@@ -8,8 +8,15 @@ const START = 1_800_000_000
 describe('a keeper with nothing to do', () => {
   function world() {
     const time = manualClock(START * 1_000)
-    const now = () => time.clock.nowMs() / 1_000
-    const found = { passes: 0, heads: 0, nextAt: Number.POSITIVE_INFINITY, isMissing: false, fails: false }
+    const now = () => time.clock.nowMs() / 1_000 + found.skippedSeconds
+    const found = {
+      skippedSeconds: 0,
+      passes: 0,
+      heads: 0,
+      nextAt: Number.POSITIVE_INFINITY,
+      isMissing: false,
+      fails: false,
+    }
     const getBlock = async () => ({ number: 1n, hash: '0x', timestamp: BigInt(Math.floor(now())) })
     const passes = createPasses({
       config: { pollMs: 2_000 },
@@ -48,6 +55,20 @@ describe('a keeper with nothing to do', () => {
     found.isMissing = true
     expect(await passes.look()).to.equal(10_000)
     expect(found.passes).to.equal(3)
+  })
+
+  it('makes a pass at the first head that skips to a known time, or past its rest', async () => {
+    const { found, passes } = world()
+    const passesAfter = async (seconds: number) => {
+      found.skippedSeconds += seconds
+      await passes.look()
+      return found.passes
+    }
+    found.nextAt = START + 100
+    await passes.look()
+    found.nextAt = Number.POSITIVE_INFINITY
+    expect([await passesAfter(99), await passesAfter(1)]).to.deep.equal([1, 2])
+    expect([await passesAfter(299), await passesAfter(1), await passesAfter(0)]).to.deep.equal([2, 3, 3])
   })
 
   it('makes a pass again that failed', async () => {

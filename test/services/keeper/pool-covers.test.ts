@@ -3,11 +3,12 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { keeperSchema } from '@nexus/payout/keeper/config'
 import { createPacks } from '@nexus/payout/keeper/covers/packs'
-import { migrations, type RunningKeeper, startKeeper } from '@nexus/payout/keeper/keeper'
+import { type KeeperDeps, migrations, type RunningKeeper, startKeeper } from '@nexus/payout/keeper/keeper'
 import { accounts } from '@nexus/practice/local/accounts'
 import { writeKeystore } from '@nexus/practice/local/keys'
 import { type FaultyEndpoint, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
 import type { Chain } from '@nexus/runtime/chain'
+import { systemClock } from '@nexus/runtime/clock'
 import { parseConfig } from '@nexus/runtime/config'
 import { openStore } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
@@ -77,7 +78,7 @@ describe('a keeper of pools with fixed offers', () => {
     lostTopic = undefined
   })
 
-  async function start(more: object = {}): Promise<void> {
+  async function start(more: object = {}, deps: KeeperDeps = {}): Promise<void> {
     const config = {
       account: { keystoreFile: path.join(folder, 'key.json'), passphraseFile: path.join(folder, 'passphrase') },
       chain: {
@@ -97,7 +98,7 @@ describe('a keeper of pools with fixed offers', () => {
       retryMs: 200,
       logLevel: process.env.NEXUS_TEST_LOG ?? 'silent',
     }
-    keeper = await startKeeper(parseConfig(config, keeperSchema))
+    keeper = await startKeeper(parseConfig(config, keeperSchema), deps)
   }
   /** Resolves when the keeper has looked at the latest block. */
   const seen = () =>
@@ -138,6 +139,18 @@ describe('a keeper of pools with fixed offers', () => {
       await receives(w.token, holder.address, payout * UNIT)
       await eventually('the keeper to forget the cover', async () => ((await seen())?.covers === 0 ? true : undefined))
     })
+
+  it('pays at the block that skips ahead, though no time passes on its own clock', async () => {
+    const nowMs = Date.now()
+    await start({}, { clock: { ...systemClock, nowMs: () => nowMs } })
+    await seen()
+    const { cover, holder, window } = await sold()
+    await goTo(window.to)
+    await anchorPack(w, 640n, window)
+    await time.increase(CHALLENGE)
+    await closedAs(cover, 'paid')
+    await receives(w.token, holder.address, 640n * UNIT)
+  })
 
   it('pays a cover whose purchase no event has told', async () => {
     const { cover, window } = await sold()

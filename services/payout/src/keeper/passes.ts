@@ -24,19 +24,31 @@ export interface PassesDeps {
 
 /**
  * Decides when a keeper makes a pass: as soon as time allows a payment, after transactions of its own, and else every few minutes. New
- * evidence can wait that long, since it can be disputed for an hour at least.
+ * evidence can wait that long, since it can be disputed for an hour at least. The chain's time counts as well as the keeper's own clock,
+ * since a local chain can skip days in one block.
  */
 export function createPasses(deps: PassesDeps) {
   const { config, chain, clock } = deps
   const { pollMs } = config
   const looks = createPoller(config, clock)
   let passAtMs = 0
+  /** A head of this time or later needs a pass. */
+  let passAtHeadSeconds = 0
   let hasNews = false
 
-  async function pauseMs(): Promise<number> {
-    const nowMs = Math.max(deps.headSeconds() * 1_000, clock.nowMs())
+  async function scheduleNextPass(): Promise<void> {
+    const [headSeconds, nextAt] = [deps.headSeconds(), await deps.nextAt()]
+    const nowMs = Math.max(headSeconds * 1_000, clock.nowMs())
     const restMs = deps.isMissing() ? pollMs * 5 : looks.pauseMs() * HEADS_A_PASS
-    return Math.min(restMs, Math.max(pollMs, (await deps.nextAt()) * 1_000 - nowMs))
+    passAtMs = clock.nowMs() + Math.min(restMs, Math.max(pollMs, nextAt * 1_000 - nowMs))
+    passAtHeadSeconds = Math.max(headSeconds + 1, Math.min(nextAt, headSeconds + restMs / 1_000))
+  }
+
+  async function isPassDue(): Promise<boolean> {
+    if (hasNews || clock.nowMs() >= passAtMs) return true
+    const { timestamp } = await headOf(chain)
+    deps.onHead(timestamp)
+    return timestamp >= passAtHeadSeconds
   }
 
   return {
@@ -50,12 +62,11 @@ export function createPasses(deps: PassesDeps) {
     /** @returns milliseconds until the next look */
     look: () =>
       looks.look(async () => {
-        if (!hasNews && clock.nowMs() < passAtMs) deps.onHead((await headOf(chain)).timestamp)
-        else {
+        if (await isPassDue()) {
           hasNews = false
           passAtMs = 0 // one that fails is made again
           await deps.pass()
-          passAtMs = clock.nowMs() + (await pauseMs())
+          await scheduleNextPass()
         }
         return Math.min(looks.pauseMs(), Math.max(1, passAtMs - clock.nowMs()))
       }),
