@@ -84,6 +84,7 @@ function Payments({ covers }: Pick<CheckPayoutReturnType, 'covers'>) {
   return covers.map(
     ({ coverId, asset, paidAssets }) =>
       asset &&
+      paidAssets !== null &&
       paidAssets > 0n && (
         <p key={coverId}>{say('check.payment-text', { amount: formats.amount(locale, paidAssets, asset) })}</p>
       ),

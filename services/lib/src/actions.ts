@@ -43,7 +43,7 @@ export type { DecisionDescription } from '@nexus/governance/nvm/describe'
 export type { SeatHolder } from '@nexus/governance/nvm/holder'
 export type { RailProposalDescription } from '@nexus/governance/rail/describe'
 // Payouts
-export type { PaidCover, PaidReading, PayoutDescription } from '@nexus/payout/reconstruct/describe'
+export type { CoverSettlement, PaidCover, PaidReading, PayoutDescription } from '@nexus/payout/reconstruct/describe'
 export {
   type BuyCoverErrorCode,
   type BuyCoverParameters,

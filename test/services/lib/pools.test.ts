@@ -4,6 +4,7 @@ import { distributionList, listText } from '@nexus/cover/terms/distribution/list
 import {
   buyCover,
   cancelCover,
+  checkPayout,
   collect,
   deposit,
   getCover,
@@ -319,6 +320,9 @@ describe('the SDK for pools and covers', () => {
       allowUnmeasured: true,
       pool: { ...pool, startsAt: '2018-04-12', offers },
     })
+    await deposit(clientFor(investor), { manifest, poolId, assets: 10n * USD })
+    await world.clock.moveTo(seconds('2018-04-12'))
+    await buyCover(clientFor(buyer), { manifest, poolId, sumInsuredAssets: USD, allowUnmeasured: true })
     await world.clock.moveTo(seconds('2018-04-26'))
     const only = await getCover(clientFor(), { manifest, poolId })
     expect(only.next).to.deep.equal({ kind: 'reporting-ends', at: seconds('2018-05-25') })
@@ -330,9 +334,16 @@ describe('the SDK for pools and covers', () => {
     const report = { feedId, from, to, value: 300n, sequence: 4, aepRoot: keccak256(april), eql: 3, flags: 0 }
     await anchorReport(world, report, { signing: 5 })
     await world.clock.moveTo((await describeCover(april)).next?.at ?? 0)
+    const check = (holder?: Hex) => checkPayout(clientFor(), { manifest, coverId: april, holder })
+    expect([await failure(check()), await failure(check(buyer.address))]).to.deep.equal(['not-settled', 'not-settled'])
     const closed = { status: 'paid', outcome: 'no-payout' }
     expect(await settleCover(clientFor(keeper), { manifest, coverId: april })).to.include(closed)
     expect(await describeCover(april)).to.include(closed)
+    expect(await failure(check(buyer.address))).to.equal('no-payout')
+    expect(await complaint(check(buyer.address))).to.include('pays 0 % of the sum insured')
+    expect(await failure(check(investor.address))).to.equal('not-holder')
+    const settlement = { outcome: 'no-payout', payoutAssets: 0n, refundAssets: 0n }
+    expect((await check()).covers[0]).to.deep.include({ paidAssets: null, settlement })
   })
 
   it('gives the command line and assistants the same facts, and marks what a stranger wrote', async () => {

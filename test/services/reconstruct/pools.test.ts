@@ -193,14 +193,34 @@ describe('a cover from a pool with fixed offers', () => {
       expect(cover?.readings[0]).to.include({ value: '1.5', payoutWad: 75n * 10n ** 16n })
       const ofAll = await checkPayout(client(), { manifest: manifest(), coverId, packs: [empty] })
       expect(ofAll).to.include({ hash: settled, ok: false, verdict: 'not-checked' })
-      expect(ofAll.covers[0]?.paidAssets).to.equal(0n)
+      // Three quarters of 1,400,000,001, rounded up.
+      const settlement = { outcome: 'payout', payoutAssets: 1_050_000_001n, refundAssets: 0n }
+      expect(ofAll.covers[0]).to.deep.include({ paidAssets: null, settlement })
+      expect(cover?.settlement).to.equal(null)
       const codeOf = (more: object) =>
         checkPayout(client(), { manifest: manifest(), coverId, ...more }).catch(error => error.code)
-      expect(await codeOf({ holder: depositor.address })).to.equal('not-collected')
-      expect(await codeOf({ coverId: '0x02' })).to.equal('not-settled')
+      expect(await codeOf({ holder: depositor.address })).to.equal('not-holder')
+      expect(await codeOf({ holder: '0x12' })).to.equal('bad-address')
+      expect(await codeOf({ coverId: '0x02' })).to.equal('no-such-cover')
+      expect(await codeOf({ coverId: toHex(BigInt(coverId) + 1n), holder: holder.address })).to.equal('not-collected')
       expect(await codeOf({ scan: false })).to.equal('no-proof')
       const untrusted = await checkPayout(client(), { manifest: manifest(world.asset), hash: collected })
       expect(untrusted.covers[0]).to.include({ verdict: 'differs', asset: null })
+    })
+
+    it('for a settlement, which moves no money', async () => {
+      const file = path.join(empty, 'manifest.json')
+      writeManifest(file, manifest())
+      const assistant = openWorld({ rpc: world.url, manifest: file, store: empty })
+      const said = async (transaction: string) => {
+        const answer = await explainPayout.answer({ transaction }, assistant)
+        return JSON.stringify(answer)
+      }
+      expect(await said(settled)).to.contain('closed the cover: its holders get 1050.000001 nxUSD in all')
+      expect(await said(refunded))
+        .to.contain('"outcome":"refund"')
+        .and.to.contain('premiums of 5 nxUSD back')
+      expect(await said(`${replaced[0]}`)).to.contain('left the cover open: it pays nothing so far')
     })
 
     it('and the command and the MCP tool render it, for a transaction that paid two holders', async () => {

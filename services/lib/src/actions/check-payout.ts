@@ -11,6 +11,7 @@ import { settlementsOf } from '@nexus/payout/reconstruct/settlement'
 import type { PackSource } from '@nexus/payout/reconstruct/store'
 import { stepVerdict, type Verdict } from '@nexus/payout/reconstruct/verdict'
 import { type Address, type Client, type Hex, isHash } from 'viem'
+import { parseRecipient } from '../account.ts'
 import { connectReader } from '../chain-reader.ts'
 import type { NetworkParameters } from '../connect.ts'
 import type { ChainErrorCode } from '../errors.ts'
@@ -76,7 +77,11 @@ export type CheckPayoutErrorCode =
   | 'bad-cover'
   | 'no-such-transaction'
   | 'no-settlement'
+  | 'bad-address'
+  | 'no-such-cover'
   | 'not-settled'
+  | 'not-holder'
+  | 'no-payout'
   | 'not-collected'
   | 'no-cover-pools'
   | 'bad-proof'
@@ -122,5 +127,6 @@ async function findHash(chain: ChainReader, { manifest, hash, coverId, holder }:
   }
   if (!/^0x[0-9a-f]{1,64}$/i.test(coverId))
     throw inputError('bad-cover', `invalid cover ID "${coverId}": expected 0x and 64 hex digits`, { coverId })
-  return findPayout(chain, { address: coverPoolsOf(manifest).address, coverId: BigInt(coverId), holder })
+  const account = holder === undefined ? undefined : parseRecipient(holder, 'holder')
+  return findPayout(chain, { address: coverPoolsOf(manifest).address, coverId: BigInt(coverId), holder: account })
 }

@@ -5,6 +5,7 @@ import type { ProofFile } from '@nexus/kit/proof-file'
 import { type Address, toHex } from 'viem'
 import { openLegacySettlement } from '../legacy/reconstruct/settlement.ts'
 import { describePayout, type PayoutDescription, type SettledCover } from './describe.ts'
+import { describeSettlement } from './describe-settlement.ts'
 import { poolChainFactsOf } from './pool-chain-facts.ts'
 import { poolStepsWith } from './pool-chain-steps.ts'
 import type { PoolSettlement } from './pool-settlement.ts'
@@ -71,12 +72,15 @@ function openPoolSettlement(
   settlement: PoolSettlement,
 ): SettledCover {
   const facts = poolChainFactsOf(chain, settlement, book, evidence.addPack)
+  const payments = settlement.events.flatMap(event =>
+    event.eventName === 'Collected' ? { to: event.args.to, assets: event.args.assets } : [],
+  )
   return {
     coverId: toHex(settlement.coverId, { size: 32 }),
     contract: settlement.book,
-    payments: settlement.events.flatMap(event =>
-      event.eventName === 'Collected' ? { to: event.args.to, assets: event.args.assets } : [],
-    ),
+    paidAssets: payments.length === 0 ? null : payments.reduce((sum, { assets }) => sum + assets, 0n),
+    payments,
+    settlement: () => describeSettlement(facts),
     steps: () => poolStepsWith(evidence.steps, facts, transaction),
     asset: async () => (await facts.pool()).terms.asset,
     async evidence() {

@@ -1,6 +1,7 @@
 /** The one description of a payout. The command, the page and the MCP tool only render it. */
 import type { Manifest } from '@nexus/chain/manifest'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
+import type { CoverOutcome } from '@nexus/cover/onchain/pools/outcome'
 import { payoutAt } from '@nexus/cover/terms/formula'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import type { Address, Hex } from 'viem'
@@ -33,11 +34,23 @@ export interface PaidCover {
   verdict: Verdict
   /** Null if the terms could not be read, or the contract is not trusted. A stranger may have chosen the symbol. */
   asset: Asset | null
-  /** The sum of `payments`. It is 0 if the transaction only settled the cover, and its holders collect later. */
-  paidAssets: bigint
+  /** The sum of `payments`. Null if the transaction only settled the cover of a pool: see `settlement`. */
+  paidAssets: bigint | null
   payments: readonly { to: Address; assets: bigint }[]
+  /** Null if the transaction only paid a holder, if the cover is of an earlier contract, or if its terms could not be read. */
+  settlement: CoverSettlement | null
   /** The evidence that counted. A refund of premiums has none. */
   readings: readonly PaidReading[]
+}
+
+/** What a settlement decided for all holders together. It moves no money: each holder collects a share. */
+export interface CoverSettlement {
+  /** `open`: other evidence can still pay more, or a fallback product counts from now on. */
+  outcome: CoverOutcome
+  /** The payout so far. */
+  payoutAssets: bigint
+  /** The premiums that go back because no evidence came. */
+  refundAssets: bigint
 }
 
 export interface PaidReading {
@@ -54,9 +67,10 @@ export interface PaidReading {
 }
 
 /** A cover in a transaction, whichever contract settled it. Its functions read the chain once. */
-export interface SettledCover extends Pick<PaidCover, 'coverId' | 'contract' | 'payments'> {
+export interface SettledCover extends Pick<PaidCover, 'coverId' | 'contract' | 'paidAssets' | 'payments'> {
   steps(): Promise<NamedStep[]>
   asset(): Promise<Address>
+  settlement(): Promise<CoverSettlement | null>
   evidence(): Promise<readonly ChainFacts[]>
 }
 
@@ -89,7 +103,7 @@ function nullIfFailed(error: unknown): null {
 }
 
 async function describeCover({ chain, manifest, steps }: DescribeInput, cover: SettledCover): Promise<PaidCover> {
-  const { coverId, contract, payments } = cover
+  const { coverId, contract, paidAssets, payments } = cover
   const asset = await cover
     .asset()
     .then(address => assetAt({ client: chain.client, ...(manifest && { manifest }) }, address))
@@ -103,8 +117,9 @@ async function describeCover({ chain, manifest, steps }: DescribeInput, cover: S
     contract,
     verdict: combineVerdicts(steps.filter(({ policyId }) => policyId === coverId).map(stepVerdict)),
     asset,
-    paidAssets: payments.reduce((sum, { assets }) => sum + assets, 0n),
+    paidAssets,
     payments,
+    settlement: await cover.settlement().catch(nullIfFailed),
     readings: readings ?? [],
   }
 }

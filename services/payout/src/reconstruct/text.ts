@@ -1,6 +1,6 @@
-import { amountText } from '@nexus/cover/onchain/asset'
+import { type Asset, amountText } from '@nexus/cover/onchain/asset'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import type { PaidCover, PayoutDescription } from './describe.ts'
+import type { CoverSettlement, PaidCover, PayoutDescription } from './describe.ts'
 import type { Reconstruction, StepResult } from './types.ts'
 import { stepVerdict } from './verdict.ts'
 
@@ -51,12 +51,26 @@ const linesOf = (steps: readonly StepResult[]): string[] =>
     return [...(part === steps[n - 1]?.part ? [] : [heading]), ...lines(step)]
   })
 
-function summary({ asset, payments, paidAssets, readings, verdict }: PaidCover): string[] {
+/** What a settlement decided, in English. */
+export function settlementText({ outcome, payoutAssets, refundAssets }: CoverSettlement, asset: Asset): string {
+  const payout = `its holders get ${amountText(payoutAssets, asset)} in all`
+  return {
+    payout: `closed the cover: ${payout}, and each collects a share`,
+    'no-payout': 'closed the cover: its result pays nothing',
+    refund: `closed the cover without evidence: its holders get premiums of ${amountText(refundAssets, asset)} back, and each collects a share`,
+    open: `left the cover open: ${payoutAssets > 0n ? payout : 'it pays nothing'} so far`,
+  }[outcome]
+}
+
+function summary({ asset, payments, paidAssets, settlement, readings, verdict }: PaidCover): string[] {
   if (!asset) return []
   const to = payments.length === 1 ? payments[0]?.to : `${payments.length} accounts`
-  const paid = paidAssets === 0n ? 'paid nothing in this transaction' : `paid ${amountText(paidAssets, asset)} to ${to}`
+  const effects = [
+    ...(settlement ? [settlementText(settlement, asset)] : []),
+    ...(paidAssets ? [`paid ${amountText(paidAssets, asset)} to ${to}`] : []),
+  ]
   return [
-    `  ${paid}${verdict === 'holds' ? '' : ', which the check does not confirm'}`,
+    `  ${effects.join('; ') || 'paid nothing in this transaction'}${verdict === 'holds' ? '' : ', which the check does not confirm'}`,
     ...readings.map(({ explanation }) => `  because ${explanation}`),
   ]
 }

@@ -2,6 +2,7 @@ import { amountText } from '@nexus/cover/onchain/asset'
 import { printable } from '@nexus/kit/printable'
 import { type CheckPayoutReturnType, checkPayout } from '@nexus/lib/actions/check-payout'
 import type { PaidCover } from '@nexus/payout/reconstruct/describe'
+import { settlementText } from '@nexus/payout/reconstruct/text'
 import type { Hex } from 'viem'
 import { z } from 'zod'
 import { tool, type World } from '../tool.ts'
@@ -14,7 +15,7 @@ export const explainPayout = tool({
   name: 'explain_payout',
   title: 'Explain a payout',
   description:
-    'Says why a payout was made: the measurement, the rule that turned it into money, and the evidence with its public sources. Computes everything again and says whether it was correct. Find the transaction with list_covers.',
+    'Says why a payout was made: the measurement, the rule that turned it into money, and the evidence with its public sources. Computes everything again and says whether it was correct. A settlement moves no money itself: `settled` says what it decided. Find the transaction with list_covers.',
   input: z.object({ transaction: z.string().describe('Hash of the transaction that paid, from list_covers') }),
   answer: ({ transaction }, world) =>
     world.onChain(async ({ manifest, client }) => {
@@ -30,12 +31,14 @@ export const explainPayout = tool({
 })
 
 async function renderCover(world: World, payout: CheckPayoutReturnType, cover: PaidCover) {
-  const { coverId, asset, paidAssets, readings, verdict } = cover
+  const { coverId, asset, paidAssets, settlement, readings, verdict } = cover
   const steps = payout.steps.filter(step => step.coverId === coverId)
   return {
     id: `0x${BigInt(coverId).toString(16)}`,
     verdict,
-    paid: asset ? amountText(paidAssets, asset) : null,
+    paid: asset ? amountText(paidAssets ?? 0n, asset) : null,
+    ...(asset &&
+      settlement && { outcome: settlement.outcome, settled: `This transaction ${settlementText(settlement, asset)}` }),
     because: readings.map(({ explanation }) => explanation),
     evidence: await Promise.all(readings.map(({ aepId }) => contentOf(world, aepId))),
     checked: steps.length,

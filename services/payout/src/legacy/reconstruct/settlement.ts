@@ -12,6 +12,8 @@ export function openLegacySettlement(deps: CheckDeps, settlement: Settlement | C
   return {
     coverId: `${policyId}`,
     contract: book,
+    paidAssets,
+    settlement: async () => null,
     payments: paidAssets > 0n ? [{ to: paidTo, assets: paidAssets }] : [],
     ...(isOfCover(settlement) ? openCover(deps, settlement) : openPolicy(deps, settlement)),
   }
