@@ -15,5 +15,5 @@ export async function readRailState(suite: Suite, id: string): Promise<RailState
   const state = await readDescribed(suite, id)
   const { rail } = state
   const read = async (proposalId: bigint) => readProposal(suite, rail, await findProposal(suite, rail, proposalId))
-  return { ...state, proposals: await Promise.all(state.proposals.map(one => read(one.id))) }
+  return { ...state, proposals: await Promise.all(state.proposals.map(one => read(one.proposalId))) }
 }

@@ -28,7 +28,7 @@ export function GivenVote({ decision, coded, voted }: GivenVoteProps) {
   const [problem, setProblem] = useState('')
   const { data: ballot, error } = useRead(`vote ${coded}`, async () => readBallot(JSON.parse(fromLink(coded)), 'link'))
   if (!ballot && !error) return null
-  const isFor = ballot?.decisionId === decision.id && ballot.chainId === suite.chain.chainId
+  const isFor = ballot?.decisionId === decision.decisionId && ballot.chainId === suite.chain.chainId
   if (!ballot?.signature || !isFor) return <p role="alert">{say('vote.not-given')}</p>
   if (decision.ballots.some(({ seatId, counts }) => seatId === ballot.seatId && counts))
     return <p role="status">{say('vote.counted')}</p>

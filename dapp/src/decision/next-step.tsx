@@ -38,15 +38,15 @@ export function ExecuteDecision({ decision, changed }: { decision: Decision; cha
   const { base, manifest } = useSuite()
   async function prepare(account: Address) {
     const { prepareExecuteDecision } = await import('@nexus/lib/actions/execute-decision')
-    return prepareExecuteDecision(base, { manifest, account, decisionId: decision.id })
+    return prepareExecuteDecision(base, { manifest, account, decisionId: decision.decisionId })
   }
-  return <NextStep name={decision.id} step="execute" prepare={prepare} changed={changed} />
+  return <NextStep name={decision.decisionId} step="execute" prepare={prepare} changed={changed} />
 }
 
 /** The next step of a rail's proposal, and the button to stop it. */
 export function ProposalSteps({ proposal, changed }: { proposal: Proposal; changed: () => void }) {
   const { base, manifest } = useSuite()
-  const { id: proposalId, rail, steps } = proposal
+  const { proposalId, rail, steps } = proposal
   const prepare = (step: NextStepProps['step']) => async (account: Address) => {
     const { prepareRailStep } = await import('@nexus/lib/rail-step')
     return prepareRailStep(base, { manifest, account, rail: rail.id, proposalId }, step)

@@ -22,7 +22,7 @@ function standing({ say, locale }: Words, { state, next, now }: Decision): strin
   if (!next) return [say(state === 'executed' || state === 'killed' ? `decision.${state}` : 'decision.expired')]
   const left = formats.duration(locale, next.endsAt - now)
   const vetoes = next.vetoesToKill === null ? [] : [say('decision.vetoes', { vetoes: next.vetoesToKill })]
-  switch (next.step) {
+  switch (next.kind) {
     case 'vote':
       return [say('decision.left', { left }), say('decision.open', { yes: next.yesNeeded }), ...vetoes]
     case 'wait':
@@ -54,7 +54,7 @@ export function DecisionPage({ id, query }: { id: string; query: string }) {
         {standing(words, decision).map(sentence => (
           <li key={sentence}>{sentence}</li>
         ))}
-        <li>{say('decision.code', { code: shortId(decision.id) })}</li>
+        <li>{say('decision.code', { code: shortId(decision.decisionId) })}</li>
       </ul>
       {given && (
         <Suspense>
@@ -62,12 +62,12 @@ export function DecisionPage({ id, query }: { id: string; query: string }) {
         </Suspense>
       )}
       <div className="actions">
-        {next?.step === 'vote' && <Vote decision={decision} choice="yes" voted={voted} />}
+        {next?.kind === 'vote' && <Vote decision={decision} choice="yes" voted={voted} />}
         {canStop && <Vote decision={decision} choice="veto" voted={voted} />}
-        {next?.step === 'execute' && <ExecuteDecision decision={decision} changed={voted} />}
+        {next?.kind === 'execute' && <ExecuteDecision decision={decision} changed={voted} />}
         <Share />
       </div>
-      {next?.step === 'vote' && (
+      {next?.kind === 'vote' && (
         <details>
           <summary>{say('vote.others')}</summary>
           <div className="actions">

@@ -24,7 +24,7 @@ export function ProposalVote({ proposal, choice, voted }: ProposalVoteProps) {
   async function plan(account: Address): Promise<readonly Call[]> {
     if ((await readVotingPower(suite, proposal, account)) === 0n) throw new Impossible(say('vote.no-member'))
     const { prepareVoteOnRailProposal } = await import('@nexus/lib/actions/vote-on-rail-proposal')
-    const vote = { rail: proposal.rail.id, proposalId: proposal.id, support: supports[choice] }
+    const vote = { rail: proposal.rail.id, proposalId: proposal.proposalId, support: supports[choice] }
     const preparing = prepareVoteOnRailProposal(suite.base, { manifest: suite.manifest, account, ...vote })
     return preparedCalls(preparing, say('vote.not-accepted'))
   }
@@ -34,7 +34,7 @@ export function ProposalVote({ proposal, choice, voted }: ProposalVoteProps) {
       title={say(`vote.${choice}-title`)}
       isMain={choice === 'yes'}
       only="wallets"
-      name={`vote.${choice}.${proposal.id}`}
+      name={`vote.${choice}.${proposal.proposalId}`}
       plan={plan}
       changed={voted}
       result={say('vote.counted')}

@@ -70,7 +70,7 @@ export function Vote({ decision, choice, voted }: VoteProps) {
     const typed = typedIn(form.current)
     if (typed)
       during('vote.signing', { kind: 'write' }, () =>
-        work({ decisionId: decision.id, choice, reason: typed('reason') }),
+        work({ decisionId: decision.decisionId, choice, reason: typed('reason') }),
       )
   }
   const withPasskey = (seat: SeatView) =>

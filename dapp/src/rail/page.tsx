@@ -24,8 +24,8 @@ export function RailPage({ id }: { id: string }) {
     settings.guardian !== zeroAddress &&
       ([say('rail.guardian'), <Account key="guardian" address={settings.guardian} />] as const),
   ] as const
-  const links = proposals.map(({ id, calls, state, votingEndsAt, cited }) => ({
-    href: `#/proposal/${rail.id}/${id}`,
+  const links = proposals.map(({ proposalId, calls, state, votingEndsAt, cited }) => ({
+    href: `#/proposal/${rail.id}/${proposalId}`,
     main: summaryOf(words, calls)[0] ?? say('act.nothing'),
     about: [
       say(`proposal.is-${state}`, { until: formats.moment(locale, votingEndsAt) }),

@@ -101,7 +101,7 @@ describe('the governance actions of the SDK', () => {
       const { decisionId, transactions } = await sdk.proposeDecision(seat(2), parameters)
       expect(decisionId).to.equal(prepared.decisionId).and.to.equal(transactions[0]?.events[0]?.args['id'])
       const next = async () => (await sdk.getDecision(reader(), { manifest, decisionId })).next
-      expect(await next()).to.include({ step: 'vote', yesNeeded: 2 })
+      expect(await next()).to.include({ kind: 'vote', yesNeeded: 2 })
       const early = await failure(sdk.executeDecision(walletOf(keeper), { manifest, decisionId }))
       expect([early.code, early.details['reason']]).to.deep.equal(['would-revert', 'Nvm_NotReady'])
 
@@ -117,7 +117,7 @@ describe('the governance actions of the SDK', () => {
       expect(otherSeat.code).to.equal('not-the-seats-key')
       expect(otherSeat.message).not.to.include('--')
       await sdk.voteOnDecision(walletOf(keeper), { ...vote, seatId: 1, holder: signer })
-      expect(await next()).to.include({ step: 'execute', yesNeeded: 0 })
+      expect(await next()).to.include({ kind: 'execute', yesNeeded: 0 })
 
       await sdk.executeDecision(walletOf(keeper), { manifest, decisionId })
       const { timestamp } = await world.rpc.client.getBlock()
@@ -125,8 +125,8 @@ describe('the governance actions of the SDK', () => {
       expect(await world.rpc.client.readContract({ ...registry, functionName: 'pausedUntil' })).to.equal(
         Number(timestamp) + 3600,
       )
-      const [listed] = await sdk.getDecisions(reader(), { manifest })
-      expect(listed).to.deep.include({ id: decisionId, state: 'executed', next: null, openedBy: 2 })
+      const [listed] = (await sdk.getDecisions(reader(), { manifest })).decisions
+      expect(listed).to.deep.include({ decisionId, state: 'executed', next: null, openedBy: 2 })
       expect(listed?.tally.yes).to.deep.equal([0, 1])
       expect(listed?.untrusted.rationale).to.equal('A feed is wrong')
     })
@@ -341,7 +341,7 @@ describe('the governance actions of the SDK', () => {
       await sdk.cancelRailProposal(seat(1), { manifest, proposalId })
       const { total, proposals } = await sdk.getRailProposals(reader(), { manifest, limit: 1 })
       expect(total).to.equal(2)
-      expect(proposals.map(({ id, state, steps }) => [id, state, steps])).to.deep.equal([[proposalId, 'canceled', []]])
+      expect(proposals.map(one => [one.proposalId, one.state, one.steps])).to.deep.equal([[proposalId, 'canceled', []]])
     })
   })
 })

@@ -126,7 +126,7 @@ describe('the SDK for funding rounds and distributions', () => {
       donatedAssets: 25n * UNIT,
       untrusted: { uri: 'data:,A well' },
     })
-    const [listed, ...others] = await getRounds(world.rpc.client, inRound())
+    const [listed, ...others] = (await getRounds(world.rpc.client, inRound())).rounds
     expect(others).to.deep.equal([])
     expect(listed).to.deep.include({
       address: round,

@@ -37,7 +37,7 @@ export const showRelays = (plans: readonly RelayPlan[]): Plan => ({
 })
 
 const relayDocument = ({ decision, ballots }: RelayPlan) => ({
-  decisionId: decision.id,
+  decisionId: decision.decisionId,
   class: decision.class,
   calls: decision.calls,
   ballots: ballots.map(({ seatId, choice, rationaleHash, rationale, end }) => ({

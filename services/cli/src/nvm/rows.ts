@@ -20,8 +20,8 @@ export const assessmentRows = ({ untrusted: { assessment } }: DecisionDescriptio
 
 /** The facts that a user confirms before a transaction about a decision. */
 export const decisionRows = (decision: DecisionDescription): Row[] => [
-  ['decision', `${decision.id}, ${decision.class}, ${decision.state}`],
-  ['number', `${shortId(decision.id)}, as the page and your wallet show it`],
+  ['decision', `${decision.decisionId}, ${decision.class}, ${decision.state}`],
+  ['number', `${shortId(decision.decisionId)}, as the page and your wallet show it`],
   ...assessmentRows(decision),
   ...effectRows(decision),
   ...callRows(decision.calls),

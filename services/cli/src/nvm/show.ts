@@ -6,7 +6,7 @@ import {
   readEmergencies,
 } from '@nexus/governance/decisions'
 import { readReplacement } from '@nexus/governance/lost-seats'
-import type { DecisionDescription } from '@nexus/governance/nvm/describe'
+import type { DecisionDescription, DecisionStep } from '@nexus/governance/nvm/describe'
 import { parseDecisionId } from '@nexus/governance/nvm/module'
 import { ruleText } from '@nexus/governance/nvm/rule-text'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -49,9 +49,17 @@ const timeOrNull = (seconds: number | null) => (seconds === null ? null : format
 /** Texts from the user's files, by their hashes. */
 export type Rationales = ReadonlyMap<Hex, string>
 
-export const decisionDocument = ({ nextText, ...decision }: DecisionDescription, words: Rationales) => ({
+const stepDocument = ({ kind, ...rest }: DecisionStep) => ({
+  step: kind,
+  ...rest,
+  endsAt: formatUtcSeconds(rest.endsAt),
+})
+
+/** The description, with the field names that `--json` has always had. */
+export const decisionDocument = ({ decisionId, nextText, ...decision }: DecisionDescription, words: Rationales) => ({
+  id: decisionId,
   ...decision,
-  next: decision.next && { ...decision.next, endsAt: formatUtcSeconds(decision.next.endsAt) },
+  next: decision.next && stepDocument(decision.next),
   remains: nextText,
   ballots: decision.ballots.map(ballot => ({ ...ballot, rationale: words.get(ballot.rationaleHash) ?? null })),
   rationale: words.get(decision.rationaleHash) ?? decision.untrusted.rationale,
@@ -68,9 +76,9 @@ const quoted = (text: string | undefined): string =>
 export function decisionText(decision: DecisionDescription, words: Rationales): string {
   const { rationale, rationaleUrl } = decision.untrusted
   const hashAndUrl = [decision.rationaleHash, rationaleUrl].filter(Boolean).join(' ')
-  return rows(`Decision ${decision.id}`, [
+  return rows(`Decision ${decision.decisionId}`, [
     ...assessmentRows(decision),
-    ['number', `${shortId(decision.id)}, as the page and your wallet show it`],
+    ['number', `${shortId(decision.decisionId)}, as the page and your wallet show it`],
     ['class', decision.class],
     ['state', decision.state],
     ...effectRows(decision),
@@ -115,7 +123,7 @@ function nextPauseText({ resting, nextAt }: EmergencyView): string {
 
 /** Everything that is before the NVM, and what goes past it. @param aepId only decisions that cite it */
 export async function overviewOf(network: Network, words: Rationales, aepId?: Hex) {
-  const decisions = await getDecisions(network.client, { manifest: network.manifest, aepId })
+  const { decisions } = await getDecisions(network.client, { manifest: network.manifest, aepId })
   const announcements = aepId ? [] : await reading(() => readAnnouncements(network))
   const emergencies = aepId ? [] : await reading(() => readEmergencies(network))
   const replacement = aepId ? null : await reading(() => readReplacement(network))

@@ -125,7 +125,7 @@ export function showCast({ calls, decision, seat: { seatId, owner }, ballot: { c
   return {
     calls,
     effects: {
-      decisionId: decision.id,
+      decisionId: decision.decisionId,
       class: decision.class,
       state: decision.state,
       calls: decision.calls,

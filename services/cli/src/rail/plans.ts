@@ -36,7 +36,13 @@ export async function planVote(
   const weight = `${votes} votes ${support}${votes === 0n ? ': this account had no votes when the voting period started' : ''}`
   return {
     calls,
-    effects: { proposalId: proposal.id, support, votes, reason: reason ?? null, proposal: describedDocument(proposal) },
+    effects: {
+      proposalId: proposal.proposalId,
+      support,
+      votes,
+      reason: reason ?? null,
+      proposal: describedDocument(proposal),
+    },
     text: `${proposalText(proposal)}\n${rows('Vote', [['weight', weight]])}`,
   }
 }
@@ -57,7 +63,7 @@ export async function planStep(
   const { calls, proposal } = await hinted(() => prepare(network.client, { ...reference, account }))
   return {
     calls,
-    effects: { proposalId: proposal.id, step, proposal: describedDocument(proposal) },
-    text: `${proposalText(proposal)}\n${rows(title, [['proposal', `${proposal.id}`]])}`,
+    effects: { proposalId: proposal.proposalId, step, proposal: describedDocument(proposal) },
+    text: `${proposalText(proposal)}\n${rows(title, [['proposal', `${proposal.proposalId}`]])}`,
   }
 }

@@ -42,7 +42,14 @@ export const contentRows = ({
 ]
 
 /** The description, with the field names that `--json` has always had. */
-export const describedDocument = ({ votingStartsAt, votingEndsAt, readyAt, ...proposal }: RailProposalDescription) => ({
+export const describedDocument = ({
+  proposalId,
+  votingStartsAt,
+  votingEndsAt,
+  readyAt,
+  ...proposal
+}: RailProposalDescription) => ({
+  id: proposalId,
   ...proposal,
   description: proposal.untrusted.description,
   snapshot: votingStartsAt,
@@ -60,7 +67,7 @@ function guardianRows({ state, replacement }: RailProposalDescription): Row[] {
 
 export function proposalText(view: RailProposalDescription): string {
   const { votes } = view
-  return rows(`Proposal ${view.id}: ${view.state}`, [
+  return rows(`Proposal ${view.proposalId}: ${view.state}`, [
     ['proposer', view.proposer],
     ...listed('description', `"${view.untrusted.rationale.replaceAll('\n', ' / ')}"`.match(/.{1,110}/g) ?? []),
     ...effectRows(view),

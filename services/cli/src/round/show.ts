@@ -21,7 +21,7 @@ export const list = query({
   description: 'List all rounds and the phase each is in',
   example: '',
   read: async (_, { client, manifest }) =>
-    (await getRounds(client, { manifest })).map(round => ({
+    (await getRounds(client, { manifest })).rounds.map(round => ({
       round: round.address,
       variant: round.variant,
       phase: round.phase,

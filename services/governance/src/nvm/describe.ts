@@ -21,7 +21,7 @@ import { textIn } from '../published-text.ts'
 
 export interface DecisionStep {
   /** Seats `vote`; then all `wait` for the delay; then anyone can `execute`. */
-  step: 'vote' | 'wait' | 'execute'
+  kind: 'vote' | 'wait' | 'execute'
   /** Unix seconds, exclusive. Dissent makes a wait longer. */
   endsAt: number
   yesNeeded: number
@@ -30,7 +30,7 @@ export interface DecisionStep {
 }
 
 export interface DecisionDescription {
-  id: Hex
+  decisionId: Hex
   class: ClassName
   rule: Rule
   state: StateName
@@ -76,9 +76,9 @@ export interface DecisionDescription {
 
 function nextStep({ state, rule, tally, readyAt, expiresAt }: DecisionView): DecisionStep | null {
   const vetoesToKill = canBeVetoed(rule) ? rule.vetoes - tally.veto.length : null
-  if (state === 'open') return { step: 'vote', endsAt: expiresAt, yesNeeded: rule.yes - tally.yes.length, vetoesToKill }
-  if (state === 'passed') return { step: 'wait', endsAt: readyAt ?? expiresAt, yesNeeded: 0, vetoesToKill }
-  if (state === 'ready') return { step: 'execute', endsAt: expiresAt, yesNeeded: 0, vetoesToKill }
+  if (state === 'open') return { kind: 'vote', endsAt: expiresAt, yesNeeded: rule.yes - tally.yes.length, vetoesToKill }
+  if (state === 'passed') return { kind: 'wait', endsAt: readyAt ?? expiresAt, yesNeeded: 0, vetoesToKill }
+  if (state === 'ready') return { kind: 'execute', endsAt: expiresAt, yesNeeded: 0, vetoesToKill }
   return null
 }
 
@@ -87,7 +87,7 @@ export function describeDecision(view: DecisionView, money: readonly Transfer[])
   const { rationaleURI: uri, rationaleHash } = proposal
   const { assessment, reason } = assessmentIn(textIn(uri, rationaleHash) ?? '')
   return {
-    id: view.id,
+    decisionId: view.id,
     class: view.class,
     rule: view.rule,
     state: view.state,

@@ -6,8 +6,8 @@ import { moduleCall } from './module.ts'
 /** Builds the call that executes a decision. The module stores only a hash, so the call repeats the content. */
 export function executionCall(
   network: Pick<Network, 'manifest'>,
-  { id, calls, contextHash }: Pick<DecisionDescription, 'id' | 'calls' | 'contextHash'>,
+  { decisionId, calls, contextHash }: Pick<DecisionDescription, 'decisionId' | 'calls' | 'contextHash'>,
 ): PlannedCall {
   const content = calls.map(({ to, value, data }) => ({ to, value, data }))
-  return moduleCall(network, 'execute', 'execute', [id, content, contextHash])
+  return moduleCall(network, 'execute', 'execute', [decisionId, content, contextHash])
 }

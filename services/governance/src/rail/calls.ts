@@ -82,12 +82,16 @@ export const supports = { against: 0, for: 1, abstain: 2 } as const
 export type Support = keyof typeof supports
 
 /** @throws NexusError `bad-choice` */
-export function voteCall({ id, rail }: RailProposalDescription, support: Support, reason?: string): PlannedCall {
+export function voteCall(
+  { proposalId, rail }: RailProposalDescription,
+  support: Support,
+  reason?: string,
+): PlannedCall {
   if (!Object.hasOwn(supports, support))
     throw inputError('bad-choice', `unknown vote "${support}"; use one of: ${Object.keys(supports).join(', ')}`)
   return reason === undefined
-    ? governorCall(rail.governor, 'castVote', [id, supports[support]])
-    : governorCall(rail.governor, 'castVoteWithReason', [id, supports[support], reason])
+    ? governorCall(rail.governor, 'castVote', [proposalId, supports[support]])
+    : governorCall(rail.governor, 'castVoteWithReason', [proposalId, supports[support], reason])
 }
 
 /** Reads the votes that an account had when voting started. It reverts before that time. */
@@ -110,7 +114,7 @@ export const stepCall = (
 ): PlannedCall => governorCall(rail.governor, step, actionArgs({ calls, description: untrusted.description }))
 
 /** Builds the guardian's objection to its replacement. @throws NexusError `no-objection` */
-export function planObjection({ id, rail, replacement, operationId }: RailProposalDescription): {
+export function planObjection({ proposalId, rail, replacement, operationId }: RailProposalDescription): {
   call: PlannedCall
   guardian: Address
 } {
@@ -118,7 +122,7 @@ export function planObjection({ id, rail, replacement, operationId }: RailPropos
     throw inputError(
       'no-objection',
       'there is nothing to object to: this proposal does not just replace a guardian, or the rail is an older one whose guardian is never replaced without the NVM. A guardian can cancel other proposals with `nexus rail cancel`',
-      { proposalId: id },
+      { proposalId },
     )
   return {
     call: {

@@ -19,7 +19,7 @@ import {
 export type ProposalStep = 'vote' | 'queue' | 'execute' | 'cancel'
 
 export interface RailProposalDescription {
-  id: bigint
+  proposalId: bigint
   rail: Omit<Rail, 'name'>
   proposer: Address
   state: ProposalState
@@ -87,7 +87,7 @@ export function describeRailProposal(
   const { state, calls, proposer, description } = view
   const needsConsent = isOpenState(state) && consentFor(view, now).length > 0
   return {
-    id: view.id,
+    proposalId: view.id,
     rail,
     proposer,
     state,

@@ -77,7 +77,7 @@ export function noticesOf(watched: Watched, reader: Reader): Finding[] {
 
 /** The effects of a decision. The proposer's text stays on its line. */
 function contentLines(decision: DecisionDescription, { page }: Reader): string[] {
-  const { id, calls, money, powers, openedBy } = decision
+  const { decisionId, calls, money, powers, openedBy } = decision
   const { assessment, rationale, rationaleUrl } = decision.untrusted
   const lines = callLines(calls)
   return [
@@ -90,7 +90,7 @@ function contentLines(decision: DecisionDescription, { page }: Reader): string[]
     ...(lines.length > MAX_LINES ? [`and ${lines.length - MAX_LINES} more lines`] : []),
     ...(rationale ? [`Seat ${openedBy} says why: ${rationale}`] : []),
     ...(rationaleUrl ? [`Seat ${openedBy} says why at: ${rationaleUrl}`] : []),
-    page ? `${page}/#/decision/${id}` : `nexus nvm show --decision ${id}`,
+    page ? `${page}/#/decision/${decisionId}` : `nexus nvm show --decision ${decisionId}`,
   ].map(line => `    ${short(printable(line))}`)
 }
 
@@ -98,25 +98,25 @@ const answerOf = ({ tally }: DecisionDescription, seat: number): ChoiceName | un
   choiceNames.find(choice => tally[choice].includes(seat))
 
 function openNotices(decision: DecisionDescription, now: number, reader: Reader): Finding[] {
-  const { id, rule, next } = decision
+  const { decisionId, rule, next } = decision
   const { seat } = reader
   if (!next) return []
   const notice = (kind: string, first: string): Finding => ({
     kind,
-    subject: id,
+    subject: decisionId,
     message: [first, ...contentLines(decision, reader)].join('\n'),
   })
-  const name = `Decision ${shortId(id)}`
+  const name = `Decision ${shortId(decisionId)}`
   const end = formatUtcSeconds(next.endsAt)
   const leftSeconds = next.endsAt - now
-  if (next.step === 'vote') {
+  if (next.kind === 'vote') {
     if (seat === undefined || answerOf(decision, seat)) return []
     const text = `${name} needs the answer of seat ${seat} until ${end}:`
     const isLate = leftSeconds < rule.voteSeconds * LAST_PART
     return [isLate ? notice('vote-soon', `Last reminder: ${text}`) : notice('vote', text)]
   }
   if (next.vetoesToKill === null) return []
-  const isWaiting = next.step === 'wait'
+  const isWaiting = next.kind === 'wait'
   const text = `${name} has enough yes votes and can be carried out ${isWaiting ? `from ${end}` : 'now'}. Vetoes that would stop it: ${next.vetoesToKill}.`
   const isLate = isWaiting && leftSeconds < rule.delaySeconds * LAST_PART
   return [isLate ? notice('veto-soon', `Last reminder: ${text}`) : notice('veto', text)]
@@ -127,11 +127,11 @@ function answerNotice(decision: DecisionDescription, reader: Reader): Finding[] 
   const { seat } = reader
   const choice = seat === undefined ? undefined : answerOf(decision, seat)
   if (!choice || !decision.next) return []
-  const first = `Seat ${seat} answered "${choice}" to decision ${shortId(decision.id)}. Is this what you saw? If not, change your vote at once:`
+  const first = `Seat ${seat} answered "${choice}" to decision ${shortId(decision.decisionId)}. Is this what you saw? If not, change your vote at once:`
   return [
     {
       kind: 'answered',
-      subject: `${decision.id} ${choice}`,
+      subject: `${decision.decisionId} ${choice}`,
       message: [first, ...contentLines(decision, reader)].join('\n'),
     },
   ]

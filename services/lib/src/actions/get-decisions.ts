@@ -10,7 +10,9 @@ export interface GetDecisionsParameters extends NetworkParameters {
   aepId?: Hex | undefined
 }
 
-export type GetDecisionsReturnType = DecisionDescription[]
+export interface GetDecisionsReturnType {
+  decisions: DecisionDescription[]
+}
 
 export type GetDecisionsErrorCode = ChainErrorCode | 'no-governance'
 
@@ -18,7 +20,7 @@ export type GetDecisionsErrorCode = ChainErrorCode | 'no-governance'
  * Describes every decision of the NVM, oldest first.
  * @throws NexusError with a `GetDecisionsErrorCode`
  * @example
- * const decisions = await getDecisions(client, { manifest })
+ * const { decisions } = await getDecisions(client, { manifest })
  * const open = decisions.filter(({ next }) => next !== null)
  */
 export async function getDecisions(
@@ -28,5 +30,5 @@ export async function getDecisions(
   requireParameters(parameters, '{ manifest }')
   const network = await connect(client, parameters.manifest)
   const aepId = parameters.aepId?.toLowerCase() as Hex | undefined // still hex
-  return reading(() => readDecisionDescriptions(network, aepId))
+  return { decisions: await reading(() => readDecisionDescriptions(network, aepId)) }
 }

@@ -5,17 +5,19 @@ import type { ChainErrorCode } from '../errors.ts'
 import { requireParameters } from '../usage.ts'
 
 export type GetRoundsParameters = NetworkParameters
-export type GetRoundsReturnType = RoundSummary[]
+export interface GetRoundsReturnType {
+  rounds: RoundSummary[]
+}
 export type GetRoundsErrorCode = ChainErrorCode | 'no-funding'
 
 /**
  * Lists the quadratic funding rounds of a network, oldest first.
  * @throws NexusError with a `GetRoundsErrorCode`
  * @example
- * const rounds = await getRounds(client, { manifest })
+ * const { rounds } = await getRounds(client, { manifest })
  * const open = rounds.filter(round => round.phase === 'contribution')
  */
 export async function getRounds(client: Client, parameters: GetRoundsParameters): Promise<GetRoundsReturnType> {
   requireParameters(parameters, '{ manifest }')
-  return listRounds(await connect(client, parameters.manifest))
+  return { rounds: await listRounds(await connect(client, parameters.manifest)) }
 }

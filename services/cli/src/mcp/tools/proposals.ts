@@ -30,9 +30,9 @@ export const listProposals = tool({
   answer: ({ rail }, world) =>
     world.onChain(async ({ client, manifest }) => {
       if (rail === undefined) {
-        const all = await getDecisions(client, { manifest })
+        const { decisions: all } = await getDecisions(client, { manifest })
         const proposals = all.slice(-MAX_LISTED).map(one => ({
-          id: one.id,
+          id: one.decisionId,
           state: one.state,
           class: one.class,
           waitsFor: one.nextText,
@@ -42,7 +42,7 @@ export const listProposals = tool({
       }
       const { total, proposals: newest } = await getRailProposals(client, { manifest, rail, limit: MAX_LISTED })
       const proposals = newest.map(one => ({
-        id: toHex(one.id),
+        id: toHex(one.proposalId),
         state: one.state,
         waitsFor: one.waits,
         changes: changeLines(one)[0],
@@ -73,7 +73,7 @@ export const showProposal = tool({
 function decisionAnswer(decision: DecisionDescription) {
   const { rationale, rationaleUrl, assessment } = decision.untrusted
   return {
-    id: decision.id,
+    id: decision.decisionId,
     state: decision.state,
     class: decision.class,
     ...effects(decision),
@@ -89,7 +89,7 @@ function decisionAnswer(decision: DecisionDescription) {
 }
 
 const railAnswer = (proposal: RailProposalDescription) => ({
-  id: toHex(proposal.id),
+  id: toHex(proposal.proposalId),
   state: proposal.state,
   decidedBy: proposal.track,
   ...effects(proposal),
