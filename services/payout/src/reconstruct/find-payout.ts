@@ -66,6 +66,6 @@ async function explainAbsence({ client }: ChainReader, { address, coverId, holde
   const why =
     status === 'paid' && cover.payoutWad === 0n
       ? 'its result pays 0 % of the sum insured'
-      : 'the account got its part after the settlement, or its share rounds to 0'
-  return inputError('no-payout', `cover ${id} is closed, and pays nothing to ${holder}: ${why}. ${instead}`, details)
+      : 'the account got its part after the settlement, its share rounds to 0, or the endpoint has lost the event of its payment'
+  return inputError('no-payout', `cover ${id} is closed, and owes nothing to ${holder}: ${why}. ${instead}`, details)
 }
