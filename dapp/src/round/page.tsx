@@ -45,7 +45,7 @@ function RoundScreen({ state, changed }: { state: RoundState; changed: () => voi
     const donations = [...counted]
       .filter(([projectId]) => description.projects[projectId]?.status === 'accepted')
       .map(([projectId, assets]) => ({ projectId, token, assets }))
-    return estimateMatch({ round: description, donations, mode: 'add', account: account ?? undefined })
+    return estimateMatch({ round: description, donations, mode: 'add', account: account ?? undefined }).projects
   }, [counted, token, account, description])
   const title = formats.amount(locale, poolAssets, asset)
   const name = dataText(terms.metadataURI)

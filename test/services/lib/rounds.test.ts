@@ -92,7 +92,7 @@ describe('the SDK for funding rounds and distributions', () => {
 
   it('estimates the match that the round then has, as the formula gives it', async () => {
     const donations = [gift(0, 16n), gift(1, 16n)]
-    const estimate = estimateMatch({ round: await describeRound(), donations })
+    const { projects: estimate } = estimateMatch({ round: await describeRound(), donations })
     // (3 + 4)² − 25 = 24 and (2 + 4)² − 20 = 16 share 1000.
     expect(estimate.map(one => one.matchedAssets)).to.deep.equal([600n * UNIT, 400n * UNIT])
     await registerDonor(as(ben), inRound())
@@ -107,7 +107,7 @@ describe('the SDK for funding rounds and distributions', () => {
     ] as const) {
       const changed = estimateMatch({ round: after, donations: [gift(1, tokens)], mode, account: ana.address })
       expect(
-        changed.map(one => one.changeAssets),
+        changed.projects.map(one => one.changeAssets),
         mode,
       ).to.deep.equal([-100n * UNIT, 100n * UNIT])
     }

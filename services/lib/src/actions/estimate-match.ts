@@ -6,8 +6,10 @@ export interface EstimateMatchParameters extends EstimateRequest {
   /** The result of `getRound`. */
   round: RoundDescription
 }
-/** One entry for each project, by its number. */
-export type EstimateMatchReturnType = ProjectEstimate[]
+export interface EstimateMatchReturnType {
+  /** One entry for each project, by its number. */
+  projects: ProjectEstimate[]
+}
 export type EstimateMatchErrorCode = 'usage' | 'bad-gift' | 'no-such-token' | 'no-such-project'
 
 /**
@@ -16,10 +18,10 @@ export type EstimateMatchErrorCode = 'usage' | 'bad-gift' | 'no-such-token' | 'n
  * @throws NexusError with an `EstimateMatchErrorCode`
  * @example
  * const description = await getRound(client, { manifest, round })
- * const [first] = estimateMatch({ round: description, donations: [{ projectId: 0, assets: 10_000_000n }] })
- * console.log(first?.changeAssets)
+ * const { projects } = estimateMatch({ round: description, donations: [{ projectId: 0, assets: 10_000_000n }] })
+ * console.log(projects[0]?.changeAssets)
  */
 export function estimateMatch(parameters: EstimateMatchParameters): EstimateMatchReturnType {
   requireParameters(parameters, '{ round, donations }')
-  return estimateDonations(parameters.round, parameters)
+  return { projects: estimateDonations(parameters.round, parameters) }
 }
