@@ -1,16 +1,15 @@
 import { planOpening } from '@nexus/cover/onchain/pools/open'
-import { parsePool } from '@nexus/cover/onchain/pools/pool-file'
+import { type PoolDefinition, parsePool } from '@nexus/cover/onchain/pools/pool-file'
 import { coverIdOf } from '@nexus/cover/onchain/pools/read'
 import { simulateCall } from '@nexus/cover/onchain/send-calls'
 import { createFeedCatalogue } from '@nexus/cover/terms/complete-feed'
 import { planSellerBond } from '@nexus/governance/grievance/seller-bond'
 import type { Client } from 'viem'
-import type { OpenPoolParameters } from './actions/open-pool.ts'
 import { getCatalogue } from './catalogue.ts'
-import { connectSender } from './write.ts'
+import { connectSender, type WriteParameters } from './write.ts'
 
 /** `prepareOpenPool`, but it returns `tooLate` in place of throwing it: `nexus pool offer` was released without that refusal. */
-export async function prepareOpening(client: Client, parameters: OpenPoolParameters) {
+export async function prepareOpening(client: Client, parameters: WriteParameters & { pool: PoolDefinition }) {
   const sender = await connectSender(client, parameters)
   const { network, account } = sender
   const catalogue = createFeedCatalogue(getCatalogue())

@@ -1,18 +1,29 @@
 import { planPurchase } from '@nexus/cover/onchain/pools/buy'
-import { resolveCoverId } from '@nexus/cover/onchain/pools/ids'
+import { type CoverReference, resolveCoverId } from '@nexus/cover/onchain/pools/ids'
 import type { Sender } from '@nexus/cover/onchain/send-calls'
 import { readList } from '@nexus/cover/terms/distribution/list'
 import { inputError } from '@nexus/kit/errors'
-import type { Client } from 'viem'
+import type { Address, Client } from 'viem'
 import { parseRecipient } from './account.ts'
-import type { BuyCoverParameters } from './actions/buy-cover.ts'
-import { connectSender } from './write.ts'
+import { connectSender, type WriteParameters } from './write.ts'
+
+export type PurchaseParameters = WriteParameters &
+  CoverReference & {
+    /** In base units of the pool's token. */
+    sumInsuredAssets: bigint
+    /** The account that payouts go to. Default: the account that pays. */
+    holder?: Address | undefined
+    /** In place of `holder`: the parsed JSON of a list from `nexus distribution list`. Its households share the payouts. */
+    households?: unknown
+    /** Buys a cover of an early-action plan even if all plans together could then pay more than operators would lose. */
+    beyondBonds?: boolean | undefined
+  }
 
 /** `prepareBuyCover` without the measurement, which waits for the operators' stores. */
-export const preparePurchase = async (client: Client, parameters: BuyCoverParameters) =>
+export const preparePurchase = async (client: Client, parameters: PurchaseParameters) =>
   planCoverPurchase(await connectSender(client, parameters), parameters)
 
-export async function planCoverPurchase(sender: Sender, parameters: BuyCoverParameters) {
+export async function planCoverPurchase(sender: Sender, parameters: PurchaseParameters) {
   const { sumInsuredAssets, holder, households, beyondBonds = false } = parameters
   if (holder !== undefined && households !== undefined)
     throw inputError('usage', 'a cover is bought for a `holder` or for `households`: give one of them')

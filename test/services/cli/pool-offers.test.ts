@@ -55,7 +55,7 @@ describe('pools with fixed offers', () => {
     const dryRun = [...world.on, '--key-env', 'THE_KEY', '--dry-run']
     const late = await world.nexus(keeper, 'pool', 'offer', world.file('late.json'), ...dryRun)
     expect(late.status, late.stderr).to.equal(0)
-    expect(late.stdout).to.match(/Warning: .*late\.json: startsAt is 2017-01-01T00:00:00Z/)
+    expect(late.stderr).to.match(/Warning: .*late\.json: startsAt is 2017-01-01T00:00:00Z/)
     writeFileSync(world.file('pool.json'), JSON.stringify({ ...pool, complaintBond: '300 nxUSD' }))
     const opened = await world.act(keeper, 'pool', 'offer', world.file('pool.json'))
     const { poolId } = opened.json().effects

@@ -1,27 +1,17 @@
 import type { Asset } from '@nexus/cover/onchain/asset'
-import type { CoverReference } from '@nexus/cover/onchain/pools/ids'
 import { checkCoverMeasurement, type Measurement, requireMeasured } from '@nexus/cover/onchain/pools/measurement'
 import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import type { Address, Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
-import { planCoverPurchase } from '../purchase.ts'
+import { type PurchaseParameters, planCoverPurchase } from '../purchase.ts'
 import { requireBoolean, requireParameters } from '../usage.ts'
-import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
+import { connectSender, type Prepared, sendPrepared } from '../write.ts'
 import type { GetCoverErrorCode } from './get-cover.ts'
 
-export type BuyCoverParameters = WriteParameters &
-  CoverReference & {
-    /** In base units of the pool's token. */
-    sumInsuredAssets: bigint
-    /** The account that payouts go to. Default: the account that pays. */
-    holder?: Address | undefined
-    /** In place of `holder`: the parsed JSON of a list from `nexus distribution list`. Its households share the payouts. */
-    households?: unknown
-    /** Buys a cover of an early-action plan even if all plans together could then pay more than operators would lose. */
-    beyondBonds?: boolean | undefined
-    /** Lets `buyCover` go ahead although `measurement.verdict` is `no`. */
-    allowUnmeasured?: boolean | undefined
-  }
+export type BuyCoverParameters = PurchaseParameters & {
+  /** Lets `buyCover` go ahead although `measurement.verdict` is `no`. */
+  allowUnmeasured?: boolean | undefined
+}
 
 export interface BoughtCover {
   coverId: Hex
