@@ -4,6 +4,7 @@ import path from 'node:path'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { openProofSource } from '@nexus/evidence/relayer/publish/proof-jobs'
+import { addProofRoute } from '@nexus/evidence/relayer/publish/proof-route'
 import { createPublisher } from '@nexus/evidence/relayer/publish/publisher'
 import { encodeProof, type ProofFile, parseProof } from '@nexus/kit/proof-file'
 import { checkPayout } from '@nexus/lib/index'
@@ -14,6 +15,7 @@ import { connectChain, type Head, headOf } from '@nexus/runtime/chain'
 import { chainSchema } from '@nexus/runtime/config'
 import { silentLog } from '@nexus/runtime/log'
 import { expect } from 'chai'
+import { fastify } from 'fastify'
 import { type Abi, erc20Abi, type Hex, zeroHash } from 'viem'
 import { nexus } from '../../support/nexus.ts'
 import { type StaticHost, staticHost } from '../../support/static-host.ts'
@@ -160,6 +162,19 @@ describe("a payout's proof file", () => {
       return parseProof(readFileSync(file('www', 'proofs', `${collected}.json`)), 'the published file')
     }
   }
+
+  it('is served by a relayer without a public store, also to browsers', async () => {
+    const chain = connectChain(chainSchema.parse({ chainId: CHAIN_ID, rpcUrls: [world.url] }))
+    const head = await headOf(chain)
+    const deps = { chain, database: memoryState().store, registry: { head: () => head } }
+    const server = fastify()
+    addProofRoute(server, openProofSource(deps, { registry: world.registry, coverPools: pools, fromBlock: 1 }))
+    const answers = await Promise.all([collected, zeroHash, 'x'].map(tx => server.inject(`/proofs/${tx}.json`)))
+    expect(answers.map(({ statusCode }) => statusCode)).to.deep.equal([200, 404, 404])
+    for (const { headers } of answers) expect(headers['access-control-allow-origin']).to.equal('*')
+    const served = parseProof(answers[0]?.rawPayload ?? new Uint8Array(), 'the served file')
+    expect(served.blocks).to.include.members(proof.blocks)
+  })
 
   it('gives both programs the steps that a scan gives, with no store', async () => {
     const { packs } = await expectSameByProof(collected, world)

@@ -13,7 +13,6 @@ import { tryReceivePack } from './intake.ts'
 import { createLeader } from './lead.ts'
 import { tellMembership } from './membership.ts'
 import type { LoopName, Parts } from './parts.ts'
-import { openProofSource } from './publish/proof-jobs.ts'
 import { createPublisher } from './publish/publisher.ts'
 import { pullPacks } from './pull.ts'
 import { isInDoubt } from './recovery.ts'
@@ -80,9 +79,7 @@ export function startLoops(parts: Parts): void {
 }
 
 function publisherOf(parts: Parts, settings: NonNullable<Parts['config']['publish']>) {
-  const { config, identity, database, state, store } = parts
-  const { registry, coverPools, fromBlock } = config.chain
-  const proofs = coverPools && openProofSource(parts, { registry, coverPools, fromBlock })
+  const { identity, database, state, store, proofs } = parts
   const statement = async () => ({ name: statementPath(identity.operator), bytes: await parts.scope.statement() })
   const { clock, log } = identity
   return createPublisher({ clock, log, database, state, store, statement, proofs }, settings)

@@ -31,6 +31,7 @@ import { missedBy } from './missed.ts'
 import { type Compute, createOwnReadings, type Obtain, obtainFrom } from './own-reading.ts'
 import { ownReceipts } from './own-receipts.ts'
 import { createPeers } from './peers.ts'
+import { openProofSource } from './publish/proof-jobs.ts'
 import { makeReceipt } from './receipts.ts'
 import { openRecovery, requireFirst } from './recovery.ts'
 import { openScope } from './scope.ts'
@@ -129,7 +130,10 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
   const parse = parseOnce()
   const compute: Compute =
     deps.compute ?? ((feed, window, inputs) => computeIndex({ catalogue, feed, window, inputs, parse }))
-  const { fromBlock } = config.chain
+  const { coverPools, fromBlock } = config.chain
+  const proofs =
+    coverPools &&
+    openProofSource({ chain, database, registry }, { registry: config.chain.registry, coverPools, fromBlock })
   const heldRecords = openHeldRecords(path.join(config.storeDir, 'records'))
   const readStations = stationReader({
     client: chain.client,
@@ -178,6 +182,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
     state,
     store,
     heldRecords,
+    proofs,
     registry,
     contradictions: () => contradictions(database),
     recovery: openRecovery(database, log, operator, registry.configurationOf, signedElsewhere),

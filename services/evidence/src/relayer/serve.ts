@@ -4,6 +4,7 @@ import { createProbes, createServer, listen } from '@nexus/runtime/server'
 import { attest } from './attest.ts'
 import { receivePack } from './intake.ts'
 import type { Parts } from './parts.ts'
+import { addProofRoute } from './publish/proof-route.ts'
 import { isInDoubt } from './recovery.ts'
 import { addScopeRoutes } from './scope.ts'
 import { addRoutes } from './server.ts'
@@ -79,6 +80,7 @@ export async function serve(parts: Parts): Promise<string> {
     },
   })
   addScopeRoutes(server, parts.scope, operator, () => parts.loops.publish?.wake())
+  addProofRoute(server, parts.proofs)
   const url = await listen(server, config.listen)
   life.add('server', () => server.close())
   if (config.probes) {

@@ -105,6 +105,7 @@ export function openPayoutIndex(chain: Chain, database: Store, { registry, cover
           limit,
         )
         .map(({ tx }) => tx),
+    hasPayout: (tx: Hex): boolean => !!database.get('SELECT 1 FROM payout_index WHERE key = ?', `payout ${tx}`),
     blocksOf: (tx: Hex) => blocksOf(database, tx),
   }
 }

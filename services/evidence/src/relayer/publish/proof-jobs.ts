@@ -15,6 +15,8 @@ export interface ProofDeps {
 export interface ProofSource {
   /** Reads new events. @returns whether it has reached the relayer's head */
   sync(signal: AbortSignal): Promise<boolean>
+  /** @returns undefined if the index knows no payout in this transaction, or a file cannot name all its blocks */
+  file(payoutTx: Hex): Uint8Array | undefined
   jobs(): Job[]
 }
 
@@ -29,19 +31,29 @@ export function openProofSource({ chain, database, registry }: ProofDeps, contra
   const index = openPayoutIndex(chain, database, contracts)
   const { chainId } = chain.config
   let roundAt = ''
+  /** The publisher and the HTTP route share one pass over the events. */
+  let syncing: Promise<boolean> | undefined
+
+  function file(payoutTx: Hex): Uint8Array | undefined {
+    const blocks = index.hasPayout(payoutTx) ? index.blocksOf(payoutTx) : undefined
+    return blocks && encodeProof({ chainId, payoutTx, blocks, toBlock: Math.max(...blocks), packs: new Map() })
+  }
 
   function jobsOf(payoutTx: Hex): Job[] {
-    const blocks = index.blocksOf(payoutTx)
-    if (!blocks) return []
-    const bytes = encodeProof({ chainId, payoutTx, blocks, toBlock: Math.max(...blocks), packs: new Map() })
-    return [jsonJob(proofName(payoutTx), bytes)]
+    const bytes = file(payoutTx)
+    return bytes ? [jsonJob(proofName(payoutTx), bytes)] : []
   }
 
   return {
     async sync(signal) {
       const head = registry.head()
-      return head !== undefined && index.sync(head, signal)
+      if (head === undefined) return false
+      syncing ??= index.sync(head, signal).finally(() => {
+        syncing = undefined
+      })
+      return syncing
     },
+    file,
     jobs() {
       const round = index.payoutsAfter(roundAt, MAX_PER_PASS)
       roundAt = round.length < MAX_PER_PASS ? '' : (round.at(-1) ?? '')

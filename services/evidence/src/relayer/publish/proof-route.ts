@@ -1,0 +1,24 @@
+import { admission, type FastifyInstance } from '@nexus/runtime/server'
+import { isHash } from 'viem'
+import type { ProofSource } from './proof-jobs.ts'
+
+const NO_PROOF = { code: 'no-proof', message: 'we have no proof file for this transaction', details: {} }
+
+/**
+ * Serves proof files at the path of a public store, for networks whose relayers are their stores. The index catches up when a file is asked
+ * for, so a relayer that nobody asks reads no more events.
+ */
+export function addProofRoute(server: FastifyInstance, proofs: ProofSource | undefined): void {
+  const serving = admission(4)
+  const closing = new AbortController()
+  server.addHook('onClose', async () => closing.abort())
+
+  server.get<{ Params: { file: string } }>('/proofs/:file', async (request, reply) => {
+    // Also on errors: without it, a browser reports a network failure instead of the status.
+    reply.header('access-control-allow-origin', '*')
+    const payoutTx = request.params.file.replace(/\.json$/, '')
+    if (!proofs || !isHash(payoutTx)) return reply.code(404).send(NO_PROOF)
+    const bytes = await serving(async () => ((await proofs.sync(closing.signal)) ? proofs.file(payoutTx) : undefined))
+    return bytes ? reply.type('application/json').send(Buffer.from(bytes)) : reply.code(404).send(NO_PROOF)
+  })
+}
