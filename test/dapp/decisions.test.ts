@@ -9,7 +9,7 @@ import { type OpenDecision, type Seats, seats } from '@nexus/practice/local/nvm'
 import { localRpc } from '@nexus/practice/local/rpc'
 import { expect } from 'chai'
 import type { BrowserContext, Page } from 'playwright-core'
-import { concat, createWalletClient, encodeFunctionData, type Hex, http, publicActions } from 'viem'
+import { concat, createWalletClient, encodeFunctionData, erc20Abi, type Hex, http, publicActions } from 'viem'
 import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts'
 import { desktop, phone } from './support/screens.ts'
 import { type Session, startSession } from './support/session.ts'
@@ -213,6 +213,20 @@ describe('the page of a decision', () => {
     await page.getByRole('button', { name: 'Sign with Test Wallet' }).click()
     await says('Your vote is on the chain and counts.')
     expect((await nvm.decisionOf(third.id)).abstain).to.equal(1 << 5)
+  })
+
+  it('shows an allowance as money, and writes out the bidi controls of the rationale', async () => {
+    const { nxUSD = '0x' } = session.run.manifest.assets
+    const spender = accounts.keeper.address
+    const data = encodeFunctionData({ abi: erc20Abi, functionName: 'approve', args: [spender, 5_000_000n] })
+    const { id } = await nvm.open(3, 'Größe \u202e001', [{ to: nxUSD, value: 0n, data }])
+    const seen = await context.newPage()
+    await seen.goto(`${session.run.url}/#/decision/${id}`)
+    expect(await seen.locator('.money').textContent()).to.match(
+      new RegExp(`^5\\snxUSD can be taken at any time by ${spender}$`),
+    )
+    expect(await seen.locator('blockquote').textContent()).to.equal('Größe \\u{202e}001')
+    await seen.close()
   })
 
   it('warns who would get which power over which money, also beside the button to vote', async () => {

@@ -1,7 +1,9 @@
 import type { Assessment } from '@nexus/governance/assessment'
+import { printable } from '@nexus/kit/printable'
 import { readDocument } from '../round/dossier.ts'
 import { Loading } from '../ui/loading.tsx'
 import { useRead } from '../ui/read.ts'
+import { printableLines } from '../ui/untrusted.ts'
 import { useWords } from '../words/words.tsx'
 
 /** Who could be harmed: seats read it before they vote, and only as it was when the decision was made. */
@@ -13,9 +15,9 @@ export function AssessmentView({ assessment: { url, hash } }: { assessment: Asse
       <h2>{say('decision.assessment')}</h2>
       {text === undefined && <Loading />}
       {text === null && <p role="alert">{say('decision.assessment-gone')}</p>}
-      {text && <pre dir="auto">{text}</pre>}
+      {text && <pre dir="auto">{printableLines(text)}</pre>}
       <a href={url} rel="noreferrer">
-        {url}
+        {printable(url)}
       </a>
     </section>
   )

@@ -26,9 +26,10 @@ export function Changes({ calls, money }: { calls: readonly DecodedCall[]; money
         <p key={sentence}>{sentence}</p>
       ))}
       <Warnings calls={calls} />
-      {money.map(({ to, assets, token }) => (
+      {money.map(({ to, assets, token, isAllowance }) => (
         <p key={`${to}${assets}`} className="money">
-          <strong>{formats.amount(locale, assets, token)}</strong> {say('decision.to')} <code>{to}</code>
+          <strong>{formats.amount(locale, assets, token)}</strong>{' '}
+          {say(isAllowance ? 'decision.allowance' : 'decision.to')} <code>{to}</code>
         </p>
       ))}
     </>

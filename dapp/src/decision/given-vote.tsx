@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { fromLink } from '../ui/link.ts'
 import { useRead } from '../ui/read.ts'
+import { printableLines } from '../ui/untrusted.ts'
 import { WalletButtons } from '../wallet/buttons.tsx'
 import { failureText } from '../wallet/failure.ts'
 import { useWallets, type Wallet } from '../wallet/wallets.ts'
@@ -50,7 +51,7 @@ export function GivenVote({ decision, coded, voted }: GivenVoteProps) {
   return (
     <section>
       <p>{say('vote.given', { seat: ballot.seatId, choice: say(`choice.${ballot.choice}`) })}</p>
-      {ballot.rationale && <blockquote dir="auto">{ballot.rationale}</blockquote>}
+      {ballot.rationale && <blockquote dir="auto">{printableLines(ballot.rationale)}</blockquote>}
       <div className="actions">
         <WalletButtons
           wallets={wallets}

@@ -1,9 +1,11 @@
 import { shortId } from '@nexus/governance/decision'
+import { printable } from '@nexus/kit/printable'
 import { lazy, Suspense } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
+import { printableLines } from '../ui/untrusted.ts'
 import * as formats from '../words/formats.ts'
 import { useWords, type Words } from '../words/words.tsx'
 import { Changes, Exact } from './changes.tsx'
@@ -78,15 +80,15 @@ export function DecisionPage({ id, query }: { id: string; query: string }) {
         </details>
       )}
       <h2>{say('decision.why')}</h2>
-      {rationale && <blockquote dir="auto">{rationale}</blockquote>}
+      {rationale && <blockquote dir="auto">{printableLines(rationale)}</blockquote>}
       {rationaleUrl?.startsWith('https://') ? (
         <a href={rationaleUrl} rel="noreferrer">
-          {rationaleUrl}
+          {printable(rationaleUrl)}
         </a>
       ) : (
         !rationale && (
           <p>
-            {say('decision.no-reason')} {rationaleUrl && <code>{rationaleUrl}</code>}
+            {say('decision.no-reason')} {rationaleUrl && <code>{printable(rationaleUrl)}</code>}
           </p>
         )
       )}

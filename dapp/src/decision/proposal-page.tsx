@@ -1,8 +1,10 @@
 import { WAD } from '@nexus/cover/terms/formula'
+import { printable } from '@nexus/kit/printable'
 import { useRailWords } from '../rail/words.ts'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
+import { printableLines } from '../ui/untrusted.ts'
 import * as formats from '../words/formats.ts'
 import type { Words } from '../words/words.tsx'
 import { Changes, Exact } from './changes.tsx'
@@ -66,7 +68,7 @@ export function ProposalPage({ rail: railId, id }: { rail: string; id: string })
   return (
     <article className="decision">
       <p>
-        <a href={`#/rail/${rail.id}`}>{say('proposal.of', { rail: untrusted.railName })}</a>
+        <a href={`#/rail/${rail.id}`}>{say('proposal.of', { rail: printable(untrusted.railName) })}</a>
       </p>
       <Changes calls={calls} money={money} />
       <ul className="standing">
@@ -81,7 +83,7 @@ export function ProposalPage({ rail: railId, id }: { rail: string; id: string })
         <Share />
       </div>
       <h2>{say('decision.why')}</h2>
-      <blockquote dir="auto">{untrusted.rationale}</blockquote>
+      <blockquote dir="auto">{printableLines(untrusted.rationale)}</blockquote>
       <h2>{say('proposal.votes')}</h2>
       <Facts
         rows={[

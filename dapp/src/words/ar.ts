@@ -152,6 +152,7 @@ export const ar: Messages = {
   'act.unknown': 'استدعاء عقد لا تعرفه هذه الصفحة. اقرأ الاستدعاءات بدقة قبل التصويت.',
 
   'decision.to': 'إلى',
+  'decision.allowance': 'يمكن سحبها في أي وقت من قِبل',
   'decision.left': 'الوقت المتبقي: {left}',
   'decision.open': 'أصوات «نعم» المطلوبة بعد: {yes}',
   'decision.vetoes': 'أصوات النقض التي توقفه: {vetoes}',

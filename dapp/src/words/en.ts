@@ -152,6 +152,7 @@ export const en = {
   'act.unknown': 'Call a contract that this page does not know. Read the exact calls before you vote.',
 
   'decision.to': 'to',
+  'decision.allowance': 'can be taken at any time by',
   'decision.left': 'Time left: {left}',
   'decision.open': 'Yes votes still needed: {yes}',
   'decision.vetoes': 'Vetoes that would stop it: {vetoes}',

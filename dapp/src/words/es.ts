@@ -154,6 +154,7 @@ export const es: Messages = {
   'act.unknown': 'Llamar a un contrato que esta página no conoce. Lea las llamadas exactas antes de votar.',
 
   'decision.to': 'para',
+  'decision.allowance': 'a disposición, en cualquier momento, de',
   'decision.left': 'Tiempo restante: {left}',
   'decision.open': 'Votos a favor que aún faltan: {yes}',
   'decision.vetoes': 'Vetos que la detendrían: {vetoes}',

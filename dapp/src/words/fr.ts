@@ -155,6 +155,7 @@ export const fr: Messages = {
   'act.unknown': 'Appeler un contrat que cette page ne connaît pas. Lisez les appels exacts avant de voter.',
 
   'decision.to': 'à',
+  'decision.allowance': 'à la disposition, à tout moment, de',
   'decision.left': 'Temps restant : {left}',
   'decision.open': 'Votes « oui » encore nécessaires : {yes}',
   'decision.vetoes': 'Vetos qui l’arrêteraient : {vetoes}',

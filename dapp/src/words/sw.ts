@@ -153,6 +153,7 @@ export const sw: Messages = {
   'act.unknown': 'Kuita mkataba ambao ukurasa huu haujui. Soma miito kamili kabla ya kupiga kura.',
 
   'decision.to': 'kwa',
+  'decision.allowance': 'zinaweza kuchukuliwa wakati wowote na',
   'decision.left': 'Muda uliobaki: {left}',
   'decision.open': 'Kura za ndiyo zinazohitajika bado: {yes}',
   'decision.vetoes': 'Kura za veto zinazoweza kuuzuia: {vetoes}',

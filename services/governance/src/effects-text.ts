@@ -4,7 +4,13 @@ import type { Transfer } from './money.ts'
 import type { Given } from './powers/given.ts'
 import { roleName } from './powers/roles.ts'
 
-export const transferText = ({ to, assets, token }: Transfer): string => `${amountText(assets, token)} to ${to}`
+/** The text follows the word "pays". */
+export function transferText({ to, assets, token, isAllowance }: Transfer, recipient: string = to): string {
+  const amount = amountText(assets, token)
+  return isAllowance
+    ? `an allowance of ${amount} to ${recipient}, who can take it at any time`
+    : `${amount} to ${recipient}`
+}
 
 export function powerText(power: Given): string {
   if (power.kind === 'everything') return `full control to ${power.to}`

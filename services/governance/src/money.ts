@@ -1,6 +1,7 @@
 import { assetAt, type Unit } from '@nexus/cover/onchain/asset'
 import { NexusError } from '@nexus/kit/errors'
-import { type Address, isAddressEqual } from 'viem'
+import { type Address, isAddressEqual, parseAbi } from 'viem'
+import { functionCalled } from './call-data.ts'
 import type { DecodedCall } from './decode.ts'
 
 interface Moved {
@@ -8,6 +9,8 @@ interface Moved {
   asset: Address | null
   to: Address
   assets: bigint
+  /** Nothing is sent at once: `to` can take up to this amount at any time. */
+  isAllowance?: true
 }
 
 export interface Transfer extends Moved {
@@ -23,15 +26,30 @@ function transferIn(fields: Fields): Moved | null {
   return isComplete ? { asset: asset as Address, to: to as Address, assets } : null
 }
 
+const tokenAbi = /* @__PURE__ */ parseAbi([
+  'function transfer(address to, uint256 assets)',
+  'function transferFrom(address from, address to, uint256 assets)',
+  'function approve(address to, uint256 assets)',
+  'function increaseAllowance(address to, uint256 assets)',
+])
+
+/** The money in a call of an ERC-20 token. It reads the bytes, because a token that the manifest does not list has no decoded call. */
+function tokenTransfer({ to: asset, contract, data }: DecodedCall): Moved | null {
+  const called = contract === null || contract.startsWith('Asset:') ? functionCalled(tokenAbi, data) : null
+  if (!called) return null
+  const [to, assets] = called.args.slice(-2) as [Address, bigint] // each function of `tokenAbi` ends with these
+  if (called.item.name.startsWith('transfer')) return { asset, to, assets }
+  return assets > 0n ? { asset, to, assets, isAllowance: true } : null
+}
+
 /** The money that calls move or promise to somebody, with those inside batches. */
 export function moneyOf(calls: readonly DecodedCall[]): Moved[] {
-  return calls.flatMap(({ to, value, contract, function: signature, args, carries = [] }) => {
+  return calls.flatMap(call => {
+    const { to, value, args, carries = [] } = call
     const fields = Object.fromEntries(args.map(arg => [arg.name, arg.value]))
-    const isToken = contract?.startsWith('Asset:') && signature === 'transfer(address,uint256)'
+    const ofToken = tokenTransfer(call)
     const inside = args.map(arg => arg.value).filter((one): one is Fields => typeof one === 'object' && one !== null)
-    const found = isToken
-      ? [{ asset: to, to: args[0]?.value as Address, assets: args[1]?.value as bigint }]
-      : [fields, ...inside].map(transferIn).filter(one => one !== null)
+    const found = ofToken ? [ofToken] : [fields, ...inside].map(transferIn).filter(one => one !== null)
     return [...(value > 0n ? [{ asset: null, to, assets: value }] : []), ...found, ...moneyOf(carries)]
   })
 }

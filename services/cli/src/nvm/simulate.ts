@@ -1,6 +1,7 @@
 import { amountText } from '@nexus/cover/onchain/asset'
 import { parseCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
+import { transferText } from '@nexus/governance/effects-text'
 import { ETHER, readUnit } from '@nexus/governance/money'
 import { parseDecisionId } from '@nexus/governance/nvm/module'
 import type { BalanceChange } from '@nexus/governance/rail/effects'
@@ -60,7 +61,7 @@ export async function showSimulation(network: Network, decisionId: Hex | undefin
       ...listed('balances', moved.length > 0 ? moved : ['none changes at once']),
       ...listed(
         'pays or awards',
-        money.map(({ to, assets, token }) => `${amountText(assets, token)} to ${name(to)}`),
+        money.map(transfer => transferText(transfer, name(transfer.to))),
       ),
       ...listed(
         'roles',

@@ -104,7 +104,7 @@ type Described = DecisionDescription | RailProposalDescription
 
 const effects = (described: Described) => ({
   changes: changeLines(described),
-  pays: limited(described.money.map(transferText)),
+  pays: limited(described.money.map(transfer => transferText(transfer))),
   gives: limited(described.powers.map(powerText)),
   texts: described.untrusted.callTexts.slice(0, MAX_TEXTS).map(othersWords),
 })
