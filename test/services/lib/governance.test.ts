@@ -232,6 +232,21 @@ describe('the governance actions of the SDK', () => {
       expect(faces.assistant.split(ORDER), 'the order occurs only where it is marked').to.have.length(2)
     })
 
+    it('show an allowance as money, also in a token that the manifest does not list', async () => {
+      const approve = (assets: bigint) => ({ contract: 'Asset:nxUSD', function: 'approve', args: [STRANGER, assets] })
+      const calls = [approve(0n), approve(5_000_000n)]
+      const { decisionId } = await sdk.proposeDecision(seat(0), { manifest, calls, rationale: 'A mere formality' })
+      const faces = [
+        await command('nvm', 'show', '--decision', decisionId),
+        JSON.stringify(await ask({ id: decisionId })),
+        await mailAbout(decisionId),
+      ]
+      for (const text of faces) expect(text).to.include(`an allowance of 5 nxUSD to ${STRANGER}`)
+      const { money } = await sdk.getDecision(reader(), { manifest: { ...manifest, assets: {} }, decisionId })
+      expect(money).to.have.length(1)
+      expect(money[0]).to.include({ asset, to: STRANGER, assets: 5_000_000n, isAllowance: true })
+    })
+
     it('show no text that differs from the hash of the rationale, and no unlisted token by its own name', async () => {
       const grant = (token: Address) => ({
         contract: 'CommonsFund',
@@ -342,6 +357,15 @@ describe('the governance actions of the SDK', () => {
       const { total, proposals } = await sdk.getRailProposals(reader(), { manifest, limit: 1 })
       expect(total).to.equal(2)
       expect(proposals.map(one => [one.proposalId, one.state, one.steps])).to.deep.equal([[proposalId, 'canceled', []]])
+    })
+  })
+
+  describe('after a long time', () => {
+    it('`nexus clock` warns once that the terms of the seats have ended', async () => {
+      const on = ['--rpc', world.url, '--manifest', world.manifestFile]
+      const { stderr } = await nexus(['clock', '2090-01-01T00:00:00Z', ...on])
+      expect(stderr).to.include('the end of the term of seat 0, 1, 2').and.to.include('nexus nvm break-glass')
+      expect(await nexus(['clock', '2090-01-02T00:00:00Z', ...on])).to.include({ status: 0, stderr: '' })
     })
   })
 })

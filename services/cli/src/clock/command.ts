@@ -1,4 +1,5 @@
 import { countBlocksForDraws } from '@nexus/governance/grievance/blocks-for-draws'
+import { readSeats } from '@nexus/governance/seats'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { chainClock } from '@nexus/practice/local/clock'
@@ -39,10 +40,19 @@ async function moveClock(wanted: number | undefined, options: Input<typeof clock
         now: formatUtcSeconds(now),
       },
     )
+  const seats = network.manifest.governance ? await reading(() => readSeats(network)) : []
   const blocks = await reading(() => countBlocksForDraws(network, wanted, line => process.stderr.write(`${line}\n`)))
   for (let mined = 0n; mined < blocks; mined++) await request('evm_mine')
   // each of those blocks took a second
   const reached = blocks > 0n ? Math.max(wanted, (await clock.nowSeconds()) + 1) : wanted
   await clock.moveTo(reached)
+  const ended = seats.filter(({ lapsed, termEndsAt }) => !lapsed && termEndsAt <= reached).map(({ seatId }) => seatId)
+  if (ended.length > 0) process.stderr.write(`${endedTermsWarning(ended)}\n`)
   emit(options.json === true, { time: formatUtcSeconds(reached) }, () => `It is now ${formatUtcSeconds(reached)}.`)
 }
+
+const endedTermsWarning = (seatIds: readonly number[]): string =>
+  [
+    `warning: this passed the end of the term of seat ${seatIds.join(', ')}. Such a seat cannot propose or vote. Covers and payouts go on.`,
+    'To govern again, renew the terms with `nexus nvm break-glass` (docs/governance.md#break-glass-transactions), or start a new network.',
+  ].join('\n')
