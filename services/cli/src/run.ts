@@ -3,6 +3,7 @@ import { ExitCode, inputError } from '@nexus/kit/errors'
 import { version } from '@nexus/runtime/version'
 import { Command, CommanderError } from 'commander'
 import { commands, jobs } from './commands.ts'
+import { nameSuccessor } from './legacy/successors.ts'
 import { reportError } from './shared/output.ts'
 
 /** Errors of usage come from the parser; everything else from the command itself. */
@@ -63,6 +64,7 @@ export async function run(words: readonly string[]): Promise<void> {
     inherit(program)
     await program.parseAsync(args, { from: 'user' })
   } catch (error) {
+    nameSuccessor(args, error)
     process.exitCode = exitStatus(error, process.stderr.isTTY === true && !args.includes('--json'))
   }
 }

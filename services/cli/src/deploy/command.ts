@@ -100,6 +100,7 @@ const handOverCommand = action({
 })
 
 const hearings = action({
+  legacy: true,
   description:
     'For a network of an earlier version: deploy the contract by which drawn panels decide on evidence, and write the decision that chooses it. Anyone can do this.',
   example: `calls.json ${SIGNING}`,
@@ -109,6 +110,7 @@ const hearings = action({
 })
 
 const attestations = action({
+  legacy: true,
   description:
     "For a network of an earlier version: add the Ethereum Attestation Service (EAS), which funding rounds need, and register the schema of residents. It uses the chain's own EAS, or deploys one. Anyone can do this.",
   example: SIGNING,
@@ -138,5 +140,7 @@ export function command(): Command {
     attestations,
     mint,
   }
-  return build('deploy', group('Deploy Nexus to a public chain or a test network', commands, 'contracts'))
+  const description =
+    'Deploy Nexus to a public chain or a test network. Start with `nexus deploy --parameters FILE` (docs/deploy.md); `nexus help deploy contracts` lists its options.'
+  return build('deploy', group(description, commands, 'contracts'))
 }

@@ -73,7 +73,7 @@ const pool = action({
 })
 
 export const COVER_DESCRIPTION =
-  'Calculate what a cover would have paid in past years, and its premium. Insure several windows or feeds in one cover: publish its terms, sign quotes, buy, settle or cancel.'
+  'Design a cover, back-test it on past years, price it, and write its pool file. `nexus pool` then sells it.'
 
 /** The subcommands of `nexus cover` that need no chain. They load in a third of the time of the others. */
 export const designCommands = { backtest, price, check, new: create, pool }

@@ -100,6 +100,7 @@ const show = query({
 })
 
 export function command(): Command {
-  const description = 'Publish insurance terms, sign quotes, and buy, settle or close policies'
+  const description =
+    "For earlier contracts: publish terms, sign quotes, and buy, settle or close policies. For today's covers, use `nexus pool`."
   return build('policy', group(description, { terms, quote, bind, settle, lapse, hold, show, list }))
 }

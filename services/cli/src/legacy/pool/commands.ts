@@ -58,7 +58,8 @@ export const earlierPoolCommands = {
     plan: ({ pool }, deps) => planPayOut(deps, poolOf(deps.network.manifest, pool)),
   }),
   open: action({
-    description: 'Deploy a pool. Anyone can do this; the pool backs no policy until it is listed.',
+    description:
+      "Deploy a pool with seasons. Anyone can do this; the pool backs no policy until it is listed. Today's pools open with `nexus pool offer`.",
     example: `harvest-2027.json --calls calls.json ${sending}`,
     legacy: true,
     args: { file: required('file', 'settings of the pool (JSON, described in docs/released/season-pools.md)') },
