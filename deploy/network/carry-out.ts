@@ -87,15 +87,15 @@ const countOf = ({ client, account }: Waiting, blockTag: 'latest' | 'pending') =
   readChain(() => client.getTransactionCount({ address: account.address, blockTag }))
 
 /** Steps that can be sent now: contracts whose constructors are given only contracts that are there, and last the calls. */
-async function nextSteps({ client }: CarryOutDeps, plan: Plan): Promise<Step[]> {
+async function nextSteps({ client }: Pick<CarryOutDeps, 'client'>, plan: Plan): Promise<Step[]> {
   const there = await contractsThere(client, plan)
   const missing = plan.contracts.filter(({ address }) => !there.has(address))
   if (missing.length > 0)
     return missing
       .filter(({ needs }) => needs.every(one => there.has(one)))
       .slice(0, MAX_IN_FLIGHT)
-      .map(({ name, address, data }) => ({
-        name,
+      .map(({ artifact, address, data }) => ({
+        name: artifact,
         to: SINGLETON_FACTORY,
         data,
         isDone: () => readChain(() => isDeployed({ client }, address)),
@@ -107,6 +107,10 @@ async function nextSteps({ client }: CarryOutDeps, plan: Plan): Promise<Step[]> 
   }
   return (await readChain(() => isWired(client, plan))) ? [] : [{ name: 'roles', ...wiringOf(plan) }]
 }
+
+/** Whether the chain has all of a plan, so that `carryOut` would send nothing. */
+export const isComplete = async (client: PublicClient, plan: Plan): Promise<boolean> =>
+  (await nextSteps({ client }, plan)).length === 0
 
 /** Addresses of the plan's contracts that are on chain. */
 export async function contractsThere(client: PublicClient, { contracts }: Plan): Promise<Set<Address>> {

@@ -3,6 +3,7 @@ import { isDeployed, SINGLETON_FACTORY } from '@nexus/runtime/create2'
 import { isAnswer, isMissingBlock } from '@nexus/runtime/failures'
 import { readFeeData } from '@nexus/runtime/fees'
 import { type Address, formatEther, formatGwei, type Hex, hexToBytes, type PublicClient, size } from 'viem'
+import { isComplete } from './carry-out.ts'
 import type { Plan } from './plan.ts'
 import type { Rehearsal } from './rehearse.ts'
 
@@ -88,8 +89,11 @@ export interface RequirementsOptions {
 
 /** Compares what the contracts need with what the chain has. It sends nothing. */
 export async function checkRequirements(options: RequirementsOptions): Promise<{ findings: Finding[]; cost: Cost }> {
-  const { client, deployer, rehearsal, there } = options
-  const left = [...rehearsal.gas].filter(([what]) => what === 'calls' || !there.has(what)).map(([, gas]) => gas)
+  const { client, deployer, plan, rehearsal, there } = options
+  const isDone = there.size === plan.contracts.length && (await isComplete(client, plan))
+  const left = [...rehearsal.gas]
+    .filter(([what]) => (what === 'calls' ? !isDone : !there.has(what)))
+    .map(([, gas]) => gas)
   const gas = left.reduce((sum, one) => sum + one, 0n)
   const feeData = await readFeeData({ client }, await headOf({ client }), 0n)
   const price = feeData.baseFeePerGas + feeData.tipPerGas

@@ -62,7 +62,7 @@ export function standardInput(artifact: string): object {
   if (!existsSync(path.join(root, 'contracts')))
     throw inputError(
       'no-sources',
-      'this package has no Solidity sources: run the command in a checkout of the repository',
+      "--sources needs the compiler's whole input, which the npm package leaves out: check out the repository at the version that `nexus --version` prints, and run `./nexus deploy verify --sources FOLDER` there, with the same --manifest and --rpc",
     )
   if (isFrozen(artifact)) return readFrozenSources().contracts[artifact].input
   const { shared, contracts } = readCompiler()

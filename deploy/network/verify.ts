@@ -1,8 +1,9 @@
+import { readAttestationService } from '@nexus/funding/chain/eas'
 import type { Named } from '@nexus/governance/contracts'
 import { readChain } from '@nexus/runtime/chain'
 import { placed, safeArtifact } from '@nexus/runtime/create2'
 import { type Address, getAddress, isAddressEqual, type PublicClient, size, slice, trim } from 'viem'
-import { originOfAttestations } from './attestations.ts'
+import { bundledAttestations, originOfAttestations } from './attestations.ts'
 import { codeBook } from './code.ts'
 
 export interface VerifiedContract {
@@ -23,6 +24,10 @@ export interface VerifiedContract {
 async function foreignOf(client: PublicClient, { name, address }: Named): Promise<string | undefined> {
   if (name.startsWith('Asset:')) return 'a token of somebody else'
   if (name === 'EAS') return originOfAttestations(client, address)
+  if (name === 'SchemaRegistry')
+    return isAddressEqual(address, bundledAttestations().schemaRegistry)
+      ? 'SchemaRegistry as its authors ship it'
+      : 'the registry that this EAS names; its code is not checked'
   if (name === 'MultiSendCallOnly') {
     const { address: expected } = placed(safeArtifact('libraries/MultiSendCallOnly.sol/MultiSendCallOnly'))
     return isAddressEqual(address, expected) ? 'as Safe ships it' : undefined
@@ -59,6 +64,11 @@ export async function verifyCode(client: PublicClient, contracts: readonly Named
       ...(match?.builtBy ? { builtBy: match.builtBy } : {}),
       ...(foreign ? { foreign } : {}),
     })
+    const service = name === 'EAS' ? await readChain(() => readAttestationService(client, address)) : undefined
+    if (service?.kind === 'eas') {
+      const registry = { name: 'SchemaRegistry', address: getAddress(service.registry), abi: [] }
+      queue.push({ name: registry.name, address: registry.address, contract: registry })
+    }
     for (const value of match?.immutables ?? []) {
       const isAddress = size(trim(value)) > 16 && size(trim(value)) <= 20
       if (isAddress) queue.push({ name: null, address: getAddress(slice(value, 12)) }) // the loop comes to it

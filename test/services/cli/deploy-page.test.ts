@@ -147,6 +147,8 @@ describe('the page on deploying, on a node without accounts (long)', () => {
     const [codes] = await reader.follow('Check the code')
     expect(codes).to.match(/NexusValidationModule +0x\w{40} is NexusValidationModule/)
     expect(codes).to.match(/EAS +0x\w{40} EAS as its authors ship it/)
+    expect(codes).to.match(/SchemaRegistry +0x\w{40} SchemaRegistry as its authors ship it/)
+    expect(codes).to.match(/EvidenceBonds +0x\w{40} is EvidenceBonds/)
     expect(codes).to.match(/AttestationGate +0x\w{40} is AttestationGate/)
     expect(codes).to.match(/Safe +0x\w{40} a Safe 1\.5/)
     expect(codes)

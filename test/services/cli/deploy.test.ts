@@ -65,6 +65,9 @@ describe('nexus deploy', () => {
     node = await startPlainNode({ rich: [address], blockTime: 0.1 })
     const { status, stderr } = await run(...args, '--manifest', manifest, '--yes')
     expect(status, stderr).to.equal(0)
+    expect(stderr)
+      .to.match(/^EvidenceBonds: 0x/m)
+      .and.not.to.include('OperatorBonds')
     let gas = 0n
     for (let blockNumber = await node.client.getBlockNumber({ cacheTime: 0 }); blockNumber > 0n; blockNumber--)
       for (const hash of (await node.client.getBlock({ blockNumber })).transactions)
@@ -97,6 +100,20 @@ describe('nexus deploy', () => {
       const { status, stderr } = await nexus([...args, '--json'], { cwd: folder, env })
       expect([status, JSON.parse(stderr).code], stderr).to.deep.equal([2, code])
     }
+    for (const [today, ...args] of [
+      ['pool show', 'policy', 'show', '--policy', '1'],
+      ['pool show', 'cover', 'show', '--policy', '1'],
+      ['pool withdraw', 'pool', 'leave', `0x${'0f'.repeat(30)}0000`],
+      ['pool offer', 'pool', 'open', 'pool.json'],
+    ]) {
+      const { stderr } = await nexus([...args, '--json'], { cwd: folder, env })
+      expect(JSON.parse(stderr).message).to.include(
+        `is for earlier contracts. For today's pools, use \`nexus ${today}\``,
+      )
+    }
+
+    const again = await run('--parameters', 'parameters.json', '--manifest', 'manifest.json', '--dry-run', '--json')
+    expect(JSON.parse(again.stdout).effects.cost, again.stderr).to.include({ gas: '0', wei: '0' })
   })
 
   it('refuses parameters that a contract would refuse, before anything is sent', async () => {

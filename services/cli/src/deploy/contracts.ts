@@ -99,7 +99,12 @@ export async function placeContracts(options: DeployOptions, isFeeChosen: boolea
         `${attestations.address}, ${attestations.contracts.length > 0 ? 'one of these contracts' : 'on chain already'}`,
       ],
       ['challenge', `${span(settings.challengeSeconds)} for each evidence pack; this can never be changed`],
-      ['costs', `about ${etherText(cost.wei)} at the present fee: ${cost.gas} gas`],
+      [
+        'costs',
+        cost.gas === 0n
+          ? 'nothing: the deployment is complete'
+          : `about ${etherText(cost.wei)} at the present fee: ${cost.gas} gas`,
+      ],
       ['limit', `${maxGweiPerGas} gwei for one gas: it stops if gas costs more`],
       ['writes', options.manifest],
     ]),

@@ -85,5 +85,7 @@ const formOf = ({ address, artifact, builtBy }: OwnContract, given: ConstructorA
 
 function rowOf({ name, address, artifact, release, foreign }: VerifiedContract): Row {
   const known = release ? `is ${artifact} of the ${release} release` : `is ${artifact}`
-  return [name ?? `(${artifact})`, `${address} ${artifact ? known : (foreign ?? 'is something else')}`]
+  // Manifests have EvidenceBonds in the place of the frozen OperatorBonds.
+  const label = artifact === 'EvidenceBonds' ? artifact : name
+  return [label ?? `(${artifact})`, `${address} ${artifact ? known : (foreign ?? 'is something else')}`]
 }
