@@ -1,5 +1,6 @@
 /** The commands and files of docs/hardhat.md. */
 import { type ChildProcess, spawn } from 'node:child_process'
+import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -36,8 +37,10 @@ async function hardhat(cwd: string, command: string, more: readonly string[] = [
 describe('Hardhat in the repository', () => {
   /** Hardhat verifies nothing on 31337. */
   const CHAIN_ID = 4_242_424
-  const folder = path.join(root, '.nexus', `hardhat-${process.pid}`)
-  const deployments = path.join(root, 'deploy/deployments', `chain-${CHAIN_ID}`)
+  /** Ignition resumes the journal of a deployment ID. With a fixed one, a killed or parallel run would break this one. */
+  const id = `hardhat-${randomUUID()}`
+  const folder = path.join(root, '.nexus', id)
+  const deployments = path.join(root, 'deploy/deployments', id)
   const config = ['--config', path.join(folder, 'hardhat.config.ts')]
   let node: ChildProcess
   let url: string
@@ -78,14 +81,17 @@ describe('Hardhat in the repository', () => {
     const client = createPublicClient({ transport: http(url) })
     await eventually('hardhat node', () => client.getChainId().catch(() => undefined))
   })
-  after(() => {
-    node?.kill()
+  after(async () => {
+    if (node?.kill()) await once(node, 'close') // it watches the folder
     explorer?.stop()
     for (const made of [folder, deployments]) rmSync(made, { recursive: true, force: true })
   })
 
+  const deploy = () =>
+    hardhat(root, 'ignition deploy deploy/modules/local.ts --network localhost', ['--deployment-id', id, ...config])
+
   it("deploys today's contracts to `hardhat node` with Ignition", async () => {
-    await hardhat(root, 'ignition deploy deploy/modules/local.ts --network localhost', config)
+    await deploy()
     const byId: Record<string, Address> = JSON.parse(
       readFileSync(path.join(deployments, 'deployed_addresses.json'), 'utf8'),
     )
@@ -98,6 +104,13 @@ describe('Hardhat in the repository', () => {
       functionName: 'challengeSeconds',
     })
     expect(Number(challengeSeconds)).to.equal(2 * 86_400)
+  })
+
+  it('sends nothing when the same deployment is repeated', async () => {
+    const client = createPublicClient({ transport: http(url), cacheTime: 0 })
+    const block = await client.getBlockNumber()
+    expect(await deploy()).to.include(`#EAS - ${deployed['EAS']}`)
+    expect(await client.getBlockNumber()).to.equal(block)
   })
 
   it('sends an explorer the source that compiles to the code on chain', async () => {
