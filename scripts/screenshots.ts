@@ -11,10 +11,12 @@ lastManifest() // says what to do if there is no run
 const outcome: Outcome = JSON.parse(readFileSync(lastRun.outcome, 'utf8'))
 const paid = outcome.policies.find(({ settleTx }) => settleTx)
 
+const PAGE_TIMEOUT_MS = 120_000
+
 /** `ready` matches when the page has loaded all that it shows. */
 const shots = [
   { name: 'pool', route: `pool/${outcome.poolId}`, ready: 'main h1' },
-  { name: 'payout', route: `payout/${paid?.settleTx}`, ready: '.payout:has(.chart) .checks ol:not(:has(.checking))' },
+  { name: 'payout', route: `payout/${paid?.settleTx}`, ready: 'main:has(.chart) .checks li' },
   { name: 'decision', route: `decision/${outcome.governance.decision.id}`, ready: 'main h1' },
 ]
 
@@ -39,10 +41,10 @@ try {
     const page = await browser.newPage({
       locale: 'en-GB',
       viewport: { width: 420, height: 860 },
-      deviceScaleFactor: 1.5,
     })
+    page.setDefaultTimeout(PAGE_TIMEOUT_MS)
     await page.goto(`${url}/#/${route}`)
-    await page.locator(ready).waitFor()
+    await page.locator(ready).first().waitFor()
     await page.waitForFunction('!document.querySelector(".loading")')
     await page.screenshot({ path: `docs/images/${name}.png` })
     console.error(`screenshots: docs/images/${name}.png written`)
