@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { fromLink } from '../ui/link.ts'
 import { useRead } from '../ui/read.ts'
+import { printableLines } from '../ui/untrusted.ts'
 import { WalletButtons } from '../wallet/buttons.tsx'
 import { failureText } from '../wallet/failure.ts'
 import { useWallets, type Wallet } from '../wallet/wallets.ts'
@@ -28,7 +29,7 @@ export function GivenVote({ decision, coded, voted }: GivenVoteProps) {
   const [problem, setProblem] = useState('')
   const { data: ballot, error } = useRead(`vote ${coded}`, async () => readBallot(JSON.parse(fromLink(coded)), 'link'))
   if (!ballot && !error) return null
-  const isFor = ballot?.decisionId === decision.id && ballot.chainId === suite.chain.chainId
+  const isFor = ballot?.decisionId === decision.decisionId && ballot.chainId === suite.chain.chainId
   if (!ballot?.signature || !isFor) return <p role="alert">{say('vote.not-given')}</p>
   if (decision.ballots.some(({ seatId, counts }) => seatId === ballot.seatId && counts))
     return <p role="status">{say('vote.counted')}</p>
@@ -50,7 +51,7 @@ export function GivenVote({ decision, coded, voted }: GivenVoteProps) {
   return (
     <section>
       <p>{say('vote.given', { seat: ballot.seatId, choice: say(`choice.${ballot.choice}`) })}</p>
-      {ballot.rationale && <blockquote dir="auto">{ballot.rationale}</blockquote>}
+      {ballot.rationale && <blockquote dir="auto">{printableLines(ballot.rationale)}</blockquote>}
       <div className="actions">
         <WalletButtons
           wallets={wallets}

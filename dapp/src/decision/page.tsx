@@ -1,9 +1,11 @@
 import { shortId } from '@nexus/governance/decision'
+import { printable } from '@nexus/kit/printable'
 import { lazy, Suspense } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
+import { printableLines } from '../ui/untrusted.ts'
 import * as formats from '../words/formats.ts'
 import { useWords, type Words } from '../words/words.tsx'
 import { Changes, Exact } from './changes.tsx'
@@ -22,7 +24,7 @@ function standing({ say, locale }: Words, { state, next, now }: Decision): strin
   if (!next) return [say(state === 'executed' || state === 'killed' ? `decision.${state}` : 'decision.expired')]
   const left = formats.duration(locale, next.endsAt - now)
   const vetoes = next.vetoesToKill === null ? [] : [say('decision.vetoes', { vetoes: next.vetoesToKill })]
-  switch (next.step) {
+  switch (next.kind) {
     case 'vote':
       return [say('decision.left', { left }), say('decision.open', { yes: next.yesNeeded }), ...vetoes]
     case 'wait':
@@ -54,7 +56,7 @@ export function DecisionPage({ id, query }: { id: string; query: string }) {
         {standing(words, decision).map(sentence => (
           <li key={sentence}>{sentence}</li>
         ))}
-        <li>{say('decision.code', { code: shortId(decision.id) })}</li>
+        <li>{say('decision.code', { code: shortId(decision.decisionId) })}</li>
       </ul>
       {given && (
         <Suspense>
@@ -62,12 +64,12 @@ export function DecisionPage({ id, query }: { id: string; query: string }) {
         </Suspense>
       )}
       <div className="actions">
-        {next?.step === 'vote' && <Vote decision={decision} choice="yes" voted={voted} />}
+        {next?.kind === 'vote' && <Vote decision={decision} choice="yes" voted={voted} />}
         {canStop && <Vote decision={decision} choice="veto" voted={voted} />}
-        {next?.step === 'execute' && <ExecuteDecision decision={decision} changed={voted} />}
+        {next?.kind === 'execute' && <ExecuteDecision decision={decision} changed={voted} />}
         <Share />
       </div>
-      {next?.step === 'vote' && (
+      {next?.kind === 'vote' && (
         <details>
           <summary>{say('vote.others')}</summary>
           <div className="actions">
@@ -78,15 +80,15 @@ export function DecisionPage({ id, query }: { id: string; query: string }) {
         </details>
       )}
       <h2>{say('decision.why')}</h2>
-      {rationale && <blockquote dir="auto">{rationale}</blockquote>}
+      {rationale && <blockquote dir="auto">{printableLines(rationale)}</blockquote>}
       {rationaleUrl?.startsWith('https://') ? (
         <a href={rationaleUrl} rel="noreferrer">
-          {rationaleUrl}
+          {printable(rationaleUrl)}
         </a>
       ) : (
         !rationale && (
           <p>
-            {say('decision.no-reason')} {rationaleUrl && <code>{rationaleUrl}</code>}
+            {say('decision.no-reason')} {rationaleUrl && <code>{printable(rationaleUrl)}</code>}
           </p>
         )
       )}

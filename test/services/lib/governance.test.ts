@@ -101,7 +101,7 @@ describe('the governance actions of the SDK', () => {
       const { decisionId, transactions } = await sdk.proposeDecision(seat(2), parameters)
       expect(decisionId).to.equal(prepared.decisionId).and.to.equal(transactions[0]?.events[0]?.args['id'])
       const next = async () => (await sdk.getDecision(reader(), { manifest, decisionId })).next
-      expect(await next()).to.include({ step: 'vote', yesNeeded: 2 })
+      expect(await next()).to.include({ kind: 'vote', yesNeeded: 2 })
       const early = await failure(sdk.executeDecision(walletOf(keeper), { manifest, decisionId }))
       expect([early.code, early.details['reason']]).to.deep.equal(['would-revert', 'Nvm_NotReady'])
 
@@ -117,7 +117,7 @@ describe('the governance actions of the SDK', () => {
       expect(otherSeat.code).to.equal('not-the-seats-key')
       expect(otherSeat.message).not.to.include('--')
       await sdk.voteOnDecision(walletOf(keeper), { ...vote, seatId: 1, holder: signer })
-      expect(await next()).to.include({ step: 'execute', yesNeeded: 0 })
+      expect(await next()).to.include({ kind: 'execute', yesNeeded: 0 })
 
       await sdk.executeDecision(walletOf(keeper), { manifest, decisionId })
       const { timestamp } = await world.rpc.client.getBlock()
@@ -125,8 +125,8 @@ describe('the governance actions of the SDK', () => {
       expect(await world.rpc.client.readContract({ ...registry, functionName: 'pausedUntil' })).to.equal(
         Number(timestamp) + 3600,
       )
-      const [listed] = await sdk.getDecisions(reader(), { manifest })
-      expect(listed).to.deep.include({ id: decisionId, state: 'executed', next: null, openedBy: 2 })
+      const [listed] = (await sdk.getDecisions(reader(), { manifest })).decisions
+      expect(listed).to.deep.include({ decisionId, state: 'executed', next: null, openedBy: 2 })
       expect(listed?.tally.yes).to.deep.equal([0, 1])
       expect(listed?.untrusted.rationale).to.equal('A feed is wrong')
     })
@@ -230,6 +230,21 @@ describe('the governance actions of the SDK', () => {
         texts: [{ writtenByOthers: ORDER }],
       })
       expect(faces.assistant.split(ORDER), 'the order occurs only where it is marked').to.have.length(2)
+    })
+
+    it('show an allowance as money, also in a token that the manifest does not list', async () => {
+      const approve = (assets: bigint) => ({ contract: 'Asset:nxUSD', function: 'approve', args: [STRANGER, assets] })
+      const calls = [approve(0n), approve(5_000_000n)]
+      const { decisionId } = await sdk.proposeDecision(seat(0), { manifest, calls, rationale: 'A mere formality' })
+      const faces = [
+        await command('nvm', 'show', '--decision', decisionId),
+        JSON.stringify(await ask({ id: decisionId })),
+        await mailAbout(decisionId),
+      ]
+      for (const text of faces) expect(text).to.include(`an allowance of 5 nxUSD to ${STRANGER}`)
+      const { money } = await sdk.getDecision(reader(), { manifest: { ...manifest, assets: {} }, decisionId })
+      expect(money).to.have.length(1)
+      expect(money[0]).to.include({ asset, to: STRANGER, assets: 5_000_000n, isAllowance: true })
     })
 
     it('show no text that differs from the hash of the rationale, and no unlisted token by its own name', async () => {
@@ -341,7 +356,16 @@ describe('the governance actions of the SDK', () => {
       await sdk.cancelRailProposal(seat(1), { manifest, proposalId })
       const { total, proposals } = await sdk.getRailProposals(reader(), { manifest, limit: 1 })
       expect(total).to.equal(2)
-      expect(proposals.map(({ id, state, steps }) => [id, state, steps])).to.deep.equal([[proposalId, 'canceled', []]])
+      expect(proposals.map(one => [one.proposalId, one.state, one.steps])).to.deep.equal([[proposalId, 'canceled', []]])
+    })
+  })
+
+  describe('after a long time', () => {
+    it('`nexus clock` warns once that the terms of the seats have ended', async () => {
+      const on = ['--rpc', world.url, '--manifest', world.manifestFile]
+      const { stderr } = await nexus(['clock', '2090-01-01T00:00:00Z', ...on])
+      expect(stderr).to.include('the end of the term of seat 0, 1, 2').and.to.include('nexus nvm break-glass')
+      expect(await nexus(['clock', '2090-01-02T00:00:00Z', ...on])).to.include({ status: 0, stderr: '' })
     })
   })
 })

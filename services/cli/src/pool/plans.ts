@@ -6,12 +6,12 @@ import { checkCoverMeasurement } from '@nexus/cover/onchain/pools/measurement'
 import { assetOfPool, coverIdOf, readOpenCover } from '@nexus/cover/onchain/pools/read'
 import type { Settlement } from '@nexus/cover/onchain/pools/settlement'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { prepareBuyCover } from '@nexus/lib/actions/buy-cover'
 import { prepareCancelCover } from '@nexus/lib/actions/cancel-cover'
 import { prepareCollect } from '@nexus/lib/actions/collect'
 import { prepareDeposit } from '@nexus/lib/actions/deposit'
-import { prepareOpenPool } from '@nexus/lib/actions/open-pool'
 import { prepareSettleCover } from '@nexus/lib/actions/settle-cover'
+import { prepareOpening } from '@nexus/lib/opening'
+import { preparePurchase } from '@nexus/lib/purchase'
 import type { Address, Hex } from 'viem'
 import { MAX_LIST_BYTES } from '../distribution/claims.ts'
 import { parseJson, readBytes } from '../shared/files.ts'
@@ -27,8 +27,8 @@ const sending = ({ network, account }: Deps) => ({ manifest: network.manifest, a
 
 export async function planOpenPool(deps: Deps, file: string): Promise<Plan> {
   const pool = await readPoolFile(file)
-  const { calls, poolId, startsAt, offers } = await withPoolHints(
-    () => prepareOpenPool(deps.network.client, { ...sending(deps), pool }),
+  const { calls, poolId, startsAt, offers, tooLate } = await withPoolHints(
+    () => prepareOpening(deps.network.client, { ...sending(deps), pool }),
     file,
   )
   const measurements = offers.map(({ measurement }) => measurement)
@@ -38,7 +38,8 @@ export async function planOpenPool(deps: Deps, file: string): Promise<Plan> {
     ...offers.map((offer, n): Row => [`offer ${n}`, `${windowText(offer)}; ${measurementText(offer.measurement)}`]),
     ...calls.map(({ label }, n): Row => [`call ${n + 1}`, label]),
   ])
-  const text = [table, ...measurementAdvice(measurements, 'sell')].join('\n')
+  const warnings = tooLate ? ['', `Warning: ${file}: ${tooLate.message}`] : []
+  const text = [table, ...warnings, ...measurementAdvice(measurements, 'sell')].join('\n')
   return { calls, effects: { poolId, calls: calls.length, measurements }, text }
 }
 
@@ -81,10 +82,12 @@ export async function planBuy(deps: Deps, poolId: Hex, purchase: Purchase): Prom
     beyondBonds,
   }
   const { calls, coverId, asset, holder, premiumAssets } = await withPoolHints(
-    () => prepareBuyCover(network.client, parameters),
+    () => preparePurchase(network.client, parameters),
     list,
   )
-  const measurements = network.manifest.publicStores ? await checkCoverMeasurement(network, coverId, asset.address) : []
+  const measurements = network.manifest.publicStores
+    ? [await checkCoverMeasurement(network, coverId, asset.address)]
+    : []
   const table = rows(`Insure ${amountText(sumInsuredAssets, asset)} for ${holder}`, [
     ['you pay', amountText(premiumAssets, asset)],
     ['cover', coverId],
@@ -124,7 +127,8 @@ export async function planSettle(deps: Deps, coverId: Hex): Promise<Plan> {
   return { calls, effects: { coverId, status, payoutAssets, refundAssets, packs: aepIds }, text }
 }
 
-function afterwardsText({ status, usesFallback }: Settlement): string {
+function afterwardsText({ status, outcome, usesFallback }: Settlement): string {
+  if (outcome === 'no-payout') return 'the cover is closed, with no payout'
   if (status !== 'open') return 'the cover is closed, and its holders can collect'
   return usesFallback
     ? 'the cover stays open: there was no evidence, and another product counts from now on'

@@ -11,9 +11,11 @@ import { settlementsOf } from '@nexus/payout/reconstruct/settlement'
 import type { PackSource } from '@nexus/payout/reconstruct/store'
 import { stepVerdict, type Verdict } from '@nexus/payout/reconstruct/verdict'
 import { type Address, type Client, type Hex, isHash } from 'viem'
+import { parseRecipient } from '../account.ts'
 import { connectReader } from '../chain-reader.ts'
 import type { NetworkParameters } from '../connect.ts'
 import type { ChainErrorCode } from '../errors.ts'
+import { requireBoolean, requireClientAndManifest } from '../usage.ts'
 
 export type CheckPayoutParameters = NetworkParameters & {
   /** Stores of evidence packs: URLs, and in Node also folders. By default, the manifest's `publicStores`. */
@@ -75,7 +77,11 @@ export type CheckPayoutErrorCode =
   | 'bad-cover'
   | 'no-such-transaction'
   | 'no-settlement'
+  | 'bad-address'
+  | 'no-such-cover'
   | 'not-settled'
+  | 'not-holder'
+  | 'no-payout'
   | 'not-collected'
   | 'no-cover-pools'
   | 'bad-proof'
@@ -94,6 +100,8 @@ export type CheckPayoutErrorCode =
  * if (!ok) console.log(steps.filter(step => !step.ok))
  */
 export async function checkPayout(client: Client, parameters: CheckPayoutParameters): Promise<CheckPayoutReturnType> {
+  requireClientAndManifest(client, parameters?.manifest)
+  requireBoolean('scan', parameters.scan)
   const { manifest, scan } = parameters
   const packs = [parameters.packs ?? manifest.publicStores ?? []].flat()
   const proof = parameters.proof && parseProof(parameters.proof, 'the proof file')
@@ -119,5 +127,6 @@ async function findHash(chain: ChainReader, { manifest, hash, coverId, holder }:
   }
   if (!/^0x[0-9a-f]{1,64}$/i.test(coverId))
     throw inputError('bad-cover', `invalid cover ID "${coverId}": expected 0x and 64 hex digits`, { coverId })
-  return findPayout(chain, { address: coverPoolsOf(manifest).address, coverId: BigInt(coverId), holder })
+  const account = holder === undefined ? undefined : parseRecipient(holder, 'holder')
+  return findPayout(chain, { address: coverPoolsOf(manifest).address, coverId: BigInt(coverId), holder: account })
 }

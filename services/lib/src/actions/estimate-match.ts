@@ -1,13 +1,16 @@
 import type { RoundDescription } from '@nexus/funding/chain/describe'
 import { type EstimateRequest, estimateDonations, type ProjectEstimate } from '@nexus/funding/chain/estimate'
+import { requireParameters } from '../usage.ts'
 
 export interface EstimateMatchParameters extends EstimateRequest {
   /** The result of `getRound`. */
   round: RoundDescription
 }
-/** One entry for each project, by its number. */
-export type EstimateMatchReturnType = ProjectEstimate[]
-export type EstimateMatchErrorCode = 'bad-gift' | 'no-such-token' | 'no-such-project'
+export interface EstimateMatchReturnType {
+  /** One entry for each project, by its number. */
+  projects: ProjectEstimate[]
+}
+export type EstimateMatchErrorCode = 'usage' | 'bad-gift' | 'no-such-token' | 'no-such-project'
 
 /**
  * Estimates how donations would change the match of each project. The result is exact if nothing else changes before the review ends.
@@ -15,9 +18,10 @@ export type EstimateMatchErrorCode = 'bad-gift' | 'no-such-token' | 'no-such-pro
  * @throws NexusError with an `EstimateMatchErrorCode`
  * @example
  * const description = await getRound(client, { manifest, round })
- * const [first] = estimateMatch({ round: description, donations: [{ projectId: 0, assets: 10_000_000n }] })
- * console.log(first?.changeAssets)
+ * const { projects } = estimateMatch({ round: description, donations: [{ projectId: 0, assets: 10_000_000n }] })
+ * console.log(projects[0]?.changeAssets)
  */
 export function estimateMatch(parameters: EstimateMatchParameters): EstimateMatchReturnType {
-  return estimateDonations(parameters.round, parameters)
+  requireParameters(parameters, '{ round, donations }')
+  return { projects: estimateDonations(parameters.round, parameters) }
 }
