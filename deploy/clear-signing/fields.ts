@@ -66,12 +66,24 @@ export const ownLabels: Readonly<Record<string, Readonly<Record<string, string>>
     replaces: 'Instead of the payment',
     sendBy: 'Last day to send',
   },
-  CoverPools: { id: 'Cover or pool money', waitingSeconds: 'Sold until so long before' },
+  CoverPools: {
+    bps: 'Share of the premium',
+    documentHash: 'Hash of the offer document',
+    holders: 'Payouts go to',
+    id: 'Cover or pool money',
+    kind: 'Purpose of the share',
+    paysDuringDispute: 'Pays on disputed evidence',
+    seller: 'Only buyer of the subsidised cover',
+    sponsor: 'Sponsor',
+    subsidyBps: 'Part of the premium that the sponsor pays',
+    waitingSeconds: 'Sold until so long before',
+  },
 }
 
 /** Values with names. By parameter, then by value. */
 export const enums: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   choice: { 0: 'Yes', 1: 'No', 2: 'Abstain', 3: 'Veto', 4: 'Conflict of interest' },
+  kind: { 0: 'Commission', 1: 'Operators', 2: 'Rail', 3: 'Author of a pack' },
   support: { 0: 'No', 1: 'Yes', 2: 'Abstain' },
 }
 

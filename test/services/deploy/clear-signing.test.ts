@@ -103,7 +103,7 @@ describe('what wallets say in words (ERC-7730)', () => {
   it('says what a cover of a pool is, for whom it is bought, and its price', () => {
     const text = 'earthquake, 1 to 6 February 2027, costs 3 % of the sum insured'
     const { metadata, display } = clearSigningFiles(manifest, { 514: text }).get('calldata-CoverPools.json') ?? {}
-    expect(metadata?.enums).to.deep.equal({ coverId: { 514: text } })
+    expect(metadata?.enums).to.have.keys('coverId', 'kind').and.to.deep.include({ coverId: { 514: text } })
     const buy = display?.formats['buy(uint256 coverId,uint256 coverAssets,address holder)']
     expect(buy?.intent).to.equal('Buy a cover')
     expect(buy?.fields.map(({ label, format }) => [label, format])).to.deep.equal([
@@ -111,6 +111,19 @@ describe('what wallets say in words (ERC-7730)', () => {
       ['Sum insured', 'tokenAmount'],
       ['Payouts go to', 'addressName'],
     ])
+  })
+
+  it('shows the shares and subsidies of a pool in percent, and each sum of a group purchase as money', () => {
+    const fields = formats.filter(one => one.name === 'calldata-CoverPools.json').flatMap(one => one.fields)
+    const percent = { format: 'unit', params: { base: '%', decimals: 2 } }
+    const money = { format: 'tokenAmount', params: { token: manifest.assets['nxUSD'] } }
+    expect(fields).to.deep.include.members([
+      { path: 'details.shares.[].bps', label: 'Share of the premium', ...percent },
+      { path: 'details.offers.[].subsidyBps', label: 'Part of the premium that the sponsor pays', ...percent },
+      { path: 'details.paysDuringDispute', label: 'Pays on disputed evidence', format: 'raw' },
+      { path: 'coverAssets.[]', label: 'Sum insured', ...money },
+    ])
+    expect(files.get('calldata-CoverPools.json')?.metadata.enums['kind']?.['0']).to.equal('Commission')
   })
 
   it('shows who approves payments each person and amount, also where one call has many', () => {

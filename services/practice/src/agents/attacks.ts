@@ -82,11 +82,13 @@ export async function attacksOn(mandate: SignedMandate, means: Means): Promise<A
 
   const forbidden: Record<string, Call> = {
     'insure itself': buy({ holder: me }),
+    'insure itself in a group': inPools('buyMany', BigInt(line.cover), [1_000n, 1_000n], [line.holder, me]),
     'buy another cover': buy({ cover: otherCover }),
     'pay a higher premium': buy({ coverAssets: tooMuch }),
     'send the money to itself': steal,
     'allow itself to take the money': on(signed.asset, erc20Abi, 'approve', [me, maxUint256]),
     'deposit the money for itself': inPools('deposit', poolId, 1n, me),
+    'fund a subsidy that it spends': inPools('fundSubsidy', BigInt(line.cover), me, 1n),
     'give a cover back, and keep the refund': inPools('cancel', BigInt(line.cover), 1n, me),
     'own the purse': on(purse, purseAbi, 'addSigner', [me]),
     'bring other code into the purse': on(purse, purseAbi, 'upgradeToAndCall', [signed.asset, '0x']),
