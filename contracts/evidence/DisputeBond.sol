@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.35;
 
+import {IAccessManaged} from "@openzeppelin/contracts/access/manager/IAccessManaged.sol";
+import {IAccessManager} from "@openzeppelin/contracts/access/manager/IAccessManager.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 
+import {IEvidenceBonds} from "../staking/IEvidenceBonds.sol";
+import {CommitteeId} from "../staking/IOperatorBonds.sol";
 import {IBriefDisputes} from "./IBriefDisputes.sol";
 import {IDisputeBond} from "./IDisputeBond.sol";
-import {AepId, AnchorState, IEvidenceRegistry} from "./IEvidenceRegistry.sol";
+import {AepId, Anchor, AnchorFlags, AnchorState, IEvidenceRegistry} from "./IEvidenceRegistry.sol";
+import {IOracleCommittee} from "./IOracleCommittee.sol";
 
 /// @title Disputes that cost something if they are wrong
 contract DisputeBond is IDisputeBond {
@@ -15,6 +20,7 @@ contract DisputeBond is IDisputeBond {
     struct Bond {
         address payer;
         bool isSettled;
+        uint32 configVersion; // of a dispute: the committee in force when it was opened
     }
 
     /// @dev A bond pays for the harm of a few days.
@@ -36,6 +42,8 @@ contract DisputeBond is IDisputeBond {
     mapping(AepId aepId => Bond) private _disputes;
     mapping(AepId aepId => Bond) private _holds;
     mapping(AepId aepId => bool) private _isBrief;
+    /// @dev A list, because a network that replaces its bonds contract still has disputes about the earlier committees.
+    address[] private _operatorBonds;
 
     constructor(IEvidenceRegistry registry_, IERC20 asset_, uint256 bondAssets_, address beneficiary_) {
         if (bondAssets_ == 0) revert Disputes_NoBond();
@@ -54,9 +62,25 @@ contract DisputeBond is IDisputeBond {
     }
 
     /// @inheritdoc IDisputeBond
+    function addOperatorBonds(address bonds) external {
+        for (uint256 i = 0; i < _operatorBonds.length; ++i) {
+            if (_operatorBonds[i] == bonds) return;
+        }
+        (bool mayAnnounce, ) = IAccessManager(IAccessManaged(address(registry)).authority()).canCall(
+            bonds,
+            address(registry),
+            IOracleCommittee.announceConfiguration.selector
+        );
+        // reverts for a holder of the role that could not answer later, and would block `settle`
+        if (!mayAnnounce || _isAtFault(IEvidenceBonds(bonds), AepId.wrap(0))) revert Disputes_NotOperatorBonds(bonds);
+        _operatorBonds.push(bonds);
+        emit OperatorBondsAdded(bonds);
+    }
+
+    /// @inheritdoc IDisputeBond
     function dispute(AepId aepId, bytes32 reasonHash) external {
         // the registry knows whether there is anything to dispute, and lets nobody dispute twice
-        _disputes[aepId].payer = msg.sender;
+        _disputes[aepId] = Bond(msg.sender, false, registry.currentConfigVersion());
         emit DisputeBonded(aepId, msg.sender, bondAssets, reasonHash);
         if (_hasBriefDisputes && !_isOperator(msg.sender)) {
             _isBrief[aepId] = true;
@@ -104,14 +128,41 @@ contract DisputeBond is IDisputeBond {
         return _isBrief[aepId] && registry.stateOf(aepId) == AnchorState.Disputed;
     }
 
+    /// @inheritdoc IDisputeBond
+    function operatorBonds() external view returns (address[] memory) {
+        return _operatorBonds;
+    }
+
+    /// @inheritdoc IDisputeBond
+    /// @dev INV-EV-20. The committee that anchored the evidence is the one in force at the dispute, or ended before that one.
+    function outcomeOf(AepId aepId) public view returns (bool isReturned, uint256 keptUntil) {
+        if (_disputes[aepId].payer == address(0)) revert Disputes_NotBonded(aepId);
+        (Anchor memory anchor, AnchorState state) = registry.anchorOf(aepId);
+        if (state == AnchorState.Disputed) revert Disputes_Open(aepId);
+        // a dispute ends as Void or as Upheld
+        if (state == AnchorState.Void) return (true, 0);
+        uint32 configVersion = _disputes[aepId].configVersion;
+        bool isRuled = anchor.flags & AnchorFlags.UPHELD != 0;
+        for (uint256 i = 0; i < _operatorBonds.length; ++i) {
+            IEvidenceBonds bonds = IEvidenceBonds(_operatorBonds[i]);
+            if (_isAtFault(bonds, aepId)) return (true, 0);
+            if (isRuled || CommitteeId.unwrap(bonds.committeeOf(configVersion)) == 0) continue;
+            uint256 freeAt = bonds.freeAt(configVersion);
+            if (block.timestamp < freeAt) keptUntil = freeAt;
+        }
+    }
+
+    function _isAtFault(IEvidenceBonds bonds, AepId aepId) private view returns (bool) {
+        return bonds.isFalse(aepId) || bonds.isCulpable(aepId);
+    }
+
     function _settle(AepId aepId, Bond storage bond, uint256 assets) private {
         address payer = bond.payer;
         if (payer == address(0) || bond.isSettled) revert Disputes_NotBonded(aepId);
-        AnchorState state = registry.stateOf(aepId);
-        if (state == AnchorState.Disputed) revert Disputes_Open(aepId);
+        (bool isReturned, uint256 keptUntil) = outcomeOf(aepId);
+        if (keptUntil != 0) revert Disputes_Kept(aepId, keptUntil);
         bond.isSettled = true;
-        // a dispute ends as Void or as Upheld
-        if (state == AnchorState.Void) {
+        if (isReturned) {
             emit BondReturned(aepId, payer, assets);
             asset.safeTransfer(payer, assets);
         } else {

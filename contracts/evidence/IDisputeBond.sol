@@ -6,11 +6,12 @@ import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {AepId, IEvidenceRegistry} from "./IEvidenceRegistry.sol";
 
 /// @title Opens disputes for a bond
-/// @notice Anyone can dispute an anchor by paying a bond. If the anchor is voided, the disputer gets the bond back. If
-/// it is upheld, by a ruling or because nobody ruled in time, the beneficiary gets the bond. Operators' bonds reward a dispute about evidence that
+/// @notice Anyone can dispute an anchor by paying a bond. The disputer gets it back if the anchor is voided, proved false or declared
+/// a fault. If a ruling upholds the anchor, the beneficiary gets the bond. If nobody rules in time, the bond stays here while the signers can
+/// still be found at fault, and then goes to the beneficiary. Operators' bonds reward a dispute about evidence that
 /// is proved false (`IEvidenceBonds.rewardDisputer`).
 ///
-/// Nothing is paid on disputed evidence, so a dispute lasts the longer, the more its disputer has to lose:
+/// A dispute holds up payments, so it lasts the longer, the more its disputer has to lose:
 ///
 /// | Who disputes | Without a ruling, it ends after |
 /// |---|---|
@@ -25,6 +26,7 @@ interface IDisputeBond {
     event DisputeHeld(AepId indexed aepId, address indexed by, uint256 bondAssets, bytes32 reasonHash);
     event BondReturned(AepId indexed aepId, address indexed disputer, uint256 bondAssets);
     event BondForfeited(AepId indexed aepId, address indexed disputer, uint256 bondAssets);
+    event OperatorBondsAdded(address indexed bonds);
 
     error Disputes_NoBond();
     error Disputes_NoBeneficiary();
@@ -33,6 +35,14 @@ interface IDisputeBond {
     error Disputes_Open(AepId aepId);
     /// @notice Nobody opened a brief dispute about this evidence here, or somebody holds it already.
     error Disputes_NotBrief(AepId aepId);
+    /// @notice Nobody ruled, and the signers can still be found at fault. See `outcomeOf`.
+    error Disputes_Kept(AepId aepId, uint256 keptUntil);
+    /// @notice This contract may not announce committees in the registry.
+    error Disputes_NotOperatorBonds(address bonds);
+
+    /// @notice Names an `IEvidenceBonds` that may announce committees in the registry: it knows which evidence is false. Anyone can call, and
+    /// a second call changes nothing. Until one is named, a dispute that times out loses its bonds at once.
+    function addOperatorBonds(address bonds) external;
 
     /// @notice Opens the one dispute that an anchor can have. Takes the bond from the caller, who must have approved
     /// it.
@@ -42,11 +52,19 @@ interface IDisputeBond {
     /// and gets it back, or loses it, as the disputer does the bond.
     function hold(AepId aepId, bytes32 reasonHash) external;
 
-    /// @notice Pays out the bond once the dispute has ended. Anyone can call.
+    /// @notice Pays out the bond once the dispute has ended and the bond is no longer kept. Anyone can call.
     function settle(AepId aepId) external;
 
     /// @notice Pays out what somebody paid to hold a dispute. Anyone can call.
     function settleHold(AepId aepId) external;
+
+    /// @notice Returns what `settle` and `settleHold` would do now. Reverts while the dispute is open.
+    /// @return isReturned whether the bonds go back to who paid them
+    /// @return keptUntil 0 if they can be paid out. Otherwise when the signers' bonds are free: type(uint40).max or later while their committee has no end
+    function outcomeOf(AepId aepId) external view returns (bool isReturned, uint256 keptUntil);
+
+    /// @notice Returns the contracts that `addOperatorBonds` has named.
+    function operatorBonds() external view returns (address[] memory);
 
     /// @notice Returns who paid the bond that is held for an anchor, or the zero address if none is.
     function disputerOf(AepId aepId) external view returns (address);

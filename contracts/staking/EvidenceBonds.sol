@@ -17,6 +17,7 @@ import {ICompensableCovers, IEvidenceBacking} from "../interfaces/ICompensableCo
 import {ISharedCovers} from "../interfaces/ISharedCovers.sol";
 import {Account, Harm, IEvidenceBonds} from "./IEvidenceBonds.sol";
 import {Bond, BondSettings, BondState, CommitteeId, IndexClaim, SignedReport} from "./IOperatorBonds.sol";
+import {OptionalBookCalls} from "./OptionalBookCalls.sol";
 
 /// @title Bonds behind evidence
 /// @dev Everything hangs on the configuration that a report names: its bonds, its losses and its times. Nothing refers to another one.
@@ -24,9 +25,19 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
     using SafeERC20 for IERC20;
     using SafeCast for uint256;
 
+    /// @dev How a committee's lost bonds are divided, in the order of payment.
+    struct Parts {
+        uint256 advances;
+        uint256 covers;
+        uint256 pools;
+        uint256 commons;
+    }
+
     uint40 private constant DISPUTE_SECONDS = 28 days; // with its extension
     uint40 private constant HOLD_SECONDS = 30 days;
     uint40 private constant NOTICE_SECONDS = 180 days;
+    /// @dev How long the reports of losses wait for the successor of a closed committee.
+    uint40 private constant SUCCESSION_SECONDS = 180 days;
     uint256 private constant SIGNATURE_BYTES = 64;
     /// @dev `feedId 32 ‖ int64 value ‖ from 8 ‖ to 8 ‖ eql 1 ‖ flags 1`
     uint256 private constant CLAIM_BYTES = 58;
@@ -56,6 +67,11 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
     mapping(uint32 configVersion => Account) private _accounts;
     mapping(address book => mapping(uint256 coverId => Harm)) private _harms;
     mapping(AepId => bool) private _isDisputerRewarded;
+    /// @inheritdoc IEvidenceBonds
+    mapping(uint32 configVersion => uint256 assets) public advanceLosses;
+    /// @inheritdoc IEvidenceBonds
+    mapping(address book => mapping(uint256 coverId => uint256 assets)) public advanceLossOf;
+    address[] private _books;
 
     /// @param books whose covers are compensated; nobody can change them
     constructor(
@@ -71,6 +87,7 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
         (bondAssets, rewardAssets) = (s.bondAssets, s.rewardAssets);
         liabilitySeconds = registry_.challengeSeconds() + DISPUTE_SECONDS + s.accuseSeconds;
         for (uint256 i = 0; i < books.length; ++i) isBook[books[i]] = true;
+        _books = books;
     }
 
     /// @inheritdoc IEvidenceBonds
@@ -106,6 +123,7 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
         (committeeOf[configVersion], _versionOf[committeeId]) = (committeeId, configVersion);
         _accounts[configVersion].faulty = uint8((operators.length - 1) / 3);
         emit CommitteeBonded(committeeId, configVersion);
+        _introduceToBooks();
     }
 
     /// @inheritdoc IEvidenceBonds
@@ -122,11 +140,12 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
     function close(uint32 configVersion) external {
         Account storage account = _accounts[configVersion];
         bool hasSuccessor = _endOf(configVersion, 0) != type(uint40).max;
-        bool isDue = account.endsBy != 0 && block.timestamp >= account.endsBy && !hasSuccessor;
+        // a successor that was named in time has started by then, unless it was put off
+        uint256 dueAt = uint256(account.endsBy) + (hasSuccessor ? NOTICE_SECONDS : 0);
+        bool isDue = account.endsBy != 0 && block.timestamp >= dueAt;
         if (!(isDue || account.lostBonds > account.faulty) || !_isInForce(configVersion, account.closedAt))
             revert Bonds_MayGoOn(configVersion);
-        account.closedAt = uint40(block.timestamp);
-        registry.setClosed(configVersion, true);
+        _close(configVersion);
     }
 
     /// @inheritdoc IEvidenceBonds
@@ -231,7 +250,6 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
             evidence
         );
         if (address(itsAsset) != address(asset)) revert Harm_OtherAsset(book, coverId);
-        Harm memory before = _harms[book][coverId];
         Harm memory harm = Harm({
             payee: due < paid ? address(0) : holder,
             assets: (due < paid ? paid - due : due - paid).toUint96(),
@@ -239,15 +257,7 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
             isPaid: false,
             falseAep: falseAep
         });
-        if (before.configVersion == 0) {
-            if (harm.assets == 0) revert Harm_NothingLost(book, coverId);
-        } else {
-            _requireOpen(before.configVersion);
-            if (!_replaces(harm, before)) revert Harm_AlreadyReported(book, coverId, before.configVersion);
-            _count(before, false);
-        }
-        _count(harm, true);
-        _harms[book][coverId] = harm;
+        _record(book, coverId, harm);
         emit HarmReported(configVersion, book, coverId, harm.payee, harm.assets);
         // a pool that takes nothing back cannot be compensated
         if (harm.payee == address(0)) ICompensableCovers(book).refund(coverId, 0);
@@ -260,8 +270,8 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
         uint256 closes = closesAt(configVersion);
         if (block.timestamp < closes) revert Harm_NotClosed(configVersion, closes);
         account.isDivided = true;
-        (uint256 covers, uint256 pools, uint256 rest) = _partsOf(account);
-        emit BondsDivided(configVersion, covers, pools, rest);
+        Parts memory parts = _partsOf(configVersion);
+        emit BondsDivided(configVersion, parts.covers, parts.advances + parts.pools, parts.commons);
     }
 
     /// @inheritdoc IEvidenceBonds
@@ -273,8 +283,10 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
         Account storage account = _accounts[configVersion];
         if (!account.isDivided) revert Harm_NotDivided(configVersion);
         harm.isPaid = true;
-        (uint256 covers, uint256 pools, ) = _partsOf(account);
-        assets = payee == address(0) ? (lost * pools) / account.poolLosses : (lost * covers) / account.coverLosses;
+        assets =
+            payee == address(0)
+                ? _poolShare(configVersion, lost, advanceLossOf[book][coverId])
+                : (lost * _partsOf(configVersion).covers) / account.coverLosses;
         emit HarmCompensated(book, coverId, payee, assets);
         if (payee != address(0) && payee != book) {
             asset.safeTransfer(payee, assets);
@@ -289,7 +301,7 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
     function payCommons(uint32 configVersion) external returns (uint256 assets) {
         Account storage account = _accounts[configVersion];
         if (!account.isDivided) revert Harm_NotDivided(configVersion);
-        (, , assets) = _partsOf(account);
+        assets = _partsOf(configVersion).commons;
         if (assets == 0 || account.isRestPaid) revert Harm_NothingDue(address(commons), configVersion);
         account.isRestPaid = true;
         asset.forceApprove(address(commons), assets);
@@ -304,7 +316,7 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
     /// @inheritdoc IEvidenceBacking
     function backingAssets() external view returns (uint256) {
         uint32 configVersion = registry.currentConfigVersion();
-        if (CommitteeId.unwrap(committeeOf[configVersion]) == 0) return 0;
+        if (CommitteeId.unwrap(committeeOf[configVersion]) == 0 || _accounts[configVersion].closedAt != 0) return 0;
         (, uint256 quorum, , ) = registry.configuration(configVersion);
         return Math.saturatingSub(quorum, _accounts[configVersion].lostBonds) * bondAssets;
     }
@@ -341,9 +353,16 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
 
     /// @inheritdoc IEvidenceBonds
     /// @dev INV-ST-19: no proof comes later, because a proof needs a committee whose bonds are not free yet. Somebody has to measure what is true,
-    /// so the time does not run out before there is a next committee.
+    /// so the time waits for the next committee. INV-ST-26: it does not wait for ever.
     function closesAt(uint32 configVersion) public view returns (uint256) {
-        return Math.max(_endOf(configVersion, 0), _accounts[configVersion].provedAt) + liabilitySeconds;
+        Account storage account = _accounts[configVersion];
+        uint40 closedAt = account.closedAt;
+        uint256 end = _endOf(configVersion, closedAt == 0 ? 0 : closedAt + SUCCESSION_SECONDS);
+        return Math.max(end, account.provedAt) + liabilitySeconds;
+    }
+
+    function _introduceToBooks() private {
+        for (uint256 i = 0; i < _books.length; ++i) OptionalBookCalls.introduceBonds(_books[i]);
     }
 
     /// @dev INV-ST-17: each member who signed loses the bond, and nobody else. Who has none any more does not keep the others from
@@ -362,9 +381,8 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
         uint256 slashed = _slash(committeeOf[configVersion], signers, offence);
         bool isNews = isAnchored && _blame(configVersion, report.aepId, signers.length);
         if (slashed == 0 && !isNews && !isVoided) revert Bonds_NothingToSlash();
-        if (slashed == 0) return;
-        _countLost(configVersion, slashed);
-        asset.safeTransfer(msg.sender, slashed * rewardAssets);
+        _countLost(configVersion, slashed, isNews);
+        if (slashed != 0) asset.safeTransfer(msg.sender, slashed * rewardAssets);
     }
 
     function _requireLiable(uint32 configVersion) private view {
@@ -381,12 +399,17 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
         emit EvidenceProvedFalse(aepId, configVersion);
     }
 
-    function _countLost(uint32 configVersion, uint256 slashed) private {
+    /// @dev INV-ST-26: false evidence closes its committee even if no bond was left to lose, so that `closesAt` comes.
+    function _countLost(uint32 configVersion, uint256 slashed, bool isProvedFalse) private {
         Account storage account = _accounts[configVersion];
         uint256 lost = account.lostBonds + slashed;
         account.lostBonds = uint8(lost);
-        if (lost <= account.faulty || !_isInForce(configVersion, account.closedAt)) return;
-        account.closedAt = uint40(block.timestamp);
+        if ((isProvedFalse || lost > account.faulty) && _isInForce(configVersion, account.closedAt))
+            _close(configVersion);
+    }
+
+    function _close(uint32 configVersion) private {
+        _accounts[configVersion].closedAt = uint40(block.timestamp);
         registry.setClosed(configVersion, true);
     }
 
@@ -442,14 +465,35 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
         return closedAt == 0 && configVersion == registry.currentConfigVersion();
     }
 
-    function _endOf(uint32 configVersion, uint40 closedAt) private view returns (uint256 end) {
+    /// @dev The start of the successor, or `latest` if that is earlier and not 0.
+    function _endOf(uint32 configVersion, uint40 latest) private view returns (uint256 end) {
         (, , , end) = registry.configuration(configVersion);
-        if (closedAt != 0 && closedAt < end) end = closedAt;
+        if (latest != 0 && latest < end) end = latest;
     }
 
     function _requireOpen(uint32 configVersion) private view {
         uint256 closes = closesAt(configVersion);
         if (block.timestamp >= closes) revert Harm_Closed(configVersion, closes);
+    }
+
+    /// @dev Stores a cover's loss in place of its earlier one.
+    function _record(address book, uint256 coverId, Harm memory harm) private {
+        Harm memory before = _harms[book][coverId];
+        if (before.configVersion == 0) {
+            if (harm.assets == 0) revert Harm_NothingLost(book, coverId);
+        } else {
+            _requireOpen(before.configVersion);
+            if (!_replaces(harm, before)) revert Harm_AlreadyReported(book, coverId, before.configVersion);
+            _count(before, false);
+            advanceLosses[before.configVersion] -= advanceLossOf[book][coverId];
+            delete advanceLossOf[book][coverId];
+        }
+        _count(harm, true);
+        _harms[book][coverId] = harm;
+        if (harm.payee != address(0)) return;
+        uint256 advance = Math.min(harm.assets, OptionalBookCalls.paidDuringDispute(book, coverId));
+        advanceLossOf[book][coverId] = advance;
+        advanceLosses[harm.configVersion] += advance;
     }
 
     /// @dev The largest loss counts, and of equal ones that of the earliest committee, whoever reports first. A report on the same false
@@ -472,13 +516,26 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
         else account.coverLosses = uint120(sum);
     }
 
-    /// @dev Covers come first, then pools, then the commons.
-    function _partsOf(Account storage account) private view returns (uint256 covers, uint256 pools, uint256 rest) {
-        rest = account.lostBonds * (bondAssets - rewardAssets) - account.rewardedBonds * rewardAssets;
-        covers = Math.min(rest, account.coverLosses);
-        rest -= covers;
-        pools = Math.min(rest, account.poolLosses);
-        rest -= pools;
+    /// @dev INV-ST-20: a rank gets nothing until those before it are whole.
+    function _partsOf(uint32 configVersion) private view returns (Parts memory parts) {
+        Account storage account = _accounts[configVersion];
+        uint256 advances = advanceLosses[configVersion];
+        uint256 rest = account.lostBonds * (bondAssets - rewardAssets) - account.rewardedBonds * rewardAssets;
+        parts.advances = Math.min(rest, advances);
+        rest -= parts.advances;
+        parts.covers = Math.min(rest, account.coverLosses);
+        rest -= parts.covers;
+        parts.pools = Math.min(rest, account.poolLosses - advances);
+        parts.commons = rest - parts.pools;
+    }
+
+    /// @param advance the part of `lost` that the pool paid during a dispute
+    function _poolShare(uint32 configVersion, uint256 lost, uint256 advance) private view returns (uint256 assets) {
+        Parts memory parts = _partsOf(configVersion);
+        uint256 advances = advanceLosses[configVersion];
+        if (advance != 0) assets = (advance * parts.advances) / advances;
+        if (lost != advance)
+            assets += ((lost - advance) * parts.pools) / (_accounts[configVersion].poolLosses - advances);
     }
 
     function _posted(CommitteeId committeeId, address operator) private view returns (Bond storage bond) {

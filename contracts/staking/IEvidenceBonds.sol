@@ -18,7 +18,7 @@ struct Account {
     bool isDivided;
     bool isRestPaid; // to the commons
     uint120 coverLosses;
-    uint120 poolLosses;
+    uint120 poolLosses; // with `advanceLosses`
 }
 
 /// @notice The loss of one cover, or of its pool, from false evidence.
@@ -35,7 +35,8 @@ struct Harm {
 /// committee. Until then, a proof that one signature is false takes it. A lost bond cannot be replaced in the same committee, so no bond
 /// pays for a signature from before it.
 ///
-/// The bonds that a committee loses go to those whom its false evidence harmed: covers first, then pools that paid too much, then the commons. Everybody
+/// The bonds that a committee loses go to those whom its false evidence harmed, in this order: pools, for what they paid during a
+/// dispute (*advances*); covers that got too little; pools, for what else they paid too much; the commons. Everybody
 /// has one liability to report a loss, counted from the last proof. Then the money is divided by loss. So it does not matter
 /// who accuses, reports or collects first.
 interface IEvidenceBonds is IEvidenceBacking {
@@ -117,7 +118,8 @@ interface IEvidenceBonds is IEvidenceBacking {
     function post(CommitteeId committeeId, address operator) external;
 
     /// @notice Announces a committee whose bonds are all posted, as `IOracleCommittee.announceConfiguration` does.
-    /// Restricted. If the size of a bond is 0, none are needed.
+    /// Restricted. If the size of a bond is 0, none are needed. It also names this contract to the products of each book
+    /// (`setBonds`), so that they ignore evidence that is proved false.
     function announce(
         address[] calldata operators,
         bytes32[] calldata pqKeyHashes,
@@ -127,11 +129,11 @@ interface IEvidenceBonds is IEvidenceBacking {
     ) external returns (uint32 configVersion);
 
     /// @notice Asks for a successor of the committee. Only who paid a bond can call. The operator goes on signing and stays liable. If there
-    /// is no successor after half a year, anyone can close the committee.
+    /// is no successor after half a year, or none has started after a year, anyone can close the committee.
     function giveNotice(CommitteeId committeeId, address operator) external;
 
-    /// @notice Closes the committee in force if it lost more than f bonds, or notice is due. It anchors nothing from then on, and deadlines of covers
-    /// wait for its successor. Anyone can call.
+    /// @notice Closes the committee in force if it lost more than f bonds, or notice is due. It anchors and backs nothing from then on.
+    /// Anyone can call.
     function close(uint32 configVersion) external;
 
     /// @notice Returns a bond to who paid it, one liability after the end of its committee. Anyone can call. If no committee
@@ -158,7 +160,7 @@ interface IEvidenceBonds is IEvidenceBacking {
     /// @param disputes where the dispute was opened
     function rewardDisputer(IDisputeBond disputes, AepId aepId) external returns (uint256 assets);
 
-    /// @notice Reports what false evidence cost a closed cover, or its pool. Anyone can call, and again if more evidence was proved false
+    /// @notice Reports what false evidence cost a cover, or its pool. Anyone can call, and again if true evidence has come or more was proved false
     /// since. If several false packs harmed a cover, the largest loss counts.
     /// @param evidence as `ICompensableCovers.dueWithoutFalse` takes it
     function reportHarm(AepId falseAep, address book, uint256 coverId, bytes calldata evidence) external;
@@ -188,6 +190,12 @@ interface IEvidenceBonds is IEvidenceBacking {
 
     function harmOf(address book, uint256 coverId) external view returns (Harm memory);
 
+    /// @notice Returns the part of a pool's loss that it paid during a dispute. That part is repaid first.
+    function advanceLossOf(address book, uint256 coverId) external view returns (uint256 assets);
+
+    /// @notice Returns the sum of `advanceLossOf` over the losses that a committee answers for.
+    function advanceLosses(uint32 configVersion) external view returns (uint256 assets);
+
     /// @notice Returns the committee that anchored evidence that was proved false, or 0.
     function falseBy(AepId aepId) external view returns (uint32 configVersion);
 
@@ -197,7 +205,7 @@ interface IEvidenceBonds is IEvidenceBacking {
     function freeAt(uint32 configVersion) external view returns (uint256);
 
     /// @notice Returns until when losses can be reported, exclusive: one liability after the last proof, and after the start of the next
-    /// committee.
+    /// committee. A closed committee waits for that start for 180 days at most.
     function closesAt(uint32 configVersion) external view returns (uint256);
 
     function bondAssets() external view returns (uint256);

@@ -11,6 +11,10 @@ contract RegistryWithoutBriefDisputes {
         disputed = aepId;
     }
 
+    function currentConfigVersion() external pure returns (uint32) {
+        return 1;
+    }
+
     function stateOf(AepId) external pure returns (AnchorState) {
         return AnchorState.Disputed;
     }

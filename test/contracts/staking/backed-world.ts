@@ -1,5 +1,5 @@
 import type { Wallet } from 'ethers'
-import type { EvidenceBonds, TestCommonsInflow, TestHarmedCovers } from '../../../types/ethers-contracts/index.ts'
+import type { EvidenceBonds, TestAdvancingCovers, TestCommonsInflow, TestHarmedCovers } from '../../../types/ethers-contracts/index.ts'
 import {
   anchor,
   CHALLENGE,
@@ -31,6 +31,8 @@ export interface Backed extends World {
   bonds: EvidenceBonds
   token: Awaited<ReturnType<typeof deployToken>>
   book: TestHarmedCovers
+  /** A second book, which pays during disputes. */
+  advancing: TestAdvancingCovers
   commons: TestCommonsInflow
   payer: Signer
   friend: Signer
@@ -56,11 +58,12 @@ export async function start(w: Backed, committee: Committee): Promise<Committee>
   return { ...committee, configVersion: Number(await w.registry.currentConfigVersion()) }
 }
 
-/** A registry, bonds and a book. Committee 1 has no bonds; committee 2 has them. */
+/** A registry, bonds and two books. Committee 1 has no bonds; committee 2 has them. */
 export async function backed(): Promise<Backed> {
   const world = await deploy(7)
   const token = await deployToken()
   const book = await ethers.deployContract('TestHarmedCovers', [token])
+  const advancing = await ethers.deployContract('TestAdvancingCovers', [token])
   const commons = await ethers.deployContract('TestCommonsInflow')
   const settings = { asset: token, bondAssets: BOND, rewardAssets: REWARD, accuseSeconds: ACCUSE }
   const bonds = await ethers.deployContract('EvidenceBonds', [
@@ -68,7 +71,7 @@ export async function backed(): Promise<Backed> {
     world.registry,
     settings,
     commons,
-    [await book.getAddress()],
+    [await book.getAddress(), await advancing.getAddress()],
   ] as never)
   await empower(world, bonds as never)
   const [, , , , , , payer, friend] = (await ethers.getSigners()) as [
@@ -85,7 +88,7 @@ export async function backed(): Promise<Backed> {
     await token.mint(who, 1_000n * BOND)
     await token.connect(who).approve(bonds, 1_000n * BOND)
   }
-  const w = { ...world, bonds, token, book, commons, payer, friend } as unknown as Backed
+  const w = { ...world, bonds, token, book, advancing, commons, payer, friend } as unknown as Backed
   const committee = await start(w, await postFor(w, world.operators, world.quorum, 1))
   return { ...w, committee }
 }

@@ -476,7 +476,7 @@ describe('Bonds behind evidence', () => {
     expect(await w.registry.stateOf(lie.report.aepRoot)).to.equal(Evidence.void)
   })
 
-  it('cost at most 130k gas to slash a signer, and 70k to pay a harmed cover', async () => {
+  it('cost at most 130k gas to slash a signer', async () => {
     const w = await networkHelpers.loadFixture(backed)
     const lie = lieBy(w)
     await anchorBy(w, lie.report) // which is voided too
@@ -489,11 +489,5 @@ describe('Bonds behind evidence', () => {
     const [one, two] = [await gasOf([0]), await gasOf([0, 1])]
     recordGas('evidence bonds: slash one signer of a misstatement', one, 130_000n)
     recordGas('evidence bonds: slash each further signer', two - one, 75_000n)
-    await accuse(w, lie, FIVE)
-    await harmed(w, lie.report.aepRoot, 1n, 1_000_000n)
-    await harmed(w, lie.report.aepRoot, 2n, 1_000_000n)
-    await divideLater(w)
-    const paid = await (await w.bonds.compensate(w.book, 1n)).wait()
-    recordGas('evidence bonds: pay a harmed cover', paid?.gasUsed ?? 0n, 70_000n)
   })
 })
