@@ -13,6 +13,8 @@ import {IRespondentBonds} from "./IRespondentBonds.sol";
 contract RespondentBonds is IRespondentBonds, AccessManaged {
     /// @dev Longer than any case, so that cases which are open when it begins are closed when it ends.
     uint256 internal constant NOTICE_SECONDS = GrievanceTermsLib.MOST_CASE_SECONDS + 7 days;
+    /// @dev A mistyped date locks nothing for ever.
+    uint256 internal constant MAX_COMMIT_SECONDS = 3_650 days;
 
     IGrievanceLedger public immutable ledger;
 
@@ -24,6 +26,8 @@ contract RespondentBonds is IRespondentBonds, AccessManaged {
     mapping(address respondent => uint256) public noticedAssets;
     /// @inheritdoc IRespondentBonds
     mapping(address respondent => uint256) public reservedAssets;
+    /// @inheritdoc IRespondentBonds
+    mapping(address respondent => uint40) public committedUntil;
 
     constructor(address authority, IGrievanceLedger ledger_) AccessManaged(authority) {
         ledger = ledger_;
@@ -34,6 +38,20 @@ contract RespondentBonds is IRespondentBonds, AccessManaged {
         if (assets == 0) revert Bonds_NoAssets();
         emit RespondentBonded(respondent, _msgSender(), assets, bondOf(respondent) + assets);
         ledger.collect(Accounts.respondentBond(respondent), _msgSender(), assets);
+    }
+
+    /// @inheritdoc IRespondentBonds
+    /// @dev INV-GRV-16: a commitment ends the running notice, and each later notice ends at `committedUntil` or after it.
+    function commit(uint40 until) external {
+        address respondent = _msgSender();
+        uint256 latest = block.timestamp + MAX_COMMIT_SECONDS;
+        if (until <= block.timestamp || until > latest) revert Bonds_CommitmentOutOfRange(until, latest);
+        if (releasableAt[respondent] != 0) {
+            _endNotice(respondent);
+            emit BondNoticeTakenBack(respondent);
+        }
+        if (until > committedUntil[respondent]) committedUntil[respondent] = until;
+        emit BondCommitted(respondent, committedUntil[respondent]);
     }
 
     /// @inheritdoc IRespondentBonds
@@ -103,8 +121,10 @@ contract RespondentBonds is IRespondentBonds, AccessManaged {
     }
 
     /// @inheritdoc IRespondentBonds
-    /// @dev INV-GRV-11
+    /// @dev INV-GRV-11, INV-GRV-16. Only a settlement pays a person here, and a respondent can settle with a friend.
     function slash(address respondent, bytes32 account, uint256 most) external restricted returns (uint256 slashed) {
+        bool isPerson = uint256(account) <= type(uint160).max;
+        if (isPerson && block.timestamp < committedUntil[respondent]) return 0;
         return _slash(respondent, account, Math.min(most, _unreservedOf(respondent)));
     }
 
@@ -125,7 +145,7 @@ contract RespondentBonds is IRespondentBonds, AccessManaged {
     }
 
     function _startNotice(address respondent) private {
-        uint40 end = uint40(block.timestamp + NOTICE_SECONDS);
+        uint40 end = uint40(Math.max(block.timestamp + NOTICE_SECONDS, committedUntil[respondent]));
         releasableAt[respondent] = end;
         emit BondNoticeGiven(respondent, end);
     }

@@ -5,6 +5,7 @@ import {Clones} from "@openzeppelin/contracts/proxy/Clones.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 
 import {Inbox} from "../capital/distribution/Inbox.sol";
 import {ICommonsInflow, InflowSource} from "../funding/commons/ICommonsInflow.sol";
@@ -23,6 +24,8 @@ abstract contract FiatAccounts is IFiatAccounts, ReentrancyGuardTransient {
     mapping(RecipientId recipientId => mapping(IERC20 asset => uint256)) public owedOf;
     /// @inheritdoc IFiatAccounts
     mapping(IERC20 asset => mapping(address provider => uint256)) public balanceOf;
+    /// @inheritdoc IFiatAccounts
+    mapping(IERC20 asset => mapping(address provider => uint256)) public debtOf;
 
     constructor(ICommonsInflow commons_) {
         commons = commons_;
@@ -78,9 +81,11 @@ abstract contract FiatAccounts is IFiatAccounts, ReentrancyGuardTransient {
         emit Collected(recipientId, asset, assets);
     }
 
+    /// @dev INV-FIAT-11: a provider can use only what exceeds its debts.
     function _take(IERC20 asset, address provider, uint256 assets) internal {
         uint256 balance = balanceOf[asset][provider];
-        if (balance < assets) revert Fiat_BalanceTooSmall(provider, balance, assets);
+        uint256 free = Math.saturatingSub(balance, debtOf[asset][provider]);
+        if (free < assets) revert Fiat_BalanceTooSmall(provider, free, assets);
         balanceOf[asset][provider] = balance - assets;
     }
 }

@@ -3,6 +3,7 @@ pragma solidity ^0.8.35;
 
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {EIP712} from "@openzeppelin/contracts/utils/cryptography/EIP712.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {Multicall} from "@openzeppelin/contracts/utils/Multicall.sol";
 
 import {Anchor, AnchorState, FeedId, IEvidenceRegistry} from "../evidence/IEvidenceRegistry.sol";
@@ -16,8 +17,9 @@ import {Answer, IFiatOrders, Order, OrderId, OrderState} from "./IFiatOrders.sol
 contract FiatOrders is IFiatOrders, FiatAccounts, EIP712, Multicall {
     /// @dev Nobody can lock a recipient's money for longer without a provider that takes the order.
     uint40 private constant MAX_SECONDS = 90 days;
-    /// @dev Banks return payments within days.
-    uint40 private constant RETURN_SECONDS = 14 days;
+    /// @inheritdoc IFiatOrders
+    /// @dev Banks return most payments within days, but a false "paid" shows only when the person asks or a statement is checked.
+    uint40 public constant RETURN_SECONDS = 90 days;
     /// @dev So long after `answerBy`, the committee can still find out whether a provider that said nothing has paid.
     uint40 private constant SILENT_SECONDS = 30 days;
     /// @dev The same for a provider that reported a payment: longer, because it may have paid.
@@ -40,6 +42,8 @@ contract FiatOrders is IFiatOrders, FiatAccounts, EIP712, Multicall {
     IEvidenceRegistry public immutable registry;
     /// @inheritdoc IFiatOrders
     mapping(OrderId orderId => Progress) public progressOf;
+    /// @inheritdoc IFiatOrders
+    mapping(OrderId orderId => uint256) public unpaidOf;
 
     constructor(
         IEvidenceRegistry registry_,
@@ -109,6 +113,8 @@ contract FiatOrders is IFiatOrders, FiatAccounts, EIP712, Multicall {
         uint32 sequence = _requireFinal(orderId, order.provider, said);
         if (sequence <= progress.sequence) revert Fiat_AnswerTooOld(orderId, sequence, progress.sequence);
         progress.sequence = sequence;
+        if (!said.isPaid && progress.state == OrderState.Paid && !progress.hasBond)
+            return _returnAsDebt(order, orderId, progress);
         if (!said.isPaid) return _return(order, orderId, progress, progress.isReported);
 
         _requireState(orderId, progress.state, OrderState.Sent);
@@ -116,6 +122,13 @@ contract FiatOrders is IFiatOrders, FiatAccounts, EIP712, Multicall {
         (progress.state, progress.releaseAt) = (OrderState.Paid, uint40(block.timestamp) + RETURN_SECONDS);
         progressOf[orderId] = progress;
         emit OrderPaid(orderId);
+    }
+
+    /// @inheritdoc IFiatOrders
+    function repay(Order calldata order) external returns (uint256 assets) {
+        OrderId orderId = orderIdOf(order);
+        assets = _repay(order, orderId);
+        if (assets == 0) revert Fiat_NothingToRepay(orderId, unpaidOf[orderId]);
     }
 
     /// @inheritdoc IFiatOrders
@@ -178,6 +191,25 @@ contract FiatOrders is IFiatOrders, FiatAccounts, EIP712, Multicall {
         (progress.state, progress.hasBond) = (OrderState.Returned, false);
         progressOf[orderId] = progress;
         emit OrderReturned(orderId);
+    }
+
+    /// @dev INV-FIAT-11. Only an answer makes a debt. If a provider could, it would owe a friend and pay that debt first.
+    function _returnAsDebt(Order calldata order, OrderId orderId, Progress memory progress) private {
+        progress.state = OrderState.Returned;
+        progressOf[orderId] = progress;
+        unpaidOf[orderId] = order.assets;
+        debtOf[order.asset][order.provider] += order.assets;
+        emit OrderReturned(orderId);
+        _repay(order, orderId);
+    }
+
+    function _repay(Order calldata order, OrderId orderId) private returns (uint256 assets) {
+        assets = Math.min(unpaidOf[orderId], balanceOf[order.asset][order.provider]);
+        unpaidOf[orderId] -= assets;
+        debtOf[order.asset][order.provider] -= assets;
+        balanceOf[order.asset][order.provider] -= assets;
+        owedOf[order.recipientId][order.asset] += assets;
+        emit DebtChanged(orderId, assets, unpaidOf[orderId]);
     }
 
     /// @dev The provider did not take the order, or took it and there was never an answer.

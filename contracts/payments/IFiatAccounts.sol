@@ -25,7 +25,7 @@ interface IFiatAccounts {
     event Deposited(IERC20 indexed asset, address indexed provider, uint256 assets);
     event Withdrawn(IERC20 indexed asset, address indexed provider, uint256 assets);
 
-    /// @notice The provider's balance is smaller than what it needs as a bond, has to give back or wants to withdraw.
+    /// @notice The provider's balance, less its debts, is smaller than what it needs as a bond, has to give back or wants to withdraw.
     error Fiat_BalanceTooSmall(address provider, uint256 balance, uint256 needed);
 
     /// @notice Takes over what arrived at a recipient's account. Anyone may call; opening an order does it too.
@@ -48,8 +48,11 @@ interface IFiatAccounts {
     /// @notice The assets that were collected for a recipient and are in no order.
     function owedOf(RecipientId recipientId, IERC20 asset) external view returns (uint256 assets);
 
-    /// @notice The assets that a provider can withdraw or use as bonds. The balance of the commons is what `forward` sends.
+    /// @notice The assets that a provider can withdraw or use as bonds, once its debts are paid. The balance of the commons is what `forward` sends.
     function balanceOf(IERC20 asset, address provider) external view returns (uint256 assets);
+
+    /// @notice What a provider owes recipients for payments that were not made after all (`IFiatOrders.repay`).
+    function debtOf(IERC20 asset, address provider) external view returns (uint256 assets);
 
     function commons() external view returns (ICommonsInflow);
 }

@@ -52,6 +52,7 @@ struct Answer {
 ///
 /// For each order that it takes, a provider puts up a bond of the same amount. So money that the bank returns later is there. The provider
 /// loses the bond to the commons if it neither reports nor gives back by `answerBy`, or if it reported a payment that was not made.
+/// If the answer "not paid" comes after the bond was released, the provider's balance pays, and what is missing is a debt.
 /// @dev Several calls can be made in one transaction (OpenZeppelin's Multicall).
 interface IFiatOrders is IFiatAccounts {
     event OrderOpened(OrderId indexed orderId, RecipientId indexed recipientId, address indexed provider, Order order);
@@ -59,6 +60,8 @@ interface IFiatOrders is IFiatAccounts {
     event PaymentReported(OrderId indexed orderId);
     event OrderPaid(OrderId indexed orderId);
     event OrderReturned(OrderId indexed orderId);
+    /// @notice The provider's balance paid `repaidAssets` of a returned order, and the provider still owes `unpaidAssets`.
+    event DebtChanged(OrderId indexed orderId, uint256 repaidAssets, uint256 unpaidAssets);
     event BondReleased(OrderId indexed orderId);
     event BondLost(OrderId indexed orderId, uint256 assets);
 
@@ -81,6 +84,8 @@ interface IFiatOrders is IFiatAccounts {
     error Fiat_AnswerNotFinal(AepId aepId, AnchorState state);
     /// @notice The pack has no such answer, or is not about this provider.
     error Fiat_NotAnswered(OrderId orderId, AepId aepId);
+    /// @notice The order has no debt, or its provider has no balance.
+    error Fiat_NothingToRepay(OrderId orderId, uint256 unpaidAssets);
     /// @notice A later answer was used already.
     error Fiat_AnswerTooOld(OrderId orderId, uint256 sequence, uint256 latest);
 
@@ -107,6 +112,9 @@ interface IFiatOrders is IFiatAccounts {
     /// @notice Applies a final answer. Anyone may call.
     function answer(Order calldata order, Answer calldata said) external;
 
+    /// @notice Pays an order's debt to its recipient from the provider's balance, as far as that goes. Anyone may call.
+    function repay(Order calldata order) external returns (uint256 assets);
+
     /// @notice Returns the bond of a paid order to the provider's balance, RETURN_SECONDS after it was paid. Anyone may call.
     function releaseBond(Order calldata order) external;
 
@@ -121,6 +129,13 @@ interface IFiatOrders is IFiatAccounts {
     function progressOf(
         OrderId orderId
     ) external view returns (OrderState state, bool hasBond, bool isReported, uint40 releaseAt, uint32 sequence);
+
+    /// @notice What the provider still owes the recipient of a returned order.
+    function unpaidOf(OrderId orderId) external view returns (uint256 assets);
+
+    /// @notice How long the bond of a paid order stays. Contracts of earlier releases lack this function, and keep it for 14 days.
+    // solhint-disable-next-line func-name-mixedcase
+    function RETURN_SECONDS() external view returns (uint40);
 
     /// @notice The feed of answers on the orders of a provider.
     function feedOf(address provider) external view returns (FeedId);

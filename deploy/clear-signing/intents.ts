@@ -10,6 +10,7 @@ export const unsigned: Readonly<Record<string, readonly string[]>> = {
     'giveBack',
     'markSent',
     'releaseBond',
+    'repay',
     'reportPaid',
     'takeBond',
     'withdraw',

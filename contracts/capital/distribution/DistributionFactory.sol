@@ -5,7 +5,7 @@ import {Clones} from "@openzeppelin/contracts/proxy/Clones.sol";
 
 import {ICommonsInflow} from "../../funding/commons/ICommonsInflow.sol";
 import {Distribution} from "./Distribution.sol";
-import {DistributionTerms} from "./IDistribution.sol";
+import {DistributionTerms, LATE_CLAIM_SECONDS} from "./IDistribution.sol";
 import {IDistributionFactory} from "./IDistributionFactory.sol";
 import {SumTree} from "./SumTree.sol";
 
@@ -43,5 +43,10 @@ contract DistributionFactory is IDistributionFactory {
     /// @dev The first contract that the distribution creates: keccak256(rlp([distribution, 1])).
     function holderOf(DistributionTerms calldata terms) external view returns (address) {
         return address(uint160(uint256(keccak256(abi.encodePacked(hex"d694", addressOf(terms), hex"01")))));
+    }
+
+    /// @inheritdoc IDistributionFactory
+    function lateClaimSeconds() external pure returns (uint256) {
+        return LATE_CLAIM_SECONDS;
     }
 }

@@ -6,12 +6,15 @@ import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {ICommonsInflow} from "../../funding/commons/ICommonsInflow.sol";
 import {SumNode} from "./SumTree.sol";
 
+/// @dev Every payment can be claimed for longer than this after it was collected.
+uint256 constant LATE_CLAIM_SECONDS = 90 days;
+
 /// @notice The address of a distribution follows from its terms.
 struct DistributionTerms {
     IERC20 asset;
     SumNode root; // of the list; holds the total weight
     uint8 depth; // of the list's tree, which has 2^depth places
-    uint40 claimsEndAt; // unix seconds, exclusive; set it well after the last moment the policy can pay
+    uint40 claimsEndAt; // unix seconds, exclusive; late payments can be claimed for longer
 }
 
 /// @notice One entry of the list, opened. The list itself shows only the weight and keccak256(account ‖ salt).
@@ -28,6 +31,9 @@ struct Entry {
 /// Of everything collected, an entry is due `collected · weight / total weight`, rounded down, less what it was paid before. So the
 /// result does not depend on the number of payments or claims. What rounding leaves over (less than one unit an entry) and what
 /// nobody claimed in time goes to the commons.
+///
+/// A payment that is collected in the last 90 days before `claimsEndAt`, or after it, is late. Its claims end at the first multiple of
+/// 90 days after `claimsEndAt` that leaves more than 90 days. Payments with the same end are added up, and rounded, together.
 /// @dev Tokens that anyone sends to the holder are shared like a payout. Assumes a token that transfers what it is told to: with a
 /// fee on transfers households receive less; if balances shrink by themselves, the last claims fail.
 interface IDistribution {
@@ -42,6 +48,8 @@ interface IDistribution {
     error Distributions_NothingToCollect();
     error Distributions_Ended(uint256 claimsEndAt);
     error Distributions_NotEnded(uint256 claimsEndAt);
+    /// @notice Sending this token would move the list's asset.
+    error Distributions_SameAsset(IERC20 token);
 
     /// @notice Collects what the policy has paid. Anyone may call.
     function collect() external returns (uint256 assets);
@@ -56,11 +64,17 @@ interface IDistribution {
         SumNode[] calldata proof
     ) external returns (uint256 paidAssets);
 
-    /// @notice Sends all there is of a token to the commons, once claims have ended. Anyone may call.
+    /// @notice Sends the commons what can no longer be claimed, from `claimsEndAt` on. Anyone may call. Of the list's asset, it leaves late
+    /// payments whose claims have not ended, and what is not collected yet. Of another token, it sends all.
     function sendRest(IERC20 token) external returns (uint256 assets);
 
     /// @notice The amount that an entry of this weight could claim now. Does not check that the list has such an entry.
     function dueOf(uint256 place, uint64 weight) external view returns (uint256 assets);
+
+    /// @return openAssets the payments whose claims have not ended, claimed or not
+    /// @return restAssets what `sendRest` would send of the list's asset now
+    /// @return endsAt when claims on the oldest of those payments end; `claimsEndAt` if there is none
+    function claimWindow() external view returns (uint256 openAssets, uint256 restAssets, uint256 endsAt);
 
     /// @notice Assets collected so far, and in how many payments.
     function collected() external view returns (uint128 assets, uint32 payments);

@@ -30,6 +30,10 @@ interface IDistributionFactory {
     /// @notice The address to make holder of a policy whose payouts the distribution shares.
     function holderOf(DistributionTerms calldata terms) external view returns (address holder);
 
+    /// @notice Every payment can be claimed for longer than this after it was collected. Factories of earlier releases lack this
+    /// function: there, all claims end at `claimsEndAt`.
+    function lateClaimSeconds() external pure returns (uint256);
+
     /// @notice Where every distribution opened here sends what nobody claimed.
     function commons() external view returns (ICommonsInflow);
 }

@@ -56,6 +56,68 @@ async function upheld(w: World, caseId: bigint) {
 }
 
 describe('Bonds of respondents', () => {
+  describe('that a seller has committed (INV-GRV-16)', () => {
+    async function committed() {
+      const w = await load()
+      const until = (await networkHelpers.time.latest()) + 400 * DAY
+      const seller = w.respondents.connect(w.respondent)
+      await bond(w, CLAIM)
+      await seller.commit(until)
+      return { w, until, seller }
+    }
+
+    it('stay past the notice, and then only for a complaint that was filed on the last day', async () => {
+      const { w, until, seller } = await committed()
+      await bond(w, 50n * UNIT)
+      await expect(seller.giveNotice()).to.emit(w.respondents, 'BondNoticeGiven').withArgs(w.respondent, until)
+      await networkHelpers.time.increaseTo(until - DAY)
+      await expect(release(w)).to.be.revertedWithCustomError(w.respondents, 'Bonds_NoticeRuns')
+      await file(w)
+      await toRelease(w)
+      await release(w)
+      expect(await bondOf(w)).to.equal(CLAIM)
+    })
+
+    it('pay a ruling and its arbiters', async () => {
+      const { w } = await committed()
+      await bond(w, CLAIM)
+      expect(await upheld(w, await file(w))).to.equal(CLAIM)
+      expect(await bondOf(w)).to.be.below(CLAIM)
+    })
+
+    it('do not leave on a notice that was given before', async () => {
+      const w = await load()
+      const seller = w.respondents.connect(w.respondent)
+      await bond(w, CLAIM)
+      await seller.giveNotice()
+      await toRelease(w)
+      await expect(seller.commit((await networkHelpers.time.latest()) + DAY)).to.emit(seller, 'BondNoticeTakenBack')
+      await expect(release(w)).to.be.revertedWithCustomError(w.respondents, 'Bonds_NoNotice')
+    })
+
+    it('do not leave by a settlement with a friend, until the commitment ends', async () => {
+      const { w, until } = await committed()
+      const sham = async () => shamSettlement(w, await byFriend(w), CLAIM)
+      await expect(sham()).to.changeTokenBalance(ethers, w.token, w.respondent, -CLAIM)
+      expect(await bondOf(w)).to.equal(CLAIM)
+      await networkHelpers.time.increaseTo(until)
+      await sham()
+      expect(await bondOf(w)).to.equal(0n)
+    })
+
+    it('keep their date against the seller and strangers, and are locked for ten years at most', async () => {
+      const { w, until, seller } = await committed()
+      await seller.commit(until - 300 * DAY)
+      await w.respondents.connect(w.stranger).commit(until + DAY)
+      expect(await w.respondents.committedUntil(w.respondent)).to.equal(until)
+      for (const days of [-401, 3_251])
+        await expect(seller.commit(until + days * DAY)).to.be.revertedWithCustomError(
+          seller,
+          'Bonds_CommitmentOutOfRange',
+        )
+    })
+  })
+
   describe('while cases are open (INV-GRV-11)', () => {
     for (const first of ['household', 'friend'])
       it(`sham settlement with a friend, the ${first} files first: the respondent pays it, and the household gets its award`, async () => {

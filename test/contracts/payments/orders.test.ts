@@ -84,7 +84,7 @@ describe('Orders to pay somebody in money of their country', () => {
     await expectBooks(w, { owed: OWED, balance: BALANCE, escrow: 0n })
   })
 
-  it('wait for the provider that has to give back more than it has left', async () => {
+  it('are given back by a provider without a bond only when its balance pays for it', async () => {
     const w = await loadFixture(deployOrders)
     const { provider } = await people()
     const one = await sent(w)
@@ -93,12 +93,11 @@ describe('Orders to pay somebody in money of their country', () => {
     await time.increase(RETURN_SECONDS)
     await w.orders.releaseBond(one.order)
     await w.orders.connect(provider).withdraw(w.token, BALANCE + assets)
-    const answer = await finalAnswer(w, one.id, false)
-    await expect(w.orders.answer(one.order, answer))
+    await expect(w.orders.connect(provider).giveBack(one.order))
       .to.be.revertedWithCustomError(w.orders, 'Fiat_BalanceTooSmall')
       .withArgs(provider.address, 0n, assets)
     await w.orders.connect(provider).deposit(w.token, provider, assets)
-    await w.orders.answer(one.order, answer)
+    await w.orders.connect(provider).giveBack(one.order)
     await expectBooks(w, { owed: OWED, balance: 0n, escrow: 0n })
   })
 

@@ -7,7 +7,7 @@ const { time } = networkHelpers
 export const State = { none: 0n, open: 1n, sent: 2n, paid: 3n, returned: 4n } as const
 export const OWED = 1_000n * 10n ** 6n
 export const BALANCE = 5_000n * 10n ** 6n
-export const RETURN_SECONDS = 14 * DAY
+export const RETURN_SECONDS = 90 * DAY
 export const NO_ORDER = `0x${'00'.repeat(32)}`
 
 /** An order as its initiator signs it, written out here once more. */

@@ -14,7 +14,7 @@ import {TestStablecoin} from "../../mocks/TestStablecoin.sol";
 /// @dev Keeps its own books. It never reads back from the contract what the contract should have done.
 contract FiatHandler is CommonBase, StdUtils {
     uint256 private constant INITIATOR_KEY = 0xA11CE;
-    uint256 private constant RETURN_SECONDS = 14 days;
+    uint256 private constant RETURN_SECONDS = 90 days;
 
     struct Known {
         Order order;
@@ -23,6 +23,7 @@ contract FiatHandler is CommonBase, StdUtils {
         bool isReported;
         uint256 releaseAt;
         uint256 payments; // how often the escrow went to the provider
+        uint256 unpaid;
     }
 
     FiatOrders public orders;
@@ -37,6 +38,7 @@ contract FiatHandler is CommonBase, StdUtils {
     uint256 public returned; // from escrow to the recipient
     uint256 public bonds;
     uint256 public balance; // of the provider
+    uint256 public debt; // of the provider
     uint256 public lost; // bonds for the commons
     string public broken;
     mapping(bytes32 action => uint256) public calls;
@@ -70,7 +72,7 @@ contract FiatHandler is CommonBase, StdUtils {
     // —— recipient and provider ——————————————————————————————————————————————————————————————————————————————
 
     function warp(uint256 duration) external {
-        vm.warp(block.timestamp + _bound(duration, 1, duration % 5 == 0 ? 20 days : 2 days));
+        vm.warp(block.timestamp + _bound(duration, 1, duration % 5 == 0 ? 60 days : 2 days));
     }
 
     function fund(uint256 assets) external {
@@ -89,10 +91,10 @@ contract FiatHandler is CommonBase, StdUtils {
     function withdraw(uint256 assets) external {
         assets = _bound(assets, 0, 1e12);
         try orders.withdraw(token, assets) {
-            if (assets > balance) broken = "withdrew too much";
+            if (assets > _free()) broken = "withdrew too much";
             balance -= assets;
         } catch {
-            if (assets <= balance) broken = "withdrawal blocked";
+            if (assets <= _free()) broken = "withdrawal blocked";
         }
     }
 
@@ -109,7 +111,7 @@ contract FiatHandler is CommonBase, StdUtils {
             if (order.assets > owed) broken = "opened more than was owed";
             owed -= order.assets;
             opened += order.assets;
-            _known.push(Known(order, OrderState.Open, false, false, 0, 0));
+            _known.push(Known(order, OrderState.Open, false, false, 0, 0, 0));
         } catch {
             if (order.assets <= owed) broken = "opening blocked";
         }
@@ -119,7 +121,7 @@ contract FiatHandler is CommonBase, StdUtils {
         if (_known.length == 0) return;
         Known storage one = _one(seed);
         uint256 assets = one.order.assets;
-        bool may = one.state == OrderState.Open && block.timestamp < one.order.sendBy && assets <= balance;
+        bool may = one.state == OrderState.Open && block.timestamp < one.order.sendBy && assets <= _free();
         try orders.markSent(one.order) {
             if (!may) broken = "sent without a bond, too late or twice";
             balance -= assets;
@@ -159,12 +161,17 @@ contract FiatHandler is CommonBase, StdUtils {
         if (_known.length == 0) return;
         Known storage one = _one(seed);
         bool isPaid = seed % 4 != 0;
-        bool may = isPaid ? one.state == OrderState.Sent : _canReturn(one);
+        bool may = isPaid ? one.state == OrderState.Sent : one.state != OrderState.Returned;
         Answer memory said;
         said.isPaid = isPaid;
         ++_sequence;
         try orders.answer(one.order, said) {
             if (!may) broken = "answered twice";
+            if (!isPaid && one.state == OrderState.Paid && !one.hasBond) {
+                (one.state, one.unpaid) = (OrderState.Returned, one.order.assets);
+                debt += one.unpaid;
+                return _repay(one);
+            }
             if (!isPaid) return _return(one, one.isReported || _isSilent(one));
             if (_isSilent(one)) _lose(one);
             released += one.order.assets;
@@ -175,6 +182,25 @@ contract FiatHandler is CommonBase, StdUtils {
         } catch {
             if (may) broken = "answer blocked";
         }
+    }
+
+    function repay(uint256 seed) external {
+        if (_known.length == 0) return;
+        Known storage one = _one(seed);
+        bool may = one.unpaid > 0 && balance > 0;
+        try orders.repay(one.order) {
+            if (!may) broken = "repaid without a debt or a balance";
+            _repay(one);
+        } catch {
+            if (may) broken = "repayment blocked";
+        }
+    }
+
+    /// @dev A provider that leaves: random amounts seldom empty its balance.
+    function withdrawAll() external {
+        uint256 assets = _free();
+        orders.withdraw(token, assets);
+        balance -= assets;
     }
 
     function releaseBond(uint256 seed) external {
@@ -212,6 +238,7 @@ contract FiatHandler is CommonBase, StdUtils {
             Known memory one = _known[i];
             (OrderState state, bool hasBond, , , ) = orders.progressOf(orders.orderIdOf(one.order));
             if (state != one.state || hasBond != one.hasBond || one.payments > 1) return false;
+            if (orders.unpaidOf(orders.orderIdOf(one.order)) != one.unpaid) return false;
         }
         return true;
     }
@@ -227,7 +254,7 @@ contract FiatHandler is CommonBase, StdUtils {
     }
 
     function _canReturn(Known memory one) private view returns (bool) {
-        if (one.state == OrderState.Paid) return one.hasBond || balance >= one.order.assets;
+        if (one.state == OrderState.Paid) return one.hasBond || _free() >= one.order.assets;
         return one.state == OrderState.Open || one.state == OrderState.Sent;
     }
 
@@ -248,6 +275,18 @@ contract FiatHandler is CommonBase, StdUtils {
         owed += assets;
         (one.state, one.hasBond) = (OrderState.Returned, false);
         ++calls["returned"];
+    }
+
+    function _free() private view returns (uint256) {
+        return balance > debt ? balance - debt : 0;
+    }
+
+    function _repay(Known storage one) private {
+        uint256 assets = one.unpaid < balance ? one.unpaid : balance;
+        one.unpaid -= assets;
+        debt -= assets;
+        balance -= assets;
+        owed += assets;
     }
 
     function _lose(Known storage one) private {

@@ -23,7 +23,7 @@ contract FiatInvariants is Test {
         handler.fund(1e12);
         handler.deposit(1e12);
         targetContract(address(handler));
-        bytes4[] memory actions = new bytes4[](11);
+        bytes4[] memory actions = new bytes4[](13);
         actions[0] = handler.warp.selector;
         actions[1] = handler.fund.selector;
         actions[2] = handler.deposit.selector;
@@ -35,6 +35,8 @@ contract FiatInvariants is Test {
         actions[8] = handler.answer.selector;
         actions[9] = handler.releaseBond.selector;
         actions[10] = handler.takeBond.selector;
+        actions[11] = handler.repay.selector;
+        actions[12] = handler.withdrawAll.selector;
         targetSelector(FuzzSelector(address(handler), actions));
     }
 
@@ -64,6 +66,22 @@ contract FiatInvariants is Test {
         assertGt(handler.calls("lost"), 0);
     }
 
+    function test_FIAT_11_theHandlerReachesADebt() public {
+        handler.open(1e11);
+        handler.markSent(0);
+        handler.answer(1);
+        handler.warp(50 days);
+        handler.warp(50 days);
+        handler.releaseBond(0);
+        handler.withdrawAll();
+        handler.answer(0);
+        handler.deposit(4e10);
+        handler.withdraw(1);
+        handler.repay(0);
+        assertEq(handler.debt(), 6e10);
+        invariant_all();
+    }
+
     function invariant_all() public view {
         check_FIAT_1_escrowIsWhatWasOpenedAndNeitherReleasedNorReturned();
         check_FIAT_2_anOrderPaysOnce();
@@ -75,6 +93,7 @@ contract FiatInvariants is Test {
         uint256 others = handler.owed() + handler.bonds() + handler.balance() + handler.lost();
         assertEq(token.balanceOf(address(orders)), escrow + others);
         assertEq(orders.balanceOf(token, address(handler)), handler.balance());
+        assertEq(orders.debtOf(token, address(handler)), handler.debt());
         assertEq(orders.balanceOf(token, address(orders.commons())), handler.lost());
     }
 
