@@ -11,7 +11,9 @@ import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import type { Answers } from '@nexus/payments/fiat-bridge/answers'
 import { type Running, startBridge } from '@nexus/payments/fiat-bridge/bridge'
 import { readBridgeConfig, readMemberConfig } from '@nexus/payments/fiat-bridge/config'
+import { readBondSeconds } from '@nexus/payments/fiat-bridge/contract'
 import { startMember } from '@nexus/payments/fiat-bridge/member'
+import { paymentIdOf } from '@nexus/payments/fiat-bridge/order'
 import { readKeeperConfig } from '@nexus/payout/keeper/config'
 import { type RunningKeeper, startKeeper } from '@nexus/payout/keeper/keeper'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
@@ -19,7 +21,8 @@ import { writeKeystore } from '@nexus/practice/local/keys'
 import { openBank } from '@nexus/practice/sandbox/bank/bank'
 import type { Log } from '@nexus/runtime/log'
 import { expect } from 'chai'
-import { type Abi, type Hex, zeroHash } from 'viem'
+import { type Abi, erc20Abi, type Hex, zeroHash } from 'viem'
+import { deployEarlier } from '../../support/earlier-code.ts'
 import { nexus } from '../../support/nexus.ts'
 import { readSection } from '../../support/page-section.ts'
 import { eventually, getJson } from '../../support/process.ts'
@@ -336,6 +339,64 @@ describe('payouts to bank accounts, as their page shows them (long)', () => {
     await w.clock.moveBy(3 * DAY)
     await run(apply)
     expect(await run('nexus fiat show')).to.contain('1 returned')
+  })
+
+  it('come back if the bank corrects "paid" after the provider took its bond out, as soon as the provider has money', async () => {
+    const orders = { address: w.manifest.fiatOrders as Hex, abi: fiatOrdersAbi } as const
+    const { client } = w.rpc
+    const events = { ...orders, fromBlock: 0n, strict: true } as const
+    const [paid] = await client.getContractEvents({ ...events, eventName: 'OrderPaid' })
+    const orderId = paid?.args.orderId ?? expect.fail()
+    const [opened] = await client.getContractEvents({ ...events, eventName: 'OrderOpened', args: { orderId } })
+    const { args, transactionHash: txHash, logIndex } = opened ?? expect.fail()
+    const { asset, assets, recipientId } = args.order
+    const owed = () => client.readContract({ ...orders, functionName: 'owedOf', args: [recipientId, asset] })
+    const before = await owed()
+    await w.clock.moveBy(90 * DAY)
+    await w.rpc.send(provider, { ...orders, functionName: 'releaseBond', args: [args.order] })
+    const balance = await client.readContract({ ...orders, functionName: 'balanceOf', args: [asset, provider.address] })
+    await w.rpc.send(provider, { ...orders, functionName: 'withdraw', args: [asset, balance] })
+
+    const payment = paymentIdOf({ chainId: w.manifest.chainId, contract: orders.address, txHash, logIndex })
+    const decision = `payment,result,reason,by,approved by\n${payment},unpaid,letter of the bank,Officer,Manager\n`
+    writeFileSync(w.file('bank/decisions.csv'), decision)
+    const urls = services.map(({ url }) => url).join(' ')
+    await run(`nexus fiat unpaid ${orderId} --member ${urls} --out corrected.json --key-env OFFICER_KEY --yes`)
+    await w.clock.moveBy(3 * DAY)
+    await run('nexus fiat apply corrected.json --key-env OFFICER_KEY --yes')
+    expect(await owed()).to.equal(before)
+
+    const deposit = async (amount: bigint) => {
+      await w.rpc.send(provider, {
+        address: asset,
+        abi: erc20Abi,
+        functionName: 'approve',
+        args: [orders.address, amount],
+      })
+      await w.rpc.send(provider, { ...orders, functionName: 'deposit', args: [asset, provider.address, amount] })
+    }
+    await deposit(assets / 5n)
+    await run('nexus fiat recover --key-env OFFICER_KEY --yes')
+    expect(await owed()).to.equal(before + assets / 5n)
+
+    const config = readKeeperConfig(w.file('keeper/keeper.json'))
+    const chain = { ...config.chain, confirmations: 1, pollMs: 100, idleMs: 100 }
+    keeper = await startKeeper({ ...config, chain, drandUrls: [] }, { log })
+    const hourly = (what: string, holds: () => Promise<boolean>) =>
+      eventually(what, async () => {
+        await w.clock.moveBy(3_600)
+        return (await holds()) || undefined
+      })
+    await hourly('the keeper to name the debt', async () => (await alarmCodes()).includes('provider-in-debt'))
+    await deposit(assets)
+    await hourly('the keeper to collect it', async () => (await owed()) === before + assets)
+  })
+
+  it('keep their bond for as long as the contract says, which that of an earlier release does not', async () => {
+    const { registry, commons, fiatOrders } = w.manifest
+    const earlier = await deployEarlier(w.rpc, 'FiatOrders', registry, commons as Hex)
+    expect(await readBondSeconds(w.rpc, fiatOrders as Hex)).to.equal(90 * DAY)
+    expect(await readBondSeconds(w.rpc, earlier)).to.equal(undefined)
   })
 
   it('tell nobody else who the people are', async () => {

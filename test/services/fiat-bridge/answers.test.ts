@@ -7,6 +7,7 @@ import { aepIdOf, answersSchema, proverOf, reportOf } from '@nexus/payments/fiat
 import { addOrder, applyEvent } from '@nexus/payments/fiat-bridge/book'
 import { providerAnswers } from '@nexus/payments/fiat-bridge/files'
 import { claimSequence, memberMigrations, unconfirmedOf } from '@nexus/payments/fiat-bridge/member'
+import { hear } from '@nexus/payments/heard'
 import { transfersText } from '@nexus/payments/iso20022/transfers'
 import type { Payment } from '@nexus/payments/ledger'
 import { readTemplate } from '@nexus/payments/template'
@@ -59,6 +60,12 @@ describe('answers on orders', () => {
       bank.pass(1)
       expect(unconfirmed()).to.equal(0)
       expect(unconfirmed(false), 'another answer than the bank gave').to.equal(1)
+
+      applyEvent(store, 'OrderPaid', word(1), 3)
+      expect(unconfirmed(false), 'a correction that the bank has not made').to.equal(1)
+      hear(store, ID, { said: 'returned', source: 'a later statement' })
+      expect(unconfirmed(false), 'a correction of "paid"').to.equal(0)
+      expect(unconfirmed(), '"paid" again').to.equal(1)
     } finally {
       store.close()
       rmSync(folder, { recursive: true })

@@ -12,7 +12,7 @@ import { readTemplate, type Template } from '@nexus/payments/template'
 import { openStore } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
 import { iban, settings } from '../payments/iso20022/bank-world.ts'
-import { bankFolder, openWorld, orderOf, word } from './world.ts'
+import { bankFolder, NOW, openWorld, orderOf, word } from './world.ts'
 
 const ID = 'N0000000000000000001'
 const byPhone = { currency: currencyHex('KES'), rail: railHex('spreadsheet') }
@@ -93,6 +93,17 @@ describe('a bridge whose provider changes its mind', () => {
     expect(await calls()).to.equal('reportPaid 1')
     rmSync(path.join(bankFolder(folder), 'out/2.csv'))
     world.store.run("DELETE FROM payment_answers WHERE said = 'refused'") // as if it had not said so
+    expect(await calls()).to.equal('reportPaid 1, releaseBond 1')
+  })
+
+  it('asks for a bond only when the contract frees it', async () => {
+    await start(readTemplate('mobile-money'))
+    report('1.csv', 'Completed,1.01,')
+    await calls()
+    world.options.bondSeconds = 90 * 86_400
+    applyEvent(world.store, 'OrderPaid', word(1), NOW - 89 * 86_400)
+    expect(await calls()).to.equal('reportPaid 1')
+    applyEvent(world.store, 'OrderPaid', word(1), NOW - 90 * 86_400)
     expect(await calls()).to.equal('reportPaid 1, releaseBond 1')
   })
 

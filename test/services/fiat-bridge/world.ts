@@ -11,7 +11,7 @@ import { silentLog } from '@nexus/runtime/log'
 import { openStore, type Store } from '@nexus/runtime/sqlite'
 import { settings } from '../payments/iso20022/bank-world.ts'
 
-const NOW = 1_800_000_000
+export const NOW = 1_800_000_000
 const asset: Hex = `0x${'a5'.repeat(20)}`
 export const bankFolder = (folder: string): string => path.join(folder, 'bank')
 export const word = (n: number): Hex => `0x${n.toString(16).padStart(64, '0')}`
@@ -42,7 +42,7 @@ export function openWorld(
   const accountOf = (payment: string) => vault.get(orderOfPayment(store, payment)?.order.payee ?? '0x')?.to
   const rail = fileRail(store, { template, purpose: 'flood', folder: bankFolder(folder), accountOf })
   const calls: string[] = []
-  const options: Partial<Pick<PayDeps, 'screen' | 'fresh' | 'isCalled'>> = {}
+  const options: Partial<Pick<PayDeps, 'screen' | 'fresh' | 'isCalled' | 'bondSeconds'>> = {}
   const events = {
     markSent: 'OrderSent',
     reportPaid: 'PaymentReported',

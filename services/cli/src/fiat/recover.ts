@@ -10,20 +10,21 @@ import { transaction } from '../shared/transaction.ts'
 
 export const recover = transaction({
   description:
-    'Get back the money of orders that no provider took in time, and take the bonds of providers that did not answer. Anyone can do this.',
+    'Get back the money of orders that no provider took in time, take the bonds of providers that did not answer, and collect their debts. Anyone can do this.',
   example: '',
   requires: ordersAt,
   async plan(_, { network }) {
-    const { calls, returned, bonds } = await planRecovery(network)
+    const { calls, returned, bonds, debts } = await planRecovery(network)
     return {
       calls,
-      effects: { returned, bonds },
+      effects: { returned, bonds, ...(debts > 0 && { debts }) },
       text:
         calls.length === 0
           ? 'no provider is late'
           : rows('Act on providers that are late', [
               ['money comes back', count(returned, 'order')],
               ['bonds are lost', count(bonds, 'order')],
+              ...(debts > 0 ? [['debts are collected', count(debts, 'order')] as const] : []),
             ]),
     }
   },
@@ -31,7 +32,7 @@ export const recover = transaction({
 
 export const unpaid = transaction({
   description:
-    'Have the payment committee state that orders of a silent provider were not paid, so that the money comes back',
+    'Have the payment committee state that orders were not paid, also after a false "paid", so that the money comes back',
   example: '0x… --member https://member-1.example.org https://member-2.example.org --out answers.json',
   args: { orders: requiredList('orders', 'IDs of the orders') },
   options: {

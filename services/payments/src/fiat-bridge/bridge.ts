@@ -25,6 +25,7 @@ import { batchesMigration, createBatches } from './batches.ts'
 import { bookMigration, countsOf, createBook, orderOfPayment } from './book.ts'
 import { answerOrders, askMembers, packOf, packsMigration } from './committee.ts'
 import type { BridgeConfig } from './config.ts'
+import { readBondSeconds } from './contract.ts'
 import { openDatabase } from './database.ts'
 import { openDelivery } from './delivery.ts'
 import { answerFilesMigration, answerFolderMigration, answerVersionsMigration, fileRail } from './files.ts'
@@ -119,8 +120,12 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
     const at = { chainId, registry: registryAddress, fiatOrders }
     const feedId = feedOf(chainId, fiatOrders, account.address)
     let isChecked = false
+    let bondSeconds: number | undefined
     repeat('pay', config.chain.pollMs, async () => {
-      if (!isChecked) await requireChainId(chain)
+      if (!isChecked) {
+        await requireChainId(chain)
+        bondSeconds = await readBondSeconds(chain, fiatOrders)
+      }
       isChecked = true
       const head = await headOf(chain)
       await registry.sync()
@@ -136,6 +141,7 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
         screen: screening?.check,
         log,
         nowSeconds: () => head.timestamp,
+        bondSeconds,
         call(functionName, { orderId, order }) {
           const dataOf = () => encodeFunctionData({ abi: fiatOrdersAbi, functionName, args: [order] })
           batches.add(`${functionName}:${orderId}`, dataOf)

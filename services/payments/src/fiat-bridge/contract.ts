@@ -1,6 +1,7 @@
 /** Reads of FiatOrders, and calls to it, for the people who order payments. */
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import type { Manifest } from '@nexus/chain/manifest'
+import { hasFunction } from '@nexus/cover/onchain/has-function'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
@@ -39,6 +40,12 @@ export const readProviderDeposit = (
   provider: Address,
 ): Promise<bigint> =>
   reading(() => client.readContract({ ...ordersAt(manifest), functionName: 'balanceOf', args: [asset, provider] }))
+
+/** How long the bond of a paid order stays. Undefined for a contract of an earlier release, which knows no debts either. */
+export async function readBondSeconds(chain: Pick<Readable, 'client'>, address: Address): Promise<number | undefined> {
+  if (!(await hasFunction(chain, address, 'RETURN_SECONDS()'))) return undefined
+  return reading(() => chain.client.readContract({ address, abi: fiatOrdersAbi, functionName: 'RETURN_SECONDS' }))
+}
 
 /** About 5 million gas. */
 const MAX_BATCH = 50

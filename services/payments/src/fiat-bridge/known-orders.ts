@@ -2,7 +2,7 @@ import type { Sender } from '@nexus/cover/onchain/send-calls'
 import { revertDataOf } from '@nexus/runtime/chain'
 import { readEvents } from '@nexus/runtime/events'
 import { zeroAddress } from 'viem'
-import { ordersAt } from './contract.ts'
+import { ordersAt, readBondSeconds } from './contract.ts'
 import type { Order } from './order.ts'
 import { receiptCodeOf } from './receipt-code.ts'
 
@@ -23,12 +23,15 @@ export interface KnownOrder {
   isLate: boolean
   /** The provider said nothing, so its bond can be taken. */
   isSilent: boolean
+  /** What the provider still owes for a "paid" that was corrected. */
+  unpaidAssets: bigint
 }
 
 /** All orders that were ever opened, or those of one recipient, oldest first. */
 export async function knownOrders({ client, manifest }: Network, recipientId?: `0x${string}`): Promise<KnownOrder[]> {
   const at = ordersAt(manifest)
   const { timestamp } = await client.getBlock()
+  const hasDebts = (await readBondSeconds({ client }, at.address)) !== undefined
   /** Earlier contracts return fewer orders, so this is simulated, not computed. */
   const isReturnable = async (order: Order) => {
     const call = { ...at, functionName: 'giveBack', args: [order], account: zeroAddress } as const
@@ -55,7 +58,12 @@ export async function knownOrders({ client, manifest }: Network, recipientId?: `
       const state = STATES[index] ?? 'none'
       const isLate = state === 'sent' && timestamp >= BigInt(order.answerBy)
       const isLeft = (isLate || (state === 'open' && timestamp >= BigInt(order.sendBy))) && (await isReturnable(order))
-      return { orderId, code, order, state, isLeft, isLate, isSilent: isLate && hasBond && !isReported && !isLeft }
+      const isSilent = isLate && hasBond && !isReported && !isLeft
+      const unpaidAssets =
+        hasDebts && state === 'returned'
+          ? await client.readContract({ ...at, functionName: 'unpaidOf', args: [orderId] })
+          : 0n
+      return { orderId, code, order, state, isLeft, isLate, isSilent, unpaidAssets }
     }),
   )
 }

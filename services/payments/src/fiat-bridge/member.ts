@@ -58,8 +58,11 @@ export function unconfirmedOf(
   for (const { found } of known) if (found) seen.expect({ id: found.paymentId, amount: found.order.amount })
   seen.refresh()
   return known.flatMap(({ orderId, isPaid, found }) => {
-    if (found?.state !== 'sent') return [orderId]
+    if (!found) return [orderId]
     const { kind } = seen.ask(found.paymentId)
+    // A "paid" is corrected only by what the bank or two people said since. Silence is not enough.
+    if (found.state === 'paid') return !isPaid && kind === 'refused' ? [] : [orderId]
+    if (found.state !== 'sent') return [orderId]
     const isRight = isPaid ? kind === 'paid' : kind === 'refused' || (kind === 'unknown' && unpaid.has(orderId))
     return isRight ? [] : [orderId]
   })

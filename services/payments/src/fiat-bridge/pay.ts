@@ -33,12 +33,15 @@ export interface PayDeps {
   /** Whether it was called and has not refused. What is known of the order can be older. */
   isCalled?(step: Step, order: OpenedOrder): boolean
   nowSeconds(): number
+  /** How long the contract keeps the bond of a paid order. */
+  bondSeconds?: number | undefined
   log: Log
 }
 
 /** Banks answer within days; with less time, an order is not taken. */
 const MIN_ANSWER_SECONDS = 3 * 86_400
-const BOND_SECONDS = 14 * 86_400
+/** How long contracts of earlier releases keep the bond of a paid order. */
+const RELEASED_BOND_SECONDS = 14 * 86_400
 
 /**
  * Brings each order as far as it can be. Safe to repeat, and to stop at any moment.
@@ -132,11 +135,11 @@ function read({ rail, call, log }: PayDeps, known: KnownOrder): void {
   call('giveBack', known)
 }
 
-/** A bank can return a payment after days. */
-function watch({ rail, call, nowSeconds }: PayDeps, known: KnownOrder): void {
+/** A bank can return a payment after weeks. */
+function watch({ rail, call, nowSeconds, bondSeconds = RELEASED_BOND_SECONDS }: PayDeps, known: KnownOrder): void {
   if (!known.isHanded) return // paid in tokens, or by an earlier ledger
   const answer = rail.ask(known.paymentId)
   if (answer.kind === 'refused') call('giveBack', known)
   else if (answer.kind === 'unknown' && answer.isContradictory) return
-  else if (known.hasBond && nowSeconds() >= known.since + BOND_SECONDS) call('releaseBond', known)
+  else if (known.hasBond && nowSeconds() >= known.since + bondSeconds) call('releaseBond', known)
 }

@@ -1,4 +1,4 @@
-/** Gets back the money of orders whose provider is late or silent. */
+/** Gets back the money of orders whose provider is late or silent, or whose "paid" was false. */
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { reading } from '@nexus/cover/onchain/reading'
@@ -8,27 +8,46 @@ import { httpTransport } from '@nexus/runtime/transport'
 import { decodeFunctionData, encodeFunctionData, type Hex } from 'viem'
 import { type Answers, proverOf } from './answers.ts'
 import { anchorData, askMembers } from './committee.ts'
-import { ordersAt, toMulticalls } from './contract.ts'
-import { knownOrders, type Network } from './known-orders.ts'
-import { feedOf } from './order.ts'
+import { ordersAt, readProviderDeposit, toMulticalls } from './contract.ts'
+import { type KnownOrder, knownOrders, type Network } from './known-orders.ts'
+import { feedOf, railName } from './order.ts'
 
 const TIMEOUT_MS = 30_000
 
-/** Ends orders that no provider took in time or whose provider vanished, and takes the bonds of silent providers. */
+/** Ends orders that no provider took in time or whose provider vanished, takes the bonds of silent providers, and collects debts. */
 export async function planRecovery(
   network: Network,
-): Promise<{ calls: PlannedCall[]; returned: number; bonds: number }> {
+): Promise<{ calls: PlannedCall[]; returned: number; bonds: number; debts: number }> {
   const { abi } = ordersAt(network.manifest)
   const orders = await reading(() => knownOrders(network))
   const left = orders.filter(({ isLeft }) => isLeft)
   const silent = orders.filter(({ isSilent }) => isSilent)
+  const debts = await findPayableDebts(network, orders)
   const data = [
+    ...debts.map(({ order }) => encodeFunctionData({ abi, functionName: 'repay', args: [order] })),
     ...left.map(({ order }) => encodeFunctionData({ abi, functionName: 'giveBack', args: [order] })),
     ...silent.map(({ order }) => encodeFunctionData({ abi, functionName: 'takeBond', args: [order] })),
   ]
   const calls = toMulticalls(network.manifest, data, count => `end ${count} ${count === 1 ? 'order' : 'orders'}`)
-  return { calls, returned: left.length, bonds: silent.length }
+  return { calls, returned: left.length, bonds: silent.length, debts: debts.length }
 }
+
+/** The debts that the balances of their providers reach, oldest order first. */
+async function findPayableDebts(network: Network, orders: readonly KnownOrder[]): Promise<KnownOrder[]> {
+  const balances = new Map<string, bigint>()
+  const payable: KnownOrder[] = []
+  for (const known of orders.filter(({ unpaidAssets }) => unpaidAssets > 0n)) {
+    const { asset, provider } = known.order
+    const balance = balances.get(`${asset} ${provider}`) ?? (await readProviderDeposit(network, asset, provider))
+    if (balance > 0n) payable.push(known)
+    balances.set(`${asset} ${provider}`, balance - known.unpaidAssets)
+  }
+  return payable
+}
+
+/** "Not paid" can answer an order that a provider took, and correct one that was answered "paid". */
+const canBeUnpaid = ({ state, order }: KnownOrder): boolean =>
+  state === 'sent' || (state === 'paid' && railName(order.rail) !== 'token')
 
 /**
  * Asks the payment committee to sign that orders of one provider were not paid, and plans the call that anchors this.
@@ -43,11 +62,11 @@ export async function planUnpaid(
   const at = ordersAt(manifest)
   const orders = (await reading(() => knownOrders(network))).filter(({ orderId }) => ids.includes(orderId))
   const [first] = orders
-  const wrong = orders.find(({ state, order }) => state !== 'sent' || order.provider !== first?.order.provider)
+  const wrong = orders.find(one => !canBeUnpaid(one) || one.order.provider !== first?.order.provider)
   if (!first || orders.length < new Set(ids).size || wrong)
     throw inputError(
       'wrong-order',
-      'give the IDs of orders that one provider took and did not answer: see `nexus fiat show --out`',
+      'give the IDs of orders that one provider took and that are not returned: see `nexus fiat show --out`',
       {
         order: wrong?.orderId ?? null,
       },
@@ -85,15 +104,15 @@ export async function planUnpaid(
   return { call, answers, signatures }
 }
 
-/** Plans the call that applies final answers of the committee to the orders that still wait for one. */
+/** Plans the call that applies final answers of the committee to the orders that they still change. */
 export async function planAnswers(
   network: Network,
   answers: Answers,
 ): Promise<{ calls: PlannedCall[]; orders: number }> {
   const at = ordersAt(network.manifest)
-  const said = new Set<string>(answers.answers.map(({ orderId }) => orderId))
+  const isPaid = new Map(answers.answers.map(answer => [answer.orderId, answer.isPaid]))
   const orders = (await reading(() => knownOrders(network))).filter(
-    one => said.has(one.orderId) && one.state === 'sent',
+    one => isPaid.has(one.orderId) && (isPaid.get(one.orderId) ? one.state === 'sent' : canBeUnpaid(one)),
   )
   const prove = proverOf(answers)
   const data = orders.map(({ orderId, order }) =>

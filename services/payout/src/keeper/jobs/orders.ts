@@ -11,7 +11,7 @@ import {
   encodeFunctionData,
   getAbiItem,
 } from 'viem'
-import { DAY, eventsOf, type Job, type Overdue, type Plan, type Step, sourceOf, type View } from '../tasks/job.ts'
+import { DAY, eventsOf, HOUR, type Job, type Overdue, type Plan, type Step, sourceOf, type View } from '../tasks/job.ts'
 import type { KnownList, KnownLists } from './known-lists.ts'
 import { type Officers, REMINDER_SECONDS } from './officers.ts'
 import { balanceCall, lower, type Token, type Tokens } from './tokens.ts'
@@ -36,10 +36,17 @@ interface Running {
   returnableAt: number
 }
 
+/** A provider owes this for a "paid" that was corrected. */
+interface Debt {
+  orderId: Hex
+  order: Order
+  assets: bigint
+}
+
 export const ORDERS = 'orders'
 /** Not a job: the orders of each recipient are recorded under it. */
 const OF_RECIPIENT = 'recipient'
-const [OPEN, SENT] = [1, 2]
+const [OPEN, SENT, RETURNED] = [1, 2, 4]
 /** As SILENT_SECONDS and REPORTED_SECONDS of the contract. */
 const [SILENT_SECONDS, REPORTED_SECONDS] = [30 * DAY, 90 * DAY]
 /** Both count from when the households were first owed money. */
@@ -47,7 +54,7 @@ const [LATE_ORDER_SECONDS, LATE_PAYMENT_SECONDS] = [2 * DAY, 7 * DAY]
 const MAX_BATCH = 50
 
 const orderParameters = getAbiItem({ abi: fiatOrdersAbi, name: 'giveBack' }).inputs
-const events = eventsOf(fiatOrdersAbi, 'OrderOpened', 'OrderPaid', 'OrderReturned')
+const events = eventsOf(fiatOrdersAbi, 'OrderOpened', 'OrderPaid', 'OrderReturned', 'DebtChanged')
 const peopleText = (count: number) => (count === 1 ? '1 person' : `${count} people`)
 
 /**
@@ -79,22 +86,57 @@ export function createOrdersJob({ chainId, fiatOrders, folder, lists, tokens, of
       throw inputError('wrong-contract', `the accounts of ${file} are not those of chain.fiatOrders, ${fiatOrders}`)
   }
 
-  async function runningOrders(view: View, distribution: Hex, recipientId: Hex, asset: Hex): Promise<Running[]> {
+  /** Contracts of earlier releases refuse the question: they know no debts. */
+  async function readDebts(view: View, returned: readonly Omit<Debt, 'assets'>[]): Promise<Debt[]> {
+    if (returned.length === 0) return []
+    const calls = returned.map(({ orderId }) => ({ ...contract, functionName: 'unpaidOf', args: [orderId] }))
+    const answers = await view.simulate<bigint>(calls)
+    return returned.flatMap((one, n) => {
+      const answer = answers[n]
+      return answer?.ok && answer.result > 0n ? [{ ...one, assets: answer.result }] : []
+    })
+  }
+
+  async function repaySteps(view: View, debts: readonly Debt[], file: string): Promise<Step[]> {
+    if (debts.length === 0) return []
+    const calls = debts.map(({ order }) => ({ ...contract, functionName: 'repay', args: [order] }) as const)
+    const answers = await view.simulate(calls)
+    const data = calls
+      .filter((_, n) => answers[n]?.ok)
+      .slice(0, MAX_BATCH)
+      .map(call => encodeFunctionData(call))
+    const first = debts.find((_, n) => answers[n]?.ok)
+    if (!first) return []
+    return [
+      {
+        key: `repay:${first.orderId}:${first.assets}`,
+        call: { ...contract, functionName: 'multicall', args: [data] },
+        what: `collect what a provider owes for ${data.length} orders of ${file}`,
+        command: 'nexus fiat recover',
+        budget: 'covers', // a provider can pay in dust
+        weight: 1,
+      },
+    ]
+  }
+
+  async function readOrders(view: View, distribution: Hex, recipientId: Hex, asset: Hex) {
+    const returned: Omit<Debt, 'assets'>[] = []
     const found = await Promise.all(
-      view.values(OF_RECIPIENT, recipientId).map(async value => {
+      view.values(OF_RECIPIENT, recipientId).map(async (value): Promise<Running[]> => {
         const [orderId, data] = value.split(' ') as [Hex, Hex] // as the source wrote it
         const [order] = decodeAbiParameters(orderParameters, data)
         if (lower(order.asset) !== lower(asset)) return []
         listOfOrder.set(orderId, distribution)
         const call = { ...contract, functionName: 'progressOf', args: [orderId] }
         const [state, , isReported] = await view.read<readonly [number, boolean, boolean]>(call)
+        if (state === RETURNED) returned.push({ orderId, order })
         if (state !== OPEN && state !== SENT) return []
         const wait = isReported ? REPORTED_SECONDS : SILENT_SECONDS
         const returnableAt = state === OPEN ? order.sendBy : order.answerBy + wait
         return [{ orderId, order, isSent: state === SENT, returnableAt }]
       }),
     )
-    return found.flat()
+    return { running: found.flat(), returned }
   }
 
   /** Gives the money of abandoned orders back to the people, so that it can be ordered again. */
@@ -167,12 +209,12 @@ export function createOrdersJob({ chainId, fiatOrders, folder, lists, tokens, of
     const own = fiat.recipients.filter(({ recipientId }) => owners.get(ownerKey(recipientId, asset)) === distribution)
     const people = await Promise.all(
       own.map(async ({ account, recipientId }) => {
-        const [arrived, kept, running] = await Promise.all([
+        const [arrived, kept, orders] = await Promise.all([
           view.read<bigint>(balanceCall(asset, account)),
           view.read<bigint>({ ...contract, functionName: 'owedOf', args: [recipientId, asset] }),
-          runningOrders(view, distribution, recipientId, asset),
+          readOrders(view, distribution, recipientId, asset),
         ])
-        return { recipientId, assets: arrived + kept, running }
+        return { recipientId, assets: arrived + kept, ...orders }
       }),
     )
     // An order pays whole cents, and leaves less than one owed.
@@ -188,10 +230,19 @@ export function createOrdersJob({ chainId, fiatOrders, folder, lists, tokens, of
       const message = `${running.length} approved orders of ${path.basename(file)} are not confirmed as paid. Ask the provider ${first.order.provider}; nexus fiat show says how far each is`
       overdue.push({ code: 'payout-late', message, afterSeconds: isPastDeadline ? 0 : LATE_PAYMENT_SECONDS })
     } else if (due) overdue.push({ code: 'payout-late', message: due, afterSeconds: LATE_ORDER_SECONDS })
+    const debts = await readDebts(
+      view,
+      people.flatMap(person => person.returned),
+    )
+    if (debts[0]) {
+      const total = token.text(debts.reduce((sum, { assets }) => sum + assets, 0n))
+      const message = `providers owe ${total} for ${debts.length} orders of ${path.basename(file)} that were not paid after all. Ask ${debts[0].order.provider} to deposit it: nexus fiat deposit`
+      overdue.push({ code: 'provider-in-debt', message, afterSeconds: HOUR })
+    }
     const deadlines = running.flatMap(({ order, returnableAt }) => [order.answerBy, returnableAt])
-    const latest = now + (overdue.length > 0 ? REMINDER_SECONDS : 7 * DAY)
+    const latest = now + (debts.length > 0 ? HOUR : overdue.length > 0 ? REMINDER_SECONDS : 7 * DAY)
     return {
-      steps: await returnSteps(view, running, file),
+      steps: [...(await returnSteps(view, running, file)), ...(await repaySteps(view, debts, file))],
       overdue,
       lookAt: deadlines.reduce((next, at) => (at > now ? Math.min(next, at) : next), latest),
     }
