@@ -124,7 +124,7 @@ export function Buy({ cover, proposed, changed }: BuyProps) {
               })
             : say('buy.no-cancel')}
         </p>
-        <SellerBond seller={manager} />
+        <SellerBond coverId={coverId} />
         <BeyondBonds />
       </Sending>
     </section>

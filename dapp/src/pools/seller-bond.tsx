@@ -1,33 +1,20 @@
-import { grievanceLedgerAbi } from '@nexus/chain/abi/GrievanceLedger'
-import { respondentBondsAbi } from '@nexus/chain/abi/RespondentBonds'
-import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
-import type { Address } from 'viem'
-import type { Suite } from '../chain/open.ts'
+import { describeSellerBond } from '@nexus/governance/grievance/bond-for-buyers'
+import type { Hex } from 'viem'
 import { useLive } from '../ui/live.tsx'
 import * as formats from '../words/formats.ts'
 import { usePoolsWords } from './words.ts'
 
-/** A seller's bond for complaints that it loses; null where the chain takes none. */
-async function readBond({ client, manifest }: Suite, seller: Address): Promise<{ bond: bigint; asset: Asset } | null> {
-  const { grievance } = manifest
-  if (!grievance) return null
-  const [bond, asset] = await Promise.all([
-    client.readContract({
-      ...{ address: grievance.respondents, abi: respondentBondsAbi, functionName: 'bondOf', args: [seller] },
-    } as const),
-    client.readContract({ address: grievance.ledger, abi: grievanceLedgerAbi, functionName: 'asset' }),
-  ])
-  return { bond, asset: await assetAt({ client, manifest }, asset) }
-}
-
-/** Whoever buys a cover should know what a complaint about it can win. */
-export function SellerBond({ seller }: { seller: Address }) {
+/** Whoever buys a cover should know what a complaint about it can win, and until when. */
+export function SellerBond({ coverId }: { coverId: Hex }) {
   const { say, locale } = usePoolsWords()
-  const { data } = useLive(`bond of ${seller}`, suite => readBond(suite, seller))
+  const { data } = useLive(`bond for ${coverId}`, suite => describeSellerBond(suite, coverId))
   if (!data) return null
+  if (data.staysUntil === null) return <p>{say('buy.no-bond')}</p>
+  const day = formats.day(locale, data.staysUntil)
   return (
     <p>
-      {data.bond > 0n ? say('buy.bond', { bond: formats.amount(locale, data.bond, data.asset) }) : say('buy.no-bond')}
+      {say('buy.bond', { bond: formats.amount(locale, data.bondAssets, data.asset) })}{' '}
+      {say(data.status === 'committed' ? 'buy.bond-stays' : 'buy.bond-ends', { day })}
     </p>
   )
 }

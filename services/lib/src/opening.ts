@@ -3,7 +3,7 @@ import { type PoolDefinition, parsePool } from '@nexus/cover/onchain/pools/pool-
 import { coverIdOf } from '@nexus/cover/onchain/pools/read'
 import { simulateCall } from '@nexus/cover/onchain/send-calls'
 import { createFeedCatalogue } from '@nexus/cover/terms/complete-feed'
-import { planSellerBond } from '@nexus/governance/grievance/seller-bond'
+import { planPoolBond } from '@nexus/governance/grievance/seller-bond'
 import type { Client } from 'viem'
 import { getCatalogue } from './catalogue.ts'
 import { connectSender, type WriteParameters } from './write.ts'
@@ -15,7 +15,7 @@ export async function prepareOpening(client: Client, parameters: WriteParameters
   const catalogue = createFeedCatalogue(getCatalogue())
   const pool = await parsePool(network, parameters.pool, { catalogue, sender: account.address })
   const { poolId, isOpen, tooLate, calls: opening, offers } = await planOpening(network, pool)
-  const bond = isOpen ? [] : await planSellerBond(network, pool.terms.manager, pool.complaintBond)
+  const bond = isOpen ? [] : await planPoolBond(network, pool, account.address)
   const calls = [...bond, ...opening]
   if (calls[0] && !calls[0].afterOthers) await simulateCall(sender, calls[0])
   const coverIds = offers.map((_, offer) => coverIdOf(poolId, offer))

@@ -121,6 +121,8 @@ const commandsByFunction: Record<string, Record<string, string[]>> = {
   },
   RespondentBonds: {
     bondFor: ['bonds post'],
+    commit: ['bonds commit'],
+    committedUntil: ['bonds show'],
     giveNotice: ['bonds announce'],
     takeNoticeBack: ['bonds keep'],
     release: ['bonds release'],

@@ -66,7 +66,14 @@ describe('pools with fixed offers', () => {
 
     await world.act(alice, 'pool', 'deposit', poolId, '--amount', '5000 nxUSD')
     await world.clock.moveTo(seconds('2018-01-01') + 60)
-    await world.act(sponsor, 'pool', 'buy', poolId, '--offer', '0', '--amount', '2000 nxUSD')
+    const purchase = ['pool', 'buy', poolId, '--offer', '0', '--amount', '2000 nxUSD']
+    const preview = async () =>
+      (await world.nexus(sponsor, ...purchase, ...world.on, '--key-env', 'THE_KEY', '--dry-run')).stderr
+    // Another account opened the pool, so the bond needs only its notice of 167 days.
+    expect(await preview()).to.match(/seller's bond +300 nxUSD, but the seller can withdraw it from 2018-06-17/)
+    await world.act(governor, 'grievance', 'bonds', 'commit', '2021-01-01T00:00:00Z')
+    expect(await preview()).to.match(/seller's bond +300 nxUSD for complaints, committed until 2021-01-01/)
+    await world.act(sponsor, ...purchase)
     await world.clock.moveTo(seconds('2018-01-10') + 60)
     await world.act(alice, 'pool', 'withdraw', poolId)
 

@@ -27,6 +27,7 @@ import { expect } from 'chai'
 import { createClient, erc20Abi, type Hex, http, keccak256, parseAbi, toHex, zeroHash } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { openAssistant } from '../../support/assistant.ts'
+import { deployEarlier } from '../../support/earlier-code.ts'
 import { anchorReport } from '../cli/anchor-report.ts'
 import { type RecordsWorld, startRecords } from '../cli/records.ts'
 
@@ -216,6 +217,14 @@ describe('the SDK for pools and covers', () => {
     expect((await openPool(clientFor(keeper), { manifest, pool })).transactions, 'open and started').to.deep.equal([])
     expect(bought).to.include({ coverId: february, holder: buyer.address, premiumAssets: 55n * USD })
     expect(before - (await balance(buyer))).to.equal(55n * USD)
+    // Evidence counts until 1 January 2019, the cover closes within 180 days, and a complaint has 90 more.
+    const until = seconds('2019-09-28')
+    expect(bought.sellerBond).to.include({
+      status: 'committed',
+      bondAssets: 100n * USD,
+      staysUntil: until,
+      neededUntil: until,
+    })
     await buyCover(client, { manifest, coverId: march, sumInsuredAssets: 500n * USD, allowUnmeasured: true })
 
     const entries = [{ account: governor.address.toLowerCase() as Hex, weight: 1n, salt: zeroHash }]
@@ -233,6 +242,18 @@ describe('the SDK for pools and covers', () => {
     expect(covers.map(({ coverId, holding }) => [coverId, holding.sumInsuredAssets])).to.deep.equal([
       [anyReading, 100n * USD],
     ])
+  })
+
+  it('shows a bond as uncommitted on the contract of an earlier release, and commits nothing there', async () => {
+    const grievance = manifest.grievance ?? expect.fail()
+    const respondents = await deployEarlier(world.rpc, 'RespondentBonds', manifest.accessManager, grievance.ledger)
+    const earlier = { ...manifest, grievance: { ...grievance, respondents } }
+    const purchase = { manifest: earlier, coverId: february, sumInsuredAssets: USD }
+    const { sellerBond } = await prepareBuyCover(clientFor(buyer), purchase)
+    expect(sellerBond).to.include({ status: 'uncommitted', bondAssets: 100n * USD })
+    const another = { ...pool, startsAt: seconds('2018-01-05') }
+    const { calls } = await prepareOpenPool(clientFor(keeper), { manifest: earlier, pool: another })
+    expect(calls.map(({ functionName }) => functionName)).not.to.include('commit')
   })
 
   it('lets holders cancel even after the manager has ended the sale', async () => {

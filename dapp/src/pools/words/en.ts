@@ -43,6 +43,8 @@ export const en = {
   'buy.cancel': 'Until {day} you can cancel and get {part} of the price back.',
   'buy.no-cancel': 'You cannot cancel it.',
   'buy.bond': 'Who sells this cover has bonded {bond}. If you complain and win, you are paid from it first.',
+  'buy.bond-stays': 'The bond stays until {day}. Complain before then.',
+  'buy.bond-ends': 'But the seller can take the bond back from {day}. It may be gone when you need to complain.',
   'buy.no-bond': 'Who sells this cover has no bond. If you complain and win, only a shared fund can pay you.',
   'buy.for-others': 'Buy it for somebody else',
   'buy.account': 'Account that gets the payouts',

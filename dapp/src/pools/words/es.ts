@@ -46,6 +46,9 @@ export const es: PoolsMessages = {
   'buy.no-cancel': 'No se puede cancelar.',
   'buy.bond':
     'Quien vende este seguro ha depositado una fianza de {bond}. Si reclama y gana, se le paga primero con ella.',
+  'buy.bond-stays': 'La fianza se mantiene hasta el {day}. Reclame antes de esa fecha.',
+  'buy.bond-ends':
+    'Pero quien vende puede retirar la fianza a partir del {day}. Puede que ya no esté cuando usted necesite reclamar.',
   'buy.no-bond': 'Quien vende este seguro no tiene fianza. Si reclama y gana, solo un fondo común puede pagarle.',
   'buy.for-others': 'Comprarlo para otra persona',
   'buy.account': 'Cuenta que recibe los pagos',

@@ -49,6 +49,9 @@ export const fr: PoolsMessages = {
   'buy.no-cancel': 'Vous ne pouvez pas l’annuler.',
   'buy.bond':
     'Le vendeur de cette assurance a déposé une caution de {bond}. Si vous portez plainte et gagnez, elle vous paie en premier.',
+  'buy.bond-stays': 'La caution reste en place jusqu’au {day}. Portez plainte avant cette date.',
+  'buy.bond-ends':
+    'Mais le vendeur peut reprendre sa caution à partir du {day}. Elle aura peut-être disparu quand vous voudrez porter plainte.',
   'buy.no-bond':
     'Le vendeur de cette assurance n’a pas de caution. Si vous portez plainte et gagnez, seul un fonds commun peut vous payer.',
   'buy.for-others': 'L’acheter pour quelqu’un d’autre',

@@ -45,6 +45,9 @@ export const sw: PoolsMessages = {
   'buy.cancel': 'Hadi {day} unaweza kufuta na kurudishiwa {part} ya bei.',
   'buy.no-cancel': 'Huwezi kuifuta.',
   'buy.bond': 'Anayeuza bima hii ameweka dhamana ya {bond}. Ukilalamika na ukashinda, unalipwa kwanza kutoka hapo.',
+  'buy.bond-stays': 'Dhamana inabaki hadi {day}. Lalamika kabla ya siku hiyo.',
+  'buy.bond-ends':
+    'Lakini muuzaji anaweza kuchukua dhamana yake kuanzia {day}. Huenda isiwepo utakapohitaji kulalamika.',
   'buy.no-bond': 'Anayeuza bima hii hana dhamana. Ukilalamika na ukashinda, ni mfuko wa pamoja tu unaoweza kukulipa.',
   'buy.for-others': 'Mnunulie mtu mwingine',
   'buy.account': 'Akaunti inayopokea malipo',

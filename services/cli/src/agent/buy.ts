@@ -5,6 +5,7 @@ import { manager } from '@nexus/governance/agents/enforcers'
 import { addEpisode, type Episode, nextHash } from '@nexus/governance/agents/episodes'
 import { citing, delegationFor, type SignedMandate } from '@nexus/governance/agents/mandate'
 import { buyCall } from '@nexus/governance/agents/rights'
+import { describeSellerBond, sellerBondText } from '@nexus/governance/grievance/bond-for-buyers'
 import { sha256Hex } from '@nexus/kit/canonical'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
@@ -83,10 +84,11 @@ export async function planPurchase(
       ]),
     }
   }
+  const bond = await describeSellerBond(deps.network, cover)
   return {
     calls: planned ? [planned] : [],
     effects: { ...request, episode: hash },
-    text: rows(title, [['cover', words]]),
+    text: rows(title, [['cover', words], ...(bond ? [["seller's bond", sellerBondText(bond)] as const] : [])]),
     before: async () => {
       if ((await addEpisode(log, asked)) !== hash)
         throw inputError('another-episode', 'this agent did something else at the same time: try again')

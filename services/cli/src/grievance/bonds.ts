@@ -1,8 +1,9 @@
 /** Commands for the bonds from which respondents pay compensation. */
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import { readGrievanceToken, viewBond } from '@nexus/governance/grievance/accounts'
-import { describeBond } from '@nexus/governance/grievance/bonds'
-import { formatUtcSeconds } from '@nexus/kit/time'
+import { canCommit, describeBond } from '@nexus/governance/grievance/bonds'
+import { inputError } from '@nexus/kit/errors'
+import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import type { Address } from 'viem'
 import { optional, required } from '../shared/fields.ts'
 import { type Network, reading } from '../shared/network.ts'
@@ -21,7 +22,8 @@ const show = query({
   async read({ respondent }, network) {
     const [bond, { token }] = await Promise.all([describeBond(network, respondent), readGrievanceToken(network)])
     const releasableAt = bond.releasableAt === null ? null : formatUtcSeconds(bond.releasableAt)
-    return { bond: { respondent, ...bond, releasableAt }, token }
+    const committedUntil = bond.committedUntil === null ? undefined : formatUtcSeconds(bond.committedUntil)
+    return { bond: { respondent, ...bond, releasableAt, committedUntil }, token }
   },
   json: ({ bond }) => bond,
   text({ bond, token }) {
@@ -30,6 +32,7 @@ const show = query({
       ['bond', amountText(bond.bondAssets, token)],
       ...(claimedAssets === null ? [] : [['open claims', amountText(claimedAssets, token)] as const]),
       ['for new cases', amountText(bond.forNewCasesAssets, token)],
+      ...(bond.committedUntil ? [['committed', `until ${bond.committedUntil}`] as const] : []),
       [
         'notice',
         releasableAt ? `${amountText(noticedAssets, token)} can be released from ${releasableAt}` : 'none given',
@@ -66,6 +69,30 @@ const post = transaction({
       rows: [
         ['respondent', respondent],
         ['bond', `${amountText(bondAssets, token)} → ${amountText(bondAssets + assets, token)}`],
+      ],
+    }
+  },
+})
+
+const commit = transaction({
+  description:
+    'Commit your bond until a date, so that buyers can rely on it. Until then you cannot withdraw it or pay settlements from it.',
+  example: '2029-01-01T00:00:00Z',
+  args: { until: required('time', 'End of the commitment (UTC), at most ten years ahead', parseUtcSeconds) },
+  async plan({ until }, { network, account: { address: respondent } }) {
+    if (!(await canCommit(network)))
+      throw inputError(
+        'no-commitments',
+        'the contracts of this network are of an earlier release: a bond cannot be committed',
+      )
+    const { bondAssets, token } = await readBond(network, respondent)
+    return {
+      title: 'Commit your bond; this cannot be undone',
+      calls: [{ contract: 'RespondentBonds', function: 'commit', args: [until] }],
+      effects: { respondent, bondAssets: `${bondAssets}`, until: formatUtcSeconds(until) },
+      rows: [
+        ['bond', amountText(bondAssets, token)],
+        ['until', formatUtcSeconds(until)],
       ],
     }
   },
@@ -112,6 +139,7 @@ const release = transaction({
 export const bonds = {
   show,
   post,
+  commit,
   announce: notice(
     'giveNotice',
     'Give notice to take your bond back',

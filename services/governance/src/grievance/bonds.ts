@@ -1,9 +1,14 @@
 /** How much of a respondent's bond is free, and what the respondent must pay beside it. */
+import { hasFunction } from '@nexus/cover/onchain/has-function'
+import type { Readable } from '@nexus/cover/onchain/reading'
 import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { type Address, erc20Abi } from 'viem'
 import { grievanceAssets, viewBond, viewReserved } from './accounts.ts'
 import type { CaseStanding } from './case.ts'
+import { grievanceContracts } from './contracts.ts'
+
+type BondReader = SmallChainReader & Readable
 
 export interface BondDescription {
   bondAssets: bigint
@@ -14,14 +19,31 @@ export interface BondDescription {
   noticedAssets: bigint
   /** Unix seconds; null without a notice. */
   releasableAt: number | null
+  /** Until then the bond cannot be released, and pays no settlement. Unix seconds; null if it is not committed now. */
+  committedUntil: number | null
   /** Cases owe this to the respondent. */
   owedAssets: bigint
 }
 
-export async function describeBond(chain: SmallChainReader, respondent: Address): Promise<BondDescription> {
-  const [{ bondAssets, releasableAt, owedAssets }, answer] = await Promise.all([
+/** Contracts of earlier releases know no commitments. */
+export const canCommit = (chain: BondReader): Promise<boolean> =>
+  hasFunction(chain, grievanceContracts(chain).respondents.address, 'commit(uint40)')
+
+async function readCommitment(chain: BondReader, respondent: Address): Promise<number | null> {
+  if (!(await canCommit(chain))) return null
+  const { respondents } = grievanceContracts(chain)
+  const [until, { timestamp }] = await Promise.all([
+    chain.client.readContract({ ...respondents, functionName: 'committedUntil', args: [respondent] }),
+    chain.client.getBlock(),
+  ])
+  return until > timestamp ? until : null
+}
+
+export async function describeBond(chain: BondReader, respondent: Address): Promise<BondDescription> {
+  const [{ bondAssets, releasableAt, owedAssets }, answer, committedUntil] = await Promise.all([
     viewBond(chain, respondent),
     unlessRefused(() => viewReserved(chain, respondent)),
+    readCommitment(chain, respondent),
   ])
   const reserved = 'value' in answer ? answer.value : null
   const noticedAssets = reserved?.noticedAssets ?? (releasableAt ? bondAssets : 0n)
@@ -31,26 +53,27 @@ export async function describeBond(chain: SmallChainReader, respondent: Address)
     forNewCasesAssets: reserved?.setAsideAt ? bondAssets - noticedAssets : bondAssets,
     noticedAssets,
     releasableAt: releasableAt || null,
+    committedUntil,
     owedAssets,
   }
 }
 
 /**
- * Computes the part of a settlement that the bond does not cover, after the claims of other open cases.
+ * Computes the part of a settlement that the bond does not cover, after the claims of other open cases. A committed bond covers none.
  * @returns that amount, and whether the respondent has allowed the ledger to take it
  */
 export async function readShortfall(
-  chain: SmallChainReader,
+  chain: BondReader,
   standing: Pick<CaseStanding, 'respondent' | 'claimedAssets'>,
   settledAssets: bigint,
 ): Promise<{ shortfallAssets: bigint; isApproved: boolean }> {
   const { respondent } = standing
-  const [{ bondAssets, claimedAssets }, { asset, spender }] = await Promise.all([
+  const [{ bondAssets, claimedAssets, committedUntil }, { asset, spender }] = await Promise.all([
     describeBond(chain, respondent),
     grievanceAssets(chain),
   ])
   const others = claimedAssets === null ? 0n : claimedAssets - standing.claimedAssets
-  const free = bondAssets > others ? bondAssets - others : 0n
+  const free = committedUntil === null && bondAssets > others ? bondAssets - others : 0n
   const shortfallAssets = settledAssets > free ? settledAssets - free : 0n
   const allowance = await chain.client.readContract({
     address: asset,

@@ -1,11 +1,45 @@
 import { respondentBondsAbi } from '@nexus/chain/abi/RespondentBonds'
 import { amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
+import type { ParsedPool } from '@nexus/cover/onchain/pools/pool-file'
 import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
+import { formatUtcSeconds } from '@nexus/kit/time'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
-import { type Address, erc20Abi } from 'viem'
-import { grievanceAssets, viewBond } from './accounts.ts'
+import { type Address, erc20Abi, isAddressEqual } from 'viem'
+import { grievanceAssets, readGrievanceToken, viewBond } from './accounts.ts'
+import { bondNeededUntil } from './bond-for-buyers.ts'
+import { canCommit, describeBond } from './bonds.ts'
+
+/** As in RespondentBonds.sol. */
+const MAX_COMMIT_SECONDS = 3_650 * 86_400
+
+/**
+ * Plans the calls that raise the bond of a pool's seller, and commit it until the buyers of every offer have had their time to complain.
+ * Only the seller can commit, and only on contracts that know commitments. Buyers are told if it has not.
+ * @throws NexusError `no-complaint-bond`
+ */
+export async function planPoolBond(
+  network: Readable & SmallChainReader,
+  { terms, offers, complaintBond }: ParsedPool,
+  sender: Address,
+): Promise<PlannedCall[]> {
+  const { grievance } = network.manifest
+  const raise = await planSellerBond(network, terms.manager, complaintBond)
+  if (!grievance || !isAddressEqual(sender, terms.manager) || !(await canCommit(network))) return raise
+  const [bond, { timestamp }] = await reading(() =>
+    Promise.all([describeBond(network, sender), network.client.getBlock()]),
+  )
+  // A pool that says "0" promises no bond, so it does not lock one that the seller has for other reasons.
+  const { token } = await readGrievanceToken(network)
+  if (complaintBond !== undefined && parseAmount(complaintBond, token) === 0n) return raise
+  const deadline = Math.max(...offers.map(({ document, product }) => document.terms.to + product.reportSeconds))
+  const until = Math.min(bondNeededUntil(deadline), Number(timestamp) + MAX_COMMIT_SECONDS)
+  if (until <= (bond.committedUntil ?? timestamp)) return raise
+  const label = `commit your bond until ${formatUtcSeconds(until)}`
+  const commit = { label, address: grievance.respondents, abi: respondentBondsAbi, functionName: 'commit' }
+  return [...raise, { ...commit, args: [until] }]
+}
 
 /**
  * Plans the calls that raise a seller's bond. Upheld complaints are paid from it first, never from a pool. The sender pays what is missing.

@@ -58,7 +58,8 @@ export type OpenPoolErrorCode =
 
 /**
  * Opens a pool, whose offers nobody can change afterwards. It first publishes the feeds, formulas and products that the chain lacks, and
- * raises the manager's bond for complaints. Anyone can do this. It is safe to repeat: a pool that is open sends nothing.
+ * raises the manager's bond for complaints. Anyone can do this; the manager also commits its bond until buyers have had their time to
+ * complain. It is safe to repeat: a pool that is open sends nothing.
  * It refuses an offer that could never be sold (`too-late`), or that operators will not measure (`not-measured`).
  * @throws NexusError with an `OpenPoolErrorCode`
  * @example
