@@ -32,7 +32,7 @@ export async function openList({ client, send }: LocalRpc, manifest: Manifest, c
         args: [0n, claim.entries, claim.proof.map(BigInt)],
       })
       const mistake = { address: terms.asset, abi: erc20Abi, functionName: 'transfer', args: [address, 7n] } as const
-      await send(people[0], mistake)
+      await send(people[0] ?? sponsor, mistake)
       await moveTo(claimsEndAt)
       await send(sponsor, { ...distribution, functionName: 'sendRest', args: [terms.asset] })
     },

@@ -71,7 +71,7 @@ function SharePage({ code }: { code: string }) {
   }
   const { data, again, pending } = useLive(`claim ${code}`, read)
   if (!data) return pending
-  const { claim, account, asset, dueAssets, paidAssets, isOver } = data
+  const { claim, account, asset, dueAssets, paidAssets, isOver, claimsEndAt } = data
   const [title, lead] =
     dueAssets > 0n
       ? [formats.amount(locale, dueAssets, asset), say('claim.waits')]
@@ -84,7 +84,7 @@ function SharePage({ code }: { code: string }) {
       <Facts
         rows={[
           [say('claim.to'), <code key="account">{account}</code>],
-          !isOver && [say('claim.until'), formats.day(locale, claim.terms.claimsEndAt)],
+          !isOver && [say('claim.until'), formats.day(locale, claimsEndAt)],
         ]}
       />
       {(dueAssets > 0n || sentBefore(suite, payName([claim])) !== null) && (

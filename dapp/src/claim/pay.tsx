@@ -1,5 +1,6 @@
 import { assetAt } from '@nexus/cover/onchain/asset'
 import { claimCall, preparation } from '@nexus/cover/onchain/distribution/calls'
+import { readClaimWindow } from '@nexus/cover/onchain/distribution/claim-window'
 import { findDistribution, moneyOf } from '@nexus/cover/onchain/distribution/read'
 import type { Claim } from '@nexus/cover/terms/distribution/list'
 import type { ReactNode } from 'react'
@@ -36,10 +37,9 @@ export function Pay({ claims, ...rest }: PayProps) {
 
   /** The calls before a claim, unless somebody made them already, and the claims that pay somebody. */
   async function plan(account: Address): Promise<Call[]> {
-    const { timestamp } = await suite.client.getBlock()
-    if (timestamp >= terms.claimsEndAt) throw new Impossible(say('claim.over'))
     const at = await findDistribution(suite, terms)
     const money = await moneyOf(suite, terms, at)
+    if ((await readClaimWindow(suite, terms, at, money)).isOver) throw new Impossible(say('claim.over'))
     if (money.waiting === 0n && money.collected === 0n) throw new Impossible(say('claim.not-yet'))
     const before = preparation(suite, terms, at, money)
     const calls = claims.map(claim => claimCall(at.distribution, claim))

@@ -1,6 +1,7 @@
 import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { batchesOf } from '@nexus/cover/onchain/distribution/calls'
+import { readClaimWindow } from '@nexus/cover/onchain/distribution/claim-window'
 import { type DistributionAt, findDistribution, type Money, moneyOf } from '@nexus/cover/onchain/distribution/read'
 import { type Claim, claimOf, type DistributionList, readClaim, readList } from '@nexus/cover/terms/distribution/list'
 import { inputError } from '@nexus/kit/errors'
@@ -51,6 +52,8 @@ export interface Share {
   dueAssets: bigint
   paidAssets: bigint
   isOver: boolean
+  /** Unix seconds. */
+  claimsEndAt: number
 }
 
 /** Its first 8 bytes are the weight of the whole list. */
@@ -58,11 +61,7 @@ const totalWeightOf = (root: string): bigint => BigInt(root.slice(0, 18))
 
 export async function readShare(suite: Suite, { terms, first, entries: [entry] }: Claim): Promise<Share> {
   if (!entry) throw inputError('bad-list', 'a claim without a household')
-  const [at, asset, { timestamp }] = await Promise.all([
-    findDistribution(suite, terms),
-    assetAt(suite, terms.asset),
-    suite.client.getBlock(),
-  ])
+  const [at, asset] = await Promise.all([findDistribution(suite, terms), assetAt(suite, terms.asset)])
   const money = await moneyOf(suite, terms, at)
   const partOf = (assets: bigint) => (assets * entry.weight) / totalWeightOf(terms.root)
   const due = at.isOpen
@@ -71,12 +70,16 @@ export async function readShare(suite: Suite, { terms, first, entries: [entry] }
         args: [BigInt(first), entry.weight],
       } as const)
     : 0n
-  const isOver = timestamp >= terms.claimsEndAt
-  const all = partOf(money.collected + money.waiting)
-  const paidAssets = partOf(money.collected) - due
+  const { isOver, openAssets, endsAt } = await readClaimWindow(suite, terms, at, money)
+  const paidAssets = partOf(openAssets) - due
   return {
-    ...{ at, money, asset, account: entry.account, isOver },
-    dueAssets: isOver ? 0n : all - paidAssets,
-    paidAssets: isOver ? 0n : paidAssets,
+    at,
+    money,
+    asset,
+    account: entry.account,
+    isOver,
+    claimsEndAt: endsAt,
+    dueAssets: isOver ? 0n : partOf(openAssets + money.waiting) - paidAssets,
+    paidAssets,
   }
 }

@@ -1,7 +1,8 @@
 import { planPurchase } from '@nexus/cover/onchain/pools/buy'
 import { type CoverReference, resolveCoverId } from '@nexus/cover/onchain/pools/ids'
 import type { Sender } from '@nexus/cover/onchain/send-calls'
-import { readList } from '@nexus/cover/terms/distribution/list'
+import { type DistributionTerms, readList } from '@nexus/cover/terms/distribution/list'
+import { describeSellerBond } from '@nexus/governance/grievance/bond-for-buyers'
 import { inputError } from '@nexus/kit/errors'
 import type { Address, Client } from 'viem'
 import { parseRecipient } from './account.ts'
@@ -19,20 +20,24 @@ export type PurchaseParameters = WriteParameters &
     beyondBonds?: boolean | undefined
   }
 
-/** `prepareBuyCover` without the measurement, which waits for the operators' stores. */
-export const preparePurchase = async (client: Client, parameters: PurchaseParameters) =>
-  planCoverPurchase(await connectSender(client, parameters), parameters)
+/**
+ * `prepareBuyCover` without the measurement, which waits for the operators' stores.
+ * @param list in place of `households`, if the caller has read and checked the list itself
+ */
+export const preparePurchase = async (client: Client, parameters: PurchaseParameters, list?: DistributionTerms) =>
+  planCoverPurchase(await connectSender(client, parameters), parameters, list)
 
-export async function planCoverPurchase(sender: Sender, parameters: PurchaseParameters) {
+export async function planCoverPurchase(sender: Sender, parameters: PurchaseParameters, list?: DistributionTerms) {
   const { sumInsuredAssets, holder, households, beyondBonds = false } = parameters
-  if (holder !== undefined && households !== undefined)
+  if (holder !== undefined && (households !== undefined || list))
     throw inputError('usage', 'a cover is bought for a `holder` or for `households`: give one of them')
   const coverId = await resolveCoverId(sender.network, parameters)
-  const insured =
-    households === undefined ? parseRecipient(holder ?? sender.account.address, 'holder') : readList(households).terms
+  const terms = households === undefined ? list : readList(households).terms
+  const insured = terms ?? parseRecipient(holder ?? sender.account.address, 'holder')
   return {
     coverId,
     sumInsuredAssets,
     ...(await planPurchase(sender, { coverId, sumInsuredAssets, insured, beyondBonds })),
+    sellerBond: await describeSellerBond(sender.network, coverId),
   }
 }

@@ -1,9 +1,11 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { writeManifest } from '@nexus/chain/manifest'
 import { accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import { id } from 'ethers'
 import { type Abi, erc20Abi } from 'viem'
+import { deployEarlier } from '../../support/earlier-code.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 
 const { deployer, keeper: stranger } = accounts
@@ -95,10 +97,32 @@ describe('nexus distribution', () => {
     )
     expect(await world.refused(stranger, 'distribution', 'rest', '--list', list)).to.equal('Distributions_NotEnded')
     await world.clock.moveBy(401 * DAY)
-    const { effects } = (await world.act(stranger, 'distribution', 'rest', '--list', list)).json()
-    const paid = (await balances()).reduce((sum, assets) => sum + assets, 0n)
-    expect(effects.assets).to.equal(`${1_050n * UNIT - paid}`)
-    expect((await world.look('commons', 'show')).json().assets[0].held).to.equal(effects.assets)
+    const rest = async () => (await world.act(stranger, 'distribution', 'rest', '--list', list)).json().effects.assets
+    const paid = async () => (await balances()).reduce((sum, assets) => sum + assets, 0n)
+    const before = await paid()
+    const left = await rest()
+    expect(left).to.equal(`${1_000n * UNIT - before}`)
+    expect((await world.look('commons', 'show')).json().assets[0].held).to.equal(left)
+
+    // Nobody had collected the 50, so their time has not begun.
+    expect(await world.read('distribution', 'show', '--list', list)).to.match(/late payments +can be claimed until 20/)
+    await world.act(stranger, 'distribution', 'claim', '--list', list)
+    const late = (await paid()) - before
+    expect(Number(50n * UNIT - late)).to.be.within(0, (await balances()).length)
+    await world.clock.moveBy(180 * DAY)
+    expect(await rest()).to.equal(`${50n * UNIT - late}`)
     expect(await world.refused(stranger, 'distribution', 'claim', '--list', list)).to.equal('Distributions_Ended')
+  })
+
+  it('ends all claims at once with the factory of an earlier release', async () => {
+    const distributions = await deployEarlier(world.rpc, 'DistributionFactory', world.manifest.commons ?? '0x')
+    writeManifest(world.manifestFile, { ...world.manifest, distributions })
+    const shown = async () => (await world.look('distribution', 'show', '--list', list)).json()
+    holder = (await shown()).holder
+    await pay(7n * UNIT)
+    expect(await shown()).not.to.have.property('lateClaimsEndAt')
+    const { effects } = (await world.act(stranger, 'distribution', 'rest', '--list', list)).json()
+    expect(effects.assets).to.equal(`${7n * UNIT}`)
+    expect(await shown()).to.include({ waiting: '0', unclaimed: '0' })
   })
 })

@@ -23,6 +23,7 @@ import {
   termsOf,
   UNIT,
 } from '../../contracts/cover/world.ts'
+import { earlierCode } from '../../support/earlier-code.ts'
 import { receives, useKeeper } from './running.ts'
 
 const { time } = networkHelpers
@@ -269,8 +270,58 @@ describe('a keeper after the settlement', () => {
       const { command } = await keeper.shows('the dust', ({ skipped }) => skipped[0])
       expect(command).to.equal(`nexus distribution claim --list ${keeper.file('lists', 'village.json')}`)
       expect(await s.token.balanceOf(list.holder)).to.equal(UNIT)
+      await s.token.connect(buyer).transfer(list.address, 2n * UNIT) // by mistake
       await goTo(list.terms.claimsEndAt)
-      await receives(s.token, await s.commons.getAddress(), UNIT)
+      await receives(s.token, await s.commons.getAddress(), 2n * UNIT)
+    })
+
+    it('pays households compensation that comes after claims have ended, and sends the commons only what expires', async () => {
+      const { buyer } = await people()
+      const list = await listOf(3)
+      list.save()
+      await s.buy(list.holder, 600n * UNIT)
+      await keeper.start(s.chain)
+      await rain(100n)
+      await receives(s.token, accountOf(3), 30n * UNIT)
+      await goTo(list.terms.claimsEndAt + 64 * DAY)
+      await s.token.setBlacklisted(accountOf(1), true, REVERTS)
+      await s.w.pools.connect(buyer).compensate(s.cover, 540n * UNIT)
+      await receives(s.token, accountOf(3), 300n * UNIT)
+      await keeper.settled()
+      expect(await s.token.balanceOf(s.commons)).to.equal(0n)
+      await goTo(list.terms.claimsEndAt + 180 * DAY)
+      await receives(s.token, await s.commons.getAddress(), 90n * UNIT)
+    })
+
+    it('claims from the factory of an earlier release, where all goes to the commons after the end', async () => {
+      const { buyer } = await people()
+      const data = earlierCode('DistributionFactory', (await s.commons.getAddress()) as Hex)
+      const distributions = (await (await buyer.sendTransaction({ data })).wait())?.contractAddress ?? ''
+      const list = await listOf(3)
+      list.save()
+      const holder = await (await ethers.getContractAt('DistributionFactory', distributions)).holderOf(list.terms)
+      await goTo(list.terms.claimsEndAt - DAY)
+      await s.token.mint(holder, 6n * UNIT)
+      await keeper.start({ ...s.chain, distributions })
+      await receives(s.token, accountOf(3), 3n * UNIT)
+      await goTo(list.terms.claimsEndAt)
+      await s.token.mint(holder, 6n * UNIT)
+      await receives(s.token, await s.commons.getAddress(), 6n * UNIT)
+    })
+
+    it('raises an alarm for late money of a list without a file, and leaves it to the households', async () => {
+      const list = await listOf(3)
+      await s.factory.open(list.terms)
+      await goTo(list.terms.claimsEndAt)
+      await keeper.start(s.chain)
+      await keeper.settled()
+      await s.token.mint(list.holder, 6n * UNIT)
+      await time.increase(DAY + HOUR)
+      await keeper.settled()
+      await time.increase(HOUR)
+      await keeper.alarm('list-missing')
+      list.save()
+      await receives(s.token, accountOf(3), 3n * UNIT)
     })
 
     it('pays one list although another cannot be read, and raises an alarm for that one', async () => {

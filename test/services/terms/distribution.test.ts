@@ -1,5 +1,9 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
 import { readHouseholds } from '@nexus/cover/terms/distribution/households'
 import { claimLines, distributionList, listText, readClaim, readList } from '@nexus/cover/terms/distribution/list'
+import { readListFile } from '@nexus/cover/terms/distribution/list-file'
 import { proofOf, rootOf, sumTree } from '@nexus/cover/terms/distribution/sum-tree'
 import { expect } from 'chai'
 import { id } from 'ethers'
@@ -48,6 +52,34 @@ describe('A list of households', () => {
     expect(third).to.deep.equal({
       ...{ terms: list.terms, first: 2, entries: [list.entries[2]], proof: proofOf(list.tree, 2) },
     })
+  })
+
+  it('is read from its file line by line, and left to the JSON parser if it is cut off or has another layout', () => {
+    const folder = mkdtempSync(path.join(tmpdir(), 'nexus-list-'))
+    const fromFile = (text: string) => {
+      writeFileSync(path.join(folder, 'list.json'), text)
+      const found = readListFile(path.join(folder, 'list.json'))
+      return found && { ...found, entries: [...found.entries] }
+    }
+    try {
+      const fiat = { initiator: a, approver: b, recipients: [{ account: c, recipientId: id('c') as `0x${string}` }] }
+      const list = { ...distributionList(getAddress(a), 1_900_000_000, entriesOf(600)), fiat } // more than one chunk
+      const text = listText(list)
+      expect(readList(JSON.parse(text))).to.deep.equal(list)
+      for (const same of [text, text.replaceAll('\n', '\r\n')]) expect(fromFile(same)).to.deep.equal(list)
+      expect(() => fromFile(text.replace('"weight":"2"', '"weight":"3"'))).to.throw('the list was changed')
+      for (const other of ['', text.slice(0, -3), `${text}x`, text.replace('},\n', '}\n'), text.replaceAll('\n', '')])
+        expect(fromFile(other)).to.equal(undefined)
+    } finally {
+      rmSync(folder, { recursive: true })
+    }
+  })
+
+  it('finds a repeated account among many, and scales all weights to the last row', () => {
+    const rows = Array.from({ length: 500 }, (_, n) => `${accountOf(n)};${n + 1}`)
+    expect(refusal(['account;weight', ...rows, rows[123]].join('\n'))).to.match(/^line 502: .* is also on line 125/)
+    const weights = read(['account;weight', ...rows, `${accountOf(500)};0,25`].join('\n')).map(({ weight }) => weight)
+    expect([weights[0], weights[499], weights[500]]).to.deep.equal([100n, 50_000n, 25n])
   })
 
   const plain = [

@@ -1,7 +1,14 @@
-import { type DistributionList, readList } from '@nexus/cover/terms/distribution/list'
-import { parseJson, readBytes } from '../shared/files.ts'
+import { type DistributionList, type ListView, readList } from '@nexus/cover/terms/distribution/list'
+import { MAX_LIST_BYTES, readListFile } from '@nexus/cover/terms/distribution/list-file'
+import { parseJson, readBytes, sizeOf } from '../shared/files.ts'
 
-export const MAX_LIST_BYTES = 256 * 1024 * 1024
+export { MAX_LIST_BYTES }
 
 export const listIn = async (file: string): Promise<DistributionList> =>
   readList(parseJson(file, (await readBytes(file, MAX_LIST_BYTES)).toString('utf8')))
+
+/** Reads a list in little memory, unless another program has rewritten its file. */
+export async function openList(file: string): Promise<ListView> {
+  await sizeOf(file) // says why a file cannot be read
+  return readListFile(file) ?? listIn(file)
+}

@@ -4,21 +4,24 @@ import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { amountText, assetAt } from '@nexus/cover/onchain/asset'
 import { batchesOf } from '@nexus/cover/onchain/distribution/calls'
+import { readClaimWindow } from '@nexus/cover/onchain/distribution/claim-window'
 import { planHouseholdPayouts, planRest } from '@nexus/cover/onchain/distribution/claims'
 import { type DistributionAt, factoryOf, findDistribution, moneyOf } from '@nexus/cover/onchain/distribution/read'
-import { readFiatRecipients } from '@nexus/cover/terms/distribution/fiat-table'
-import { type ColumnChoice, readHouseholds } from '@nexus/cover/terms/distribution/households'
+import { parseFiatRecipients } from '@nexus/cover/terms/distribution/fiat-table'
+import { type ColumnChoice, openHouseholds } from '@nexus/cover/terms/distribution/households'
 import {
   type Claim,
   claimLines,
   claimOf,
+  createList,
   type DistributionTerms,
-  distributionList,
-  listText,
+  listLines,
   readClaim,
 } from '@nexus/cover/terms/distribution/list'
+import { packedEntries } from '@nexus/cover/terms/distribution/packed-entries'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
+import { tableText } from '@nexus/kit/tables/table-text'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import type { Command } from 'commander'
 import { type Address, type Hex, isAddress } from 'viem'
@@ -30,10 +33,14 @@ import { networkOptions } from '../shared/network-options.ts'
 import { emit, rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress } from '../shared/suite.ts'
+import { sentText } from '../shared/transact.ts'
 import { transaction } from '../shared/transaction.ts'
-import { listIn } from './claims.ts'
+import { type Deps, type PlannedCall, type SentCall, send } from '../shared/write.ts'
+import { openList } from './claims.ts'
 
 const MAX_TABLE_BYTES = 128 * 1024 * 1024
+/** Up to 100,000 households, a claim reports every transfer. */
+const MAX_REPORTED_CALLS = 2_002
 const NO_SALT: Hex = `0x${'00'.repeat(32)}`
 
 const list = action({
@@ -42,7 +49,10 @@ const list = action({
   example: '--input households.csv --claims-end 2028-01-01T00:00:00Z --out list.json',
   options: {
     input: required('file', 'table of households (CSV or Excel)'),
-    claimsEnd: required('time', 'last time to claim (UTC); the rest then goes to the commons'),
+    claimsEnd: required(
+      'time',
+      'last time to claim (UTC), except for late payments; the rest then goes to the commons',
+    ),
     asset: optional('asset', 'symbol or address of the token (default: the only one of the deployment)'),
     out: required('file', 'file to write the list to; keep it, because claims need it'),
     proofs: optional('file', "file to write each household's own claim to, one a line"),
@@ -58,30 +68,27 @@ const list = action({
     const claimsEndAt = parseUtcSeconds(options.claimsEnd)
     const asset = assetAddress(options)
     for (const file of [out, proofs]) if (file) await requireAbsent(file)
-    const { households, fiat } = await householdsIn(input, {
+    const choice = {
       ...(accountColumn === undefined ? {} : { account: accountColumn }),
       ...(weightColumn === undefined ? {} : { weight: weightColumn }),
       equal: options.equal === true,
-    })
+    }
     const saltOf = (): Hex => (options.public ? NO_SALT : `0x${randomBytes(32).toString('hex')}`)
-    const made = distributionList(
-      asset,
-      claimsEndAt,
-      households.map(household => ({ ...household, salt: saltOf() })),
-    )
+    const { entries, totalWeight, fiat } = await readEntries(input, choice, saltOf)
+    const made = createList(asset, claimsEndAt, entries)
     const at = options.rpc ? await locate(await openNetwork(options), made.terms) : null
-    await writeLines(out, [listText({ ...made, fiat })])
+    await writeLines(out, listLines({ ...made, fiat }))
     if (proofs) await writeLines(proofs, claimLines(made))
     const summary = {
-      households: households.length,
-      weight: households.reduce((sum, { weight }) => sum + weight, 0n),
+      households: entries.length,
+      weight: totalWeight,
       ...made.terms,
       claimsEndAt: formatUtcSeconds(claimsEndAt),
       holder: at?.holder ?? null,
       distribution: at?.distribution ?? null,
     }
     emit(options.json === true, summary, () =>
-      rows(`${out} lists ${households.length} households`, [
+      rows(`${out} lists ${entries.length} households`, [
         ['weights', `${summary.weight} together`],
         ['root', made.terms.root],
         ['claims end', summary.claimsEndAt],
@@ -104,10 +111,13 @@ async function locate(network: Network, terms: DistributionTerms): Promise<Distr
   return findDistribution(network, terms)
 }
 
-async function householdsIn(file: string, choice: ColumnChoice) {
-  const bytes = await readBytes(file, MAX_TABLE_BYTES)
+async function readEntries(file: string, choice: ColumnChoice, saltOf: () => Hex) {
   try {
-    return { households: readHouseholds(bytes, choice), fiat: readFiatRecipients(bytes) }
+    const text = tableText(await readBytes(file, MAX_TABLE_BYTES))
+    const households = openHouseholds(text, choice)
+    const entries = packedEntries(households.count)
+    households.visitAll(({ account, weight }) => entries.push({ account, weight, salt: saltOf() }))
+    return { entries, totalWeight: households.totalWeight, fiat: parseFiatRecipients(text) }
   } catch (error) {
     throw refusalAsInputError(error, { file })
   }
@@ -135,10 +145,17 @@ const show = query({
   example: '--list list.json',
   options: { list: required('file', 'file written by `nexus distribution list`') },
   async read(input, network) {
-    const { terms, entries } = await listIn(input.list)
+    const { terms, entries } = await openList(input.list)
     const at = await findDistribution(network, terms)
     const money = await moneyOf(network, terms, at)
-    const facts = { ...at, ...money, households: entries.length, claimsEndAt: formatUtcSeconds(terms.claimsEndAt) }
+    const { endsAt } = await readClaimWindow(network, terms, at, money)
+    const facts = {
+      ...at,
+      ...money,
+      households: entries.length,
+      claimsEndAt: formatUtcSeconds(terms.claimsEndAt),
+      ...(endsAt > terms.claimsEndAt && { lateClaimsEndAt: formatUtcSeconds(endsAt) }),
+    }
     return { facts, asset: await assetAt(network, terms.asset) }
   },
   json: ({ facts }) => facts,
@@ -150,6 +167,7 @@ const show = query({
       ['collected', amountText(facts.collected, asset)],
       ['unclaimed', amountText(facts.unclaimed, asset)],
       ['claims end', facts.claimsEndAt],
+      ...(facts.lateClaimsEndAt ? [['late payments', `can be claimed until ${facts.lateClaimsEndAt}`] as const] : []),
     ]),
 })
 
@@ -163,13 +181,28 @@ async function claimsIn({ list: file, account, proof }: Input<typeof claimOption
   if ((file === undefined) === (proof === undefined) || (proof !== undefined && account !== undefined))
     throw inputError('usage', 'give either --list FILE (with --account ADDRESS for one household) or --proof FILE')
   if (proof !== undefined) return [readClaim(parseJson(proof, (await readBytes(proof)).toString('utf8')))]
-  const found = await listIn(`${file}`)
+  const found = await openList(`${file}`)
   if (account === undefined) return batchesOf(found)
   const wanted = parseAddress(account).toLowerCase()
-  const place = found.entries.findIndex(entry => entry.account === wanted)
-  if (place < 0) throw inputError('not-in-list', `${account} is not in ${file}`, { account })
-  return [claimOf(found, place)]
+  let place = 0
+  for (const entry of found.entries) {
+    if (entry.account === wanted) return [claimOf(found, place)]
+    place++
+  }
+  throw inputError('not-in-list', `${account} is not in ${file}`, { account })
 }
+
+/** Sends calls, and reports them without the token's transfers: those of a million households would fill the memory. */
+const withoutTransfers = (deps: Deps, calls: readonly PlannedCall[]) => ({
+  calls: [],
+  async execute() {
+    const transactions: SentCall[] = []
+    for (const call of calls)
+      for (const sent of await send(deps, [call]))
+        transactions.push({ ...sent, events: sent.events.filter(({ event }) => event !== 'Transfer') })
+    return { json: { transactions }, text: sentText(true, transactions) }
+  },
+})
 
 const claim = transaction({
   description: 'Pay households their share, in batches. Anyone can do this.',
@@ -185,7 +218,7 @@ const claim = transaction({
     const asset = await assetAt(deps.network, terms.asset)
     const households = claims.reduce((sum, { entries }) => sum + entries.length, 0)
     return {
-      calls,
+      ...(calls.length > MAX_REPORTED_CALLS ? withoutTransfers(deps, calls) : { calls }),
       effects: { ...at, households, assets, transactions: calls.length },
       text: rows(calls.length === 0 ? 'nothing is due: all was claimed' : 'pay households what they are due', [
         ['households', `${households}`],
@@ -204,7 +237,7 @@ const rest = transaction({
   sender: 'anyone',
   requires: factoryOf,
   async plan(input, { network }) {
-    const { terms } = await listIn(input.list)
+    const { terms } = await openList(input.list)
     const { calls, assets, at } = await planRest(network, terms)
     return {
       calls,

@@ -5,6 +5,7 @@ import { requireWithinBonds } from '@nexus/cover/onchain/pools/exposure'
 import { checkCoverMeasurement } from '@nexus/cover/onchain/pools/measurement'
 import { assetOfPool, coverIdOf, readOpenCover } from '@nexus/cover/onchain/pools/read'
 import type { Settlement } from '@nexus/cover/onchain/pools/settlement'
+import { sellerBondText } from '@nexus/governance/grievance/bond-for-buyers'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { prepareCancelCover } from '@nexus/lib/actions/cancel-cover'
 import { prepareCollect } from '@nexus/lib/actions/collect'
@@ -13,8 +14,7 @@ import { prepareSettleCover } from '@nexus/lib/actions/settle-cover'
 import { prepareOpening } from '@nexus/lib/opening'
 import { preparePurchase } from '@nexus/lib/purchase'
 import type { Address, Hex } from 'viem'
-import { MAX_LIST_BYTES } from '../distribution/claims.ts'
-import { parseJson, readBytes } from '../shared/files.ts'
+import { openList } from '../distribution/claims.ts'
 import type { NamedPlan } from '../shared/named-calls.ts'
 import { type Row, rows } from '../shared/output.ts'
 import type { Deps, Plan } from '../shared/write.ts'
@@ -69,8 +69,7 @@ interface Purchase {
 export async function planBuy(deps: Deps, poolId: Hex, purchase: Purchase): Promise<Plan> {
   const { network } = deps
   const { offer, amount, list, beyondBonds } = purchase
-  const households =
-    list === undefined ? undefined : parseJson(list, (await readBytes(list, MAX_LIST_BYTES)).toString('utf8'))
+  const listTerms = list === undefined ? undefined : (await openList(list)).terms
   const sumInsuredAssets = parseAmount(amount, await assetOfPool(network, poolId))
   const parameters = {
     ...sending(deps),
@@ -78,11 +77,10 @@ export async function planBuy(deps: Deps, poolId: Hex, purchase: Purchase): Prom
     offer,
     sumInsuredAssets,
     holder: purchase.holder,
-    households,
     beyondBonds,
   }
-  const { calls, coverId, asset, holder, premiumAssets } = await withPoolHints(
-    () => preparePurchase(network.client, parameters),
+  const { calls, coverId, asset, holder, premiumAssets, sellerBond } = await withPoolHints(
+    () => preparePurchase(network.client, parameters, listTerms),
     list,
   )
   const measurements = network.manifest.publicStores
@@ -91,9 +89,10 @@ export async function planBuy(deps: Deps, poolId: Hex, purchase: Purchase): Prom
   const table = rows(`Insure ${amountText(sumInsuredAssets, asset)} for ${holder}`, [
     ['you pay', amountText(premiumAssets, asset)],
     ['cover', coverId],
+    ...(sellerBond ? [["seller's bond", sellerBondText(sellerBond)] as const] : []),
   ])
   const text = [table, ...measurementAdvice(measurements, 'buy')].join('\n')
-  return { calls, effects: { assets: premiumAssets, coverId, measurements }, text }
+  return { calls, effects: { assets: premiumAssets, coverId, measurements, sellerBond }, text }
 }
 
 export const planCancel = (deps: Deps, coverId: Hex, amount: string): Promise<Plan> =>

@@ -1,6 +1,7 @@
 import type { Asset } from '@nexus/cover/onchain/asset'
 import { checkCoverMeasurement, type Measurement, requireMeasured } from '@nexus/cover/onchain/pools/measurement'
 import type { SentCall } from '@nexus/cover/onchain/send-calls'
+import type { SellerBond } from '@nexus/governance/grievance/bond-for-buyers'
 import type { Address, Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import { type PurchaseParameters, planCoverPurchase } from '../purchase.ts'
@@ -22,6 +23,8 @@ export interface BoughtCover {
   premiumAssets: bigint
   /** Whether a quorum of operators has agreed to measure it. A cover without evidence pays nothing. */
   measurement: Measurement
+  /** What pays for a complaint about this cover. Null if the chain takes no complaints. */
+  sellerBond: SellerBond | null
 }
 
 export type PrepareBuyCoverReturnType = BoughtCover & Prepared

@@ -1,7 +1,8 @@
 import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { distributionFactoryAbi } from '@nexus/chain/abi/DistributionFactory'
 import type { Address } from 'viem'
-import { type Claim, claimOf, type DistributionList, type DistributionTerms } from '../../terms/distribution/list.ts'
+import type { Claim, DistributionTerms, ListView } from '../../terms/distribution/list.ts'
+import { proofOf } from '../../terms/distribution/sum-tree.ts'
 import type { PlannedCall } from '../planned-call.ts'
 import type { Readable } from '../reading.ts'
 import { type DistributionAt, factoryOf, type Money, structOf } from './read.ts'
@@ -29,19 +30,37 @@ export function preparation({ manifest }: Readable, terms: DistributionTerms, at
   return calls
 }
 
-export const claimCall = (distribution: Address, { first, entries, proof }: Claim): PlannedCall => ({
-  label:
-    entries.length === 1 ? `pay ${entries[0]?.account}` : `pay households ${first + 1} to ${first + entries.length}`,
-  address: distribution,
-  abi: distributionAbi,
-  functionName: 'claim',
-  args: [BigInt(first), entries, proof.map(BigInt)],
-})
+/** The arguments are made when they are read, so that the calls of a large list take little memory. A spread would keep them. */
+export function claimCall(distribution: Address, claim: Claim): PlannedCall {
+  const { first, entries } = claim
+  return {
+    label:
+      entries.length === 1 ? `pay ${entries[0]?.account}` : `pay households ${first + 1} to ${first + entries.length}`,
+    address: distribution,
+    abi: distributionAbi,
+    functionName: 'claim',
+    get args() {
+      return [BigInt(first), claim.entries, claim.proof.map(BigInt)]
+    },
+  }
+}
 
 /** At most so many households in one transaction: about 1.7 million gas. */
 export const MAX_BATCH = 50
 
-export const batchesOf = (list: DistributionList): Claim[] =>
-  Array.from({ length: Math.ceil(list.entries.length / MAX_BATCH) }, (_, n) =>
-    claimOf(list, n * MAX_BATCH, Math.min(MAX_BATCH, list.entries.length - n * MAX_BATCH)),
-  )
+/** Entries and proofs are made when they are read, for the same reason. */
+export const batchesOf = ({ terms, entries, tree }: ListView): Claim[] =>
+  Array.from({ length: Math.ceil(entries.length / MAX_BATCH) }, (_, n) => {
+    const first = n * MAX_BATCH
+    const count = Math.min(MAX_BATCH, entries.length - first)
+    return {
+      terms,
+      first,
+      get entries() {
+        return entries.slice(first, first + count)
+      },
+      get proof() {
+        return proofOf(tree, first, count)
+      },
+    }
+  })

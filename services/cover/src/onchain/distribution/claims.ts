@@ -2,9 +2,10 @@ import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import type { Claim, DistributionTerms } from '../../terms/distribution/list.ts'
 import type { PlannedCall } from '../planned-call.ts'
-import type { Readable } from '../reading.ts'
+import { type Readable, reading } from '../reading.ts'
 import { type Sender, simulateCall } from '../send-calls.ts'
 import { claimCall, preparation } from './calls.ts'
+import { readClaimWindow } from './claim-window.ts'
 import { type DistributionAt, findDistribution, moneyOf } from './read.ts'
 
 export interface PlannedClaims {
@@ -21,7 +22,8 @@ export async function planClaims(
   isPrepared: boolean,
 ): Promise<PlannedClaims> {
   const calls = claims.map(claim => claimCall(at.distribution, claim))
-  if (!isPrepared) return { calls: calls.map(call => ({ ...call, afterOthers: true as const })), assets: null }
+  if (!isPrepared)
+    return { calls: calls.map(call => Object.assign(call, { afterOthers: true as const })), assets: null }
   const paying: PlannedCall[] = []
   let assets = 0n
   for (const call of calls) {
@@ -57,14 +59,19 @@ export async function planHouseholdPayouts(
   return { calls: calls.length === 0 ? [] : [...before, ...calls], assets, at, waitingAssets: money.waiting }
 }
 
-/** Plans the calls that send unclaimed money to the commons. No call is planned if nothing is left. */
+/** Plans the calls that send the commons what can no longer be claimed. No call is planned if nothing is left. */
 export async function planRest(
   network: Readable,
   terms: DistributionTerms,
 ): Promise<{ calls: PlannedCall[]; assets: bigint; at: DistributionAt }> {
   const at = await findDistribution(network, terms)
   const money = await moneyOf(network, terms, at)
-  const assets = money.waiting + money.unclaimed
+  const { timestamp } = await reading(() => network.client.getBlock())
+  // Before the end, the contract refuses the call and names the date.
+  const assets =
+    timestamp < terms.claimsEndAt
+      ? money.waiting + money.unclaimed
+      : (await readClaimWindow(network, terms, at, money)).restAssets
   const open = preparation(network, terms, at, { ...money, waiting: 0n })
   const call: PlannedCall = {
     label: 'send the rest to the commons',

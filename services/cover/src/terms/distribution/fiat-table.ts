@@ -9,8 +9,11 @@ import { accountOf, tidy } from './households.ts'
 export const FIAT_COLUMNS = ['account', 'recipient id', 'initiator', 'approver'] as const
 
 /** @returns undefined for a table without these columns. Rows without a recipient ID are wallets. @throws Refusal */
-export function readFiatRecipients(bytes: Uint8Array): FiatRecipients | undefined {
-  const text = tableText(bytes)
+export const readFiatRecipients = (bytes: Uint8Array): FiatRecipients | undefined =>
+  parseFiatRecipients(tableText(bytes))
+
+/** The same, from the table's text. */
+export function parseFiatRecipients(text: string): FiatRecipients | undefined {
   const dialect = dialectOf(text, names => FIAT_COLUMNS.every(name => names.includes(name)))
   if (!dialect) return undefined
   let places: number[] | undefined

@@ -5,6 +5,7 @@ import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { tableText } from '@nexus/kit/tables/table-text'
 import { validate } from 'ox/Address'
 import type { Address } from 'viem'
+import { accountLines } from './account-lines.ts'
 
 export const MAX_HOUSEHOLDS = 1_000_000
 
@@ -30,7 +31,27 @@ export interface Household {
 
 /** Households from a table as people save it: CSV in any usual form, or the first sheet of a workbook. @throws Refusal */
 export function readHouseholds(bytes: Uint8Array, choice: ColumnChoice = {}): Household[] {
-  const text = tableText(bytes)
+  const households: Household[] = []
+  openHouseholds(tableText(bytes), choice).visitAll(household => households.push(household))
+  return households
+}
+
+export interface HouseholdTable {
+  count: number
+  totalWeight: bigint
+  /** @throws Refusal at a wrong or repeated account */
+  visitAll(visit: (household: Household) => void): void
+}
+
+interface Row {
+  account: string
+  weight: string
+  line: number
+}
+type ForEachRow = (visit: (row: Row) => void) => void
+
+/** Checks the header and the weights of a table. It keeps no row, but reads the text again for each pass. @throws Refusal */
+export function openHouseholds(text: string, choice: ColumnChoice = {}): HouseholdTable {
   const dialect = dialectOf(text, names => placeOf('account', names, choice) >= 0)
   if (!dialect)
     throw new Refusal(
@@ -39,34 +60,45 @@ export function readHouseholds(bytes: Uint8Array, choice: ColumnChoice = {}): Ho
         ? `no column is called "${excerpt(choice.account)}": check the name in the header`
         : `no column of accounts: call it "account" in the header, or name it with --account-column`,
     )
-  const rows: { account: string; weight: string; line: number }[] = []
-  let places: { account: number; weight: number } | undefined
-  readRecords(text, dialect, (fields, line) => {
-    if (!places) {
-      places = placesIn(fields, choice)
-      return
-    }
-    if (rows.length === MAX_HOUSEHOLDS)
+  const forEachRow: ForEachRow = visit => {
+    let places: { account: number; weight: number } | undefined
+    readRecords(text, dialect, (fields, line) => {
+      if (places) visit({ account: tidy(fields[places.account]), weight: tidy(fields[places.weight]), line })
+      else places = placesIn(fields, choice)
+    })
+  }
+  let count = 0
+  // The decimal mark depends only on the shapes of the numbers, so the first cell of each shape is enough.
+  const shapes = new Map<string, { value: string; line: number }>()
+  forEachRow(({ weight, line }) => {
+    if (count++ === MAX_HOUSEHOLDS)
       throw new Refusal('too-many-rows', `line ${line}: at most ${MAX_HOUSEHOLDS} households: make several lists`)
-    rows.push({ account: tidy(fields[places.account]), weight: tidy(fields[places.weight]), line })
+    const shape = weight.replace(/(?<=\d)\d/g, '0').replace(/[1-9]/g, '1')
+    if (!shapes.has(shape)) shapes.set(shape, { value: weight, line })
   })
-  if (rows.length === 0) throw new Refusal('no-rows', 'there are no households below the header')
-  const weights = choice.equal
-    ? rows.map(() => 1n)
-    : weightsOf(rows.map(({ weight, line }) => ({ value: weight, line })))
-  const lines = new Map<Address, number>()
-  return rows.map(({ account: written, line }, n) => {
-    const account = accountOf(written, line)
-    const before = lines.get(account)
-    if (before !== undefined)
-      throw new Refusal(
-        'duplicate-account',
-        `line ${line}: ${account} is also on line ${before}: remove one, or add their weights up in one row`,
-        { line },
-      )
-    lines.set(account, line)
-    return { account, weight: weights[n] ?? 0n }
-  })
+  if (count === 0) throw new Refusal('no-rows', 'there are no households below the header')
+  const { totalWeight, weigh } = choice.equal
+    ? { totalWeight: BigInt(count), weigh: () => 1n }
+    : readWeights(forEachRow, markOf([...shapes.values()]))
+  return {
+    count,
+    totalWeight,
+    visitAll(visit) {
+      const firstLine = accountLines(count)
+      forEachRow(row => {
+        const { line } = row
+        const account = accountOf(row.account, line)
+        const before = firstLine(account, line)
+        if (before !== undefined)
+          throw new Refusal(
+            'duplicate-account',
+            `line ${line}: ${account} is also on line ${before}: remove one, or add their weights up in one row`,
+            { line },
+          )
+        visit({ account, weight: weigh(row) })
+      })
+    },
+  }
 }
 
 /** A cell without what cannot be seen. */
@@ -133,18 +165,25 @@ export function markOf(cells: readonly { value: string; line: number }[], what =
 }
 
 /** Whole numbers in the proportions of the column: 1.5 and 2 become 15 and 20. */
-function weightsOf(cells: readonly { value: string; line: number }[]): bigint[] {
-  const mark = markOf(cells)
-  const numbers = cells.map(({ value, line }) => {
-    const number = plainNumber(value, mark)
+function readWeights(forEachRow: ForEachRow, mark: DecimalMark) {
+  const digitsIn = ({ weight, line }: Row) => {
+    const number = plainNumber(weight, mark)
     if (number === null || !/[1-9]/.test(number) || number.startsWith('-'))
-      throw new Refusal('bad-weight', `line ${line}: the weight "${excerpt(value)}" is no number above zero`, { line })
+      throw new Refusal('bad-weight', `line ${line}: the weight "${excerpt(weight)}" is no number above zero`, { line })
     const [whole = '', fraction = ''] = number.split('.')
     return { whole, fraction: fraction.replace(/0+$/, '') }
+  }
+  let [decimals, totalWeight] = [0, 0n]
+  const scale = ({ whole, fraction }: ReturnType<typeof digitsIn>) => BigInt(whole + fraction.padEnd(decimals, '0'))
+  forEachRow(row => {
+    const digits = digitsIn(row)
+    if (digits.fraction.length > decimals) {
+      totalWeight *= 10n ** BigInt(digits.fraction.length - decimals)
+      decimals = digits.fraction.length
+    }
+    totalWeight += scale(digits)
   })
-  const decimals = numbers.reduce((most, { fraction }) => Math.max(most, fraction.length), 0)
-  const weights = numbers.map(({ whole, fraction }) => BigInt(whole + fraction.padEnd(decimals, '0')))
-  if (weights.reduce((sum, weight) => sum + weight, 0n) >= 2n ** 64n)
+  if (totalWeight >= 2n ** 64n)
     throw new Refusal('weights-too-large', 'the weights have too many digits together: round them to fewer decimals')
-  return weights
+  return { totalWeight, weigh: (row: Row) => scale(digitsIn(row)) }
 }

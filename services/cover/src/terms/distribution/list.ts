@@ -5,7 +5,7 @@ import { checksum, validate } from 'ox/Address'
 import type { Address, Hex } from 'viem'
 import { z } from 'zod'
 import { type FiatRecipients, fiatSchema } from './fiat.ts'
-import { type Entry, proofOf, rootOf, type SumTree, sumTree } from './sum-tree.ts'
+import { type Entries, type Entry, proofOf, rootOf, type SumTree, sumTree } from './sum-tree.ts'
 
 /** As `DistributionTerms` in the contract; the distribution's address follows from them. */
 export interface DistributionTerms {
@@ -24,7 +24,13 @@ export interface DistributionList {
   fiat?: FiatRecipients | undefined
 }
 
-export function distributionList(asset: Address, claimsEndAt: number, entries: readonly Entry[]): DistributionList {
+/** A list whose entries may be packed. */
+export type ListView<E extends Entries = Entries> = Omit<DistributionList, 'entries'> & { entries: E }
+
+export const distributionList = (asset: Address, claimsEndAt: number, entries: readonly Entry[]): DistributionList =>
+  createList(asset, claimsEndAt, entries)
+
+export function createList<E extends Entries>(asset: Address, claimsEndAt: number, entries: E): ListView<E> {
   const tree = sumTree(entries)
   return { terms: { asset, root: rootOf(tree), depth: tree.depth, claimsEndAt }, entries, tree }
 }
@@ -38,12 +44,14 @@ export interface Claim {
   proof: readonly Hex[]
 }
 
-export const claimOf = ({ terms, entries, tree }: DistributionList, first: number, count = 1): Claim => ({
+export const claimOf = ({ terms, entries, tree }: ListView, first: number, count = 1): Claim => ({
   terms,
   first,
   entries: entries.slice(first, first + count),
   proof: proofOf(tree, first, count),
 })
+
+const LINES_PER_PIECE = 256
 
 const termsDocument = ({ asset, root, depth, claimsEndAt }: DistributionTerms) => ({
   ...{ version: 1, asset: checksum(asset), root, depth },
@@ -52,9 +60,16 @@ const termsDocument = ({ asset, root, depth, claimsEndAt }: DistributionTerms) =
 const entryDocument = ({ account, weight, salt }: Entry) => ({ account, weight: `${weight}`, salt })
 
 /** The list as a JSON document, one entry a line. */
-export function listText({ terms, entries, fiat }: DistributionList): string {
-  const head = JSON.stringify({ ...termsDocument(terms), fiat }).slice(0, -1)
-  return `${head},"entries":[\n${entries.map(entry => JSON.stringify(entryDocument(entry))).join(',\n')}\n]}\n`
+export const listText = (list: ListView): string => [...listLines(list)].join('')
+
+/** The same in pieces. */
+export function* listLines({ terms, entries, fiat }: ListView): Generator<string> {
+  yield `${JSON.stringify({ ...termsDocument(terms), fiat }).slice(0, -1)},"entries":[\n`
+  for (let first = 0; first < entries.length; first += LINES_PER_PIECE) {
+    const lines = entries.slice(first, first + LINES_PER_PIECE).map(entry => JSON.stringify(entryDocument(entry)))
+    yield `${first > 0 ? ',\n' : ''}${lines.join(',\n')}`
+  }
+  yield '\n]}\n'
 }
 
 /** The data of one household's claim, as a JSON document on one line. */
@@ -64,8 +79,8 @@ export function claimText({ terms, first, entries: [entry], proof }: Claim): str
 }
 
 /** The claims of all entries: one a line. */
-export function* claimLines(list: DistributionList): Generator<string> {
-  for (const place of list.entries.keys()) yield `${claimText(claimOf(list, place))}\n`
+export function* claimLines(list: ListView): Generator<string> {
+  for (let place = 0; place < list.entries.length; place++) yield `${claimText(claimOf(list, place))}\n`
 }
 
 const hash = z.string().regex(/^0x[0-9a-f]{64}$/, 'a lower-case 32-byte hash') as unknown as z.ZodType<Hex>
@@ -96,6 +111,7 @@ const listSchema = z.strictObject({
   entries: z.array(z.strictObject(entry)).min(1),
   fiat: fiatSchema.optional(),
 })
+const headSchema = listSchema.omit({ entries: true })
 const claimSchema = z.strictObject({ ...terms, place: z.int().min(0), ...entry, proof: z.array(hash).max(32) })
 
 function parse<T>(schema: z.ZodType<T>, json: unknown): T {
@@ -107,8 +123,16 @@ function parse<T>(schema: z.ZodType<T>, json: unknown): T {
 
 /** Reads a list, and checks that its root is that of its entries. @throws NexusError `bad-list` */
 export function readList(json: unknown): DistributionList {
-  const { asset, root, depth, claimsEndAt, entries, fiat } = parse(listSchema, json)
-  const list = distributionList(asset, parseUtcSeconds(claimsEndAt), entries)
+  const { entries, ...head } = parse(listSchema, json)
+  return checkedList(head, entries)
+}
+
+/** The same, for a document without its entries, which were read apart. @throws NexusError `bad-list` */
+export const readListHead = (json: unknown, entries: Entries): ListView => checkedList(parse(headSchema, json), entries)
+
+function checkedList<E extends Entries>(head: z.infer<typeof headSchema>, entries: E): ListView<E> {
+  const { asset, root, depth, claimsEndAt, fiat } = head
+  const list = createList(asset, parseUtcSeconds(claimsEndAt), entries)
   if (list.terms.root !== root || list.terms.depth !== depth)
     throw inputError('bad-list', 'the list was changed: its entries have another root than it says', {
       expected: root,

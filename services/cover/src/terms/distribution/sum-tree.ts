@@ -11,6 +11,12 @@ export interface Entry {
   salt: Hex
 }
 
+/** An array of entries, or packed ones. */
+export interface Entries extends Iterable<Entry> {
+  readonly length: number
+  slice(from: number, to: number): Entry[]
+}
+
 /** Levels from the leaves up; a node is 32 bytes: its weight (8) and the first 24 of its hash. */
 export interface SumTree {
   depth: number
@@ -22,18 +28,21 @@ const WEIGHT = 8
 const MAX_WEIGHT = 2n ** 64n - 1n
 
 /** The tree that the contract `Distribution` knows by its root. @throws RangeError if the weights add up to 2^64 or more */
-export function sumTree(entries: readonly Entry[]): SumTree {
-  const total = entries.reduce((sum, { weight }) => sum + weight, 0n)
+export function sumTree(entries: Entries): SumTree {
+  let total = 0n
+  for (const { weight } of entries) total += weight
   if (total > MAX_WEIGHT) throw new RangeError(`the weights add up to ${total}, more than ${MAX_WEIGHT}`)
   const depth = Math.ceil(Math.log2(Math.max(1, entries.length)))
   let level = new Uint8Array(NODE * 2 ** depth)
   const leaf = new Uint8Array(2 * NODE) // the account as a word, and the salt
-  entries.forEach(({ account, weight, salt }, place) => {
-    if (weight === 0n) return // an empty place
+  let next = 0
+  for (const { account, weight, salt } of entries) {
+    const place = next++
+    if (weight === 0n) continue // an empty place
     leaf.set(fromHex(account), 12)
     leaf.set(fromHex(salt), NODE)
     writeNode(level, place, weight, leaf)
-  })
+  }
   const levels = [level]
   while (level.length > NODE) {
     const above: Uint8Array<ArrayBuffer> = new Uint8Array(level.length / 2)

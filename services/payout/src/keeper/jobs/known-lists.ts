@@ -1,6 +1,6 @@
 import { distributionFactoryAbi } from '@nexus/chain/abi/DistributionFactory'
 import { structOf } from '@nexus/cover/onchain/distribution/read'
-import type { DistributionList } from '@nexus/cover/terms/distribution/list'
+import type { ListView } from '@nexus/cover/terms/distribution/list'
 import type { Hex } from '@nexus/kit/canonical'
 import type { Alarm } from '@nexus/runtime/alarms'
 import type { Chain, Head } from '@nexus/runtime/chain'
@@ -22,7 +22,7 @@ export const holderOf = (distribution: Hex): Hex => lower(getContractAddress({ f
 /** The lists in the keeper's folder, with their addresses on chain. @param factory undefined if the configuration names none */
 export function openKnownLists(chain: Chain, folder: string, factory: Hex | undefined) {
   const files = openListFiles(folder)
-  const addresses = new WeakMap<DistributionList, Hex>()
+  const addresses = new WeakMap<ListView, Hex>()
   let lists = new Map<Hex, KnownList>()
   let byHolder = new Map<Hex, KnownList>()
   let changed: Hex[] = []

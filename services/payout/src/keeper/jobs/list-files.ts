@@ -1,11 +1,12 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { type DistributionList, readList } from '@nexus/cover/terms/distribution/list'
+import { type ListView, readList } from '@nexus/cover/terms/distribution/list'
+import { MAX_LIST_BYTES, readListFile } from '@nexus/cover/terms/distribution/list-file'
 import type { Alarm } from '@nexus/runtime/alarms'
 
 export interface ListFile {
   file: string
-  list: DistributionList
+  list: ListView
 }
 
 export interface ListFiles {
@@ -16,12 +17,11 @@ export interface ListFiles {
   alarms(): Alarm[]
 }
 
-const MAX_LIST_BYTES = 256 * 1024 * 1024
 const MAX_ALARMS = 8
 
 /** The lists in a folder: files named *.json, as `nexus distribution list` writes them. The folder need not exist. */
 export function openListFiles(folder: string): ListFiles {
-  let files = new Map<string, { stamp: string; list?: DistributionList; problem?: string }>()
+  let files = new Map<string, { stamp: string; list?: ListView; problem?: string }>()
 
   function load(file: string) {
     try {
@@ -30,7 +30,7 @@ export function openListFiles(folder: string): ListFiles {
       const last = files.get(file)
       if (last?.stamp === stamp) return last
       if (size > MAX_LIST_BYTES) return { stamp, problem: 'it is larger than 256 MB' }
-      return { stamp, ...parse(readFileSync(file, 'utf8')) }
+      return { stamp, ...parse(file) }
     } catch (error) {
       return { stamp: '', problem: (error as Error).message }
     }
@@ -61,10 +61,12 @@ export function openListFiles(folder: string): ListFiles {
   }
 }
 
-function parse(text: string): { list: DistributionList } | { problem: string } {
+/** @throws if the file cannot be read, which may pass */
+function parse(file: string): { list: ListView } | { problem: string } {
   try {
-    return { list: readList(JSON.parse(text)) }
+    return { list: readListFile(file) ?? readList(JSON.parse(readFileSync(file, 'utf8'))) }
   } catch (error) {
+    if ((error as NodeJS.ErrnoException).syscall) throw error
     // The parser's message quotes the file, which is private.
     return { problem: error instanceof SyntaxError ? 'it is not JSON, or is cut off' : (error as Error).message }
   }

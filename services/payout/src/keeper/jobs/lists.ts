@@ -2,6 +2,7 @@ import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { distributionAbi } from '@nexus/chain/abi/Distribution'
 import { distributionFactoryAbi } from '@nexus/chain/abi/DistributionFactory'
 import { claimCall, MAX_BATCH } from '@nexus/cover/onchain/distribution/calls'
+import { claimsEndFor, LATE_CLAIM_SECONDS } from '@nexus/cover/onchain/distribution/claim-window'
 import { structOf } from '@nexus/cover/onchain/distribution/read'
 import { claimOf } from '@nexus/cover/terms/distribution/list'
 import type { Hex } from '@nexus/kit/canonical'
@@ -29,7 +30,7 @@ const MAX_BATCHES = 20
 
 /** What is known of a list while its distribution's sums stay the same. It spares reads, and may be lost. */
 interface Memory {
-  /** Of the collected sum, and of reorgs. */
+  /** Of the collected sum, the periods that have ended, and reorgs. */
   stamp: string
   /** The batch that the next look begins with. */
   cursor: number
@@ -56,13 +57,31 @@ async function balancesOf(view: View, asset: Hex, distribution: Hex, holder: Hex
   return { waiting, unclaimed }
 }
 
-/** Opens, collects and claims for the lists in the keeper's folder, and sends the rest to the commons when claims have ended. */
+/** How many ends of claims have passed: `claimsEndAt`, and then one for each period of late payments. */
+const endsPassed = (claimsEndAt: number, now: number): number =>
+  now < claimsEndAt ? 0 : Math.floor((now - claimsEndAt) / LATE_CLAIM_SECONDS) + 1
+
+/** With a factory of an earlier release, all claims end at `claimsEndAt`. */
+async function paysLate(view: View, factory: Hex): Promise<boolean> {
+  const call = { address: factory, abi: distributionFactoryAbi, functionName: 'lateClaimSeconds' }
+  const [answer] = await view.simulate([call])
+  return answer?.ok === true
+}
+
+/** Only for an open distribution that pays late. */
+async function readWindow(view: View, distribution: Hex) {
+  const call = { address: distribution, abi: distributionAbi, functionName: 'claimWindow' }
+  const [, restAssets, endsAt] = await view.read<readonly [bigint, bigint, bigint]>(call)
+  return { restAssets, endsAt: Number(endsAt) }
+}
+
+/** Opens, collects and claims for the lists in the keeper's folder, and sends the commons what can no longer be claimed. */
 export function createListsJob({ factory, lists, tokens, onClaimed }: ListsDeps): Job {
   const memories = new Map<Hex, Memory>()
 
   /** Reads the next batches that are unknown, or that had something due before money last left the distribution. */
   async function readBatches(view: View, { distribution, list }: KnownList, collected: bigint, balance: bigint) {
-    const stamp = `${collected} ${view.reorgs}`
+    const stamp = `${collected} ${endsPassed(list.terms.claimsEndAt, view.head.timestamp)} ${view.reorgs}`
     const last = memories.get(distribution)
     const memory: Memory = last?.stamp === stamp ? last : { stamp, cursor: last?.cursor ?? 0, due: new Map() }
     memories.set(distribution, memory)
@@ -93,7 +112,13 @@ export function createListsJob({ factory, lists, tokens, onClaimed }: ListsDeps)
     return { due: [...memory.due].filter(([, { assets }]) => assets > 0n), hasMore: stale.length > MAX_BATCHES }
   }
 
-  async function planClaims(view: View, known: KnownList, token: Token, unclaimed: bigint): Promise<Plan> {
+  async function planClaims(
+    view: View,
+    known: KnownList,
+    token: Token,
+    unclaimed: bigint,
+    endsAt: number,
+  ): Promise<Plan> {
     const { distribution, list, file } = known
     const call = { address: distribution, abi: distributionAbi, functionName: 'collected' }
     const [collected] = await view.read<readonly [bigint, number]>(call)
@@ -114,7 +139,7 @@ export function createListsJob({ factory, lists, tokens, onClaimed }: ListsDeps)
         }
       })
     const households = owed.reduce((sum, [, one]) => sum + one.households, 0)
-    const end = formatUtcSeconds(list.terms.claimsEndAt)
+    const end = formatUtcSeconds(endsAt)
     const message = `${householdsText(households)} of ${file} did not get the payout, and claims end at ${end}. If the token refuses an account, nobody can pay it. To see what is left: ${command} --dry-run`
     const why = `they get less than ${token.text(token.minAssets)} each (gas.minTokens)`
     return {
@@ -139,8 +164,11 @@ export function createListsJob({ factory, lists, tokens, onClaimed }: ListsDeps)
       what: `open ${file}`,
       command,
     }
-    if (now >= list.terms.claimsEndAt)
+    const { claimsEndAt } = list.terms
+    const isLate = now + LATE_CLAIM_SECONDS >= claimsEndAt && (await paysLate(view, factory))
+    if (now >= claimsEndAt && !isLate)
       return { steps: [isOpen ? restStep(distribution, token, waiting + unclaimed, file) : open], lookAt: now + DAY }
+    if (now >= claimsEndAt && !isOpen && unclaimed > 0n) return { steps: [open], lookAt: EVERY_PASS }
 
     const what = `collect ${token.text(waiting)} for ${file}`
     // Anyone can send dust to the holder, and each collection means one more claim for every household.
@@ -155,10 +183,18 @@ export function createListsJob({ factory, lists, tokens, onClaimed }: ListsDeps)
       const overdue = [{ code: 'payout-late', message, afterSeconds: HOUR }]
       return { steps: [isOpen ? collect : open], overdue, lookAt: EVERY_PASS }
     }
-    const claims = isOpen && unclaimed > 0n ? await planClaims(view, known, token, unclaimed) : {}
+    const { restAssets, endsAt } =
+      isLate && isOpen ? await readWindow(view, distribution) : { restAssets: 0n, endsAt: claimsEndAt }
+    const claims = isOpen && unclaimed > restAssets ? await planClaims(view, known, token, unclaimed, endsAt) : {}
+    const rest = restAssets > 0n ? [restStep(distribution, token, restAssets, file)] : []
     const why = `its households would get less than ${token.text(token.minAssets)} each (gas.minTokens)`
     const dust = waiting > 0n ? [{ what, why, command }] : []
-    return { lookAt: EVERY_PASS, ...claims, skipped: [...(claims.skipped ?? []), ...dust] }
+    return {
+      lookAt: EVERY_PASS,
+      ...claims,
+      steps: [...(claims.steps ?? []), ...rest],
+      skipped: [...(claims.skipped ?? []), ...dust],
+    }
   }
 
   /** A plan without steps holds as long as the balances do. */
@@ -170,14 +206,10 @@ export function createListsJob({ factory, lists, tokens, onClaimed }: ListsDeps)
     const { distribution, holder, list, file } = known
     const now = view.head.timestamp
     const { waiting, unclaimed } = await balancesOf(view, list.terms.asset, distribution, holder)
-    const hasEnded = now >= list.terms.claimsEndAt
-    const state = `${waiting} ${unclaimed} ${view.reorgs} ${hasEnded} ${file}`
+    const state = `${waiting} ${unclaimed} ${view.reorgs} ${endsPassed(list.terms.claimsEndAt, now)} ${file}`
     const last = seen.get(distribution)
     if (last?.state === state && last.plan.lookAt === EVERY_PASS && !last.plan.steps?.length) return last.plan
-    const result =
-      waiting + unclaimed > 0n
-        ? await planMoney(view, known, waiting, unclaimed)
-        : { lookAt: hasEnded ? now + DAY : EVERY_PASS }
+    const result = waiting + unclaimed > 0n ? await planMoney(view, known, waiting, unclaimed) : { lookAt: EVERY_PASS }
     // Claims are over when none is left, or when those that are left change nothing.
     const isSame = last?.state === state
     const isTold = isSame || !result.steps?.length
@@ -203,14 +235,21 @@ export function createOpenedListsJob({ factory, lists, tokens, ignored }: ListsD
     const holder = holderOf(distribution)
     byHolder.set(holder, distribution)
     const { waiting, unclaimed } = await balancesOf(view, lower(asset), distribution, holder)
-    const assets = waiting + unclaimed
     const token = await tokens.get(view, lower(asset))
-    if (now >= Number(endAt))
-      return assets >= token.minAssets ? { steps: [restStep(distribution, token, assets, 'FILE')] } : {}
+    const claimsEndAt = Number(endAt)
+    const isLate = now + LATE_CLAIM_SECONDS >= claimsEndAt && (await paysLate(view, factory))
+    const { restAssets, endsAt } = isLate
+      ? await readWindow(view, distribution)
+      : { restAssets: now >= claimsEndAt ? waiting + unclaimed : 0n, endsAt: claimsEndAt }
+    const steps =
+      restAssets > 0n && restAssets >= token.minAssets ? [restStep(distribution, token, restAssets, 'FILE')] : []
+    if (now >= claimsEndAt && !isLate) return { steps }
+    const assets = waiting + unclaimed - restAssets
     // A tree of this depth has more than half of its places filled.
-    if (assets < token.minAssets * (2n ** BigInt(depth ?? 0) / 2n + 1n)) return { lookAt: now + DAY }
-    const message = `${token.text(assets)} wait for the households of list ${distribution} (holder ${holder}), and the keeper has no file for it. Copy its list.json to ${lists.folder} before ${formatUtcSeconds(Number(endAt))}, when the money goes to the commons. If it is not yours, add its address to ignoredLists`
-    return { overdue: [{ code: 'list-missing', message, afterSeconds: HOUR }], lookAt: now + HOUR }
+    if (assets < token.minAssets * (2n ** BigInt(depth ?? 0) / 2n + 1n)) return { steps, lookAt: now + DAY }
+    const end = isLate && unclaimed === restAssets ? claimsEndFor(claimsEndAt, now) : endsAt
+    const message = `${token.text(assets)} wait for the households of list ${distribution} (holder ${holder}), and the keeper has no file for it. Copy its list.json to ${lists.folder} before ${formatUtcSeconds(end)}, when the money can go to the commons. If it is not yours, add its address to ignoredLists`
+    return { steps, overdue: [{ code: 'list-missing', message, afterSeconds: HOUR }], lookAt: now + HOUR }
   }
 
   const opened = sourceOf('lists', factory, eventsOf(distributionFactoryAbi, 'DistributionOpened'), ({ args }) => [
