@@ -16,6 +16,6 @@ export function coverLink(words: ReturnType<typeof usePoolsWords>, offer: OfferD
     href: `#/cover/${offer.coverId}`,
     main: indexTitle(words, offer.untrusted?.feed ?? null),
     side: formats.period(locale, offer.windowStartsAt, offer.windowEndsAt),
-    about: sale === 'closed' ? price : `${price}, ${say(SALE_TEXTS[sale], { day })}`,
+    about: sale === 'closed' || sale === 'suspended' ? price : `${price}, ${say(SALE_TEXTS[sale], { day })}`,
   }
 }

@@ -12,7 +12,7 @@ import { keepOnce } from '../ui/read.ts'
 export function keepingTerms(suite: Suite): Suite {
   const { client } = suite
   const readContract = (call: Parameters<typeof client.readContract>[0]) =>
-    ['products', 'productOf', 'formulaOf'].includes(call.functionName)
+    ['version', 'products', 'productOf', 'basketOf', 'windowsOf', 'formulaOf'].includes(call.functionName)
       ? keepOnce(`${call.address} ${call.functionName} ${call.args}`, () => client.readContract(call))
       : client.readContract(call)
   async function getContractEvents(wanted: Parameters<typeof client.getContractEvents>[0]) {
@@ -58,5 +58,5 @@ export async function coversOnSale(suite: Suite): Promise<OfferDescription[]> {
   const pools = (await listPools(suite)).filter(({ state }) => state !== 'ended')
   const ids = pools.flatMap(pool => pool.coverIds.map(id => ({ id, pool }))).slice(0, MAX_READ)
   const offers = await Promise.all(ids.map(({ id, pool }) => readOffer(suite, id, pool)))
-  return offers.filter(({ sale }) => sale !== 'closed')
+  return offers.filter(({ sale }) => sale !== 'closed' && sale !== 'suspended')
 }

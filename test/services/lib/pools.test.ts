@@ -78,7 +78,11 @@ const pool: PoolDefinition = {
   offers: [
     { terms: termsFor('2018-02-01', '2018-02-11'), premiumPercent: 5, cancelFeePercent: 10, maxPercent: 50 },
     { terms: termsFor('2018-03-01', '2018-03-11'), premiumPercent: 2, reportDays: 30 },
-    { terms: termsFor('2018-01-31', '2018-02-28', 'any'), premiumPercent: 1 },
+    {
+      terms: termsFor('2018-01-31', '2018-02-28', 'any'),
+      windows: { lengthSeconds: 5 * DAY, stepSeconds: DAY },
+      premiumPercent: 1,
+    },
   ],
 }
 

@@ -1,15 +1,22 @@
 import path from 'node:path'
-import type { PoolDefinition } from '@nexus/cover/onchain/pools/pool-file'
+import type { OfferDefinition, PartDefinition, PoolDefinition } from '@nexus/cover/onchain/pools/pool-file'
 import { readJson } from '../shared/files.ts'
 
-/** Reads a pool file, and the terms files that its offers name. The SDK checks the content. */
+/** Reads a pool file, and the files that its offers and their parts name. The SDK checks the content. */
 export async function readPoolFile(file: string): Promise<PoolDefinition> {
   const pool = (await readJson(file)) as PoolDefinition
   if (!Array.isArray(pool?.offers)) return pool
-  const offers = pool.offers.map(async offer =>
-    typeof offer?.terms === 'string' && offer.terms !== ''
-      ? { ...offer, terms: await readJson(path.resolve(path.dirname(file), offer.terms)) }
-      : offer,
-  )
+
+  async function inline<T>(entry: T, field: keyof T): Promise<T> {
+    const name = entry?.[field]
+    if (typeof name !== 'string' || name === '') return entry
+    return { ...entry, [field]: await readJson(path.resolve(path.dirname(file), name)) }
+  }
+
+  const offers = pool.offers.map(async (written: OfferDefinition) => {
+    const offer = await inline(written, 'terms')
+    if (!Array.isArray(offer?.parts)) return offer
+    return { ...offer, parts: await Promise.all(offer.parts.map((part: PartDefinition) => inline(part, 'terms'))) }
+  })
   return { ...pool, offers: await Promise.all(offers) }
 }

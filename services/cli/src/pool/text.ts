@@ -54,6 +54,7 @@ export const saleText = ({ sale, saleEndsAt, capacityAssets, pool }: OfferDescri
     upcoming: `from ${at(pool.startsAt)} until ${at(saleEndsAt)}`,
     'on-sale': `until ${at(saleEndsAt)}; ${amountText(capacityAssets, pool.asset)} can still be insured`,
     'sold-out': `sold out; it ends on ${at(saleEndsAt)}`,
+    suspended: 'suspended',
     closed: 'closed',
   })[sale]
 

@@ -1,5 +1,7 @@
 import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
+import { poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
+import { readSeller } from '@nexus/cover/onchain/pools/seller'
 import { managerOf } from '@nexus/cover/onchain/pools/sold'
 import { inputError } from '@nexus/kit/errors'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
@@ -13,7 +15,7 @@ import { type Address, decodeFunctionData, type Hex } from 'viem'
  */
 export async function sellerOf({ client, manifest }: SmallChainReader, policyId: bigint): Promise<Address> {
   const manager = await managerOf({ client, manifest }, policyId)
-  if (manager) return manager
+  if (manager) return requireConsent({ client, manifest }, policyId, manager)
   const range = { fromBlock: BigInt(manifest.deployedAtBlock), args: { policyId }, strict: true } as const
   const [policies, covers] = await Promise.all([
     manifest.policyBook
@@ -35,6 +37,17 @@ export async function sellerOf({ client, manifest }: SmallChainReader, policyId:
       ? `cannot tell who sold policy ${policyId}, because it was bought through another contract: name the seller with --respondent ADDRESS`
       : `there is no policy ${policyId}: check its number`,
     { policyId: `${policyId}` },
+  )
+}
+
+/** Anyone can name any account as a pool's manager. */
+async function requireConsent(network: SmallChainReader, coverId: bigint, manager: Address): Promise<Address> {
+  const seller = await readSeller(network, poolIdOf(tokenIdText(coverId)))
+  if (seller) return seller
+  throw inputError(
+    'no-seller',
+    `the pool of cover ${tokenIdText(coverId)} has no seller, because its manager ${manager} has not consented: name who sold it with --respondent ADDRESS`,
+    { policyId: `${coverId}` },
   )
 }
 

@@ -9,6 +9,10 @@ const call = (chain: Chain, label: string, functionName: string, args: readonly 
   ...{ label, ...coverPoolsOf(chain), functionName, args },
 })
 
+/** The manager consents to be the seller of a pool. */
+export const acceptCall = (chain: Chain, poolId: Hex): PlannedCall =>
+  call(chain, 'accept the pool', 'accept', [BigInt(poolId)])
+
 /** After the contract was allowed to take the assets. @param id junior or senior capital of a pool */
 export const depositCapitalCall = (chain: Chain, id: Hex, assets: bigint, to: Address): PlannedCall =>
   call(chain, 'deposit', 'deposit', [BigInt(id), assets, to])

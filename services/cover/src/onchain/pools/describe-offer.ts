@@ -1,14 +1,17 @@
 /** The terms and amounts of a cover: enough for lists. `describeCover` adds its evidence. */
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Hex } from 'viem'
-import type { Formula } from '../../terms/formula.ts'
 import { mostPayoutWad } from '../../terms/most.ts'
-import { perilOf } from '../../terms/peril.ts'
 import { publishedFeed, unlessUnreadable } from '../feed.ts'
 import type { Readable } from '../reading.ts'
+import { type Combine, combineBasket } from './basket.ts'
+import { describeParts, type FeedReader, type PartDescription, type ProductDescription } from './describe-parts.ts'
 import { describePool, type PoolDescription } from './describe-pool.ts'
+import { holdersRefund, readCoverLedger, type Subsidy } from './ledger.ts'
 import { type CoverOutcome, coverOutcome } from './outcome.ts'
-import { coverAt, formulaOf, poolIdOf, productAt } from './read.ts'
+import { readCoverParts } from './parts.ts'
+import { coverAt, poolIdOf } from './read.ts'
+import { describeSale, type Sale } from './sale.ts'
 import { coverStatuses } from './settle.ts'
 import { payoutOf } from './shares.ts'
 
@@ -17,8 +20,10 @@ const ONE_BPS = 10_000
 /**
  * An offer of a pool, and the cover that all its buyers hold together. Amounts are base units of the pool's asset, summed over all
  * holders. Times are unix seconds. A `Wad` is a part of the sum insured, where 10^18 is all of it.
+ *
+ * For a basket, the feed, the formula and the other fields of a product are those of its first part: read `parts`.
  */
-export interface OfferDescription {
+export interface OfferDescription extends Sale, Omit<ProductDescription, 'productId'> {
   coverId: Hex
   /** Its number in the pool, from 0. */
   offer: number
@@ -27,56 +32,43 @@ export interface OfferDescription {
   status: (typeof coverStatuses)[number]
   /** What to tell people: it tells a payout from a result that pays nothing. */
   outcome: CoverOutcome
-  sale: 'upcoming' | 'on-sale' | 'sold-out' | 'closed'
-  saleEndsAt: number
   /** Holders can cancel before this time. Null if the offer rules that out. */
   cancellationEndsAt: number | null
   windowStartsAt: number
   /** Exclusive. */
   windowEndsAt: number
-  feedId: Hex
-  /** The payout at each value of the index. */
-  formula: Formula
-  /** The highest payout of the formula. */
+  /** Null for a single product. The `limit` stands for the sum insured, in the unit of the parts' limits. */
+  basket: { combine: Combine; limit: bigint } | null
+  /** A single product is one part. */
+  parts: [PartDescription, ...PartDescription[]]
+  /** The highest payout that is possible. */
   maxPayoutWad: bigint
-  /** The min evidence quality level, 1 to 4. */
-  minEql: number
-  acceptsProvisional: boolean
-  /** The highest reading within the window pays. Otherwise, only a reading of the whole window does. */
-  paysAnyReading: boolean
-  /** Evidence counts for this long after the window, and longer if the registry is paused. */
-  reportSeconds: number
   /** The price, in millionths of the sum insured. */
   premiumPpm: number
   /** The part of the premium that the pool keeps if a holder cancels. */
   cancelFeeBps: number
-  /** The sum that can still be insured. It is 0 once the sale has closed. */
-  capacityAssets: bigint
   sumInsuredAssets: bigint
+  /** With the sponsor's part. */
   premiumAssets: bigint
+  /** Null if the offer has no sponsor. */
+  subsidy: Subsidy | null
   /** What settlements have made due so far. Null before any evidence has counted: that is not 0. */
   payoutWad: bigint | null
   /** The same as an amount, whether holders have collected it or not. */
   payoutAssets: bigint | null
-  /** The premium that goes back because no evidence came. */
+  /** The part of that payout that was made while its evidence was disputed. */
+  disputedAssets: bigint
+  /** The holders' premium that goes back because no evidence came. A basket can pay for some parts, and refund others. */
   refundAssets: bigint
   /** Paid to the holders on top, usually from the bonds of operators who signed false evidence. */
   compensationAssets: bigint
-  /** Anyone can publish a feed, so its text is a stranger's. Null if the feed is unreadable. */
-  untrusted: {
-    feed: FeedSpec
-    /** Such as `drought`; the name of the model if it is none of ours. */
-    peril: string
-    /** The data set that is measured, such as a station. */
-    place: string
-  } | null
 }
 
 export interface KnownFacts {
   /** The cover's pool, if the caller has read it. */
   pool?: PoolDescription | undefined
   /** Reads a feed, for example through a cache. */
-  readFeed?: (feedId: Hex) => Promise<FeedSpec | null>
+  readFeed?: FeedReader
 }
 
 /** Null for a feed that is not published, or unreadable. */
@@ -92,47 +84,50 @@ export async function describeOffer(
   const pool = known.pool ?? (await describePool(network, poolIdOf(coverId)))
   const cover = await coverAt(network, coverId)
   const { offer, hasReading, soldAssets } = cover
-  const { product } = await productAt(network, offer.productId)
-  const [formula, feed] = await Promise.all([
-    formulaOf(network, product),
-    known.readFeed?.(product.feedId) ?? readFeed(network, product.feedId),
+  const [covered, ledger] = await Promise.all([
+    readCoverParts(network, offer, pool),
+    readCoverLedger(network, coverId, cover, pool.version),
   ])
+  const { subsidy, disputedAssets } = ledger
+  const [parts, sale] = await Promise.all([
+    describeParts(network, covered, known.readFeed ?? cachedFeedReader(network)),
+    describeSale(network, { pool, cover, subsidy, products: covered.products }),
+  ])
+  const [{ feedId, formula, minEql, acceptsProvisional, paysAnyReading, windows, reportSeconds, untrusted }] = parts
+  const maxPayouts = parts.map(part => mostPayoutWad(part.formula))
   const status = coverStatuses[cover.status] ?? 'open'
-  // A manager who ends the pool early ends the sale, but not the holders' right to cancel.
-  const waitingStartsAt = offer.from - offer.waitingSeconds
-  const saleEndsAt = Math.min(waitingStartsAt, pool.endsAt)
-  const isClosed = pool.readAt >= saleEndsAt || saleEndsAt <= pool.startsAt
-  const roomAssets = (pool.capitalAssets * BigInt(offer.maxBps)) / BigInt(ONE_BPS) - soldAssets
-  const capacityAssets = isClosed ? 0n : roomAssets < pool.capacityAssets ? roomAssets : pool.capacityAssets
-  const openSale = pool.state === 'funding' ? 'upcoming' : capacityAssets > 0n ? 'on-sale' : 'sold-out'
   return {
     coverId,
     offer: pool.coverIds.findIndex(id => BigInt(id) === BigInt(coverId)),
     pool,
     status,
     outcome: coverOutcome(status, cover.payoutWad),
-    sale: isClosed ? 'closed' : openSale,
-    saleEndsAt,
-    cancellationEndsAt: offer.cancelFeeBps < ONE_BPS ? waitingStartsAt : null,
+    ...sale,
+    // A manager who ends the pool early ends the sale, but not the holders' right to cancel.
+    cancellationEndsAt: offer.cancelFeeBps < ONE_BPS ? offer.from - offer.waitingSeconds : null,
     windowStartsAt: offer.from,
     windowEndsAt: offer.to,
-    feedId: product.feedId,
+    basket: covered.isBasket ? { combine: covered.combine, limit: covered.limit } : null,
+    parts,
+    feedId,
     formula,
-    maxPayoutWad: mostPayoutWad(formula),
-    minEql: product.minEql,
-    acceptsProvisional: product.acceptsProvisional,
-    paysAnyReading: product.paysAnyReading,
-    reportSeconds: product.reportSeconds,
+    maxPayoutWad: combineBasket(covered, maxPayouts).payoutWad,
+    minEql,
+    acceptsProvisional,
+    paysAnyReading,
+    windows,
+    reportSeconds,
     premiumPpm: offer.premiumPpm,
     cancelFeeBps: offer.cancelFeeBps,
-    capacityAssets,
     sumInsuredAssets: soldAssets,
     premiumAssets: cover.premiumAssets,
+    subsidy,
     payoutWad: hasReading ? cover.payoutWad : null,
     payoutAssets: hasReading ? payoutOf(soldAssets, cover.payoutWad) : null,
-    refundAssets: status === 'refunded' ? cover.premiumAssets : 0n,
+    disputedAssets,
+    refundAssets: holdersRefund(cover, ledger),
     compensationAssets: cover.compensationAssets,
-    untrusted: feed && { feed, peril: perilOf(feed.model, formula), place: feed.source.dataset },
+    untrusted,
   }
 }
 
@@ -142,11 +137,15 @@ export function describeOffers(
   pool: PoolDescription,
   coverIds = pool.coverIds,
 ): Promise<OfferDescription[]> {
+  const known = { pool, readFeed: cachedFeedReader(network) }
+  return Promise.all(coverIds.map(coverId => describeOffer(network, coverId, known)))
+}
+
+function cachedFeedReader(network: Readable): FeedReader {
   const feeds = new Map<Hex, Promise<FeedSpec | null>>()
-  const readCachedFeed = (feedId: Hex) => {
+  return feedId => {
     const feed = feeds.get(feedId) ?? readFeed(network, feedId)
     feeds.set(feedId, feed)
     return feed
   }
-  return Promise.all(coverIds.map(coverId => describeOffer(network, coverId, { pool, readFeed: readCachedFeed })))
 }

@@ -1,19 +1,34 @@
 /** The one description of a pool. Commands, pages and MCP tools render it. */
-import type { Address, Hex } from 'viem'
+import { type Address, type Hex, zeroAddress } from 'viem'
 import { type Asset, isListedAsset } from '../asset.ts'
 import type { Readable } from '../reading.ts'
-import { capitalIdsOf, coverIdsOf, poolHoldings, viewOfferPool } from './read.ts'
+import type { PremiumShare } from './pool-terms.ts'
+import { capitalIdsOf, coverIdsOf, poolHoldings, premiumSharesId, viewOfferPool } from './read.ts'
+import { findSeller } from './seller.ts'
+import { type PoolsVersion, readPoolsVersion } from './version.ts'
 
 /** Amounts are base units of `asset`. Times are unix seconds. */
 export interface PoolDescription {
   poolId: Hex
+  /** Of the contract. docs/released/pools.md says how the first version differs. */
+  version: PoolsVersion
   /** `funding`: it takes deposits. `selling`: it sells covers. `ended`: depositors collect. */
   state: 'funding' | 'selling' | 'ended'
   asset: Asset
   /** False if the manifest does not list the token. Its symbol is then a stranger's text, and may be false. */
   isAssetListed: boolean
-  /** The account that can end sales early. */
+  /** The account that can end sales early. Anyone can name any account, so show `seller`. */
   manager: Address
+  /** The manager, once it has consented. Until then the pool has no seller, and nobody's bond backs it. */
+  seller: Address | null
+  /** Nobody else can buy until the manager has consented. Pools of the first version do not wait for that. */
+  awaitsConsent: boolean
+  /** Disputed evidence can pay before the dispute ends. Holders keep that money, so depositors may bear a false payout. */
+  paysDuringDispute: boolean
+  /** Limits all covers together, in per cent of what operators lose if they sign false evidence. Null: there is no limit. */
+  maxBondPercent: number | null
+  /** The parts of the earned premium that do not go to depositors. */
+  shares: PremiumShare[]
   /** Only the manager buys covers, on behalf of their holders. */
   isManagerSeller: boolean
   /** Deposits end and sales begin. */
@@ -32,20 +47,31 @@ export interface PoolDescription {
   capacityAssets: bigint
   /** One for each offer, in their order. */
   coverIds: Hex[]
+  /** The hash of each offer's public document; null if it has none. */
+  documentHashes: (Hex | null)[]
   /** The time of the block that was read. */
   readAt: number
 }
 
 /** @throws NexusError `no-such-pool`, `no-cover-pools` */
 export async function describePool(network: Readable, poolId: Hex): Promise<PoolDescription> {
-  const pool = await viewOfferPool(network, poolId)
+  const [pool, version] = await Promise.all([viewOfferPool(network, poolId), readPoolsVersion(network)])
+  const { terms } = pool
+  const seller = await findSeller(network, pool, version)
   const state = pool.now < pool.startsAt ? 'funding' : pool.now < pool.endsAt ? 'selling' : 'ended'
   return {
     poolId: pool.poolId,
+    version,
     state,
     asset: pool.asset,
     isAssetListed: isListedAsset(network.manifest, pool.asset.address),
     manager: pool.manager,
+    seller,
+    awaitsConsent: version === 2 && seller === null && pool.manager !== zeroAddress,
+    // In the first version, a pool with a limit does so once it is listed, which can happen after the deposits.
+    paysDuringDispute: version === 1 ? terms.maxBondPercent > 0 : terms.paysDuringDispute,
+    maxBondPercent: terms.maxBondPercent || null,
+    shares: terms.shares,
     isManagerSeller: pool.isManagerSeller,
     startsAt: pool.startsAt,
     endsAt: pool.endsAt,
@@ -56,6 +82,7 @@ export async function describePool(network: Readable, poolId: Hex): Promise<Pool
     freeAssets: pool.freeAssets,
     capacityAssets: state === 'ended' ? 0n : pool.leftAssets,
     coverIds: coverIdsOf(pool),
+    documentHashes: terms.offers.map(({ documentHash }) => documentHash),
     readAt: pool.now,
   }
 }
@@ -75,4 +102,22 @@ export async function readDeposits(network: Readable, poolId: Hex, owner: Addres
   const [juniorAssets = 0n, seniorAssets = 0n] = holdings.map(({ units }) => units)
   const collectableAssets = holdings.reduce((sum, holding) => sum + holding.collectableAssets, 0n)
   return { owner, juniorAssets, seniorAssets, collectableAssets }
+}
+
+/** An account's premium shares of a pool. */
+export interface ShareHolding {
+  /** Of the pool's earned premium. */
+  bps: number
+  collectableAssets: bigint
+}
+
+/** Null if the account has no share, and nothing left to collect from one. */
+export async function readShareHolding(
+  network: Readable,
+  { poolId, shares }: Pick<PoolDescription, 'poolId' | 'shares'>,
+  owner: Address,
+): Promise<ShareHolding | null> {
+  const [holding] = await poolHoldings(network, owner, shares.length > 0 ? [premiumSharesId(poolId)] : [])
+  if (!holding || (holding.units === 0n && holding.collectableAssets === 0n)) return null
+  return { bps: Number(holding.units), collectableAssets: holding.collectableAssets }
 }

@@ -13,5 +13,6 @@ export async function findExcludedCovers(
 ) {
   const schedule = toSchedule(listed)
   const offers = await offersOnFeed(client, { ...pools, feedId: schedule.feedId })
-  return offers.filter(one => one.soldAssets > 0n && isExcluded(schedule, one)).map(({ coverId }) => coverId)
+  const excluded = offers.filter(one => one.soldAssets > 0n && isExcluded(schedule, one))
+  return [...new Set(excluded.map(({ coverId }) => coverId))]
 }

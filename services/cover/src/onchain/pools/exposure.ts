@@ -5,7 +5,8 @@ import { type Asset, amountText } from '../asset.ts'
 import { quorumOfBonds } from '../bonds.ts'
 import { publishedFeed, unlessUnreadable } from '../feed.ts'
 import { type Readable, reading } from '../reading.ts'
-import { coverAt, coverPoolsOf, productAt, tokenIdText } from './read.ts'
+import { type OfferedProduct, readCoverParts } from './parts.ts'
+import { coverAt, coverPoolsOf, tokenIdText } from './read.ts'
 
 const WAD = 10n ** 18n
 const OPEN = 0
@@ -24,7 +25,7 @@ export const isBelowBonds = ({ openAssets, bondAssets }: PlanExposure, more = 0n
 /** Whether a cover pays for a plan: then one reading of the season is enough. */
 export async function isOfPlan(network: Readable, coverId: bigint): Promise<boolean> {
   const { offer } = await coverAt(network, tokenIdText(coverId))
-  return isPlanProduct(network, offer.productId)
+  return isPlanProduct(network, offer)
 }
 
 /** All plans of a chain rest on the same operators, so what they could pay together is compared with the same bonds. */
@@ -45,7 +46,7 @@ export async function planExposure(network: Readable, asset: Address): Promise<P
       client.readContract({ ...pools, functionName: 'poolOf', args: [coverId & ~0xffffn] }),
     )
     if (pool.asset.toLowerCase() !== asset.toLowerCase()) continue
-    const isPlan = products.get(offer.productId) ?? isPlanProduct(network, offer.productId)
+    const isPlan = products.get(offer.productId) ?? isPlanProduct(network, offer)
     products.set(offer.productId, isPlan)
     if (await isPlan) openAssets += (soldAssets * (WAD - payoutWad)) / WAD
   }
@@ -77,8 +78,10 @@ export async function requireWithinBonds(
   )
 }
 
-async function isPlanProduct(network: Readable, productId: Hex): Promise<boolean> {
-  const { product } = await productAt(network, productId)
-  const feed = await publishedFeed(network, product.feedId).catch(unlessUnreadable)
-  return feed?.spec.model === 'plan'
+/** A basket counts if one of its parts is a plan. */
+async function isPlanProduct(network: Readable, offer: OfferedProduct): Promise<boolean> {
+  const { parts } = await readCoverParts(network, offer)
+  const feedIds = new Set(parts.map(({ product }) => product.feedId))
+  const feeds = await Promise.all([...feedIds].map(feedId => publishedFeed(network, feedId).catch(unlessUnreadable)))
+  return feeds.some(feed => feed?.spec.model === 'plan')
 }

@@ -4,8 +4,8 @@ import type { Hex } from 'viem'
 import { type Readable, reading } from '../reading.ts'
 import { coverIdOf, coverPoolsOf, isCoverId, isPoolId, poolIdOf, tokenIdText } from './read.ts'
 
-/** The IDs of a pool's tokens differ in their last 16 bits, and two of them are capital. */
-const MAX_OFFERS = 2 ** 16 - 2
+/** The IDs of a pool's tokens differ in their last 16 bits, of which two are capital and one the premium shares. */
+const MAX_OFFERS = 2 ** 16 - 3
 
 /** @throws NexusError `bad-pool-id` */
 export function parsePoolId(text: string): Hex {
@@ -19,7 +19,7 @@ export function parseCoverId(text: string): Hex {
   if (isCoverId(id)) return tokenIdText(id)
   if (id > 0n && id < 2n ** 256n) {
     const firstCoverId = coverIdOf(poolIdOf(tokenIdText(id)), 0)
-    const message = `invalid cover ID "${text}": this is the ID of a pool or its capital. The cover of its first offer is ${firstCoverId}`
+    const message = `invalid cover ID "${text}": this is the ID of a pool, its capital or its premium shares. The cover of its first offer is ${firstCoverId}`
     throw inputError('bad-cover-id', message, { text })
   }
   throw inputError(

@@ -11,13 +11,18 @@ import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import { publishedFeed, unlessUnreadable } from '../feed.ts'
 import { type Readable, reading } from '../reading.ts'
+import type { WindowedPeriod, Windows } from './basket.ts'
 import { offersOnFeed } from './offers-on-feed.ts'
-import { coverAt, coverPoolsOf, poolIdOf, productAt, tokenIdText } from './read.ts'
+import { readCoverParts } from './parts.ts'
+import type { Product } from './product.ts'
+import { coverAt, coverPoolsOf, poolIdOf, tokenIdText } from './read.ts'
 
 export interface OfferedWindow extends Omit<CoverWindow, 'pool'> {
   /** Null if it is published already. */
   feed: FeedSpec | null
   minEql: number
+  /** Those of an any-reading product. Pools of the first version state none. */
+  windows?: Windows
 }
 
 /** Whether an offer will be measured. It is `unknown` while the operators who stated nothing could complete a quorum. */
@@ -142,11 +147,27 @@ export async function checkMeasurement(
 
 /** The same for one cover of an open pool. */
 export async function checkCoverMeasurement(network: Readable, coverId: Hex, asset: Hex): Promise<Measurement> {
-  const { productId, from, to } = (await coverAt(network, coverId)).offer
-  const { feedId, minEql, paysAnyReading } = (await productAt(network, productId)).product
-  const offers = [{ feed: null, feedId, from, to, minEql, paysAnyReading }]
-  const [measurement] = await checkMeasurement(network, { poolId: BigInt(poolIdOf(coverId)), asset, offers })
-  return measurement as Measurement // one for each offer
+  const { parts } = await readCoverParts(network, (await coverAt(network, coverId)).offer)
+  const offers = parts.map(part => toOfferedWindow(part, null))
+  return combineMeasurements(await checkMeasurement(network, { poolId: BigInt(poolIdOf(coverId)), asset, offers }))
+}
+
+export function toOfferedWindow(
+  { product, from, to, windows }: WindowedPeriod & { product: Product },
+  feed: FeedSpec | null,
+): OfferedWindow {
+  const { feedId, minEql, paysAnyReading } = product
+  return { feed, feedId, from, to, minEql, paysAnyReading, ...(windows && { windows }) }
+}
+
+const WORST_FIRST = ['no', 'unknown', 'yes']
+
+/** A basket is measured only if all its parts are. The result is that of its worst part, with the objections to all of them. */
+export function combineMeasurements(parts: readonly Measurement[]): Measurement {
+  const [worst] = parts.toSorted((a, b) => WORST_FIRST.indexOf(a.verdict) - WORST_FIRST.indexOf(b.verdict))
+  if (!worst) throw new Error('an offer has no parts')
+  const objections = new Map(parts.flatMap(part => part.objections).map(one => [`${one.reason} ${one.remedy}`, one]))
+  return { ...worst, objections: [...objections.values()] }
 }
 
 const MAX_NAME_CHARACTERS = 60

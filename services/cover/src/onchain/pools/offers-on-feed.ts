@@ -1,17 +1,21 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
-import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import type { CoverWindow } from '@nexus/evidence/scope/rules'
 import { type EventClient, readEvents } from '@nexus/runtime/events'
-import { decodeAbiParameters, getAbiItem, type Hex, type PublicClient } from 'viem'
+import type { Hex, PublicClient } from 'viem'
 import { reading } from '../reading.ts'
+import type { Windows } from './basket.ts'
+import { readCoverPartsAt } from './parts.ts'
+import { decodePoolTerms } from './pool-terms.ts'
+import { readProductsOnFeed } from './products-on-feed.ts'
 import { coverIdOf, tokenIdText } from './read.ts'
 
 const OPEN = 0
-const [poolTerms] = getAbiItem({ abi: coverPoolsAbi, name: 'open' }).inputs
 
 export interface OfferOnFeed extends CoverWindow {
   coverId: Hex
   soldAssets: bigint
+  /** Those of an any-reading product. Pools of the first version state none. */
+  windows?: Windows
 }
 
 export interface OffersOnFeedQuery {
@@ -20,7 +24,7 @@ export interface OffersOnFeedQuery {
   feedId: Hex
 }
 
-/** The open covers of a feed that are sold, or can still be sold. They decide which windows operators may sign. */
+/** The open covers of a feed that are sold, or can still be sold. They decide which windows operators may sign. A basket is listed once for each part on the feed. */
 export function offersOnFeed(
   client: EventClient & Pick<PublicClient, 'readContract' | 'getBlock'>,
   { coverPools, fromBlock, feedId }: OffersOnFeedQuery,
@@ -28,16 +32,12 @@ export function offersOnFeed(
   const pools = { address: coverPools, abi: coverPoolsAbi } as const
   const range = { fromBlock: BigInt(fromBlock), strict: true } as const
   return reading(async () => {
-    const products = {
-      address: await client.readContract({ ...pools, functionName: 'products' }),
-      abi: coverProductsAbi,
-    } as const
-    const [published, opened, { timestamp }] = await Promise.all([
-      readEvents(client, { ...products, ...range, eventName: 'ProductPublished', args: { feedId } }),
+    const products = await client.readContract({ ...pools, functionName: 'products' })
+    const [productIds, opened, { timestamp }] = await Promise.all([
+      readProductsOnFeed(client, { products, fromBlock, feedId }),
       readEvents(client, { ...pools, ...range, eventName: 'PoolOpened' }),
       client.getBlock(),
     ])
-    const productIds = new Set(published.map(({ args }) => args.productId))
     const found: OfferOnFeed[] = []
     for (const { args, blockNumber } of opened) {
       const pool = {
@@ -45,22 +45,20 @@ export function offersOnFeed(
         asset: args.asset.toLowerCase() as Hex,
         openedInBlock: Number(blockNumber),
       }
-      const [{ offers }] = decodeAbiParameters([poolTerms], args.terms)
-      for (const [index, { productId, from, to, waitingSeconds }] of offers.entries()) {
-        if (!productIds.has(productId)) continue
+      for (const [index, offer] of decodePoolTerms(args.terms).offers.entries()) {
+        if (!productIds.has(offer.productId)) continue
         const coverId = coverIdOf(pool.id, index)
         const { status, soldAssets } = await client.readContract({
           ...pools,
           functionName: 'coverOf',
           args: [BigInt(coverId)],
         })
-        if (status !== OPEN || (soldAssets === 0n && from - waitingSeconds <= timestamp)) continue
-        const { paysAnyReading } = await client.readContract({
-          ...products,
-          functionName: 'productOf',
-          args: [productId],
-        })
-        found.push({ coverId, feedId, from, to, paysAnyReading, pool, soldAssets })
+        if (status !== OPEN || (soldAssets === 0n && offer.from - offer.waitingSeconds <= timestamp)) continue
+        const { parts } = await readCoverPartsAt(client, coverPools, offer, { products })
+        for (const { from, to, product, windows } of parts.filter(part => part.product.feedId === feedId)) {
+          const { paysAnyReading } = product
+          found.push({ coverId, feedId, from, to, paysAnyReading, pool, soldAssets, ...(windows && { windows }) })
+        }
       }
     }
     return found

@@ -5,8 +5,9 @@ import { type Hex, zeroAddress } from 'viem'
 import type { PlannedCall } from '../planned-call.ts'
 import { isPublished, planFeedAndFormula } from '../publish.ts'
 import { type Readable, reading } from '../reading.ts'
-import { checkMeasurement, type Measurement } from './measurement.ts'
+import { checkMeasurement, combineMeasurements, type Measurement, toOfferedWindow } from './measurement.ts'
 import type { ParsedPool } from './pool-file.ts'
+import { encodeOpening } from './pool-terms.ts'
 import { coverPoolsOf, tokenIdText } from './read.ts'
 
 export interface PoolOpening {
@@ -21,13 +22,13 @@ export interface PoolOpening {
 }
 
 /**
- * Plans the calls that publish the feeds, formulas and products that the chain lacks, and open the pool.
- * @throws NexusError `no-cover-pools`, `no-bonds`, `feed-unknown`
+ * Plans the calls that publish the feeds, formulas, products and baskets that the chain lacks, and open the pool.
+ * @throws NexusError `no-cover-pools`, `feed-unknown`
  */
 export async function planOpening(network: Readable, pool: ParsedPool): Promise<PoolOpening> {
   const { client, manifest } = network
   const pools = coverPoolsOf(manifest)
-  const { functionName, args, id } = await readOpening(network, pool)
+  const { functionName, args, poolId: id } = encodeOpening(pool.terms)
   const { asset } = await reading(() => client.readContract({ ...pools, functionName: 'poolOf', args: [id] }))
   const isOpen = asset !== zeroAddress
   const tooLate = isOpen ? null : checkTimes(pool, Number((await reading(() => client.getBlock())).timestamp))
@@ -37,19 +38,13 @@ export async function planOpening(network: Readable, pool: ParsedPool): Promise<
   const measurements = await checkMeasurement(network, {
     poolId: id,
     asset: pool.terms.asset,
-    offers: pool.offers.map(({ document, product }) => ({
-      feed: document.feed,
-      feedId: product.feedId,
-      from: document.terms.from,
-      to: document.terms.to,
-      minEql: product.minEql,
-      paysAnyReading: product.paysAnyReading,
-    })),
+    offers: pool.offers.flatMap(({ parts }) => parts.map(part => toOfferedWindow(part, part.document.feed))),
   })
-  const offers = pool.terms.offers.flatMap(({ from, to }, index) => {
-    const measurement = measurements[index]
-    return measurement ? { windowStartsAt: from, windowEndsAt: to, measurement } : []
-  })
+  const offers = pool.offers.map(({ parts }) => ({
+    windowStartsAt: Math.min(...parts.map(({ from }) => from)),
+    windowEndsAt: Math.max(...parts.map(({ to }) => to)),
+    measurement: combineMeasurements(measurements.splice(0, parts.length)),
+  }))
   return { poolId: tokenIdText(id), isOpen, tooLate, calls, offers }
 }
 
@@ -78,33 +73,27 @@ function checkTimes({ terms: { startsAt, offers } }: ParsedPool, now: number): N
   return null
 }
 
-/** The contract has one function for pools that operators' bonds limit, and one for the others. */
-async function readOpening({ client, manifest }: Readable, { terms, maxBondPercent }: ParsedPool) {
-  const pools = coverPoolsOf(manifest)
-  if (maxBondPercent === undefined) {
-    const args = [terms] as const
-    const id = await reading(() => client.readContract({ ...pools, functionName: 'poolIdOf', args }))
-    return { functionName: 'open', args, id }
-  }
-  if (!manifest.operatorBonds)
-    throw inputError('no-bonds', 'operators of this chain have no bonds: leave out maxBondPercent')
-  const args = [terms, manifest.operatorBonds, maxBondPercent] as const
-  const id = await reading(() => client.readContract({ ...pools, functionName: 'poolIdWithin', args }))
-  return { functionName: 'openWithin', args, id }
-}
-
 async function planProducts(network: Readable, { offers }: ParsedPool): Promise<PlannedCall[]> {
   const { client, manifest } = network
   const address = await reading(() => client.readContract({ ...coverPoolsOf(manifest), functionName: 'products' }))
   const products = { address, abi: coverProductsAbi } as const
   // Offers may share a feed, a formula or a product, which is published once.
   const calls = new Map<string, PlannedCall>()
-  for (const { document, product, productId } of offers) {
+  const publish = (label: string, functionName: string, args: readonly unknown[]) =>
+    calls.set(label, { label, ...products, functionName, args, afterOthers: true })
+  for (const { document, product, productId, windows } of offers.flatMap(({ parts }) => parts)) {
     for (const call of await planFeedAndFormula(network, document)) calls.set(call.label, call)
     if (await isPublished(() => client.readContract({ ...products, functionName: 'productOf', args: [productId] })))
       continue
-    const label = `publish product ${productId}`
-    calls.set(label, { label, ...products, functionName: 'publish', args: [product], afterOthers: true })
+    if (windows) publish(`publish product ${productId}`, 'publishWithWindows', [product, windows])
+    else publish(`publish product ${productId}`, 'publish', [product])
+  }
+  for (const { basket, productId } of offers) {
+    if (!basket) continue
+    const { parts } = await reading(() =>
+      client.readContract({ ...products, functionName: 'basketOf', args: [productId] }),
+    )
+    if (parts.length === 0) publish(`publish basket ${productId}`, 'publishBasket', [basket])
   }
   return [...calls.values()]
 }

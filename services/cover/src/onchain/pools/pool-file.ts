@@ -1,27 +1,36 @@
 /** The pool file of docs/cover.md. */
-import { inputError, NexusError } from '@nexus/kit/errors'
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { parseUtcSeconds } from '@nexus/kit/time'
-import { type Address, getAddress, type Hex, isAddress } from 'viem'
+import { readEvents } from '@nexus/runtime/events'
+import type { Address } from 'viem'
 import { z } from 'zod'
-import type { TermsDocument } from '../../terms/terms.ts'
-import { type FeedCatalogue, readTerms } from '../../terms/written.ts'
+import type { FeedCatalogue } from '../../terms/written.ts'
 import { type Asset, findAsset } from '../asset.ts'
-import type { Readable } from '../reading.ts'
-import { type Product, productIdOf, productOf } from './product.ts'
+import { type Readable, reading } from '../reading.ts'
+import {
+  addressSchema,
+  bpsSchema,
+  type OfferDefinition,
+  offerSchema,
+  type PlannedOffer,
+  parseOffer,
+  payeeSchema,
+  withPlace,
+} from './offer-file.ts'
+import { type PoolTerms, type PremiumShare, shareKinds } from './pool-terms.ts'
+import { type PoolsVersion, readPoolsVersion } from './version.ts'
 
-/** One offer of a pool: what is insured, and at what price. */
-export interface OfferDefinition {
-  /** The JSON of a terms file: feed, payout formula and window. Operators must read the feed's `source.dataset`. Its sum insured does not matter. */
-  terms: unknown
-  /** The premium, in per cent of the sum insured. */
-  premiumPercent: number
-  /** The part of the premium that the pool keeps if a holder cancels. Default: 100, so covers cannot be cancelled. */
-  cancelFeePercent?: number | undefined
-  /** The max sum insured of this offer, in per cent of the pool's capital. Default: 100. */
-  maxPercent?: number | undefined
-  /** Evidence counts until this many days after the window. Default: as the terms say. */
-  reportDays?: number | undefined
+export type { OfferDefinition, PartDefinition, PlannedOffer } from './offer-file.ts'
+
+/** A share of the earned premium that does not go to depositors. */
+export interface ShareDefinition {
+  kind: PremiumShare['kind']
+  /** For the kind `operators`, `committee` divides the share equally among the operators who sign evidence now. */
+  account: Address | 'committee'
+  /** Of each premium, once it is earned. */
+  percent: number
 }
 
 /** A pool and its offers. None of this can change once the pool is open. */
@@ -32,7 +41,7 @@ export interface PoolDefinition {
   /** Deposits end and sales begin at this time: UTC text such as `2027-02-01T00:00:00Z`, or unix seconds. It must be in the future, and before the sale of each offer ends. */
   startsAt: string | number
   offers: readonly OfferDefinition[]
-  /** The account that can end sales early, and answers complaints. Default: the account that opens the pool. */
+  /** The seller, who can end sales early, and answers complaints. Unless it opens the pool, it must accept it. Default: the account that opens the pool. */
   manager?: Address | undefined
   /** Only the manager buys covers, on behalf of their holders. Default: false. */
   isManagerSeller?: boolean | undefined
@@ -44,19 +53,18 @@ export interface PoolDefinition {
   juniorPremiumPercent?: number | undefined
   /** Limits all covers together, in per cent of what operators lose if they sign false evidence. Default: no limit. */
   maxBondPercent?: number | undefined
+  /** Disputed evidence pays before the dispute ends. Holders keep that money, so depositors may bear a false payout. Default: false. */
+  paysDuringDispute?: boolean | undefined
+  /** Commissions and other shares of the premium. Default: none. */
+  shares?: readonly ShareDefinition[] | undefined
 }
 
-const SECONDS_PER_DAY = 86_400
-const percent = (max: number) => z.number().min(0).max(max)
+const ONE_BPS = 10_000
 
 const schema = z.strictObject({
   version: z.literal(1).optional(),
   asset: z.string().min(1),
-  manager: z
-    .string()
-    .refine(text => isAddress(text), 'an address')
-    .transform(text => getAddress(text))
-    .optional(),
+  manager: addressSchema.optional(),
   isManagerSeller: z.boolean().default(false),
   complaintBond: z.preprocess(value => (typeof value === 'bigint' ? `${value}` : value), z.string()).optional(),
   // The upper bound refuses milliseconds.
@@ -70,79 +78,58 @@ const schema = z.strictObject({
   seniorPerJunior: z.int().min(0).max(255).default(0),
   juniorPremiumPercent: z.int().min(0).max(65_535).default(100),
   maxBondPercent: z.int().min(1).max(65_535).optional(),
-  offers: z
+  paysDuringDispute: z.boolean().optional(),
+  shares: z
     .array(
       z.strictObject({
-        /** A file may name a terms file here. The command line reads it, and passes its JSON. */
-        terms: z.union([z.string().min(1), z.looseObject({})]),
-        premiumPercent: percent(1_600),
-        cancelFeePercent: percent(100).default(100),
-        maxPercent: percent(100).default(100),
-        reportDays: z.int().min(30).max(3_650).optional(),
+        kind: z.enum(shareKinds),
+        account: z.union([z.literal('committee'), payeeSchema], 'an address other than zero, or "committee"'),
+        percent: bpsSchema,
       }),
     )
-    .min(1)
-    .max(100),
+    .max(100)
+    .default([]),
+  offers: z.array(offerSchema).min(1).max(100),
 })
-
-export interface PlannedOffer {
-  document: TermsDocument
-  product: Product
-  productId: Hex
-}
-
-/** As `Offer` in ICoverPools.sol. */
-interface OfferStruct {
-  productId: Hex
-  from: number
-  to: number
-  waitingSeconds: number
-  premiumPpm: number
-  cancelFeeBps: number
-  maxBps: number
-}
+type WrittenPool = z.infer<typeof schema>
 
 export interface ParsedPool {
-  /** As `PoolTerms` in ICoverPools.sol. */
-  terms: {
-    asset: Address
-    manager: Address
-    isManagerSeller: boolean
-    startsAt: number
-    seniorPerJunior: number
-    juniorPremiumPercent: number
-    offers: readonly OfferStruct[]
-  }
+  /** The contracts that it was checked for. */
+  version: PoolsVersion
+  terms: PoolTerms
   asset: Asset
   offers: readonly PlannedOffer[]
   complaintBond: string | undefined
-  maxBondPercent: number | undefined
+}
+
+export interface ParseOptions {
+  catalogue: FeedCatalogue
+  /** Manages the pool if the definition names no manager. */
+  sender?: Address
+  /** Default: that of the chain's pools. */
+  version?: PoolsVersion
 }
 
 /**
  * Checks the definition of a pool, and derives the products of its offers.
- * @param options.sender manages the pool if the definition names no manager
- * @throws NexusError `bad-pool`, `no-such-asset`, and those of `readTerms`
+ * @throws NexusError `bad-pool`, `not-supported`, `no-such-asset`, `no-bonds`, `no-committee`, and those of `readTerms`
  */
-export async function parsePool(
-  network: Readable,
-  definition: unknown,
-  { catalogue, sender }: { catalogue: FeedCatalogue; sender?: Address },
-): Promise<ParsedPool> {
+export async function parsePool(network: Readable, definition: unknown, options: ParseOptions): Promise<ParsedPool> {
   const parsed = schema.safeParse(definition)
   if (!parsed.success) throw inputError('bad-pool', `${explainIssues(parsed.error, definition)[0]}`)
-  const { manager = sender, startsAt, ...pool } = parsed.data
+  const pool = parsed.data
+  const { manager = options.sender, startsAt, maxBondPercent = 0 } = pool
   if (!manager) throw inputError('bad-pool', 'manager is missing')
   const asset = await findAsset(network, pool.asset)
-  const offers = pool.offers.map((offer, index) => {
-    try {
-      return parseOffer(offer, asset.address, catalogue)
-    } catch (error) {
-      if (!(error instanceof NexusError)) throw error
-      throw inputError(error.code, `offer ${index}: ${error.message}`, { ...error.details, offer: index }, error)
-    }
-  })
+  const version = options.version ?? (await readPoolsVersion(network))
+  if (version === 1) requireFirstVersion(pool)
+  const context = { asset: asset.address, catalogue: options.catalogue, version }
+  const offers = pool.offers.map((offer, index) => withPlace('offer', index, () => parseOffer(offer, context)))
+  const bonds = maxBondPercent > 0 ? network.manifest.operatorBonds : null
+  if (bonds === undefined)
+    throw inputError('no-bonds', 'operators of this chain have no bonds: leave out maxBondPercent')
   return {
+    version,
     terms: {
       asset: asset.address,
       manager,
@@ -150,32 +137,72 @@ export async function parsePool(
       startsAt: typeof startsAt === 'string' ? parseUtcSeconds(startsAt) : startsAt,
       seniorPerJunior: pool.seniorPerJunior,
       juniorPremiumPercent: pool.juniorPremiumPercent,
-      offers: offers.map(({ struct }) => struct),
+      bonds,
+      maxBondPercent,
+      paysDuringDispute: pool.paysDuringDispute ?? false,
+      shares: await resolveShares(network, pool.shares),
+      offers: offers.map(({ terms }) => terms),
     },
     asset,
     offers: offers.map(({ planned }) => planned),
     complaintBond: pool.complaintBond,
-    maxBondPercent: pool.maxBondPercent,
   }
 }
 
-function parseOffer(offer: z.infer<typeof schema>['offers'][number], poolAsset: Address, catalogue: FeedCatalogue) {
-  if (typeof offer.terms === 'string')
-    throw inputError('bad-pool', `terms is the name of a file, "${offer.terms}": pass the parsed JSON of that file`)
-  const written = readTerms(offer.terms, catalogue)
-  // Terms that name no asset are paid in the pool's.
-  const document = { ...written, terms: { ...written.terms, asset: written.terms.asset ?? poolAsset } }
-  const product = productOf(document)
-  if (offer.reportDays !== undefined) product.reportSeconds = offer.reportDays * SECONDS_PER_DAY
-  const productId = productIdOf(product)
-  const struct: OfferStruct = {
-    productId,
-    from: document.terms.from,
-    to: document.terms.to,
-    waitingSeconds: document.terms.waitingSeconds,
-    premiumPpm: Math.round(offer.premiumPercent * 10_000),
-    cancelFeeBps: Math.round(offer.cancelFeePercent * 100),
-    maxBps: Math.round(offer.maxPercent * 100),
+/** A pool must not open without a term that its file asks for. */
+function requireFirstVersion({ paysDuringDispute, maxBondPercent, shares, offers }: WrittenPool): void {
+  const fields = [
+    // There, a listed pool with a limit pays during some disputes, whatever its file says.
+    ...(paysDuringDispute || (paysDuringDispute === false && maxBondPercent) ? ['paysDuringDispute'] : []),
+    ...(shares.length > 0 ? ['shares'] : []),
+    ...offers.flatMap((offer, index) =>
+      (['parts', 'windows', 'sponsor'] as const).flatMap(name => (offer[name] ? `offers.${index}.${name}` : [])),
+    ),
+  ]
+  if (fields.length === 0) return
+  const named = fields.length > 4 ? `${fields.slice(0, 4).join(', ')} and ${fields.length - 4} more` : fields.join(', ')
+  throw inputError(
+    'not-supported',
+    `this chain has pools of the first version, which cannot enforce ${named}. Use a chain with today's pools, or sell without that`,
+    { fields },
+  )
+}
+
+/** The schema has turned each `percent` into basis points. */
+async function resolveShares(network: Readable, written: WrittenPool['shares']): Promise<PremiumShare[]> {
+  const total = written.reduce((sum, { percent }) => sum + percent, 0)
+  if (total > ONE_BPS) throw inputError('bad-pool', `shares total ${total / 100} % of the premium: the max is 100 %`)
+  const shares: PremiumShare[] = []
+  for (const [index, { kind, account, percent: bps }] of written.entries()) {
+    if (account !== 'committee') {
+      shares.push({ kind, account, bps })
+      continue
+    }
+    if (kind !== 'operators')
+      throw inputError('bad-pool', `shares.${index}.account can be "committee" only for the kind "operators"`)
+    const operators = await readPresentOperators(network)
+    const each = Math.floor(bps / operators.length)
+    if (each === 0)
+      throw inputError(
+        'bad-pool',
+        `shares.${index}.percent must be at least ${operators.length / 100}, so that each of ${operators.length} operators gets 0.01 %`,
+      )
+    shares.push(...operators.map(operator => ({ kind, account: operator, bps: each })))
   }
-  return { planned: { document, product, productId }, struct }
+  return shares
+}
+
+async function readPresentOperators({ client, manifest }: Readable): Promise<readonly Address[]> {
+  const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
+  const [announced] = await reading(async () =>
+    readEvents(client, {
+      ...registry,
+      eventName: 'ConfigurationAnnounced',
+      args: { configVersion: await client.readContract({ ...registry, functionName: 'currentConfigVersion' }) },
+      fromBlock: BigInt(manifest.deployedAtBlock),
+      strict: true,
+    }),
+  )
+  if (announced?.args.operators.length) return announced.args.operators
+  throw inputError('no-committee', 'no committee is in force, so "committee" names nobody: give each share an account')
 }

@@ -1,6 +1,7 @@
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { encodeAbiParameters, getAbiItem, type Hex, keccak256, zeroHash } from 'viem'
 import { bindableTerms, type TermsDocument } from '../../terms/terms.ts'
+import type { Windows } from './basket.ts'
 
 /** A product, as `CoverProducts.publish` takes it. */
 export interface Product {
@@ -13,9 +14,26 @@ export interface Product {
   paysAnyReading: boolean
 }
 
-const [type] = getAbiItem({ abi: coverProductsAbi, name: 'publish' }).inputs
+/** A basket, as `CoverProducts.publishBasket` takes it. */
+export interface Basket {
+  /** Its place in `combineModes`. */
+  combine: number
+  limit: bigint
+  parts: readonly { productId: Hex; from: number; to: number; limit: bigint }[]
+}
 
-export const productIdOf = (product: Product): Hex => keccak256(encodeAbiParameters([type], [product]))
+const [productType, windowsType] = getAbiItem({ abi: coverProductsAbi, name: 'publishWithWindows' }).inputs
+const [basketType] = getAbiItem({ abi: coverProductsAbi, name: 'publishBasket' }).inputs
+
+/** @param windows if it is published with `publishWithWindows` */
+export const productIdOf = (product: Product, windows?: Windows | null): Hex =>
+  keccak256(
+    windows
+      ? encodeAbiParameters([productType, windowsType], [product, windows])
+      : encodeAbiParameters([productType], [product]),
+  )
+
+export const basketIdOf = (basket: Basket): Hex => keccak256(encodeAbiParameters([basketType], [basket]))
 
 /** The product behind the terms of a policy, without their window and sum insured. */
 export function productOf(document: Pick<TermsDocument, 'terms'>): Product {

@@ -3,27 +3,28 @@ import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
-import { readEvents } from '@nexus/runtime/events'
-import { type Address, decodeAbiParameters, getAbiItem, type Hex, toHex, zeroAddress } from 'viem'
+import { type EventClient, readEvents } from '@nexus/runtime/events'
+import { type Address, type Hash, type Hex, toHex, zeroAddress } from 'viem'
 import { decodeFormula, type Formula } from '../../terms/formula.ts'
 import type { Terms } from '../../terms/terms.ts'
 import { type Asset, assetAt } from '../asset.ts'
 import { type Readable, reading } from '../reading.ts'
 import { unlessRefused } from '../unless-refused.ts'
+import { decodePoolTerms, type PoolTerms } from './pool-terms.ts'
 import { coverStatuses, type PoolCover, type Product } from './settle.ts'
 
 const INDEX_MASK = 0xffffn
-/** The tokens of a pool, by the last 16 bits of their IDs: junior and senior capital, then a cover for each offer. */
+/** The tokens of a pool, by the last 16 bits of their IDs: junior and senior capital, a cover for each offer, and last the premium shares. */
 const FIRST_COVER = 2n
 const ONE_BPS = 10_000n
-
-const [terms] = getAbiItem({ abi: coverPoolsAbi, name: 'open' }).inputs
 
 export const tokenIdText = (id: bigint): Hex => toHex(id, { size: 32 })
 export const isPoolId = (text: string): text is Hex => /^0x[0-9a-f]{60}0000$/i.test(text)
 export const poolIdOf = (coverId: Hex): Hex => tokenIdText(BigInt(coverId) & ~INDEX_MASK)
-/** Whether an ID is a cover's, and not that of capital. */
-export const isCoverId = (id: bigint): boolean => id < 2n ** 256n && (id & INDEX_MASK) >= FIRST_COVER
+/** Whether an ID is a cover's, and not that of capital or premium shares. */
+export const isCoverId = (id: bigint): boolean =>
+  id < 2n ** 256n && (id & INDEX_MASK) >= FIRST_COVER && (id & INDEX_MASK) !== INDEX_MASK
+export const premiumSharesId = (poolId: Hex): Hex => tokenIdText(BigInt(poolId) + INDEX_MASK)
 
 /** @throws NexusError `no-cover-pools` */
 export function coverPoolsOf({ contracts }: Pick<Manifest, 'contracts'>): {
@@ -55,6 +56,8 @@ export interface OfferPool {
   /** Senior capital that it would take now. */
   seniorRoomAssets: bigint
   offerCount: number
+  terms: PoolTerms
+  opening: Opening['opening']
   /** Unix seconds, of the last block. */
   now: number
 }
@@ -107,9 +110,18 @@ export async function openedPools({ client, manifest }: Readable, assets?: reado
 
 /** The block in which a pool was opened. @throws NexusError `no-such-pool` */
 export const readOpenedBlock = async (network: Readable, poolId: Hex): Promise<bigint> =>
-  (await readOpenedEvent(network, poolId)).blockNumber
+  (await readOpening(network, poolId)).opening.blockNumber
 
-async function readOpenedEvent({ client, manifest }: Readable, poolId: Hex) {
+export interface Opening {
+  terms: PoolTerms
+  opening: { blockNumber: bigint; transactionHash: Hash }
+}
+
+/** The terms of a pool, and the transaction that opened it. Null if there is no such pool. */
+export async function findOpening(
+  { client, manifest }: { client: EventClient; manifest: Manifest },
+  poolId: Hex,
+): Promise<Opening | null> {
   const [opened] = await reading(() =>
     readEvents(client, {
       ...coverPoolsOf(manifest),
@@ -119,8 +131,16 @@ async function readOpenedEvent({ client, manifest }: Readable, poolId: Hex) {
       strict: true,
     } as const),
   )
-  if (opened) return opened
-  await requireCoverPools({ client, manifest })
+  if (!opened) return null
+  const { args, blockNumber, transactionHash } = opened
+  return { terms: decodePoolTerms(args.terms), opening: { blockNumber, transactionHash } }
+}
+
+/** @throws NexusError `no-such-pool` */
+export async function readOpening(network: Readable, poolId: Hex): Promise<Opening> {
+  const opening = await findOpening(network, poolId)
+  if (opening) return opening
+  await requireCoverPools(network)
   throw noSuchPool(poolId)
 }
 
@@ -153,7 +173,7 @@ export async function readOpenCover(network: Readable, coverId: Hex): Promise<{ 
   })
 }
 
-/** The evidence and the formula that a cover pays on. `products` is the contract that has them. */
+/** The evidence and the formula of a single product; `readCoverParts` also reads baskets. `products` is the contract that has them. */
 export async function productAt(
   { client, manifest }: Readable,
   productId: Hex,
@@ -181,16 +201,16 @@ export async function viewOfferPool(network: Readable, poolId: Hex): Promise<Off
   const { client, manifest } = network
   const pools = coverPoolsOf(manifest)
   const id = BigInt(poolId)
-  const [opened, state, { timestamp }] = await reading(() =>
+  const [{ terms, opening }, state, { timestamp }] = await reading(() =>
     Promise.all([
-      readOpenedEvent(network, poolId),
+      readOpening(network, poolId),
       client.readContract({ ...pools, functionName: 'poolOf', args: [id] }),
       client.getBlock(),
     ]),
   )
   // contracts of earlier versions have no limit, and no such function
   const left = await unlessRefused(() => client.readContract({ ...pools, functionName: 'leftOf', args: [id] }))
-  const [{ offers, isManagerSeller, seniorPerJunior }] = decodeAbiParameters([terms], opened.args.terms)
+  const { offers, isManagerSeller, seniorPerJunior } = terms
   const { juniorAssets, seniorAssets, freeAssets, startsAt, endsAt, manager } = state
   return {
     poolId: tokenIdText(id),
@@ -205,6 +225,8 @@ export async function viewOfferPool(network: Readable, poolId: Hex): Promise<Off
     asset: await assetAt(network, state.asset),
     seniorRoomAssets: juniorAssets * BigInt(seniorPerJunior) - seniorAssets,
     offerCount: offers.length,
+    terms,
+    opening,
     now: Number(timestamp),
   }
 }
@@ -240,10 +262,13 @@ function leftOf({ juniorAssets, seniorAssets, leftAssets }: OfferPool, { offer, 
   return left < leftAssets ? left : leftAssets
 }
 
-/** The refund for a holder who cancels so much of a cover now. */
-export function refundOf(offer: Pick<PoolOffer, 'soldAssets' | 'premiumAssets' | 'cancelFeeBps'>, coverAssets: bigint) {
+/** The refund for a holder who cancels so much of a cover now. A sponsor's part goes back to its budget. */
+export function refundOf(
+  offer: Pick<PoolOffer, 'soldAssets' | 'premiumAssets' | 'cancelFeeBps'> & { subsidy?: { paidAssets: bigint } | null },
+  coverAssets: bigint,
+) {
   if (offer.soldAssets === 0n) return 0n
-  const paid = (offer.premiumAssets * coverAssets) / offer.soldAssets
+  const paid = ((offer.premiumAssets - (offer.subsidy?.paidAssets ?? 0n)) * coverAssets) / offer.soldAssets
   return (paid * (ONE_BPS - BigInt(offer.cancelFeeBps))) / ONE_BPS
 }
 

@@ -1,23 +1,15 @@
-import type { Hex } from 'viem'
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { type Address, decodeFunctionResult, encodeFunctionData, type Hex } from 'viem'
 import type { Asset } from '../asset.ts'
-import { readingsWithin } from '../evidence.ts'
-import { readHistory } from '../history.ts'
 import type { PlannedCall } from '../planned-call.ts'
-import { type Readable, reading } from '../reading.ts'
 import { type Sender, simulateCall } from '../send-calls.ts'
+import { type CoverLedger, firstVersionLedger, holdersRefund, toCoverLedger } from './ledger.ts'
 import { type CoverOutcome, coverOutcome } from './outcome.ts'
-import { coverPoolsOf, productAt, readOpenCover } from './read.ts'
-import {
-  coverAfter,
-  coverStatuses,
-  highestReading,
-  type Pack,
-  type PoolCover,
-  type ReadAll,
-  settleCall,
-  trySettleCall,
-} from './settle.ts'
+import { findSettlementPacks } from './packs.ts'
+import { coverPoolsOf, readOpenCover } from './read.ts'
+import { coverAfter, coverStatuses, type Pack, type PoolCover, settleCall, trySettleCall } from './settle.ts'
 import { payoutOf } from './shares.ts'
+import { type PoolsVersion, readPoolsVersion } from './version.ts'
 
 /** A cover after its settlement. The amounts are those of all holders together. */
 export interface Settlement {
@@ -32,7 +24,9 @@ export interface Settlement {
   windowEndsAt: number
   /** With the payouts of earlier settlements. */
   payoutAssets: bigint
-  /** The premium that goes back because no evidence came. */
+  /** The part of that payout that was made while its evidence was disputed. */
+  disputedAssets: bigint
+  /** The holders' premium that goes back because no evidence came, for the cover or for parts of its basket. */
   refundAssets: bigint
   /** No evidence came, and the fallback product counts from now on. */
   usesFallback: boolean
@@ -45,9 +39,9 @@ export async function planSettlement(sender: Sender, coverId: Hex): Promise<Sett
   const { network } = sender
   const { cover, asset } = await readOpenCover(network, coverId)
   const pools = coverPoolsOf(network.manifest).address
-  const packs = await findPacks(network, cover)
-  const results = await simulateCall(sender, trySettleCall(pools, BigInt(coverId), packs))
-  const after = coverAfter(results as readonly Hex[]) // what `multicall` returns
+  const version = await readPoolsVersion(network)
+  const packs = await findSettlementPacks(network, coverId, { version })
+  const { after, ledger } = await simulateSettlement(sender, { pools, version, coverId: BigInt(coverId), packs })
   const status = coverStatuses[after.status] ?? 'open'
   return {
     calls: [settleCall(pools, BigInt(coverId), packs)],
@@ -59,21 +53,27 @@ export async function planSettlement(sender: Sender, coverId: Hex): Promise<Sett
     windowStartsAt: after.offer.from,
     windowEndsAt: after.offer.to,
     payoutAssets: payoutOf(after.soldAssets, after.payoutWad),
-    refundAssets: status === 'refunded' ? after.premiumAssets : 0n,
+    disputedAssets: ledger.disputedAssets,
+    refundAssets: holdersRefund(after, ledger),
     usesFallback: after.offer.productId !== cover.offer.productId,
     aepIds: packs.map(({ aepId }) => aepId),
   }
 }
 
-/** The evidence that the contract needs: the whole history of the window, or the one reading that pays most. */
-async function findPacks(network: Readable, cover: PoolCover): Promise<readonly Pack[]> {
-  const { client, manifest } = network
-  const { productId, from, to } = cover.offer
-  const { product, products } = await productAt(network, productId)
-  const { feedId, minEql, acceptsProvisional, paysAnyReading } = product
-  if (!paysAnyReading) return readHistory(network, { feedId, from, to })
-  const found = await readingsWithin(network, { feedId, from, to, minEql, readings: 'any' })
-  const accepted = found.filter(({ isProvisional }) => acceptsProvisional || !isProvisional).map(({ aepId }) => aepId)
-  const readAll: ReadAll = calls => Promise.all(calls.map(call => client.readContract(call)))
-  return reading(() => highestReading(readAll, { registry: manifest.registry, products }, cover, accepted))
+/** Settles and reads the result in one simulated call. */
+async function simulateSettlement(
+  sender: Sender,
+  { pools, version, coverId, packs }: { pools: Address; version: PoolsVersion; coverId: bigint; packs: Pack[] },
+): Promise<{ after: PoolCover; ledger: CoverLedger }> {
+  const call = trySettleCall(pools, coverId, packs)
+  const [steps] = call.args as [Hex[]] // as `multicall` takes them
+  const readLedger = { abi: coverPoolsAbi, functionName: 'coverLedgerOf', args: [coverId] } as const
+  const args = [version === 1 ? steps : [...steps, encodeFunctionData(readLedger)]]
+  const results = (await simulateCall(sender, { ...call, args })) as readonly Hex[] // what `multicall` returns
+  const after = coverAfter(results)
+  const data = results[steps.length]
+  return {
+    after,
+    ledger: data ? toCoverLedger(decodeFunctionResult({ ...readLedger, data })) : firstVersionLedger(after),
+  }
 }

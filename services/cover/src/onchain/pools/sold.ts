@@ -1,9 +1,9 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
-import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
 import { type Readable as Network, reading } from '../reading.ts'
 import { poolIdOf } from './audit.ts'
+import { readProductsOnFeed } from './products-on-feed.ts'
 
 interface Readable {
   manifest: Network['manifest']
@@ -23,21 +23,18 @@ const poolsOf = ({ manifest }: Readable) => {
   return address && ({ address, abi: coverPoolsAbi } as const)
 }
 
-/** All covers that were ever bought and pay on a feed, oldest first. */
+/** All covers that were ever bought and pay on a feed, oldest first. A basket has its whole period. */
 export async function soldOn(network: Readable, feedId: Hex): Promise<SoldCover[]> {
   const { client, manifest } = network
   const pools = poolsOf(network)
   if (!pools) return []
   return reading(async () => {
     const range = { fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
-    const address = await client.readContract({ ...pools, functionName: 'products' })
-    const [products, sales] = await Promise.all([
-      readEvents(client, {
-        ...{ ...range, address, abi: coverProductsAbi, eventName: 'ProductPublished', args: { feedId } },
-      } as const),
+    const products = await client.readContract({ ...pools, functionName: 'products' })
+    const [ofFeed, sales] = await Promise.all([
+      readProductsOnFeed(client, { products, fromBlock: manifest.deployedAtBlock, feedId }),
       readEvents(client, { ...range, ...pools, eventName: 'CoverBought' }),
     ])
-    const ofFeed = new Set(products.map(({ args }) => args.productId))
     const covers = await Promise.all(
       [...new Set(sales.map(({ args }) => args.coverId))].map(async coverId => ({
         coverId,
@@ -73,7 +70,7 @@ export async function readPayingCovers(network: Readable): Promise<Set<bigint>> 
   return new Set(counted.filter(({ args }) => args.payoutWad > 0n).map(({ args }) => args.coverId))
 }
 
-/** The manager of the pool that sold a cover; null if no pool did. */
+/** The manager of the pool that sold a cover; null if no pool did. `readSeller` says whether it has consented. */
 export async function managerOf(network: Readable, coverId: bigint): Promise<Address | null> {
   const pools = poolsOf(network)
   if (!pools) return null

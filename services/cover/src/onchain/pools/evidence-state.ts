@@ -1,0 +1,201 @@
+/** The state of a cover's evidence in today's pools: the reading of each part, and the times that follow from it. */
+import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
+import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
+import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
+import { type AnchorState, anchorStateOf } from '@nexus/chain/states'
+import { readEvents } from '@nexus/runtime/events'
+import { type Address, type Hex, zeroAddress } from 'viem'
+import { payoutAt } from '../../terms/formula.ts'
+import { type ReadingWithin, readingsWithin, stateOf } from '../evidence.ts'
+import { readClock } from '../history.ts'
+import { type Readable, reading } from '../reading.ts'
+import { combineBasket, listWindows } from './basket.ts'
+import type { OfferDescription } from './describe-offer.ts'
+import type { PartDescription, ProductDescription } from './describe-parts.ts'
+import { type Query, readQuery, readWindowPacks, type WindowPack } from './packs.ts'
+import { FALLBACK_SECONDS, type JudgedPack, MAX_DELAY_SECONDS, projectWindow, REPLACE_SECONDS } from './projection.ts'
+import { coverPoolsOf } from './read.ts'
+
+export interface ShownReading {
+  reading: ReadingWithin
+  state: AnchorState
+  /** The part's product, or the fallback that has taken over. */
+  product: ProductDescription
+  /** False if it only shows the progress of the period, and cannot pay. */
+  counts: boolean
+}
+
+/** Times are unix seconds. They hold if no pack, dispute, ruling or pause comes first. */
+export interface EvidenceState {
+  /** One for each part. */
+  readings: (ShownReading | undefined)[]
+  /** Evidence can come until then. */
+  reportingEndsAt: number
+  /** When the readings can raise the payout, or else when the cover can be closed. */
+  certainAt: number
+}
+
+interface PartState {
+  shown: ShownReading | undefined
+  reportingEndsAt: number
+  /** When its reading counts. */
+  countsAt: number
+  overAt: number
+}
+
+interface Context {
+  network: Readable
+  query: Query
+  clock: Awaited<ReturnType<typeof readClock>>
+  /** Whose proofs make evidence false; the zero address if none do. */
+  bonds: Address
+}
+
+/** @throws NexusError `history-incomplete` */
+export async function readEvidenceState(network: Readable, offer: OfferDescription): Promise<EvidenceState> {
+  if (offer.status !== 'open') {
+    const { readAt } = offer.pool
+    return { readings: await readSettledReadings(network, offer), reportingEndsAt: readAt, certainAt: readAt }
+  }
+  const [query, clock, bonds] = await Promise.all([
+    readQuery(network, offer.coverId),
+    reading(() => readClock(network)),
+    readBondsAddress(network),
+  ])
+  const parts = await Promise.all(offer.parts.map(part => readPart({ network, query, clock, bonds }, part)))
+  const payoutWads = parts.map(({ shown }) => (shown?.counts ? payoutOf(shown.product, shown.reading) : null))
+  const { payoutWad } = combineBasket({ combine: 'sum', limit: 1n, ...offer.basket, parts: offer.parts }, payoutWads)
+  const paysMore = payoutWad > (offer.payoutWad ?? 0n)
+  const paying = parts.filter((_, index) => (payoutWads[index] ?? 0n) > 0n)
+  return {
+    readings: parts.map(({ shown }) => shown),
+    reportingEndsAt: Math.max(...parts.map(part => part.reportingEndsAt)),
+    certainAt: Math.max(...(paysMore ? paying.map(part => part.countsAt) : parts.map(part => part.overAt))),
+  }
+}
+
+const payoutOf = ({ formula }: ProductDescription, { value }: { value: bigint }) => payoutAt(formula, value).payoutWad
+
+const readBondsAddress = ({ client, manifest }: Readable): Promise<Address> =>
+  reading(async () => {
+    const address = await client.readContract({ ...coverPoolsOf(manifest), functionName: 'products' })
+    return client.readContract({ address, abi: coverProductsAbi, functionName: 'bonds' })
+  })
+
+const readAnchored = (network: Readable, part: PartDescription, { feedId, minEql }: ProductDescription) =>
+  readingsWithin(network, { feedId, from: part.windowStartsAt, to: part.windowEndsAt, minEql, readings: 'whole' })
+
+/** Follows the fallbacks of a part while evidence is missing for good. */
+async function readPart(context: Context, part: PartDescription): Promise<PartState> {
+  let state = await readProduct(context, part, part, context.query.minDeadline)
+  for (const fallback of part.fallbacks) {
+    if (state.shown?.counts || state.overAt > context.clock.now) break
+    state = await readProduct(context, part, fallback, state.deadline + FALLBACK_SECONDS)
+  }
+  return state
+}
+
+async function readProduct(context: Context, part: PartDescription, product: ProductDescription, minDeadline: number) {
+  const { network, query, clock } = context
+  const period = { feedId: product.feedId, from: part.windowStartsAt, to: part.windowEndsAt, windows: product.windows }
+  const [anchored, histories] = await Promise.all([
+    readAnchored(network, part, product),
+    readWindowPacks(network, [period]),
+  ])
+  const packs = await Promise.all(histories.flat().map(pack => judgePack(context, pack)))
+  const dueAt = period.to + product.reportSeconds
+  const rules = {
+    product,
+    challengeSeconds: clock.challengeSeconds,
+    deadline: Math.max(dueAt - query.pausedSeconds, minDeadline),
+    cutoffAt: dueAt + MAX_DELAY_SECONDS,
+    pausedBefore: query.pausedSeconds,
+    pausedSeconds: Math.max(clock.now, clock.pausedUntil) - clock.runningTime,
+  }
+  const windows = listWindows(period).map(({ from }) =>
+    projectWindow(
+      rules,
+      packs.filter(pack => pack.from === from),
+    ),
+  )
+  const [best] = windows
+    .flatMap(({ counting }) => counting)
+    .sort((a, b) => Number(payoutOf(product, b) - payoutOf(product, a)) || a.finalAt - b.finalAt)
+  const counted = anchored.find(({ aepId }) => aepId === best?.aepId)
+  const deadline = Math.max(...windows.map(window => window.deadline))
+  const overAt = Math.max(...windows.map(window => window.overAt))
+  return {
+    shown:
+      best && counted
+        ? { reading: counted, state: best.state, product, counts: true }
+        : await findProgress(network, product, anchored),
+    reportingEndsAt: Math.min(deadline + rules.pausedSeconds, rules.cutoffAt),
+    countsAt: best && product.paysAnyReading ? best.finalAt : overAt,
+    overAt,
+    deadline,
+  }
+}
+
+/** The longest reading of a part of the period. An any-reading product has no progress: each of its windows is a result. */
+async function findProgress(network: Readable, product: ProductDescription, anchored: readonly ReadingWithin[]) {
+  if (product.paysAnyReading) return undefined
+  for (const one of anchored.filter(({ isWhole }) => !isWhole)) {
+    const state = await stateOf(network, one.aepId)
+    if (state !== 'void') return { reading: one, state, product, counts: false }
+  }
+  return undefined
+}
+
+function judgePack({ network, bonds }: Context, pack: WindowPack): Promise<JudgedPack & WindowPack> {
+  const { client, manifest } = network
+  const args = [pack.aepId] as const
+  return reading(async () => {
+    const [[{ value, eql, flags, finalAt }, state], replaceBy] = await Promise.all([
+      client.readContract({ address: manifest.registry, abi: windowRegistryAbi, functionName: 'anchorOf', args }),
+      bonds === zeroAddress ? null : readReplaceBy(network, bonds, pack.aepId),
+    ])
+    const name = anchorStateOf(state)
+    if (name === 'none') throw new Error(`${pack.aepId} is listed and not anchored`)
+    return { ...pack, value, eql, flags, finalAt, state: name, replaceBy }
+  })
+}
+
+async function readReplaceBy({ client }: Readable, address: Address, aepId: Hex): Promise<number | null> {
+  const bonds = { address, abi: evidenceBondsAbi } as const
+  const configVersion = await client.readContract({ ...bonds, functionName: 'falseBy', args: [aepId] })
+  if (configVersion === 0) return null
+  const [closesAt, liabilitySeconds] = await Promise.all([
+    client.readContract({ ...bonds, functionName: 'closesAt', args: [configVersion] }),
+    client.readContract({ ...bonds, functionName: 'liabilitySeconds' }),
+  ])
+  return Number(closesAt) + REPLACE_SECONDS - liabilitySeconds
+}
+
+/** A closed cover shows the readings that its settlements counted, even if one was proved false afterwards. */
+async function readSettledReadings(network: Readable, offer: OfferDescription): Promise<EvidenceState['readings']> {
+  const { client, manifest } = network
+  const events = await reading(() =>
+    readEvents(client, {
+      ...coverPoolsOf(manifest),
+      eventName: 'ReadingCounted',
+      args: { coverId: BigInt(offer.coverId) },
+      fromBlock: BigInt(manifest.deployedAtBlock),
+      strict: true,
+    } as const),
+  )
+  const newestFirst = events.map(({ args }) => args.aepId).reverse()
+
+  async function findCounted(part: PartDescription): Promise<ShownReading | undefined> {
+    for (const product of [part, ...part.fallbacks]) {
+      const windows = listWindows({ from: part.windowStartsAt, to: part.windowEndsAt, windows: product.windows })
+      const own = (await readAnchored(network, part, product)).filter(one =>
+        windows.some(({ from, to }) => from === one.from && to === one.to),
+      )
+      const [counted] = newestFirst.flatMap(aepId => own.filter(one => one.aepId === aepId))
+      if (counted) return { reading: counted, state: await stateOf(network, counted.aepId), product, counts: true }
+    }
+    return undefined
+  }
+
+  return Promise.all(offer.parts.map(part => (events.length > 0 ? findCounted(part) : undefined)))
+}

@@ -1,0 +1,223 @@
+/** One offer of a pool file: its schema, and the products that it needs. */
+import { inputError, NexusError } from '@nexus/kit/errors'
+import { durationText } from '@nexus/kit/time'
+import { type Address, getAddress, type Hex, isAddress, zeroAddress } from 'viem'
+import { z } from 'zod'
+import type { TermsDocument } from '../../terms/terms.ts'
+import { type FeedCatalogue, readTerms } from '../../terms/written.ts'
+import { type Combine, combineModes, countWindows, type WindowedPeriod, type Windows } from './basket.ts'
+import type { OfferTerms } from './pool-terms.ts'
+import { type Basket, basketIdOf, type Product, productIdOf, productOf } from './product.ts'
+import type { PoolsVersion } from './version.ts'
+
+/** A phase or place of a basket. */
+export interface PartDefinition {
+  /** The JSON of a terms file. Its sum insured does not matter. */
+  terms: unknown
+  /** What its full payout is worth: a whole number, in the unit of the basket's `limit`. */
+  limit: number | string | bigint
+  /** For terms that pay on any reading: the windows that count. Default: single days. */
+  windows?: Windows | undefined
+}
+
+/** One offer of a pool: what is insured, and at what price. It has `terms`, or it is a basket with `parts`, `combine` and `limit`. */
+export interface OfferDefinition {
+  /** The JSON of a terms file: feed, payout formula and window. Operators must read the feed's `source.dataset`. Its sum insured does not matter. */
+  terms?: unknown
+  /** For terms that pay on any reading: the windows that count. Default: single days. */
+  windows?: Windows | undefined
+  /** Up to 32 phases or places, which are bought together. */
+  parts?: readonly PartDefinition[] | undefined
+  /** A basket pays the sum, the largest or the smallest of its parts' payouts. */
+  combine?: Combine | undefined
+  /** The most that a basket pays, which stands for the sum insured: a whole number in any unit, such as cents. */
+  limit?: number | string | bigint | undefined
+  /** The premium, in per cent of the sum insured. */
+  premiumPercent: number
+  /** The part of the premium that the pool keeps if a holder cancels. Default: 100, so covers cannot be cancelled. */
+  cancelFeePercent?: number | undefined
+  /** The max sum insured of this offer, in per cent of the pool's capital. Default: 100. */
+  maxPercent?: number | undefined
+  /** Evidence counts until this many days after the window. Default: as the terms say. */
+  reportDays?: number | undefined
+  /** Pays this part of each premium from a budget. Only the seller whom it names can then buy the offer. */
+  sponsor?: { account: Address; percent: number } | undefined
+}
+
+const SECONDS_PER_DAY = 86_400
+/** As in ProductCatalogue.sol. */
+const MAX_PARTS = 32
+const MAX_WINDOWS = 400
+const SINGLE_DAYS: Windows = { lengthSeconds: SECONDS_PER_DAY, stepSeconds: SECONDS_PER_DAY }
+
+const percent = (max: number) => z.number().min(0).max(max)
+
+export const addressSchema = z
+  .string()
+  .refine(text => isAddress(text), 'an address')
+  .transform(text => getAddress(text))
+
+export const payeeSchema = addressSchema.refine(address => address !== zeroAddress, 'an address other than zero')
+
+/** A percentage that the contract can keep exactly, as basis points. */
+export const bpsSchema = z
+  .number()
+  .min(0.01)
+  .max(100)
+  .refine(value => Number(value.toFixed(2)) === value, 'a number with at most two decimals')
+  .transform(value => Math.round(value * 100))
+
+const seconds = z
+  .int()
+  .min(1)
+  .max(2 ** 32 - 1)
+const windowsSchema = z.strictObject({ lengthSeconds: seconds, stepSeconds: seconds })
+
+/** A file may name another file here. The command line reads it, and passes its JSON. */
+const jsonOrFile = z.union([z.string().min(1), z.looseObject({})])
+
+const LIMIT = 'a whole number from 1 to 2^64 - 1, such as cents'
+const limitSchema = z
+  .preprocess(
+    value => (typeof value === 'bigint' || Number.isSafeInteger(value) ? `${value}` : value),
+    z.custom<string>(value => typeof value === 'string' && /^[1-9]\d{0,19}$/.test(value), LIMIT),
+  )
+  .transform(text => BigInt(text))
+  .refine(limit => limit < 2n ** 64n, LIMIT)
+
+export const offerSchema = z.strictObject({
+  terms: jsonOrFile.optional(),
+  windows: windowsSchema.optional(),
+  parts: z
+    .array(z.strictObject({ terms: jsonOrFile, limit: limitSchema, windows: windowsSchema.optional() }))
+    .min(1)
+    .max(MAX_PARTS)
+    .optional(),
+  combine: z.enum(combineModes).optional(),
+  limit: limitSchema.optional(),
+  premiumPercent: percent(1_600),
+  cancelFeePercent: percent(100).default(100),
+  maxPercent: percent(100).default(100),
+  reportDays: z.int().min(30).max(3_650).optional(),
+  sponsor: z.strictObject({ account: payeeSchema, percent: bpsSchema }).optional(),
+})
+export type WrittenOffer = z.infer<typeof offerSchema>
+type WrittenPart = NonNullable<WrittenOffer['parts']>[number]
+
+export interface PlannedPart extends WindowedPeriod {
+  document: TermsDocument
+  product: Product
+  productId: Hex
+  limit: bigint
+}
+
+export interface PlannedOffer {
+  /** The terms and the product of the first part. */
+  document: TermsDocument
+  product: Product
+  /** Of the basket, if it is one. */
+  productId: Hex
+  parts: readonly [PlannedPart, ...PlannedPart[]]
+  basket: Basket | null
+}
+
+export interface OfferContext {
+  /** Terms that name no asset are paid in the pool's. */
+  asset: Address
+  catalogue: FeedCatalogue
+  version: PoolsVersion
+}
+
+/** Adds the place in the file to the errors of `parse`. */
+export function withPlace<T>(name: 'offer' | 'part', index: number, parse: () => T): T {
+  try {
+    return parse()
+  } catch (error) {
+    if (!(error instanceof NexusError)) throw error
+    throw inputError(error.code, `${name} ${index}: ${error.message}`, { ...error.details, [name]: index }, error)
+  }
+}
+
+/** @throws NexusError `bad-pool`, and those of `readTerms` */
+export function parseOffer(offer: WrittenOffer, context: OfferContext): { planned: PlannedOffer; terms: OfferTerms } {
+  const { parts, basket } = offer.parts ? parseBasket(offer, offer.parts, context) : parseSingle(offer, context)
+  const [first] = parts
+  const windowCount = parts.reduce((sum, part) => sum + countWindows(part), 0)
+  if (windowCount > MAX_WINDOWS)
+    throw inputError(
+      'bad-pool',
+      `it has ${windowCount} windows, and an offer can have ${MAX_WINDOWS}: choose a shorter period, or a longer windows.stepSeconds`,
+    )
+  const productId = basket ? basketIdOf(basket) : first.productId
+  const from = Math.min(...parts.map(part => part.from))
+  // No part may be sold during its own waiting period.
+  const saleEndsAt = Math.min(...parts.map(part => part.from - part.document.terms.waitingSeconds))
+  return {
+    planned: { document: first.document, product: first.product, productId, parts, basket },
+    terms: {
+      productId,
+      from,
+      to: Math.max(...parts.map(part => part.to)),
+      waitingSeconds: from - saleEndsAt,
+      premiumPpm: Math.round(offer.premiumPercent * 10_000),
+      cancelFeeBps: Math.round(offer.cancelFeePercent * 100),
+      maxBps: Math.round(offer.maxPercent * 100),
+      documentHash: null,
+      sponsor: offer.sponsor?.account ?? null,
+      subsidyBps: offer.sponsor?.percent ?? 0,
+    },
+  }
+}
+
+type Covered = Pick<PlannedOffer, 'parts' | 'basket'>
+
+function parseSingle({ terms, windows, combine, limit, reportDays }: WrittenOffer, context: OfferContext): Covered {
+  if (terms === undefined)
+    throw inputError('bad-pool', 'terms is missing: an offer has terms, or the parts of a basket')
+  if (combine !== undefined || limit !== undefined)
+    throw inputError(
+      'bad-pool',
+      'combine and limit are only for a basket: remove them, or give parts in place of terms',
+    )
+  return { parts: [parsePart({ terms, windows, limit: 1n }, reportDays, context)], basket: null }
+}
+
+function parseBasket(offer: WrittenOffer, written: readonly WrittenPart[], context: OfferContext): Covered {
+  const { combine, limit, reportDays } = offer
+  if (offer.terms !== undefined || offer.windows !== undefined)
+    throw inputError('bad-pool', 'an offer with parts has no terms and no windows of its own: move them into a part')
+  if (combine === undefined) throw inputError('bad-pool', `combine is missing: use one of ${combineModes.join(', ')}`)
+  if (limit === undefined) throw inputError('bad-pool', 'limit is missing: give the most that all parts pay together')
+  const [first, ...others] = written.map((part, index) =>
+    withPlace('part', index, () => parsePart(part, reportDays, context)),
+  )
+  if (!first) throw inputError('bad-pool', 'parts is empty')
+  const parts = [first, ...others] as const
+  return {
+    parts,
+    basket: {
+      combine: combineModes.indexOf(combine),
+      limit,
+      parts: parts.map(part => ({ productId: part.productId, from: part.from, to: part.to, limit: part.limit })),
+    },
+  }
+}
+
+function parsePart(part: WrittenPart, reportDays: number | undefined, context: OfferContext): PlannedPart {
+  if (typeof part.terms === 'string')
+    throw inputError('bad-pool', `terms is the name of a file, "${part.terms}": pass the parsed JSON of that file`)
+  const written = readTerms(part.terms, context.catalogue)
+  const document = { ...written, terms: { ...written.terms, asset: written.terms.asset ?? context.asset } }
+  const product = productOf(document)
+  if (reportDays !== undefined) product.reportSeconds = reportDays * SECONDS_PER_DAY
+  if (part.windows && !product.paysAnyReading)
+    throw inputError('bad-pool', 'windows is only for terms with "readings": "any": remove it, or change the terms')
+  const windows = product.paysAnyReading && context.version === 2 ? (part.windows ?? SINGLE_DAYS) : null
+  const { from, to } = document.terms
+  if (windows && windows.lengthSeconds > to - from)
+    throw inputError(
+      'bad-pool',
+      `a window of ${durationText(windows.lengthSeconds)} does not fit into the period of ${durationText(to - from)}: set windows.lengthSeconds to the length of one reading`,
+    )
+  return { document, product, productId: productIdOf(product, windows), from, to, windows, limit: part.limit }
+}

@@ -1,0 +1,75 @@
+/** Whether an offer can be bought now, and how much of it. */
+import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
+import { NexusError } from '@nexus/kit/errors'
+import type { Address, Hex } from 'viem'
+import { type Readable, reading } from '../reading.ts'
+import type { PoolDescription } from './describe-pool.ts'
+import type { Subsidy } from './ledger.ts'
+import type { PoolCover } from './settle.ts'
+
+const ONE_BPS = 10_000n
+const ONE_PPM = 1_000_000n
+
+/**
+ * What stops a sale that has not closed. `no-consent`: the manager has not accepted the pool. `delisted`: the registry has withdrawn a
+ * template. `no-committee`: no operators could measure it. `no-seller`: its sponsor has not named a seller.
+ */
+export type Suspension = 'no-consent' | 'delisted' | 'no-committee' | 'no-seller'
+
+export interface Sale {
+  sale: 'upcoming' | 'on-sale' | 'sold-out' | 'suspended' | 'closed'
+  /** Why the sale is `suspended`, or why an `upcoming` one would be. */
+  suspension: Suspension | null
+  saleEndsAt: number
+  /** The sum that can still be insured, also by the sponsor's budget. It is 0 once the sale has closed. */
+  capacityAssets: bigint
+}
+
+interface Offered {
+  pool: PoolDescription
+  cover: PoolCover
+  subsidy: Subsidy | null
+  /** The contract that has the product. */
+  products: Address
+}
+
+export async function describeSale(network: Readable, offered: Offered): Promise<Sale> {
+  const { pool, cover, subsidy } = offered
+  const { offer, soldAssets } = cover
+  const saleEndsAt = Math.min(offer.from - offer.waitingSeconds, pool.endsAt)
+  if (pool.readAt >= saleEndsAt || saleEndsAt <= pool.startsAt)
+    return { sale: 'closed', suspension: null, saleEndsAt, capacityAssets: 0n }
+  const limits = [(pool.capitalAssets * BigInt(offer.maxBps)) / ONE_BPS - soldAssets, pool.capacityAssets]
+  if (subsidy && offer.premiumPpm > 0) limits.push(maxSubsidised(subsidy, offer.premiumPpm))
+  const capacityAssets = limits.reduce((min, limit) => (limit < min ? limit : min))
+  const suspension = await findSuspension(network, offered)
+  const started = suspension ? 'suspended' : capacityAssets > 0n ? 'on-sale' : 'sold-out'
+  return { sale: pool.state === 'funding' ? 'upcoming' : started, suspension, saleEndsAt, capacityAssets }
+}
+
+/** The sum insured whose subsidy is the whole budget. */
+const maxSubsidised = ({ budgetAssets, bps }: Subsidy, premiumPpm: number): bigint =>
+  (((budgetAssets * ONE_BPS) / BigInt(bps)) * ONE_PPM) / BigInt(premiumPpm)
+
+async function findSuspension(network: Readable, offered: Offered): Promise<Suspension | null> {
+  const { pool, cover, subsidy, products } = offered
+  if (pool.version === 1) return null
+  if (pool.awaitsConsent) return 'no-consent'
+  return (
+    (await askProducts(network, products, cover.offer.productId)) ?? (subsidy?.seller === null ? 'no-seller' : null)
+  )
+}
+
+async function askProducts({ client }: Readable, address: Address, productId: Hex): Promise<Suspension | null> {
+  try {
+    await reading(() =>
+      client.readContract({ address, abi: coverProductsAbi, functionName: 'requireOnSale', args: [productId] }),
+    )
+    return null
+  } catch (error) {
+    const reason = error instanceof NexusError && error.details['reason']
+    if (reason === 'Products_Delisted') return 'delisted'
+    if (reason === 'Products_NoCommittee') return 'no-committee'
+    throw error
+  }
+}

@@ -1,0 +1,37 @@
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { inputError } from '@nexus/kit/errors'
+import { explainFailure, revertDataOf } from '@nexus/runtime/failures'
+import type { Address, PublicClient } from 'viem'
+import type { Readable } from '../reading.ts'
+import { coverPoolsOf } from './read.ts'
+
+/** docs/released/pools.md lists the differences. */
+export type PoolsVersion = 1 | 2
+
+export type ContractReader = Pick<PublicClient, 'readContract'>
+
+/**
+ * The first version has no `version()`, so the call reverts. A request that fails in any other way throws.
+ * @throws NexusError `unknown-version`, `no-contract`, `chain-unavailable`, `chain-refused`
+ */
+export async function readPoolsVersionAt(client: ContractReader, address: Address): Promise<PoolsVersion> {
+  let version: bigint
+  try {
+    version = await client.readContract({ address, abi: coverPoolsAbi, functionName: 'version' })
+  } catch (error) {
+    // `reading` would take every internal error of an endpoint for a revert.
+    if (revertDataOf(error) === '0x') return 1
+    throw explainFailure(error)
+  }
+  if (version === 2n) return 2
+  throw inputError('unknown-version', `the pools at ${address} are of version ${version}: update Nexus to use them`, {
+    address,
+    version,
+  })
+}
+
+/** @throws NexusError `no-cover-pools`, and those of `readPoolsVersionAt` */
+export const readPoolsVersion = async (network: {
+  client: ContractReader
+  manifest: Pick<Readable['manifest'], 'contracts'>
+}): Promise<PoolsVersion> => readPoolsVersionAt(network.client, coverPoolsOf(network.manifest).address)
