@@ -1,5 +1,10 @@
 import type { Wallet } from 'ethers'
-import type { EvidenceBonds, TestAdvancingCovers, TestCommonsInflow, TestHarmedCovers } from '../../../types/ethers-contracts/index.ts'
+import type {
+  EvidenceBonds,
+  TestAdvancingCovers,
+  TestCommonsInflow,
+  TestHarmedCovers,
+} from '../../../types/ethers-contracts/index.ts'
 import {
   anchor,
   CHALLENGE,

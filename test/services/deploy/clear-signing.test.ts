@@ -103,7 +103,9 @@ describe('what wallets say in words (ERC-7730)', () => {
   it('says what a cover of a pool is, for whom it is bought, and its price', () => {
     const text = 'earthquake, 1 to 6 February 2027, costs 3 % of the sum insured'
     const { metadata, display } = clearSigningFiles(manifest, { 514: text }).get('calldata-CoverPools.json') ?? {}
-    expect(metadata?.enums).to.have.keys('coverId', 'kind').and.to.deep.include({ coverId: { 514: text } })
+    expect(metadata?.enums)
+      .to.have.keys('coverId', 'kind')
+      .and.to.deep.include({ coverId: { 514: text } })
     const buy = display?.formats['buy(uint256 coverId,uint256 coverAssets,address holder)']
     expect(buy?.intent).to.equal('Buy a cover')
     expect(buy?.fields.map(({ label, format }) => [label, format])).to.deep.equal([
