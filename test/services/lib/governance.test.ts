@@ -368,13 +368,4 @@ describe('the governance actions of the SDK', () => {
       expect(await nexus(['clock', '2090-01-02T00:00:00Z', ...on])).to.include({ status: 0, stderr: '' })
     })
   })
-
-  describe('after a long time', () => {
-    it('`nexus clock` warns once that the terms of the seats have ended', async () => {
-      const on = ['--rpc', world.url, '--manifest', world.manifestFile]
-      const { stderr } = await nexus(['clock', '2090-01-01T00:00:00Z', ...on])
-      expect(stderr).to.include('the end of the term of seat 0, 1, 2').and.to.include('nexus nvm break-glass')
-      expect(await nexus(['clock', '2090-01-02T00:00:00Z', ...on])).to.include({ status: 0, stderr: '' })
-    })
-  })
 })
