@@ -39,6 +39,7 @@ export async function requireLostSeats(network: Network, instead: string): Promi
   if (address) return address
   throw inputError('older-nvm', `the NVM on this chain is an older version that cannot do this: ${instead}`, {
     module: governanceOf(network.manifest).nvm,
+    instead,
   })
 }
 

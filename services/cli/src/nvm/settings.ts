@@ -16,6 +16,8 @@ export const hints: Hints = {
   'ballot-withdrawn': () => 'the seat must vote again with --until',
   'not-a-safe': () => 'leave out --for-safe, and vote with that key',
   'needs-until': () => 'add --until TIME',
+  'older-nvm': ({ instead }) =>
+    `${instead}`.endsWith(' a deadline') ? `${instead}`.replace(/a deadline$/, '--until') : undefined,
   'until-past': () => 'give a later --until',
 }
 
