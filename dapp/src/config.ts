@@ -46,7 +46,7 @@ export function readConfig(json: unknown): Config {
   if (!isList(relayers)) throw new ConfigError('"relayers" must be a list of URLs')
   if (!isList(offers)) throw new ConfigError('"offers" must be a list of URLs')
   if (subgraph !== null && !URL.canParse(subgraph)) throw new ConfigError('"subgraph" must be a URL')
-  if (!manifest?.registry || !manifest.genesis)
+  if (!manifest?.genesis || !(manifest.registry ?? manifest.policyBook))
     throw new ConfigError('"manifest" must be the manifest of the deployment')
   if (Object.values(Object(names)).some(name => typeof name !== 'string'))
     throw new ConfigError('"names" must have a name for each account')

@@ -8,7 +8,7 @@ import { isAccepted, switchTo, type Wallet } from '../../dapp/src/wallet/send.ts
 const account: Address = '0x00000000000000000000000000000000000000aa'
 const config = readConfig({
   rpcUrls: ['https://rpc.example'],
-  manifest: { chainId: 8453, registry: account, genesis: '0x00' },
+  manifest: { chainId: 8453, policyBook: account, genesis: '0x00' },
   chain: { name: 'Example Chain' },
 })
 
