@@ -13,7 +13,7 @@ import { nexus } from './support/nexus.ts'
 const processesOf = (folder: string) =>
   execFileSync('ps', ['-eo', 'pid,args'], { encoding: 'utf8' })
     .split('\n')
-    .filter(line => line.includes(folder) && line.includes('leash.ts'))
+    .filter(line => line.includes(folder) && line.includes('exit-with-parent.ts'))
 
 describe('nexus up, killed in the middle', () => {
   let root: string

@@ -87,8 +87,15 @@ describe('Hardhat in the repository', () => {
     for (const made of [folder, deployments]) rmSync(made, { recursive: true, force: true })
   })
 
-  const deploy = () =>
-    hardhat(root, 'ignition deploy deploy/modules/local.ts --network localhost', ['--deployment-id', id, ...config])
+  /** On a busy machine the node closes an idle connection just as Hardhat reuses it. Ignition then resumes from its journal. */
+  const deploy = (attempts = 4): Promise<string> =>
+    hardhat(root, 'ignition deploy deploy/modules/local.ts --network localhost', [
+      '--deployment-id',
+      id,
+      ...config,
+    ]).catch((error: Error) =>
+      attempts > 1 && /ECONNRESET|other side closed/.test(error.message) ? deploy(attempts - 1) : Promise.reject(error),
+    )
 
   it("deploys today's contracts to `hardhat node` with Ignition", async () => {
     await deploy()
