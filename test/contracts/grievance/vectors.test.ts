@@ -1,7 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { expect } from 'chai'
 import { getAddress, keccak256, toUtf8Bytes } from 'ethers'
-import { ethers, networkHelpers } from './world.ts'
+import { network } from 'hardhat'
+
+// A chain of its own: the vectors name low block numbers, which other tests mine past.
+const { ethers, networkHelpers } = await network.create()
 
 interface Vectors {
   draws: { seed: string; listSize: number; excluded: number[]; size: number; panel: string[] | null }[]

@@ -15,7 +15,7 @@ export const gateway: Use = {
     'pino',
     'prom-client',
     'services/cli/src/main.js',
-    'services/runtime/src/leash.js',
+    'services/runtime/src/exit-with-parent.js',
   ],
   async run({ defer, edit, nexus, start, until }) {
     const [page, http, mqtt, modbus, smtp] = await freePorts(5)
