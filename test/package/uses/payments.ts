@@ -29,7 +29,7 @@ const paidReport = (messageId: string) => `<?xml version="1.0" encoding="UTF-8"?
 export const withProviders: readonly Use[] = [
   {
     title: 'sends payments to a bank by SFTP, and reads its answer',
-    loads: ['sax', 'ssh2-sftp-client'],
+    loads: ['ibantools', 'sax', 'ssh2-sftp-client'],
     async run({ at, defer, nexus, read, write }) {
       for (const name of ['in', 'out']) mkdirSync(at('bank', name), { recursive: true })
       const server = await serveSftp(at('bank'), 'secret')
