@@ -19,6 +19,7 @@ struct Rules {
     uint256[] formulaWords;
     uint256 challengeSeconds;
     uint256 runningTime; // now
+    uint256 pausedSeconds; // before the cover was offered
     uint256 deadline; // running time, exclusive
     uint256 cutoffAt; // block time: only evidence that is final by then counts
     uint256 waitsUntil; // block time: missing evidence is not awaited longer
@@ -34,7 +35,7 @@ struct Reading {
     AepId aepId;
     int64 value;
     uint256 payoutWad;
-    uint256 deadline; // with the extensions for void packs
+    uint256 deadline; // with the extensions for void and false packs
     bool hasFalseAep; // `Rules.falseAep` came in time to count
     AepId openAep; // an open pack of a window that has a false one
 }
@@ -69,7 +70,6 @@ library CountedEvidence {
         uint256 first;
         uint256 last;
         uint256 end; // no revision counts from here on
-        uint256 replaceBy; // block time; 0 unless false evidence waits for its replacement
         bool isLastFinal;
         bool hasFalse;
         AepId openAep;
@@ -82,15 +82,14 @@ library CountedEvidence {
         (scan.first, scan.end, reading.deadline) = (NEVER, NEVER, rules.deadline);
         for (uint256 i = 0; i < packs.length; ++i) {
             bool isRevision = !takesHighest && scan.first != NEVER;
-            uint256 limit = isRevision ? scan.end : (scan.replaceBy == 0 ? reading.deadline : NEVER);
-            if (packs[i].listedAt >= limit) break;
+            if (packs[i].listedAt >= (isRevision ? scan.end : reading.deadline)) break;
             _scan(rules, scan, reading, packs[i]);
         }
         if (scan.hasFalse) reading.openAep = scan.openAep;
 
         if (takesHighest || scan.first == NEVER) {
-            bool isLate = rules.runningTime >= reading.deadline && block.timestamp >= scan.replaceBy;
-            reading.isOver = (isLate || block.timestamp >= rules.waitsUntil) && AepId.unwrap(scan.openAep) == 0;
+            bool isLate = rules.runningTime >= reading.deadline || block.timestamp >= rules.waitsUntil;
+            reading.isOver = isLate && AepId.unwrap(scan.openAep) == 0;
             return reading;
         }
         reading.hasReading =
@@ -156,13 +155,14 @@ library CountedEvidence {
             uint256 openSeconds = rules.challengeSeconds + _disputeSeconds(anchor);
             reading.deadline = Math.max(reading.deadline, pack.listedAt + REOPEN_SECONDS) + openSeconds;
             if (standing == Standing.Void) return;
-            (scan.hasFalse, scan.replaceBy) = (true, Math.max(scan.replaceBy, replaceBy(rules.bonds, pack.aepId)));
+            // a deadline like any other: if a later replacement counted too, the first to settle would decide
+            reading.deadline = Math.max(reading.deadline, replaceBy(rules.bonds, pack.aepId) - rules.pausedSeconds);
+            scan.hasFalse = true;
             if (AepId.unwrap(pack.aepId) == AepId.unwrap(rules.falseAep)) reading.hasFalseAep = true;
             return;
         }
 
-        if (standing == Standing.Final) scan.replaceBy = 0;
-        else scan.openAep = pack.aepId;
+        if (standing != Standing.Final) scan.openAep = pack.aepId;
         if (scan.first == NEVER) scan.first = pack.listedAt;
         (scan.last, scan.isLastFinal) = (pack.listedAt, standing != Standing.Open);
         if (standing == Standing.Open) return;

@@ -82,11 +82,12 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         uint96 premiumAssets;
         bool isSubsidised;
         uint40 minDeadline;
-        // slots 2 to 4
+        // slots 2 to 5
         ProductId productId;
         uint128 compensationAssets;
         uint64 refundWad;
         uint96 disputedAssets;
+        ProductId offeredId; // 0 until a fallback takes over
     }
 
     uint256 private constant JUNIOR = 0;
@@ -237,24 +238,15 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         uint256 until = _soldUntil(cover);
         if (block.timestamp >= until || cover.cancelFeeBps >= ONE_BPS) revert Pools_NotCancellable(coverId, until);
         _move(_msgSender(), address(0), coverId, coverAssets);
-        (uint256 sold, uint256 premium) = (cover.soldAssets, cover.premiumAssets);
-        uint256 subsidised = _subsidisedOf(coverId, cover);
-        uint256 keptBps = ONE_BPS - cover.cancelFeeBps;
         // each party's part is rounded by itself, so that neither is paid from the other's
-        uint256 paid = ((premium - subsidised) * coverAssets) / sold;
-        refundAssets = (paid * keptBps) / ONE_BPS;
-        uint256 fee = paid - refundAssets;
+        uint256 paid = ((cover.premiumAssets - _subsidisedOf(coverId, cover)) * coverAssets) / cover.soldAssets;
+        refundAssets = _lessFee(cover, paid);
         emit CoverCancelled(coverId, _msgSender(), coverAssets, refundAssets);
-        if (subsidised != 0) {
-            uint256 sponsored = (subsidised * coverAssets) / sold;
-            uint256 returned = (sponsored * keptBps) / ONE_BPS;
-            _subsidies[coverId].paidAssets -= uint96(sponsored);
-            _addBudget(coverId, returned);
-            emit SubsidyCancelled(coverId, sponsored, returned);
-            (paid, fee) = (paid + sponsored, fee + sponsored - returned);
-        }
-        (cover.soldAssets, cover.premiumAssets) = (uint96(sold - coverAssets), uint96(premium - paid));
-        _free(coverId, coverAssets, coverAssets, fee);
+        (uint256 sponsored, uint256 returned) = _cancelSubsidy(coverId, cover, coverAssets);
+        paid += sponsored;
+        cover.soldAssets -= uint96(coverAssets);
+        cover.premiumAssets -= uint96(paid);
+        _free(coverId, coverAssets, coverAssets, paid - refundAssets - returned);
         _poolOf(coverId).asset.safeTransfer(to, refundAssets);
     }
 
@@ -264,6 +256,7 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         if (cover.status != CoverStatus.Open) revert Pools_NotOpen(coverId, cover.status);
         Outcome memory outcome = products.progressOf(queryOf(coverId), packs);
         if (ProductId.unwrap(outcome.insteadId) != 0) {
+            cover.offeredId = offeredProductOf(coverId);
             (cover.productId, cover.minDeadline) = (outcome.insteadId, outcome.insteadDeadline);
             emit ProductReplaced(coverId, outcome.insteadId);
             return;
@@ -452,6 +445,12 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
     }
 
     /// @inheritdoc ICoverPools
+    function offeredProductOf(uint256 coverId) public view returns (ProductId) {
+        Cover storage cover = _covers[coverId];
+        return ProductId.unwrap(cover.offeredId) == 0 ? cover.productId : cover.offeredId;
+    }
+
+    /// @inheritdoc ICoverPools
     function version() external pure returns (uint256) {
         return 2;
     }
@@ -545,6 +544,26 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         subsidy.budgetAssets -= uint96(assets);
         subsidy.paidAssets += uint96(assets);
         emit SubsidySpent(coverId, assets);
+    }
+
+    /// @return paid the sponsor's part of the premium of `coverAssets`
+    /// @return returned what its budget gets back
+    function _cancelSubsidy(
+        uint256 coverId,
+        Cover storage cover,
+        uint256 coverAssets
+    ) private returns (uint256 paid, uint256 returned) {
+        uint256 subsidised = _subsidisedOf(coverId, cover);
+        if (subsidised == 0) return (0, 0);
+        paid = (subsidised * coverAssets) / cover.soldAssets;
+        returned = _lessFee(cover, paid);
+        _subsidies[coverId].paidAssets -= uint96(paid);
+        _addBudget(coverId, returned);
+        emit SubsidyCancelled(coverId, paid, returned);
+    }
+
+    function _lessFee(Cover storage cover, uint256 assets) private view returns (uint256) {
+        return (assets * (ONE_BPS - cover.cancelFeeBps)) / ONE_BPS;
     }
 
     function _addBudget(uint256 coverId, uint256 assets) private {

@@ -20,11 +20,6 @@ import {Cursor, ProductEvidence} from "./ProductEvidence.sol";
 
 /// @title Insurance products, and their payouts on evidence
 contract CoverProducts is ProductCatalogue, PoolMetadata {
-    /// @dev Pauses, disputes and a missing committee delay a deadline by at most this.
-    uint256 private constant MAX_DELAY_SECONDS = 180 days;
-    /// @dev The least time that a fallback has after the deadline of the product that it replaces.
-    uint256 private constant FALLBACK_SECONDS = 30 days;
-
     uint256 private immutable _challengeSeconds;
 
     /// @inheritdoc ICoverProducts
@@ -163,6 +158,7 @@ contract CoverProducts is ProductCatalogue, PoolMetadata {
         (rules.registry, rules.bonds) = (registry, _bondsOf(query));
         (rules.challengeSeconds, rules.runningTime) = (_challengeSeconds, registry.runningTime());
         (rules.countsDisputed, rules.falseAep) = (query.countsDisputed, query.falseAep);
+        rules.pausedSeconds = query.pausedSeconds;
         uint256 dueAt = uint256(part.to) + rules.product.reportSeconds;
         rules.deadline = Math.max(Math.saturatingSub(dueAt, query.pausedSeconds), minDeadline);
         rules.waitsUntil = rules.cutoffAt = dueAt + MAX_DELAY_SECONDS;

@@ -284,6 +284,9 @@ interface ICoverPools is ISharedCovers {
     /// @notice Returns what `settle` asks the products.
     function queryOf(uint256 coverId) external view returns (Query memory);
 
+    /// @notice Returns the product of the cover's offer, also after a fallback has taken over.
+    function offeredProductOf(uint256 coverId) external view returns (ProductId);
+
     /// @notice Returns 2. The first version lacks this function, and all that `openPool` and baskets need.
     function version() external pure returns (uint256);
 

@@ -106,6 +106,7 @@ interface ICoverProducts {
 
     error Products_Unknown(ProductId productId);
     error Products_EqlOutOfRange(uint256 minEql);
+    /// @notice Below 30 days; or a fallback's is so short that its cutoff would come before the end of its turn.
     error Products_ReportTooShort(uint256 reportSeconds, uint256 min);
     /// @notice Evidence may still come, or is not final.
     error Products_TooEarly(ProductId productId, uint256 from, uint256 to);

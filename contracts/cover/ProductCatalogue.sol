@@ -19,6 +19,12 @@ abstract contract ProductCatalogue is ICoverProducts {
         address content; // abi.encode(Basket)
     }
 
+    /// @dev Pauses, disputes and a missing committee delay a deadline by at most this.
+    uint256 internal constant MAX_DELAY_SECONDS = 180 days;
+    /// @dev The least time that a fallback has after the deadline of the product that it replaces.
+    uint256 internal constant FALLBACK_SECONDS = 30 days;
+    /// @dev The registry's longest challenge window.
+    uint256 private constant MAX_CHALLENGE_SECONDS = 30 days;
     uint256 private constant MIN_REPORT_SECONDS = 30 days;
     uint256 private constant MAX_PARTS = 32;
     /// @dev Closing a cover reads all its windows in one transaction.
@@ -125,7 +131,7 @@ abstract contract ProductCatalogue is ICoverProducts {
         if (_products[productId].minEql != 0) return productId;
         termsStore.feedPublishedIn(product.feedId); // reverts if unknown, as the next one
         termsStore.formulaOf(product.formulaId);
-        if (ProductId.unwrap(product.insteadId) != 0) productOf(product.insteadId);
+        _requireTimeForFallbacks(product);
         if (product.minEql == 0 || product.minEql > 4) revert Products_EqlOutOfRange(product.minEql);
         if (product.reportSeconds < MIN_REPORT_SECONDS)
             revert Products_ReportTooShort(product.reportSeconds, MIN_REPORT_SECONDS);
@@ -133,6 +139,17 @@ abstract contract ProductCatalogue is ICoverProducts {
         _products[productId] = product;
         if (product.paysAnyReading) _windows[productId] = windows;
         emit ProductPublished(productId, product.feedId, text);
+    }
+
+    /// @dev A fallback has its own cutoff. Evidence that comes in the last second of its turn must be final by then.
+    function _requireTimeForFallbacks(Product memory product) private view {
+        uint256 finalSeconds = product.reportSeconds + MAX_CHALLENGE_SECONDS;
+        while (ProductId.unwrap(product.insteadId) != 0) {
+            product = productOf(product.insteadId);
+            finalSeconds += FALLBACK_SECONDS;
+            if (product.reportSeconds + MAX_DELAY_SECONDS < finalSeconds)
+                revert Products_ReportTooShort(product.reportSeconds, finalSeconds - MAX_DELAY_SECONDS);
+        }
     }
 
     /// @dev Adds the windows of a part's product and of its fallbacks.

@@ -7,8 +7,8 @@ import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 
 import {CoverLedger, CoverState, CoverStatus, ICoverPools, PoolState} from "../cover/ICoverPools.sol";
-import {ICoverProducts, Outcome, Query} from "../cover/ICoverProducts.sol";
-import {AepId, Anchor} from "../evidence/IEvidenceRegistry.sol";
+import {ICoverProducts, Outcome, Product, ProductId, Query} from "../cover/ICoverProducts.sol";
+import {AepId, Anchor, FeedId} from "../evidence/IEvidenceRegistry.sol";
 import {IWindowHistory, Pack} from "../evidence/IWindowHistory.sol";
 import {ICompensableCovers, IEvidenceBacking} from "../interfaces/ICompensableCovers.sol";
 import {IFalseEvidence} from "../interfaces/IFalseEvidence.sol";
@@ -80,7 +80,11 @@ contract PoolCompensation is ICompensableCovers, ISharedCovers, AccessManaged {
     ) external view returns (address holder, IERC20 asset, uint256 dueAssets, uint256 paidAssets) {
         CoverState memory cover = pools.coverOf(coverId);
         if (cover.status == CoverStatus.Open && cover.payoutWad == 0) revert ICoverPools.Pools_NotClosed(coverId);
-        (dueAssets, paidAssets) = _compare(coverId, cover, _outcomeOf(coverId, falseAep, bonds, evidence));
+        Outcome memory due = _outcomeOf(coverId, falseAep, bonds, evidence);
+        // the season of an open cover can outlast the time for reports: then what is known so far counts
+        if (!due.isOver && (cover.status != CoverStatus.Open || !_isReplacementOver(due)))
+            revert Corrected_NotSettled(due.openAep);
+        (dueAssets, paidAssets) = _compare(coverId, cover, due);
         return (address(this), _assetOf(coverId), dueAssets, paidAssets);
     }
 
@@ -102,18 +106,35 @@ contract PoolCompensation is ICompensableCovers, ISharedCovers, AccessManaged {
         IEvidenceBacking bonds,
         bytes calldata evidence
     ) private view returns (Outcome memory outcome) {
+        if (!bonds.isFalse(falseAep)) revert Pools_OtherEvidence(coverId, falseAep);
         Query memory query = pools.queryOf(coverId);
         (query.countsDisputed, query.bonds, query.falseAep) = (false, IFalseEvidence(address(bonds)), falseAep);
         outcome = products.outcomeOf(query, abi.decode(evidence, (Pack[])));
-        if (outcome.replaceBy == 0) revert Pools_OtherEvidence(coverId, falseAep);
+        if (outcome.replaceBy == 0 && !_isOfReplacedProduct(coverId, query))
+            revert Pools_OtherEvidence(coverId, falseAep);
         // nothing is anchored before its window has ended
         (Anchor memory anchor, ) = registry.anchorOf(falseAep);
         uint256 listed = listedAt[_poolOf(coverId)];
         if (listed == 0 || listed > anchor.to) revert Pools_NotListed(coverId, listed);
-        if (outcome.isOver) return outcome;
-        // a season can outlast the time for reports: then what is known so far counts
-        if (AepId.unwrap(outcome.openAep) != 0 || block.timestamp < outcome.replaceBy)
-            revert Corrected_NotSettled(outcome.openAep);
+    }
+
+    /// @dev A cover can pay on false evidence and then pass to its fallback. Its pool must not lose the claim to whoever settles first.
+    function _isOfReplacedProduct(uint256 coverId, Query memory query) private view returns (bool) {
+        (FeedId feedId, Anchor memory anchor, ) = registry.evidenceOf(query.falseAep);
+        if (anchor.from < query.from || anchor.to > query.to) return false;
+        bool isWhole = anchor.from == query.from && anchor.to == query.to;
+        ProductId id = pools.offeredProductOf(coverId);
+        while (ProductId.unwrap(id) != ProductId.unwrap(query.productId)) {
+            Product memory product = products.productOf(id);
+            bool isOfFeed = FeedId.unwrap(product.feedId) == FeedId.unwrap(feedId);
+            if (isOfFeed && (isWhole || product.paysAnyReading)) return true;
+            id = product.insteadId;
+        }
+        return false;
+    }
+
+    function _isReplacementOver(Outcome memory outcome) private view returns (bool) {
+        return AepId.unwrap(outcome.openAep) == 0 && outcome.replaceBy != 0 && block.timestamp >= outcome.replaceBy;
     }
 
     /// @dev Holders who got too little count their own part of a premium. A pool that paid too much counts the depositors' part.
