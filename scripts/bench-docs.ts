@@ -112,7 +112,7 @@ ${table(['What', 'Time'], rates.rows)}
 exceeds its limit, or moves by more than half a per cent without this page.
 
 - **Anchor:** the smallest quorum signs a feed's second or a later report. Networks use the rows "with history".
-- **Pools:** a purchase is for a holder that the chain has never seen.
+- **Pools:** a purchase is for a holder that the chain has never seen. These rows use the real pools, also for compensation; the rows "evidence bonds" pay a mock.
 - **Distribution:** a claim pays an account that has held the token before, unless the row says otherwise.
 - **NVM:** three of six seats decide one call that writes two words. An execution checks each condition twice ("both looks"): cold before the calls, and warm after them.
 

@@ -20,7 +20,7 @@ describe('The audit of pools from their events', () => {
   it('computes every payment of hostile accounts to the last unit, and what is left', async () => {
     const w = await deploy()
     const stage = await prepare(w)
-    for (const seed of [101, 102]) await playPool(stage, seed, 200)
+    for (const seed of [101, 102]) await playPool(stage, seed, 200, false)
     const logs = await logsOf(w)
     const audits = await auditOf(logs)
     expect(audits).to.have.length(2)
@@ -31,7 +31,9 @@ describe('The audit of pools from their events', () => {
     const collected = logs.filter(log => log.eventName === 'Collected')
     const first = logs.find(
       log =>
-        log.eventName === 'TransferSingle' && collected.some(({ args }) => 'id' in args && args.id === log.args.id),
+        log.eventName === 'TransferSingle' &&
+        log.args.value > 1_000n &&
+        collected.some(({ args }) => args.id === log.args.id && args.account === log.args.to),
     )
     const faults = (await auditOf(logs.filter(log => log !== first))).flatMap(pool => pool.faults)
     expect(faults.map(({ what }) => what)).to.include('payment')
@@ -42,8 +44,8 @@ describe('The audit of pools from their events', () => {
     const { alice, buyer, holder, stranger } = await people()
     const { junior, cover } = await running(w)
     await w.pools.connect(buyer).buy(cover, 1_000n * UNIT, holder.address)
-    await goTo(w.startsAt + 9 * 86_400)
     await w.pools.connect(alice).safeTransferFrom(alice.address, stranger.address, junior, 7n, '0x')
+    await goTo(w.startsAt + 9 * 86_400)
     const [pool] = await auditOf(await logsOf(w))
     let compared = 0
     for (const { id, holdings } of pool?.tokens ?? [])

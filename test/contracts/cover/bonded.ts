@@ -2,15 +2,23 @@ import type { EvidenceBonds, PoolCompensation } from '../../../types/ethers-cont
 import { anchor, keyHashesOf } from '../evidence/world.ts'
 import { ACCUSE, BOND, empower, packOf, REWARD, signedBy } from '../staking/world.ts'
 import {
+  anchorPack,
   CHALLENGE,
   DAY,
+  type Details,
   deploy as deployPools,
   ethers,
-  hash,
+  goTo,
+  historyOf,
   networkHelpers,
+  nextReport,
+  type Offer,
+  open,
+  type Period,
   people,
   roles,
   type World,
+  whole,
 } from './world.ts'
 
 const { time } = networkHelpers
@@ -20,8 +28,8 @@ export interface Bonded extends World {
   compensation: PoolCompensation
 }
 
-/** The same four people, with new bonds. */
-export async function startCommittee({ evidence, bonds }: Pick<Bonded, 'evidence' | 'bonds'>, number: bigint) {
+/** Announces the same four people, with new bonds. */
+export async function announceCommittee({ evidence, bonds }: Pick<Bonded, 'evidence' | 'bonds'>, number: bigint) {
   const { buyer } = await people()
   const operators = evidence.operators.map(({ address }) => address)
   const content: [string[], string[], number, bigint] = [
@@ -34,7 +42,11 @@ export async function startCommittee({ evidence, bonds }: Pick<Bonded, 'evidence
   for (const operator of operators) await bonds.connect(buyer).post(id, operator)
   const activeFrom = (await time.latest()) + CHALLENGE + DAY
   await bonds.connect((await roles()).curator).announce(...content, activeFrom)
-  await time.increaseTo(activeFrom)
+  return activeFrom
+}
+
+export async function startCommittee(w: Pick<Bonded, 'evidence' | 'bonds'>, number: bigint) {
+  await time.increaseTo(await announceCommittee(w, number))
 }
 
 /** Pools, and bonds that pay for false evidence of their covers, with a committee of four in force. */
@@ -49,24 +61,42 @@ export async function deploy(): Promise<Bonded> {
     ...[evidence.authority, w.registry, settings, commons, [await compensation.getAddress()]],
   ] as never)) as unknown as EvidenceBonds
   await empower(evidence, bonds as never)
-  await w.token.connect(buyer).approve(bonds, 10n * BOND)
+  await w.token.connect(buyer).approve(bonds, 20n * BOND)
+  await w.products.setBonds(bonds, compensation)
   await startCommittee({ evidence, bonds }, 1n)
   return { ...w, bonds, compensation, evidence: { ...evidence, report: { ...evidence.report, configVersion: 2 } } }
 }
 
-let lastSequence = 5_000
+/** A listed pool that has started, with junior capital of alice only. */
+export async function listed(w: Bonded, capital: number, offers?: Partial<Offer>[], details?: Partial<Details>) {
+  const { admin, alice } = await people()
+  const { junior, covers } = await open(w, offers, {}, details)
+  await w.pools.connect(alice).deposit(junior, whole(capital), alice.address)
+  await goTo(w.startsAt)
+  await w.compensation.connect(admin).listPool(junior)
+  return { junior, covers, cover: junior + 2n }
+}
 
 /** Anchors a value where the pack says another one. @returns what proves it */
-export async function anchorLie(w: Bonded, value: bigint, window: { from: number; to: number }) {
-  const truth = { ...w.evidence.report, ...window, sequence: ++lastSequence, value: value + 1n }
+export async function anchorLie(w: Bonded, value: bigint, window: Period, choice: object = {}) {
+  const truth = await nextReport(w, value + 1n, window, choice)
   const { root, claim } = packOf(truth)
   const report = { ...truth, value, aepRoot: root }
   await anchor(w.evidence, report)
   return { aepId: root, prove: () => w.bonds.accuseMisstatement(signedBy(w.evidence, report, [0, 1, 2]), claim) }
 }
 
-export const truth = (w: Bonded, value: bigint, window: { from: number; to: number }) =>
-  anchor(w.evidence, { ...w.evidence.report, ...window, value, sequence: ++lastSequence, aepRoot: hash('the truth') })
+export const truth = (w: Bonded, value: bigint, window: Period) => anchorPack(w, value, window)
+
+export const reportHarm = async (w: Bonded, aepId: string, coverId: bigint) =>
+  w.bonds.reportHarm(aepId, w.compensation, coverId, encoded(await historyOf(w, coverId, true)))
+
+/** Waits for the end of reports against the first bonded committee, and pays these covers from its bonds. */
+export async function payFromBonds(w: Bonded, ...coverIds: bigint[]) {
+  await goTo(Number(await w.bonds.closesAt(2)))
+  await w.bonds.divide(2)
+  for (const coverId of coverIds) await w.bonds.compensate(w.compensation, coverId)
+}
 
 export const encoded = (packs: { aepId: string; listedAt: bigint }[]) =>
   ethers.AbiCoder.defaultAbiCoder().encode(['tuple(bytes32 aepId,uint40 listedAt)[]'], [packs])

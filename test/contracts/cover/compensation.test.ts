@@ -1,12 +1,25 @@
 import { expect } from 'chai'
-import { anchor } from '../evidence/world.ts'
 import { ACCUSE, BOND, LIABILITY, REWARD } from '../staking/world.ts'
-import { anchorLie, type Bonded, deploy, encoded, startCommittee, truth } from './bonded.ts'
+import {
+  anchorLie,
+  announceCommittee,
+  type Bonded,
+  deploy,
+  encoded,
+  listed,
+  payFromBonds,
+  reportHarm,
+  startCommittee,
+  truth,
+} from './bonded.ts'
 import {
   anchorPack,
+  buy,
   CHALLENGE,
+  Combine,
   collect,
   DAY,
+  day,
   ethers,
   goTo,
   hash,
@@ -15,16 +28,20 @@ import {
   networkHelpers,
   open,
   people,
-  productIdOf,
+  publish,
+  publishBasket,
+  REPORT,
   roles,
   running,
   settle,
+  settleOn,
   termsOf,
-  UNIT,
+  week,
+  whole,
+  ZeroHash,
 } from './world.ts'
 
 const { time } = networkHelpers
-const whole = (x: number) => BigInt(x) * UNIT
 
 describe('Covers of pools whose evidence was false', () => {
   let w: Bonded
@@ -72,24 +89,11 @@ describe('Covers of pools whose evidence was false', () => {
     }
     await prove()
     await startCommittee(w, 2n)
-    let sequence = 9_000
-    async function later(value: bigint, choice = {}): Promise<string> {
-      const aepRoot = hash(`later ${++sequence}`)
-      await anchor(w.evidence, {
-        ...w.evidence.report,
-        ...window(),
-        configVersion: 3,
-        value,
-        sequence,
-        aepRoot,
-        ...choice,
-      })
-      return aepRoot
-    }
+    const later = (value: bigint, choice = {}) => anchorPack(w, value, window(), choice)
     await expect(due()).to.be.revertedWithCustomError(w.compensation, 'Corrected_NotSettled').withArgs(ethers.ZeroHash)
+    await later(300n)
     const disputed = await later(900n)
     await w.registry.connect(disputer).dispute(disputed, hash('why'))
-    await later(300n)
     await later(800n, { eql: w.product.minEql - 1 })
     await time.increase(2 * CHALLENGE)
     await expect(due()).to.be.revertedWithCustomError(w.compensation, 'Corrected_NotSettled').withArgs(disputed)
@@ -170,9 +174,12 @@ describe('Covers of pools whose evidence was false', () => {
     await anchorPack(w, 500n, window())
     await time.increase(CHALLENGE)
     await settle(w, ids.cover)
-    await expect(due(hash('x'), none)).to.be.revertedWithCustomError(w.compensation, 'Corrected_WrongHistory')
     const history = encoded(await historyOf(w, ids.cover))
     await expect(due(hash('x'), history)).to.be.revertedWithCustomError(w.compensation, 'Pools_OtherEvidence')
+    const { aepId, prove } = await anchorLie(w, 0n, week(w, -1))
+    await prove()
+    await expect(due(aepId, none)).to.be.revertedWithCustomError(w.products, 'Covers_WrongHistory')
+    await expect(due(aepId, history)).to.be.revertedWithCustomError(w.compensation, 'Pools_OtherEvidence')
   })
 
   it('are not, for a lie that came after the premium went back', async () => {
@@ -191,34 +198,118 @@ describe('Covers of pools whose evidence was false', () => {
       .withArgs(ids.cover, aepId)
   })
 
-  it('that pay any reading keep what another reading made due', async () => {
-    const product = { ...w.product, paysAnyReading: true }
-    await w.products.publish(product)
-    const { junior, cover } = await running(w, [{ productId: productIdOf(product), to: w.startsAt + 40 * DAY }])
-    await w.compensation.connect(who.admin).listPool(junior)
-    await w.pools.connect(who.buyer).buy(cover, whole(1_000), who.holder.address)
-    const [first, second] = [
-      { from: w.startsAt + 11 * DAY, to: w.startsAt + 12 * DAY },
-      { from: w.startsAt + 13 * DAY, to: w.startsAt + 14 * DAY },
-    ]
-    await goTo(second.to)
-    const right = await anchorPack(w, 400n, first)
-    const { aepId, prove } = await anchorLie(w, 300n, second)
-    await truth(w, 0n, second)
-    await time.increase(CHALLENGE)
-    for (const one of [right, aepId]) await w.pools.settle(cover, [{ aepId: one, listedAt: 0 }])
-    await goTo(w.startsAt + 40 * DAY + 75 * DAY)
-    await w.pools.settle(cover, [])
-    const late = await anchorLie(w, 300n, { from: w.startsAt + 39 * DAY, to: w.startsAt + 41 * DAY })
+  it('return the premium of a dead station, whose invented reading paid nothing', async () => {
+    const { cover, aepId, prove } = await paidBy(0n)
     await prove()
-    const events = await w.registry.queryFilter(w.registry.filters.PackListed(w.product.feedId, second.from, second.to))
-    const history = encoded(events.map(({ args }) => ({ aepId: args.aepId, listedAt: args.listedAt })))
-    const [, , due, paid] = await w.compensation.dueWithoutFalse(cover, aepId, w.bonds, history)
-    expect([due, paid]).to.deep.equal([whole(400), whole(400)])
-    // evidence from after the season is none of it
-    await expect(w.compensation.dueWithoutFalse(cover, late.aepId, w.bonds, history))
-      .to.be.revertedWithCustomError(w.compensation, 'Pools_OtherEvidence')
-      .withArgs(cover, late.aepId)
+    await startCommittee(w, 2n)
+    const replaceBy = (await time.latest()) + 28 * DAY
+    await goTo(replaceBy - 2)
+    await expect(reportHarm(w, aepId, cover)).to.be.revertedWithCustomError(w.compensation, 'Corrected_NotSettled')
+    await goTo(replaceBy)
+    await reportHarm(w, aepId, cover)
+    await payFromBonds(w, cover)
+    expect([await collect(w, cover, who.holder), await collect(w, cover, who.carol)]).to.deep.equal([
+      whole(300),
+      whole(100),
+    ])
+  })
+
+  it('leave a pool with its capital after an invented reading, also where premium shares took a part', async () => {
+    const shares = [{ account: who.carol.address, bps: 2_500, kind: 0 }]
+    const { junior, cover } = await listed(w, 20_000, [{}], { shares })
+    await buy(w, cover, 20_000)
+    await goTo(window().to)
+    const { aepId, prove } = await anchorLie(w, 1_000n, window())
+    await time.increase(CHALLENGE)
+    await settle(w, cover)
+    await prove()
+    await startCommittee(w, 2n)
+    await time.increase(28 * DAY)
+    await reportHarm(w, aepId, cover)
+    await payFromBonds(w, cover)
+    expect(await collect(w, junior, who.alice)).to.equal(whole(20_000))
+  })
+
+  it('that pay any reading keep what another reading made due, and are answered before their season ends', async () => {
+    const productId = await publish(w, { paysAnyReading: true })
+    const { junior, cover } = await listed(w, 1_000, [{ productId, to: w.startsAt + 200 * DAY }])
+    await buy(w, cover, 1_000)
+    await goTo(day(w, 3).to)
+    const right = await anchorPack(w, 400n, day(w, 1))
+    const { aepId, prove } = await anchorLie(w, 900n, day(w, 3))
+    await time.increase(CHALLENGE)
+    await settleOn(w, cover, right, aepId)
+    await prove()
+    await startCommittee(w, 2n)
+    await expect(reportHarm(w, aepId, cover)).to.be.revertedWithCustomError(w.compensation, 'Corrected_NotSettled')
+    await time.increase(28 * DAY)
+    await reportHarm(w, aepId, cover)
+    await payFromBonds(w, cover)
+    expect(await collect(w, cover, who.holder)).to.equal(whole(900))
+    expect(await collect(w, junior, who.alice)).to.equal(whole(500))
+  })
+
+  it('in a basket lose only what its one limit would have paid', async () => {
+    const productId = await publish(w)
+    const parts = [0, 7].map(days => ({ productId, ...week(w, days), limit: 200 }))
+    const { cover } = await listed(w, 200, [await publishBasket(w, Combine.sum, 200, parts)])
+    await buy(w, cover, 200)
+    await goTo(week(w, 7).to)
+    await truth(w, 750n, week(w))
+    const { aepId, prove } = await anchorLie(w, 0n, week(w, 7))
+    await time.increase(CHALLENGE)
+    await settle(w, cover)
+    await prove()
+    await startCommittee(w, 2n)
+    await truth(w, 1_000n, week(w, 7))
+    await time.increase(CHALLENGE)
+    await reportHarm(w, aepId, cover)
+    expect((await w.bonds.harmOf(w.compensation, cover)).assets).to.equal(whole(50))
+  })
+
+  it('pay by the fallback where the reading of a dead station was invented, once that is final', async () => {
+    const other = { feedId: hash('other feed') }
+    const { cover } = await listed(w, 1_000, [{ productId: await publish(w, { insteadId: await publish(w, other) }) }])
+    await buy(w, cover, 1_000)
+    await goTo(window().to)
+    const { aepId, prove } = await anchorLie(w, 100n, window())
+    await time.increase(CHALLENGE)
+    await settle(w, cover)
+    await prove()
+    await startCommittee(w, 2n)
+    await time.increase(28 * DAY)
+    await anchorPack(w, 700n, window(), other)
+    await expect(reportHarm(w, aepId, cover))
+      .to.be.revertedWithCustomError(w.compensation, 'Corrected_NotSettled')
+      .withArgs(ZeroHash)
+    await time.increase(CHALLENGE)
+    await reportHarm(w, aepId, cover)
+    await payFromBonds(w, cover)
+    expect(await collect(w, cover, who.holder)).to.equal(whole(700))
+  })
+
+  it('give their pool its money back also after a fallback has taken over', async () => {
+    const other = { feedId: hash('other feed') }
+    const productId = await publish(w, { paysAnyReading: true, insteadId: await publish(w, other) })
+    const { junior, cover } = await listed(w, 1_000, [{ productId }])
+    await buy(w, cover, 1_000)
+    await goTo(window().to)
+    await anchorPack(w, 200n, window(), other)
+    const lie = await anchorLie(w, 900n, day(w, 2))
+    const unrelated = [await anchorLie(w, 900n, day(w, 2), other), await anchorLie(w, 900n, day(w, -1))]
+    await time.increase(CHALLENGE)
+    await settleOn(w, cover, lie.aepId)
+    for (const { prove } of [lie, ...unrelated]) await prove()
+    await startCommittee(w, 2n)
+    await time.increase(REPORT + 2 * DAY)
+    await expect(settle(w, cover)).to.emit(w.pools, 'ProductReplaced')
+    expect(await w.pools.offeredProductOf(cover)).to.equal(productId)
+    await settle(w, cover)
+    for (const { aepId } of unrelated)
+      await expect(reportHarm(w, aepId, cover)).to.be.revertedWithCustomError(w.compensation, 'Pools_OtherEvidence')
+    await reportHarm(w, lie.aepId, cover)
+    await payFromBonds(w, cover)
+    expect(await collect(w, junior, who.alice)).to.equal(whole(1_000 + 100 - 200))
   })
 })
 
@@ -236,43 +327,43 @@ describe('A pool within the bonds', () => {
     const second = { from: w.startsAt + 40 * DAY, to: w.startsAt + 47 * DAY }
     const terms = await termsOf(w, [{}, second])
     const poolId = await w.pools.poolIdWithin(terms, w.bonds, percent)
-    await w.pools.openWithin(terms, w.bonds, percent)
+    await w.pools.connect(who.manager).openWithin(terms, w.bonds, percent)
     await w.pools.connect(who.alice).deposit(poolId, whole(200_000), who.alice.address)
     await goTo(w.startsAt)
     return { poolId, first: poolId + 2n, second: poolId + 3n }
   }
-  const buy = (cover: bigint, assets: bigint) => w.pools.connect(who.buyer).buy(cover, assets, who.holder.address)
+  const insure = (cover: bigint, assets: bigint) => w.pools.connect(who.buyer).buy(cover, assets, who.holder.address)
 
   it('sells no more than its part of what a lie costs, in all offers together', async () => {
     const { poolId, first, second } = await limited(50n)
     const max = (QUORUM * BOND) / 2n
     expect(await w.pools.leftOf(poolId)).to.equal(max)
-    await expect(buy(first, max + 1n))
+    await expect(insure(first, max + 1n))
       .to.be.revertedWithCustomError(w.pools, 'Pools_SoldOut')
       .withArgs(first, max + 1n, max)
-    await buy(first, max - 10n)
-    await expect(buy(second, 11n)).to.be.revertedWithCustomError(w.pools, 'Pools_SoldOut').withArgs(second, 11n, 10n)
-    await buy(second, 10n)
+    await insure(first, max - 10n)
+    await expect(insure(second, 11n)).to.be.revertedWithCustomError(w.pools, 'Pools_SoldOut').withArgs(second, 11n, 10n)
+    await insure(second, 10n)
     await w.pools.connect(who.holder).cancel(first, 1_000n, who.holder.address)
     expect(await w.pools.leftOf(poolId)).to.equal(1_000n)
   })
 
   it('counts what it has paid, because those bonds can still be needed for it', async () => {
     const { poolId, first } = await limited(100n)
-    await buy(first, whole(20_000))
+    await insure(first, whole(20_000))
     await measure(w, first, 400n)
     expect(await w.pools.leftOf(poolId)).to.equal(QUORUM * BOND - whole(8_000))
   })
 
   it('sells no more after a gift, which its depositors would get back', async () => {
     const { poolId, first, second } = await limited(100n)
-    await buy(first, whole(20_000))
+    await insure(first, whole(20_000))
     await measure(w, first, 400n)
     const left = QUORUM * BOND - whole(8_000)
     await w.pools.connect(who.alice).refund(first, whole(100_000))
     expect(await w.pools.leftOf(poolId)).to.equal(left)
-    await buy(second, left)
-    await expect(buy(second, 1n)).to.be.revertedWithCustomError(w.pools, 'Pools_SoldOut').withArgs(second, 1n, 0n)
+    await insure(second, left)
+    await expect(insure(second, 1n)).to.be.revertedWithCustomError(w.pools, 'Pools_SoldOut').withArgs(second, 1n, 0n)
   })
 
   it('sells less once operators have lost bonds, and cannot be filled by pools of others', async () => {
@@ -286,7 +377,8 @@ describe('A pool within the bonds', () => {
     const { prove } = await anchorLie(w, 5n, { from: w.startsAt - 2 * DAY, to: w.startsAt - DAY })
     await prove()
     expect(await w.pools.leftOf(poolId)).to.equal(0n)
-    await expect(buy(first, 1n)).to.be.revertedWithCustomError(w.pools, 'Pools_SoldOut').withArgs(first, 1n, 0n)
+    await announceCommittee(w, 2n)
+    await expect(insure(first, 1n)).to.be.revertedWithCustomError(w.pools, 'Pools_SoldOut').withArgs(first, 1n, 0n)
   })
 
   it('has its limit in its ID, and takes only the bonds behind the evidence, in its own token', async () => {

@@ -199,7 +199,7 @@ describe('The evidence that counts for a cover (INV-CAP-25)', () => {
         if (random(4) === 0) await attempt(lazy)
       }
       if ((await statusOf(w, eager)) !== Status.open) outcomes.early++
-      await networkHelpers.time.increaseTo(Math.max(await networkHelpers.time.latest(), story.deadline) + 40 * DAY)
+      await networkHelpers.time.increaseTo(Math.max(await networkHelpers.time.latest(), story.deadline) + 120 * DAY)
       const answer = answerAt(story, await networkHelpers.time.latest())
       if (answer === 'undecided') throw new Error('all is over, and nothing decided')
       // without evidence, the holder gets the premium of 10 % back

@@ -21,6 +21,8 @@ export interface Story {
   packs: PackStory[]
 }
 
+const REOPEN_SECONDS = 14 * 86_400
+
 type State = 'open' | 'good' | 'void'
 
 function stateAt(story: Story, pack: PackStory, now: number): State {
@@ -38,15 +40,17 @@ function runningSeconds({ pauses }: Story, start: number, end: number): number {
 
 /** The rule, word for word, once all is known: the pack that counts. */
 function countedOf(story: Story, packs: readonly PackStory[], isVoid: ReadonlySet<PackStory>): PackStory | undefined {
-  const usable = packs.filter(
-    pack =>
-      pack.accepted &&
-      !isVoid.has(pack) &&
-      runningSeconds(story, story.publishedAt, pack.anchoredAt) < story.deadline - story.publishedAt,
-  )
-  const [first] = usable
-  if (!first) return undefined
-  return usable.filter(p => runningSeconds(story, first.anchoredAt, p.anchoredAt) < story.challengeSeconds).at(-1)
+  const ageOf = (pack: PackStory) => runningSeconds(story, story.publishedAt, pack.anchoredAt)
+  const accepted = packs.filter(pack => pack.accepted)
+  let deadline = story.deadline - story.publishedAt
+  for (const first of accepted) {
+    if (ageOf(first) >= deadline) return undefined
+    if (!isVoid.has(first))
+      return accepted.findLast(pack => !isVoid.has(pack) && ageOf(pack) < ageOf(first) + story.challengeSeconds)
+    // only a dispute voids a pack of these stories
+    deadline = Math.max(deadline, ageOf(first) + REOPEN_SECONDS) + story.challengeSeconds + story.disputeSeconds
+  }
+  return undefined
 }
 
 function subsetsOf<T>(items: readonly T[]): T[][] {

@@ -1,35 +1,37 @@
 import { expect } from 'chai'
 import { State } from '../evidence/world.ts'
-import { BOND, LIABILITY, REWARD } from '../staking/world.ts'
-import { anchorLie, type Bonded, deploy, encoded, startCommittee, truth } from './bonded.ts'
+import { BOND, REWARD } from '../staking/world.ts'
+import { anchorLie, type Bonded, deploy, listed, payFromBonds, reportHarm, startCommittee, truth } from './bonded.ts'
 import {
   anchorPack,
+  buy,
   CHALLENGE,
+  Combine,
   collect,
   DAY,
+  day,
   goTo,
   hash,
-  historyOf,
   networkHelpers,
   type Offer,
+  open,
   people,
-  productIdOf,
+  publish,
+  publishBasket,
   REPORT,
   roles,
-  running,
   Status,
   settle,
-  termsOf,
-  UNIT,
+  settleOn,
+  week,
+  whole,
+  ZeroHash,
 } from './world.ts'
 
 const { time } = networkHelpers
-const whole = (x: number) => BigInt(x) * UNIT
 const WHY = hash('why')
-/** Four fifths of the bonds of a quorum of three. */
-const BACKED = (3n * BOND * 4n) / 5n
 
-describe('A cover whose evidence is in a brief dispute (INV-POOL-10)', () => {
+describe('A cover whose evidence is disputed (INV-POOL-10)', () => {
   let w: Bonded
   let who: Awaited<ReturnType<typeof people>>
   let holders: Awaited<ReturnType<typeof roles>>
@@ -38,66 +40,72 @@ describe('A cover whose evidence is in a brief dispute (INV-POOL-10)', () => {
     who = await people()
     holders = await roles()
   })
-  const window = (days = 0) => ({ from: w.startsAt + (10 + days) * DAY, to: w.startsAt + (17 + days) * DAY })
   const disputer = () => w.registry.connect(holders.disputer)
   const seats = () => w.registry.connect(holders.adjudicator)
   const waits = (cover: bigint) =>
     expect(settle(w, cover)).to.be.revertedWithCustomError(w.products, 'Products_TooEarly')
 
-  /** For each sum a pool within the bonds, which sold it to the holder. @returns their covers */
-  async function sold(sums: readonly bigint[], offers: readonly Partial<Offer>[] = [], isListed = true) {
-    const pools: bigint[] = []
-    for (const [n] of sums.entries()) {
-      const within = [await termsOf(w, [offers[n] ?? {}]), w.bonds, 100 + n] as const
-      const poolId = await w.pools.poolIdWithin(...within)
-      await w.pools.openWithin(...within)
-      await w.pools.connect(who.alice).deposit(poolId, whole(100_000), who.alice.address)
-      pools.push(poolId)
-    }
-    await goTo(w.startsAt)
-    for (const [n, poolId] of pools.entries()) {
-      if (isListed) await w.compensation.connect(who.admin).listPool(poolId)
-      await w.pools.connect(who.buyer).buy(poolId + 2n, sums[n] ?? 0n, who.holder.address)
-    }
-    return pools.map(poolId => poolId + 2n)
+  /** A listed pool that pays during disputes, and has sold all its capital as one cover. */
+  async function sold(sum = 1_000, offer: Partial<Offer> = {}) {
+    const ids = await listed(w, sum, [offer], { paysDuringDispute: true })
+    await buy(w, ids.cover, sum)
+    return ids
   }
-  const soldOne = async (offer: Partial<Offer> = {}, isListed = true) =>
-    (await sold([whole(1_000)], [offer], isListed))[0] ?? 0n
 
-  /** Anchors a value, has a stranger dispute it, and lets the challenge window pass. */
-  async function disputed(value: bigint, of = window(), choice = {}) {
-    await goTo(of.to)
-    const aepId = await anchorPack(w, value, of, choice)
+  /** Anchors a value, has a stranger dispute it, and lets a challenge window pass. */
+  async function disputed(value: bigint, window = week(w)) {
+    await goTo(window.to)
+    const aepId = await anchorPack(w, value, window)
     await disputer().disputeBriefly(aepId, WHY)
     await time.increase(CHALLENGE)
     return aepId
   }
 
-  it('pays in the second in which it would have without the dispute, and once', async () => {
-    const cover = await soldOne()
-    await goTo(window().to)
-    const aepId = await anchorPack(w, 400n, window())
-    const anchoredAt = await time.latest()
-    await disputer().disputeBriefly(aepId, WHY)
-    await time.setNextBlockTimestamp(anchoredAt + CHALLENGE - 1)
+  it('waits for the end of the dispute by default, whatever the calls of the first version say', async () => {
+    const { junior, cover } = await listed(w, 1_000, [{}], { bonds: await w.bonds.getAddress(), maxBondPercent: 100 })
+    await buy(w, cover, 1_000)
+    await w.pools.setBook(junior)
+    expect(await w.compensation.backDisputed.staticCall(junior, week(w).to, w.bonds, 1n)).to.equal(false)
+    expect((await w.pools.poolLedgerOf(junior)).paysDuringDispute).to.equal(false)
+    await disputed(900n)
     await waits(cover)
-    await time.setNextBlockTimestamp(anchoredAt + CHALLENGE)
-    await expect(settle(w, cover)).to.emit(w.pools, 'PaidDuringDispute').withArgs(cover, aepId, whole(400))
-    expect(await w.registry.stateOf(aepId)).to.equal(State.disputed)
-    expect(await collect(w, cover, who.holder)).to.equal(whole(400))
-    await waits(cover)
-
     await time.increase(2 * DAY)
-    await expect(settle(w, cover)).to.emit(w.pools, 'CoverClosed').withArgs(cover, Status.paid, whole(600), whole(100))
-    expect(await collect(w, cover, who.holder)).to.equal(0n)
+    await expect(settle(w, cover)).not.to.emit(w.pools, 'PaidDuringDispute')
+    expect(await collect(w, cover, who.holder)).to.equal(whole(900))
   })
 
+  for (const kind of ['brief', 'held', 'long', 'extended'] as const)
+    it(`pays one challenge window after the dispute began, and once: ${kind}`, async () => {
+      const { cover } = await sold()
+      await goTo(week(w).to)
+      const aepId = await anchorPack(w, 400n, week(w))
+      await time.increase(DAY)
+      await disputer()[kind === 'brief' || kind === 'held' ? 'disputeBriefly' : 'dispute'](aepId, WHY)
+      const disputedAt = await time.latest()
+      if (kind === 'held') await disputer().holdDispute(aepId, WHY)
+      if (kind === 'extended') await seats().extendDispute(aepId, WHY)
+      await time.setNextBlockTimestamp(disputedAt + CHALLENGE - 1)
+      await waits(cover)
+      await time.setNextBlockTimestamp(disputedAt + CHALLENGE)
+      await expect(settle(w, cover)).to.emit(w.pools, 'PaidDuringDispute').withArgs(cover, aepId, whole(400))
+      expect(await w.registry.stateOf(aepId)).to.equal(State.disputed)
+      expect(await collect(w, cover, who.holder)).to.equal(whole(400))
+      expect(await w.compensation.paidDuringDispute(cover)).to.equal(whole(400))
+      await waits(cover)
+
+      await time.increase(26 * DAY)
+      await expect(settle(w, cover))
+        .to.emit(w.pools, 'CoverClosed')
+        .withArgs(cover, Status.paid, whole(600), whole(100))
+      expect(await collect(w, cover, who.holder)).to.equal(0n)
+    })
+
   it('pays on a disputed revision only after its own challenge window, and not on what it revises', async () => {
-    const cover = await soldOne()
-    await goTo(window().to)
-    await anchorPack(w, 900n, window())
+    const { cover } = await sold()
+    await goTo(week(w).to)
+    await anchorPack(w, 900n, week(w))
     await time.increase(DAY)
-    await disputer().disputeBriefly(await anchorPack(w, 300n, window()), WHY)
+    await disputer().disputeBriefly(await anchorPack(w, 300n, week(w)), WHY)
     await time.increase(CHALLENGE - 60)
     await waits(cover)
     await time.increase(60)
@@ -105,117 +113,88 @@ describe('A cover whose evidence is in a brief dispute (INV-POOL-10)', () => {
     expect(await collect(w, cover, who.holder)).to.equal(whole(300))
   })
 
+  it('pays early action although every reading is disputed, and counts a final reading as final', async () => {
+    const { cover } = await sold(1_000, { productId: await publish(w, { paysAnyReading: true }) })
+    const [first, second] = [await disputed(300n, day(w, 0)), await disputed(800n, day(w, 1))]
+    await expect(settleOn(w, cover, first)).not.to.emit(w.pools, 'PaidDuringDispute') // its dispute has timed out
+    await expect(settleOn(w, cover, second))
+      .to.emit(w.pools, 'PaidDuringDispute')
+      .withArgs(cover, second, whole(500))
+    expect(await collect(w, cover, who.holder)).to.equal(whole(800))
+  })
+
+  it('pays the disputed part of a basket', async () => {
+    const productId = await publish(w)
+    const parts = [0, 7].map(days => ({ productId, ...week(w, days), limit: 1 }))
+    const { cover } = await sold(1_000, await publishBasket(w, Combine.sum, 2, parts))
+    await disputed(600n)
+    await expect(settle(w, cover)).to.emit(w.pools, 'PaidDuringDispute').withArgs(cover, ZeroHash, whole(300))
+  })
+
   it('gets the rest if the dispute was right and the truth pays more', async () => {
-    const cover = await soldOne()
+    const { cover } = await sold()
     const aepId = await disputed(200n)
     await settle(w, cover)
     await seats().rule(aepId, false, WHY)
-    await anchorPack(w, 900n, window())
+    await anchorPack(w, 900n, week(w))
     await time.increase(CHALLENGE)
     await settle(w, cover)
     expect(await collect(w, cover, who.holder)).to.equal(whole(900))
   })
 
-  it('leaves its pool whole if the evidence was a lie: the bonds pay it back', async () => {
-    const [cover = 0n] = await sold([BACKED])
-    await goTo(window().to)
-    const { aepId, prove } = await anchorLie(w, 1_000n, window())
-    await disputer().disputeBriefly(aepId, WHY)
-    await time.increase(CHALLENGE)
+  it('keeps the payment and gets its premium back if the pack is voided without fault: the pool bears that', async () => {
+    const { junior, cover } = await sold()
+    const aepId = await disputed(400n)
     await settle(w, cover)
-    expect(await collect(w, cover, who.holder)).to.equal(BACKED)
-    expect(BACKED, 'the liars lose more').to.be.lessThan(3n * (BOND - 2n * REWARD))
-    await truth(w, 0n, window())
-    await prove()
-    await startCommittee(w, 2n)
-    await time.increase(CHALLENGE)
-    await settle(w, cover)
-    await w.bonds.reportHarm(aepId, w.compensation, cover, encoded(await historyOf(w, cover)))
-    await time.increase(LIABILITY)
-    await w.bonds.divide(2)
-    await w.bonds.compensate(w.compensation, cover)
-    expect(await collect(w, cover - 2n, who.alice)).to.equal(whole(100_000) + BACKED / 10n)
-  })
-
-  it('keeps what it was paid if no evidence ever counts, so it is paid early only more than its premium', async () => {
-    const [paid = 0n, small = 0n] = await sold([whole(1_000), whole(1_000)], [{ premiumPpm: 99_999 }, {}])
-    const aepId = await disputed(100n)
-    await settle(w, paid)
-    await waits(small)
     await seats().rule(aepId, false, WHY)
-    await time.increase(REPORT)
-    for (const cover of [paid, small]) await settle(w, cover)
-    for (const cover of [paid, small]) expect(await collect(w, cover, who.holder)).to.equal(whole(100))
-    expect(await collect(w, paid - 2n, who.alice)).to.equal(whole(100_000) - 1_000n)
+    await time.increase(REPORT + 6 * DAY)
+    await expect(settle(w, cover)).to.emit(w.pools, 'CoverClosed').withArgs(cover, Status.paid, whole(600), 0n)
+    expect(await collect(w, cover, who.holder)).to.equal(whole(500))
+    expect(await collect(w, junior, who.alice)).to.equal(whole(600))
   })
 
-  it('shares the bonds with all other pools for 30 days', async () => {
-    const later = [window(29), window(31)]
-    const [first = 0n, tooMuch = 0n, rest = 0n, tooSoon = 0n, again = 0n] = await sold(
-      [BACKED - 100n, 101n, 100n, 100n, BACKED],
-      [{}, {}, {}, ...later],
-    )
-    await disputed(1_000n)
-    await settle(w, first)
-    await waits(tooMuch)
-    await settle(w, rest)
-    await disputed(1_000n, later[0])
-    await waits(tooSoon)
-    await disputed(1_000n, later[1])
-    await settle(w, again)
-    expect(await collect(w, again, who.holder)).to.equal(BACKED)
-  })
+  for (const isClosed of [true, false])
+    it(`costs its pool nothing if a dead station's reading was invented, reported ${isClosed ? 'after' : 'before'} closing`, async () => {
+      const { junior, cover } = await sold(20_000)
+      await goTo(week(w).to)
+      const { aepId, prove } = await anchorLie(w, 1_000n, week(w))
+      await disputer().disputeBriefly(aepId, WHY)
+      await time.increase(CHALLENGE)
+      await settle(w, cover)
+      expect(await collect(w, cover, who.holder)).to.equal(whole(20_000))
+      await prove()
+      await startCommittee(w, 2n)
+      await time.increase(40 * DAY)
+      if (isClosed) await settle(w, cover)
+      await reportHarm(w, aepId, cover)
+      await payFromBonds(w, cover)
+      if (!isClosed) await settle(w, cover)
+      expect(await collect(w, junior, who.alice)).to.equal(whole(20_000))
+    })
 
-  it('waits for a dispute of an operator, or one that somebody holds or extends', async () => {
-    const windows = [window(), window(3), window(6)]
-    const [ofOperator = 0n, held = 0n, extended = 0n] = await sold([100n, 100n, 100n], windows)
-    await goTo(window().to)
-    await disputer().dispute(await anchorPack(w, 900n, window()), WHY)
-    await disputer().holdDispute(await disputed(900n, windows[1]), WHY)
-    await seats().extendDispute(await disputed(900n, windows[2]), WHY)
-    await time.increase(4 * DAY)
-    for (const cover of [ofOperator, held, extended]) await waits(cover)
-  })
-
-  it('waits in a pool whose depositors did not name the bonds', async () => {
-    const { junior, cover } = await running(w)
-    await w.compensation.connect(who.admin).listPool(junior)
-    await w.pools.connect(who.buyer).buy(cover, whole(1_000), who.holder.address)
-    await disputed(900n)
-    await waits(cover)
-  })
-
-  it('waits in a pool that bonds would not pay back, whoever claims to be their book', async () => {
-    const cover = await soldOne({}, false)
-    await w.pools.connect(who.stranger).setBook(cover - 2n)
-    await disputed(900n)
-    await waits(cover)
-    await w.compensation.connect(who.admin).listPool(cover - 2n) // after the window
-    await waits(cover)
-  })
-
-  it('waits if bonds cannot compute the loss: where any reading pays, or another product can count', async () => {
-    const any = { ...w.product, paysAnyReading: true }
-    const withOther = { ...w.product, insteadId: productIdOf(any) }
-    for (const product of [any, withOther]) await w.products.publish(product)
-    const offers = [any, withOther].map(product => ({ productId: productIdOf(product) }))
-    const [ofAny = 0n, ofOther = 0n] = await sold([100n, 100n], offers)
-    await disputed(900n)
-    await expect(settle(w, ofAny)).to.be.revertedWithCustomError(w.products, 'Products_WrongReading')
-    await waits(ofOther)
-  })
-
-  it('waits if another committee may have signed than the one whose bonds are counted', async () => {
-    const cover = await soldOne()
-    await goTo(window().to)
+  it('has its payment returned to the pool before other covers are compensated', async () => {
+    const other = { feedId: hash('other feed') }
+    const dry = await open(w, [{ productId: await publish(w, other) }])
+    const [dryCover = 0n] = dry.covers
+    await w.pools.connect(who.bob).deposit(dry.junior, whole(30_000), who.bob)
+    const wet = await sold(20_000)
+    await w.compensation.connect(who.admin).listPool(dry.junior)
+    await buy(w, dryCover, 30_000)
+    await goTo(week(w).to)
+    const [tooHigh, tooLow] = [await anchorLie(w, 1_000n, week(w)), await anchorLie(w, 0n, week(w), other)]
+    await disputer().disputeBriefly(tooHigh.aepId, WHY)
+    await time.increase(CHALLENGE)
+    for (const cover of [wet.cover, dryCover]) await settle(w, cover)
+    for (const { prove } of [tooHigh, tooLow]) await prove()
     await startCommittee(w, 2n)
-    await disputed(900n, window(), { configVersion: 3 })
-    await waits(cover)
-  })
-
-  it('cannot be delayed by a stranger who uses up the bonds with a call', async () => {
-    await expect(w.compensation.connect(who.stranger).backDisputed(0n, 0, w.bonds, BACKED))
-      .to.be.revertedWithCustomError(w.compensation, 'Pools_NotThePools')
-      .withArgs(who.stranger.address)
+    await truth(w, 0n, week(w))
+    await anchorPack(w, 1_000n, week(w), other)
+    await time.increase(CHALLENGE)
+    await settle(w, wet.cover)
+    await reportHarm(w, tooLow.aepId, dryCover)
+    await reportHarm(w, tooHigh.aepId, wet.cover)
+    await payFromBonds(w, dryCover, wet.cover)
+    expect(await collect(w, wet.junior, who.alice), 'capital and premium').to.equal(whole(22_000))
+    expect(await collect(w, dryCover, who.holder)).to.be.closeTo(3n * (BOND - REWARD) - whole(20_000), 1n)
   })
 })

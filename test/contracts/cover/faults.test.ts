@@ -18,11 +18,9 @@ import {
   Status,
   settle,
   termsOf,
-  UNIT,
   type World,
+  whole,
 } from './world.ts'
-
-const whole = (x: number) => BigInt(x) * UNIT
 
 /** Each attack moved money, or took a season from others, in the pools before these. */
 describe('Nobody gains at the cost of others', () => {
@@ -61,6 +59,7 @@ describe('Nobody gains at the cost of others', () => {
       [
         ...['buy', 'cancel', 'collect', 'compensate', 'deposit', 'end', 'multicall', 'open', 'openWithin'],
         ...['permit', 'refund', 'safeBatchTransferFrom', 'safeTransferFrom', 'setApprovalForAll', 'setBook', 'settle'],
+        ...['accept', 'buyMany', 'fundSubsidy', 'openPool', 'withdrawSubsidy'],
       ].sort(),
     )
     await w.pools.connect(who.buyer).buy(cover, whole(100_000), who.holder.address)
@@ -165,6 +164,24 @@ describe('Nobody gains at the cost of others', () => {
     expect(await collect(w, junior, alice)).to.equal(whole(200_000))
     expect(await collect(w, senior, bob)).to.equal(whole(800_000))
     expect(await w.token.balanceOf(w.pools)).to.equal(0n)
+  })
+
+  it('a deposit that is being paid out cannot be sold as a fresh one', async () => {
+    const { junior, senior, cover } = await running(w)
+    const { alice, bob, buyer, holder, stranger } = who
+    await w.pools.connect(buyer).buy(cover, whole(1_000), holder.address)
+    const endsAt = w.startsAt + 9 * DAY
+    const sell = (by: typeof alice, id: bigint) => w.pools.connect(by).safeTransferFrom(by, stranger, id, 1n, '0x')
+    await networkHelpers.time.setNextBlockTimestamp(endsAt - 1)
+    await sell(alice, junior)
+    await networkHelpers.time.setNextBlockTimestamp(endsAt)
+    await expect(sell(alice, junior))
+      .to.be.revertedWithCustomError(w.pools, 'Pools_NotTransferable')
+      .withArgs(junior, endsAt)
+    await expect(
+      w.pools.connect(bob).safeBatchTransferFrom(bob, stranger, [cover, senior], [0n, 1n], '0x'),
+    ).to.be.revertedWithCustomError(w.pools, 'Pools_NotTransferable')
+    await sell(holder, cover)
   })
 
   it('without evidence another product counts, if the terms name one', async () => {

@@ -6,7 +6,7 @@ const CALLS = process.env['NEXUS_DEEP'] === '1' ? 100_000 : 1_000
 const CALLS_PER_POOL = 300
 
 // No test notices a change of these lines, because nobody gets more or less: `end` in the second in which the pool ends anyway, `publish` of a
-// product that exists, the early return of `_credit` while nothing was given, and the last second in which a product that pays any reading waits.
+// product that exists, and the early return of `_credit` while nothing was given.
 describe('Pools and covers, beside an independent model', () => {
   it(`do what the README says in ${CALLS.toLocaleString('en')} random calls of hostile accounts`, async () => {
     const stage = await prepare(await deploy())

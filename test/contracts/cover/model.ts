@@ -10,6 +10,8 @@ const DUST = 10n ** 30n
 const PERCENT = 100n
 const MILLION = 1_000_000n
 const ONE_BPS = 10_000n
+/** The account that sponsors every subsidised offer. */
+export const SPONSOR = 1
 
 export interface ModelOffer {
   from: number
@@ -18,6 +20,7 @@ export interface ModelOffer {
   premiumPpm: bigint
   cancelFeeBps: bigint
   maxBps: bigint
+  subsidyBps: bigint
 }
 
 export interface ModelTerms {
@@ -27,9 +30,10 @@ export interface ModelTerms {
   seniorPerJunior: bigint
   juniorPremiumPercent: bigint
   offers: ModelOffer[]
+  shares: { account: number; bps: number }[]
 }
 
-/** A layer or a cover, and what its holders were given. */
+/** A layer, a cover or the premium shares, and what its holders were given. */
 interface Token {
   units: Map<number, bigint>
   total: bigint
@@ -43,7 +47,11 @@ interface Token {
 interface Cover {
   offer: ModelOffer
   token: Token
+  /** What its buyers paid, and what its sponsor paid. */
   premium: bigint
+  subsidy: bigint
+  budget: bigint
+  seller?: number
   status: 'open' | 'paid' | 'refunded'
   /** Thousandths of the sum insured that evidence makes due so far. */
   thousandths: bigint
@@ -55,10 +63,12 @@ export interface ModelPool {
   endsAt: number
   junior: Token
   senior: Token
+  shares: Token
   /** The assets that the layers were given so far. */
   given: { junior: bigint; senior: bigint }
   covers: Cover[]
-  fees: bigint
+  /** The depositors' part of fees, and of the premiums of closed covers. */
+  earned: bigint
   refunds: bigint
 }
 
@@ -75,15 +85,26 @@ const newToken = (): Token => ({
 })
 
 export function newPool(terms: ModelTerms): ModelPool {
+  const shares = newToken()
+  for (const { account, bps } of terms.shares) issue(shares, account, BigInt(bps))
   return {
     terms,
     startsAt: terms.startsAt,
     endsAt: Math.max(terms.startsAt, ...terms.offers.map(offer => offer.closesAt)),
     junior: newToken(),
     senior: newToken(),
+    shares,
     given: { junior: 0n, senior: 0n },
-    covers: terms.offers.map(offer => ({ offer, token: newToken(), premium: 0n, status: 'open', thousandths: 0n })),
-    fees: 0n,
+    covers: terms.offers.map(offer => ({
+      offer,
+      token: newToken(),
+      premium: 0n,
+      subsidy: 0n,
+      budget: 0n,
+      status: 'open',
+      thousandths: 0n,
+    })),
+    earned: 0n,
     refunds: 0n,
   }
 }
@@ -95,17 +116,21 @@ function give(token: Token, fractions: bigint) {
   for (const [account, units] of token.units) add(token.due, account, (fractions * units) / token.total)
 }
 
+function earn(pool: ModelPool, assets: bigint) {
+  const shared = (assets * pool.shares.total) / ONE_BPS
+  give(pool.shares, shared * WHOLE)
+  pool.earned += assets - shared
+}
+
 const payoutOf = ({ token, thousandths }: Cover) => upwards(token.total * thousandths, 1_000n)
 
 /** From what everybody paid in and what covers took, not from the order in which it happened. */
 function freeOf(pool: ModelPool): { free: bigint; earned: bigint } {
-  let earned = pool.fees
+  const { earned } = pool
   let taken = 0n
   for (const cover of pool.covers) {
     if (cover.status === 'open') taken += cover.token.total
-    if (cover.status !== 'paid') continue
-    earned += cover.premium
-    taken += payoutOf(cover)
+    if (cover.status === 'paid') taken += payoutOf(cover)
   }
   return { free: pool.junior.total + pool.senior.total + pool.refunds + earned - taken, earned }
 }
@@ -156,8 +181,13 @@ export function buy(
   const capital = pool.junior.total + pool.senior.total
   if (cover.token.total + assets > (capital * cover.offer.maxBps) / ONE_BPS) return false
   if (assets > freeOf(pool).free) return false
+  const premium = premiumOf(cover.offer, assets)
+  const subsidy = (premium * cover.offer.subsidyBps) / ONE_BPS
+  if (cover.offer.subsidyBps > 0n && (actor !== cover.seller || subsidy > cover.budget)) return false
   issue(cover.token, holder, assets)
-  cover.premium += premiumOf(cover.offer, assets)
+  cover.premium += premium - subsidy
+  cover.subsidy += subsidy
+  cover.budget -= subsidy
   return true
 }
 
@@ -172,12 +202,36 @@ export function cancel(
   const cover = pool.covers[index]
   if (!cover || time >= cover.offer.closesAt || cover.offer.cancelFeeBps >= ONE_BPS) return undefined
   if ((cover.token.units.get(actor) ?? 0n) < assets || cover.token.total === 0n) return undefined
-  const paid = (cover.premium * assets) / cover.token.total
-  const refund = (paid * (ONE_BPS - cover.offer.cancelFeeBps)) / ONE_BPS
+  const partOf = (total: bigint) => {
+    const paid = (total * assets) / cover.token.total
+    return { paid, back: (paid * (ONE_BPS - cover.offer.cancelFeeBps)) / ONE_BPS }
+  }
+  const [holder, sponsor] = [partOf(cover.premium), partOf(cover.subsidy)]
   issue(cover.token, actor, -assets)
-  cover.premium -= paid
-  pool.fees += paid - refund
-  return refund
+  cover.premium -= holder.paid
+  cover.subsidy -= sponsor.paid
+  cover.budget += sponsor.back
+  earn(pool, holder.paid - holder.back + sponsor.paid - sponsor.back)
+  return holder.back
+}
+
+export function fund(pool: ModelPool, actor: number, index: number, seller: number, assets: bigint): boolean {
+  const cover = pool.covers[index]
+  if (!cover || cover.offer.subsidyBps === 0n || actor !== SPONSOR) return false
+  cover.seller = seller
+  cover.budget += assets
+  return true
+}
+
+/** @returns what leaves the budget, or undefined if nothing does */
+export function withdraw(pool: ModelPool, time: number, actor: number, index: number, to: number): bigint | undefined {
+  const cover = pool.covers[index]
+  if (!cover || cover.budget === 0n) return undefined
+  const isSalesOver = time >= Math.min(pool.endsAt, cover.offer.closesAt)
+  if (actor !== SPONSOR && !(isSalesOver && to === SPONSOR)) return undefined
+  const assets = cover.budget
+  cover.budget = 0n
+  return assets
 }
 
 function issue(token: Token, account: number, units: bigint) {
@@ -200,13 +254,16 @@ export function count(cover: Cover, thousandths: bigint) {
   cover.thousandths = thousandths
 }
 
-export function close(cover: Cover, hasEvidence: boolean) {
+export function close(pool: ModelPool, cover: Cover, hasEvidence: boolean) {
   cover.status = hasEvidence ? 'paid' : 'refunded'
-  if (!hasEvidence) give(cover.token, cover.premium * WHOLE)
+  if (hasEvidence) return earn(pool, cover.premium + cover.subsidy)
+  give(cover.token, cover.premium * WHOLE)
+  cover.budget += cover.subsidy
 }
 
 export function refund(pool: ModelPool, index: number, assets: bigint): boolean {
-  if ((pool.covers[index]?.status ?? 'open') === 'open') return false
+  const cover = pool.covers[index]
+  if (!cover || (cover.status === 'open' && cover.thousandths === 0n)) return false
   pool.refunds += assets
   return true
 }

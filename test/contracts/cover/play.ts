@@ -6,6 +6,7 @@ import {
   anchorPack,
   CHALLENGE,
   DAY,
+  detailsOf,
   ethers,
   HOUR,
   networkHelpers,
@@ -14,11 +15,12 @@ import {
   productIdOf,
   REPORT,
   type World,
+  ZeroAddress,
+  ZeroHash,
 } from './world.ts'
 
 const ACTORS = 7
 const RICH = 10n ** 24n
-const SETTLING = CHALLENGE + 42 * DAY
 
 export interface Stage {
   w: World
@@ -69,7 +71,7 @@ interface Step {
  * each call, the contracts must have done what the model says.
  * @returns how many calls were tried, and how many of them were accepted
  */
-export async function playPool({ w, puppets, actors, anyReading }: Stage, seed: number, calls: number) {
+export async function playPool({ w, puppets, actors, anyReading }: Stage, seed: number, calls: number, isSplit = true) {
   const below = randomOf(seed)
   const pick = <T>(values: readonly T[]): T => values[below(values.length)] as T
   const yes = (percent: number) => below(100) < percent
@@ -79,8 +81,8 @@ export async function playPool({ w, puppets, actors, anyReading }: Stage, seed: 
 
   const windows: Window[] = Array.from({ length: 1 + below(4) }, (_, i) => {
     const from = startsAt + 2 * DAY + below(20 * DAY) + i
-    const to = from + HOUR + below(10 * DAY)
     const paysAny = yes(30)
+    const to = from + (paysAny ? 3 * DAY : HOUR) + below(10 * DAY)
     const reading = (a: number, b: number): Reading => ({
       from: a,
       to: b,
@@ -88,7 +90,7 @@ export async function playPool({ w, puppets, actors, anyReading }: Stage, seed: 
       anchoredAt: b + 1 + (yes(15) ? REPORT - 5 + below(10) : below(5 * DAY)),
     })
     const whole = yes(80) ? [reading(from, to)] : []
-    const parts = Array.from({ length: below(4) }, (_, k) => reading(from + k, from + k + 1 + below(to - from - k - 1)))
+    const parts = Array.from({ length: below(4) }, (_, k) => reading(from + k * DAY, from + (k + 1) * DAY))
     return { from, to, paysAny, readings: paysAny ? parts : whole }
   })
   const offers: Offer[] = windows.map(({ from, to, paysAny }) => ({
@@ -109,15 +111,30 @@ export async function playPool({ w, puppets, actors, anyReading }: Stage, seed: 
     juniorPremiumPercent: pick([0, 100, 250, 65_535]),
     offers,
   }
-  const poolId = await w.pools.poolIdOf(terms)
-  await w.pools.open(terms)
+  const shares = Array.from({ length: isSplit ? below(3) : 0 }, () => ({
+    account: below(ACTORS),
+    bps: pick([0, 1, 777, 5_000]),
+  }))
+  const subsidies = offers.map(() => (isSplit && yes(35) ? pick([1, 3_333, 10_000]) : 0))
+  const details = detailsOf(offers.length, {
+    shares: shares.map(({ account, bps }) => ({ account: actors[account] ?? '', bps, kind: 0 })),
+    offers: subsidies.map(subsidyBps => ({
+      documentHash: ZeroHash,
+      sponsor: subsidyBps === 0 ? ZeroAddress : (actors[model.SPONSOR] ?? ''),
+      subsidyBps,
+    })),
+  })
+  const poolId = await w.pools.openPool.staticCall(terms, details)
+  await puppets.play([{ actor: 0, target: w.pools, data: contract.encodeFunctionData('openPool', [terms, details]) }])
   const pool = model.newPool({
     startsAt,
     manager: 0,
     isManagerSeller: terms.isManagerSeller,
     seniorPerJunior: BigInt(terms.seniorPerJunior),
     juniorPremiumPercent: BigInt(terms.juniorPremiumPercent),
-    offers: offers.map(offer => ({
+    shares,
+    offers: offers.map((offer, i) => ({
+      subsidyBps: BigInt(subsidies[i] ?? 0),
       from: offer.from,
       closesAt: offer.from - offer.waitingSeconds,
       premiumPpm: BigInt(offer.premiumPpm),
@@ -125,13 +142,14 @@ export async function playPool({ w, puppets, actors, anyReading }: Stage, seed: 
       maxBps: BigInt(offer.maxBps),
     })),
   })
-  const tokenAt = (index: number) =>
-    index === 0 ? pool.junior : index === 1 ? pool.senior : (pool.covers[index - 2]?.token as typeof pool.junior)
+  const tokens = [pool.junior, pool.senior, ...pool.covers.map(({ token }) => token), pool.shares]
+  const tokenAt = (index: number) => tokens[index] ?? pool.shares
+  const idAt = (index: number) => poolId + (tokenAt(index) === pool.shares ? 0xffffn : BigInt(index))
   const before = await w.token.balanceOf(w.pools)
   let gifts = 0n
   const counts = { tried: 0, accepted: 0 }
 
-  const anIndex = () => below(offers.length + 2)
+  const anIndex = () => below(tokens.length)
   const anAmount = () => {
     const size = pick([1n, 10n, 1_000n, 10n ** 6n, 10n ** 9n, 10n ** 12n])
     return (BigInt(below(1_000_000)) * size) / (yes(50) ? 1_000_000n : 1_000n)
@@ -142,40 +160,42 @@ export async function playPool({ w, puppets, actors, anyReading }: Stage, seed: 
   }
 
   /** The effect of settling a cover now, from its evidence. */
-  const settleStep = (time: number, i: number): Omit<Step, 'actor' | 'told'> => {
+  const settleStep = (time: number, i: number, isPicky: boolean): Omit<Step, 'actor' | 'told'> => {
     const [window, cover] = [windows[i], pool.covers[i]]
     if (!window || !cover) throw new Error('an offer without window')
     const listed = window.readings.filter(reading => reading.aepId !== undefined)
     const known = listed.map(({ aepId, anchoredAt }) => ({ aepId: aepId ?? '', listedAt: anchoredAt }))
     const isFinal = (reading: Reading) => time >= reading.anchoredAt + CHALLENGE
-    const packs = window.paysAny && yes(70) ? known.filter(() => yes(60)) : known
+    const packs = window.paysAny && isPicky ? known.filter(() => yes(60)) : known
     const data = contract.encodeFunctionData('settle', [poolId + 2n + BigInt(i), packs])
     if (cover.status !== 'open') return { data, expected: false }
     if (window.paysAny) {
-      if (time >= window.to + REPORT + SETTLING) {
-        model.close(cover, seen.has(i))
+      if (time >= window.to + REPORT) {
+        if (packs.length < known.length) return { data, expected: false }
+        const inTime = listed.filter(({ anchoredAt }) => anchoredAt < window.to + REPORT)
+        const before = cover.thousandths
+        for (const { value } of inTime.filter(isFinal)) model.count(cover, BigInt(Math.min(value, 1_000)))
+        if (!inTime.every(isFinal)) return { data, expected: cover.thousandths > before }
+        model.close(pool, cover, inTime.length > 0)
         return { data, expected: true }
       }
       const shown = listed.filter(({ aepId }) => packs.some(pack => pack.aepId === aepId))
       if (shown.length === 0 || !shown.every(isFinal)) return { data, expected: false }
       for (const { value } of shown) model.count(cover, BigInt(Math.min(value, 1_000)))
-      seen.add(i)
       return { data, expected: true }
     }
     const [reading] = listed
     const isInTime = reading !== undefined && reading.anchoredAt < window.to + REPORT
     if (isInTime ? !isFinal(reading) : time < window.to + REPORT) return { data, expected: false }
     if (isInTime) model.count(cover, BigInt(Math.min(reading.value, 1_000)))
-    model.close(cover, isInTime)
+    model.close(pool, cover, isInTime)
     return { data, expected: true }
   }
   /** Whose money is collected in this transaction. */
   const collecting = new Set<string>()
-  /** Covers that pay any reading, and have one. */
-  const seen = new Set<number>()
 
   const collectStep = (index: number, actor: number, account: number, to: number): Omit<Step, 'actor' | 'told'> => {
-    const id = poolId + BigInt(index)
+    const id = idAt(index)
     const data = contract.encodeFunctionData('collect', [id, actors[account] ?? '', actors[to] ?? ''])
     if (to !== account && actor !== account) return { data, expected: false }
     // what it gets is known only when the transaction is done
@@ -191,12 +211,22 @@ export async function playPool({ w, puppets, actors, anyReading }: Stage, seed: 
     return { data, expected: max === 0n ? false : min > 0n ? true : undefined, check }
   }
 
+  function withdrawStep(time: number, actor: number, cover: number, to: number): Step {
+    const data = contract.encodeFunctionData('withdrawSubsidy', [idAt(cover + 2), actors[to] ?? ''])
+    const assets = model.withdraw(pool, time, actor, cover, to)
+    const check = (result: string) =>
+      expect(contract.decodeFunctionResult('withdrawSubsidy', result)[0], 'budget').to.equal(assets)
+    return { actor, data, expected: assets !== undefined, told: `withdraw the budget of ${cover}`, check }
+  }
+
   function stepAt(time: number): Step {
-    const [actor, other, index] = [below(ACTORS), below(ACTORS), anIndex()]
-    const cover = below(offers.length)
+    const [other, index, cover] = [below(ACTORS), anIndex(), below(offers.length)]
     const coverId = poolId + 2n + BigInt(cover)
     const to = actors[other] ?? ''
-    const kind = time < startsAt ? pick([0, 0, 0, 0, 1, 3, 4, 5, 8]) : below(10)
+    const isForSponsor = yes(subsidies[cover] ? 25 : 1)
+    const kind = isForSponsor ? 10 : time < startsAt ? pick([0, 0, 0, 0, 1, 3, 4, 5, 8]) : below(10)
+    const entitled = kind === 10 ? model.SPONSOR : kind <= 2 ? pool.covers[cover]?.seller : undefined
+    const actor = entitled !== undefined && yes(70) ? entitled : below(ACTORS)
     model.share(pool, time)
     const step = ((): Omit<Step, 'actor'> => {
       if (kind === 0) {
@@ -222,9 +252,10 @@ export async function playPool({ w, puppets, actors, anyReading }: Stage, seed: 
       if (kind <= 5) {
         const units = unitsOf(index, actor)
         if (units < 0n) return { data: '0x', expected: false, told: 'nonsense' }
-        const id = poolId + BigInt(index)
+        const id = idAt(index)
         const data = contract.encodeFunctionData('safeTransferFrom', [actors[actor] ?? '', to, id, units, '0x'])
-        const expected = model.transfer(tokenAt(index), actor, other, units)
+        const isPaidOut = index < 2 && time >= pool.endsAt
+        const expected = !isPaidOut && model.transfer(tokenAt(index), actor, other, units)
         return { data, expected, told: `transfer ${units} of ${index} to ${other}` }
       }
       if (kind <= 7) {
@@ -246,7 +277,13 @@ export async function playPool({ w, puppets, actors, anyReading }: Stage, seed: 
         const data = contract.encodeFunctionData('end', [poolId])
         return { data, expected: model.end(pool, time, actor), told: 'end' }
       }
-      return { ...settleStep(time, cover), told: `settle ${cover}` }
+      if (kind === 10 && yes(75)) {
+        const assets = anAmount()
+        const data = contract.encodeFunctionData('fundSubsidy', [coverId, to, assets])
+        return { data, expected: model.fund(pool, actor, cover, other, assets), told: `fund ${cover} with ${assets}` }
+      }
+      if (kind === 10) return withdrawStep(time, actor, cover, yes(50) ? model.SPONSOR : other)
+      return { ...settleStep(time, cover, yes(70)), told: `settle ${cover}` }
     })()
     model.share(pool, time)
     return { actor, ...step }
@@ -282,11 +319,9 @@ export async function playPool({ w, puppets, actors, anyReading }: Stage, seed: 
   async function compareAll(time: number) {
     model.share(pool, time)
     const looks = actors.flatMap((account, actor) =>
-      Array.from({ length: offers.length + 2 }, (_, index) => ({ account, actor, index })),
+      Array.from({ length: tokens.length }, (_, index) => ({ account, actor, index })),
     )
-    const data = looks.map(({ account, index }) =>
-      contract.encodeFunctionData('collectable', [poolId + BigInt(index), account]),
-    )
+    const data = looks.map(({ account, index }) => contract.encodeFunctionData('collectable', [idAt(index), account]))
     const results = await w.pools.multicall.staticCall(data)
     for (const [i, { actor, index }] of looks.entries()) {
       const { min, max } = model.collectable(tokenAt(index), actor)
@@ -298,7 +333,7 @@ export async function playPool({ w, puppets, actors, anyReading }: Stage, seed: 
     expect(await w.pools.insuredAssets(w.token), `seed ${seed}: sums insured`).to.equal(insured)
   }
 
-  const over = Math.max(...windows.map(({ to }) => to)) + REPORT + SETTLING + DAY
+  const over = Math.max(...windows.map(({ to }) => to)) + REPORT + CHALLENGE + DAY
   const moments = [
     startsAt - 1,
     startsAt,
@@ -307,7 +342,7 @@ export async function playPool({ w, puppets, actors, anyReading }: Stage, seed: 
       from - waitingSeconds,
       to + REPORT,
     ]),
-    ...Array.from({ length: 12 }, () => opened + HOUR + below(yes(70) ? 40 * DAY : over - opened - HOUR)),
+    ...Array.from({ length: 12 }, () => opened + HOUR + below(yes(70) ? 30 * DAY : over - opened - HOUR)),
     ...Array.from({ length: 3 }, () => opened + HOUR + below(DAY - HOUR)),
   ]
   const readings = windows.flatMap(window => window.readings)
@@ -334,7 +369,7 @@ export async function playPool({ w, puppets, actors, anyReading }: Stage, seed: 
     pool.covers.flatMap((cover, i) => {
       if (cover.status !== 'open') return []
       model.share(pool, last)
-      const step = { actor: 1, ...settleStep(last, i), told: `settle ${i} in the end` }
+      const step = { actor: 1, ...settleStep(last, i, false), told: `settle ${i} in the end` }
       model.share(pool, last)
       return [step]
     }),
@@ -342,17 +377,16 @@ export async function playPool({ w, puppets, actors, anyReading }: Stage, seed: 
   await compareAll(last)
   await play(last + 1, () =>
     actors.flatMap((_, account) =>
-      Array.from({ length: offers.length + 2 }, (_, index) => ({
+      Array.from({ length: tokens.length }, (_, index) => ({
         actor: 2,
         ...collectStep(index, 2, account, account),
         told: `collect ${index} of ${account} in the end`,
       })),
     ),
   )
+  await play(last + 2, () => offers.map((_, cover) => withdrawStep(last + 2, 2, cover, model.SPONSOR)))
   const left = (await w.token.balanceOf(w.pools)) - before - gifts
-  const roundings = [pool.junior, pool.senior, ...pool.covers.map(({ token }) => token)]
-    .flatMap(({ roundings }) => [...roundings.values()])
-    .reduce((a, b) => a + b, 0n)
+  const roundings = tokens.flatMap(({ roundings }) => [...roundings.values()]).reduce((a, b) => a + b, 0n)
   expect(left, `left over, seed ${seed}`).to.be.within(0n, roundings + BigInt(2 * offers.length + 2))
   return counts
 }

@@ -18,10 +18,8 @@ import {
   open,
   people,
   running,
-  UNIT,
+  whole,
 } from './world.ts'
-
-const whole = (x: number) => BigInt(x) * UNIT
 
 describe('Pools with tokens as they are', () => {
   for (const decimals of [6, 8, 18])

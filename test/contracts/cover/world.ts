@@ -25,6 +25,11 @@ export const UNIT = 10n ** 6n
 export const ONE = 10n ** 18n
 export const Status = { open: 0n, paid: 1n, refunded: 2n } as const
 export const REPORT = 30 * DAY
+/** From the end of a period to the end of every wait. */
+export const CUTOFF = REPORT + 180 * DAY
+export const Combine = { sum: 0, largest: 1, smallest: 2 } as const
+
+export const whole = (units: number) => BigInt(units) * UNIT
 
 const HEADER = (1n << 248n) | (2n << 232n) // rounds down, two decimals
 /** From nothing at 0 to everything at 1,000: a value of v pays v thousandths. */
@@ -59,6 +64,29 @@ export interface PoolTerms {
   seniorPerJunior: number
   juniorPremiumPercent: number
   offers: Offer[]
+}
+
+export interface Period {
+  from: number
+  to: number
+}
+
+export interface Windows {
+  lengthSeconds: number
+  stepSeconds: number
+}
+
+export interface Part extends Period {
+  productId: string
+  limit: number | bigint
+}
+
+export interface Details {
+  bonds: string
+  maxBondPercent: number
+  paysDuringDispute: boolean
+  shares: { account: string; bps: number; kind: number }[]
+  offers: { documentHash: string; sponsor: string; subsidyBps: number }[]
 }
 
 const productType = 'tuple(bytes32,bytes32,bytes32,uint32,uint8,bool,bool)'
@@ -98,9 +126,9 @@ export async function deployWith(tokenName: string, ...tokenArgs: unknown[]): Pr
   const store = await ethers.deployContract('TermsStore', [evidence.authority])
   const products = await ethers.deployContract('CoverProducts', [registry, store])
   const pools = await ethers.deployContract('CoverPools', [products])
-  const whole = 10n ** BigInt(await token.decimals())
+  const one = 10n ** BigInt(await token.decimals())
   for (const who of [alice, bob, carol, buyer, manager, stranger]) {
-    await token.mint(who.address, 10_000_000n * whole)
+    await token.mint(who.address, 10_000_000n * one)
     await token.connect(who).approve(pools, 2n ** 256n - 1n)
   }
   await store.publishFormula(HEADER, RAMP)
@@ -127,6 +155,43 @@ export async function deployWith(tokenName: string, ...tokenArgs: unknown[]): Pr
     startsAt: (await networkHelpers.time.latest()) + 10 * DAY,
   }
 }
+
+/** Publishes the world's product with changes. With `windows` it pays on any reading. @returns its ID */
+export async function publish(w: World, changes: Partial<Product> = {}, windows?: Windows) {
+  const product = { ...w.product, ...changes }
+  if (!windows) {
+    await w.products.publish(product)
+    return productIdOf(product)
+  }
+  product.paysAnyReading = true
+  await w.products.publishWithWindows(product, windows)
+  const values = [Object.values(product), windows.lengthSeconds, windows.stepSeconds]
+  return keccak256(AbiCoder.defaultAbiCoder().encode([productType, 'uint32', 'uint32'], values))
+}
+
+/** @returns the product and period of an offer that sells the basket */
+export async function publishBasket(w: World, combine: number, limit: number | bigint, parts: Part[]) {
+  const basket = { combine, limit, parts }
+  await w.products.publishBasket(basket)
+  const type = 'tuple(uint8 combine,uint64 limit,tuple(bytes32 productId,uint40 from,uint40 to,uint64 limit)[] parts)'
+  return {
+    productId: keccak256(AbiCoder.defaultAbiCoder().encode([type], [basket])),
+    from: Math.min(...parts.map(part => part.from)),
+    to: Math.max(...parts.map(part => part.to)),
+  }
+}
+
+/** The week of the default offer, or one that begins some days later. */
+export const week = (w: World, days = 0): Period => ({
+  from: w.startsAt + (10 + days) * DAY,
+  to: w.startsAt + (17 + days) * DAY,
+})
+
+/** A day of the default offer's period, from 0. */
+export const day = (w: World, n: number): Period => ({
+  from: w.startsAt + (10 + n) * DAY,
+  to: w.startsAt + (11 + n) * DAY,
+})
 
 /** A week that begins ten days after the start, for 10 % of the sum, a day of waiting, and a tenth of the premium for a change of mind. */
 export const offerOf = (w: World, changes: Partial<Offer> = {}): Offer => ({
@@ -160,21 +225,39 @@ export interface PoolIds {
   covers: bigint[]
 }
 
+export const detailsOf = (offers: number, changes: Partial<Details> = {}): Details => ({
+  bonds: ZeroAddress,
+  maxBondPercent: 0,
+  paysDuringDispute: false,
+  shares: [],
+  offers: Array.from({ length: offers }, () => ({ documentHash: ZeroHash, sponsor: ZeroAddress, subsidyBps: 0 })),
+  ...changes,
+})
+
+/** The default manager opens the pool, and so consents to it. */
 export async function open(
   w: World,
   offers: readonly Partial<Offer>[] = [{}],
   changes: Partial<PoolTerms> = {},
+  details?: Partial<Details>,
 ): Promise<PoolIds> {
   const terms = await termsOf(w, offers, changes)
-  const poolId = await w.pools.poolIdOf(terms)
-  await w.pools.open(terms)
+  const pools = w.pools.connect((await people()).manager)
+  const all = detailsOf(offers.length, details)
+  const poolId = await (details ? pools.openPool.staticCall(terms, all) : pools.poolIdOf(terms))
+  await (details ? pools.openPool(terms, all) : pools.open(terms))
   return { junior: poolId, senior: poolId + 1n, covers: offers.map((_, i) => poolId + 2n + BigInt(i)) }
 }
 
 /** A pool that has started, with 200,000 junior capital of alice and 800,000 senior capital of bob. */
-export async function running(w: World, offers?: readonly Partial<Offer>[], changes?: Partial<PoolTerms>) {
+export async function running(
+  w: World,
+  offers?: readonly Partial<Offer>[],
+  changes?: Partial<PoolTerms>,
+  details?: Partial<Details>,
+) {
   const { alice, bob } = await people()
-  const ids = await open(w, offers, changes)
+  const ids = await open(w, offers, changes, details)
   await w.pools.connect(alice).deposit(ids.junior, 200_000n * UNIT, alice.address)
   await w.pools.connect(bob).deposit(ids.senior, 800_000n * UNIT, bob.address)
   await networkHelpers.time.increaseTo(w.startsAt)
@@ -185,21 +268,45 @@ export async function running(w: World, offers?: readonly Partial<Offer>[], chan
 
 let lastSequence = 0
 
-/** Anchors a pack signed by a quorum. */
-export async function anchorPack(w: World, value: bigint, window: { from: number; to: number }, choice: object = {}) {
+/** A report of the committee in force, with a sequence number above all earlier ones. */
+export async function nextReport(w: World, value: bigint, { from, to }: Period, choice: object = {}) {
   const sequence = ++lastSequence
+  const configVersion = Number(await w.registry.currentConfigVersion())
   const aepRoot = hash(`pack ${sequence}`)
-  const { from, to } = window
-  await anchor(w.evidence, { ...w.evidence.report, from, to, ...choice, value, sequence, aepRoot })
-  return aepRoot
+  return { ...w.evidence.report, from, to, configVersion, ...choice, value, sequence, aepRoot }
 }
 
-/** The packs of a cover's window, read from the registry's events as a keeper does. */
-export async function historyOf(w: World, coverId: bigint) {
+/** Anchors a pack signed by a quorum. */
+export async function anchorPack(w: World, value: bigint, window: Period, choice: object = {}) {
+  const report = await nextReport(w, value, window, choice)
+  await anchor(w.evidence, report)
+  return report.aepRoot
+}
+
+/** The packs of a product's windows, read from the registry's events as a keeper does. */
+async function packsOf(w: World, productId: string, { from, to }: Period, withFallbacks: boolean) {
+  const { feedId, insteadId } = await w.products.productOf(productId)
+  const [length, step] = (await w.products.windowsOf(productId)).map(Number)
+  const isWindow = (start: number, end: number) =>
+    length && step
+      ? start >= from && end <= to && end - start === length && (start - from) % step === 0
+      : start === from && end === to
+  const packs = (await w.registry.queryFilter(w.registry.filters.PackListed(feedId)))
+    .filter(({ args }) => isWindow(Number(args.from), Number(args.to)))
+    .sort((a, b) => Number(a.args.from - b.args.from))
+    .map(({ args }) => ({ aepId: args.aepId, listedAt: args.listedAt }))
+  if (withFallbacks && insteadId !== ZeroHash) packs.push(...(await packsOf(w, insteadId, { from, to }, true)))
+  return packs
+}
+
+/** What closing a cover takes: the history of its product, or the full history of its basket. Compensation needs `isFull`. */
+export async function historyOf(w: World, coverId: bigint, isFull = false) {
   const { offer } = await w.pools.coverOf(coverId)
-  const { feedId } = await w.products.productOf(offer.productId)
-  const events = await w.registry.queryFilter(w.registry.filters.PackListed(feedId, offer.from, offer.to))
-  return events.map(({ args }) => ({ aepId: args.aepId, listedAt: args.listedAt }))
+  const { parts } = await w.products.basketOf(offer.productId)
+  const packs: { aepId: string; listedAt: bigint }[] = []
+  for (const { productId, from, to } of parts.length > 0 ? parts : [offer])
+    packs.push(...(await packsOf(w, productId, { from: Number(from), to: Number(to) }, isFull || parts.length > 0)))
+  return packs
 }
 
 export async function settle(w: World, coverId: bigint) {
@@ -214,6 +321,18 @@ export async function measure(w: World, coverId: bigint, value: bigint) {
   await anchorPack(w, value, window)
   await networkHelpers.time.increase(CHALLENGE)
   return settle(w, coverId)
+}
+
+/** Settles an any-reading cover before its deadline, on chosen packs. */
+export async function settleOn(w: World, coverId: bigint, ...aepIds: string[]) {
+  const packs = aepIds.map(aepId => ({ aepId, listedAt: 0 }))
+  return w.pools.connect((await people()).stranger).settle(coverId, packs)
+}
+
+/** The buyer pays for a cover of the holder. */
+export async function buy(w: World, coverId: bigint, units: number) {
+  const { buyer, holder } = await people()
+  return w.pools.connect(buyer).buy(coverId, whole(units), holder.address)
 }
 
 /** The signature that lets pools take an account's assets of the test dollar, with its arguments in the order of both `permit` functions. */
