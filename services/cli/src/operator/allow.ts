@@ -6,6 +6,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { connectChain } from '@nexus/runtime/chain'
+import { poolContractsOf } from '@nexus/runtime/unpaid/config'
 import { action } from '../shared/define.ts'
 import { flag, type Input, optional, optionalList } from '../shared/fields.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
@@ -69,9 +70,11 @@ function parseSchedule({ feed, from, to, windowHours, stepHours }: Options) {
 /** @throws NexusError `covers-excluded` */
 async function requireNoneExcluded(configFile: string, listed: ScheduleConfig): Promise<void> {
   const { chain } = readRelayerConfig(configFile)
-  const { coverPools, fromBlock } = chain
-  if (!coverPools) return
-  const covers = await findExcludedCovers(connectChain(chain).client, { coverPools, fromBlock }, listed)
+  const { fromBlock } = chain
+  const found = poolContractsOf(chain).map(coverPools =>
+    findExcludedCovers(connectChain(chain).client, { coverPools, fromBlock }, listed),
+  )
+  const covers = (await Promise.all(found)).flat()
   if (covers.length > 0)
     throw inputError(
       'covers-excluded',

@@ -1,4 +1,5 @@
 import type { Manifest } from '@nexus/chain/manifest'
+import type { Hex } from '@nexus/kit/canonical'
 import { z } from 'zod'
 import { address } from '../config.ts'
 
@@ -9,6 +10,8 @@ export const coverContractsSchema = z.strictObject({
   covers: z.strictObject({ store: address, book: address }).optional(),
   /** The CoverPools contract. */
   coverPools: address.optional(),
+  /** The CoverPools contract that `coverPools` has replaced, while it has open covers. */
+  earlierCoverPools: address.optional(),
   /** Tokens whose balance shows whether a pool of `coverPools` was missed. Left out, those of all known pools. */
   assets: z.array(address).optional(),
 })
@@ -18,5 +21,17 @@ export type CoversManifest = Partial<Pick<Manifest, 'policyBook' | 'covers' | 'c
 
 export function coverContractsOf({ policyBook, covers, contracts, assets }: CoversManifest) {
   const coverPools = contracts?.['CoverPools']
-  return { policyBook, covers, coverPools, assets: coverPools && assets && Object.values(assets) }
+  const earlierCoverPools = contracts?.['EarlierCoverPools']
+  return {
+    policyBook,
+    covers,
+    coverPools,
+    ...(earlierCoverPools ? { earlierCoverPools } : {}),
+    assets: coverPools && assets && Object.values(assets),
+  }
 }
+
+/** The CoverPools contracts of a configuration, the older one first. */
+export const poolContractsOf = ({ coverPools, earlierCoverPools }: CoverContracts): Hex[] => [
+  ...new Set([earlierCoverPools, coverPools].filter(one => one !== undefined)),
+]

@@ -7,7 +7,7 @@ import { erc20Abi, getAbiItem, type Log } from 'viem'
 import { type Chain, readChain } from '../chain.ts'
 import { readEvents } from '../events.ts'
 import type { Store } from '../sqlite.ts'
-import type { CoverContracts } from './config.ts'
+import { type CoverContracts, poolContractsOf } from './config.ts'
 
 /** For the service's own database, after `followMigration`. */
 export const unpaidMigration = `
@@ -65,8 +65,11 @@ const CURSOR = 'cover-events'
 
 /** The events that name pools, covers and packs. One request reads them for all contracts, and each block is read once. */
 export function openCoverEvents({ client, config }: Chain, store: Store, options: EventsOptions, signal: AbortSignal) {
-  const { registry, policyBook, covers, coverPools, fromBlock } = options
-  const address = [registry, policyBook, covers?.book, coverPools].flatMap(one => one ?? [])
+  const { registry, policyBook, covers, fromBlock } = options
+  const pools = poolContractsOf(options)
+  const address = [registry, policyBook, covers?.book, ...pools].flatMap(one => one ?? [])
+  // Stored gifts to a network's first pools name no receiver.
+  const giftId = (to: Hex) => (to === pools[0] ? '' : to)
 
   const keep = (log: Pick<Log<bigint, number, false>, 'blockNumber' | 'logIndex' | 'address'>, row: string[]) =>
     store.run(
@@ -120,9 +123,12 @@ export function openCoverEvents({ client, config }: Chain, store: Store, options
         for (const log of sent.filter(({ transactionHash }) => !calls.has(transactionHash))) {
           // The receipt decides: an endpoint may have left out events.
           const { logs } = await readChain(() => client.getTransactionReceipt({ hash: log.transactionHash }))
-          if (!logs.some(one => one.address.toLowerCase() === to)) keep(log, ['gift', '', `${log.args.value}`])
+          if (!logs.some(one => one.address.toLowerCase() === to)) keep(log, ['gift', giftId(to), `${log.args.value}`])
         }
       }
+    },
+    gifts(token: Hex, to: Hex): string[] {
+      return this.values(token, 'gift', giftId(to))
     },
     ids: (contract: Hex, kind: Kind): string[] =>
       store

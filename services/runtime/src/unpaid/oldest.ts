@@ -15,6 +15,7 @@ import type { Chain, Head } from '../chain.ts'
 import { readMulticall, tryMulticall } from '../multicall.ts'
 import type { Registry } from '../registry.ts'
 import { coverBookReader, policyBookReader } from './books.ts'
+import { poolContractsOf } from './config.ts'
 import type { Holdings, ListedPack, OpenCover, Part, Question, ReadAll, SoldWindow } from './cover.ts'
 import { type CoverEvents, type EventsOptions, windowKey } from './events.ts'
 import { poolsReader } from './pools.ts'
@@ -62,12 +63,12 @@ const historyHash = (packs: readonly ListedPack[]): Hex =>
  * make a new one after a doubt.
  */
 export function createOldestFinder({ chain, events, anchors, contracts }: OldestDeps): (head: Head) => Promise<Found> {
-  const { policyBook, covers, coverPools, assets } = contracts
+  const { policyBook, covers, assets } = contracts
   const registry = { address: contracts.registry, abi: windowRegistryAbi }
   const readers = [
     ...(policyBook ? [{ contract: policyBook, read: policyBookReader(policyBook, events) }] : []),
     ...(covers ? [{ contract: covers.book, read: coverBookReader(covers.book, events) }] : []),
-    ...(coverPools ? [{ contract: coverPools, read: poolsReader(coverPools, events, assets) }] : []),
+    ...poolContractsOf(contracts).map(contract => ({ contract, read: poolsReader(contract, events, assets) })),
   ]
   const states = new Map<Hex, Anchor>()
   const nothingDue = new Set<string>()

@@ -111,7 +111,7 @@ export function poolsReader(address: Hex, events: CoverEvents, assets: readonly 
     }
     const unexplained = tokens
       .map((token, n) => {
-        const expected = (explained.get(token) ?? 0n) + sum(events.values(token, 'gift', ''))
+        const expected = (explained.get(token) ?? 0n) + sum(events.gifts(token, address))
         return { token, expected, actual: balances[n] ?? 0n }
       })
       .filter(({ expected, actual }) => expected !== actual)

@@ -8,6 +8,7 @@ import type { Metrics } from '../metrics.ts'
 import { idleMsOf, type Poller } from '../polling.ts'
 import type { Registry } from '../registry.ts'
 import type { Store } from '../sqlite.ts'
+import { poolContractsOf } from './config.ts'
 import type { SoldWindow } from './cover.ts'
 import { type EventsOptions, openCoverEvents } from './events.ts'
 import { lateEvidence, lateText, watchLateEvidence } from './late-evidence.ts'
@@ -65,7 +66,8 @@ const spanOf = (seconds: number) =>
 /** Shows the age of the oldest cover that is due and unpaid. It relies on nothing that the service has paid or planned. */
 export function watchUnpaid(deps: UnpaidDeps, contracts: EventsOptions): UnpaidWatch {
   const { chain, store, registry, looks, clock, log, metrics } = deps
-  const isNamed = Boolean(contracts.policyBook ?? contracts.covers ?? contracts.coverPools)
+  const pools = poolContractsOf(contracts)
+  const isNamed = Boolean(contracts.policyBook ?? contracts.covers ?? pools[0])
   const stopping = new AbortController()
   const events = openCoverEvents(chain, store, contracts, stopping.signal)
   const idleMs = idleMsOf(chain.config)
@@ -94,7 +96,7 @@ export function watchUnpaid(deps: UnpaidDeps, contracts: EventsOptions): UnpaidW
 
   /** Reads the last blocks again. Now and then it goes further and further back, until the events explain the contracts' state. */
   async function searchEvents(head: Head): Promise<Found> {
-    const { coverPools, fromBlock } = contracts
+    const { fromBlock } = contracts
     const newest = Number(head.number)
     const oldest = clock.nowMs() >= search.atMs ? fromBlock : newest
     await events.sync(newest, RECENT_BLOCKS)
@@ -102,7 +104,7 @@ export function watchUnpaid(deps: UnpaidDeps, contracts: EventsOptions): UnpaidW
     for (let to = newest, blocks = RECENT_BLOCKS; found.doubts.length > 0 && to >= oldest; blocks *= 8) {
       const from = to - blocks + 1
       if (to < newest) await events.add(from, to)
-      if (coverPools && found.surplus.length > 0) await events.addGifts(from, to, found.surplus, coverPools)
+      if (found.surplus.length > 0) for (const one of pools) await events.addGifts(from, to, found.surplus, one)
       found = await find(head, { isAfresh: false })
       to = from - 1
     }
@@ -139,7 +141,7 @@ export function watchUnpaid(deps: UnpaidDeps, contracts: EventsOptions): UnpaidW
         ? { oldestUnpaidSeconds: 0, unpaid: unmeasured ? lateText(unmeasured) : 'no cover is due and unpaid' }
         : { oldestUnpaidSeconds: null, unpaid: `unpaid covers could not be checked: ${why}` }
     const seconds = last.head.timestamp - oldest.since
-    const id = oldest.contract === contracts.coverPools ? toHex(oldest.id, { size: 32 }) : oldest.id
+    const id = pools.includes(oldest.contract) ? toHex(oldest.id, { size: 32 }) : oldest.id
     const unpaid = `cover ${id} of ${oldest.contract} is due and unpaid for ${spanOf(seconds)}`
     return { oldestUnpaidSeconds: seconds, unpaid }
   }
