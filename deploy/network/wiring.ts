@@ -10,6 +10,7 @@ export const wiringOf = ({ accessManager, calls }: Plan): { to: Address; data: H
 
 /** Whether that transaction was made: its last function has its role. This stays so when the powers are handed over. */
 export async function isWired(client: PublicClient, { accessManager, calls }: Plan): Promise<boolean> {
+  if (calls.length === 0) return true
   const assigned = calls
     .map(data => decodeFunctionData({ abi: accessManagerAbi, data }))
     .findLast(call => call.functionName === 'setTargetFunctionRole')

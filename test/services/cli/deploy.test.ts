@@ -59,6 +59,30 @@ describe('nexus deploy', () => {
     })
   })
 
+  it("goes on with today's contracts where a release stopped halfway, and adds none where it finished (long)", async () => {
+    node = await startPlainNode({ rich: [address], blockTime: 1 })
+    const plan = async () => {
+      const { status, stdout, stderr } = await run('--preset', 'testnet', '--dry-run', '--json')
+      expect(status, stderr).to.equal(0)
+      return JSON.parse(stdout).effects
+    }
+    const { manifest, cost } = await plan()
+    // Other code has other addresses.
+    const contracts = { ...manifest.contracts, CoverPools: `0x${'11'.repeat(20)}` }
+    const released = { ...manifest, deployedAtBlock: 0, operatorBonds: `0x${'22'.repeat(20)}`, contracts }
+    const addressesIn = (one: typeof manifest) => [one.operatorBonds, one.contracts]
+
+    await writeFile(path.join(folder, 'manifest.json.unfinished'), JSON.stringify(released))
+    const resumed = await plan()
+    expect(addressesIn(resumed.manifest)).to.deep.equal(addressesIn(manifest))
+    expect([resumed.manifest.deployedAtBlock, resumed.cost.gas]).to.deep.equal([0, cost.gas])
+
+    await writeFile(path.join(folder, 'manifest.json'), JSON.stringify(released))
+    const finished = await plan()
+    expect(finished.manifest).to.deep.equal(released)
+    expect(Number(finished.cost.gas), 'only EAS is missing').to.be.below(Number(cost.gas) / 10)
+  })
+
   /** Deploys on a new chain. @returns the contracts that `nexus deploy verify` finds, and the gas of all receipts */
   async function deployAnew(manifest: string, ...args: string[]) {
     await node?.stop()

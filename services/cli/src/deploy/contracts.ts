@@ -8,6 +8,7 @@ import { easArtifact } from '@nexus/deploy/eas'
 import { suiteAddresses } from '@nexus/deploy/manifest'
 import { chooseAttestations, withAttestations } from '@nexus/deploy/network/attestations'
 import { carryOut, contractsThere } from '@nexus/deploy/network/carry-out'
+import { readEarlierRelease } from '@nexus/deploy/network/earlier-release'
 import { rehearse } from '@nexus/deploy/network/rehearse'
 import { checkRequirements, etherText, FEE_MARGIN, type Finding } from '@nexus/deploy/network/requirements'
 import type { ChainRules } from '@nexus/deploy/network/rules'
@@ -66,12 +67,21 @@ export async function placeContracts(options: DeployOptions, isFeeChosen: boolea
   const settings = settingsOf(written, account.address, asset)
   const { draws } = settings
   const attestations = await chooseAttestations(client as PublicClient, written.attestations)
-  const plan = withAttestations(settings.plan, attestations)
   const chainId = client.chain.id
-  const there = await contractsThere(client as PublicClient, plan)
+  const there = await contractsThere(client as PublicClient, withAttestations(settings.plan, attestations))
   // another network on this chain may have deployed EAS
   const isNew = !settings.plan.contracts.some(({ address }) => there.has(address))
-  const manifest = await begun(client, options.manifest, { settings, attestations: attestations.address, isNew })
+  const { manifest, isOfRelease } = await begun(client, options.manifest, {
+    settings,
+    attestations: attestations.address,
+    isNew,
+  })
+  // Nothing would use today's contracts beside a release's.
+  const kept = settings.plan.contracts.filter(({ address }) => there.has(address))
+  const plan = withAttestations(
+    isOfRelease ? { ...settings.plan, contracts: kept, calls: [] } : settings.plan,
+    attestations,
+  )
   const rehearsal = await rehearse(plan, { deployer: account.address, chainId, token: asset ?? undefined })
   const codeOf = (name: string) =>
     (name === 'EAS' || name === 'SchemaRegistry' ? easArtifact(name) : ownArtifact(name)).bytecode
@@ -89,6 +99,9 @@ export async function placeContracts(options: DeployOptions, isFeeChosen: boolea
     rows(`chain ${chainId}`, findings.map(findingRow)),
     rows('deploy Nexus', [
       ['contracts', `${plan.contracts.length}, of which ${there.size} are on chain already`],
+      ...(isOfRelease
+        ? [['release', 'an earlier one deployed this network: see docs/released/deploy.md'] as const]
+        : []),
       ['governed by', `${account.address}, until \`nexus deploy hand-over\``],
       [
         'token',
@@ -168,30 +181,35 @@ async function parametersOf({ parameters, preset }: DeployOptions): Promise<Writ
 const unfinished = (file: string) => `${file}.unfinished`
 
 /**
- * The manifest of a deployment, new or begun before.
+ * The manifest of a deployment, new or begun before, and whether an earlier release has completed it.
  * @throws NexusError `manifest-exists` if the file is of another one
  */
 async function begun(
   client: Network['client'],
   file: string,
   { settings, attestations, isNew }: { settings: Settings; attestations: Address; isNew: boolean },
-): Promise<Manifest> {
+): Promise<{ manifest: Manifest; isOfRelease: boolean }> {
   const identity = await reading(() => identifyChain(client))
   // where the file of an earlier run is lost, events are looked for in all blocks
   const deployedAtBlock = isNew ? Number(await reading(() => client.getBlockNumber())) : 0
   const manifest = manifestOf(settings, attestations, { chainId: client.chain.id, ...identity, deployedAtBlock })
   const earlier = [file, unfinished(file)].find(one => existsSync(one))
-  if (!earlier) return manifest
+  if (!earlier) return { manifest, isOfRelease: false }
   const known = readManifest(earlier)
   const isOtherChain =
     known.chainId !== manifest.chainId || (await reading(() => hasSameBlocks(client, known))) === false
   const isSame = !isOtherChain && known.accessManager === manifest.accessManager
-  if (isSame) return withNewContracts(known, manifest)
-  throw inputError(
-    'manifest-exists',
-    `${earlier} is of another deployment: use the same parameters and key to go on with it, or name another file with --manifest`,
-    { file: earlier },
-  )
+  if (!isSame)
+    throw inputError(
+      'manifest-exists',
+      `${earlier} is of another deployment: use the same parameters and key to go on with it, or name another file with --manifest`,
+      { file: earlier },
+    )
+  const release = await readEarlierRelease(client as PublicClient, known, manifest)
+  // A finished manifest is in use, whatever became of its roles.
+  if (release === 'unfinished' && earlier !== file)
+    return { manifest: { ...manifest, deployedAtBlock: known.deployedAtBlock }, isOfRelease: false }
+  return { manifest: withNewContracts(known, manifest), isOfRelease: release !== null }
 }
 
 /** A later version deploys more contracts. They belong to a deployment if they read its evidence and terms. */
