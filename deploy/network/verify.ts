@@ -1,10 +1,12 @@
+import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
+import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { readAttestationService } from '@nexus/funding/chain/eas'
 import type { Named } from '@nexus/governance/contracts'
 import { readChain } from '@nexus/runtime/chain'
 import { placed, safeArtifact } from '@nexus/runtime/create2'
-import { type Address, getAddress, isAddressEqual, type PublicClient, size, slice, trim } from 'viem'
+import { type Address, getAddress, isAddressEqual, type PublicClient, size, slice, trim, zeroAddress } from 'viem'
 import { bundledAttestations, originOfAttestations } from './attestations.ts'
-import { codeBook } from './code.ts'
+import { codeBook, type Recognised } from './code.ts'
 
 export interface VerifiedContract {
   /** As the manifest calls it; what other contracts lead to has none. */
@@ -39,9 +41,23 @@ async function foreignOf(client: PublicClient, { name, address }: Named): Promis
   return BigInt(singleton ?? 0) === BigInt(expected) ? 'a Safe 1.5' : undefined
 }
 
+/** The operators' bonds whose proofs a contract believes. It learns them after its deployment, so its code does not show them. */
+async function readTrustedBonds(
+  client: PublicClient,
+  address: Address,
+  { artifact, release }: Recognised,
+): Promise<readonly Address[]> {
+  if (release) return []
+  if (artifact === 'DisputeBond')
+    return client.readContract({ address, abi: disputeBondAbi, functionName: 'operatorBonds' })
+  if (artifact !== 'CoverProducts') return []
+  const bonds = await client.readContract({ address, abi: coverProductsAbi, functionName: 'bonds' })
+  return bonds === zeroAddress ? [] : [bonds]
+}
+
 /**
- * Compares the code of all contracts of a suite with that of the package and of all releases: those that the manifest names, and those
- * whose addresses are built into their code.
+ * Compares the code of all contracts of a suite with that of the package and of all releases: those that the manifest names, those
+ * whose addresses are built into their code, and the bonds that they believe.
  */
 export async function verifyCode(client: PublicClient, contracts: readonly Named[]): Promise<VerifiedContract[]> {
   const recognise = codeBook()
@@ -69,6 +85,8 @@ export async function verifyCode(client: PublicClient, contracts: readonly Named
       const registry = { name: 'SchemaRegistry', address: getAddress(service.registry), abi: [] }
       queue.push({ name: registry.name, address: registry.address, contract: registry })
     }
+    for (const bonds of match ? await readChain(() => readTrustedBonds(client, address, match)) : [])
+      queue.push({ name: `bonds of ${artifact}`, address: getAddress(bonds) })
     for (const value of match?.immutables ?? []) {
       const isAddress = size(trim(value)) > 16 && size(trim(value)) <= 20
       if (isAddress) queue.push({ name: null, address: getAddress(slice(value, 12)) }) // the loop comes to it

@@ -16,6 +16,7 @@ import { makeKey } from './key.ts'
 import { planMint, requireTestToken } from './mint.ts'
 import { announceOperators } from './operators.ts'
 import { presetNames } from './parameters.ts'
+import { deployPools } from './pools.ts'
 import { stores } from './stores.ts'
 import { verifyDeployment } from './verify.ts'
 
@@ -109,6 +110,19 @@ const hearings = action({
   run: ({ file, ...options }) => deployHearings(file, options),
 })
 
+const pools = action({
+  legacy: true,
+  description:
+    "For a network with pools of the first version: deploy today's pools and bonds beside them, and write their manifest and the decision that gives them their roles. Anyone can do this.",
+  example: `calls.json manifest-2.json ${SIGNING}`,
+  args: {
+    file: required('file', 'file for the calls of the decision, for `nexus nvm open --calls`'),
+    newManifest: required('new-manifest', 'file for the manifest with the new contracts'),
+  },
+  options: targetOptions,
+  run: ({ file, newManifest, ...options }) => deployPools({ file, newManifest }, options),
+})
+
 const attestations = action({
   legacy: true,
   description:
@@ -137,6 +151,7 @@ export function command(): Command {
     stores,
     'hand-over': handOverCommand,
     hearings,
+    pools,
     attestations,
     mint,
   }
