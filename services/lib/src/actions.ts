@@ -36,7 +36,12 @@ export type { Manifest } from '@nexus/chain/manifest'
 export type { CoverDescription, CoverReading, CoverStep } from '@nexus/cover/onchain/pools/describe-cover'
 export type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 export type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
-export type { OfferDefinition, PoolDefinition } from '@nexus/cover/onchain/pools/pool-file'
+export type {
+  OfferDefinition,
+  PartDefinition,
+  PoolDefinition,
+  ShareDefinition,
+} from '@nexus/cover/onchain/pools/pool-file'
 // Governance
 export type { CallInput } from '@nexus/governance/calls-file'
 export type { DecisionDescription } from '@nexus/governance/nvm/describe'
@@ -45,6 +50,14 @@ export type { RailProposalDescription } from '@nexus/governance/rail/describe'
 // Payouts
 export type { CoverSettlement, PaidCover, PaidReading, PayoutDescription } from '@nexus/payout/reconstruct/describe'
 export {
+  type AcceptPoolErrorCode,
+  type AcceptPoolParameters,
+  type AcceptPoolReturnType,
+  acceptPool,
+  type PrepareAcceptPoolReturnType,
+  prepareAcceptPool,
+} from './actions/accept-pool.ts'
+export {
   type BuyCoverErrorCode,
   type BuyCoverParameters,
   type BuyCoverReturnType,
@@ -52,6 +65,14 @@ export {
   type PrepareBuyCoverReturnType,
   prepareBuyCover,
 } from './actions/buy-cover.ts'
+export {
+  type BuyForMembersErrorCode,
+  type BuyForMembersParameters,
+  type BuyForMembersReturnType,
+  buyForMembers,
+  type PrepareBuyForMembersReturnType,
+  prepareBuyForMembers,
+} from './actions/buy-for-members.ts'
 export {
   type CancelCoverErrorCode,
   type CancelCoverParameters,
@@ -110,6 +131,14 @@ export {
 } from './actions/estimate-match.ts'
 export * from './actions/execute-decision.ts'
 export * from './actions/execute-rail-proposal.ts'
+export {
+  type FundSubsidyErrorCode,
+  type FundSubsidyParameters,
+  type FundSubsidyReturnType,
+  fundSubsidy,
+  type PrepareFundSubsidyReturnType,
+  prepareFundSubsidy,
+} from './actions/fund-subsidy.ts'
 export {
   type GetCoverErrorCode,
   type GetCoverParameters,
@@ -183,4 +212,12 @@ export * from './actions/simulate-decision.ts'
 export * from './actions/simulate-rail-proposal.ts'
 export * from './actions/vote-on-decision.ts'
 export * from './actions/vote-on-rail-proposal.ts'
+export {
+  type PrepareWithdrawSubsidyReturnType,
+  prepareWithdrawSubsidy,
+  type WithdrawSubsidyErrorCode,
+  type WithdrawSubsidyParameters,
+  type WithdrawSubsidyReturnType,
+  withdrawSubsidy,
+} from './actions/withdraw-subsidy.ts'
 export { sendPrepared } from './write.ts'

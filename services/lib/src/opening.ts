@@ -1,10 +1,11 @@
 import { planOpening } from '@nexus/cover/onchain/pools/open'
 import { type PoolDefinition, parsePool } from '@nexus/cover/onchain/pools/pool-file'
 import { coverIdOf } from '@nexus/cover/onchain/pools/read'
+import { readSeller } from '@nexus/cover/onchain/pools/seller'
 import { simulateCall } from '@nexus/cover/onchain/send-calls'
 import { createFeedCatalogue } from '@nexus/cover/terms/complete-feed'
 import { planPoolBond } from '@nexus/governance/grievance/seller-bond'
-import type { Client } from 'viem'
+import { type Client, isAddressEqual } from 'viem'
 import { getCatalogue } from './catalogue.ts'
 import { connectSender, type WriteParameters } from './write.ts'
 
@@ -19,5 +20,8 @@ export async function prepareOpening(client: Client, parameters: WriteParameters
   const calls = [...bond, ...opening]
   if (calls[0] && !calls[0].afterOthers) await simulateCall(sender, calls[0])
   const coverIds = offers.map((_, offer) => coverIdOf(poolId, offer))
-  return { calls, poolId, coverIds, asset: pool.asset, startsAt: pool.terms.startsAt, offers, tooLate }
+  const { manager, startsAt, paysDuringDispute, shares } = pool.terms
+  const seller = isOpen ? await readSeller(network, poolId) : isAddressEqual(manager, account.address) ? manager : null
+  const opened = { poolId, coverIds, asset: pool.asset, startsAt, manager, seller, paysDuringDispute, shares, offers }
+  return { calls, ...opened, tooLate, parsed: pool }
 }

@@ -1,4 +1,4 @@
-import { planPurchase } from '@nexus/cover/onchain/pools/buy'
+import { type Member, planGroupPurchase, planPurchase } from '@nexus/cover/onchain/pools/buy'
 import { type CoverReference, resolveCoverId } from '@nexus/cover/onchain/pools/ids'
 import type { Sender } from '@nexus/cover/onchain/send-calls'
 import { type DistributionTerms, readList } from '@nexus/cover/terms/distribution/list'
@@ -38,6 +38,33 @@ export async function planCoverPurchase(sender: Sender, parameters: PurchasePara
     coverId,
     sumInsuredAssets,
     ...(await planPurchase(sender, { coverId, sumInsuredAssets, insured, beyondBonds })),
+    sellerBond: await describeSellerBond(sender.network, coverId),
+  }
+}
+
+export type GroupPurchaseParameters = WriteParameters &
+  CoverReference &
+  Pick<PurchaseParameters, 'beyondBonds'> & {
+    /** 1 to 500 accounts, each with its own sum insured. */
+    members: readonly Member[]
+  }
+
+/** `prepareBuyForMembers` without the measurement. */
+export const prepareGroupPurchase = async (client: Client, parameters: GroupPurchaseParameters) =>
+  planMembersPurchase(await connectSender(client, parameters), parameters)
+
+export async function planMembersPurchase(sender: Sender, parameters: GroupPurchaseParameters) {
+  const { beyondBonds = false } = parameters
+  if (!Array.isArray(parameters.members))
+    throw inputError('usage', 'expected a list of { holder, sumInsuredAssets } in `members`')
+  const members = parameters.members.map((member: Member, index) => ({
+    holder: parseRecipient(member?.holder, `holder of member ${index}`),
+    sumInsuredAssets: member.sumInsuredAssets,
+  }))
+  const coverId = await resolveCoverId(sender.network, parameters)
+  return {
+    coverId,
+    ...(await planGroupPurchase(sender, { coverId, members, beyondBonds })),
     sellerBond: await describeSellerBond(sender.network, coverId),
   }
 }

@@ -247,6 +247,38 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
     `This would take ${assets} base units, and the pool can insure ${max} at most. Insure a smaller sum.`,
   Pools_OtherBonds: bonds =>
     `Contract ${bonds} does not hold the bonds of this chain's operators, or holds them in another token than the pool's. Leave out maxBondPercent.`,
+  Pools_NotAccepted: (_, manager) =>
+    `This pool sells nothing until its manager, ${manager}, has consented. The manager does that with \`nexus pool accept\`.`,
+  Pools_NotManager: (_, caller) => `Only the manager of this pool can do this, and ${caller} is not its manager.`,
+  Pools_NotSponsor: (_, caller) =>
+    `Account ${caller} is not the sponsor of this offer. Others can only send the budget back to the sponsor, once the sale is over.`,
+  Pools_NotSeller: (_, caller) =>
+    `This offer is subsidised, so only the seller whom its sponsor names can buy it, and ${caller} is not that seller. Ask the seller to buy for you.`,
+  Pools_BudgetSpent: (_, assets, budget) =>
+    `The sponsor's part of this premium is ${assets} base units, and its budget has ${budget} left. Insure a smaller sum, or ask the sponsor for more.`,
+  Pools_BpsOutOfRange: bps =>
+    `A rate of ${bps} basis points is not possible. Premium shares total at most 10,000, and a subsidy needs a sponsor and 1 to 10,000.`,
+  Pools_LengthMismatch: (expected, given) => `The call needs ${expected} entries in each list, and one has ${given}.`,
+  Pools_NotTransferable: (_, endsAt) =>
+    `Deposits of this pool could change hands until ${at(endsAt)}. They are being paid out now: collect yours instead.`,
+  Products_Delisted: (formulaId, feedId) =>
+    `The registry has delisted the template of this cover (formula ${formulaId}, feed ${feedId}), so it cannot be offered or sold. Covers that are sold still pay.`,
+  Products_NoCommittee: () =>
+    'The committee of operators has closed, and no successor is announced. Nobody could measure this cover, so it is not sold until there is one.',
+  Products_BadWindows: () =>
+    'Windows need a length and a step above 0, and a product that pays on any reading. Correct or remove them.',
+  Products_WrongPeriod: (_, from, to) =>
+    `The period from ${at(from)} to ${at(to)} does not fit the product. It needs room for one window, and that of a basket runs from its first part to its last.`,
+  Products_TooManyWindows: (windows, max) =>
+    `This offer has ${windows} windows or more, and ${max} are allowed. Choose a shorter period, or a longer step.`,
+  Products_PartCount: (parts, max) => `A basket has 1 to ${max} parts, and this one has ${parts}.`,
+  Products_ZeroLimit: () => 'A basket and each of its parts need a limit above 0.',
+  Products_ReportTooShort: (seconds, min) =>
+    `The product or its fallback leaves ${days(seconds)} days for evidence, and needs at least ${days(min)}.`,
+  Products_WrongReading: (_, aepId) =>
+    `Evidence pack ${aepId} does not count for this cover: it is not final, was proved false, or measures another feed or window.`,
+  Products_OtherBonds: bonds =>
+    `Contract ${bonds} cannot announce committees, or has no book for these products. Check its address and its role.`,
   Products_TooEarly: () =>
     'The evidence of this cover is not final, or there is none yet and still time for it. Try again later.',
   Pools_NotUnderwriter: account => `Account ${account} is not an underwriter of this pool.`,

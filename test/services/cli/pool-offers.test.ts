@@ -69,6 +69,11 @@ describe('pools with fixed offers', () => {
     const purchase = ['pool', 'buy', poolId, '--offer', '0', '--amount', '2000 nxUSD']
     const preview = async () =>
       (await world.nexus(sponsor, ...purchase, ...world.on, '--key-env', 'THE_KEY', '--dry-run')).stderr
+    expect(await world.refused(sponsor, ...purchase)).to.equal('Pools_NotAccepted')
+    expect(await world.read('pool', 'show', poolId))
+      .to.match(/seller +none/)
+      .and.match(/sale +suspended: the manager has not accepted/)
+    await world.act(governor, 'pool', 'accept', poolId)
     // Another account opened the pool, so the bond needs only its notice of 167 days.
     expect(await preview()).to.match(/seller's bond +300 nxUSD, but the seller can withdraw it from 2018-06-17/)
     await world.act(governor, 'grievance', 'bonds', 'commit', '2021-01-01T00:00:00Z')
@@ -96,11 +101,13 @@ describe('pools with fixed offers', () => {
     ] as const
     const offers = windows.map(([from, to, readings]) => {
       writeFileSync(world.file(`${from}.json`), JSON.stringify(termsFor(from, to, readings)))
-      return { terms: `${from}.json`, premiumPercent: 5, cancelFeePercent: 10 }
+      const tenDays = readings && { windows: { lengthSeconds: 10 * DAY, stepSeconds: DAY } }
+      return { terms: `${from}.json`, ...tenDays, premiumPercent: 5, cancelFeePercent: 10 }
     })
     const pool = { version: 1, asset: 'nxUSD', manager: governor.address, startsAt: '2018-01-20T00:00:00Z', offers }
     writeFileSync(world.file('february.json'), JSON.stringify(pool))
     const { poolId } = (await world.act(keeper, 'pool', 'offer', world.file('february.json'))).json().effects
+    await world.act(governor, 'pool', 'accept', poolId)
     const covers = windows.map((_, n) => toHex(BigInt(poolId) + 2n + BigInt(n), { size: 32 }))
     const [dry = '0x', wet = '0x', unknown = '0x', any = '0x'] = covers
     await world.act(alice, 'pool', 'deposit', poolId, '--amount', '4000 nxUSD')
@@ -233,6 +240,7 @@ describe('pools with fixed offers', () => {
     }
     writeFileSync(world.file('limited-pool.json'), JSON.stringify(pool))
     const { poolId } = (await world.act(keeper, 'pool', 'offer', world.file('limited-pool.json'))).json().effects
+    await world.act(governor, 'pool', 'accept', poolId)
     await world.act(alice, 'pool', 'deposit', poolId, '--amount', '1000 nxUSD')
     await world.clock.moveTo(seconds('2018-10-01') + 60)
     // five of seven must sign, and each has a bond of 10,000

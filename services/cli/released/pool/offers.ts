@@ -3,7 +3,8 @@ import { requireWithinBonds } from '@nexus/cover/onchain/pools/exposure'
 import { withPoolHints } from '../../src/pool/hints.ts'
 import type { Network } from '../../src/shared/network.ts'
 
-export { planBuy, planCollect, planDeposit as planCapital, planOpenPool as planOffers } from '../../src/pool/plans.ts'
+export { planBuy } from '../../src/pool/buy.ts'
+export { planCollect, planDeposit as planCapital, planOpenPool as planOffers } from '../../src/pool/plans.ts'
 
 export const requireBonds = (network: Network, asset: Asset, coverId: bigint, coverAssets: bigint): Promise<void> =>
   withPoolHints(() => requireWithinBonds(network, asset, coverId, coverAssets))

@@ -11,8 +11,10 @@ import { query } from '../shared/query.ts'
 import { parseAddress, poolOf } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
 import { audit } from './audit.ts'
-import { planBuy, planCancel, planCollect, planDeposit, planListing, planOpenPool, planSettle } from './plans.ts'
+import { planBuy } from './buy.ts'
+import { planAccept, planCancel, planCollect, planDeposit, planListing, planOpenPool, planSettle } from './plans.ts'
 import { show } from './show.ts'
+import { planSponsor } from './sponsor.ts'
 
 const pool = required('pool', 'ID of the pool', parsePoolId)
 const anyPool = required(
@@ -46,6 +48,13 @@ export const poolCommands = {
     args: { file: required('file', 'the pool and its offers (JSON, described in docs/cover.md#the-pool-file)') },
     plan: ({ file }, deps) => planOpenPool(deps, file),
   }),
+  accept: transaction({
+    description:
+      'Consent to be the seller of a pool that another account opened with you as its manager. It sells nothing until then.',
+    example: '0x0f…0000',
+    args: { pool },
+    plan: ({ pool }, deps) => planAccept(deps, pool),
+  }),
   deposit: transaction({
     description:
       'Put money into a pool before it starts, to earn premiums and bear losses. Pools with seasons take it between seasons.',
@@ -60,15 +69,41 @@ export const poolCommands = {
         ? planDeposit(deps, input.pool, input)
         : planEarlierDeposit(deps, poolOf(deps.network.manifest, input.pool), input),
   }),
+  sponsor: transaction({
+    description:
+      'As the sponsor of an offer, add to the budget that pays a part of its premiums, name the seller, or take the budget back',
+    example: '0x0f…0002 --amount "2000 nxUSD" --seller 0x70997970c51812dc3a010c7d01b50e0d17dc79c8',
+    args: { cover },
+    options: {
+      amount: {
+        ...optional('amount', 'amount to add, with its token, such as "2000 nxUSD", or base units'),
+        conflicts: 'withdraw',
+      },
+      seller: {
+        ...optional('address', 'the only account that can buy the offer; you trust it with the budget', parseAddress),
+        conflicts: 'withdraw',
+      },
+      withdraw: flag('send the unspent budget back to the sponsor'),
+    },
+    plan: (input, deps) => planSponsor(deps, input.cover, input),
+  }),
   buy: transaction({
-    description: 'Buy a cover from a pool with fixed offers',
+    description:
+      'Buy a cover from a pool with fixed offers: for one holder, a list of households, or up to 500 members',
     example: '0x0f…0000 --offer 0 --amount "1000 nxUSD" --holder 0x70997970c51812dc3a010c7d01b50e0d17dc79c8',
     args: { pool },
     options: {
       offer: required('number', 'number of the offer, from 0', parseOffer),
-      amount: required('amount', 'sum insured, with its token, such as "1000 nxUSD", or base units'),
+      amount: optional(
+        'amount',
+        'sum insured, with its token, such as "1000 nxUSD", or base units; required unless the table of --members has the sums',
+      ),
       holder: optional('address', 'account that payouts go to (default: yours)', parseAddress),
       list: { ...optional('file', 'buy for the households of this list, and open it on chain'), conflicts: 'holder' },
+      members: {
+        ...optional('file', 'buy one cover for each row of this table of accounts and sums insured (CSV or Excel)'),
+        conflicts: 'holder',
+      },
       beyondBonds,
     },
     plan: (input, deps) => planBuy(deps, input.pool, input),
@@ -92,7 +127,7 @@ export const poolCommands = {
   }),
   withdraw: transaction({
     description:
-      'Collect all that is due in a pool: payouts and refunds of covers, and capital with its premiums once the pool has ended',
+      'Collect all that is due in a pool: payouts and refunds of covers, premium shares, unspent subsidies, and capital with its premiums once the pool has ended',
     example: '0x0f…0000',
     args: { pool: anyPool },
     options: {

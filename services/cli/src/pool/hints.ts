@@ -5,6 +5,7 @@ const HINTS: Readonly<Record<string, (details: Record<string, unknown>) => strin
   'plans-exceed-bonds': () => ', or add --beyond-bonds if you trust the operators',
   'other-asset': ({ asset }) => `: make the list with --asset ${asset}`,
   'claims-end-early': () => '. Make the list with a later --claims-end',
+  'no-seller': () => ' with --seller',
   'cover-closed': () => ' with `nexus pool withdraw`',
 }
 
@@ -21,7 +22,9 @@ export async function withPoolHints<T>(run: () => Promise<T>, file?: string): Pr
         details: { ...details, reason: 'ERC20InsufficientBalance' },
         cause,
       })
-    const isAboutFile = file !== undefined && ['bad-pool', 'other-asset', 'claims-end-early'].includes(code)
+    const isAboutFile =
+      file !== undefined &&
+      ['bad-pool', 'bad-document', 'bad-members', 'other-asset', 'claims-end-early'].includes(code)
     const text = `${isAboutFile ? `${file}: ` : ''}${message}${HINTS[code]?.(details) ?? ''}`
     throw new NexusError(exitCode, code, text, { details: { ...details, ...(isAboutFile && { file }) }, cause })
   }

@@ -1,33 +1,34 @@
 /** What each command that writes to a pool shows before it sends. The SDK prepares the calls. */
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { combineModes } from '@nexus/cover/onchain/pools/basket'
 import type { Layer } from '@nexus/cover/onchain/pools/deposit'
 import { requireWithinBonds } from '@nexus/cover/onchain/pools/exposure'
-import { checkCoverMeasurement } from '@nexus/cover/onchain/pools/measurement'
+import type { ParsedPool } from '@nexus/cover/onchain/pools/pool-file'
 import { assetOfPool, coverIdOf, readOpenCover } from '@nexus/cover/onchain/pools/read'
 import type { Settlement } from '@nexus/cover/onchain/pools/settlement'
-import { sellerBondText } from '@nexus/governance/grievance/bond-for-buyers'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { prepareAcceptPool } from '@nexus/lib/actions/accept-pool'
 import { prepareCancelCover } from '@nexus/lib/actions/cancel-cover'
 import { prepareCollect } from '@nexus/lib/actions/collect'
 import { prepareDeposit } from '@nexus/lib/actions/deposit'
+import { getPool } from '@nexus/lib/actions/get-pool'
 import { prepareSettleCover } from '@nexus/lib/actions/settle-cover'
 import { prepareOpening } from '@nexus/lib/opening'
-import { preparePurchase } from '@nexus/lib/purchase'
 import type { Address, Hex } from 'viem'
-import { openList } from '../distribution/claims.ts'
 import type { NamedPlan } from '../shared/named-calls.ts'
 import { type Row, rows } from '../shared/output.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { withPoolHints } from './hints.ts'
 import { measurementAdvice, measurementText } from './measurement-text.ts'
 import { readPoolFile } from './pool-file.ts'
-import { windowText } from './text.ts'
+import { combineText, depositorRows, windowsText } from './terms-text.ts'
+import { poolText, windowText } from './text.ts'
 
-const sending = ({ network, account }: Deps) => ({ manifest: network.manifest, account })
+export const sending = ({ network, account }: Deps) => ({ manifest: network.manifest, account })
 
 export async function planOpenPool(deps: Deps, file: string): Promise<Plan> {
   const pool = await readPoolFile(file)
-  const { calls, poolId, startsAt, offers, tooLate } = await withPoolHints(
+  const { calls, poolId, startsAt, manager, seller, offers, tooLate, parsed } = await withPoolHints(
     () => prepareOpening(deps.network.client, { ...sending(deps), pool }),
     file,
   )
@@ -35,12 +36,52 @@ export async function planOpenPool(deps: Deps, file: string): Promise<Plan> {
   const table = rows(calls.length > 0 ? 'Open a pool with fixed offers' : 'This pool is already open; nothing to do', [
     ['pool', poolId],
     ['deposits', `until ${formatUtcSeconds(startsAt)}`],
-    ...offers.map((offer, n): Row => [`offer ${n}`, `${windowText(offer)}; ${measurementText(offer.measurement)}`]),
+    ...depositorRows(parsed.terms),
+    ...offers.map((offer, n): Row => {
+      const facts = [windowText(offer), ...offerFacts(parsed, n), measurementText(offer.measurement)]
+      return [`offer ${n}`, facts.join('; ')]
+    }),
     ...calls.map(({ label }, n): Row => [`call ${n + 1}`, label]),
   ])
   const warnings = tooLate ? ['', `Warning: ${file}: ${tooLate.message}`] : []
-  const text = [table, ...warnings, ...measurementAdvice(measurements, 'sell')].join('\n')
-  return { calls, effects: { poolId, calls: calls.length, measurements }, text }
+  const consent =
+    parsed.version === 1
+      ? `The pool has no seller and no bond, because its manager ${manager} does not open it.`
+      : `The pool sells nothing until its manager ${manager} runs: nexus pool accept ${poolId}`
+  const text = [table, ...warnings, ...(seller ? [] : ['', consent]), ...measurementAdvice(measurements, 'sell')]
+  return {
+    calls,
+    effects: { poolId, calls: calls.length, measurements, seller },
+    text: text.join('\n'),
+    ...(!seller && { after: async () => consent }),
+  }
+}
+
+/** What an offer has beyond one product with one reading. */
+function offerFacts({ version, offers, terms }: ParsedPool, index: number): string[] {
+  const [offer, { sponsor = null, subsidyBps = 0 } = {}] = [offers[index], terms.offers[index]]
+  const combine = offer?.basket && combineModes[offer.basket.combine]
+  return [
+    ...(combine ? [combineText(combine, offer.parts.length)] : []),
+    ...new Set(offer?.parts.flatMap(({ windows }) => (windows ? windowsText(windows) : []))),
+    ...(sponsor ? [`${sponsor} pays ${subsidyBps / 100} % of the premium`] : []),
+    ...(version === 1 && offer?.publicDocument
+      ? ['WITHOUT its document, which pools of the first version cannot have']
+      : []),
+  ]
+}
+
+export async function planAccept(deps: Deps, poolId: Hex): Promise<Plan> {
+  const { client, manifest } = deps.network
+  const { calls, seller } = await prepareAcceptPool(client, { ...sending(deps), poolId })
+  const effects = { poolId, seller }
+  if (calls.length === 0) return { calls, effects, text: `You are already the seller of pool ${poolId}; nothing to do` }
+  const text = [
+    poolText(await getPool(client, { manifest, poolId })),
+    'You become the seller of these covers, and your bond answers for complaints about them. You cannot take this back.',
+  ].join('\n')
+  const next = 'Buyers are told if your bond is not committed: nexus grievance bonds commit DATE'
+  return { calls, effects, text, ...(manifest.grievance && { after: async () => next }) }
 }
 
 export async function planDeposit(
@@ -50,49 +91,14 @@ export async function planDeposit(
 ): Promise<Plan> {
   const { network } = deps
   const assets = parseAmount(money.amount, await assetOfPool(network, poolId))
-  const { calls, asset, layer } = await withPoolHints(() =>
+  const { calls, asset, layer, pool } = await withPoolHints(() =>
     prepareDeposit(network.client, { ...sending(deps), poolId, assets, layer: money.layer }),
   )
-  const text = rows(`Deposit into pool ${poolId} as ${layer} capital`, [['you pay', amountText(assets, asset)]])
-  return { calls, effects: { assets }, text }
-}
-
-interface Purchase {
-  offer: number
-  amount: string
-  holder?: Address | undefined
-  /** The file of a list of households. */
-  list?: string | undefined
-  beyondBonds?: boolean | undefined
-}
-
-export async function planBuy(deps: Deps, poolId: Hex, purchase: Purchase): Promise<Plan> {
-  const { network } = deps
-  const { offer, amount, list, beyondBonds } = purchase
-  const listTerms = list === undefined ? undefined : (await openList(list)).terms
-  const sumInsuredAssets = parseAmount(amount, await assetOfPool(network, poolId))
-  const parameters = {
-    ...sending(deps),
-    poolId,
-    offer,
-    sumInsuredAssets,
-    holder: purchase.holder,
-    beyondBonds,
-  }
-  const { calls, coverId, asset, holder, premiumAssets, sellerBond } = await withPoolHints(
-    () => preparePurchase(network.client, parameters, listTerms),
-    list,
-  )
-  const measurements = network.manifest.publicStores
-    ? [await checkCoverMeasurement(network, coverId, asset.address)]
-    : []
-  const table = rows(`Insure ${amountText(sumInsuredAssets, asset)} for ${holder}`, [
-    ['you pay', amountText(premiumAssets, asset)],
-    ['cover', coverId],
-    ...(sellerBond ? [["seller's bond", sellerBondText(sellerBond)] as const] : []),
+  const text = rows(`Deposit into pool ${poolId} as ${layer} capital`, [
+    ['you pay', amountText(assets, asset)],
+    ...depositorRows(pool),
   ])
-  const text = [table, ...measurementAdvice(measurements, 'buy')].join('\n')
-  return { calls, effects: { assets: premiumAssets, coverId, measurements, sellerBond }, text }
+  return { calls, effects: { assets, paysDuringDispute: pool.paysDuringDispute, shares: pool.shares }, text }
 }
 
 export const planCancel = (deps: Deps, coverId: Hex, amount: string): Promise<Plan> =>
@@ -114,20 +120,21 @@ export const planCancel = (deps: Deps, coverId: Hex, amount: string): Promise<Pl
 
 export async function planSettle(deps: Deps, coverId: Hex): Promise<Plan> {
   const settlement = await withPoolHints(() => prepareSettleCover(deps.network.client, { ...sending(deps), coverId }))
-  const { calls, asset, status, payoutAssets, refundAssets, aepIds } = settlement
+  const { calls, asset, status, payoutAssets, disputedAssets, refundAssets, aepIds } = settlement
   const text = rows('Settle a cover', [
     ['cover', coverId],
     ['insured', `${amountText(settlement.sumInsuredAssets, asset)}, ${windowText(settlement)}`],
     ['evidence', aepIds.length === 1 ? '1 pack' : `${aepIds.length} packs`],
     ['payout', amountText(payoutAssets, asset)],
+    ...(disputedAssets > 0n ? [['paid during a dispute', amountText(disputedAssets, asset)] as const] : []),
     ...(refundAssets > 0n ? [['premium paid back', amountText(refundAssets, asset)] as const] : []),
     ['afterwards', afterwardsText(settlement)],
   ])
   return { calls, effects: { coverId, status, payoutAssets, refundAssets, packs: aepIds }, text }
 }
 
-function afterwardsText({ status, outcome, usesFallback }: Settlement): string {
-  if (outcome === 'no-payout') return 'the cover is closed, with no payout'
+function afterwardsText({ status, outcome, refundAssets, usesFallback }: Settlement): string {
+  if (outcome === 'no-payout' && refundAssets === 0n) return 'the cover is closed, with no payout'
   if (status !== 'open') return 'the cover is closed, and its holders can collect'
   return usesFallback
     ? 'the cover stays open: there was no evidence, and another product counts from now on'

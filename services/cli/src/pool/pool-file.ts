@@ -14,7 +14,7 @@ export async function readPoolFile(file: string): Promise<PoolDefinition> {
   }
 
   const offers = pool.offers.map(async (written: OfferDefinition) => {
-    const offer = await inline(written, 'terms')
+    const offer = await inline(await inline(written, 'terms'), 'document')
     if (!Array.isArray(offer?.parts)) return offer
     return { ...offer, parts: await Promise.all(offer.parts.map((part: PartDefinition) => inline(part, 'terms'))) }
   })

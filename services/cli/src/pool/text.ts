@@ -1,9 +1,12 @@
 /** Renders the descriptions of pools and covers for the terminal. */
 import { amountText } from '@nexus/cover/onchain/asset'
-import type { CoverDescription, CoverStep } from '@nexus/cover/onchain/pools/describe-cover'
+import type { CoverDescription, CoverReading, CoverStep } from '@nexus/cover/onchain/pools/describe-cover'
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
+import type { PartDescription, ProductDescription } from '@nexus/cover/onchain/pools/describe-parts'
 import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
 import type { CoverHolding } from '@nexus/cover/onchain/pools/holdings'
+import { WAD } from '@nexus/cover/onchain/pools/shares'
+import type { OfferDocument } from '@nexus/cover/terms/offer-document'
 import { percentOf } from '@nexus/cover/terms/percent'
 import { triggerOf } from '@nexus/cover/terms/trigger'
 import { unitOfFeed } from '@nexus/evidence/packs/units'
@@ -11,6 +14,7 @@ import { unscaleDecimal } from '@nexus/kit/decimal'
 import { formatUtcSeconds as at } from '@nexus/kit/time'
 import type { GetPoolReturnType } from '@nexus/lib/actions/get-pool'
 import { type Row, rows } from '../shared/output.ts'
+import { combineText, depositorRows, SUSPENSIONS, sellerText, subsidyText, windowsText } from './terms-text.ts'
 
 const MAX_UNTRUSTED_CHARACTERS = 60
 
@@ -29,11 +33,14 @@ export const windowText = (offer: Pick<OfferDescription, 'windowStartsAt' | 'win
 
 export const priceText = ({ premiumPpm }: OfferDescription): string => `${premiumPpm / 10_000} % of the sum insured`
 
-function subjectText({ untrusted, feedId }: OfferDescription): string {
+function productText({ untrusted, feedId }: Pick<ProductDescription, 'untrusted' | 'feedId'>): string {
   if (!untrusted) return `feed ${feedId}`
   const { peril, place, feed } = untrusted
   return `${peril === feed.model ? quoted(peril) : peril}, measured by ${quoted(place)}`
 }
+
+const subjectText = (offer: OfferDescription): string =>
+  offer.basket ? `a basket that ${combineText(offer.basket.combine, offer.parts.length)}` : productText(offer)
 
 /** An offer in one line, for lists and messages. */
 export const offerLine = (offer: OfferDescription): string =>
@@ -49,23 +56,44 @@ export const poolStateText = ({ state, startsAt, endsAt }: PoolDescription): str
     ended: `ended on ${at(endsAt)}; depositors collect whatever is not paid out or locked for an open cover`,
   })[state]
 
-export const saleText = ({ sale, saleEndsAt, capacityAssets, pool }: OfferDescription): string =>
+export const saleText = ({ sale, suspension, saleEndsAt, capacityAssets, pool }: OfferDescription): string =>
   ({
-    upcoming: `from ${at(pool.startsAt)} until ${at(saleEndsAt)}`,
+    upcoming: `from ${at(pool.startsAt)} until ${at(saleEndsAt)}${suspension ? `, but ${SUSPENSIONS[suspension]}` : ''}`,
     'on-sale': `until ${at(saleEndsAt)}; ${amountText(capacityAssets, pool.asset)} can still be insured`,
     'sold-out': `sold out; it ends on ${at(saleEndsAt)}`,
-    suspended: 'suspended',
+    suspended: `suspended: ${suspension && SUSPENSIONS[suspension]}`,
     closed: 'closed',
   })[sale]
 
-export function payoutText({ status, outcome, payoutWad, payoutAssets, refundAssets, pool }: OfferDescription): string {
-  if (status === 'refunded')
-    return `none: no evidence came, and the premium of ${amountText(refundAssets, pool.asset)} goes back`
+export function payoutText(offer: OfferDescription): string {
+  const { status, refundAssets, pool } = offer
+  const refund = amountText(refundAssets, pool.asset)
+  if (status === 'refunded') return `none: no evidence came, and the premium of ${refund} goes back`
+  return `${resultText(offer)}${refundAssets > 0n ? `; ${refund} of the premium goes back for missing evidence` : ''}`
+}
+
+function resultText({ status, outcome, payoutWad, payoutAssets, pool }: OfferDescription): string {
   if (outcome === 'no-payout') return 'none: the result pays nothing'
   if (payoutWad === null || payoutAssets === null) return 'not decided: no evidence has been settled'
   const payout = `${amountText(payoutAssets, pool.asset)}, ${percentOf(payoutWad)} of the sum insured`
   return status === 'open' ? `${payout} so far` : payout
 }
+
+/** What the full payout of a basket's part is worth. */
+export const partLimitText = ({ basket }: OfferDescription, { limit }: PartDescription): string =>
+  `${percentOf((limit * WAD) / (basket?.limit ?? limit))} of the sum insured`
+
+const partText = (offer: OfferDescription, part: PartDescription): string =>
+  `${productText(part)}, ${windowText(part)}; its limit is ${partLimitText(offer, part)}`
+
+/** Options of the feed can name its unit, so it may be a stranger's text. */
+function safeUnit({ untrusted }: ProductDescription): string | null {
+  const unit = untrusted && unitOfFeed(untrusted.feed)
+  return unit && /^[^\s"]{1,12}$/.test(unit) ? unit : null
+}
+
+const paysText = (part: PartDescription): string =>
+  `${triggerOf(part.formula, safeUnit(part))}${part.paysAnyReading ? `; ${windowsText(part.windows)}` : ''}`
 
 export function nextText(next: CoverStep | null): string {
   if (!next) return 'nothing: the cover is closed'
@@ -80,12 +108,36 @@ export function nextText(next: CoverStep | null): string {
   }[next.kind]
 }
 
-export function readingText({ reading, formula }: CoverDescription, unit: string | null = null): string {
+/** @param hasUnit false leaves out the unit of the index */
+export function partReadingText(part: PartDescription, reading: CoverReading | null, hasUnit = true): string {
   if (!reading) return 'none yet'
-  const index = [unscaleDecimal(reading.value, formula.xDecimals), unit].filter(Boolean).join(' ')
+  const product = part.fallbacks.find(({ productId }) => productId === reading.productId) ?? part
+  const value = unscaleDecimal(reading.value, product.formula.xDecimals)
+  const index = [value, hasUnit && safeUnit(product), product !== part && 'by the fallback'].filter(Boolean).join(' ')
   if (reading.payoutWad === null) return `${index} so far, until ${at(reading.measuredUntilAt)}; this is no result`
   return `${index}, which pays ${percentOf(reading.payoutWad)}; ${reading.isFinal ? 'final' : 'not final yet'}`
 }
+
+/** What the seller says about an offer. Only its terms were checked, so each text stays in quotes. */
+function documentRows(
+  { untrustedDocument, documentStatus, documentProblem }: OfferDescription,
+  isWhole: boolean,
+): Row[] {
+  if (!untrustedDocument) return documentStatus === 'none' ? [] : [['WARNING', `${documentProblem}`]]
+  const { name, place, source, wording, backtest } = untrustedDocument
+  const coordinates = place.coordinates ? ` (${place.coordinates.latitude}, ${place.coordinates.longitude})` : ''
+  const summary: Row = ['offered as', `${JSON.stringify(name)}, ${JSON.stringify(place.name)}${coordinates}`]
+  if (!isWhole) return [summary]
+  return [
+    summary,
+    ['stated source', JSON.stringify(source)],
+    ...(backtest ? [['stated back-test', backtestText(backtest)] as const] : []),
+    ...wording.map((paragraph, n): Row => [n === 0 ? 'wording' : '', JSON.stringify(paragraph)]),
+  ]
+}
+
+export const backtestText = (past: NonNullable<OfferDocument['backtest']>): string =>
+  `paid in ${past.paidYears} of ${past.years} years from ${past.firstYear} to ${past.lastYear}; expected loss ${past.expectedLossPpm / 10_000} % of the sum insured${past.isAdjusted ? ', on adjusted data' : ''}`
 
 const warningRows = (pool: PoolDescription): Row[] => (pool.isAssetListed ? [] : [['WARNING', unlistedAssetText(pool)]])
 
@@ -94,17 +146,23 @@ export const poolLine = (pool: PoolDescription): string =>
 
 export function poolText(pool: GetPoolReturnType): string {
   const money = (assets: bigint) => amountText(assets, pool.asset)
-  const { offers, deposits } = pool
+  const { offers, deposits, shareHolding } = pool
   const summary = rows(`Pool ${pool.poolId}`, [
     ...warningRows(pool),
     ['now', poolStateText(pool)],
     ['capital', `${money(pool.capitalAssets)}: ${money(pool.juniorAssets)} junior, ${money(pool.seniorAssets)} senior`],
     ['capacity', `${money(pool.capacityAssets)} for new covers`],
-    ['manager', `${pool.manager}${pool.isManagerSeller ? ', who alone buys its covers' : ''}`],
+    ['seller', sellerText(pool)],
+    ...(pool.awaitsConsent ? [['awaits', `nexus pool accept, by ${pool.manager}`] as const] : []),
+    ...depositorRows(pool),
   ])
   const offerTexts = offers.map(offer =>
     rows(`Offer ${offer.offer}: cover ${offer.coverId}`, [
+      ...documentRows(offer, false),
       ['insures', offerLine(offer)],
+      ...offer.parts.flatMap((part, n): Row[] => (offer.basket ? [[`part ${n}`, partText(offer, part)]] : [])),
+      ...(offer.basket || !offer.windows ? [] : [['readings', windowsText(offer.windows)] as const]),
+      ...(offer.subsidy ? [['subsidy', subsidyText(offer.subsidy, pool.asset)] as const] : []),
       ['sale', saleText(offer)],
       ['insured', money(offer.sumInsuredAssets)],
       ['payout', payoutText(offer)],
@@ -116,33 +174,47 @@ export function poolText(pool: GetPoolReturnType): string {
       ['junior', money(deposits.juniorAssets)],
       ['senior', money(deposits.seniorAssets)],
       ['can collect', money(deposits.collectableAssets)],
+      ...(shareHolding
+        ? [
+            [
+              'premium share',
+              `${shareHolding.bps / 100} %; can collect ${money(shareHolding.collectableAssets)}`,
+            ] as const,
+          ]
+        : []),
     ])
   return [summary, ...offerTexts, ...(own ? [own] : [])].join('\n')
 }
 
 export function coverText(cover: CoverDescription & { holding: CoverHolding | null }): string {
-  const { pool, untrusted, cancellationEndsAt, compensationAssets, holding } = cover
+  const { pool, basket, subsidy, cancellationEndsAt, disputedAssets, compensationAssets, holding } = cover
   const money = (assets: bigint) => amountText(assets, pool.asset)
-  const unit = untrusted && unitOfFeed(untrusted.feed)
-  // Options of the feed can name its unit.
-  const safeUnit = unit && /^[^\s"]{1,12}$/.test(unit) ? unit : null
   const canCancel = cancellationEndsAt !== null && pool.readAt < cancellationEndsAt
   const all: (Row | false | null)[] = [
     ['status', cover.outcome === 'no-payout' ? 'closed, no payout' : cover.status],
     ['pool', `${pool.poolId}, offer ${cover.offer}`],
+    ['seller', sellerText(pool)],
+    ...documentRows(cover, true),
     ['insures', subjectText(cover)],
     ['window', windowText(cover)],
-    ['pays', `${triggerOf(cover.formula, safeUnit)}${cover.paysAnyReading ? '; the highest reading counts' : ''}`],
+    !basket && ['pays', paysText(cover.parts[0])],
+    ...(basket ? cover.parts : []).flatMap((part, n): Row[] => [
+      [`part ${n}`, partText(cover, part)],
+      ['  pays', paysText(part)],
+      ['  reading', partReadingText(part, cover.partReadings[n] ?? null)],
+    ]),
     ['premium', priceText(cover)],
+    subsidy && ['subsidy', subsidyText(subsidy, pool.asset)],
     ['sale', saleText(cover)],
     canCancel && [
       'cancel',
       `until ${at(cancellationEndsAt)}, for ${(10_000 - cover.cancelFeeBps) / 100} % of the premium`,
     ],
     ['insured', `${money(cover.sumInsuredAssets)}, by all holders together`],
-    ['reading', readingText(cover, safeUnit)],
+    !basket && ['reading', partReadingText(cover.parts[0], cover.reading)],
     cover.reading && ['evidence', cover.reading.aepId],
     ['payout', payoutText(cover)],
+    disputedAssets > 0n && ['paid during a dispute', money(disputedAssets)],
     compensationAssets > 0n && ['compensation', money(compensationAssets)],
     ['next', nextText(cover.next)],
     holding && [

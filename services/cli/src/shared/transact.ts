@@ -115,7 +115,8 @@ const createdIds = ({ events }: SentCall): string[] =>
 /** The calls that were sent, and the values that the next command needs. */
 export const sentText = (go: boolean, sent: readonly SentCall[]): string =>
   go
-    ? [...sent.map(({ label, tx, gasUsed }) => `${label}: ${tx} (${gasUsed} gas)`), ...sent.flatMap(createdIds)].join(
-        '\n',
-      )
+    ? [
+        ...sent.map(({ label, tx, gasUsed }) => `${label}: ${tx} (${gasUsed} gas)`),
+        ...new Set(sent.flatMap(createdIds)),
+      ].join('\n')
     : 'nothing was sent'

@@ -2,11 +2,12 @@
 import type { Asset } from '@nexus/cover/onchain/asset'
 import { amountText } from '@nexus/cover/onchain/asset'
 import { describePool } from '@nexus/cover/onchain/pools/describe-pool'
-import { coverAt, poolIdOf, productAt } from '@nexus/cover/onchain/pools/read'
+import { readCoverParts } from '@nexus/cover/onchain/pools/parts'
+import { coverAt, poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
-import { type Address, type Hex, zeroHash } from 'viem'
+import type { Address, Hex } from 'viem'
 import { readGrievanceToken } from './accounts.ts'
 import { describeBond } from './bonds.ts'
 
@@ -35,13 +36,14 @@ export interface SellerBond {
   neededUntil: number
 }
 
-/** @returns null if the chain takes no complaints */
+/** @returns null if the chain takes no complaints, or the pool has no seller */
 export async function describeSellerBond(
   network: Readable & SmallChainReader,
   coverId: Hex,
 ): Promise<SellerBond | null> {
   if (!network.manifest.grievance) return null
-  const { manager: seller, readAt } = await describePool(network, poolIdOf(coverId))
+  const { seller, readAt } = await describePool(network, poolIdOf(coverId))
+  if (!seller) return null
   const [bond, { token }, reportingEndsAt] = await Promise.all([
     reading(() => describeBond(network, seller)),
     readGrievanceToken(network),
@@ -56,14 +58,10 @@ export async function describeSellerBond(
 }
 
 async function readReportingDeadline(network: Readable, coverId: Hex): Promise<number> {
-  const { offer } = await coverAt(network, coverId)
-  let reportSeconds = 0
-  for (let id: Hex = offer.productId; id !== zeroHash; ) {
-    const { product } = await productAt(network, id)
-    reportSeconds = Math.max(reportSeconds, product.reportSeconds)
-    id = product.insteadId
-  }
-  return offer.to + reportSeconds
+  const { parts } = await readCoverParts(network, (await coverAt(network, coverId)).offer)
+  return Math.max(
+    ...parts.flatMap(part => [part, ...part.fallbacks].map(({ product }) => part.to + product.reportSeconds)),
+  )
 }
 
 /** One line for a buyer, before the purchase. */

@@ -33,7 +33,9 @@ export async function planPoolBond(
   // A pool that says "0" promises no bond, so it does not lock one that the seller has for other reasons.
   const { token } = await readGrievanceToken(network)
   if (complaintBond !== undefined && parseAmount(complaintBond, token) === 0n) return raise
-  const deadline = Math.max(...offers.map(({ document, product }) => document.terms.to + product.reportSeconds))
+  const deadline = Math.max(
+    ...offers.flatMap(({ parts }) => parts.map(({ to, product }) => to + product.reportSeconds)),
+  )
   const until = Math.min(bondNeededUntil(deadline), Number(timestamp) + MAX_COMMIT_SECONDS)
   if (until <= (bond.committedUntil ?? timestamp)) return raise
   const label = `commit your bond until ${formatUtcSeconds(until)}`

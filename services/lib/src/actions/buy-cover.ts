@@ -1,4 +1,5 @@
 import type { Asset } from '@nexus/cover/onchain/asset'
+import type { Price } from '@nexus/cover/onchain/pools/buy'
 import { checkCoverMeasurement, type Measurement, requireMeasured } from '@nexus/cover/onchain/pools/measurement'
 import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import type { SellerBond } from '@nexus/governance/grievance/bond-for-buyers'
@@ -14,16 +15,15 @@ export type BuyCoverParameters = PurchaseParameters & {
   allowUnmeasured?: boolean | undefined
 }
 
-export interface BoughtCover {
+export interface BoughtCover extends Price {
   coverId: Hex
   asset: Asset
   /** For a list of households, the contract that holds the cover for them. */
   holder: Address
   sumInsuredAssets: bigint
-  premiumAssets: bigint
   /** Whether a quorum of operators has agreed to measure it. A cover without evidence pays nothing. */
   measurement: Measurement
-  /** What pays for a complaint about this cover. Null if the chain takes no complaints. */
+  /** What pays for a complaint about this cover. Null if the chain takes no complaints, or the pool has no seller. */
   sellerBond: SellerBond | null
 }
 
@@ -43,9 +43,10 @@ export type BuyCoverErrorCode =
   | 'claims-end-early'
 
 /**
- * Buys a cover at the price of its offer. It approves exactly the premium first. Each call buys more, so look a transaction up before you
+ * Buys a cover at the price of its offer. It approves exactly the premium, less any subsidy, first. Each call buys more, so look a transaction up before you
  * repeat one that ended with `unknown`. It refuses a cover that operators will not measure (`not-measured`).
- * @throws NexusError with a `BuyCoverErrorCode`. The reason of `would-revert` is `Pools_NotOnSale`, `Pools_SoldOut` or `Pools_NotManager`.
+ * @throws NexusError with a `BuyCoverErrorCode`. The reason of `would-revert` is `Pools_NotOnSale`, `Pools_SoldOut`, `Pools_NotManager`,
+ * `Pools_NotAccepted`, `Pools_NotSeller`, `Pools_BudgetSpent`, `Products_Delisted` or `Products_NoCommittee`.
  * @example
  * const { coverId, premiumAssets } = await buyCover(client, { manifest, poolId, sumInsuredAssets: parseUnits('1000', 6) })
  */

@@ -18,7 +18,7 @@ export interface CancelledCover {
   asset: Asset
   /** The sum insured that is given back. */
   sumInsuredAssets: bigint
-  /** Its premium, less the offer's cancellation fee. */
+  /** The buyer's part of its premium, less the offer's cancellation fee. A sponsor's part goes back to its budget. */
   refundAssets: bigint
 }
 

@@ -20,9 +20,9 @@ export type CollectParameters = WriteParameters & {
         poolId?: undefined
       }
     | {
-        /** Collects capital, and from all covers of this pool. */
+        /** Collects capital, premium shares and unspent subsidies, and from all covers of this pool. */
         poolId: Hex
-        /** Leaves the covers out. */
+        /** Leaves out all but the capital. */
         capitalOnly?: boolean | undefined
         coverId?: undefined
       }
@@ -40,8 +40,8 @@ export type CollectReturnType = Collected & { transactions: SentCall[] }
 export type CollectErrorCode = SendErrorCode | GetCoverErrorCode
 
 /**
- * Pays an account what is due to it: the payouts and refunds of settled covers, and its capital with premiums once the pool has ended.
- * Anyone can do this for anyone. It is safe to repeat.
+ * Pays an account what is due to it: the payouts and refunds of settled covers, its premium shares, its unspent subsidies once
+ * their sale is over, and its capital with premiums once the pool has ended. Anyone can do this for anyone. It is safe to repeat.
  * @throws NexusError with a `CollectErrorCode`
  * @example
  * const { assets } = await collect(client, { manifest, coverId })

@@ -1,5 +1,6 @@
 import type { Asset } from '@nexus/cover/onchain/asset'
 import { type Layer, planDeposit } from '@nexus/cover/onchain/pools/deposit'
+import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
 import { parsePoolId } from '@nexus/cover/onchain/pools/ids'
 import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import type { Client, Hex } from 'viem'
@@ -21,6 +22,8 @@ export interface Deposited {
   asset: Asset
   assets: bigint
   layer: Layer
+  /** The pool before the deposit. Show its `paysDuringDispute` and `shares`: both can lower what depositors get. */
+  pool: PoolDescription
 }
 
 export type PrepareDepositReturnType = Deposited & Prepared

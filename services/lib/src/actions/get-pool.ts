@@ -4,6 +4,8 @@ import {
   describePool,
   type PoolDescription,
   readDeposits,
+  readShareHolding,
+  type ShareHolding,
 } from '@nexus/cover/onchain/pools/describe-pool'
 import { parsePoolId } from '@nexus/cover/onchain/pools/ids'
 import type { Address, Client, Hex } from 'viem'
@@ -14,7 +16,7 @@ import { requireNetwork } from '../usage.ts'
 
 export interface GetPoolParameters extends NetworkParameters {
   poolId: Hex
-  /** Also reads this account's capital in the pool. */
+  /** Also reads this account's capital and premium shares in the pool. */
   depositor?: Address | undefined
 }
 
@@ -22,6 +24,8 @@ export interface GetPoolReturnType extends PoolDescription {
   offers: OfferDescription[]
   /** Null without a `depositor`. */
   deposits: Deposits | null
+  /** Null unless the `depositor` has premium shares. */
+  shareHolding: ShareHolding | null
 }
 
 export type GetPoolErrorCode = ChainErrorCode | 'no-cover-pools' | 'bad-pool-id' | 'no-such-pool' | 'bad-address'
@@ -39,9 +43,10 @@ export async function getPool(client: Client, parameters: GetPoolParameters): Pr
   const depositor = parameters.depositor === undefined ? null : parseRecipient(parameters.depositor, 'depositor')
   const network = await connect(client, parameters.manifest)
   const pool = await describePool(network, poolId)
-  const [offers, deposits] = await Promise.all([
+  const [offers, deposits, shareHolding] = await Promise.all([
     describeOffers(network, pool),
     depositor && readDeposits(network, poolId, depositor),
+    depositor && readShareHolding(network, pool, depositor),
   ])
-  return { ...pool, offers, deposits }
+  return { ...pool, offers, deposits, shareHolding }
 }

@@ -1,8 +1,9 @@
 import type { Asset } from '@nexus/cover/onchain/asset'
 import { type Measurement, requireMeasured } from '@nexus/cover/onchain/pools/measurement'
 import type { PoolDefinition } from '@nexus/cover/onchain/pools/pool-file'
+import type { PremiumShare } from '@nexus/cover/onchain/pools/pool-terms'
 import type { SentCall } from '@nexus/cover/onchain/send-calls'
-import type { Client, Hex } from 'viem'
+import type { Address, Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import { prepareOpening } from '../opening.ts'
 import { requireBoolean, requireNetwork } from '../usage.ts'
@@ -23,6 +24,12 @@ export interface OpenedPool {
   asset: Asset
   /** Deposits end and sales begin, in unix seconds. */
   startsAt: number
+  manager: Address
+  /** The manager, if it opens the pool or has accepted it. Null until it calls `acceptPool`. */
+  seller: Address | null
+  paysDuringDispute: boolean
+  /** With one entry for each operator, if the pool names the committee. */
+  shares: PremiumShare[]
   offers: {
     windowStartsAt: number
     windowEndsAt: number
@@ -38,6 +45,7 @@ export type OpenPoolErrorCode =
   | SendErrorCode
   | 'no-cover-pools'
   | 'bad-pool'
+  | 'bad-document'
   | 'bad-time'
   | 'too-late'
   | 'not-measured'
@@ -50,17 +58,20 @@ export type OpenPoolErrorCode =
   | 'unknown-source'
   | 'bad-param'
   | 'no-such-asset'
+  | 'not-supported'
   | 'no-bonds'
+  | 'no-committee'
   | 'no-complaint-bond'
   | 'bad-amount'
   | 'wrong-unit'
   | 'too-many-decimals'
 
 /**
- * Opens a pool, whose offers nobody can change afterwards. It first publishes the feeds, formulas and products that the chain lacks, and
+ * Opens a pool, whose offers nobody can change afterwards. It first publishes the feeds, formulas, products and documents that the chain lacks, and
  * raises the manager's bond for complaints. Anyone can do this; the manager also commits its bond until buyers have had their time to
  * complain. It is safe to repeat: a pool that is open sends nothing.
- * It refuses an offer that could never be sold (`too-late`), or that operators will not measure (`not-measured`).
+ * It refuses an offer that could never be sold (`too-late`), or that operators will not measure (`not-measured`), and terms that
+ * the chain's contracts cannot enforce (`not-supported`).
  * @throws NexusError with an `OpenPoolErrorCode`
  * @example
  * const { poolId, coverIds } = await openPool(client, {
@@ -93,7 +104,7 @@ export async function prepareOpenPool(
 ): Promise<PrepareOpenPoolReturnType> {
   requireNetwork(client, parameters, '{ manifest, pool }')
   requireBoolean('allowUnmeasured', parameters.allowUnmeasured)
-  const { tooLate, ...opening } = await prepareOpening(client, parameters)
+  const { tooLate, parsed: _parsed, ...opening } = await prepareOpening(client, parameters)
   if (tooLate) throw tooLate
   return opening
 }

@@ -225,6 +225,7 @@ describe('covers of six sectors, and one that nobody thought of', () => {
     const pool = { version: 1, asset: 'nxUSD', manager: governor.address, startsAt: '2013-12-01T00:00:00Z', offers }
     const file = save('pool.json', JSON.stringify({ ...pool, complaintBond: '100 nxUSD' }))
     const { poolId } = (await world.act(keeper, 'pool', 'offer', file)).json().effects
+    await world.act(governor, 'pool', 'accept', poolId)
     await world.act(depositor, 'pool', 'deposit', poolId, '--amount', '7000 nxUSD')
     await world.clock.moveTo(seconds('2013-12-01') + 60)
     for (const n of covers.keys())

@@ -7,6 +7,7 @@ import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import { z } from 'zod'
 import { poolRows } from '../../legacy/pool/text.ts'
+import { PAYS_DURING_DISPUTE, sellerText, sharesText } from '../../pool/terms-text.ts'
 import { poolStateText, unlistedAssetText } from '../../pool/text.ts'
 import type { Network } from '../../shared/network.ts'
 import { poolOf } from '../../shared/suite.ts'
@@ -56,6 +57,9 @@ async function offersOf(network: Network, poolId: Hex, first: number) {
     ...(!pool.isAssetListed && { warning: unlistedAssetText(pool) }),
     asset: pool.asset.symbol,
     now: poolStateText(pool),
+    seller: sellerText(pool),
+    ...(pool.paysDuringDispute && { disputes: PAYS_DURING_DISPUTE }),
+    ...(pool.shares.length > 0 && { premiumShares: sharesText(pool.shares) }),
     capital: amountText(pool.capitalAssets, pool.asset),
     capacity: amountText(pool.capacityAssets, pool.asset),
     deposits: `until ${formatUtcSeconds(pool.startsAt)}`,

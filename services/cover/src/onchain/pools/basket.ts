@@ -1,5 +1,5 @@
 /** The windows of a product and the payout of a basket, as standards/covers.md defines them. It needs no chain. */
-import { WAD } from './shares.ts'
+import { maxOf, minOf, WAD } from './shares.ts'
 
 /** In the order of the contract's `Combine`. */
 export const combineModes = ['sum', 'largest', 'smallest'] as const
@@ -59,13 +59,13 @@ export function combineBasket(
   const limits = parts.reduce((sum, part) => sum + part.limit, 0n)
   const missing = parts.reduce((sum, part, index) => (payoutWads[index] === null ? sum + part.limit : sum), 0n)
   return {
-    payoutWad: combiners.smallest(WAD, (paid + limit - 1n) / limit),
+    payoutWad: minOf(WAD, (paid + limit - 1n) / limit),
     refundWad: combine === 'smallest' && missing > 0n ? WAD : (missing * WAD) / limits,
   }
 }
 
 const combiners: Record<Combine, (a: bigint, b: bigint) => bigint> = {
   sum: (a, b) => a + b,
-  largest: (a, b) => (a > b ? a : b),
-  smallest: (a, b) => (a < b ? a : b),
+  largest: maxOf,
+  smallest: minOf,
 }

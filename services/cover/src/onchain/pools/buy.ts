@@ -8,11 +8,16 @@ import { findDistribution } from '../distribution/read.ts'
 import type { PlannedCall } from '../planned-call.ts'
 import type { Readable } from '../reading.ts'
 import type { Sender } from '../send-calls.ts'
-import { buyCall } from './calls.ts'
+import { buyCall, buyManyCall } from './calls.ts'
 import { requireWithinBonds } from './exposure.ts'
 import { planPayment, requireAmount } from './payment.ts'
 import { assetOfPool, coverAt, poolIdOf } from './read.ts'
-import { premiumOf } from './shares.ts'
+import { premiumOf, subsidyOf } from './shares.ts'
+import { readSubsidy } from './subsidy.ts'
+import { readPoolsVersion } from './version.ts'
+
+/** Each costs about 30,000 gas, and a transaction can have 2^24. */
+export const MAX_MEMBERS = 500
 
 export interface Purchase {
   coverId: Hex
@@ -22,11 +27,20 @@ export interface Purchase {
   beyondBonds: boolean
 }
 
-export interface PlannedPurchase {
+/** In base units of the pool's token. */
+export interface Price {
+  /** The whole premium. */
+  premiumAssets: bigint
+  /** The part of it that a sponsor pays. */
+  subsidyAssets: bigint
+  /** The rest, which the buyer approves and pays. */
+  priceAssets: bigint
+}
+
+export interface PlannedPurchase extends Price {
   calls: PlannedCall[]
   asset: Asset
   holder: Address
-  premiumAssets: bigint
 }
 
 /**
@@ -42,9 +56,72 @@ export async function planPurchase(sender: Sender, purchase: Purchase): Promise<
   if (!beyondBonds) await requireWithinBonds(network, asset, BigInt(coverId), sumInsuredAssets)
   const { holder, calls } =
     typeof insured === 'string' ? { holder: insured, calls: [] } : await planList(network, insured, asset, offer.to)
-  const premiumAssets = premiumOf(sumInsuredAssets, BigInt(offer.premiumPpm))
+  const price = await readPrice(network, coverId, premiumOf(sumInsuredAssets, BigInt(offer.premiumPpm)))
   const buy = buyCall(network.manifest, coverId, sumInsuredAssets, holder)
-  return { calls: [...calls, ...(await planPayment(sender, buy, asset, premiumAssets))], asset, holder, premiumAssets }
+  return { calls: [...calls, ...(await planPayment(sender, buy, asset, price.priceAssets))], asset, holder, ...price }
+}
+
+async function readPrice(network: Readable, coverId: Hex, premiumAssets: bigint): Promise<Price> {
+  const subsidyAssets = subsidyOf(premiumAssets, (await readSubsidy(network, coverId))?.bps ?? 0)
+  return { premiumAssets, subsidyAssets, priceAssets: premiumAssets - subsidyAssets }
+}
+
+/** One of many holders for whom a cooperative buys. */
+export interface Member {
+  holder: Address
+  /** In base units of the pool's token. */
+  sumInsuredAssets: bigint
+}
+
+export interface PlannedGroupPurchase extends Price {
+  calls: PlannedCall[]
+  asset: Asset
+  /** Of all members together. */
+  sumInsuredAssets: bigint
+}
+
+/**
+ * Buys for all members in one transaction, or for none. Each holds a cover of its own.
+ * @throws NexusError `bad-members`, `not-supported`, and those of `planPurchase`
+ */
+export async function planGroupPurchase(
+  sender: Sender,
+  { coverId, members, beyondBonds }: { coverId: Hex; members: readonly Member[]; beyondBonds: boolean },
+): Promise<PlannedGroupPurchase> {
+  const { network } = sender
+  requireMembers(members)
+  const asset = await assetOfPool(network, poolIdOf(coverId))
+  const { offer } = await coverAt(network, coverId)
+  if ((await readPoolsVersion(network)) === 1)
+    throw inputError(
+      'not-supported',
+      'this chain has pools of the first version, which sell to one holder at a time: buy for each member, or for a list of households',
+    )
+  const sums = members.map(member => member.sumInsuredAssets)
+  const sumInsuredAssets = sums.reduce((total, sum) => total + sum)
+  if (!beyondBonds) await requireWithinBonds(network, asset, BigInt(coverId), sumInsuredAssets)
+  // Each member's premium is rounded up by itself.
+  const premiumAssets = sums.reduce((total, sum) => total + premiumOf(sum, BigInt(offer.premiumPpm)), 0n)
+  const price = await readPrice(network, coverId, premiumAssets)
+  const holders = members.map(({ holder }) => holder)
+  const buy = buyManyCall(network.manifest, coverId, sums, holders)
+  return { calls: await planPayment(sender, buy, asset, price.priceAssets), asset, sumInsuredAssets, ...price }
+}
+
+function requireMembers(members: readonly Member[]): void {
+  if (members.length === 0 || members.length > MAX_MEMBERS)
+    throw inputError(
+      'bad-members',
+      `one purchase takes 1 to ${MAX_MEMBERS} members, and there are ${members.length}: divide more among several purchases, or buy for a list of households`,
+      { members: members.length, max: MAX_MEMBERS },
+    )
+  const seen = new Set<string>()
+  for (const [index, { holder, sumInsuredAssets }] of members.entries()) {
+    requireAmount(sumInsuredAssets, `sum insured of member ${index}:`)
+    if (seen.has(holder.toLowerCase()))
+      throw inputError('bad-members', `${holder} is a member twice: add its sums up in one entry`, { member: index })
+    seen.add(holder.toLowerCase())
+  }
 }
 
 /** Opens the list on chain. Until then its holder looks like any unused account, and a keeper cannot tell that it lacks the list. */

@@ -21,6 +21,18 @@ export const depositCapitalCall = (chain: Chain, id: Hex, assets: bigint, to: Ad
 export const buyCall = (chain: Chain, coverId: Hex, coverAssets: bigint, holder: Address): PlannedCall =>
   call(chain, 'buy the cover', 'buy', [BigInt(coverId), coverAssets, holder])
 
+/** As `buyCall` for each holder, with one payment. */
+export const buyManyCall = (chain: Chain, coverId: Hex, coverAssets: bigint[], holders: Address[]): PlannedCall =>
+  call(chain, `buy ${holders.length} covers`, 'buyMany', [BigInt(coverId), coverAssets, holders])
+
+/** After the contract was allowed to take the assets. */
+export const fundSubsidyCall = (chain: Chain, coverId: Hex, seller: Address, assets: bigint): PlannedCall =>
+  call(chain, 'fund the subsidy', 'fundSubsidy', [BigInt(coverId), seller, assets])
+
+/** The sponsor can send it at any time, and anyone once the sale is over. */
+export const withdrawSubsidyCall = (chain: Chain, coverId: Hex, sponsor: Address): PlannedCall =>
+  call(chain, 'withdraw the subsidy', 'withdrawSubsidy', [BigInt(coverId), sponsor])
+
 /** Gives a cover of the caller back, or a part of it. */
 export const cancelCall = (chain: Chain, coverId: Hex, coverAssets: bigint, to: Address): PlannedCall =>
   call(chain, 'cancel the cover', 'cancel', [BigInt(coverId), coverAssets, to])

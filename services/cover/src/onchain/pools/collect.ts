@@ -1,9 +1,20 @@
-import type { Address, Hex } from 'viem'
+import { type Address, type Hex, isAddressEqual } from 'viem'
 import { type Asset, amountText } from '../asset.ts'
 import type { PlannedCall } from '../planned-call.ts'
 import type { Readable } from '../reading.ts'
-import { collectCall } from './calls.ts'
-import { assetOfPool, capitalIdsOf, coverAt, coverIdsOf, poolHoldings, poolIdOf, viewOfferPool } from './read.ts'
+import { collectCall, withdrawSubsidyCall } from './calls.ts'
+import {
+  assetOfPool,
+  capitalIdsOf,
+  coverAt,
+  coverIdOf,
+  coverIdsOf,
+  poolHoldings,
+  poolIdOf,
+  premiumSharesId,
+  viewOfferPool,
+} from './read.ts'
+import { readSubsidy } from './subsidy.ts'
 
 export interface PlannedCollection {
   calls: PlannedCall[]
@@ -11,30 +22,55 @@ export interface PlannedCollection {
   assets: bigint
 }
 
-/** A whole pool, only its capital, or one of its covers. */
+/** A whole pool, with its premium shares and unspent subsidies; only its capital; or one of its covers. */
 export type CollectionSource = { poolId: Hex; capitalOnly: boolean } | { coverId: Hex }
 
-/** Plans one call for each token that has money for the owner. @throws NexusError `no-such-pool`, `no-such-cover` */
+/** Plans one call for each token or budget that has money for the owner. @throws NexusError `no-such-pool`, `no-such-cover` */
 export async function planCollection(
   network: Readable,
   owner: Address,
   source: CollectionSource,
 ): Promise<PlannedCollection> {
-  const { asset, ids } = await findTokens(network, source)
-  const due = (await poolHoldings(network, owner, ids)).filter(({ collectableAssets }) => collectableAssets > 0n)
-  const calls = due.map(({ id, collectableAssets }) => ({
-    ...collectCall(network.manifest, id, owner),
-    label: `collect ${amountText(collectableAssets, asset)}`,
-  }))
-  return { calls, asset, assets: due.reduce((sum, { collectableAssets }) => sum + collectableAssets, 0n) }
+  const { manifest } = network
+  const { asset, ids, sponsored } = await findSources(network, owner, source)
+  const [holdings, subsidies] = await Promise.all([
+    poolHoldings(network, owner, ids),
+    Promise.all(sponsored.map(async id => ({ id, assets: (await readSubsidy(network, id))?.budgetAssets ?? 0n }))),
+  ])
+  const due = [
+    ...holdings.map(({ id, collectableAssets: assets }) => ({
+      assets,
+      call: { ...collectCall(manifest, id, owner), label: `collect ${amountText(assets, asset)}` },
+    })),
+    ...subsidies.map(({ id, assets }) => ({
+      assets,
+      call: { ...withdrawSubsidyCall(manifest, id, owner), label: `withdraw ${amountText(assets, asset)} of subsidy` },
+    })),
+  ].filter(({ assets }) => assets > 0n)
+  return { calls: due.map(({ call }) => call), asset, assets: due.reduce((sum, { assets }) => sum + assets, 0n) }
 }
 
-async function findTokens(network: Readable, source: CollectionSource): Promise<{ asset: Asset; ids: Hex[] }> {
+interface Sources {
+  asset: Asset
+  /** The tokens to collect on. */
+  ids: Hex[]
+  /** The covers that the owner sponsors, and whose sale is over. */
+  sponsored: Hex[]
+}
+
+async function findSources(network: Readable, owner: Address, source: CollectionSource): Promise<Sources> {
   if ('coverId' in source) {
     await coverAt(network, source.coverId) // throws if there is no such cover
-    return { asset: await assetOfPool(network, poolIdOf(source.coverId)), ids: [source.coverId] }
+    return { asset: await assetOfPool(network, poolIdOf(source.coverId)), ids: [source.coverId], sponsored: [] }
   }
   const pool = await viewOfferPool(network, source.poolId)
-  const { junior, senior } = capitalIdsOf(pool.poolId)
-  return { asset: pool.asset, ids: [junior, senior, ...(source.capitalOnly ? [] : coverIdsOf(pool))] }
+  const { poolId, asset, terms } = pool
+  const { junior, senior } = capitalIdsOf(poolId)
+  if (source.capitalOnly) return { asset, ids: [junior, senior], sponsored: [] }
+  const sponsored = terms.offers.flatMap(({ sponsor, from, waitingSeconds }, offer) => {
+    const isSaleOver = pool.now >= Math.min(from - waitingSeconds, pool.endsAt)
+    return sponsor && isAddressEqual(sponsor, owner) && isSaleOver ? [coverIdOf(poolId, offer)] : []
+  })
+  const shares = terms.shares.length > 0 ? [premiumSharesId(poolId)] : []
+  return { asset, ids: [junior, senior, ...coverIdsOf(pool), ...shares], sponsored }
 }

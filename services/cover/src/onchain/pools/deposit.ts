@@ -4,8 +4,9 @@ import type { Asset } from '../asset.ts'
 import type { PlannedCall } from '../planned-call.ts'
 import type { Sender } from '../send-calls.ts'
 import { depositCapitalCall } from './calls.ts'
+import { describePool, type PoolDescription } from './describe-pool.ts'
 import { planPayment, requireAmount } from './payment.ts'
-import { assetOfPool, capitalIdsOf } from './read.ts'
+import { capitalIdsOf } from './read.ts'
 
 /** Junior capital bears losses first, and earns more premium. */
 export type Layer = 'junior' | 'senior'
@@ -14,12 +15,13 @@ export type Layer = 'junior' | 'senior'
 export async function planDeposit(
   sender: Sender,
   { poolId, assets, layer }: { poolId: Hex; assets: bigint; layer: Layer },
-): Promise<{ calls: PlannedCall[]; asset: Asset }> {
+): Promise<{ calls: PlannedCall[]; asset: Asset; pool: PoolDescription }> {
   requireAmount(assets, 'deposit')
   if (layer !== 'junior' && layer !== 'senior')
     throw inputError('bad-layer', `unknown layer "${layer}"; use one of: junior, senior`, { layer })
   const { network, account } = sender
-  const asset = await assetOfPool(network, poolId)
+  const pool = await describePool(network, poolId)
+  const { asset } = pool
   const call = depositCapitalCall(network.manifest, capitalIdsOf(poolId)[layer], assets, account.address)
-  return { calls: await planPayment(sender, call, asset, assets), asset }
+  return { calls: await planPayment(sender, call, asset, assets), asset, pool }
 }

@@ -3,7 +3,7 @@
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { isFinal } from '@nexus/chain/states'
 import { readEvents } from '@nexus/runtime/events'
-import type { Hex } from 'viem'
+import type { Abi, Hex } from 'viem'
 import { payoutAt } from '../../terms/formula.ts'
 import { type Readable, reading } from '../reading.ts'
 import { unlessRefused } from '../unless-refused.ts'
@@ -117,7 +117,8 @@ async function hasUncollected({ client, manifest }: Readable, offer: OfferDescri
 /** Asks the contract, which also knows whether the pool pays during a dispute. */
 async function canSettle({ client, manifest }: Readable, coverId: Hex, packs: readonly Pack[]): Promise<boolean> {
   const call = settleCall(coverPoolsOf(manifest).address, BigInt(coverId), packs)
-  const answer = await unlessRefused(() => client.readContract({ ...call, abi: [...call.abi, ...coverProductsAbi] }))
+  const abi: Abi = [...call.abi, ...coverProductsAbi]
+  const answer = await unlessRefused(() => client.readContract({ ...call, abi }))
   if ('refusal' in answer && answer.refusal === 'Covers_WrongHistory') throw incompleteHistoryError()
   return 'value' in answer
 }

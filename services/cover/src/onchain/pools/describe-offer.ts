@@ -7,6 +7,7 @@ import type { Readable } from '../reading.ts'
 import { type Combine, combineBasket } from './basket.ts'
 import { describeParts, type FeedReader, type PartDescription, type ProductDescription } from './describe-parts.ts'
 import { describePool, type PoolDescription } from './describe-pool.ts'
+import { type DocumentDescription, describeDocument } from './document.ts'
 import { holdersRefund, readCoverLedger, type Subsidy } from './ledger.ts'
 import { type CoverOutcome, coverOutcome } from './outcome.ts'
 import { readCoverParts } from './parts.ts'
@@ -23,7 +24,7 @@ const ONE_BPS = 10_000
  *
  * For a basket, the feed, the formula and the other fields of a product are those of its first part: read `parts`.
  */
-export interface OfferDescription extends Sale, Omit<ProductDescription, 'productId'> {
+export interface OfferDescription extends Sale, DocumentDescription, Omit<ProductDescription, 'productId'> {
   coverId: Hex
   /** Its number in the pool, from 0. */
   offer: number
@@ -89,16 +90,18 @@ export async function describeOffer(
     readCoverLedger(network, coverId, cover, pool.version),
   ])
   const { subsidy, disputedAssets } = ledger
-  const [parts, sale] = await Promise.all([
+  const index = pool.coverIds.findIndex(id => BigInt(id) === BigInt(coverId))
+  const [parts, sale, document] = await Promise.all([
     describeParts(network, covered, known.readFeed ?? cachedFeedReader(network)),
     describeSale(network, { pool, cover, subsidy, products: covered.products }),
+    describeDocument(network, pool, index, covered),
   ])
   const [{ feedId, formula, minEql, acceptsProvisional, paysAnyReading, windows, reportSeconds, untrusted }] = parts
   const maxPayouts = parts.map(part => mostPayoutWad(part.formula))
   const status = coverStatuses[cover.status] ?? 'open'
   return {
     coverId,
-    offer: pool.coverIds.findIndex(id => BigInt(id) === BigInt(coverId)),
+    offer: index,
     pool,
     status,
     outcome: coverOutcome(status, cover.payoutWad),
@@ -128,6 +131,7 @@ export async function describeOffer(
     refundAssets: holdersRefund(cover, ledger),
     compensationAssets: cover.compensationAssets,
     untrusted,
+    ...document,
   }
 }
 

@@ -3,11 +3,13 @@ import { inputError, NexusError } from '@nexus/kit/errors'
 import { durationText } from '@nexus/kit/time'
 import { type Address, getAddress, type Hex, isAddress, zeroAddress } from 'viem'
 import { z } from 'zod'
+import { encodeOfferDocument } from '../../terms/offer-document.ts'
 import type { TermsDocument } from '../../terms/terms.ts'
 import { type FeedCatalogue, readTerms } from '../../terms/written.ts'
 import { type Combine, combineModes, countWindows, type WindowedPeriod, type Windows } from './basket.ts'
+import { toOfferFacts } from './document.ts'
 import type { OfferTerms } from './pool-terms.ts'
-import { type Basket, basketIdOf, type Product, productIdOf, productOf } from './product.ts'
+import { type Basket, basketIdOf, type Product, productIdOf, productOf, windowedProductIdOf } from './product.ts'
 import type { PoolsVersion } from './version.ts'
 
 /** A phase or place of a basket. */
@@ -42,6 +44,8 @@ export interface OfferDefinition {
   reportDays?: number | undefined
   /** Pays this part of each premium from a budget. Only the seller whom it names can then buy the offer. */
   sponsor?: { account: Address; percent: number } | undefined
+  /** The JSON of the offer's public document, as standards/offer.md defines it. Pools of the first version leave it out. */
+  document?: unknown
 }
 
 const SECONDS_PER_DAY = 86_400
@@ -100,6 +104,7 @@ export const offerSchema = z.strictObject({
   maxPercent: percent(100).default(100),
   reportDays: z.int().min(30).max(3_650).optional(),
   sponsor: z.strictObject({ account: payeeSchema, percent: bpsSchema }).optional(),
+  document: jsonOrFile.optional(),
 })
 export type WrittenOffer = z.infer<typeof offerSchema>
 type WrittenPart = NonNullable<WrittenOffer['parts']>[number]
@@ -119,11 +124,14 @@ export interface PlannedOffer {
   productId: Hex
   parts: readonly [PlannedPart, ...PlannedPart[]]
   basket: Basket | null
+  /** The public document of the file, checked against the terms. */
+  publicDocument: { bytes: Uint8Array; documentHash: Hex } | null
 }
 
 export interface OfferContext {
   /** Terms that name no asset are paid in the pool's. */
   asset: Address
+  manager: Address
   catalogue: FeedCatalogue
   version: PoolsVersion
 }
@@ -138,7 +146,7 @@ export function withPlace<T>(name: 'offer' | 'part', index: number, parse: () =>
   }
 }
 
-/** @throws NexusError `bad-pool`, and those of `readTerms` */
+/** @throws NexusError `bad-pool`, `bad-document`, and those of `readTerms` */
 export function parseOffer(offer: WrittenOffer, context: OfferContext): { planned: PlannedOffer; terms: OfferTerms } {
   const { parts, basket } = offer.parts ? parseBasket(offer, offer.parts, context) : parseSingle(offer, context)
   const [first] = parts
@@ -148,12 +156,19 @@ export function parseOffer(offer: WrittenOffer, context: OfferContext): { planne
       'bad-pool',
       `it has ${windowCount} windows, and an offer can have ${MAX_WINDOWS}: choose a shorter period, or a longer windows.stepSeconds`,
     )
+  if (typeof offer.document === 'string')
+    throw inputError(
+      'bad-pool',
+      `document is the name of a file, "${offer.document}": pass the parsed JSON of that file`,
+    )
+  const facts = toOfferFacts(context.manager, { combine: offer.combine ?? 'sum', limit: offer.limit ?? 1n, parts })
+  const publicDocument = offer.document ? encodeOfferDocument(offer.document, facts) : null
   const productId = basket ? basketIdOf(basket) : first.productId
   const from = Math.min(...parts.map(part => part.from))
   // No part may be sold during its own waiting period.
   const saleEndsAt = Math.min(...parts.map(part => part.from - part.document.terms.waitingSeconds))
   return {
-    planned: { document: first.document, product: first.product, productId, parts, basket },
+    planned: { document: first.document, product: first.product, productId, parts, basket, publicDocument },
     terms: {
       productId,
       from,
@@ -162,7 +177,8 @@ export function parseOffer(offer: WrittenOffer, context: OfferContext): { planne
       premiumPpm: Math.round(offer.premiumPercent * 10_000),
       cancelFeeBps: Math.round(offer.cancelFeePercent * 100),
       maxBps: Math.round(offer.maxPercent * 100),
-      documentHash: null,
+      // A document moves no money, and every generated file has one. So the first version sells without it.
+      documentHash: context.version === 2 ? (publicDocument?.documentHash ?? null) : null,
       sponsor: offer.sponsor?.account ?? null,
       subsidyBps: offer.sponsor?.percent ?? 0,
     },
@@ -219,5 +235,6 @@ function parsePart(part: WrittenPart, reportDays: number | undefined, context: O
       'bad-pool',
       `a window of ${durationText(windows.lengthSeconds)} does not fit into the period of ${durationText(to - from)}: set windows.lengthSeconds to the length of one reading`,
     )
-  return { document, product, productId: productIdOf(product, windows), from, to, windows, limit: part.limit }
+  const productId = windows ? windowedProductIdOf(product, windows) : productIdOf(product)
+  return { document, product, productId, from, to, windows, limit: part.limit }
 }

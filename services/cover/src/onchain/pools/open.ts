@@ -1,10 +1,11 @@
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { inputError, type NexusError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { type Hex, zeroAddress } from 'viem'
+import { bytesToHex, type Hex, zeroAddress } from 'viem'
 import type { PlannedCall } from '../planned-call.ts'
 import { isPublished, planFeedAndFormula } from '../publish.ts'
 import { type Readable, reading } from '../reading.ts'
+import { readPublishedDocument } from './document.ts'
 import { checkMeasurement, combineMeasurements, type Measurement, toOfferedWindow } from './measurement.ts'
 import type { ParsedPool } from './pool-file.ts'
 import { encodeOpening } from './pool-terms.ts'
@@ -22,7 +23,7 @@ export interface PoolOpening {
 }
 
 /**
- * Plans the calls that publish the feeds, formulas, products and baskets that the chain lacks, and open the pool.
+ * Plans the calls that publish the feeds, formulas, products, baskets and documents that the chain lacks, and open the pool.
  * @throws NexusError `no-cover-pools`, `feed-unknown`
  */
 export async function planOpening(network: Readable, pool: ParsedPool): Promise<PoolOpening> {
@@ -73,7 +74,7 @@ function checkTimes({ terms: { startsAt, offers } }: ParsedPool, now: number): N
   return null
 }
 
-async function planProducts(network: Readable, { offers }: ParsedPool): Promise<PlannedCall[]> {
+async function planProducts(network: Readable, { version, offers }: ParsedPool): Promise<PlannedCall[]> {
   const { client, manifest } = network
   const address = await reading(() => client.readContract({ ...coverPoolsOf(manifest), functionName: 'products' }))
   const products = { address, abi: coverProductsAbi } as const
@@ -94,6 +95,10 @@ async function planProducts(network: Readable, { offers }: ParsedPool): Promise<
       client.readContract({ ...products, functionName: 'basketOf', args: [productId] }),
     )
     if (parts.length === 0) publish(`publish basket ${productId}`, 'publishBasket', [basket])
+  }
+  for (const { publicDocument } of version === 2 ? offers : []) {
+    if (!publicDocument || (await readPublishedDocument(network, address, publicDocument.documentHash))) continue
+    publish(`publish document ${publicDocument.documentHash}`, 'publishDocument', [bytesToHex(publicDocument.bytes)])
   }
   return [...calls.values()]
 }

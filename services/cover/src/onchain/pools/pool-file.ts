@@ -112,7 +112,7 @@ export interface ParseOptions {
 
 /**
  * Checks the definition of a pool, and derives the products of its offers.
- * @throws NexusError `bad-pool`, `not-supported`, `no-such-asset`, `no-bonds`, `no-committee`, and those of `readTerms`
+ * @throws NexusError `bad-pool`, `bad-document`, `not-supported`, `no-such-asset`, `no-bonds`, `no-committee`, and those of `readTerms`
  */
 export async function parsePool(network: Readable, definition: unknown, options: ParseOptions): Promise<ParsedPool> {
   const parsed = schema.safeParse(definition)
@@ -123,7 +123,7 @@ export async function parsePool(network: Readable, definition: unknown, options:
   const asset = await findAsset(network, pool.asset)
   const version = options.version ?? (await readPoolsVersion(network))
   if (version === 1) requireFirstVersion(pool)
-  const context = { asset: asset.address, catalogue: options.catalogue, version }
+  const context = { asset: asset.address, manager, catalogue: options.catalogue, version }
   const offers = pool.offers.map((offer, index) => withPlace('offer', index, () => parseOffer(offer, context)))
   const bonds = maxBondPercent > 0 ? network.manifest.operatorBonds : null
   if (bonds === undefined)

@@ -62,7 +62,7 @@ const openWithinInputs = getAbiItem({ abi: coverPoolsAbi, name: 'openWithin' }).
 
 const NO_DETAILS = { bonds: zeroAddress, maxBondPercent: 0, paysDuringDispute: false, shares: [], offers: [] } as const
 
-const unlessZero = <T extends Hex>(value: T): T | null => (value === zeroAddress || value === zeroHash ? null : value)
+const unlessZero = <T extends Hex>(value: T): T | null => (BigInt(value) === 0n ? null : value)
 
 /** Decodes `PoolOpened.terms` of either version, whichever function opened the pool. */
 export function decodePoolTerms(encoded: Hex): PoolTerms {

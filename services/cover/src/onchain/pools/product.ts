@@ -25,13 +25,11 @@ export interface Basket {
 const [productType, windowsType] = getAbiItem({ abi: coverProductsAbi, name: 'publishWithWindows' }).inputs
 const [basketType] = getAbiItem({ abi: coverProductsAbi, name: 'publishBasket' }).inputs
 
-/** @param windows if it is published with `publishWithWindows` */
-export const productIdOf = (product: Product, windows?: Windows | null): Hex =>
-  keccak256(
-    windows
-      ? encodeAbiParameters([productType, windowsType], [product, windows])
-      : encodeAbiParameters([productType], [product]),
-  )
+export const productIdOf = (product: Product): Hex => keccak256(encodeAbiParameters([productType], [product]))
+
+/** The ID that `publishWithWindows` gives. */
+export const windowedProductIdOf = (product: Product, windows: Windows): Hex =>
+  keccak256(encodeAbiParameters([productType, windowsType], [product, windows]))
 
 export const basketIdOf = (basket: Basket): Hex => keccak256(encodeAbiParameters([basketType], [basket]))
 

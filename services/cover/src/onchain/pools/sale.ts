@@ -6,6 +6,7 @@ import { type Readable, reading } from '../reading.ts'
 import type { PoolDescription } from './describe-pool.ts'
 import type { Subsidy } from './ledger.ts'
 import type { PoolCover } from './settle.ts'
+import { minOf } from './shares.ts'
 
 const ONE_BPS = 10_000n
 const ONE_PPM = 1_000_000n
@@ -41,7 +42,7 @@ export async function describeSale(network: Readable, offered: Offered): Promise
     return { sale: 'closed', suspension: null, saleEndsAt, capacityAssets: 0n }
   const limits = [(pool.capitalAssets * BigInt(offer.maxBps)) / ONE_BPS - soldAssets, pool.capacityAssets]
   if (subsidy && offer.premiumPpm > 0) limits.push(maxSubsidised(subsidy, offer.premiumPpm))
-  const capacityAssets = limits.reduce((min, limit) => (limit < min ? limit : min))
+  const capacityAssets = limits.reduce(minOf)
   const suspension = await findSuspension(network, offered)
   const started = suspension ? 'suspended' : capacityAssets > 0n ? 'on-sale' : 'sold-out'
   return { sale: pool.state === 'funding' ? 'upcoming' : started, suspension, saleEndsAt, capacityAssets }

@@ -6,8 +6,15 @@ export const WAD = 10n ** 18n
 
 const upwards = (a: bigint, b: bigint) => (a + b - 1n) / b
 
+export const minOf = (a: bigint, b: bigint): bigint => (a < b ? a : b)
+export const maxOf = (a: bigint, b: bigint): bigint => (a > b ? a : b)
+
 export const premiumOf = (coverAssets: bigint, premiumPpm: bigint): bigint =>
   upwards(coverAssets * premiumPpm, 1_000_000n)
+
+/** A sponsor's part of the premium of one purchase. */
+export const subsidyOf = (premiumAssets: bigint, subsidyBps: number): bigint =>
+  (premiumAssets * BigInt(subsidyBps)) / 10_000n
 
 export const payoutOf = (soldAssets: bigint, payoutWad: bigint): bigint => upwards(soldAssets * payoutWad, WAD)
 

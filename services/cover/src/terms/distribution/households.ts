@@ -15,6 +15,7 @@ const COLUMNS = {
   weight: ['weight', 'share', 'shares', 'amount', 'members', 'people', 'household size'],
 } as const
 type Column = keyof typeof COLUMNS
+export const ACCOUNT_COLUMNS: readonly string[] = COLUMNS.account
 
 export interface ColumnChoice {
   /** Names of the columns, where they are called something else. */

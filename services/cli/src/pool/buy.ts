@@ -1,0 +1,83 @@
+/** What `nexus pool buy` shows before it sends. */
+import { type Asset, amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { checkCoverMeasurement } from '@nexus/cover/onchain/pools/measurement'
+import { readMembers } from '@nexus/cover/onchain/pools/members-table'
+import { assetOfPool } from '@nexus/cover/onchain/pools/read'
+import { readSeller } from '@nexus/cover/onchain/pools/seller'
+import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
+import { sellerBondText } from '@nexus/governance/grievance/bond-for-buyers'
+import { inputError } from '@nexus/kit/errors'
+import { prepareGroupPurchase, preparePurchase } from '@nexus/lib/purchase'
+import type { Address, Hex } from 'viem'
+import { openList } from '../distribution/claims.ts'
+import { readBytes } from '../shared/files.ts'
+import { rows } from '../shared/output.ts'
+import type { Deps, Plan } from '../shared/write.ts'
+import { withPoolHints } from './hints.ts'
+import { measurementAdvice } from './measurement-text.ts'
+import { sending } from './plans.ts'
+import { NO_SELLER } from './terms-text.ts'
+
+const MAX_TABLE_BYTES = 16 * 1024 * 1024
+
+interface Purchase {
+  offer: number
+  amount?: string | undefined
+  holder?: Address | undefined
+  /** The file of a list of households. */
+  list?: string | undefined
+  /** The file of a table of members. */
+  members?: string | undefined
+  beyondBonds?: boolean | undefined
+}
+
+export async function planBuy(deps: Deps, poolId: Hex, purchase: Purchase): Promise<Plan> {
+  const { network } = deps
+  const { members } = purchase
+  const { insured, prepared } =
+    members === undefined ? await forHolder(deps, poolId, purchase) : await forMembers(deps, poolId, purchase, members)
+  const { calls, coverId, asset, sumInsuredAssets, priceAssets, subsidyAssets, sellerBond } = prepared
+  const seller = sellerBond?.seller ?? (await readSeller(network, poolId))
+  const measurements = network.manifest.publicStores
+    ? [await checkCoverMeasurement(network, coverId, asset.address)]
+    : []
+  const table = rows(`Insure ${amountText(sumInsuredAssets, asset)} for ${insured}`, [
+    ['you pay', amountText(priceAssets, asset)],
+    ...(subsidyAssets > 0n ? [['the sponsor pays', amountText(subsidyAssets, asset)] as const] : []),
+    ['cover', coverId],
+    ...(seller ? [] : [['seller', NO_SELLER] as const]),
+    ...(sellerBond ? [["seller's bond", sellerBondText(sellerBond)] as const] : []),
+  ])
+  const text = [table, ...measurementAdvice(measurements, 'buy')].join('\n')
+  const effects = { assets: priceAssets, subsidyAssets, sumInsuredAssets, coverId, measurements, sellerBond }
+  return { calls, effects, text }
+}
+
+async function forHolder(deps: Deps, poolId: Hex, { offer, amount, holder, list, beyondBonds }: Purchase) {
+  if (amount === undefined)
+    throw inputError('usage', 'the sum insured is missing: give --amount, such as --amount "1000 nxUSD"')
+  const listTerms = list === undefined ? undefined : (await openList(list)).terms
+  const sumInsuredAssets = parseAmount(amount, await assetOfPool(deps.network, poolId))
+  const parameters = { ...sending(deps), poolId, offer, sumInsuredAssets, holder, beyondBonds }
+  const prepared = await withPoolHints(() => preparePurchase(deps.network.client, parameters, listTerms), list)
+  return { insured: prepared.holder, prepared }
+}
+
+async function forMembers(deps: Deps, poolId: Hex, { offer, amount, list, beyondBonds }: Purchase, file: string) {
+  if (list !== undefined) throw inputError('usage', 'give either --members or --list')
+  const members = await readMembersFile(file, await assetOfPool(deps.network, poolId), amount)
+  const parameters = { ...sending(deps), poolId, offer, members, beyondBonds }
+  const prepared = await withPoolHints(() => prepareGroupPurchase(deps.network.client, parameters), file)
+  return { insured: members.length === 1 ? '1 member' : `${members.length} members together`, prepared }
+}
+
+/** @param each the sum insured of every member */
+async function readMembersFile(file: string, asset: Asset, each: string | undefined) {
+  const eachAssets = each === undefined ? undefined : parseAmount(each, asset)
+  const bytes = await readBytes(file, MAX_TABLE_BYTES)
+  try {
+    return readMembers(bytes, asset, eachAssets)
+  } catch (error) {
+    throw refusalAsInputError(error, { file })
+  }
+}

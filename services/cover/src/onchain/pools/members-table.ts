@@ -1,0 +1,100 @@
+/** The members of a cooperative and their sums insured, from a table as people save it. */
+import { scaleDecimal } from '@nexus/kit/decimal'
+import { dialectOf, plainName } from '@nexus/kit/tables/dialect'
+import { plainNumber } from '@nexus/kit/tables/numbers'
+import { readRecords } from '@nexus/kit/tables/records'
+import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
+import { tableText } from '@nexus/kit/tables/table-text'
+import { type Address, getAddress } from 'viem'
+import { ACCOUNT_COLUMNS, accountOf, markOf, tidy } from '../../terms/distribution/households.ts'
+import type { Unit } from '../asset.ts'
+import type { Member } from './buy.ts'
+
+const SUM_COLUMNS = ['sum insured', 'insured', 'amount', 'cover']
+
+interface Row {
+  account: string
+  value: string
+  line: number
+}
+
+/**
+ * Reads a CSV file in any usual form, or the first sheet of a workbook. Sums are in the token's own unit, such as `250` or `12.5 nxUSD`.
+ * @param eachAssets the sum insured of every member, for a table of accounts alone
+ * @throws Refusal
+ */
+export function readMembers(bytes: Uint8Array, unit: Unit, eachAssets?: bigint): Member[] {
+  const rows = readRows(tableText(bytes), eachAssets === undefined)
+  const readSum = eachAssets === undefined ? sumReader(rows, unit) : () => eachAssets
+  const lines = new Map<Address, number>()
+  return rows.map(row => {
+    const { line } = row
+    const holder = getAddress(accountOf(row.account, line))
+    const before = lines.get(holder)
+    if (before !== undefined)
+      throw new Refusal(
+        'duplicate-account',
+        `line ${line}: ${holder} is also on line ${before}: remove one, or add their sums up in one row`,
+        { line },
+      )
+    lines.set(holder, line)
+    return { holder, sumInsuredAssets: readSum(row) }
+  })
+}
+
+const columnName = (field: string) => plainName(field).replace(/[_-]/g, ' ')
+
+function readRows(text: string, needsSums: boolean): Row[] {
+  const accountPlace = (header: readonly string[]) =>
+    ACCOUNT_COLUMNS.map(name => header.map(columnName).indexOf(name)).find(place => place >= 0)
+  const dialect = dialectOf(text, names => accountPlace(names) !== undefined)
+  if (!dialect) throw new Refusal('no-column', 'no column of accounts: call it "account" in the header')
+  const rows: Row[] = []
+  let header: { account: number; sum: number; width: number } | undefined
+  readRecords(text, dialect, (fields, line) => {
+    if (!header) {
+      header = { account: accountPlace(fields) ?? -1, sum: sumPlace(fields, needsSums), width: fields.length }
+      return
+    }
+    // An unquoted 1,500 would otherwise insure 1.
+    if (fields.slice(header.width).some(field => tidy(field) !== ''))
+      throw new Refusal('too-many-fields', `line ${line}: more cells than the header has: is a comma in a cell?`, {
+        line,
+      })
+    rows.push({ account: tidy(fields[header.account]), value: tidy(fields[header.sum]), line })
+  })
+  if (rows.length === 0) throw new Refusal('no-rows', 'there are no members below the header')
+  return rows
+}
+
+function sumPlace(header: readonly string[], needsSums: boolean): number {
+  const names = header.map(columnName)
+  const [found, other] = names.filter(name => SUM_COLUMNS.includes(name))
+  if (!needsSums && found)
+    throw new Refusal('which-column', `the column "${found}" and --amount both give the sums: leave out one of them`)
+  if (needsSums && !found)
+    throw new Refusal(
+      'no-column',
+      'no column of sums: call it "sum insured" in the header, or give all the same --amount',
+    )
+  if (other) throw new Refusal('which-column', `"${found}" and "${other}" can both be the sum insured: rename one`)
+  return found ? names.indexOf(found) : -1
+}
+
+function sumReader(rows: readonly Row[], { symbol, decimals }: Unit): (row: Row) => bigint {
+  const bare = (value: string) => (value.endsWith(symbol) ? value.slice(0, -symbol.length).trim() : value)
+  const mark = markOf(
+    rows.map(({ value, line }) => ({ value: bare(value), line })),
+    'sum',
+  )
+  return ({ value, line }) => {
+    const refuse = (what: string) =>
+      new Refusal('bad-amount', `line ${line}: the sum "${excerpt(value)}" ${what}`, { line })
+    const number = plainNumber(bare(value), mark)
+    if (number === null || !/[1-9]/.test(number) || number.startsWith('-'))
+      throw refuse(`is no number of ${symbol} above zero`)
+    if (/[1-9]/.test(number.split('.')[1]?.slice(decimals) ?? ''))
+      throw refuse(`has more than ${decimals} decimals, which ${symbol} does not have: round it`)
+    return scaleDecimal(number, decimals)
+  }
+}

@@ -1,0 +1,92 @@
+/** What the sponsor of an offer can do: fill its budget, name the seller, and take back what is not spent. */
+import { inputError } from '@nexus/kit/errors'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import { type Address, type Hex, isAddressEqual } from 'viem'
+import type { Asset } from '../asset.ts'
+import type { PlannedCall } from '../planned-call.ts'
+import type { Readable } from '../reading.ts'
+import { type Sender, simulateCall } from '../send-calls.ts'
+import { fundSubsidyCall, withdrawSubsidyCall } from './calls.ts'
+import { readCoverLedger, type Subsidy } from './ledger.ts'
+import { planPayment, requireAmount } from './payment.ts'
+import { coverAt, poolIdOf, viewOfferPool } from './read.ts'
+import { readPoolsVersion } from './version.ts'
+
+/** Null if the offer has no sponsor. */
+export async function readSubsidy(network: Readable, coverId: Hex): Promise<Subsidy | null> {
+  const [cover, version] = await Promise.all([coverAt(network, coverId), readPoolsVersion(network)])
+  return (await readCoverLedger(network, coverId, cover, version)).subsidy
+}
+
+async function readSponsored(network: Readable, coverId: Hex) {
+  const [pool, { offer }, subsidy] = await Promise.all([
+    viewOfferPool(network, poolIdOf(coverId)),
+    coverAt(network, coverId),
+    readSubsidy(network, coverId),
+  ])
+  if (!subsidy)
+    throw inputError('no-sponsor', `the offer of cover ${coverId} has no sponsor: only a pool's file can name one`, {
+      coverId,
+    })
+  return { pool, subsidy, saleEndsAt: Math.min(offer.from - offer.waitingSeconds, pool.endsAt) }
+}
+
+export interface PlannedFunding {
+  calls: PlannedCall[]
+  asset: Asset
+  seller: Address
+  /** The sponsor's part of each premium. */
+  subsidyBps: number
+  /** The budget afterwards. */
+  budgetAssets: bigint
+}
+
+/**
+ * @param funding.assets may be 0, to change only the seller
+ * @param funding.seller by default, the one that is named already
+ * @throws NexusError `no-such-cover`, `no-sponsor`, `no-seller`, `bad-seller`, `sale-closed`, `bad-amount`, `insufficient-balance`,
+ * `would-revert`
+ */
+export async function planFunding(
+  sender: Sender,
+  funding: { coverId: Hex; assets: bigint; seller: Address | undefined },
+): Promise<PlannedFunding> {
+  const { network } = sender
+  const { coverId, assets } = funding
+  if (assets !== 0n || !funding.seller) requireAmount(assets, 'budget')
+  const { pool, subsidy, saleEndsAt } = await readSponsored(network, coverId)
+  if (pool.now >= saleEndsAt)
+    throw inputError(
+      'sale-closed',
+      `the sale of cover ${coverId} ended on ${formatUtcSeconds(saleEndsAt)}, so a budget would subsidise nothing`,
+      { coverId, saleEndsAt },
+    )
+  const seller = funding.seller ?? subsidy.seller
+  if (!seller) throw inputError('no-seller', 'no seller is named yet: name the account that may spend the budget')
+  if (pool.isManagerSeller && !isAddressEqual(seller, pool.manager))
+    throw inputError('bad-seller', `only its manager can buy from this pool: name ${pool.manager} as the seller`, {
+      manager: pool.manager,
+    })
+  const call = fundSubsidyCall(network.manifest, coverId, seller, assets)
+  const calls = await planPayment(sender, call, pool.asset, assets)
+  return { calls, asset: pool.asset, seller, subsidyBps: subsidy.bps, budgetAssets: subsidy.budgetAssets + assets }
+}
+
+export interface PlannedSubsidyWithdrawal {
+  calls: PlannedCall[]
+  asset: Asset
+  sponsor: Address
+  assets: bigint
+}
+
+/**
+ * Sends the unspent budget to the sponsor. There is no call if it is empty.
+ * @throws NexusError `no-such-cover`, `no-sponsor`, `would-revert`
+ */
+export async function planSubsidyWithdrawal(sender: Sender, coverId: Hex): Promise<PlannedSubsidyWithdrawal> {
+  const { pool, subsidy } = await readSponsored(sender.network, coverId)
+  const { sponsor, budgetAssets: assets } = subsidy
+  const calls = assets > 0n ? [withdrawSubsidyCall(sender.network.manifest, coverId, sponsor)] : []
+  for (const call of calls) await simulateCall(sender, call)
+  return { calls, asset: pool.asset, sponsor, assets }
+}

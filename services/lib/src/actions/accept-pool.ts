@@ -1,0 +1,48 @@
+import { parsePoolId } from '@nexus/cover/onchain/pools/ids'
+import { planAcceptance } from '@nexus/cover/onchain/pools/seller'
+import type { SentCall } from '@nexus/cover/onchain/send-calls'
+import type { Address, Client, Hex } from 'viem'
+import type { SendErrorCode } from '../errors.ts'
+import { requireNetwork } from '../usage.ts'
+import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
+import type { GetPoolErrorCode } from './get-pool.ts'
+
+export interface AcceptPoolParameters extends WriteParameters {
+  poolId: Hex
+}
+
+export interface AcceptedPool {
+  poolId: Hex
+  seller: Address
+}
+
+export type PrepareAcceptPoolReturnType = AcceptedPool & Prepared
+export type AcceptPoolReturnType = AcceptedPool & { transactions: SentCall[] }
+export type AcceptPoolErrorCode = SendErrorCode | GetPoolErrorCode | 'not-manager' | 'not-supported'
+
+/**
+ * Gives the manager's consent to a pool that another account opened in its name. The manager is then the seller: its bond answers for
+ * complaints about the covers. Consent cannot be taken back, so read the pool with `getPool` first. It is safe to repeat.
+ * @throws NexusError with an `AcceptPoolErrorCode`
+ * @example
+ * await acceptPool(client, { manifest, poolId })
+ */
+export async function acceptPool(client: Client, parameters: AcceptPoolParameters): Promise<AcceptPoolReturnType> {
+  const { calls, ...accepted } = await prepareAcceptPool(client, parameters)
+  return { ...accepted, transactions: await sendPrepared(client, { ...parameters, calls }) }
+}
+
+/**
+ * Simulates the consent, and returns the call of `acceptPool`; none if the manager has consented. It sends nothing.
+ * @throws NexusError with an `AcceptPoolErrorCode`
+ * @example
+ * const { calls } = await prepareAcceptPool(client, { manifest, account, poolId })
+ */
+export async function prepareAcceptPool(
+  client: Client,
+  parameters: AcceptPoolParameters,
+): Promise<PrepareAcceptPoolReturnType> {
+  requireNetwork(client, parameters, '{ manifest, poolId }')
+  const poolId = parsePoolId(parameters.poolId)
+  return { poolId, ...(await planAcceptance(await connectSender(client, parameters), poolId)) }
+}

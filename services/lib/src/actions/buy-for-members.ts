@@ -1,0 +1,51 @@
+import { checkCoverMeasurement, requireMeasured } from '@nexus/cover/onchain/pools/measurement'
+import type { SentCall } from '@nexus/cover/onchain/send-calls'
+import type { Client } from 'viem'
+import { type GroupPurchaseParameters, planMembersPurchase } from '../purchase.ts'
+import { requireBoolean, requireNetwork } from '../usage.ts'
+import { connectSender, type Prepared, sendPrepared } from '../write.ts'
+import type { BoughtCover, BuyCoverErrorCode, BuyCoverParameters } from './buy-cover.ts'
+
+export type BuyForMembersParameters = GroupPurchaseParameters & Pick<BuyCoverParameters, 'allowUnmeasured'>
+
+/** The amounts are those of all members together. */
+export type BoughtForMembers = Omit<BoughtCover, 'holder'>
+export type PrepareBuyForMembersReturnType = BoughtForMembers & Prepared
+export type BuyForMembersReturnType = BoughtForMembers & { transactions: SentCall[] }
+export type BuyForMembersErrorCode = BuyCoverErrorCode | 'bad-members' | 'not-supported'
+
+/**
+ * As `buyCover` for up to 500 members, in one transaction with one payment. Each member holds its own cover, and gets its own payouts
+ * and refunds.
+ * @throws NexusError with a `BuyForMembersErrorCode`
+ * @example
+ * const members = [{ holder, sumInsuredAssets: parseUnits('200', 6) }]
+ * const { priceAssets } = await buyForMembers(client, { manifest, coverId, members })
+ */
+export async function buyForMembers(
+  client: Client,
+  parameters: BuyForMembersParameters,
+): Promise<BuyForMembersReturnType> {
+  const { calls, ...cover } = await prepareBuyForMembers(client, parameters)
+  if (parameters.allowUnmeasured !== true) requireMeasured(cover.measurement, `cover ${cover.coverId}`)
+  return { ...cover, transactions: await sendPrepared(client, { ...parameters, calls }) }
+}
+
+/**
+ * Simulates the purchase, and returns its price and the calls of `buyForMembers`. It sends nothing.
+ * @throws NexusError with a `BuyForMembersErrorCode`
+ * @example
+ * const { priceAssets, subsidyAssets } = await prepareBuyForMembers(client, { manifest, account, coverId, members })
+ */
+export async function prepareBuyForMembers(
+  client: Client,
+  parameters: BuyForMembersParameters,
+): Promise<PrepareBuyForMembersReturnType> {
+  requireNetwork(client, parameters, '{ manifest, coverId, members }')
+  requireBoolean('beyondBonds', parameters.beyondBonds)
+  requireBoolean('allowUnmeasured', parameters.allowUnmeasured)
+  const sender = await connectSender(client, parameters)
+  const purchase = await planMembersPurchase(sender, parameters)
+  const measurement = await checkCoverMeasurement(sender.network, purchase.coverId, purchase.asset.address)
+  return { ...purchase, measurement }
+}
