@@ -229,6 +229,21 @@ describe('the oldest cover that is due and unpaid', () => {
       expect((await check(() => Object.assign(endpoint, { fault: { kind: 'down' } }))).seconds).to.equal(null)
     })
 
+    it('is found in the earlier pools too, whichever contract somebody sent tokens to', async () => {
+      const { window } = await sold()
+      const later = await ethers.deployContract('CoverPools', [await w.pools.products()])
+      const contracts = { earlierCoverPools: await at(w.pools), coverPools: await at(later) }
+      const check = await watch(w.registry, { ...contracts, assets: [await at(w.token)] })
+      const token = w.token.connect((await pools.people()).stranger)
+      await token.transfer(w.pools, 5n)
+      await token.transfer(later, 7n)
+      expect(await check()).to.deep.equal(NONE)
+      await time.increaseTo((await measured(window)) + 60)
+      const { seconds, text } = await check()
+      expect(seconds).to.equal(60)
+      expect(text).to.match(new RegExp(`^cover 0x\\w{64} of ${contracts.earlierCoverPools} is due`))
+    })
+
     it('is known after somebody sent tokens to the contract, and after a payment was taken back', async () => {
       const { cover, holder, window } = await sold()
       const check = await watchPools()
