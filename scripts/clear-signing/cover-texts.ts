@@ -1,7 +1,7 @@
-import { publishedFeed, unlessUnreadable } from '@nexus/cover/onchain/feed'
-import { coverIdsOf, openedPools, viewOfferPool, viewPoolOffer } from '@nexus/cover/onchain/pools/read'
+import { describeOffers } from '@nexus/cover/onchain/pools/describe-offer'
+import { describePool } from '@nexus/cover/onchain/pools/describe-pool'
+import { openedPools } from '@nexus/cover/onchain/pools/read'
 import type { Readable } from '@nexus/cover/onchain/reading'
-import { perilOf } from '@nexus/cover/terms/peril'
 
 const day = (seconds: number) =>
   new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeZone: 'UTC' }).format(seconds * 1000)
@@ -10,14 +10,12 @@ const day = (seconds: number) =>
 export async function coverTexts(network: Readable): Promise<Record<string, string>> {
   const texts: Record<string, string> = {}
   for (const poolId of await openedPools(network, Object.values(network.manifest.assets))) {
-    const pool = await viewOfferPool(network, poolId)
-    if (pool.now >= pool.endsAt) continue
-    for (const coverId of coverIdsOf(pool)) {
-      const { terms, formula, premiumPpm } = await viewPoolOffer(network, pool, coverId)
-      const feed = await publishedFeed(network, terms.feedId).catch(unlessUnreadable)
-      if (!feed) continue
-      const peril = perilOf(feed.spec.model, formula)
-      const time = `${day(terms.from)} to ${day(terms.to - 1)}`
+    const pool = await describePool(network, poolId)
+    if (pool.state === 'ended') continue
+    for (const { coverId, parts, windowStartsAt, windowEndsAt, premiumPpm } of await describeOffers(network, pool)) {
+      if (parts.some(({ untrusted }) => !untrusted)) continue
+      const peril = [...new Set(parts.map(({ untrusted }) => untrusted?.peril))].join(' and ')
+      const time = `${day(windowStartsAt)} to ${day(windowEndsAt - 1)}`
       texts[`${BigInt(coverId)}`] = `${peril}, ${time}, costs ${premiumPpm / 10_000} % of the sum insured`
     }
   }

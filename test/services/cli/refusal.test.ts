@@ -64,7 +64,7 @@ describe('what a contract refuses', () => {
       const item = eventsAndErrorsAbi.find(one => one.type === 'error' && one.name === name)
       if (item?.type !== 'error') throw new Error(`no contract has the error ${name}`)
       expect(say.length, name).to.be.at.most(item.inputs.length)
-      const isTime = (label = '') => /(At|By|until|from|earliest|latest|deadline|expiry|usableFrom)$/i.test(label)
+      const isTime = (label = '') => /(At|By|until|from|^to|earliest|latest|deadline|expiry|usableFrom)$/i.test(label)
       const args = item.inputs.map(({ type, name: label }) =>
         type === 'address' ? WHO : type === 'bytes32' ? ID : isTime(label) ? SOON : '1',
       )

@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { offersOnFeed } from '@nexus/cover/onchain/pools/offers-on-feed'
 import { readOutcome } from '@nexus/cover/onchain/pools/packs'
 import { encodeOpening } from '@nexus/cover/onchain/pools/pool-terms'
@@ -250,26 +251,46 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     )
   })
 
-  it('pays any reading only of the stated windows', async () => {
+  it('pays any reading only of the stated windows, also during its dispute', async () => {
     await world.clock.moveTo(seconds('2018-02-05') + 60)
     await help.measure(feedId, '2018-02-01', '2018-02-03', 0n)
     await help.measure(feedId, '2018-02-03', '2018-02-04', 180n)
     const highest = await help.measure(feedId, '2018-02-02', '2018-02-03', 150n)
-    const waiting = await describeCover(daily)
-    expect(waiting.reading).to.include({ aepId: highest, isFinal: false })
-    await world.clock.moveTo((waiting.next?.at ?? 0) + 1)
+    const wrong = await help.measure(feedId, '2018-02-04', '2018-02-05', 0n)
+    const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
+    const reason = keccak256('0x01')
+    for (const aepId of [wrong, highest])
+      await world.rpc.send(accounts.governor, { ...registry, functionName: 'dispute', args: [aepId, reason] })
+    await world.rpc.send(accounts.governor, { ...registry, functionName: 'rule', args: [wrong, false, reason] })
+    await world.clock.moveBy(2 * DAY + 60)
+    const disputed = await describeCover(daily)
+    expect([disputed.reading?.aepId, disputed.reading?.isFinal, disputed.next?.kind]).to.deep.equal([
+      highest,
+      false,
+      'settle',
+    ])
     const settled = await settleCover(help.clientFor(opener), { manifest, coverId: daily })
-    expect(settled).to.deep.include({ status: 'open', payoutAssets: 25n * USD, aepIds: [highest] })
-    expect((await describeCover(daily)).next).to.deep.equal({ kind: 'becomes-final', at: seconds('2018-03-07') })
+    expect(settled).to.deep.include({
+      status: 'open',
+      payoutAssets: 25n * USD,
+      disputedAssets: 25n * USD,
+      aepIds: [highest],
+    })
+    // The void pack adds its challenge window and its dispute to the deadline of 7 March.
+    expect((await describeCover(daily)).next).to.deep.equal({ kind: 'becomes-final', at: seconds('2018-03-23') })
   })
 
   it('pays a basket its one limit, and refunds the phase that nobody measured', async () => {
     await world.clock.moveTo(seconds('2018-02-21') + 60)
     await help.measure(feedId, ...phases[0], 0n)
     await help.measure(feedId, ...phases[1], 100n)
-    await world.clock.moveTo(seconds('2018-03-07'))
+    await world.clock.moveTo(seconds('2018-03-23') - 600)
+    expect(await failure(prepareSettleCover(help.clientFor(), { manifest, coverId: daily }))).to.equal(
+      'Products_TooEarly',
+    )
+    await world.clock.moveTo(seconds('2018-03-23'))
     const closed = await settleCover(help.clientFor(opener), { manifest, coverId: daily })
-    expect([closed.status, closed.payoutAssets, closed.aepIds.length]).to.deep.equal(['paid', 25n * USD, 2])
+    expect([closed.status, closed.payoutAssets, closed.aepIds.length]).to.deep.equal(['paid', 25n * USD, 3])
     expect((await describeCover(daily)).reading?.value).to.equal(150n)
 
     const due = await describeCover(season)

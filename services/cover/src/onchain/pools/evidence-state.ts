@@ -1,10 +1,8 @@
 /** The state of a cover's evidence in today's pools: the reading of each part, and the times that follow from it. */
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
-import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
-import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
-import { type AnchorState, anchorStateOf } from '@nexus/chain/states'
+import type { AnchorState } from '@nexus/chain/states'
 import { readEvents } from '@nexus/runtime/events'
-import { type Address, type Hex, zeroAddress } from 'viem'
+import type { Address } from 'viem'
 import { payoutAt } from '../../terms/formula.ts'
 import { type ReadingWithin, readingsWithin, stateOf } from '../evidence.ts'
 import { readClock } from '../history.ts'
@@ -12,8 +10,9 @@ import { type Readable, reading } from '../reading.ts'
 import { combineBasket, listWindows } from './basket.ts'
 import type { OfferDescription } from './describe-offer.ts'
 import type { PartDescription, ProductDescription } from './describe-parts.ts'
-import { type Query, readQuery, readWindowPacks, type WindowPack } from './packs.ts'
-import { FALLBACK_SECONDS, type JudgedPack, MAX_DELAY_SECONDS, projectWindow, REPLACE_SECONDS } from './projection.ts'
+import { judgePacks } from './judged-packs.ts'
+import { type Query, readQuery, readWindowPacks } from './packs.ts'
+import { FALLBACK_SECONDS, MAX_DELAY_SECONDS, projectWindow } from './projection.ts'
 import { coverPoolsOf } from './read.ts'
 
 export interface ShownReading {
@@ -96,13 +95,16 @@ async function readPart(context: Context, part: PartDescription): Promise<PartSt
 }
 
 async function readProduct(context: Context, part: PartDescription, product: ProductDescription, minDeadline: number) {
-  const { network, query, clock } = context
+  const { network, query, clock, bonds } = context
   const period = { feedId: product.feedId, from: part.windowStartsAt, to: part.windowEndsAt, windows: product.windows }
   const [anchored, histories] = await Promise.all([
     readAnchored(network, part, product),
     readWindowPacks(network, [period]),
   ])
-  const packs = await Promise.all(histories.flat().map(pack => judgePack(context, pack)))
+  const packs = await judgePacks({ network, bonds, now: clock.now }, histories.flat(), {
+    anchored,
+    minEql: product.minEql,
+  })
   const dueAt = period.to + product.reportSeconds
   const rules = {
     product,
@@ -144,31 +146,6 @@ async function findProgress(network: Readable, product: ProductDescription, anch
     if (state !== 'void') return { reading: one, state, product, counts: false }
   }
   return undefined
-}
-
-function judgePack({ network, bonds }: Context, pack: WindowPack): Promise<JudgedPack & WindowPack> {
-  const { client, manifest } = network
-  const args = [pack.aepId] as const
-  return reading(async () => {
-    const [[{ value, eql, flags, finalAt }, state], replaceBy] = await Promise.all([
-      client.readContract({ address: manifest.registry, abi: windowRegistryAbi, functionName: 'anchorOf', args }),
-      bonds === zeroAddress ? null : readReplaceBy(network, bonds, pack.aepId),
-    ])
-    const name = anchorStateOf(state)
-    if (name === 'none') throw new Error(`${pack.aepId} is listed and not anchored`)
-    return { ...pack, value, eql, flags, finalAt, state: name, replaceBy }
-  })
-}
-
-async function readReplaceBy({ client }: Readable, address: Address, aepId: Hex): Promise<number | null> {
-  const bonds = { address, abi: evidenceBondsAbi } as const
-  const configVersion = await client.readContract({ ...bonds, functionName: 'falseBy', args: [aepId] })
-  if (configVersion === 0) return null
-  const [closesAt, liabilitySeconds] = await Promise.all([
-    client.readContract({ ...bonds, functionName: 'closesAt', args: [configVersion] }),
-    client.readContract({ ...bonds, functionName: 'liabilitySeconds' }),
-  ])
-  return Number(closesAt) + REPLACE_SECONDS - liabilitySeconds
 }
 
 /** A closed cover shows the readings that its settlements counted, even if one was proved false afterwards. */
