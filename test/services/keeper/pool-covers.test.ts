@@ -29,12 +29,12 @@ import {
   roles,
   running,
   Status,
-  termsOf,
   UNIT,
 } from '../../contracts/cover/world.ts'
 import { connection } from '../../contracts/evidence/world.ts'
 import { LIABILITY } from '../../contracts/staking/world.ts'
 import { eventually, getJson } from '../../support/process.ts'
+import { sellWithDetails, withFirstVersion } from './pool-worlds.ts'
 import { receives } from './running.ts'
 
 const { time } = networkHelpers
@@ -162,20 +162,12 @@ describe('a keeper of pools with fixed offers', () => {
     await closedAs(cover, 'paid')
   })
 
-  it('pays during a brief dispute what bonds cover, and closes the cover after it', async () => {
-    const { admin, alice, buyer, holder } = await people()
-    const within = [await termsOf(w), w.bonds, 100] as const
-    const poolId = await w.pools.poolIdWithin(...within)
-    const cover = poolId + 2n
-    await w.pools.openWithin(...within)
-    await w.pools.connect(alice).deposit(poolId, 1_000n * UNIT, alice.address)
-    await goTo(w.startsAt)
-    await w.compensation.connect(admin).listPool(poolId)
-    await w.pools.connect(buyer).buy(cover, 1_000n * UNIT, holder.address)
+  it('pays during a dispute where the pool says so, and closes the cover after it', async () => {
+    const { cover, holder, window } = await sellWithDetails(w, {}, { paysDuringDispute: true })
     await start()
-    const [window = { from: 0, to: 0 }] = within[0].offers
     await goTo(window.to)
     const aepId = await anchorPack(w, 640n, window)
+    await time.increase(DAY)
     await w.registry.connect((await roles()).disputer).disputeBriefly(aepId, aepId)
     await seen()
     await time.increase(CHALLENGE)
@@ -205,16 +197,18 @@ describe('a keeper of pools with fixed offers', () => {
     expect(await seen()).not.to.have.property('alarms')
   })
 
-  it('gives the premium back once there can be no evidence any more', async () => {
-    const { cover, holder, window } = await sold()
-    await start()
-    await goTo(window.to + REPORT - 60)
-    await seen()
-    expect((await w.pools.coverOf(cover)).status).to.equal(Status.open)
-    await time.increase(60)
-    await closedAs(cover, 'refunded')
-    await receives(w.token, holder.address, 100n * UNIT)
-  })
+  for (const version of [1, 2])
+    it(`gives the premium back once there can be no evidence any more, in version ${version}`, async () => {
+      if (version === 1) w = await withFirstVersion(w)
+      const { cover, holder, window } = await sold()
+      await start()
+      await goTo(window.to + REPORT - 60)
+      await seen()
+      expect((await w.pools.coverOf(cover)).status).to.equal(Status.open)
+      await time.increase(60)
+      await closedAs(cover, 'refunded')
+      await receives(w.token, holder.address, 100n * UNIT)
+    })
 
   it('waits for the evidence of the product that counts instead', async () => {
     const { cover, window } = await sold({ productId: await publish({ insteadId: productIdOf(w.product) }) })
@@ -223,10 +217,12 @@ describe('a keeper of pools with fixed offers', () => {
     await eventually('the other product', async () =>
       (await w.pools.coverOf(cover)).offer.productId === productIdOf(w.product) ? true : undefined,
     )
+    await goTo(window.to + REPORT + 30 * DAY)
     await closedAs(cover, 'refunded')
   })
 
-  it('counts each reading that pays more, of a product that pays any, and closes it at the end', async () => {
+  it('counts each reading that pays more, of any window in the first version, and closes the cover at the end', async () => {
+    w = await withFirstVersion(w)
     const { cover, holder, window } = await sold({ productId: await publish({ paysAnyReading: true }) })
     await start()
     const hour = (n: number) => ({ from: window.from + n * 3_600, to: window.from + (n + 1) * 3_600 })

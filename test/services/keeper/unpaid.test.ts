@@ -1,7 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { type FaultyEndpoint, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
 import { listAlarms } from '@nexus/runtime/alarms'
-import { connectChain } from '@nexus/runtime/chain'
+import { connectChain, headOf } from '@nexus/runtime/chain'
 import { chainSchema } from '@nexus/runtime/config'
 import { followMigration } from '@nexus/runtime/follow'
 import { silentLog } from '@nexus/runtime/log'
@@ -9,6 +9,7 @@ import { createMetrics } from '@nexus/runtime/metrics'
 import { createRegistry, registryMigration } from '@nexus/runtime/registry'
 import { openStore } from '@nexus/runtime/sqlite'
 import type { CoverContracts } from '@nexus/runtime/unpaid/config'
+import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import { unpaidMigration } from '@nexus/runtime/unpaid/events'
 import { watchUnpaid } from '@nexus/runtime/unpaid/watch'
 import { expect } from 'chai'
@@ -17,6 +18,7 @@ import * as books from '../../contracts/capital/covers/world.ts'
 import * as pools from '../../contracts/cover/world.ts'
 import { CHALLENGE, connection, DAY, ethers, HOUR, networkHelpers } from '../../contracts/evidence/world.ts'
 import { manualClock } from '../runtime/support.ts'
+import { OTHER_FEED, publish, publishBasket, sellWithDetails, voidPack, withFirstVersion } from './pool-worlds.ts'
 
 const { time, loadFixture } = networkHelpers
 const { UNIT } = pools
@@ -34,6 +36,7 @@ describe('the oldest cover that is due and unpaid', () => {
   /** The endpoint leaves out these events, and does not say so. */
   let lost: string[] = []
   let stop = async () => {}
+  let listSold: () => Promise<readonly SoldWindow[]>
 
   before(async () => {
     endpoint = await startFaultyEndpoint(async (method, params) => {
@@ -60,6 +63,7 @@ describe('the oldest cover that is due and unpaid', () => {
     const deps = { chain, store, registry, clock, metrics, log: silentLog, looks: { failure: () => undefined } }
     const unpaid = watchUnpaid(deps, { ...contracts, registry: address, fromBlock: 0 })
     stop = unpaid.stop
+    listSold = async () => unpaid.sold(await headOf(chain), 0)
     return async (afterSync = () => {}) => {
       pass(900_000)
       await registry.sync()
@@ -91,6 +95,11 @@ describe('the oldest cover that is due and unpaid', () => {
       const { from, to } = pools.offerOf(w, offers.at(-1))
       return { cover, holder, window: { from, to } }
     }
+    const listedPacks = async () =>
+      (await w.registry.queryFilter(w.registry.filters.PackListed())).map(({ args: { aepId, listedAt } }) => ({
+        aepId,
+        listedAt,
+      }))
     /** @returns when the pack is final */
     async function measured(window: { from: number; to: number }, value = 640n): Promise<number> {
       await pools.goTo(window.to)
@@ -142,25 +151,78 @@ describe('the oldest cover that is due and unpaid', () => {
       expect((await check()).seconds).to.equal((await time.latest()) - finalAt)
     })
 
-    it('is due for a reading only if that pays more, where any reading pays', async () => {
-      const product = { ...w.product, paysAnyReading: true }
-      await w.products.publish(product)
-      const { cover, window } = await sold([{ productId: pools.productIdOf(product) }])
-      const hour = (n: number) => ({ from: window.from + n * HOUR, to: window.from + (n + 1) * HOUR })
-      await pools.goTo(window.to)
-      const aepId = await pools.anchorPack(w, 300n, hour(0))
-      await time.increase(CHALLENGE + 7)
+    for (const version of [1, 2])
+      it(`is due for a reading only if that pays more, where any reading pays, in version ${version}`, async () => {
+        if (version === 1) w = await withFirstVersion(w)
+        const productId = await publish(w, { paysAnyReading: true }, version === 2 ? HOUR : undefined)
+        const { cover, window } = await sold([{ productId }])
+        const hour = (n: number) => ({ from: window.from + n * HOUR, to: window.from + (n + 1) * HOUR })
+        await pools.goTo(window.to)
+        const aepId = await pools.anchorPack(w, 300n, hour(0))
+        await time.increase(CHALLENGE + 7)
+        const check = await watchPools()
+        expect((await check()).seconds).to.equal(7)
+        await w.pools.settle(cover, [{ aepId, listedAt: 0 }])
+        await pools.anchorPack(w, 200n, hour(1))
+        await time.increase(CHALLENGE)
+        const { seconds, text } = await check()
+        expect(seconds).to.equal(0)
+        expect(text).to.match(/has waited for evidence for 10 days/) // since the third hour
+        await pools.anchorPack(w, 500n, hour(2))
+        await time.increase(CHALLENGE + 9)
+        expect((await check()).seconds).to.equal(9)
+      })
+
+    it('is due part by part in a basket, whose fallback is wanted a week before it can take over', async () => {
+      const from = w.startsAt + 10 * DAY
+      const [first, second] = [
+        { from, to: from + 3 * DAY },
+        { from: from + 3 * DAY, to: from + 7 * DAY },
+      ]
+      const insteadId = await publish(w, { feedId: OTHER_FEED })
+      const productId = await publishBasket(w, 200, [
+        { productId: pools.productIdOf(w.product), ...first, limit: 100 },
+        { productId: await publish(w, { insteadId }), ...second, limit: 100 },
+      ])
+      const { cover, holder } = await sellWithDetails(w, { productId }, { shareBps: 1_000, subsidyBps: 5_000 })
       const check = await watchPools()
-      expect((await check()).seconds).to.equal(7)
-      await w.pools.settle(cover, [{ aepId, listedAt: 0 }])
-      await pools.anchorPack(w, 200n, hour(1))
-      await time.increase(CHALLENGE)
-      const { seconds, text } = await check()
-      expect(seconds).to.equal(0)
-      expect(text).to.match(/has waited for evidence for 10 days/) // since the third hour
-      await pools.anchorPack(w, 500n, hour(2))
-      await time.increase(CHALLENGE + 9)
-      expect((await check()).seconds).to.equal(9)
+      const wanted = async () =>
+        (await listSold()).flatMap(one =>
+          one.isStandby ? [] : [[one.part, one.feedId === OTHER_FEED, one.expiresAt - one.to]],
+        )
+      const parts = [
+        [0, false, pools.REPORT],
+        [1, false, pools.REPORT],
+      ]
+      await time.increaseTo((await measured(first)) + 5)
+      expect([(await check()).seconds, await wanted()]).to.deep.equal([5, parts])
+      await w.pools.settle(cover, await listedPacks())
+      await time.increaseTo(second.to + pools.REPORT - 7 * DAY - 1)
+      expect([(await check()).seconds, await wanted()]).to.deep.equal([0, parts])
+      await time.increase(1)
+      expect([(await check()).seconds, await wanted()]).to.deep.equal([0, [...parts, [1, true, 60 * DAY]]])
+      await time.increaseTo(second.to + 60 * DAY - 1)
+      expect((await check()).seconds).to.equal(0)
+      await time.increase(12)
+      expect((await check()).seconds, 'half of the premium is due').to.equal(11)
+      await w.pools.settle(cover, await listedPacks())
+      expect(await check(), 'budget, shares and refund explain the balance').to.deep.equal(NONE)
+      await pools.collect(w, cover, holder)
+      expect(await check()).to.deep.equal(NONE)
+    })
+
+    it('waits for new evidence as long as a void pack has extended the deadline', async () => {
+      const { window } = await sold()
+      await pools.goTo(window.to + 29 * DAY)
+      const aepId = await pools.anchorPack(w, 640n, window)
+      const deadline = (await time.latest()) + 14 * DAY + CHALLENGE + 14 * DAY
+      await voidPack(w, aepId)
+      const check = await watchPools()
+      await time.increaseTo(deadline - 1)
+      expect((await check()).seconds).to.equal(0)
+      expect((await listSold()).map(({ expiresAt }) => expiresAt)).to.deep.equal([deadline])
+      await time.increase(4)
+      expect((await check()).seconds).to.equal(3)
     })
 
     it(`costs as many requests with ${MANY} open covers as with one, while nothing happens`, async () => {

@@ -22,6 +22,7 @@ import {
   poolId,
   RAIN,
   rain,
+  statedInMarch,
   TOKEN,
 } from './fixture.ts'
 
@@ -65,6 +66,40 @@ describe('the jobs that follow from sold covers', () => {
       [9, 19],
     ])
     expect(skipped).to.deep.equal([])
+  })
+
+  it('are the windows that a product states so far, and the next one, though nobody has listed them', () => {
+    const { windows, skipped } = derive([statedInMarch(1, 2, 1)])
+    expect([windows, skipped]).to.deep.equal([
+      [
+        [1, 3],
+        [2, 4],
+      ],
+      [],
+    ])
+  })
+
+  it('are none for stated windows that a list excludes, or that the daily limit would not reach', () => {
+    const all = (scope: object) => Array.from({ length: 4 }, () => operatorScope(scope))
+    expect(derive([statedInMarch(1, 2)], all({ schedules: [DAILY] })).reasons).to.include('signed only for windows of')
+    expect(derive([statedInMarch(1)], all({ schedules: [DAILY] })).skipped).to.deep.equal([])
+    const often = [statedInMarch(1, 1 / 8)] // 248 windows, and under 61 days from the first one to the deadline
+    expect(derive(often, all({ maxPacksPerDay: 4 })).reasons).to.include('the cover has 248 windows')
+    expect(derive(often, all({ maxPacksPerDay: 5 })).windows).to.have.length(5 + 1)
+  })
+
+  it('are the parts of a basket, and a fallback once it is wanted', () => {
+    const { jobs } = derive([
+      cover(1, days(1, 2), { part: 0 }),
+      cover(1, days(1, 2, feedIdOf(plan)), { part: 0, fallback: 1, isStandby: false }),
+      cover(1, days(2, 3), { part: 1 }),
+      cover(1, days(2, 3, feedIdOf(plan)), { part: 1, fallback: 1, isStandby: true }),
+    ])
+    expect(jobs.map(({ name }) => name)).to.deep.equal([
+      'cover 1, part 1',
+      'cover 1, part 1, fallback 1',
+      'cover 1, part 2',
+    ])
   })
 
   it('are the days of a plan so far, and the next one', () => {

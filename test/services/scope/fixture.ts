@@ -68,4 +68,11 @@ export const cover = (n: number, window: ReturnType<typeof days>, more: Partial<
   ...more,
 })
 
+/** A cover of the second version, whose product states windows of so many days. */
+export const statedInMarch = (n: number, lengthDays = 1, stepDays = lengthDays) =>
+  cover(n, days(1, 32), {
+    paysAnyReading: true,
+    windows: { lengthSeconds: lengthDays * DAY, stepSeconds: stepDays * DAY },
+  })
+
 export const anyDayOfMarch = (n: number, feedId = RAIN) => cover(n, days(1, 32, feedId), { paysAnyReading: true })

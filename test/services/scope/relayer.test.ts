@@ -17,7 +17,20 @@ import { expect } from 'chai'
 import { toHex } from 'viem'
 import { privateKeyToAddress } from 'viem/accounts'
 import { manualClock } from '../runtime/support.ts'
-import { anyDayOfMarch, catalogue, cover, DAILY, DAY, days, plan, poolId, rain, sources, TOKEN } from './fixture.ts'
+import {
+  anyDayOfMarch,
+  catalogue,
+  cover,
+  DAILY,
+  DAY,
+  days,
+  plan,
+  poolId,
+  rain,
+  sources,
+  statedInMarch,
+  TOKEN,
+} from './fixture.ts'
 
 const KEY: Hex = `0x${'11'.repeat(32)}`
 const REGISTRY: Hex = `0x${'22'.repeat(20)}`
@@ -97,6 +110,22 @@ describe('the windows that a relayer signs (INV-REL-17)', () => {
     expect([await offer(days(4, 5, id), plan), await offer(days(4, 6, id), plan)]).to.deep.equal(['taken', REFUSED])
   })
 
+  it('are those that a product states, with no list, and no longer or shifted one', async () => {
+    const { offer } = relayer({}, [statedInMarch(1, 10, 5)])
+    const answers = [days(1, 11), days(6, 16), days(7, 17), days(4, 17), days(4, 5)].map(window => offer(window))
+    expect(await Promise.all(answers)).to.deep.equal(['taken', 'taken', REFUSED, REFUSED, REFUSED])
+  })
+
+  it('include those of every other cover, since they cannot pay a product that states its own', async () => {
+    const { offer } = relayer({}, [statedInMarch(1), cover(2, days(4, 17)), statedInMarch(3, 10)])
+    const answers = [days(4, 5), days(4, 17), days(11, 21), days(4, 16)].map(window => offer(window))
+    expect(await Promise.all(answers)).to.deep.equal(['taken', 'taken', 'taken', REFUSED])
+  })
+
+  it('leave out stated windows that would pay an older cover of the first version', async () => {
+    expect(await relayer({}, [anyDayOfMarch(1), statedInMarch(2, 13)]).offer(days(1, 14))).to.equal(REFUSED)
+  })
+
   it('are none while the sold covers cannot be read', async () => {
     expect(await relayer({}, new Error('no answer')).offer(days(4, 5))).to.equal('no answer')
   })
@@ -112,6 +141,11 @@ describe('the packs that strangers can make a relayer pay for (INV-REL-18)', () 
     expect(await offer(days(3, 4))).to.equal('over-budget')
     pass(1)
     expect(await offer(days(3, 4))).to.equal('taken')
+  })
+
+  it('include windows inside a listed cover that it does not state', async () => {
+    const { offer } = relayer({ maxPacksPerDay: 0, pools: [poolId(1)] }, [statedInMarch(1), cover(2, days(4, 17))])
+    expect([await offer(days(4, 5)), await offer(days(4, 17))]).to.deep.equal(['taken', 'over-budget'])
   })
 
   it('do not include those of a listed cover that has closed since', async () => {

@@ -37,6 +37,12 @@ export interface DeriveInput {
 export const jobKey = ({ feedId, window }: Pick<Job, 'feedId' | 'window'>): string =>
   `${feedId} ${window.from} ${window.to}`
 
+/** Parts are counted from 1 for people. */
+function nameOf({ coverId, part, fallback }: SoldWindow): string {
+  const partName = part === undefined ? '' : `, part ${part + 1}`
+  return `cover ${coverId}${partName}${fallback ? `, fallback ${fallback}` : ''}`
+}
+
 /** The highest limit that a quorum allows. */
 function maxPerDayOf(members: readonly Member[], quorum: number): number {
   const limits = members.map(({ scope }) => scope.maxPacksPerDay ?? DEFAULT_MAX_PACKS_PER_DAY)
@@ -51,9 +57,9 @@ export function deriveJobs(input: DeriveInput): { jobs: Job[]; skipped: Skipped[
   const skipped: Skipped[] = []
   const overBudget: Skipped[] = []
 
-  for (const cover of sold.filter(({ expiresAt }) => now < expiresAt).sort(byImportance)) {
+  for (const cover of sold.filter(({ expiresAt, isStandby }) => now < expiresAt && !isStandby).sort(byImportance)) {
     const { coverId, feedId, from, to } = cover
-    const name = `cover ${coverId}`
+    const name = nameOf(cover)
     const skip = (reasons: string[]) => skipped.push({ name, cover, window: { from, to }, reasons })
     const feed = feeds.get(feedId) ?? 'its feed has not been read'
     if (typeof feed === 'string') {

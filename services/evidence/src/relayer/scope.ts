@@ -11,10 +11,10 @@ import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import type { UnpaidWatch } from '@nexus/runtime/unpaid/watch'
 import type { PackReport } from '../aep/build.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
-import { budgetRemedy, feedObjections, isListed, objectionText, windowObjection } from '../scope/rules.ts'
+import { budgetRemedy, feedObjections, isListed, objectionText, paysOn, windowObjection } from '../scope/rules.ts'
 import { scopeOf } from '../scope/scope.ts'
 import { signStatement, statementPath } from '../scope/statement.ts'
-import { contains, type FeedWindow } from '../scope/windows.ts'
+import type { FeedWindow } from '../scope/windows.ts'
 import type { RelayerConfig } from './config.ts'
 import type { State } from './state.ts'
 
@@ -110,9 +110,6 @@ export function openScope({ config, catalogue, database, state, registry, unpaid
     },
   }
 }
-
-const paysOn = (cover: SoldWindow, window: FeedWindow): boolean =>
-  contains(cover, window) && (cover.paysAnyReading || contains(window, cover))
 
 /** `/scope` is for observatories. The other path is that of a public store, for networks whose relayers are their stores. */
 export function addScopeRoutes(

@@ -1,12 +1,13 @@
 import type { Hex } from '@nexus/kit/canonical'
 import type { FeedSpec } from '@nexus/kit/feed'
-import { durationText, formatUtcSeconds } from '@nexus/kit/time'
+import { DAY, durationText, formatUtcSeconds } from '@nexus/kit/time'
+import { countWindows, hasWindow } from '@nexus/runtime/pools/windows'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import { partsOf } from '../../../../oracles/shared/parts.ts'
 import { PUBLIC_LICENCES, SIGNED_SOURCE } from '../aep/eql.ts'
 import { fallbackOf, PLAN } from '../packs/feed-sources.ts'
 import type { Scope } from './scope.ts'
-import { contains, type FeedWindow, isScheduled, scheduleFor } from './windows.ts'
+import { contains, type FeedWindow, isScheduled, scheduleFor, statedWindows } from './windows.ts'
 
 /** Why an operator does not do some work, and how it can. */
 export interface Objection {
@@ -17,7 +18,17 @@ export interface Objection {
 export const objectionText = ({ reason, remedy }: Objection): string => `${reason}. ${remedy}`
 
 /** A cover, sold or about to be offered. */
-export type CoverWindow = Pick<SoldWindow, 'feedId' | 'from' | 'to' | 'paysAnyReading' | 'pool'>
+export type CoverWindow = Pick<SoldWindow, 'feedId' | 'from' | 'to' | 'paysAnyReading' | 'windows' | 'pool'>
+
+/** The shortest time that a product can give for its evidence. */
+const MIN_REPORT_SECONDS = 30 * DAY
+
+/** An any-reading cover of the first version. Its contract pays on every signed window inside its period. */
+const isExposed = ({ paysAnyReading, windows }: CoverWindow): boolean => paysAnyReading && !windows
+
+/** Whether evidence of this window can pay a cover. */
+export const paysOn = (cover: CoverWindow, window: FeedWindow): boolean =>
+  contains(cover, window) && (isExposed(cover) || hasWindow(cover, window))
 
 const allow = (options: string) => `Operators run: nexus operator allow ${options}`
 /** Strangers write feeds. Their text never gets into a command that an operator may paste. */
@@ -83,8 +94,8 @@ export function levelObjection(scopes: readonly Scope[], feed: FeedSpec, minEql:
 }
 
 /**
- * The objection to signing one window. A cover that pays on any reading pays on every signed window inside its own, so whoever picks
- * the window picks the payout (INV-REL-17).
+ * The objection to signing one window. An exposed cover pays on every signed window inside its own, so whoever picks the window picks
+ * the payout (INV-REL-17). A product that states its windows is safe from others, but nobody needs them signed unless a cover names them.
  * @param sold open covers; those on other feeds are ignored
  */
 export function windowObjection(
@@ -93,7 +104,7 @@ export function windowObjection(
   window: FeedWindow,
   sold: readonly CoverWindow[],
 ): Objection | undefined {
-  const exposed = sold.filter(cover => cover.paysAnyReading && contains(cover, window))
+  const exposed = sold.filter(cover => isExposed(cover) && contains(cover, window))
   const listed = scope.schedules.filter(schedule => contains(schedule, window))
   const schedules = listed.length > 0 ? listed : exposed.flatMap(cover => scheduleFor(scope, feed, cover) ?? [])
   const broken = schedules.find(schedule => !isScheduled(schedule, window))
@@ -103,8 +114,14 @@ export function windowObjection(
       remedy: `${OWN_FEED}. If it is sold already, operators choose between the two, and can take the list back with nexus operator allow --remove`,
     }
   if (schedules.length > 0) return undefined
-  // Nobody has listed these covers. They must not be paid on a window that was offered after them, nor stop one that was offered before.
-  const buyers = sold.filter(cover => !cover.paysAnyReading && contains(cover, window) && contains(window, cover))
+  const buyers = sold.filter(cover => !isExposed(cover) && paysOn(cover, window))
+  const stated = buyers.length === 0 ? sold.find(cover => cover.windows && contains(cover, window)) : undefined
+  if (stated?.windows)
+    return {
+      reason: `the cover of this period counts only windows of ${durationText(stated.windows.lengthSeconds)}, every ${durationText(stated.windows.stepSeconds)} from ${formatUtcSeconds(stated.from)}`,
+      remedy: 'An observatory measures those by itself. Another window is signed once a cover on it is sold',
+    }
+  // Nobody has listed the exposed covers. They must not be paid on a window that was offered after them, nor stop one that was offered before.
   if (buyers.some(({ pool }) => pool && scope.pools.includes(pool.id))) return undefined
   const offeredIn = buyers.reduce((min, cover) => Math.min(min, openedInBlock(cover)), Number.POSITIVE_INFINITY)
   const older = exposed.find(cover => offeredIn === Number.POSITIVE_INFINITY || openedInBlock(cover) <= offeredIn)
@@ -140,19 +157,38 @@ export function coverObjections(
       reason: 'only listed pools are measured',
       remedy: budgetRemedy(cover),
     })
-  if (!cover.paysAnyReading) {
-    const objection = windowObjection(scope, feed, cover, [...sold, cover])
-    if (objection) objections.push(objection)
-  } else if (!scheduleFor(scope, feed, cover)) objections.push(unlistedObjection(cover, sold))
+  else if (!isListed(scope, cover)) objections.push(...tooManyWindows(scope, cover))
+  if (!isExposed(cover)) objections.push(...statedObjections(scope, feed, cover, sold))
+  else if (!scheduleFor(scope, feed, cover)) objections.push(unlistedObjection(cover, sold))
   return objections
+}
+
+/** One reading counts as evidence, so a cover that is measured in part loses its premium and may miss its payout. */
+function tooManyWindows({ maxPacksPerDay }: Scope, cover: CoverWindow): Objection[] {
+  if (maxPacksPerDay === null || !cover.windows) return []
+  const count = countWindows(cover)
+  const seconds = cover.to - (cover.from + cover.windows.lengthSeconds) + MIN_REPORT_SECONDS
+  if (count * DAY <= maxPacksPerDay * seconds) return []
+  const reason = `the cover has ${count} windows, and ${maxPacksPerDay} unlisted packs a day may not measure them before its deadline`
+  return [{ reason, remedy: budgetRemedy(cover) }]
+}
+
+/** The objection to the first window of a cover that is not signed. Only a list or an exposed cover can be in its way. */
+function statedObjections(scope: Scope, feed: FeedSpec, cover: CoverWindow, sold: readonly CoverWindow[]): Objection[] {
+  const overlaps = ({ feedId, from, to }: FeedWindow) => feedId === cover.feedId && from < cover.to && cover.from < to
+  const near = [...sold.filter(overlaps), cover]
+  if (!near.some(isExposed) && !scope.schedules.some(overlaps)) return []
+  for (const window of statedWindows(cover)) {
+    const objection = windowObjection(scope, feed, window, near)
+    if (objection) return [objection]
+  }
+  return []
 }
 
 /** A list of windows would stop the older covers of the same feed and period, so nobody is told to make one then. */
 function unlistedObjection(cover: CoverWindow, sold: readonly CoverWindow[]): Objection {
   const reason = 'the cover pays on any reading, and its windows are not listed'
-  const older = sold.find(
-    one => !one.paysAnyReading && contains(cover, one) && openedInBlock(one) < openedInBlock(cover),
-  )
+  const older = sold.find(one => !isExposed(one) && contains(cover, one) && openedInBlock(one) < openedInBlock(cover))
   if (!older) return { reason, remedy: allowSchedule(cover) }
   const owner = older.pool ? `pool ${older.pool.id}` : 'a policy'
   return { reason: `${reason}. Listing them would leave ${owner} without evidence`, remedy: OWN_FEED }

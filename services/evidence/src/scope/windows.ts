@@ -2,6 +2,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Window } from '@nexus/kit/observation'
 import { DAY } from '@nexus/kit/time'
+import { listWindows, type Windows } from '@nexus/runtime/pools/windows'
 import { PLAN } from '../packs/feed-sources.ts'
 import type { Schedule, Scope } from './scope.ts'
 
@@ -18,23 +19,31 @@ export const isScheduled = (schedule: Schedule, window: FeedWindow): boolean =>
   window.to - window.from === schedule.windowSeconds &&
   (window.from - schedule.from) % schedule.stepSeconds === 0
 
-/** Whether a schedule leaves a cover on one whole window without evidence. */
-export const isExcluded = (schedule: Schedule, cover: FeedWindow & { paysAnyReading: boolean }): boolean =>
-  !cover.paysAnyReading && contains(schedule, cover) && !isScheduled(schedule, cover)
+/** A cover's period. Only the first version has any-reading covers without `windows`. */
+type Insured = FeedWindow & { paysAnyReading: boolean; windows?: Windows | undefined }
+
+/** The windows that a cover's terms name. None if every window inside its period pays. */
+export const statedWindows = (cover: Insured): FeedWindow[] =>
+  cover.paysAnyReading && !cover.windows ? [] : listWindows(cover).map(window => ({ feedId: cover.feedId, ...window }))
+
+/** Whether a schedule leaves a window that a cover names without evidence. */
+export const isExcluded = (schedule: Schedule, cover: Insured): boolean =>
+  statedWindows(cover).some(window => contains(schedule, window) && !isScheduled(schedule, window))
 
 /**
- * The windows that count for a cover that pays on any reading: those that the operator has listed, or the UTC days if it is an
- * early-action plan. Undefined if nobody has said which.
+ * The windows that count for a cover that pays on any reading: those that its product states. A product of the first version states
+ * none: then those that the operator has listed, or the UTC days if it is an early-action plan. Undefined if nobody has said which.
  */
 export function scheduleFor(
   { schedules }: Pick<Scope, 'schedules'>,
   feed: Pick<FeedSpec, 'model'>,
-  cover: FeedWindow,
+  cover: FeedWindow & { windows?: Windows | undefined },
 ): Schedule | undefined {
+  const { feedId, from, to, windows } = cover
+  if (windows) return { feedId, from, to, windowSeconds: windows.lengthSeconds, stepSeconds: windows.stepSeconds }
   const listed = schedules.find(schedule => contains(schedule, cover))
   if (listed || feed.model !== PLAN) return listed
-  const from = Math.ceil(cover.from / DAY) * DAY
-  return { feedId: cover.feedId, from, to: cover.to, windowSeconds: DAY, stepSeconds: DAY }
+  return { feedId, from: Math.ceil(from / DAY) * DAY, to, windowSeconds: DAY, stepSeconds: DAY }
 }
 
 /** The windows of a schedule inside a cover that have ended by `now`, and then the next one. */

@@ -1,6 +1,7 @@
 import type { Calls } from '@nexus/runtime/calls'
 import type { Chain, Head } from '@nexus/runtime/chain'
 import type { Log } from '@nexus/runtime/log'
+import { openPoolsContract } from '@nexus/runtime/pools/terms'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Submit } from '@nexus/runtime/submit'
 import type { Transport } from '@nexus/runtime/transport'
@@ -57,8 +58,9 @@ export function createChores(deps: ChoresDeps): Chores {
   const covers = addresses && createCovers(chain, store, { ...addresses, registry, fromBlock, packs, log })
   const isDoubted = () => packs.missing().length > 0 || deps.lacksAnchors?.() === true
   const { follower, enqueueSettlements: enqueue } = deps.jobs ?? {}
+  const contract = pools && openPoolsContract(pools)
   const poolCovers =
-    pools && createPoolCovers(chain, store, { pools, registry, fromBlock, packs, isDoubted, log, follower })
+    pools && createPoolCovers(chain, store, { pools, registry, fromBlock, packs, isDoubted, log, follower, contract })
   const settling = {
     chain,
     submit,
@@ -67,7 +69,9 @@ export function createChores(deps: ChoresDeps): Chores {
   }
   const atEachPass = [
     ...(addresses && covers ? [createCoverWork({ ...settling, ...addresses, covers })] : []),
-    ...(pools && poolCovers ? [createPoolsWork({ ...settling, pools, covers: poolCovers, enqueue })] : []),
+    ...(pools && poolCovers
+      ? [createPoolsWork({ ...settling, pools, covers: poolCovers, enqueue, packs, contract, log })]
+      : []),
   ]
   const atEachHead = [
     createSeasonWork({ chain, submit, pools: seasonPools }),

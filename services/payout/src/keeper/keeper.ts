@@ -34,7 +34,7 @@ import { accusationsMigration } from './accusations.ts'
 import { type Chores, createChores } from './chores.ts'
 import type { KeeperConfig } from './config.ts'
 import { coversMigration } from './covers/book.ts'
-import { addPoolCovers, poolCoversMigration } from './covers/pools.ts'
+import { addPoolCovers, poolCoversMigration, poolPartsMigration } from './covers/pools.ts'
 import { createInstruments } from './instruments.ts'
 import { createJobs, jobErrors, type PostedResultOf } from './jobs/jobs.ts'
 import { openOfficers } from './jobs/officers.ts'
@@ -75,6 +75,7 @@ export const migrations = [
   alertsMigration,
   unpaidMigration,
   tasksMigration,
+  poolPartsMigration,
 ]
 
 /** Names what contracts refuse with. */

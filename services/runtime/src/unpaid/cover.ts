@@ -1,4 +1,8 @@
 import type { Hex } from '@nexus/kit/canonical'
+import { encodeAbiParameters, keccak256, parseAbiParameters, zeroHash } from 'viem'
+import type { BatchReader } from '../batch-reader.ts'
+import type { CoverTerms } from '../pools/terms.ts'
+import type { Windows } from '../pools/windows.ts'
 
 /** A window of a feed, with the evidence that a cover accepts for it. */
 export interface Part {
@@ -18,6 +22,15 @@ export interface ListedPack {
   listedAt: number
 }
 
+const HISTORY = parseAbiParameters('bytes32, bytes32, uint40')
+
+/** As the registry's `historyOf`. */
+export const historyHash = (packs: readonly ListedPack[]): Hex =>
+  packs.reduce<Hex>((hash, one) => keccak256(encodeAbiParameters(HISTORY, [hash, one.aepId, one.listedAt])), zeroHash)
+
+export const otherPacksText = ({ feedId, from, to }: Pick<Part, 'feedId' | 'from' | 'to'>): string =>
+  `feed ${feedId} has other packs from ${from} to ${to} than events have named`
+
 /** Calls that change nothing, and whose results say whether a cover would be paid. */
 export interface Question {
   calls: readonly { address: Hex; abi: readonly unknown[]; functionName: string; args: readonly unknown[] }[]
@@ -34,7 +47,7 @@ export interface SellingPool {
   openedInBlock: number
 }
 
-/** A window of a sold cover that is still open. */
+/** A window of a sold cover that is still open. A cover has one for each part, and for each fallback that can take over later. */
 export interface SoldWindow {
   /** As commands take it: hexadecimal for a cover of a pool, decimal for one of the earlier books. */
   coverId: string
@@ -43,6 +56,14 @@ export interface SoldWindow {
   from: number
   to: number
   paysAnyReading: boolean
+  /** Those of an any-reading product. Pools of the first version state none: every window inside the period pays there. */
+  windows?: Windows | undefined
+  /** Its part of a basket, from 0. */
+  part?: number | undefined
+  /** 1 for the fallback of the product that counts now, 2 for the next one. */
+  fallback?: number | undefined
+  /** A fallback that needs no evidence now. */
+  isStandby?: boolean | undefined
   /** Evidence that comes later cannot count, however the registry was paused. Unix seconds. */
   expiresAt: number
   /** Since when the cover waits for evidence that it accepts; undefined if it does not. */
@@ -67,19 +88,34 @@ export interface OpenCover {
   deadlineOf(part: number, pausedSeconds: number): number
 }
 
+/** An open cover of a pool of the second version. */
+export interface TermsCover {
+  contract: Hex
+  id: bigint
+  terms: CoverTerms
+  sale: NonNullable<OpenCover['sale']>
+}
+
 /** Reads many calls of one block. @throws NexusError retryable, if one of them has no answer */
 export type ReadAll = <T>(calls: readonly object[]) => Promise<T[]>
 
 export interface Holdings {
   covers: OpenCover[]
+  /** In place of `covers`, for pools of the second version. */
+  withTerms?: TermsCover[]
+  /** Open covers whose terms could not be read. */
+  unread?: { id: bigint; reason: string }[]
   /** Where the contract's state is more than these covers explain, in words. */
   doubts: string[]
   /** Tokens of which the contract holds more than the known pools explain. */
   surplus?: Hex[]
 }
 
-/** Reads the open covers of one contract. It keeps them until the state of their pool changes. */
-export type CoverReader = (readAll: ReadAll) => Promise<Holdings>
+/**
+ * Reads the open covers of one contract. It keeps them until the state of their pool changes.
+ * @param reader left out, pools are read as those of the first version
+ */
+export type CoverReader = (readAll: ReadAll, reader?: BatchReader) => Promise<Holdings>
 
 export const sum = (amounts: readonly (bigint | string)[]): bigint =>
   amounts.reduce<bigint>((all, one) => all + BigInt(one), 0n)

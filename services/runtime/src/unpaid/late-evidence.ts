@@ -21,11 +21,15 @@ export const byImportance = (a: SoldWindow, b: SoldWindow): number =>
  * @param assets the tokens that matter; anyone can sell covers in a token of their own
  */
 export function lateEvidence(sold: readonly SoldWindow[], now: number, assets?: readonly Hex[]): LateEvidence[] {
-  return sold
+  const late = sold
     .filter(({ pool }) => !pool || !assets || assets.includes(pool.asset))
     .filter(({ waitsSince = now }) => now - waitsSince >= LATE_EVIDENCE_SECONDS)
     .sort(byImportance)
-    .map(({ coverId, waitsSince = now }) => ({ coverId, waitedSeconds: now - waitsSince }))
+  // A basket has waited as long as its latest part.
+  return [...Map.groupBy(late, ({ coverId }) => coverId)].map(([coverId, parts]) => ({
+    coverId,
+    waitedSeconds: Math.max(...parts.map(({ waitsSince = now }) => now - waitsSince)),
+  }))
 }
 
 export const lateText = ({ coverId, waitedSeconds }: LateEvidence): string =>

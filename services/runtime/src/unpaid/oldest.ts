@@ -3,21 +3,26 @@ import { anchorStateOf, isFinal } from '@nexus/chain/states'
 import type { Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
 import { ReportFlag } from '@nexus/kit/report'
-import {
-  type ContractFunctionReturnType,
-  encodeAbiParameters,
-  keccak256,
-  parseAbiParameters,
-  toHex,
-  zeroHash,
-} from 'viem'
+import { type ContractFunctionReturnType, toHex } from 'viem'
+import { createBatchReader } from '../batch-reader.ts'
 import type { Chain, Head } from '../chain.ts'
 import { readMulticall, tryMulticall } from '../multicall.ts'
 import type { Registry } from '../registry.ts'
 import { coverBookReader, policyBookReader } from './books.ts'
 import { poolContractsOf } from './config.ts'
-import type { Holdings, ListedPack, OpenCover, Part, Question, ReadAll, SoldWindow } from './cover.ts'
+import {
+  type Holdings,
+  historyHash,
+  type ListedPack,
+  type OpenCover,
+  otherPacksText,
+  type Part,
+  type Question,
+  type ReadAll,
+  type SoldWindow,
+} from './cover.ts'
 import { type CoverEvents, type EventsOptions, windowKey } from './events.ts'
+import { createOutcomesCheck } from './outcomes.ts'
 import { poolsReader } from './pools.ts'
 
 export interface Found {
@@ -53,10 +58,6 @@ interface Time {
 const NOTHING_DUE = /^(Policies_NothingDue|Covers_NothingDue|Products_TooEarly)$/
 /** A settlement takes up to 200,000 gas, and endpoints limit the gas of a request. */
 const ASKED_AT_ONCE = 25
-const HISTORY = parseAbiParameters('bytes32, bytes32, uint40')
-
-const historyHash = (packs: readonly ListedPack[]): Hex =>
-  packs.reduce<Hex>((hash, one) => keccak256(encodeAbiParameters(HISTORY, [hash, one.aepId, one.listedAt])), zeroHash)
 
 /**
  * Finds the oldest cover that is due and unpaid: the contract would settle it now. It keeps what does not change between two looks, so
@@ -75,11 +76,12 @@ export function createOldestFinder({ chain, events, anchors, contracts }: Oldest
 
   const stateOf = (aepId: Hex) => anchorStateOf(states.get(aepId)?.[1] ?? 0)
   const finalAtOf = (aepId: Hex) => states.get(aepId)?.[0].finalAt ?? 0
-  const historyOf = (part: Part): ListedPack[] =>
+  const historyOf = (part: Pick<Part, 'feedId' | 'from' | 'to'>): ListedPack[] =>
     events.values(registry.address, 'pack', windowKey(part)).map(text => {
       const [aepId, listedAt] = text.split(' ')
       return { aepId: aepId as Hex, listedAt: Number(listedAt) } // as events.ts wrote it
     })
+  const checkOutcomes = createOutcomesCheck({ registry: registry.address, anchors, listedIn: historyOf })
   const readingsOf = ({ feedId, from, to, acceptsParts }: Part): Hex[] =>
     anchors
       .anchorsWithin(feedId, from, to)
@@ -171,9 +173,7 @@ export function createOldestFinder({ chain, events, anchors, contracts }: Oldest
     const hashes = await readAll<Hex>(
       windows.map(({ feedId, from, to }) => ({ ...registry, functionName: 'historyOf', args: [feedId, from, to] })),
     )
-    return windows
-      .filter(({ packs }, n) => historyHash(packs) !== hashes[n])
-      .map(({ feedId, from, to }) => `feed ${feedId} has other packs from ${from} to ${to} than events have named`)
+    return windows.filter(({ packs }, n) => historyHash(packs) !== hashes[n]).map(otherPacksText)
   }
 
   /** Asks the contracts, the oldest claim first, until one would be paid. */
@@ -209,25 +209,35 @@ export function createOldestFinder({ chain, events, anchors, contracts }: Oldest
       })
     }
 
+    const reader = createBatchReader(chain, head)
     const holdings: (Holdings & { contract: Hex })[] = []
-    for (const { contract, read } of readers) holdings.push({ contract, ...(await read(readAll)) })
+    for (const { contract, read } of readers) holdings.push({ contract, ...(await read(readAll, reader)) })
     const doubts = holdings.flatMap(one => one.doubts)
     const all = holdings.flatMap(one => one.covers)
     doubts.push(...(await readEvidence(readAll, all, head.timestamp)))
-    const times = all.length > 0 ? ['pausedSeconds', 'challengeSeconds'] : []
+    const withTerms = holdings.flatMap(one => one.withTerms ?? [])
+    const times = all.length + withTerms.length > 0 ? ['pausedSeconds', 'challengeSeconds'] : []
     const [pausedSeconds = 0, challengeSeconds = 0] = await readAll<number>(
       times.map(functionName => ({ ...registry, functionName })),
     )
     const time = { now: head.timestamp, pausedSeconds, challengeSeconds }
     const claims = holdings.flatMap(one => one.covers.flatMap(cover => claimsOf(one.contract, cover, time)))
-    const refusals: string[] = []
+    const outcomes = await checkOutcomes(reader, withTerms, time.now, time)
+    const unread = holdings.flatMap(one => one.unread ?? [])
+    const refusals = [
+      ...unread.map(({ id, reason }) => `cover ${toHex(id)} cannot be read: ${reason}`),
+      ...outcomes.refusals,
+    ]
+    const owed = [(await firstOwed(head, claims, refusals)) ?? [], outcomes.owed].flat()
+    const idsOf = ({ covers, withTerms = [], unread = [] }: Holdings) =>
+      [...covers, ...withTerms, ...unread].map(({ id }) => id)
     return {
-      oldest: await firstOwed(head, claims, refusals),
-      doubts,
+      oldest: owed.sort((a, b) => a.since - b.since)[0],
+      doubts: [...doubts, ...outcomes.doubts],
       refusals,
       surplus: holdings.flatMap(one => one.surplus ?? []),
-      sold: all.flatMap(cover => windowsOf(cover, time)),
-      open: new Map(holdings.map(one => [one.contract, one.covers.map(({ id }) => id)])),
+      sold: [...all.flatMap(cover => windowsOf(cover, time)), ...outcomes.sold],
+      open: new Map(holdings.map(one => [one.contract, idsOf(one)])),
     }
   }
 }

@@ -2,18 +2,26 @@ import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import type { Hex } from '@nexus/kit/canonical'
 import { type ContractFunctionReturnType, erc20Abi, toHex } from 'viem'
-import { type CoverReader, type OpenCover, type ReadAll, type SellingPool, sum } from './cover.ts'
+import { type BatchReader, isChainDown } from '../batch-reader.ts'
+import { errorFields } from '../log.ts'
+import { openPoolsContract } from '../pools/terms.ts'
+import { type CoverReader, type Holdings, type OpenCover, type ReadAll, type SellingPool, sum } from './cover.ts'
 import type { CoverEvents } from './events.ts'
 
 type Pool = ContractFunctionReturnType<typeof coverPoolsAbi, 'view', 'poolOf'>
 type Cover = ContractFunctionReturnType<typeof coverPoolsAbi, 'view', 'coverOf'>
+type CoverLedger = ContractFunctionReturnType<typeof coverPoolsAbi, 'view', 'coverLedgerOf'>
+type PoolLedger = ContractFunctionReturnType<typeof coverPoolsAbi, 'view', 'poolLedgerOf'>
 type Product = ContractFunctionReturnType<typeof coverProductsAbi, 'view', 'productOf'>
 type Answer = ContractFunctionReturnType<typeof coverProductsAbi, 'view', 'answerOf'>
+
+/** The open covers of one pool, and the tokens that it holds or has paid besides its free assets. */
+type PoolHoldings = Required<Pick<Holdings, 'covers' | 'withTerms' | 'unread'>> & { assets: bigint }
 
 const [OPEN, PAID] = [0, 1]
 const FIRST_COVER = 2n
 const WAD = 10n ** 18n
-/** A product that pays any reading is over so long after its deadline and a challenge window: SETTLING_SECONDS of CoverProducts. */
+/** In the first version, a product that pays any reading is over so long after its deadline and a challenge window. */
 export const SETTLING_SECONDS = 42 * 86_400
 /** `settle` asks CoverProducts, whose errors pass through. */
 const settleAbi = [...coverPoolsAbi, ...coverProductsAbi.filter(({ type }) => type === 'error')]
@@ -24,13 +32,23 @@ function assetsOf({ status, soldAssets, premiumAssets, payoutWad, compensationAs
   return compensationAssets + (status === PAID ? (soldAssets * payoutWad + WAD - 1n) / WAD : premiumAssets)
 }
 
+/** The second version can refund a part of the premium, and keeps a sponsor's budget. */
+function assetsWithLedger(cover: Cover, { refundWad, subsidy }: CoverLedger): bigint {
+  const refund = ((cover.premiumAssets - subsidy.paidAssets) * refundWad) / WAD
+  return assetsOf(cover.status === OPEN ? cover : { ...cover, status: PAID }) + refund + subsidy.budgetAssets
+}
+
+const isOpen = ({ status, soldAssets }: Cover) => status === OPEN && soldAssets > 0n
+const coverIdOf = (pool: SellingPool, offer: number) => BigInt(pool.id) + FIRST_COVER + BigInt(offer)
+
 /**
  * Events name the pools, and a pool's state lists its covers. The contract holds the tokens of all pools, less what was collected: if
  * the known pools add up to its balance, none was missed.
  */
 export function poolsReader(address: Hex, events: CoverEvents, assets: readonly Hex[] | undefined): CoverReader {
   const pools = { address, abi: coverPoolsAbi }
-  const known = new Map<string, { state: string; covers: OpenCover[]; count: number; assets: bigint }>()
+  const contract = openPoolsContract(address)
+  const known = new Map<string, PoolHoldings & { state: string; count: number }>()
   const products = new Map<Hex, Product>()
   let productsAt: Hex | undefined
 
@@ -59,16 +77,20 @@ export function poolsReader(address: Hex, events: CoverEvents, assets: readonly 
   }
 
   /** The covers of a pool have the IDs that follow its own. The first one without a window ends the list. */
-  async function coversOf(readAll: ReadAll, pool: SellingPool, expected: number) {
+  async function readOffers(readAll: ReadAll, pool: SellingPool, expected: number): Promise<Cover[]> {
     const all: Cover[] = []
-    const idOf = (n: number) => BigInt(pool.id) + FIRST_COVER + BigInt(n)
     for (let more = expected + 1; more > 0; ) {
-      const found = await readAll<Cover>(Array.from({ length: more }, (_, n) => coverCall(idOf(all.length + n))))
+      const found = await readAll<Cover>(
+        Array.from({ length: more }, (_, n) => coverCall(coverIdOf(pool, all.length + n))),
+      )
       const offered = found.filter(({ offer }) => offer.to > 0)
       all.push(...offered)
       more = offered.length === more ? Math.min(40, 4 * more) : 0
     }
-    const isOpen = ({ status, soldAssets }: Cover) => status === OPEN && soldAssets > 0n
+    return all
+  }
+
+  async function readFirstVersion(readAll: ReadAll, pool: SellingPool, all: readonly Cover[]): Promise<PoolHoldings> {
     productsAt ??= (await readAll<Hex>([{ ...pools, functionName: 'products' }]))[0]
     const at = productsAt ?? address
     const unread = [...new Set(all.filter(isOpen).map(({ offer }) => offer.productId))].filter(id => !products.has(id))
@@ -76,11 +98,34 @@ export function poolsReader(address: Hex, events: CoverEvents, assets: readonly 
       unread.map(id => ({ address: at, abi: coverProductsAbi, functionName: 'productOf', args: [id] })),
     )
     for (const [n, product] of found.entries()) products.set(unread[n] ?? '0x', product)
-    const covers = all.flatMap((cover, n) => (isOpen(cover) ? openCover(idOf(n), cover, at, pool) : []))
-    return { covers, count: all.length, assets: sum(all.map(assetsOf)) }
+    const covers = all.flatMap((cover, n) => (isOpen(cover) ? openCover(coverIdOf(pool, n), cover, at, pool) : []))
+    return { covers, withTerms: [], unread: [], assets: sum(all.map(assetsOf)) }
   }
 
-  return async readAll => {
+  async function readSecondVersion(reader: BatchReader, pool: SellingPool, all: readonly Cover[]) {
+    const found: PoolHoldings = { covers: [], withTerms: [], unread: [], assets: 0n }
+    async function readCover(cover: Cover, offer: number): Promise<bigint> {
+      const id = coverIdOf(pool, offer)
+      const ledger = await reader.read<CoverLedger>({ ...pools, functionName: 'coverLedgerOf', args: [id] })
+      try {
+        const sale = { pool, soldAssets: cover.soldAssets }
+        if (isOpen(cover))
+          found.withTerms.push({ contract: address, id, sale, terms: await contract.termsOf(reader, id) })
+      } catch (error) {
+        if (isChainDown(error)) throw error
+        found.unread.push({ id, reason: errorFields(error).error })
+      }
+      return assetsWithLedger(cover, ledger)
+    }
+    const [{ sharedAssets }, held] = await Promise.all([
+      reader.read<PoolLedger>({ ...pools, functionName: 'poolLedgerOf', args: [BigInt(pool.id)] }),
+      Promise.all(all.map(readCover)),
+    ])
+    found.withTerms.sort((a, b) => Number(a.id - b.id))
+    return { ...found, assets: sharedAssets + sum(held) }
+  }
+
+  return async (readAll, reader) => {
     const ids = events.ids(address, 'pool')
     const states = await readAll<Pool>(ids.map(id => ({ ...pools, functionName: 'poolOf', args: [BigInt(id)] })))
     const explained = new Map<Hex, bigint>()
@@ -88,17 +133,27 @@ export function poolsReader(address: Hex, events: CoverEvents, assets: readonly 
       if (BigInt(asset) === 0n) continue // a reorganisation took it back
       const [id = '', state, token] = [ids[n], `${freeAssets} ${earnedAssets}`, asset.toLowerCase() as Hex] // still hex
       let pool = known.get(id)
-      if (pool?.state !== state) {
+      if (pool?.state !== state || pool.unread.length > 0) {
         const openedInBlock = events.firstBlock(address, 'pool', id)
         const selling = { id: toHex(BigInt(id), { size: 32 }), asset: token, openedInBlock }
-        pool = { state, ...(await coversOf(readAll, selling, pool?.count ?? 3)) }
+        const all = await readOffers(readAll, selling, pool?.count ?? 3)
+        const held =
+          reader && (await contract.deployment(reader)).version === 2
+            ? await readSecondVersion(reader, selling, all)
+            : await readFirstVersion(readAll, selling, all)
+        pool = { state, count: all.length, ...held }
       }
       known.set(id, pool)
       const collected = sum(events.values(address, 'collected', id))
       explained.set(token, (explained.get(token) ?? 0n) + freeAssets + pool.assets - collected)
     }
     const tokens = assets ?? [...explained.keys()]
-    const covers = ids.flatMap(id => known.get(id)?.covers ?? [])
+    const held = ids.flatMap(id => known.get(id) ?? [])
+    const open = {
+      covers: held.flatMap(pool => pool.covers),
+      withTerms: held.flatMap(pool => pool.withTerms),
+      unread: held.flatMap(pool => pool.unread),
+    }
     let balances: bigint[]
     try {
       balances = await readAll<bigint>(
@@ -107,7 +162,7 @@ export function poolsReader(address: Hex, events: CoverEvents, assets: readonly 
     } catch (error) {
       if (assets) throw error
       // A stranger can open a pool in a token that does not answer. That must not hide the covers of other pools.
-      return { covers, doubts: [`${(error as Error).message}: list the tokens that matter in chain.assets`] }
+      return { ...open, doubts: [`${(error as Error).message}: list the tokens that matter in chain.assets`] }
     }
     const unexplained = tokens
       .map((token, n) => {
@@ -116,7 +171,7 @@ export function poolsReader(address: Hex, events: CoverEvents, assets: readonly 
       })
       .filter(({ expected, actual }) => expected !== actual)
     return {
-      covers,
+      ...open,
       doubts: unexplained.map(
         ({ token, expected, actual }) =>
           `${address} holds ${actual} of token ${token}, and its known pools explain ${expected}`,

@@ -1,40 +1,11 @@
 /** The windows of a product and the payout of a basket, as standards/covers.md defines them. It needs no chain. */
 import { maxOf, minOf, WAD } from './shares.ts'
 
+export { countWindows, listWindows, type Period, type WindowedPeriod, type Windows } from '@nexus/runtime/pools/windows'
+
 /** In the order of the contract's `Combine`. */
 export const combineModes = ['sum', 'largest', 'smallest'] as const
 export type Combine = (typeof combineModes)[number]
-
-/** The windows that count for an any-reading product. The first begins with the period, and none ends after it. */
-export interface Windows {
-  lengthSeconds: number
-  /** From the start of one window to the start of the next. */
-  stepSeconds: number
-}
-
-/** Unix seconds, half-open. */
-export interface Period {
-  from: number
-  to: number
-}
-
-/** A period and its windows. Without `windows`, the period is its only window. */
-export type WindowedPeriod = Period & { windows: Windows | null }
-
-export function countWindows({ from, to, windows }: WindowedPeriod): number {
-  if (!windows) return from < to ? 1 : 0
-  return Math.max(0, Math.floor((to - from - windows.lengthSeconds) / windows.stepSeconds) + 1)
-}
-
-/** The windows whose evidence counts, from the earliest. */
-export function listWindows(period: WindowedPeriod): Period[] {
-  const { from, to, windows } = period
-  const { lengthSeconds = to - from, stepSeconds = 0 } = windows ?? {}
-  return Array.from({ length: countWindows(period) }, (_, index) => {
-    const start = from + index * stepSeconds
-    return { from: start, to: start + lengthSeconds }
-  })
-}
 
 /** The limits share one unit, which can be any. */
 export interface BasketLimits {

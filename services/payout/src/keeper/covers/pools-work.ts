@@ -3,9 +3,14 @@ import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { highestReading, type Pack, type PoolCover, type Product, settleCall } from '@nexus/cover/onchain/pools/settle'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { type BatchReader, createBatchReader, isChainDown } from '@nexus/runtime/batch-reader'
 import type { Chain, Head } from '@nexus/runtime/chain'
-import { readMulticall, tryMulticall } from '@nexus/runtime/multicall'
-import { zeroHash } from 'viem'
+import { errorFields, type Log } from '@nexus/runtime/log'
+import { readMulticall } from '@nexus/runtime/multicall'
+import { openPoolsContract, type PoolsContract } from '@nexus/runtime/pools/terms'
+import { toHex, zeroHash } from 'viem'
+import { createPackChooser, type SettlementPacks } from './choose-packs.ts'
+import type { Packs } from './packs.ts'
 import { readRegistryTime } from './registry-time.ts'
 import { createSettling, type Possible, type SettlingDeps } from './settling.ts'
 
@@ -14,6 +19,11 @@ export interface PoolsWorkDeps extends SettlingDeps {
   /** The CoverPools contract. */
   pools: Hex
   registry: Hex
+  /** Left out, the pools are settled as those of the first version. */
+  packs?: Pick<Packs, 'ofWindow'> | undefined
+  /** Left out, it makes its own. */
+  contract?: PoolsContract | undefined
+  log?: Log | undefined
   /**
    * Queues calls under a gas budget, instead of `submit`. `call` is undefined for a cover that cannot be settled now.
    * @returns for each cover, whether its call has been waiting for gas since an earlier pass
@@ -30,6 +40,7 @@ const errors = coverProductsAbi.filter(({ type }) => type === 'error')
 export function createPoolsWork(deps: PoolsWorkDeps): (head: Head) => Promise<number> {
   const { chain, pools, registry } = deps
   const contract = { address: pools, abi: coverPoolsAbi } as const
+  const terms = deps.contract ?? openPoolsContract(pools)
   let products: Hex = pools
 
   async function check(head: Head): Promise<void> {
@@ -48,7 +59,7 @@ export function createPoolsWork(deps: PoolsWorkDeps): (head: Head) => Promise<nu
     products = address
   }
 
-  /** The packs that `settle` takes for each cover: of a whole window all its packs, of any reading the one that adds something. */
+  /** The packs that the first version takes for each cover: of a whole window all its packs, of any reading the one that adds something. */
   async function packsFor(head: Head, coverIds: readonly bigint[], histories: readonly Pack[][]): Promise<Pack[][]> {
     const covers = await readMulticall<PoolCover>(
       chain,
@@ -76,33 +87,58 @@ export function createPoolsWork(deps: PoolsWorkDeps): (head: Head) => Promise<nu
     )
   }
 
+  async function simulate(reader: BatchReader, coverId: bigint, { packs, lookAt }: SettlementPacks): Promise<Possible> {
+    if (!packs) return { isNothingDue: true, lookAt }
+    const planned = settleCall(pools, coverId, packs)
+    const answer = await reader.ask({ ...planned, abi: [...planned.abi, ...errors] })
+    if (answer.ok) return { call: { key: `settle-pool-cover:${coverId}`, planned }, isNothingDue: false }
+    return { isNothingDue: /^(Products_TooEarly|Pools_NotOpen)$/.test(answer.refusal ?? ''), lookAt }
+  }
+
+  /** @returns a function that chooses the packs of one of these covers */
+  async function chooserFor(head: Head, reader: BatchReader, ids: readonly bigint[], historiesOf: () => Pack[][]) {
+    const { packs } = deps
+    if (packs && (await terms.deployment(reader)).version === 2)
+      return createPackChooser(
+        { pools, registry, contract: terms, packs },
+        reader,
+        await readRegistryTime(chain, head, registry),
+      )
+    const chosen = await packsFor(head, ids, historiesOf())
+    return async (coverId: bigint): Promise<SettlementPacks> => ({ packs: chosen[ids.indexOf(coverId)] ?? [] })
+  }
+
   return createSettling(deps, {
     address: pools,
     check,
     readTime: head => readRegistryTime(chain, head, registry),
     async possible(head, covers, partsOf) {
+      if (covers.length === 0) return []
+      const reader = createBatchReader(chain, head)
       const ids = covers.map(({ policyId }) => policyId)
-      const histories = covers.map(cover => partsOf(cover).flatMap(part => part.packs))
-      const packs = await packsFor(head, ids, histories)
-      const calls = ids.map((coverId, n) => ({ coverId, planned: settleCall(pools, coverId, packs[n] ?? []) }))
-      const answers = await tryMulticall<unknown>(
-        chain,
-        head,
-        calls.map(({ planned }) => ({ ...planned, abi: [...planned.abi, ...errors] })),
+      const choose = await chooserFor(head, reader, ids, () =>
+        covers.map(cover => partsOf(cover).flatMap(part => part.packs)),
       )
-      const found = calls.map(({ coverId, planned }, n): Possible => {
-        const answer = answers[n]
-        return {
-          call: answer?.ok ? { key: `settle-pool-cover:${coverId}`, planned } : undefined,
-          isNothingDue: answer?.ok === false && /^(Products_TooEarly|Pools_NotOpen)$/.test(answer.refusal ?? ''),
-        }
-      })
+      const found = await Promise.all(
+        ids.map(async (coverId): Promise<Possible> => {
+          try {
+            return await simulate(reader, coverId, await choose(coverId))
+          } catch (error) {
+            if (isChainDown(error)) throw error
+            deps.log?.warn(
+              { coverId: toHex(coverId, { size: 32 }), ...errorFields(error) },
+              'a cover could not be checked',
+            )
+            return { isNothingDue: false }
+          }
+        }),
+      )
       if (!deps.enqueue) return found
       const waiting = await deps.enqueue(
         head,
         ids.map((coverId, n) => ({ coverId, call: found[n]?.call })),
       )
-      return found.map(({ isNothingDue }, n) => ({ isNothingDue: isNothingDue || waiting[n] === true }))
+      return found.map(({ isNothingDue, lookAt }, n) => ({ isNothingDue: isNothingDue || waiting[n] === true, lookAt }))
     },
   })
 }

@@ -3,9 +3,11 @@ import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import type { PoolCover, Product } from '@nexus/cover/onchain/pools/settle'
 import type { Hex } from '@nexus/kit/canonical'
 import { ReportFlag, unpackHeader } from '@nexus/kit/report'
+import { type BatchReader, createBatchReader, isChainDown } from '@nexus/runtime/batch-reader'
 import type { Chain, Head } from '@nexus/runtime/chain'
-import type { Log as ServiceLog } from '@nexus/runtime/log'
-import { readMulticall } from '@nexus/runtime/multicall'
+import { errorFields, type Log as ServiceLog } from '@nexus/runtime/log'
+import { openPoolsContract, type PoolsContract } from '@nexus/runtime/pools/terms'
+import { cutoffOf, firstDeadlineOf } from '@nexus/runtime/pools/timeline'
 import type { Store } from '@nexus/runtime/sqlite'
 import { SETTLING_SECONDS } from '@nexus/runtime/unpaid/pools'
 import { getAbiItem, toHex } from 'viem'
@@ -16,7 +18,7 @@ import type { Covers } from './book.ts'
 import type { Packs } from './packs.ts'
 import { readRegistryTime } from './registry-time.ts'
 import { tellUnread } from './terms.ts'
-import type { Pack } from './when.ts'
+import type { Pack, RegistryTime } from './when.ts'
 
 /** For the keeper's own database, after `coversMigration`. */
 export const poolCoversMigration = `
@@ -35,6 +37,19 @@ export const poolCoversMigration = `
   CREATE INDEX pool_cover_terms_window ON pool_cover_terms (feed_id, from_s, to_s);
 `
 
+/** A cover has a row for each part of a basket, and for each fallback. The first version has no cutoff. */
+export const poolPartsMigration = `
+  ALTER TABLE pool_cover_terms RENAME TO single_terms;
+  CREATE TABLE pool_cover_terms (
+    cover_id TEXT NOT NULL, feed_id TEXT NOT NULL, from_s INTEGER NOT NULL, to_s INTEGER NOT NULL, deadline_s INTEGER NOT NULL,
+    min_eql INTEGER NOT NULL, accepts_provisional INTEGER NOT NULL, pays_any_reading INTEGER NOT NULL, block_number INTEGER NOT NULL,
+    cutoff_at INTEGER, place INTEGER NOT NULL, PRIMARY KEY (cover_id, place)
+  ) STRICT;
+  INSERT INTO pool_cover_terms SELECT *, NULL, 0 FROM single_terms;
+  DROP TABLE single_terms;
+  CREATE INDEX pool_cover_terms_window ON pool_cover_terms (feed_id, from_s, to_s);
+`
+
 export interface PoolCoversOptions {
   /** The CoverPools contract. */
   pools: Hex
@@ -46,6 +61,8 @@ export interface PoolCoversOptions {
   log?: ServiceLog | undefined
   /** Left out, it makes its own. */
   follower?: SharedFollower | undefined
+  /** Left out, it makes its own. */
+  contract?: PoolsContract | undefined
 }
 
 const events = [
@@ -65,7 +82,11 @@ interface TermsRow {
   min_eql: number
   accepts_provisional: number
   pays_any_reading: number
+  cutoff_at: number | null
 }
+
+/** One product of a cover. */
+type Terms = Product & { from: number; to: number; deadline: number; cutoffAt: number | null }
 
 const idText = (coverId: bigint) => toHex(coverId, { size: 32 })
 
@@ -83,6 +104,7 @@ export function addPoolCovers(database: Store, coverIds: readonly bigint[]): num
 /** The covers that pools with fixed offers have sold. One cover is that of all holders; its hash is its ID. */
 export function createPoolCovers(chain: Chain, database: Store, options: PoolCoversOptions): Covers {
   const { pools, registry, fromBlock, packs, isDoubted = () => false, log } = options
+  const contract = options.contract ?? openPoolsContract(pools)
   packs.watch(
     aepId =>
       void database.run(
@@ -125,55 +147,68 @@ export function createPoolCovers(chain: Chain, database: Store, options: PoolCov
     },
   })
 
-  /** Reads the terms that the database does not have. */
+  async function readFirstVersion(reader: BatchReader, coverId: bigint, time: RegistryTime): Promise<Terms[]> {
+    const { productsAt: address } = await contract.deployment(reader)
+    const { offer } = await reader.read<PoolCover>({
+      address: pools,
+      abi: coverPoolsAbi,
+      functionName: 'coverOf',
+      args: [coverId],
+    })
+    const { productId, from, to } = offer
+    const product = await reader.read<Product>({
+      address,
+      abi: coverProductsAbi,
+      functionName: 'productOf',
+      args: [productId],
+    })
+    // Pauses since the pool was opened extend this: then the cover is looked at each day until it is over.
+    const reportBy = to + product.reportSeconds - time.pausedSeconds
+    const deadline = product.paysAnyReading ? reportBy + time.challengeSeconds + SETTLING_SECONDS : reportBy
+    return [{ ...product, from, to, deadline, cutoffAt: null }]
+  }
+
+  async function readTerms(reader: BatchReader, coverId: bigint, time: RegistryTime): Promise<Terms[]> {
+    if ((await contract.deployment(reader)).version === 1) return readFirstVersion(reader, coverId, time)
+    const terms = await contract.termsOf(reader, coverId)
+    return terms.products.map(one => ({ ...one, deadline: firstDeadlineOf(terms, one), cutoffAt: cutoffOf(one) }))
+  }
+
+  /** Reads the terms that the database does not have. Those that cannot be read are asked again, and hold up no others. */
   async function learnTerms(head: Head): Promise<void> {
     const ids = database
       .all<{ cover_id: Hex }>(
         `SELECT cover_id FROM pool_covers
-         WHERE look_at IS NOT NULL AND cover_id NOT IN (SELECT cover_id FROM pool_cover_terms) LIMIT ?`,
+         WHERE look_at IS NOT NULL AND cover_id NOT IN (SELECT cover_id FROM pool_cover_terms) ORDER BY random() LIMIT ?`,
         MAX_TERMS,
       )
       .map(row => row.cover_id)
     if (ids.length === 0) return tellUnread(pools, 0)
-    const contract = { address: pools, abi: coverPoolsAbi } as const
-    const [address] = await readMulticall<Hex>(chain, head, [{ ...contract, functionName: 'products' }])
-    const covers = await readMulticall<PoolCover>(
-      chain,
-      head,
-      ids.map(id => ({ ...contract, functionName: 'coverOf', args: [BigInt(id)] })),
-    )
-    const products = await readMulticall<Product>(
-      chain,
-      head,
-      covers.map(cover => ({
-        address: address ?? pools,
-        abi: coverProductsAbi,
-        functionName: 'productOf',
-        args: [cover?.offer.productId ?? idText(0n)],
-      })),
-    )
-    const { pausedSeconds, challengeSeconds } = await readRegistryTime(chain, head, registry)
+    const reader = createBatchReader(chain, head)
+    const time = await readRegistryTime(chain, head, registry)
+    const found = await Promise.allSettled(ids.map(id => readTerms(reader, BigInt(id), time)))
+    const failures = found.flatMap(one => (one.status === 'rejected' ? [one.reason] : []))
     database.atomically(() => {
-      for (const [n, id] of ids.entries()) {
-        const [offer, product] = [covers[n]?.offer, products[n]]
-        if (!offer || !product) continue
-        // Pauses since the pool was opened extend this: then the cover is looked at each day until it is over.
-        const deadline = offer.to + product.reportSeconds - pausedSeconds
-        database.run(
-          'INSERT INTO pool_cover_terms VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING',
-          id,
-          product.feedId,
-          offer.from,
-          offer.to,
-          product.paysAnyReading ? deadline + challengeSeconds + SETTLING_SECONDS : deadline,
-          product.minEql,
-          product.acceptsProvisional ? 1 : 0,
-          product.paysAnyReading ? 1 : 0,
-          Number(head.number),
-        )
-      }
+      for (const [n, id] of ids.entries())
+        for (const [place, terms] of found[n]?.status === 'fulfilled' ? found[n].value.entries() : [])
+          database.run(
+            'INSERT INTO pool_cover_terms VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING',
+            id,
+            terms.feedId,
+            terms.from,
+            terms.to,
+            terms.deadline,
+            terms.minEql,
+            terms.acceptsProvisional ? 1 : 0,
+            terms.paysAnyReading ? 1 : 0,
+            Number(head.number),
+            terms.cutoffAt,
+            place,
+          )
     })
-    tellUnread(pools, products.filter(product => product === undefined).length)
+    if (failures.some(isChainDown)) throw failures.find(isChainDown)
+    if (failures.length > 0) log?.warn(errorFields(failures[0]), 'the terms of a cover could not be read')
+    tellUnread(pools, failures.length)
   }
 
   /** Of a whole window all its packs; of any reading those that the product accepts. */
@@ -200,7 +235,7 @@ export function createPoolCovers(chain: Chain, database: Store, options: PoolCov
     due: (nowSeconds, limit) =>
       database
         .all<{ cover_id: Hex }>(
-          `SELECT cover_id FROM pool_covers JOIN pool_cover_terms USING (cover_id) WHERE look_at <= ?
+          `SELECT cover_id FROM pool_covers JOIN pool_cover_terms USING (cover_id) WHERE look_at <= ? AND place = 0
            ORDER BY look_at LIMIT ?`,
           nowSeconds,
           limit,
@@ -211,8 +246,8 @@ export function createPoolCovers(chain: Chain, database: Store, options: PoolCov
         ?.at ?? undefined,
     partsOf: coverId =>
       database
-        .all<TermsRow>('SELECT * FROM pool_cover_terms WHERE cover_id = ?', coverId)
-        .map(terms => ({ deadline: terms.deadline_s, packs: packsFor(terms) })),
+        .all<TermsRow>('SELECT * FROM pool_cover_terms WHERE cover_id = ? ORDER BY place', coverId)
+        .map(terms => ({ deadline: terms.deadline_s, cutoffAt: terms.cutoff_at ?? undefined, packs: packsFor(terms) })),
     lookAgain: times =>
       database.atomically(() => {
         for (const [coverId, at] of times)

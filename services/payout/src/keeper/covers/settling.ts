@@ -12,6 +12,8 @@ export interface Possible {
   call?: { key: string; planned: PlannedCall } | undefined
   /** The contract said that nothing is due. Otherwise it is asked again at the next pass. */
   isNothingDue: boolean
+  /** When time alone can change the answer, where the cover's parts do not show it. Unix seconds. */
+  lookAt?: number | undefined
 }
 
 /** A contract whose covers are settled. */
@@ -70,9 +72,9 @@ export function createSettling(deps: SettlingDeps, contract: CoverContract): (he
     let queued = 0
     for (const [n, cover] of tried.entries()) {
       const { policyId } = cover
-      const { call, isNothingDue } = found[n] ?? { isNothingDue: false }
+      const { call, isNothingDue, lookAt = tomorrow }: Possible = found[n] ?? { isNothingDue: false }
       if (call && submit({ key: call.key, to: contract.address, data: encodeFunctionData(call.planned) })) queued++
-      const next = Math.min(nextChange(partsOf(cover), time) ?? tomorrow, tomorrow)
+      const next = Math.min(nextChange(partsOf(cover), time) ?? tomorrow, lookAt, tomorrow)
       // Without an answer it stays due, behind those that wait longer: a local chain may have no later block.
       again.set(policyId, isNothingDue ? next : head.timestamp)
     }

@@ -13,6 +13,8 @@ export interface Pack {
 export interface Part {
   /** on the registry's running time */
   deadline: number
+  /** Unix seconds: from then on nothing is awaited, however the registry was paused. */
+  cutoffAt?: number | undefined
   /** All of its window, in order. */
   packs: readonly Pack[]
 }
@@ -28,14 +30,17 @@ export interface RegistryTime {
 
 /** Whether anything can be certain about a cover: without evidence it has no answer before a deadline. */
 export const canBeCertain = (parts: readonly Part[], { nowSeconds, pausedSeconds }: RegistryTime): boolean =>
-  parts.some(({ deadline, packs }) => packs.length > 0 || nowSeconds - pausedSeconds >= deadline)
+  parts.some(
+    ({ deadline, cutoffAt = Infinity, packs }) =>
+      packs.length > 0 || nowSeconds - pausedSeconds >= deadline || nowSeconds >= cutoffAt,
+  )
 
 /** The times at which a pack becomes final, no later one can count any more, or a deadline ends; in unix seconds. */
 function changesOf(parts: readonly Part[], time: RegistryTime): number[] {
   const { nowSeconds, pausedSeconds, pausedUntil, challengeSeconds } = time
   const toUnix = (running: number) => running + pausedSeconds + Math.max(0, pausedUntil - nowSeconds)
-  return parts.flatMap(({ deadline, packs }) => [
-    toUnix(deadline),
+  return parts.flatMap(({ deadline, cutoffAt = Infinity, packs }) => [
+    Math.min(toUnix(deadline), cutoffAt),
     ...packs.flatMap(({ listedAt, finalAt }) => [toUnix(listedAt + challengeSeconds), ...finalAt]),
   ])
 }

@@ -1,8 +1,8 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
-import type { PoolCover } from '@nexus/cover/onchain/pools/settle'
 import type { Hex } from '@nexus/kit/canonical'
-import { encodeFunctionData, toHex, zeroAddress } from 'viem'
+import { encodeFunctionData, zeroAddress } from 'viem'
 import { DAY, eventsOf, HOUR, type Job, type Note, type Plan, type Step, sourceOf, type View } from '../tasks/job.ts'
+import { idText, ONE, type PoolToken, poolIdOf } from './pool-tokens.ts'
 import { lower, type Token, type Tokens } from './tokens.ts'
 
 export interface HoldersDeps {
@@ -12,15 +12,8 @@ export interface HoldersDeps {
   budgetOf(poolId: bigint): string
   /** The number of households, if this account is the holder of a list in the keeper's folder. */
   householdsOf(account: Hex, asset: Hex): number | undefined
-  /** Told of a cover that is closed. */
-  onClosed(id: string): void
 }
 
-export const HOLDERS = 'holders'
-const [OPEN, REFUNDED] = [0, 2]
-/** As PoolShares.ONE. */
-const ONE = (10n ** 18n) << 40n
-const FIRST_COVER = 2n
 /** Holders whose due is read in one look, and those that are paid. */
 const MAX_READS = 1_000
 const MAX_PAID = 120
@@ -29,9 +22,6 @@ const MAX_BATCH = 40
 const RETRY_SECONDS = 6 * HOUR
 /** A payment in a plain token takes about 80,000 gas. */
 const MAX_GAS_PER_HOLDER = 300_000
-
-export const poolIdOf = (coverId: bigint): bigint => (coverId >> 16n) << 16n
-export const idText = (id: bigint): Hex => toHex(id, { size: 32 })
 
 interface Holder {
   account: Hex
@@ -47,12 +37,6 @@ interface Memory {
   refusedUntil: Map<Hex, number>
   /** Anyone can make a batch revert by collecting for one holder first. Single payments cannot block each other. */
   paysSingly: boolean
-}
-
-/** As `_perUnitOf` in the contract. */
-function perUnitOf({ status, payoutWad, soldAssets, premiumAssets, compensationAssets }: PoolCover): bigint {
-  const more = compensationAssets + (status === REFUNDED ? premiumAssets : 0n)
-  return (payoutWad << 40n) + (soldAssets === 0n ? 0n : (more * ONE) / soldAssets)
 }
 
 const sum = (holders: readonly Holder[]) => holders.reduce((total, { assets }) => total + assets, 0n)
@@ -71,22 +55,9 @@ function readHistory(values: readonly string[]) {
   return { received, collected }
 }
 
-const events = eventsOf(
-  coverPoolsAbi,
-  'TransferSingle',
-  'TransferBatch',
-  'ReadingCounted',
-  'CoverClosed',
-  'CoverCompensated',
-  'Collected',
-)
-
-/** The ids of deposits are left out: depositors collect by themselves. */
-const noteOf = (id: bigint, value = ''): Note[] =>
-  id - poolIdOf(id) >= FIRST_COVER ? [{ kind: HOLDERS, id: idText(id), value }] : []
-
-/** Collects for everybody who holds a cover of a pool, or held it when it paid: payouts, refunds and compensation. */
-export function createHoldersJob(deps: HoldersDeps): Job {
+/** Collects for everybody who holds a cover or a premium share, or held it when it was given something. */
+export function createHoldersJob(deps: HoldersDeps, poolToken: PoolToken): Job {
+  const { kind, describe } = poolToken
   const { pools, tokens } = deps
   const contract = { address: pools, abi: coverPoolsAbi } as const
   const memories = new Map<string, Memory>()
@@ -97,7 +68,7 @@ export function createHoldersJob(deps: HoldersDeps): Job {
       last?.reorgs === view.reorgs
         ? last
         : { reorgs: view.reorgs, read: new Map(), refusedUntil: new Map(), paysSingly: false }
-    memory.paysSingly ||= view.hasReverted(HOLDERS, id)
+    memory.paysSingly ||= view.hasReverted(kind, id)
     memories.set(id, memory)
     return memory
   }
@@ -144,7 +115,7 @@ export function createHoldersJob(deps: HoldersDeps): Job {
     return {
       key: `collect:${id}:${first}:${sum(batch)}`,
       call: batch.length === 1 ? collectCall(id, first) : { ...contract, functionName: 'multicall', args: [data] },
-      what: `pay ${token.text(sum(batch))} to ${holdersText(batch.length)} of cover ${id}`,
+      what: `pay ${token.text(sum(batch))} to ${holdersText(batch.length)} of ${describe(id)}`,
       command: commandOf(id, batch.length === 1 ? first : 'HOLDER'),
       budget,
       weight: token.wholeTokens(sum(batch)) / batch.length,
@@ -171,15 +142,11 @@ export function createHoldersJob(deps: HoldersDeps): Job {
 
   async function plan(id: string, view: View): Promise<Plan> {
     const now = view.head.timestamp
-    const cover = await view.read<PoolCover>({ ...contract, functionName: 'coverOf', args: [BigInt(id)] })
-    if (cover.status !== OPEN) deps.onClosed(id)
-    // An endpoint can lose the event that says that it has paid.
-    const idleAt = cover.status === OPEN && cover.soldAssets > 0n ? Math.max(cover.offer.to, now) + DAY : undefined
-    const perUnit = perUnitOf(cover)
+    const { units, perUnit, idleAt } = await poolToken.readCredit(id, view)
     if (perUnit === 0n) return { lookAt: idleAt }
 
-    const { received, collected } = readHistory(view.values(HOLDERS, id))
-    const outstanding = (cover.soldAssets * perUnit) / ONE - collected
+    const { received, collected } = readHistory(view.values(kind, id))
+    const outstanding = (units * perUnit) / ONE - collected
     if (outstanding <= 0n) return { lookAt: idleAt }
     const { asset } = await view.read<{ asset: Hex }>({
       ...contract,
@@ -188,7 +155,7 @@ export function createHoldersJob(deps: HoldersDeps): Job {
     })
     if (!tokens.isAllowed(asset)) {
       const why = `its token ${asset} is not in chain.assets`
-      return { skipped: [{ what: `pay the holders of cover ${id}`, why, command: commandOf(id, 'HOLDER') }] }
+      return { skipped: [{ what: `pay the holders of ${describe(id)}`, why, command: commandOf(id, 'HOLDER') }] }
     }
 
     const token = await tokens.get(view, asset)
@@ -203,7 +170,7 @@ export function createHoldersJob(deps: HoldersDeps): Job {
     if (dust) {
       const count = [...due, ...unread].filter(holder => !isWorthGas(holder)).length
       result.skipped.push({
-        what: `pay ${holdersText(count)} of cover ${id}`,
+        what: `pay ${holdersText(count)} of ${describe(id)}`,
         why: `each gets less than ${token.text(token.minAssets)} (gas.minTokens)`,
         command: commandOf(id, count === 1 ? dust.account : 'HOLDER'),
       })
@@ -215,15 +182,15 @@ export function createHoldersJob(deps: HoldersDeps): Job {
     const [first] = owed
     const refused = owed.find(({ account }) => (memory.refusedUntil.get(account) ?? 0) > now)
     // Rounding leaves less than one base unit for each payment.
-    const unexplained = outstanding - sum(due) - sum(unread) - BigInt(view.values(HOLDERS, id).length)
+    const unexplained = outstanding - sum(due) - sum(unread) - BigInt(view.values(kind, id).length)
     if (first) {
       const remedy = refused
         ? `The token refuses ${refused.account}: only this holder can send its money elsewhere, with collect(id, account, to) of CoverPools`
         : `Anyone can pay them: ${commandOf(id, first.account)}`
-      late(`${holdersText(owed.length)} of cover ${id} can collect ${token.text(sum(owed))}. ${remedy}`)
+      late(`${holdersText(owed.length)} of ${describe(id)} can collect ${token.text(sum(owed))}. ${remedy}`)
     } else if (unexplained >= token.minAssets)
       late(
-        `cover ${id} owes ${token.text(unexplained)} to holders that no event names. Name another endpoint in chain.rpcUrls, and check with nexus pool audit`,
+        `${token.text(unexplained)} of ${describe(id)} is owed to holders that no event names. Name another endpoint in chain.rpcUrls, and check with nexus pool audit`,
       )
     const isUntried = ({ account }: Holder) => (memory.refusedUntil.get(account) ?? 0) <= now
     const hasMore =
@@ -233,14 +200,16 @@ export function createHoldersJob(deps: HoldersDeps): Job {
     return result
   }
 
-  const source = sourceOf('holders', pools, events, ({ eventName, args }) => {
+  const noteOf = (id: bigint, value = ''): Note[] => (poolToken.includes(id) ? [{ kind, id: idText(id), value }] : [])
+  const events = eventsOf(coverPoolsAbi, 'TransferSingle', 'TransferBatch', 'Collected', ...poolToken.events)
+  const source = sourceOf(kind, pools, events, ({ eventName, args }) => {
     if (eventName === 'Collected') return noteOf(args.id, `collected ${args.assets}`)
     if (eventName === 'TransferSingle')
       return args.to === zeroAddress ? [] : noteOf(args.id, `${args.to} ${args.value}`)
     // The place keeps apart two equal transfers of one batch.
     if (eventName === 'TransferBatch')
       return args.ids.flatMap((id, n) => noteOf(id, `${args.to} ${args.values[n]} ${n}`))
-    return noteOf(args.coverId)
+    return noteOf(poolToken.idFor(args.coverId))
   })
-  return { kind: HOLDERS, sources: [source], plan }
+  return { kind, sources: [source], plan }
 }

@@ -7,9 +7,11 @@ import { grievanceOrdersAbi } from '@nexus/chain/abi/GrievanceOrders'
 import { grievanceRailAbi } from '@nexus/chain/abi/GrievanceRail'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import type { Hex } from '@nexus/kit/canonical'
+import { createBatchReader } from '@nexus/runtime/batch-reader'
 import type { Calls } from '@nexus/runtime/calls'
 import type { Chain, Head } from '@nexus/runtime/chain'
 import type { Log } from '@nexus/runtime/log'
+import { openPoolsContract } from '@nexus/runtime/pools/terms'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Submit } from '@nexus/runtime/submit'
 import type { Transport } from '@nexus/runtime/transport'
@@ -18,7 +20,7 @@ import type { KeeperConfig } from '../config.ts'
 import { createAlarmSet } from '../tasks/alarms.ts'
 import { openBudgets } from '../tasks/budgets.ts'
 import { createSharedFollower } from '../tasks/follower.ts'
-import type { Job } from '../tasks/job.ts'
+import type { Job, View } from '../tasks/job.ts'
 import { openQueue } from '../tasks/queue.ts'
 import { createRunner } from '../tasks/runner.ts'
 import { openTasks } from '../tasks/tables.ts'
@@ -28,14 +30,16 @@ import { createDraws } from './draws.ts'
 import { createRoundsJob, type PostedResult } from './funding-rounds.ts'
 import { createArbitersJob, createLedgerJob } from './grievance-accounts.ts'
 import { createHearingDrawsJob } from './hearing-draws.ts'
-import { createHoldersJob, HOLDERS, idText } from './holders.ts'
+import { createHoldersJob } from './holders.ts'
 import { openKnownLists } from './known-lists.ts'
 import { createListsJob, createOpenedListsJob } from './lists.ts'
 import { createLossesJob } from './losses.ts'
 import type { Officers } from './officers.ts'
 import { createOrdersJob, ORDERS } from './orders.ts'
+import { coverToken, HOLDERS, idText, sharesToken } from './pool-tokens.ts'
 import { ROUND } from './round-events.ts'
 import { createSettlements, SETTLE } from './settlements.ts'
+import { createSubsidiesJob } from './subsidies.ts'
 import { createTokens } from './tokens.ts'
 
 export type PostedResultOf = (
@@ -92,7 +96,14 @@ export function createJobs(deps: JobsDeps) {
   const jobs: Job[] = []
   if (pools) {
     const onClosed = (id: string) => queue.cancel(SETTLE, id)
-    jobs.push(createHoldersJob({ pools, tokens, budgetOf, householdsOf: lists.householdsOf, onClosed }))
+    const contract = openPoolsContract(pools)
+    const versionAt = async ({ head }: View) => (await contract.deployment(createBatchReader(chain, head))).version
+    const paying = { pools, tokens, budgetOf, householdsOf: lists.householdsOf }
+    jobs.push(
+      createHoldersJob(paying, coverToken({ pools, versionAt, onClosed })),
+      createHoldersJob(paying, sharesToken(pools)),
+      createSubsidiesJob(paying),
+    )
   }
   if (factory) {
     const onClaimed = () => {

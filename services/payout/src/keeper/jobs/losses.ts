@@ -6,7 +6,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import type { Store } from '@nexus/runtime/sqlite'
 import { encodeAbiParameters, parseAbiParameters } from 'viem'
 import { DAY, eventsOf, type Job, type Step, sourceOf } from '../tasks/job.ts'
-import { idText, poolIdOf } from './holders.ts'
+import { idText, poolIdOf } from './pool-tokens.ts'
 import { possible } from './possible.ts'
 
 export interface LossesDeps {

@@ -7,7 +7,7 @@ import type { Store } from '@nexus/runtime/sqlite'
 import type { Enqueue } from '../covers/pools-work.ts'
 import type { Queue } from '../tasks/queue.ts'
 import { createReader } from '../tasks/view.ts'
-import { idText, poolIdOf } from './holders.ts'
+import { idText, poolIdOf } from './pool-tokens.ts'
 import type { Tokens } from './tokens.ts'
 
 export interface SettlementsDeps {

@@ -1,0 +1,108 @@
+/** The terms of covers, for services that follow many of them: reads are batched, and each product is read once. */
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
+import type { Hex } from '@nexus/kit/canonical'
+import { inputError } from '@nexus/kit/errors'
+import { type ContractFunctionReturnType, zeroHash } from 'viem'
+import type { BatchReader } from '../batch-reader.ts'
+import type { Period, Windows } from './windows.ts'
+
+export type Query = ContractFunctionReturnType<typeof coverPoolsAbi, 'view', 'queryOf'>
+type Product = ContractFunctionReturnType<typeof coverProductsAbi, 'view', 'productOf'>
+type Basket = ContractFunctionReturnType<typeof coverProductsAbi, 'view', 'basketOf'>
+
+/** One product of a cover, with its period. */
+export interface InsuredProduct extends Product, Period {
+  /** Its part of the basket, from 0. */
+  part: number
+  /** 0 for the product that counts first, 1 for its fallback, and so on. */
+  fallback: number
+  /** Undefined if it pays on the whole period. */
+  windows: Windows | undefined
+}
+
+/** What decides a cover of the second version. */
+export interface CoverTerms {
+  /** The CoverProducts contract. */
+  productsAt: Hex
+  query: Query
+  isBasket: boolean
+  /** In the order of the cover's full history. */
+  products: InsuredProduct[]
+}
+
+export interface Deployment {
+  /** docs/released/pools.md lists the differences. */
+  version: 1 | 2
+  productsAt: Hex
+}
+
+export interface PoolsContract {
+  /** @throws NexusError `unknown-version`; retryable ones if the endpoint fails */
+  deployment(reader: BatchReader): Promise<Deployment>
+  /** Second version only. @throws NexusError retryable */
+  termsOf(reader: BatchReader, coverId: bigint): Promise<CoverTerms>
+}
+
+/** Keeps the result of each key, unless it fails. */
+function keepResults<T>(): (key: string, read: () => Promise<T>) => Promise<T> {
+  const kept = new Map<string, Promise<T>>()
+  return (key, read) => {
+    const result = kept.get(key) ?? read()
+    if (!kept.has(key)) result.catch(() => kept.delete(key))
+    kept.set(key, result)
+    return result
+  }
+}
+
+export function openPoolsContract(address: Hex): PoolsContract {
+  const pools = { address, abi: coverPoolsAbi }
+  const keepDeployment = keepResults<Deployment>()
+  const keepBasket = keepResults<Basket>()
+  const keepProduct = keepResults<Product & Pick<InsuredProduct, 'windows'>>()
+
+  const deployment = ({ read, ask }: BatchReader) =>
+    keepDeployment(address, async () => {
+      // `products` shows that the contract answers. Only then does a revert mean that it has no `version`.
+      const [productsAt, answer] = await Promise.all([
+        read<Hex>({ ...pools, functionName: 'products' }),
+        ask<bigint>({ ...pools, functionName: 'version' }),
+      ])
+      if (!answer.ok) return { version: 1, productsAt }
+      if (answer.result === 2n) return { version: 2, productsAt }
+      const message = `the pools at ${address} are of version ${answer.result}: update Nexus to use them`
+      throw inputError('unknown-version', message, { address })
+    })
+
+  async function termsOf(reader: BatchReader, coverId: bigint): Promise<CoverTerms> {
+    const { productsAt } = await deployment(reader)
+    const readProducts = <T>(functionName: string, productId: Hex) =>
+      reader.read<T>({ address: productsAt, abi: coverProductsAbi, functionName, args: [productId] })
+
+    const readProduct = (productId: Hex) =>
+      keepProduct(productId, async () => {
+        const product = await readProducts<Product>('productOf', productId)
+        const windows = product.paysAnyReading ? await readProducts<Windows>('windowsOf', productId) : undefined
+        return { ...product, windows }
+      })
+
+    async function readPart({ productId, from, to }: Period & { productId: Hex }, part: number) {
+      const found: InsuredProduct[] = []
+      // A fallback is published before its product, so the chain of them ends.
+      for (let id = productId; id !== zeroHash; ) {
+        const product = await readProduct(id)
+        found.push({ ...product, from, to, part, fallback: found.length })
+        id = product.insteadId
+      }
+      return found
+    }
+
+    const query = await reader.read<Query>({ ...pools, functionName: 'queryOf', args: [coverId] })
+    const { parts } = await keepBasket(query.productId, () => readProducts<Basket>('basketOf', query.productId))
+    const isBasket = parts.length > 0
+    const products = await Promise.all(isBasket ? parts.map(readPart) : [readPart(query, 0)])
+    return { productsAt, query, isBasket, products: products.flat() }
+  }
+
+  return { deployment, termsOf }
+}
