@@ -29,8 +29,11 @@ describe('the memory for a list of households', () => {
       return { json: JSON.parse(stdout), bytes: 1024 * Number(/rss (\d+)/.exec(stderr)?.[1]) }
     }
     const [table, list] = [world.file(`${households}.csv`), world.file(`${households}.json`)]
-    const rows = Array.from({ length: households }, (_, n) => `Household ${n},${accountOf(n)},${(n % 7) + 1}`)
-    writeFileSync(table, `name,account,weight\n${rows.join('\n')}\n`)
+    // As `nexus fiat import --accounts` writes it: households that are paid by bank take the most memory.
+    const officers = `${accounts.governor.address},${accounts.sponsor.address}`
+    const row = (n: number) => `${accountOf(n)},${(n % 7) + 1},${toHex(n, { size: 32 })},${officers}\n`
+    const rows = Array.from({ length: households }, (_, n) => row(n))
+    writeFileSync(table, `account,weight,recipient id,initiator,approver\n${rows.join('')}`)
     const made = await run('list', '--input', table, '--claims-end', '2099-01-01', '--out', list)
     const { asset, holder, weight } = made.json as { asset: Hex; holder: Hex; weight: string } // as the command prints it
     const mint = { address: asset, abi: testStablecoinAbi, functionName: 'mint' } as const

@@ -5,6 +5,7 @@ import { readHouseholds } from '@nexus/cover/terms/distribution/households'
 import { claimLines, distributionList, listText, readClaim, readList } from '@nexus/cover/terms/distribution/list'
 import { readListFile } from '@nexus/cover/terms/distribution/list-file'
 import { proofOf, rootOf, sumTree } from '@nexus/cover/terms/distribution/sum-tree'
+import { openPlainTable } from '@nexus/cover/terms/distribution/table-file'
 import { expect } from 'chai'
 import { id } from 'ethers'
 import { getAddress } from 'viem'
@@ -59,10 +60,12 @@ describe('A list of households', () => {
     const fromFile = (text: string) => {
       writeFileSync(path.join(folder, 'list.json'), text)
       const found = readListFile(path.join(folder, 'list.json'))
-      return found && { ...found, entries: [...found.entries] }
+      const fiat = found?.fiat && { ...found.fiat, recipients: [...found.fiat.recipients] }
+      return found && { ...found, entries: [...found.entries], fiat }
     }
     try {
-      const fiat = { initiator: a, approver: b, recipients: [{ account: c, recipientId: id('c') as `0x${string}` }] }
+      const recipients = entriesOf(600).map(({ account, salt }) => ({ account, recipientId: salt }))
+      const fiat = { initiator: a, approver: b, recipients }
       const list = { ...distributionList(getAddress(a), 1_900_000_000, entriesOf(600)), fiat } // more than one chunk
       const text = listText(list)
       expect(readList(JSON.parse(text))).to.deep.equal(list)
@@ -70,6 +73,24 @@ describe('A list of households', () => {
       expect(() => fromFile(text.replace('"weight":"2"', '"weight":"3"'))).to.throw('the list was changed')
       for (const other of ['', text.slice(0, -3), `${text}x`, text.replace('},\n', '}\n'), text.replaceAll('\n', '')])
         expect(fromFile(other)).to.equal(undefined)
+    } finally {
+      rmSync(folder, { recursive: true })
+    }
+  })
+
+  it('is read from a plain table in pieces, with the numbers of its lines, and from no other', () => {
+    const folder = mkdtempSync(path.join(tmpdir(), 'nexus-table-'))
+    const open = (text: string) => {
+      writeFileSync(path.join(folder, 'table.csv'), text)
+      return openPlainTable(path.join(folder, 'table.csv'))
+    }
+    try {
+      const rows = Array.from({ length: 2_000 }, (_, n) => [accountOf(n), `${n}`])
+      const text = `\ufeffA title\r\n\r\naccount,weight\r\n${rows.join('\r\n')}`
+      const found: unknown[] = []
+      open(text)?.visitRecords({ delimiter: ',', headerLine: 3 }, (fields, line) => found.push([line, ...fields]))
+      expect(found).to.deep.equal([['account', 'weight'], ...rows].map((row, n) => [n + 3, ...row]))
+      for (const end of ['"', 'é', '\r1', '1'.repeat(70_000)]) expect(open(text + end)).to.equal(undefined)
     } finally {
       rmSync(folder, { recursive: true })
     }

@@ -7,7 +7,7 @@ import { batchesOf } from '@nexus/cover/onchain/distribution/calls'
 import { readClaimWindow } from '@nexus/cover/onchain/distribution/claim-window'
 import { planHouseholdPayouts, planRest } from '@nexus/cover/onchain/distribution/claims'
 import { type DistributionAt, factoryOf, findDistribution, moneyOf } from '@nexus/cover/onchain/distribution/read'
-import { parseFiatRecipients } from '@nexus/cover/terms/distribution/fiat-table'
+import { visitFiatRecipients } from '@nexus/cover/terms/distribution/fiat-table'
 import { type ColumnChoice, openHouseholds } from '@nexus/cover/terms/distribution/households'
 import {
   type Claim,
@@ -18,7 +18,9 @@ import {
   listLines,
   readClaim,
 } from '@nexus/cover/terms/distribution/list'
-import { packedEntries } from '@nexus/cover/terms/distribution/packed-entries'
+import { packedEntries, packedRecipients } from '@nexus/cover/terms/distribution/packed-entries'
+import { textTable } from '@nexus/cover/terms/distribution/table'
+import { openPlainTable } from '@nexus/cover/terms/distribution/table-file'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
 import { tableText } from '@nexus/kit/tables/table-text'
@@ -27,7 +29,7 @@ import type { Command } from 'commander'
 import { type Address, type Hex, isAddress } from 'viem'
 import { action, build, group } from '../shared/define.ts'
 import { flag, type Input, optional, required } from '../shared/fields.ts'
-import { parseJson, readBytes, requireAbsent } from '../shared/files.ts'
+import { parseJson, readBytes, requireAbsent, sizeOf } from '../shared/files.ts'
 import { manifestOf, type Network, type NetworkOptions, openNetwork, reading } from '../shared/network.ts'
 import { networkOptions } from '../shared/network-options.ts'
 import { emit, rows } from '../shared/output.ts'
@@ -113,11 +115,14 @@ async function locate(network: Network, terms: DistributionTerms): Promise<Distr
 
 async function readEntries(file: string, choice: ColumnChoice, saltOf: () => Hex) {
   try {
-    const text = tableText(await readBytes(file, MAX_TABLE_BYTES))
-    const households = openHouseholds(text, choice)
+    await sizeOf(file) // says why a file cannot be read
+    const table = openPlainTable(file) ?? textTable(tableText(await readBytes(file, MAX_TABLE_BYTES)))
+    const households = openHouseholds(table, choice)
     const entries = packedEntries(households.count)
     households.visitAll(({ account, weight }) => entries.push({ account, weight, salt: saltOf() }))
-    return { entries, totalWeight: households.totalWeight, fiat: parseFiatRecipients(text) }
+    const recipients = packedRecipients(households.count)
+    const officers = visitFiatRecipients(table, recipients.push)
+    return { entries, totalWeight: households.totalWeight, fiat: officers && { ...officers, recipients } }
   } catch (error) {
     throw refusalAsInputError(error, { file })
   }

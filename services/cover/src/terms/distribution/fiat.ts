@@ -14,6 +14,7 @@ export const fiatSchema = z.strictObject({
   recipients: z.array(z.strictObject({ account: address, recipientId: hash })).min(1),
 })
 export type FiatRecipients = z.infer<typeof fiatSchema>
+export type FiatRecipient = FiatRecipients['recipients'][number]
 
 /** Who is owed how much: what a keeper prepares for `nexus fiat order --due`. Amounts are base units. */
 const dueSchema = z.strictObject({

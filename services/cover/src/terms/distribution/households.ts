@@ -1,11 +1,11 @@
 import { dialectOf, plainName } from '@nexus/kit/tables/dialect'
 import { type DecimalMark, decimalMarkOf, plainNumber } from '@nexus/kit/tables/numbers'
-import { readRecords } from '@nexus/kit/tables/records'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { tableText } from '@nexus/kit/tables/table-text'
 import { validate } from 'ox/Address'
 import type { Address } from 'viem'
 import { accountLines } from './account-lines.ts'
+import { type Table, textTable } from './table.ts'
 
 export const MAX_HOUSEHOLDS = 1_000_000
 
@@ -33,7 +33,7 @@ export interface Household {
 /** Households from a table as people save it: CSV in any usual form, or the first sheet of a workbook. @throws Refusal */
 export function readHouseholds(bytes: Uint8Array, choice: ColumnChoice = {}): Household[] {
   const households: Household[] = []
-  openHouseholds(tableText(bytes), choice).visitAll(household => households.push(household))
+  openHouseholds(textTable(tableText(bytes)), choice).visitAll(household => households.push(household))
   return households
 }
 
@@ -51,9 +51,9 @@ interface Row {
 }
 type ForEachRow = (visit: (row: Row) => void) => void
 
-/** Checks the header and the weights of a table. It keeps no row, but reads the text again for each pass. @throws Refusal */
-export function openHouseholds(text: string, choice: ColumnChoice = {}): HouseholdTable {
-  const dialect = dialectOf(text, names => placeOf('account', names, choice) >= 0)
+/** Checks the header and the weights of a table. It keeps no row, but reads the table again for each pass. @throws Refusal */
+export function openHouseholds(table: Table, choice: ColumnChoice = {}): HouseholdTable {
+  const dialect = dialectOf(table.start, names => placeOf('account', names, choice) >= 0)
   if (!dialect)
     throw new Refusal(
       'no-column',
@@ -63,7 +63,7 @@ export function openHouseholds(text: string, choice: ColumnChoice = {}): Househo
     )
   const forEachRow: ForEachRow = visit => {
     let places: { account: number; weight: number } | undefined
-    readRecords(text, dialect, (fields, line) => {
+    table.visitRecords(dialect, (fields, line) => {
       if (places) visit({ account: tidy(fields[places.account]), weight: tidy(fields[places.weight]), line })
       else places = placesIn(fields, choice)
     })

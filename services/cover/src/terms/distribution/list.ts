@@ -4,7 +4,7 @@ import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { checksum, validate } from 'ox/Address'
 import type { Address, Hex } from 'viem'
 import { z } from 'zod'
-import { type FiatRecipients, fiatSchema } from './fiat.ts'
+import { type FiatRecipient, type FiatRecipients, fiatSchema } from './fiat.ts'
 import { type Entries, type Entry, proofOf, rootOf, type SumTree, sumTree } from './sum-tree.ts'
 
 /** As `DistributionTerms` in the contract; the distribution's address follows from them. */
@@ -25,12 +25,19 @@ export interface DistributionList {
 }
 
 /** A list whose entries may be packed. */
-export type ListView<E extends Entries = Entries> = Omit<DistributionList, 'entries'> & { entries: E }
+export type ListView<E extends Entries = Entries> = Omit<DistributionList, 'entries' | 'fiat'> & {
+  entries: E
+  fiat?: (Omit<FiatRecipients, 'recipients'> & { recipients: Iterable<FiatRecipient> }) | undefined
+}
 
 export const distributionList = (asset: Address, claimsEndAt: number, entries: readonly Entry[]): DistributionList =>
   createList(asset, claimsEndAt, entries)
 
-export function createList<E extends Entries>(asset: Address, claimsEndAt: number, entries: E): ListView<E> {
+export function createList<E extends Entries>(
+  asset: Address,
+  claimsEndAt: number,
+  entries: E,
+): Omit<ListView<E>, 'fiat'> {
   const tree = sumTree(entries)
   return { terms: { asset, root: rootOf(tree), depth: tree.depth, claimsEndAt }, entries, tree }
 }
@@ -64,7 +71,19 @@ export const listText = (list: ListView): string => [...listLines(list)].join(''
 
 /** The same in pieces. */
 export function* listLines({ terms, entries, fiat }: ListView): Generator<string> {
-  yield `${JSON.stringify({ ...termsDocument(terms), fiat }).slice(0, -1)},"entries":[\n`
+  yield JSON.stringify(termsDocument(terms)).slice(0, -1)
+  if (fiat) {
+    let piece = `,"fiat":{"initiator":"${fiat.initiator}","approver":"${fiat.approver}","recipients":[`
+    let count = 0
+    for (const recipient of fiat.recipients) {
+      piece += `${count++ > 0 ? ',' : ''}${JSON.stringify(recipient)}`
+      if (count % LINES_PER_PIECE > 0) continue
+      yield piece
+      piece = ''
+    }
+    yield `${piece}]}`
+  }
+  yield ',"entries":[\n'
   for (let first = 0; first < entries.length; first += LINES_PER_PIECE) {
     const lines = entries.slice(first, first + LINES_PER_PIECE).map(entry => JSON.stringify(entryDocument(entry)))
     yield `${first > 0 ? ',\n' : ''}${lines.join(',\n')}`
@@ -130,7 +149,7 @@ export function readList(json: unknown): DistributionList {
 /** The same, for a document without its entries, which were read apart. @throws NexusError `bad-list` */
 export const readListHead = (json: unknown, entries: Entries): ListView => checkedList(parse(headSchema, json), entries)
 
-function checkedList<E extends Entries>(head: z.infer<typeof headSchema>, entries: E): ListView<E> {
+function checkedList<E extends Entries>(head: z.infer<typeof headSchema>, entries: E) {
   const { asset, root, depth, claimsEndAt, fiat } = head
   const list = createList(asset, parseUtcSeconds(claimsEndAt), entries)
   if (list.terms.root !== root || list.terms.depth !== depth)

@@ -1,4 +1,5 @@
 import type { Hex } from 'viem'
+import type { FiatRecipient } from './fiat.ts'
 import type { Entries, Entry } from './sum-tree.ts'
 
 const [ACCOUNT, WEIGHT, SALT] = [20, 8, 32]
@@ -33,6 +34,21 @@ export function packedEntries(capacity: number): PackedEntries {
     slice: (from, to) => Array.from({ length: Math.min(to, length) - from }, (_, n) => read(SIZE * (from + n))),
     *[Symbol.iterator]() {
       for (let place = 0; place < length; place++) yield read(SIZE * place)
+    },
+  }
+}
+
+export interface PackedRecipients extends Iterable<FiatRecipient> {
+  push(recipient: FiatRecipient): void
+}
+
+/** A recipient has the shape of an entry without a weight. */
+export function packedRecipients(capacity: number): PackedRecipients {
+  const packed = packedEntries(capacity)
+  return {
+    push: ({ account, recipientId }) => packed.push({ account, weight: 0n, salt: recipientId }),
+    *[Symbol.iterator]() {
+      for (const { account, salt } of packed) yield { account, recipientId: salt }
     },
   }
 }

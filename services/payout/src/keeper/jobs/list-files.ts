@@ -29,8 +29,7 @@ export function openListFiles(folder: string): ListFiles {
       const stamp = `${size} ${mtimeMs} ${ctimeMs}`
       const last = files.get(file)
       if (last?.stamp === stamp) return last
-      if (size > MAX_LIST_BYTES) return { stamp, problem: 'it is larger than 256 MB' }
-      return { stamp, ...parse(file) }
+      return { stamp, ...parse(file, size) }
     } catch (error) {
       return { stamp: '', problem: (error as Error).message }
     }
@@ -62,9 +61,12 @@ export function openListFiles(folder: string): ListFiles {
 }
 
 /** @throws if the file cannot be read, which may pass */
-function parse(file: string): { list: ListView } | { problem: string } {
+function parse(file: string, size: number): { list: ListView } | { problem: string } {
   try {
-    return { list: readListFile(file) ?? readList(JSON.parse(readFileSync(file, 'utf8'))) }
+    const list = readListFile(file)
+    if (list) return { list }
+    if (size > MAX_LIST_BYTES) return { problem: 'it is larger than 256 MB, and not as the command wrote it' }
+    return { list: readList(JSON.parse(readFileSync(file, 'utf8'))) }
   } catch (error) {
     if ((error as NodeJS.ErrnoException).syscall) throw error
     // The parser's message quotes the file, which is private.

@@ -1,7 +1,7 @@
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
-import type { DueOrders, FiatRecipients } from '@nexus/cover/terms/distribution/fiat'
+import type { DueOrders } from '@nexus/cover/terms/distribution/fiat'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import {
@@ -27,6 +27,7 @@ export interface OrdersDeps {
   officers: Pick<Officers, 'notify'>
 }
 
+type FiatRecipients = NonNullable<KnownList['list']['fiat']>
 type Order = ContractFunctionArgs<typeof fiatOrdersAbi, 'nonpayable', 'giveBack'>[0]
 interface Running {
   orderId: Hex
@@ -74,7 +75,10 @@ export function createOrdersJob({ chainId, fiatOrders, folder, lists, tokens, of
     const all = lists.all().sort((a, b) => a.list.terms.claimsEndAt - b.list.terms.claimsEndAt)
     owners = new Map(
       all.flatMap(({ list, distribution }) =>
-        (list.fiat?.recipients ?? []).map(({ recipientId }) => [ownerKey(recipientId, list.terms.asset), distribution]),
+        [...(list.fiat?.recipients ?? [])].map(({ recipientId }) => [
+          ownerKey(recipientId, list.terms.asset),
+          distribution,
+        ]),
       ),
     )
     return [...new Set([...lists.changed(), ...owners.values()])]
@@ -206,7 +210,9 @@ export function createOrdersJob({ chainId, fiatOrders, folder, lists, tokens, of
     const { asset } = known.list.terms
     const now = view.head.timestamp
     const [token] = await Promise.all([tokens.get(view, asset), requireSameContract(view, known, fiat)])
-    const own = fiat.recipients.filter(({ recipientId }) => owners.get(ownerKey(recipientId, asset)) === distribution)
+    const own = [...fiat.recipients].filter(
+      ({ recipientId }) => owners.get(ownerKey(recipientId, asset)) === distribution,
+    )
     const people = await Promise.all(
       own.map(async ({ account, recipientId }) => {
         const [arrived, kept, orders] = await Promise.all([
