@@ -30,6 +30,8 @@ export interface OpenDispute {
   aepId: string
   /** Without a ruling, it pays from then on. Unix seconds. */
   upheldAt: number
+  /** A sold cover whose pool pays during disputes can pay on it from then on. Unix seconds. */
+  paysEarlyAt?: number
   decidedBy: 'institutions' | 'panel'
   hearing: HearingView | null
 }
@@ -164,7 +166,7 @@ const rulingNotice = ({ caseId, claimed, ruling, bonded, appealBy }: CostlyRulin
 })
 
 /** A lie pays if nobody acts. So each step that somebody has to take is a notice of its own. */
-function disputeNotice({ aepId, upheldAt, decidedBy, hearing }: OpenDispute, now: number): Finding {
+function disputeNotice({ aepId, upheldAt, paysEarlyAt, decidedBy, hearing }: OpenDispute, now: number): Finding {
   const isLate = upheldAt - now < LAST_SECONDS
   const unheard =
     decidedBy === 'panel'
@@ -176,6 +178,11 @@ function disputeNotice({ aepId, upheldAt, decidedBy, hearing }: OpenDispute, now
     subject: `${aepId} ${step}`,
     message: [
       `${isLate ? 'Last reminder: ' : ''}Evidence pack ${aepId} is disputed. Without a ruling, it pays from ${formatUtcSeconds(upheldAt)}.`,
+      ...(paysEarlyAt === undefined
+        ? []
+        : [
+            `    A pool that pays during disputes can pay on it from ${formatUtcSeconds(paysEarlyAt)}, and its holders keep that money.`,
+          ]),
       `    ${hearing?.next ?? unheard}`,
     ].join('\n'),
   }

@@ -10,6 +10,7 @@ import { casesOf } from '../grievance/case-list.ts'
 import { deciderOf, viewHearing } from '../grievance/hearing.ts'
 import { readReplacement } from '../lost-seats.ts'
 import { readMoney } from '../money.ts'
+import { readEarlyPayoutAt } from './early-payout.ts'
 import type { CostlyRuling, OpenDispute, Watched } from './notices.ts'
 
 type Chain = Network & SmallChainReader
@@ -41,7 +42,13 @@ async function readDisputes(chain: Chain, now: number): Promise<OpenDispute[]> {
       const [anchor, state] = await client.readContract({ ...registry, functionName: 'anchorOf', args: [aepId] })
       if (anchorStateOf(state) !== 'disputed') return []
       const hearing = await viewHearing(chain, aepId)
-      return [{ aepId, upheldAt: anchor.finalAt, decidedBy: await deciderOf(chain, aepId, hearing), hearing }]
+      const [decidedBy, paysEarlyAt] = await Promise.all([
+        deciderOf(chain, aepId, hearing),
+        readEarlyPayoutAt(chain, aepId),
+      ])
+      return [
+        { aepId, upheldAt: anchor.finalAt, decidedBy, hearing, ...(paysEarlyAt !== undefined && { paysEarlyAt }) },
+      ]
     }),
   )
   return found.flat()

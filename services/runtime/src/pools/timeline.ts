@@ -58,7 +58,8 @@ export const cutoffOf = ({ to, reportSeconds }: InsuredProduct): number => to + 
 export const firstDeadlineOf = ({ query }: CoverTerms, { to, reportSeconds }: InsuredProduct): number =>
   Math.max(to + reportSeconds - query.pausedSeconds, query.minDeadline)
 
-function disputeSecondsOf({ flags }: PackState): number {
+/** From the start of a pack's dispute to its end without a ruling. */
+export function disputeSecondsOf({ flags }: Pick<PackState, 'flags'>): number {
   if ((flags & Flag.disputed) === 0) return 0
   return ((flags & Flag.brief) === 0 ? 14 * DAY : 4 * DAY) + ((flags & Flag.extended) === 0 ? 0 : 14 * DAY)
 }
