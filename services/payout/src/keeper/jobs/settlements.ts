@@ -22,6 +22,8 @@ export interface SettlementsDeps {
 }
 
 export const SETTLE = 'settle'
+/** Closing a cover reads the packs of up to 400 windows. With the queue's margin, this stays within a transaction's 2^24 gas. */
+const MAX_GAS = 13_400_000
 
 /**
  * Queues the settlements of pools under their gas budget, ranked by the sum insured. Settling calls no token, so covers of dust and of
@@ -67,6 +69,7 @@ export function createSettlements(deps: SettlementsDeps): Enqueue {
           command: `nexus pool settle ${id}`,
           budget: budgetOf(poolIdOf(coverId)),
           weight: await weightOf(coverId),
+          maxGas: MAX_GAS,
         }
         queue.put(SETTLE, id, [step], head.timestamp)
         return wasWaiting
