@@ -1,4 +1,5 @@
 import { appendFileSync } from 'node:fs'
+import { feedIdOf } from '@nexus/kit/feed'
 import { expect } from 'chai'
 import type { Address } from 'viem'
 import { eventually, getJson } from '../support/process.ts'
@@ -36,8 +37,9 @@ describe('the main job, with the installed package and no script', () => {
   let households: Awaited<ReturnType<typeof enrolHouseholds>>
   let seller: Address
   let holder: Address
-  /** The options that list the windows of the cover on any reading, without their length. */
-  let schedule: string
+  /** The feed of the cover on any reading. */
+  let cloudburstFeed: string
+  let sellerBalance: bigint
   const pools = { drought: '', anyDay: '', attacker: '' }
 
   before(async () => {
@@ -46,7 +48,7 @@ describe('the main job, with the installed package and no script', () => {
     households = await enrolHouseholds(network, await setUpPayments(network))
     seller = network.addressIn('deployer')
     holder = await network.person('holder')
-    await network.nexus(`deploy mint ${holder} --amount "100 nxUSD" --yes`, 'holder')
+    await network.nexus(`deploy mint ${holder} --amount "99 nxUSD" --yes`, 'holder')
     await nodes.start()
   })
   after(() => network?.stop())
@@ -84,6 +86,7 @@ describe('the main job, with the installed package and no script', () => {
       formula: { rounding: 'down', knots: [{ x: '50 mm', below: '0 %', at: '100 %', above: '100 %' }] },
       window: { from: '2027-03-01T00:00:00Z', to: '2027-03-06T00:00:00Z' },
     }
+    cloudburstFeed = feedIdOf(cloudburst.feed)
     write('any-day.json', { ...cloudburst, readings: 'any' })
     write('five-days.json', cloudburst)
     writePool('any-day-pool.json', 'any-day.json')
@@ -91,18 +94,17 @@ describe('the main job, with the installed package and no script', () => {
 
     const before = await eventually('the statements of all operators', async () => {
       const found = await check('any-day-pool.json')
-      return found.silent.length === 0 && found.objections.length === 2 ? found : undefined
+      return found.silent.length === 0 && found.objections.length === 1 ? found : undefined
     })
     const remedies = before.objections.map(({ remedy }: { remedy: string }) => remedy).join('\n')
     expect(before.verdict).to.equal('no')
     expect(remedies).to.include('nexus operator allow --source kisumu=FILE')
-    schedule = /nexus operator allow (--feed .* --window-hours) HOURS/.exec(remedies)?.[1] ?? ''
-    await nodes.allow(`--source kisumu=kisumu.csv ${schedule} 24`)
+    await nodes.allow('--source kisumu=kisumu.csv')
     await nodes.start()
 
     await eventually('a quorum to agree', async () => (await check('drought-pool.json')).verdict === 'yes' || undefined)
     const verdicts = await Promise.all(['any-day-pool.json', 'five-days-pool.json'].map(check))
-    expect(verdicts.map(({ verdict }) => verdict)).to.deep.equal(['yes', 'no'])
+    expect(verdicts.map(({ verdict }) => verdict)).to.deep.equal(['yes', 'yes'])
   })
 
   it('sells to a holder and to a list of households', async () => {
@@ -118,12 +120,13 @@ describe('the main job, with the installed package and no script', () => {
     await network.moveTo('2027-02-02T00:00:00Z')
     await nexus(`pool buy ${pools.drought} --offer 0 --amount "800 nxUSD" --yes`, 'holder')
     await nexus(`pool buy ${pools.anyDay} --offer 0 --amount "190 nxUSD" --yes`, 'holder')
-    const warned = await network.attempt(`pool buy ${pools.attacker} --offer 0 --amount "10 nxUSD" --yes`, 'holder')
-    expect(warned.stderr).to.include('operators have not agreed to measure this')
-    const listing = await network.attempt(`operator allow ${schedule} 24 --config node-1/relayer/relayer.json`)
+    await nexus(`pool buy ${pools.attacker} --offer 0 --amount "10 nxUSD" --yes`, 'deployer')
+    const days = `--feed ${cloudburstFeed} --from 2027-03-01 --to 2027-03-06 --window-hours 24`
+    const listing = await network.attempt(`operator allow ${days} --config node-1/relayer/relayer.json`)
     expect(listing.stderr).to.include('covers-excluded').and.include(pools.attacker.slice(0, -1))
     await nexus(`pool buy ${pools.drought} --offer 0 --amount "1200 nxUSD" --list list.json --yes`, 'deployer')
     expect(await network.balanceOf(holder)).to.equal(0n)
+    sellerBalance = await network.balanceOf(seller)
   })
 
   it('pays the holder after a million empty blocks, though one observatory and one operator are gone', async () => {
@@ -132,9 +135,9 @@ describe('the main job, with the installed package and no script', () => {
     appendFileSync(network.file('kisumu.csv'), SEASON)
     await network.moveTo('2027-04-03T00:00:00Z')
     nodes.observatories.shift()
-    await eventually('March and its first five days to be on chain', async () => {
+    await eventually('March, its first five days and their sum to be on chain', async () => {
       const anchored = (await jobs()).filter(({ outcome }) => outcome.kind === 'anchored')
-      return anchored.length === 6 || undefined
+      return anchored.length === 7 || undefined
     })
     await network.passHours(1)
     // 60 mm is halfway between 100 mm and 20 mm
@@ -142,20 +145,21 @@ describe('the main job, with the installed package and no script', () => {
     expect(await network.balanceOf(holder)).to.equal(400n * USD)
   })
 
-  it('signs no window that would pay more on any reading, whoever offers or asks (INV-REL-17)', async () => {
-    const [skipped, ...others] = (await jobs()).filter(({ outcome }) => outcome.kind === 'skipped')
-    expect([skipped?.name, others]).to.deep.equal([`cover ${pools.attacker.slice(0, -1)}2`, []])
-    const doctor = await network.attempt('observatory doctor --config node-2/observatory/observatory.json')
-    expect(doctor.stdout).to.include(`${skipped?.name} is not measured`)
+  it('pays nothing on any reading for a longer window, and signs none that no cover names (INV-REL-17)', async () => {
+    // The 60 mm of five days pay the cover on these five days, but not the one that counts single days.
+    const isPaid = async () => (await network.balanceOf(seller)) === sellerBalance + 10n * USD || undefined
+    await eventually('the payout for five days', isPaid)
+    expect(await network.balanceOf(holder)).to.equal(400n * USD)
+    expect((await jobs()).filter(({ outcome }) => outcome.kind === 'skipped')).to.deep.equal([])
 
     const source = '--url https://met.example/kisumu.csv --licence none --retrieved-at 2027-04-03T00:00:00Z'
     await network.nexus(
-      `aep build --feed five-days.json --input kisumu.csv --from 2027-03-01 --to 2027-03-06 --sequence 9 ${source} --out five.zip`,
+      `aep build --feed five-days.json --input kisumu.csv --from 2027-03-01 --to 2027-03-05 --sequence 9 ${source} --out four.zip`,
     )
     const { url } = network.read('node-2/relayer/operator.json')
-    const sent = await network.attempt(`aep send five.zip --to ${url} --certificates node-2/relayer`)
+    const sent = await network.attempt(`aep send four.zip --to ${url} --certificates node-2/relayer`)
     expect(sent.status).not.to.equal(0)
-    expect(sent.stderr).to.include('signed only for windows of 1 day')
+    expect(sent.stderr).to.include('counts only windows of 1 day')
   })
 
   it('pays the households on their phones once the two officers have approved', async () => {
