@@ -8,6 +8,7 @@ import type { Condition } from './condition-text.ts'
 import { addConditions, type ConditionView, conditionsOf, readConditions } from './conditions.ts'
 import type { Named } from './contracts.ts'
 import type { Established, EstablishOptions } from './establish.ts'
+import { prepareAddOperatorBonds } from './disputes/outcome.ts'
 import { type Heirs, handoverCalls, requireHandedOver, watchedRoles } from './powers/handover.ts'
 import { type Powers, readPowers } from './powers/powers.ts'
 import { contractsWithPowers, heirsIn } from './suite.ts'
@@ -60,6 +61,8 @@ export async function handOverTo(options: HandOverOptions): Promise<HandedOver> 
     addConditions(made.constitution, await constitutionOf(made)),
   ])
   const heirs = await heirsUnder(established.safe)
+  const add = await prepareAddOperatorBonds({ client, manifest }, heirs.DisputeBond)
+  if (add) await mined(wiring, 'name the operators’ bonds', { to: add.address, data: encodeFunctionData(add) })
   const fromBlock = BigInt(manifest.deployedAtBlock)
   const calls = await handoverCalls(client, accessManager, heirs, fromBlock)
   if (calls.length > 0) {

@@ -234,6 +234,9 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
     `This cover lasts ${days(window)} days from its first window to its last. The pool allows ${days(max)}.`,
   Policies_OpenPool: pool =>
     `Anybody can put money into pool ${pool} at any time, so bonds pay nothing back to it: the commons gets what they leave. \`nexus pool holders\` lists who had shares when the false payout was made.`,
+  Disputes_Kept: aepId =>
+    `Nobody ruled on evidence pack ${aepId}, so the bond is kept while its signers can be found at fault. \`nexus dispute show\` says until when.`,
+  Bonds_BookFailed: book => `Contract ${book} did not answer. Send the transaction again with more gas.`,
   Disputes_NotBrief: aepId =>
     `The dispute about evidence pack ${aepId} cannot be made longer: \`nexus dispute show\` says until when it lasts.`,
   Pools_NotCancellable: () =>

@@ -146,4 +146,17 @@ describe('a dispute by command', () => {
     expect(await balanceOf(household)).to.equal(250_000_000n)
     expect(await failing(household, 'settle', second)).to.deep.equal([2, 'no-bond'])
   })
+
+  it('keeps the bond after a timeout, and returns it once the signers are found at fault', async () => {
+    const fourth = keccak256(stringToHex('fourth'))
+    await w.clock.moveBy(16 * DAY)
+    const { state, bondOutcome } = (await w.look('dispute', 'show', fourth)).json()
+    expect([state, bondOutcome.kind]).to.deep.equal(['upheld', 'kept'])
+    expect(await failing(sponsor, 'settle', fourth)).to.deep.equal([75, 'bond-kept'])
+    const bonds = { address: w.manifest.operatorBonds as Hex, abi: evidenceBondsAbi }
+    await w.rpc.send(governor, { ...bonds, functionName: 'declareCulpable', args: [fourth, keccak256('0x')] })
+    const before = await balanceOf(household)
+    expect((await w.act(sponsor, 'dispute', 'settle', fourth)).json().effects).to.include({ isReturned: true })
+    expect((await balanceOf(household)) - before).to.equal(BOND)
+  })
 })

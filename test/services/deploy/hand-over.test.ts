@@ -49,8 +49,8 @@ describe('handing over a deployment', () => {
     })
     const { established } = handed ?? expect.fail('nothing was handed over')
     expect(established.safe).to.equal(foundedSafe(founding))
-    // Safe's four contracts, three for seats, the Safe, classes, constitution, bond, two transactions of the Safe, and the powers
-    expect(sent).to.equal(14)
+    // Safe's four contracts, three for seats, the Safe, classes, constitution, bond and its operators’ bonds, two transactions of the Safe, and the powers
+    expect(sent).to.equal(15)
     const safe = { address: established.safe, abi: safeAbi } as const
     const client = clientOver(chain.request)
     expect(await client.readContract({ ...safe, functionName: 'getOwners' })).to.have.members(

@@ -160,4 +160,16 @@ describe('a relayer that disputes false evidence', () => {
     for (let n = 0; n < 3; n++) await pass()
     expect([await isBrief(), await stateOf(third), await balance()]).to.deep.equal([false, 2, before])
   })
+
+  it('goes on disputing while the bond of a dispute without a ruling is kept', async () => {
+    const bond = { address: contract, abi: disputeBondAbi } as const
+    await w.rpc.send(sponsor, { ...bond, functionName: 'addOperatorBonds', args: [w.manifest.operatorBonds] })
+    await w.clock.moveBy(14 * 86_400)
+    const report = await said()
+    const fourth = named('fourth')
+    await anchorReport(w, { ...report, value: 3n, aepRoot: fourth, sequence: 5 }, { signing: 5 })
+    for (let n = 0; n < 3; n++) await pass()
+    const disputer = await w.rpc.client.readContract({ ...bond, functionName: 'disputerOf', args: [named('second')] })
+    expect([disputer, await stateOf(fourth)]).to.deep.equal([honest.address, 2])
+  })
 })

@@ -23,7 +23,7 @@ const show = query({
 
 const open = transaction({
   description:
-    'Dispute evidence. Anyone can do this for a bond. You get the bond back if the evidence is ruled void, and lose it otherwise.',
+    'Dispute evidence. Anyone can do this for a bond. You get the bond back if the evidence is ruled void or proved false, and lose it otherwise.',
   example: `${EXAMPLE_PACK} --reason "The station reported 64 mm, not 0"`,
   args: packArgument,
   options: reasonOptions,
@@ -33,7 +33,7 @@ const open = transaction({
 
 const hold = transaction({
   description:
-    'Make the dispute of somebody else last 14 days longer, so that there is time for a ruling. Operators pay nothing. Anybody else pays a larger bond, and gets it back if the evidence is ruled void.',
+    'Make the dispute of somebody else last 14 days longer, so that there is time for a ruling. Operators pay nothing. Anybody else pays a larger bond, and gets it back if the evidence is ruled void or proved false.',
   example: `${EXAMPLE_PACK} --reason "My own computation gives 64 mm"`,
   args: packArgument,
   options: reasonOptions,

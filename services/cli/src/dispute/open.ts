@@ -14,7 +14,7 @@ export async function planOpen(deps: Deps, aepId: Hex, reasonHash: Hex): Promise
     ['value', `${value}, scaled by the decimals of the feed`],
     ['window', `${from} to ${to}`],
     ['bond', costText(dispute)],
-    ['effect', 'payouts wait for a ruling, or until the time for one is over, unless bonds cover them'],
+    ['effect', 'payouts wait for a ruling, or until the time for one is over, unless their pool pays during a dispute'],
     ['possible', `until ${finalAt}`],
     ['reason', `${reasonHash} (hash): publish the text, so that those who rule can read it`],
   ])
@@ -28,7 +28,7 @@ export async function planHold(deps: Deps, aepId: Hex, reasonHash: Hex): Promise
   const { bondAssets, asset } = cost
   const bond = isOperator
     ? 'nothing, since you are an operator'
-    : `${amountText(bondAssets, asset)}, returned if the evidence is ruled void`
+    : `${amountText(bondAssets, asset)}, returned if the evidence is ruled void or proved false`
   const text = rows('Hold a dispute', [
     ['pack', aepId],
     ['bond', bond],

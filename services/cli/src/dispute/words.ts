@@ -14,7 +14,7 @@ const ends: Record<DisputeView['state'], string> = {
 
 export const costText = ({ cost }: DisputeView): string =>
   cost
-    ? `${amountText(cost.bondAssets, cost.asset)}, returned if the evidence is ruled void`
+    ? `${amountText(cost.bondAssets, cost.asset)}, returned if the evidence is ruled void or proved false`
     : 'nothing, but only holders of the role DISPUTER can dispute'
 
 export function disputeRows(found: DisputeView): Row[] {
@@ -32,8 +32,15 @@ export function disputeRows(found: DisputeView): Row[] {
         ] satisfies Row[])
       : []),
     ...(disputer ? ([['bond paid by', disputer]] satisfies Row[]) : []),
+    ...keptRows(found),
     ...rulingRows(found),
   ]
+}
+
+function keptRows({ bondOutcome }: DisputeView): Row[] {
+  if (bondOutcome?.kind !== 'kept') return []
+  const until = bondOutcome.until ?? 'the bonds of the committee are free'
+  return [['bond kept', `until ${until}; it goes back if the signers are found at fault by then`]]
 }
 
 function rulingRows({ aepId, decidedBy, hearing, respondent }: DisputeView): Row[] {

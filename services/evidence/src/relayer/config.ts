@@ -91,7 +91,7 @@ export const relayerSchema = z.strictObject({
     .strictObject({
       /** The DisputeBond contract. */
       contract: address,
-      /** Bonds that can be at stake at the same time. */
+      /** Disputes that can be open at the same time. */
       maxOpen: z.int().min(1).max(100).default(3),
       /** How long a live source must contradict the evidence before it is disputed. */
       confirmMs: milliseconds.default(600_000),

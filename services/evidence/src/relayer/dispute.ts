@@ -2,7 +2,7 @@ import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import type { Hex } from '@nexus/kit/canonical'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
-import { type Chain, readChain } from '@nexus/runtime/chain'
+import { type Chain, readChain, revertDataOf } from '@nexus/runtime/chain'
 import type { Clock } from '@nexus/runtime/clock'
 import type { Log } from '@nexus/runtime/log'
 import type { AnchorRecord, Registry } from '@nexus/runtime/registry'
@@ -26,7 +26,7 @@ export interface DisputeDeps {
   operator: Hex
   /** The DisputeBond contract. */
   contract: Hex
-  /** Bonds of this operator that can be at stake at the same time. */
+  /** Disputes of this operator that can be open at the same time. */
   maxOpen: number
   /** How long a live source must contradict the evidence. */
   confirmMs: number
@@ -203,8 +203,22 @@ async function isBriefDispute({ chain, contract }: DisputeDeps, aepId: Hex): Pro
   }
 }
 
-/** Disputes of this operator whose bond was not paid out yet. */
-async function openDisputes({ chain, database, contract, operator }: DisputeDeps): Promise<Hex[]> {
+/** Whether nobody ruled, and the contract keeps the bond in case the signers are found at fault. */
+async function isKept({ chain, contract }: DisputeDeps, aepId: Hex): Promise<boolean> {
+  const question = { address: contract, abi: disputeBondAbi, functionName: 'outcomeOf', args: [aepId] } as const
+  try {
+    const [, keptUntil] = await readChain(() => chain.client.readContract(question))
+    return keptUntil !== 0n
+  } catch (error) {
+    // it reverts while the dispute is open, and so do contracts of earlier versions, which keep no bond
+    if (revertDataOf(error) === undefined) throw error
+    return false
+  }
+}
+
+/** Disputes of this operator that are open, or whose bond can be paid out. A kept bond can wait for years, so it takes no place of `maxOpen`. */
+async function openDisputes(deps: DisputeDeps): Promise<Hex[]> {
+  const { chain, database, contract, operator } = deps
   const keys = database.all<{ key: string }>(`SELECT key FROM calls WHERE key LIKE 'dispute:%' AND state != 'dropped'`)
   const open: Hex[] = []
   for (const { key } of keys) {
@@ -217,7 +231,7 @@ async function openDisputes({ chain, database, contract, operator }: DisputeDeps
         args: [aepId],
       }),
     )
-    if (disputer.toLowerCase() === operator) open.push(aepId)
+    if (disputer.toLowerCase() === operator && !(await isKept(deps, aepId))) open.push(aepId)
   }
   return open
 }

@@ -8,6 +8,7 @@ import { type Sender, simulateCall } from '@nexus/cover/onchain/send-calls'
 import { inputError } from '@nexus/kit/errors'
 import { erc20Abi, type Hex, isAddressEqual, zeroAddress } from 'viem'
 import { toAccount } from 'viem/accounts'
+import { prepareAddOperatorBonds } from './outcome.ts'
 import { type DisputeCost, type DisputeView, viewDispute } from './view.ts'
 
 /** @throws NexusError `no-such-evidence`, `not-disputable`, `not-held`, `would-revert` */
@@ -85,7 +86,9 @@ async function prepareBondedCalls(
       `${payer} cannot pay the bond of ${amountText(bondAssets, asset)}: it holds only ${amountText(balance, asset)}`,
       { account: payer, balance, bondAssets },
     )
+  const protection = await prepareAddOperatorBonds(network, contract)
   return [
+    ...(protection ? [protection] : []),
     {
       label: `approve the bond of ${amountText(bondAssets, asset)}`,
       address: asset.address,

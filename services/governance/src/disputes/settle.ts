@@ -13,7 +13,7 @@ export interface PreparedSettlement {
   calls: PlannedCall[]
   dispute: DisputeView
   cost: DisputeCost
-  /** Bonds go back if the evidence is void. Otherwise they are lost. */
+  /** Bonds go back if the evidence is void, proved false or declared a fault. Otherwise they are lost. */
   isReturned: boolean
   /** A second bond, which extended the dispute, is paid out too. */
   settlesHold: boolean
@@ -23,11 +23,11 @@ export interface PreparedSettlement {
 
 /**
  * Pays out the bonds of a dispute that has ended, and the reward once the evidence was proved false.
- * @throws NexusError `no-such-evidence`, `no-bond`, `not-decided` (exit 75)
+ * @throws NexusError `no-such-evidence`, `no-bond`, `not-decided` and `bond-kept` (exit 75)
  */
 export async function prepareDisputeSettlement(sender: Sender, aepId: Hex): Promise<PreparedSettlement> {
   const dispute = await reading(() => viewDispute(sender.network, aepId))
-  const { disputer, cost, state, finalAt } = dispute
+  const { disputer, cost, state, finalAt, bondOutcome } = dispute
   const reward = cost && (await findReward(sender, cost.contract, aepId))
   const hold = cost && (await findHoldSettlement(sender, cost.contract, aepId))
   if (!cost || !(disputer || reward || hold))
@@ -39,6 +39,7 @@ export async function prepareDisputeSettlement(sender: Sender, aepId: Hex): Prom
       aepId,
       tryAgainAt: finalAt,
     })
+  if (bondOutcome?.kind === 'kept') throw bondKeptError(aepId, bondOutcome.until)
   const settle: PlannedCall = {
     label: 'settle',
     address: cost.contract,
@@ -51,10 +52,19 @@ export async function prepareDisputeSettlement(sender: Sender, aepId: Hex): Prom
     calls: [...(disputer ? [settle] : []), ...(hold ? [hold] : []), ...(reward ? [reward.call] : [])],
     dispute,
     cost,
-    isReturned: state === 'void',
+    isReturned: bondOutcome?.kind === 'returned',
     settlesHold: hold !== null,
     rewardAssets: reward?.assets ?? null,
   }
+}
+
+function bondKeptError(aepId: Hex, until: string | null) {
+  const when = until ? `until ${until}` : 'until the bonds of their committee are free'
+  return tryAgainError(
+    'bond-kept',
+    `nobody ruled on evidence pack ${aepId}, and its signers can be found at fault ${when}. The bond goes back if they are (\`nexus operator accuse\`), and is lost otherwise: try again then`,
+    { aepId, tryAgainAt: until },
+  )
 }
 
 /** @returns null if no bond extended the dispute, or the dispute is open */

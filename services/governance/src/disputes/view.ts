@@ -8,6 +8,7 @@ import { formatUtcSeconds } from '@nexus/kit/time'
 import type { ChainReader } from '@nexus/runtime/chain-reader'
 import { type Address, type Hex, zeroAddress } from 'viem'
 import { deciderOf, type HearingView, viewHearing } from '../grievance/hearing.ts'
+import { type BondOutcome, readBondOutcome } from './outcome.ts'
 
 /** As in AnchorFlags. */
 const DISPUTED = 4
@@ -34,6 +35,8 @@ export interface DisputeView {
   wasDisputed: boolean
   /** Who paid the bond, until it is settled. */
   disputer: Address | null
+  /** Null until a dispute for a bond has ended. */
+  bondOutcome: BondOutcome | null
   /** Null where only holders of a role can dispute. */
   cost: DisputeCost | null
   /** The price for anyone but an operator of making an open dispute last 14 days longer. Null if it cannot be extended. */
@@ -75,6 +78,7 @@ export async function viewDispute(network: ChainReader, aepId: Hex): Promise<Dis
     canBeDisputed: state === 'anchored' && !wasDisputed,
     wasDisputed,
     disputer: disputer === zeroAddress ? null : disputer,
+    bondOutcome: cost && wasDisputed ? await readBondOutcome(network, cost.contract, { aepId, state }) : null,
     cost,
     holdAssets,
     decidedBy: state === 'disputed' ? await deciderOf(network, aepId, hearing) : null,

@@ -42,6 +42,8 @@ export const keeperSchema = payingServiceSchema.extend({
     bonds: address.optional(),
     /** The PoolCompensation contract. With it and `bonds`, the keeper reports the losses of covers of pools. */
     poolCompensation: address.optional(),
+    /** The DisputeBond contract, whose bonds and rewards are paid out. */
+    disputeBond: address.optional(),
   }),
   /** The folder of lists. Left out, "lists" beside the configuration. */
   listsDir: z.string().optional(),

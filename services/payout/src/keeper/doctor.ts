@@ -59,6 +59,7 @@ async function checkContracts(endpoint: Probe, chain: KeeperConfig['chain']): Pr
     fundingRounds: chain.fundingRounds,
     bonds: chain.bonds,
     poolCompensation: chain.poolCompensation,
+    disputeBond: chain.disputeBond,
     ...Object.fromEntries(Object.entries(chain.grievance ?? {}).map(([name, at]) => [`grievance.${name}`, at])),
   }
   const lists = [...seasonPools.map(at => ['seasonPools', at]), ...indexRounds.map(at => ['indexRounds', at])] as const
