@@ -19,7 +19,7 @@ async function proved() {
   const aepId = lie.report.aepRoot
   const { advancing: book, bonds } = w
   const holder = ethers.Wallet.createRandom().address
-  const report = (id: number, overrides = {}) => bonds.reportHarm(aepId, book, id, '0x', overrides)
+  const reportHarm = (id: number, overrides = {}) => bonds.reportHarm(aepId, book, id, '0x', overrides)
   async function set(id: number, { due = 0, paid = 0, advance = 0 }) {
     await book.set(id, holder, aepId, usd(due), usd(paid))
     await book.setAdvance(id, usd(advance))
@@ -28,8 +28,8 @@ async function proved() {
     ...w,
     aepId,
     set,
-    report,
-    harm: (...[id, amounts]: Parameters<typeof set>) => set(id, amounts).then(() => report(id)),
+    reportHarm,
+    harm: (...[id, amounts]: Parameters<typeof set>) => set(id, amounts).then(() => reportHarm(id)),
     /** @returns what each cover, or its pool, is paid */
     async divide(ids: number[]) {
       await time.increaseTo(await bonds.closesAt(2))
@@ -86,9 +86,9 @@ describe('Lost bonds repay what pools paid during a dispute (INV-ST-20)', () => 
     const w = await networkHelpers.loadFixture(proved)
     await w.set(1, { paid: 100, advance: 100 })
     await w.advancing.behave(COSTLY, false)
-    await expect(w.report(1, { gasLimit: 8_000_000 })).to.be.revertedWithCustomError(w.bonds, 'Bonds_BookFailed')
+    await expect(w.reportHarm(1, { gasLimit: 8_000_000 })).to.be.revertedWithCustomError(w.bonds, 'Bonds_BookFailed')
     await w.advancing.behave(0, true)
-    await expect(w.report(1)).to.be.revertedWithCustomError(w.bonds, 'Bonds_BookFailed')
+    await expect(w.reportHarm(1)).to.be.revertedWithCustomError(w.bonds, 'Bonds_BookFailed')
   })
 
   it('and count none for a book that cannot tell', async () => {
