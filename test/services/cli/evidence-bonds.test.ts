@@ -1,4 +1,5 @@
 import { writeFileSync } from 'node:fs'
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
@@ -12,8 +13,9 @@ import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { coverPools } from '@nexus/practice/local/pools'
 import { type Suite, suite as suiteOf } from '@nexus/practice/local/released/suite'
 import type { Cover } from '@nexus/practice/local/scenario'
+import { ownArtifact } from '@nexus/runtime/create2'
 import { expect } from 'chai'
-import { type Hex, keccak256, stringToHex, toHex } from 'viem'
+import { getAddress, type Hex, keccak256, stringToHex, toHex, zeroAddress, zeroHash } from 'viem'
 import { buildInput, JANUARY, samplePack } from '../aep/fixtures.ts'
 import { auditJson } from '../reconstruct/auditor.ts'
 import { anchorReport } from './anchor-report.ts'
@@ -97,6 +99,50 @@ describe('a household harmed by false evidence, on a chain with EvidenceBonds', 
     ])
     const text = await w.read('operator', 'stakes', '--elsewhere', '4000000 nxUSD')
     expect(text).to.contain('Warning: covers and other contracts of 4000500 nxUSD rest on 50000 nxUSD of bonds')
+  })
+
+  it('is warned of covers in a second token, and sees what would be paid during a dispute (K13)', async () => {
+    const SUM = 4_000_000n * 10n ** 6n
+    const { client } = w.rpc
+    const bytecode = ownArtifact('TestStablecoin').bytecode
+    const hash = await w.rpc
+      .walletOf(keeper)
+      .deployContract({ abi: testStablecoinAbi, bytecode, args: ['O', 'otUSD', 6] })
+    const token = {
+      address: getAddress((await client.waitForTransactionReceipt({ hash })).contractAddress ?? ''),
+      abi: testStablecoinAbi,
+    }
+    const pools = { address: manifest.contracts?.['CoverPools'] as Hex, abi: coverPoolsAbi } as const
+    const { offer } = await client.readContract({ ...pools, functionName: 'coverOf', args: [coverId] })
+    const startsAt = (await w.clock.nowSeconds()) + 600
+    const terms = {
+      asset: token.address,
+      manager: zeroAddress,
+      isManagerSeller: false,
+      startsAt,
+      seniorPerJunior: 0,
+      juniorPremiumPercent: 100,
+      offers: [{ ...offer, maxBps: 10_000 }],
+    }
+    const offers = [{ documentHash: zeroHash, sponsor: zeroAddress, subsidyBps: 0 }]
+    const details = { bonds: zeroAddress, maxBondPercent: 0, paysDuringDispute: true, shares: [], offers }
+    const opening = { ...pools, functionName: 'openPool', args: [terms, details] } as const
+    const { result: id } = await client.simulateContract(opening)
+    await w.rpc.send(keeper, opening)
+    await w.rpc.send(keeper, { ...token, functionName: 'mint', args: [keeper.address, 2n * SUM] })
+    await w.rpc.send(keeper, { ...token, functionName: 'approve', args: [pools.address, 2n * SUM] })
+    await w.rpc.send(keeper, { ...pools, functionName: 'deposit', args: [id, SUM, keeper.address] })
+    await w.clock.moveTo(startsAt)
+    await w.rpc.send(keeper, { ...pools, functionName: 'buy', args: [id + 2n, SUM, keeper.address] })
+
+    const { tokens, warning } = (await w.look('operator', 'stakes')).json()
+    const feedId = feedIdOf(buildInput().feed)
+    expect(tokens.map(({ feeds }: { feeds: unknown }) => feeds)).to.deep.equal([
+      [{ feedId, coverAssets: `${OFFERED}`, duringDisputeAssets: '0' }],
+      [{ feedId, coverAssets: `${SUM}`, duringDisputeAssets: `${SUM}` }],
+    ])
+    expect(warning).to.contain(`4000000 otUSD (unlisted token ${token.address})`)
+    expect(await w.read('operator', 'stakes')).to.contain('can win up to 500 nxUSD and 4000000 otUSD')
   })
 
   it('has the liars accused, whose committee can sign nothing more', async () => {

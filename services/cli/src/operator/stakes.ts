@@ -1,5 +1,6 @@
 import { type Asset, amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import { readBondTerms } from '@nexus/cover/onchain/operator-bonds/terms'
+import { readTokenExposures, type TokenExposure } from '@nexus/payout/operators/insured-feeds'
 import {
   computeStakes,
   type Exposure,
@@ -14,12 +15,13 @@ import { query } from '../shared/query.ts'
 interface Report extends Exposure {
   asset: Asset
   stakes: readonly Stake[]
+  tokens: readonly TokenExposure[]
   warning: string | null
 }
 
 export const stakes = query({
   description:
-    'Compare what operators could win with false evidence to the bonds that they would lose, for each number of liars. Warns if more rests on the evidence than on the bonds.',
+    'Compare what operators could win with false evidence to the bonds that they would lose, for each number of liars. Shows what one false report could cost on each feed. Warns if more rests on the evidence than on the bonds, or covers are in another token.',
   example: '--elsewhere "250000 nxUSD" --rpc $RPC_URL --manifest manifest.json',
   options: {
     elsewhere: withDefault(
@@ -36,7 +38,13 @@ export const stakes = query({
     const exposure = await readExposure(network, terms, parseAmount(elsewhere, asset))
     const all = computeStakes(exposure)
     const lie = findProfitableLie(all)
-    return { ...exposure, asset, stakes: all, warning: lie && warningText(lie, exposure, asset) }
+    const tokens = await readTokenExposures(network)
+    const others = otherTokens(tokens, asset)
+    const warnings = [
+      ...(lie ? [warningText(lie, exposure, asset)] : []),
+      ...(others.length > 0 ? [otherTokensWarning(others, asset)] : []),
+    ]
+    return { ...exposure, asset, stakes: all, tokens, warning: warnings.length > 0 ? warnings.join('. Also, ') : null }
   },
   text: report => (report.stakes.length === 0 ? 'no committee is in force' : reportText(report)),
 })
@@ -46,17 +54,46 @@ function warningText({ winAssets, loseAssets }: Stake, { otherAssets }: Exposure
   return `${what} of ${amountText(winAssets, asset)} rest on ${amountText(loseAssets, asset)} of bonds. Only disputes stop a quorum that lies: have several people run a relayer with \`disputes\`, raise the bonds, or sell less`
 }
 
-function reportText({ asset, operators, quorum, stakes: all, warning }: Report): string {
+const otherTokens = (tokens: readonly TokenExposure[], { address }: Asset) =>
+  tokens.filter(({ asset }) => asset.address.toLowerCase() !== address.toLowerCase())
+
+const tokenText = (assets: bigint, { asset, isListed }: TokenExposure) =>
+  `${amountText(assets, asset)}${isListed ? '' : ` (unlisted token ${asset.address})`}`
+
+const insuredText = (tokens: readonly TokenExposure[]) =>
+  tokens.map(token => tokenText(token.coverAssets, token)).join(' and ')
+
+const otherTokensWarning = (others: readonly TokenExposure[], { symbol }: Asset) =>
+  `covers of ${insuredText(others)} rest on this evidence. Their worth in ${symbol} is unknown, and the bonds do not compensate them`
+
+function feedRows(token: TokenExposure): Row[] {
+  return token.feeds.map(({ feedId, coverAssets, duringDisputeAssets }): Row => {
+    const advance =
+      duringDisputeAssets === null
+        ? 'listed pools pay up to four fifths of the bonds during a brief dispute'
+        : `${amountText(duringDisputeAssets, token.asset)} of it even during a dispute`
+    return [feedId, `${tokenText(coverAssets, token)}; ${advance}`]
+  })
+}
+
+function reportText({ asset, operators, quorum, stakes: all, tokens, warning }: Report): string {
+  const others = otherTokens(tokens, asset)
+  const more = others.length > 0 ? ` and ${insuredText(others)}` : ''
   const money = (assets: bigint) => amountText(assets, asset)
   const lines = all.map(({ liars, can, winAssets, loseAssets, loseLaterAssets }): Row => {
     const effect = {
       nothing: 'can do nothing',
       delay: 'can hold up evidence; covers wait',
-      lie: `can win up to ${money(winAssets)} if nobody disputes in time`,
+      lie: `can win up to ${money(winAssets)}${more} if nobody disputes in time`,
     }[can]
     const later = loseLaterAssets > 0n ? `, and ${money(loseLaterAssets)} of fees a year` : ''
     return [`${liars} ${liars === 1 ? 'liar' : 'liars'}`, `${effect}; lose ${money(loseAssets)}${later}`]
   })
   const title = `What false evidence can win and cost: ${operators} operators, ${quorum} must sign`
-  return [rows(title, lines), ...(warning ? [`Warning: ${warning}.`] : [])].join('\n')
+  const feeds = tokens.flatMap(feedRows)
+  const bonds = money(all.find(({ can }) => can === 'lie')?.loseAssets ?? 0n)
+  const byFeed = rows(`What one false report could cost all pools and plans, by feed; a quorum loses ${bonds}`, feeds)
+  return [rows(title, lines), ...(feeds.length > 0 ? [byFeed] : []), ...(warning ? [`Warning: ${warning}.`] : [])].join(
+    '\n',
+  )
 }
