@@ -32,7 +32,7 @@ import {
   UNIT,
 } from '../../contracts/cover/world.ts'
 import { connection } from '../../contracts/evidence/world.ts'
-import { LIABILITY } from '../../contracts/staking/world.ts'
+import { LIABILITY, REWARD } from '../../contracts/staking/world.ts'
 import { eventually, getJson } from '../../support/process.ts'
 import { sellWithDetails, withFirstVersion } from './pool-worlds.ts'
 import { receives } from './running.ts'
@@ -195,6 +195,48 @@ describe('a keeper of pools with fixed offers', () => {
     await receives(w.token, holder.address, 900n * UNIT)
     await eventually('the rest to go to the commons', async () => (await w.bonds.accountOf(2)).isRestPaid || undefined)
     expect(await seen()).not.to.have.property('alarms')
+  })
+
+  it('reports the premium of a lie about a dead station, and renews that when true evidence comes after all', async () => {
+    const { cover, holder, window } = await sold()
+    await w.compensation.connect((await people()).admin).listPool(cover - 2n)
+    await start({ bonds: w.bonds.target, poolCompensation: w.compensation.target })
+    await goTo(window.to)
+    const { prove } = await anchorLie(w, 0n, window)
+    await time.increase(CHALLENGE)
+    await closedAs(cover, 'paid')
+    await prove()
+    await startCommittee(w, 2n)
+    const reported = (assets: bigint) =>
+      eventually(`a loss of ${assets}`, async () =>
+        (await w.bonds.harmOf(w.compensation, cover)).assets === assets ? true : undefined,
+      )
+    await time.increase(40 * DAY)
+    await reported(100n * UNIT)
+    await truth({ ...w, evidence: { ...w.evidence, report: { ...w.evidence.report, configVersion: 3 } } }, 900n, window)
+    await time.increase(CHALLENGE)
+    await reported(900n * UNIT)
+    await time.increase(LIABILITY)
+    await receives(w.token, holder.address, 900n * UNIT)
+  })
+
+  it('keeps a disputer’s bond from being lost to a timeout, and returns it with the reward after the proof', async () => {
+    const { window } = await sold()
+    const { bob } = await people()
+    const price = 500n * UNIT
+    const disputes = await ethers.deployContract('DisputeBond', [w.registry, w.token, price, w.store])
+    await w.evidence.authority.grantRole(11n, disputes, 0)
+    await w.token.connect(bob).approve(disputes, price)
+    const before = await w.token.balanceOf(bob)
+    await goTo(window.to)
+    const { aepId, prove } = await anchorLie(w, 0n, window)
+    await disputes.connect(bob).dispute(aepId, aepId)
+    await time.increase(4 * DAY)
+    await start({ bonds: w.bonds.target, disputeBond: disputes.target })
+    await eventually('the bonds to be named', async () => (await disputes.operatorBonds())[0])
+    await seen()
+    await prove()
+    await receives(w.token, bob.address, before + 3n * REWARD)
   })
 
   for (const version of [1, 2])

@@ -34,7 +34,9 @@ export async function readBondOutcome(
   { aepId, state }: { aepId: Hex; state: AnchorState },
 ): Promise<BondOutcome | null> {
   if (state !== 'void' && state !== 'upheld') return null
-  const answer = await ask(client.readContract({ address, abi: disputeBondAbi, functionName: 'outcomeOf', args: [aepId] }))
+  const answer = await ask(
+    client.readContract({ address, abi: disputeBondAbi, functionName: 'outcomeOf', args: [aepId] }),
+  )
   if (answer === null) return null
   // Earlier versions have no such function, and keep no bond.
   if (answer === 'missing') return { kind: state === 'void' ? 'returned' : 'lost' }

@@ -1,4 +1,5 @@
 /** Compensation from the bonds of operators, for a cover that false evidence has harmed. */
+import { poolCompensationAbi } from '@nexus/chain/abi/PoolCompensation'
 import { addressAt } from '@nexus/chain/contracts'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -6,9 +7,22 @@ import { type Address, encodeAbiParameters, type Hex } from 'viem'
 import type { AnchoredPack } from '../../terms/covers/expected.ts'
 import { readingsWithin } from '../evidence.ts'
 import { readHistory } from '../history.ts'
-import { coverPoolsOf, productAt } from '../pools/read.ts'
+import { readFullHistory } from '../pools/packs.ts'
+import { type CoverPart, readCoverParts } from '../pools/parts.ts'
+import { coverPoolsOf } from '../pools/read.ts'
 import { type Readable, reading } from '../reading.ts'
+import { unlessRefused } from '../unless-refused.ts'
+import { chooseReport } from './loss.ts'
 import type { BondCall, requireBonds } from './terms.ts'
+
+type Bonds = ReturnType<typeof requireBonds>
+
+/** A false pack, the committee that anchored it, and what the book needs to compute its cost. */
+interface Lie {
+  falseAep: Hex
+  configVersion: number
+  evidence: Hex
+}
 
 /** A cover, as EvidenceBonds asks about it. */
 export interface Harmed {
@@ -32,6 +46,9 @@ export const listedPackComponents = [
 export const toListedPacks = (packs: readonly AnchoredPack[]) =>
   packs.map(({ aepId, listedAt }) => ({ aepId, listedAt }))
 
+const encodePacks = (packs: readonly { aepId: Hex; listedAt: number }[]) =>
+  encodeAbiParameters([{ type: 'tuple[]', components: listedPackComponents }], [packs])
+
 /** @returns null if no pool sold this cover */
 export async function findHarmedCover(network: Readable, id: bigint): Promise<Harmed | null> {
   const { client, manifest } = network
@@ -40,45 +57,51 @@ export async function findHarmedCover(network: Readable, id: bigint): Promise<Ha
   const pools = coverPoolsOf(manifest)
   const { offer } = await reading(() => client.readContract({ ...pools, functionName: 'coverOf', args: [id] }))
   if (offer.to === 0) return null
-  const { feedId, minEql, paysAnyReading } = (await productAt(network, offer.productId)).product
+  const parts = await readCoverParts(network, offer)
+  if (parts.version === 1) return { id, book, ...(await findFirstVersionEvidence(network, parts.parts[0])) }
+  const packs = await readFullHistory(network, parts)
+  return { id, book, aepIds: packs.map(({ aepId }) => aepId), evidenceFor: async () => encodePacks(packs) }
+}
+
+/** The first version takes the history of one window: that of the false pack. */
+async function findFirstVersionEvidence(network: Readable, offer: CoverPart): Promise<Omit<Harmed, 'id' | 'book'>> {
+  const { feedId, minEql, paysAnyReading } = offer.product
   const readings = paysAnyReading ? 'any' : 'whole'
   const found = await readingsWithin(network, { feedId, from: offer.from, to: offer.to, minEql, readings })
   const counted = found.filter(({ isWhole }) => isWhole)
   return {
-    id,
-    book,
     aepIds: counted.map(({ aepId }) => aepId),
     async evidenceFor(falseAep) {
       const { from, to } = counted.find(({ aepId }) => aepId === falseAep) ?? offer
-      const packs = await readHistory(network, { feedId, from, to })
-      return encodeAbiParameters([{ type: 'tuple[]', components: listedPackComponents }], [toListedPacks(packs)])
+      return encodePacks(toListedPacks(await readHistory(network, { feedId, from, to })))
     },
   }
 }
 
 /**
  * The next step of a claim on EvidenceBonds. False evidence counts as void there, so no ruling on the true value is needed.
+ * A report is renewed if later evidence has changed the loss.
  * @throws NexusError `already-paid`, `no-loss`, `not-divided` (exit 75)
  */
 export async function readHarmStep(
   { client }: Pick<Readable, 'client'>,
-  bonds: ReturnType<typeof requireBonds>,
-  { id, book, aepIds, evidenceFor }: Harmed,
+  bonds: Bonds,
+  cover: Harmed,
 ): Promise<ClaimStep> {
+  const { id, book } = cover
   const harm = await reading(() => client.readContract({ ...bonds, functionName: 'harmOf', args: [book, id] }))
   if (harm.isPaid) throw inputError('already-paid', `${id} was compensated already`, { policyId: id })
   const { configVersion, assets } = harm
+  const report = ({ falseAep, evidence }: Lie): ClaimStep => ({
+    kind: 'report',
+    calls: [{ function: 'reportHarm', args: [falseAep, book, id, evidence] }],
+  })
   if (configVersion === 0) {
-    const falseBy = await reading(() =>
-      Promise.all(aepIds.map(aepId => client.readContract({ ...bonds, functionName: 'falseBy', args: [aepId] }))),
-    )
-    const falseAep = aepIds.find((_, n) => falseBy[n] !== 0)
-    if (!falseAep)
-      throw inputError('no-loss', 'none of its evidence was proved false: see `nexus operator accuse`', {
-        policyId: id,
-      })
-    const evidence = await reading(() => evidenceFor(falseAep))
-    return { kind: 'report', calls: [{ function: 'reportHarm', args: [falseAep, book, id, evidence] }] }
+    const lies = await readLies(client, bonds, cover)
+    // Without a loss to choose, the contract's refusal of the first report says why.
+    const lie = chooseReport(harm, await readLosses(client, bonds, cover, lies)) ?? lies[0]
+    if (lie) return report(lie)
+    throw inputError('no-loss', 'none of its evidence was proved false: see `nexus operator accuse`', { policyId: id })
   }
   const [account, closesAt, block] = await reading(() =>
     Promise.all([
@@ -87,10 +110,40 @@ export async function readHarmStep(
       client.getBlock(),
     ]),
   )
+  if (block.timestamp < closesAt) {
+    const renewal = chooseReport(harm, await readLosses(client, bonds, cover, await readLies(client, bonds, cover)))
+    if (renewal) return report(renewal)
+  }
+  if (assets === 0n) throw inputError('no-loss', `${id} was paid what the true evidence says`, { policyId: id })
   if (block.timestamp < closesAt) throw notDividedError(id, Number(closesAt), assets)
   const divide = { function: 'divide', args: [configVersion] }
   const pay = { function: 'compensate', args: [book, id] }
   return { kind: 'pay', calls: account.isDivided ? [pay] : [divide, pay], lossAssets: assets }
+}
+
+/** The cover's packs that were proved false. */
+async function readLies(client: Readable['client'], bonds: Bonds, { aepIds, evidenceFor }: Harmed): Promise<Lie[]> {
+  const lies = aepIds.map(async falseAep => {
+    const configVersion = await client.readContract({ ...bonds, functionName: 'falseBy', args: [falseAep] })
+    return configVersion === 0 ? [] : [{ falseAep, configVersion, evidence: await evidenceFor(falseAep) }]
+  })
+  return (await reading(() => Promise.all(lies))).flat()
+}
+
+/** Leaves out lies whose time for reports is over, and those whose loss the book cannot tell yet. */
+async function readLosses(client: Readable['client'], bonds: Bonds, { id, book }: Harmed, lies: readonly Lie[]) {
+  const { timestamp } = await reading(() => client.getBlock())
+  const losses = lies.map(async lie => {
+    const closesAt = await client.readContract({ ...bonds, functionName: 'closesAt', args: [lie.configVersion] })
+    if (timestamp >= closesAt) return []
+    const args = [id, lie.falseAep, bonds.address, lie.evidence] as const
+    // All books have this function.
+    const answer = await unlessRefused(() =>
+      client.readContract({ address: book, abi: poolCompensationAbi, functionName: 'dueWithoutFalse', args }),
+    )
+    return 'value' in answer ? [{ ...lie, dueAssets: answer.value[2], paidAssets: answer.value[3] }] : []
+  })
+  return (await reading(() => Promise.all(losses))).flat()
 }
 
 export function notDividedError(policyId: bigint, closesAtSeconds: number, lossAssets: bigint) {

@@ -26,6 +26,7 @@ import { createRunner } from '../tasks/runner.ts'
 import { openTasks } from '../tasks/tables.ts'
 import { createCompensationJob } from './compensation.ts'
 import { createComplaintsJob } from './complaints.ts'
+import { createDisputeBondsJob } from './dispute-bonds.ts'
 import { createDraws } from './draws.ts'
 import { createRoundsJob, type PostedResult } from './funding-rounds.ts'
 import { createArbitersJob, createLedgerJob } from './grievance-accounts.ts'
@@ -83,7 +84,7 @@ export type Jobs = ReturnType<typeof createJobs>
 export function createJobs(deps: JobsDeps) {
   const { config, chain, store, calls, transport, officers, postedResultOf, isDoubted, log } = deps
   const { chainId, fromBlock, coverPools: pools, distributions: factory, fiatOrders } = config.chain
-  const { grievance, hearings, fundingRounds, bonds, poolCompensation: book } = config.chain
+  const { grievance, hearings, fundingRounds, bonds, disputeBond, poolCompensation: book } = config.chain
   const { gas } = config
   const tasks = openTasks(store)
   const follower = createSharedFollower(chain, store, { fromBlock, tasks, isDoubted, log })
@@ -135,9 +136,10 @@ export function createJobs(deps: JobsDeps) {
       }),
     )
   }
-  // Before the division of bonds, which ends the time for reports.
+  // Before the division of bonds, which ends the time for rewards and reports.
+  if (disputeBond) jobs.push(createDisputeBondsJob(disputeBond, bonds))
   if (bonds && book && pools)
-    jobs.push(createLossesJob({ store, bonds, book, pools, coverIds: () => tasks.ids(HOLDERS) }))
+    jobs.push(createLossesJob({ client: chain.client, store, bonds, book, pools, coverIds: () => tasks.ids(HOLDERS) }))
   if (bonds) jobs.push(createCompensationJob(bonds))
   const runner = createRunner({ chain, store, tasks, queue, follower, log }, jobs)
   const setFileAlarms = createAlarmSet(log)

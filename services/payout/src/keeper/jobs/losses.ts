@@ -1,15 +1,20 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { poolCompensationAbi } from '@nexus/chain/abi/PoolCompensation'
+import { chooseReport, type ReportedHarm } from '@nexus/cover/onchain/operator-bonds/loss'
+import { listWindows } from '@nexus/cover/onchain/pools/basket'
+import { type CoverParts, readCoverPartsAt } from '@nexus/cover/onchain/pools/parts'
 import type { Pack, PoolCover } from '@nexus/cover/onchain/pools/settle'
 import type { Hex } from '@nexus/kit/canonical'
+import type { Chain } from '@nexus/runtime/chain'
 import type { Store } from '@nexus/runtime/sqlite'
 import { encodeAbiParameters, parseAbiParameters } from 'viem'
-import { DAY, eventsOf, type Job, type Step, sourceOf } from '../tasks/job.ts'
+import { DAY, eventsOf, HOUR, type Job, type Step, sourceOf, type View } from '../tasks/job.ts'
 import { idText, poolIdOf } from './pool-tokens.ts'
 import { possible } from './possible.ts'
 
 export interface LossesDeps {
+  client: Chain['client']
   /** Its table `packs` has the history of each window. */
   store: Store
   /** EvidenceBonds, PoolCompensation and CoverPools. */
@@ -20,13 +25,28 @@ export interface LossesDeps {
   coverIds(): readonly string[]
 }
 
+interface FeedWindow {
+  feedId: Hex
+  from: number
+  to: number
+}
+
+/** A pack that was proved false, and the committee that anchored it. */
+interface Lie extends FeedWindow {
+  falseAep: Hex
+  configVersion: number
+}
+
 const KIND = 'false-evidence'
 /** Not a job: the pools that institutions have listed are recorded under it. */
 const LISTED = 'listed-pools'
 const packsParameters = parseAbiParameters('(bytes32 aepId, uint40 listedAt)[]')
 
-/** Reports what evidence that was proved false has cost the covers of listed pools. A loss that nobody reports in time is not compensated. */
-export function createLossesJob({ store, bonds: address, book, pools, coverIds }: LossesDeps): Job {
+/**
+ * Reports what evidence that was proved false has cost the covers of listed pools, and renews a report that later evidence changes.
+ * A loss that nobody reports in time is not compensated.
+ */
+export function createLossesJob({ client, store, bonds: address, book, pools, coverIds }: LossesDeps): Job {
   const bonds = { address, abi: evidenceBondsAbi } as const
   const proved = sourceOf('proofs', address, eventsOf(evidenceBondsAbi, 'EvidenceProvedFalse'), ({ args }) => [
     { kind: KIND, id: args.aepId, value: `${args.configVersion}` },
@@ -34,42 +54,76 @@ export function createLossesJob({ store, bonds: address, book, pools, coverIds }
   const listed = sourceOf('listed-pools', book, eventsOf(poolCompensationAbi, 'PoolListed'), ({ args }) => [
     { kind: LISTED, id: '', value: idText(args.poolId) },
   ])
+
+  const readHistory = ({ feedId, from, to }: FeedWindow) =>
+    store.all<Pack>(
+      `SELECT aep_id AS aepId, listed_at AS listedAt FROM packs WHERE feed_id = ? AND from_s = ? AND to_s = ?
+       ORDER BY block_number, log_index`,
+      feedId,
+      from,
+      to,
+    )
+
+  async function planCover(id: string, lie: Lie, view: View): Promise<Step[]> {
+    const { falseAep, configVersion } = lie
+    const coverId = BigInt(id)
+    const call = { address: pools, abi: coverPoolsAbi, functionName: 'coverOf', args: [coverId] }
+    const { offer } = await view.read<PoolCover>(call)
+    if (lie.from < offer.from || lie.to > offer.to) return []
+    const parts = await readCoverPartsAt(client, pools, offer)
+    // The first version reads only the window of the lie.
+    const packs = (parts.version === 1 ? [lie] : listAllWindows(parts)).flatMap(readHistory)
+    const evidence = encodeAbiParameters(packsParameters, [packs])
+    const question = [coverId, falseAep, address, evidence]
+    const [harm, [answer]] = await Promise.all([
+      view.read<ReportedHarm>({ ...bonds, functionName: 'harmOf', args: [book, coverId] }),
+      view.simulate<readonly [Hex, Hex, bigint, bigint]>([
+        { address: book, abi: poolCompensationAbi, functionName: 'dueWithoutFalse', args: question },
+      ]),
+    ])
+    // The book refuses a pack of another feed, and a loss that is not known yet.
+    if (!answer?.ok) return []
+    const [, , dueAssets, paidAssets] = answer.result
+    if (!chooseReport(harm, [{ falseAep, configVersion, dueAssets, paidAssets }])) return []
+    return possible(view, [
+      {
+        key: `report-harm:${id}:${falseAep}:${dueAssets - paidAssets}`,
+        call: { ...bonds, functionName: 'reportHarm', args: [falseAep, book, coverId, evidence] },
+        what: `report the loss of cover ${id}`,
+        command: `nexus operator claim ${id}`,
+      },
+    ])
+  }
+
   return {
     kind: KIND,
     sources: [proved, listed],
     async plan(aepId, view) {
       const [version] = view.values(KIND, aepId)
       if (!version) return {}
-      const account = await view.read<{ isDivided: boolean }>({
-        ...bonds,
-        functionName: 'accountOf',
-        args: [Number(version)],
-      })
-      if (account.isDivided) return {}
-      const packs = store.all<Pack & { from_s: number; to_s: number }>(
-        `SELECT packs.aep_id AS aepId, packs.listed_at AS listedAt, from_s, to_s
-         FROM packs AS lie JOIN packs USING (feed_id, from_s, to_s) WHERE lie.aep_id = ?
-         ORDER BY packs.block_number, packs.log_index`,
+      const now = view.head.timestamp
+      const configVersion = Number(version)
+      const closesAt = Number(await view.read<bigint>({ ...bonds, functionName: 'closesAt', args: [configVersion] }))
+      if (now >= closesAt) return {}
+      const [window] = store.all<FeedWindow & { falseAep: Hex }>(
+        'SELECT aep_id AS falseAep, feed_id AS feedId, from_s AS "from", to_s AS "to" FROM packs WHERE aep_id = ?',
         aepId,
       )
-      const [window] = packs
-      const evidence = encodeAbiParameters(packsParameters, [packs])
+      // A loss shows once true evidence is final, or the time for it is over. The last report counts.
+      const lookAt = now + (window && closesAt - now > 2 * DAY ? DAY : HOUR)
+      if (!window) return { lookAt }
       const listedPools = new Set(view.values(LISTED, ''))
       const covers = coverIds().filter(id => listedPools.has(idText(poolIdOf(BigInt(id)))))
-      const steps = await Promise.all(
-        covers.map(async (id): Promise<Step[]> => {
-          const [{ offer }, harm] = await Promise.all([
-            view.read<PoolCover>({ address: pools, abi: coverPoolsAbi, functionName: 'coverOf', args: [BigInt(id)] }),
-            view.read<{ configVersion: number }>({ ...bonds, functionName: 'harmOf', args: [book, BigInt(id)] }),
-          ])
-          if (!window || harm.configVersion !== 0 || window.from_s < offer.from || window.to_s > offer.to) return []
-          const call = { ...bonds, functionName: 'reportHarm', args: [aepId, book, BigInt(id), evidence] }
-          const command = `nexus operator claim ${id}`
-          return [{ key: `report-harm:${id}:${aepId}`, call, what: `report the loss of cover ${id}`, command }]
-        }),
-      )
-      // A loss shows once the cover is closed and the corrected evidence is final.
-      return { steps: await possible(view, steps.flat()), lookAt: view.head.timestamp + DAY }
+      const steps = await Promise.all(covers.map(id => planCover(id, { ...window, configVersion }, view)))
+      return { steps: steps.flat(), lookAt }
     },
   }
 }
+
+/** In the order of a cover's full history. */
+const listAllWindows = ({ parts }: CoverParts): FeedWindow[] =>
+  parts.flatMap(part =>
+    [part, ...part.fallbacks].flatMap(({ product, windows }) =>
+      listWindows({ from: part.from, to: part.to, windows }).map(period => ({ ...period, feedId: product.feedId })),
+    ),
+  )
