@@ -98,7 +98,7 @@ ${table(['What a user does', 'Gas', "Peer's gas", 'Ratio', 'Peer'], headlines)}
 
 \`npm run bench\` measures all figures and writes this page. Gas comes from the receipts of the real contracts, and each peer runs on the same
 EVM. No peer sells covers, so the first four rows compare with the plainest contract that moves tokens in the same way.
-Compensation for false evidence has no peer: on \`CoverPools\`, a cover's loss costs ${figure(gasUsed('evidence bonds: report the loss of a cover'))} gas to report and ${figure(gasUsed('evidence bonds: compensate a cover, through CoverPools'))} to pay, for all its holders.
+Compensation for false evidence has no peer: on \`CoverPools\`, a cover's loss costs ${figure(gasUsed("pools: report a cover's loss to the bonds"))} gas to report and ${figure(gasUsed('pools: compensate a cover from the bonds'))} to pay, for all its holders.
 [The gas reference](gas.md) has every operation.
 
 ## Speed
@@ -113,8 +113,7 @@ ${table(['What', 'Time'], rates.rows)}
 exceeds its limit, or moves by more than half a per cent without this page.
 
 - **Anchor:** the smallest quorum signs a feed's second or a later report. Networks use the rows "with history".
-- **Pools:** a purchase is for a holder that the chain has never seen. These rows use the real pools, also for compensation; the rows "evidence bonds" pay a mock.
-- **Evidence bonds:** a reported cover has one window, with a false pack and a true one. Holders then collect as they do a payout.
+- **Pools:** a purchase is for a holder that the chain has never seen. A compensated cover has one window, with a false pack and a true one.
 - **Distribution:** a claim pays an account that has held the token before, unless the row says otherwise.
 - **NVM:** three of six seats decide one call that writes two words. An execution checks each condition twice ("both looks"): cold before the calls, and warm after them.
 

@@ -213,7 +213,7 @@ describe('a keeper of pools with fixed offers', () => {
       )
     await time.increase(40 * DAY)
     await reported(100n * UNIT)
-    await truth({ ...w, evidence: { ...w.evidence, report: { ...w.evidence.report, configVersion: 3 } } }, 900n, window)
+    await truth(w, 900n, window)
     await time.increase(CHALLENGE)
     await reported(900n * UNIT)
     await time.increase(LIABILITY)

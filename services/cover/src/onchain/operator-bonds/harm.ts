@@ -60,7 +60,11 @@ export async function findHarmedCover(network: Readable, id: bigint): Promise<Ha
   const parts = await readCoverParts(network, offer)
   if (parts.version === 1) return { id, book, ...(await findFirstVersionEvidence(network, parts.parts[0])) }
   const packs = await readFullHistory(network, parts)
-  return { id, book, aepIds: packs.map(({ aepId }) => aepId), evidenceFor: async () => encodePacks(packs) }
+  // The lie can be about a product that its fallback has replaced since.
+  const productId = await reading(() => client.readContract({ ...pools, functionName: 'offeredProductOf', args: [id] }))
+  const offered = productId === offer.productId ? null : await readCoverParts(network, { ...offer, productId }, parts)
+  const all = offered ? await readFullHistory(network, offered) : packs
+  return { id, book, aepIds: [...new Set(all.map(({ aepId }) => aepId))], evidenceFor: async () => encodePacks(packs) }
 }
 
 /** The first version takes the history of one window: that of the false pack. */
