@@ -62,7 +62,6 @@ export async function deploy(): Promise<Bonded> {
   ] as never)) as unknown as EvidenceBonds
   await empower(evidence, bonds as never)
   await w.token.connect(buyer).approve(bonds, 20n * BOND)
-  await w.products.setBonds(bonds, compensation)
   await startCommittee({ evidence, bonds }, 1n)
   return { ...w, bonds, compensation, evidence: { ...evidence, report: { ...evidence.report, configVersion: 2 } } }
 }
