@@ -198,7 +198,7 @@ describe('a keeper of pools with fixed offers', () => {
   })
 
   it('reports the premium of a lie about a dead station, and renews that when true evidence comes after all', async () => {
-    const { cover, holder, window } = await sold()
+    const { cover, holder, window } = await sold({ productId: await publish({ reportSeconds: 5 * REPORT }) })
     await w.compensation.connect((await people()).admin).listPool(cover - 2n)
     await start({ bonds: w.bonds.target, poolCompensation: w.compensation.target })
     await goTo(window.to)
