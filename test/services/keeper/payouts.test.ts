@@ -38,7 +38,7 @@ async function suite() {
   const { alice, buyer } = await people()
   const terms = await termsOf(w, [{}, { premiumPpm: 1 }])
   const poolId = await w.pools.poolIdOf(terms)
-  await w.pools.open(terms)
+  await w.pools.connect((await people()).manager).open(terms)
   await w.pools.connect(alice).deposit(poolId, 1_000_000n * UNIT, alice.address)
   const chain = {
     registry: await w.registry.getAddress(),
@@ -177,7 +177,7 @@ describe('a keeper after the settlement', () => {
       await worthless.connect(stranger).approve(w.pools, 10_000n * UNIT)
       const terms = await termsOf(w, [{}], { asset: await worthless.getAddress(), startsAt: w.startsAt + DAY })
       const other = await w.pools.poolIdOf(terms)
-      await w.pools.open(terms)
+      await w.pools.connect((await people()).manager).open(terms)
       await w.pools.connect(stranger).deposit(other, 5_000n * UNIT, stranger)
       await goTo(w.startsAt + DAY)
       await w.pools.connect(stranger).buy(other + 2n, 1_000n * UNIT, accountOf(1))
