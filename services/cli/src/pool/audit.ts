@@ -30,10 +30,11 @@ export async function audit(prefix: string | undefined, options: LookOptions): P
 
 const poolsText = (count: number) => (count === 1 ? '1 pool' : `${count} pools`)
 
-const documentOf = ({ poolId, tokens, ...pool }: PoolAudit) => ({
+const documentOf = ({ poolId, tokens, subsidies, ...pool }: PoolAudit) => ({
   poolId: tokenIdText(poolId),
   ...pool,
   tokens: tokens.map(({ id, ...token }) => ({ id: tokenIdText(id), ...token })),
+  subsidies: subsidies.map(({ coverId, ...subsidy }) => ({ coverId: tokenIdText(coverId), ...subsidy })),
 })
 
 const balanceRow = ({ asset, neededAssets, balanceAssets }: Balance): Row => [
@@ -44,16 +45,24 @@ const balanceRow = ({ asset, neededAssets, balanceAssets }: Balance): Row => [
 function poolText(pool: PoolAudit, balances: readonly Balance[]): string {
   const asset = balances.find(balance => balance.asset.address === pool.asset)?.asset
   const money = (assets: bigint) => (asset ? amountText(assets, asset) : `${assets} base units`)
-  const holders = ({ kind, id, units, holdings }: AuditedToken): Row[] => [
-    kind === 'cover'
-      ? [`cover ${id - pool.poolId - 2n}`, `${money(units)}, ID ${tokenIdText(id)}`]
-      : [kind, money(units)],
-    ...holdings.flatMap(({ account, units: own, collectedAssets, collectableAssets, paymentTxs }): Row[] => [
-      ['', `${account}: ${money(own)}; paid ${money(collectedAssets)}, can collect ${money(collectableAssets)}`],
-      // `nexus reconstruct` takes these
-      ...(kind === 'cover' ? paymentTxs.map((tx): Row => ['', `  paid in ${tx}`]) : []),
-    ]),
-  ]
+  const holders = ({ kind, id, units, holdings }: AuditedToken): Row[] => {
+    const size = kind === 'premium shares' ? (bps: bigint) => `${Number(bps) / 100} % of the premium` : money
+    const subsidy = pool.subsidies.find(({ coverId }) => coverId === id)
+    const sponsor =
+      subsidy &&
+      `sponsor ${subsidy.sponsor}: paid ${money(subsidy.paidAssets)} of the premium, has a budget of ${money(subsidy.budgetAssets)}`
+    return [
+      kind === 'cover'
+        ? [`cover ${id - pool.poolId - 2n}`, `${size(units)}, ID ${tokenIdText(id)}`]
+        : [kind, size(units)],
+      ...(sponsor ? [['', sponsor] satisfies Row] : []),
+      ...holdings.flatMap(({ account, units: own, collectedAssets, collectableAssets, paymentTxs }): Row[] => [
+        ['', `${account}: ${size(own)}; paid ${money(collectedAssets)}, can collect ${money(collectableAssets)}`],
+        // `nexus reconstruct` takes these
+        ...(kind === 'cover' ? paymentTxs.map((tx): Row => ['', `  paid in ${tx}`]) : []),
+      ]),
+    ]
+  }
   return rows(`Pool ${tokenIdText(pool.poolId)}`, [
     ['deposits', `until ${formatUtcSeconds(pool.startsAt)}`],
     ['covers', `are sold until ${formatUtcSeconds(pool.endsAt)}`],

@@ -1,15 +1,17 @@
-import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { type Address, type Hex, zeroAddress } from 'viem'
 import {
-  type Address,
-  decodeAbiParameters,
-  type GetContractEventsReturnType,
-  getAbiItem,
-  type Hex,
-  zeroAddress,
-} from 'viem'
-import { type Capital, given, layersOf, payoutOf, perUnit, premiumOf, WAD } from './shares.ts'
+  applyToCover,
+  type CoverTotals,
+  coverPerUnit,
+  type Expect,
+  emptyTotals,
+  type PoolLog,
+  type PoolTotals,
+} from './audit-cover.ts'
+import { decodePoolTerms } from './pool-terms.ts'
+import { type Capital, given, layersOf, perUnit } from './shares.ts'
 
-export type PoolLog = GetContractEventsReturnType<typeof coverPoolsAbi, undefined, true>[number]
+export type { PoolLog }
 
 /** An account's share of one token of a pool. */
 export interface Holding {
@@ -24,10 +26,22 @@ export interface Holding {
 
 export interface AuditedToken {
   id: bigint
-  /** Capital counts deposited assets, a cover the sum insured. */
-  kind: 'junior capital' | 'senior capital' | 'cover'
+  /** Capital counts deposited assets, a cover the sum insured, and premium shares basis points. */
+  kind: 'junior capital' | 'senior capital' | 'cover' | 'premium shares'
   units: bigint
   holdings: Holding[]
+}
+
+/** The money of an offer's sponsor. */
+export interface AuditedSubsidy {
+  coverId: bigint
+  sponsor: Address
+  /** Null until the sponsor has named one. */
+  seller: Address | null
+  /** The sponsor's part of the cover's premium, before any refund at its closing. */
+  paidAssets: bigint
+  /** What the sponsor can spend or withdraw. */
+  budgetAssets: bigint
 }
 
 /** An event that does not follow from the events before it. */
@@ -46,9 +60,11 @@ export interface PoolAudit {
   manager: Address
   startsAt: number
   endsAt: number
-  /** Money received for this pool, less payments. */
+  /** Money received for this pool, less payments. It includes the budgets of sponsors. */
   heldAssets: bigint
+  /** Junior and senior capital, the covers, and last the premium shares if the terms have any. */
   tokens: AuditedToken[]
+  subsidies: AuditedSubsidy[]
   faults: Fault[]
 }
 
@@ -61,32 +77,19 @@ interface Account {
   paymentTxs: Hex[]
 }
 
-interface Cover {
-  premiumPpm: bigint
-  cancelFeeBps: bigint
-  soldAssets: bigint
-  premiumAssets: bigint
-  compensationAssets: bigint
-  payoutWad: bigint
-  hasReading: boolean
-  isRefunded: boolean
-}
-
-interface Pool extends Capital {
+interface Pool extends Capital, PoolTotals {
   poolId: bigint
   asset: Address
   manager: Address
   startsAt: number
   endsAt: number
-  heldAssets: bigint
-  covers: Cover[]
+  covers: CoverTotals[]
   accounts: Map<bigint, Map<Address, Account>>
   faults: Fault[]
 }
 
 const INDEX_MASK = 0xffffn
-const ONE_BPS = 10_000n
-const [terms] = getAbiItem({ abi: coverPoolsAbi, name: 'open' }).inputs
+const SHARES = INDEX_MASK
 
 export const poolIdOf = (id: bigint): bigint => id & ~INDEX_MASK
 
@@ -110,7 +113,7 @@ export async function auditPools(
 }
 
 function openedBy(args: { poolId: bigint; terms: `0x${string}` }): Pool {
-  const [{ asset, manager, startsAt, juniorPremiumPercent, offers }] = decodeAbiParameters([terms], args.terms)
+  const { asset, manager, startsAt, juniorPremiumPercent, offers, shares } = decodePoolTerms(args.terms)
   return {
     poolId: args.poolId,
     asset,
@@ -123,16 +126,9 @@ function openedBy(args: { poolId: bigint; terms: `0x${string}` }): Pool {
     juniorAssets: 0n,
     seniorAssets: 0n,
     heldAssets: 0n,
-    covers: offers.map(offer => ({
-      premiumPpm: BigInt(offer.premiumPpm),
-      cancelFeeBps: BigInt(offer.cancelFeeBps),
-      soldAssets: 0n,
-      premiumAssets: 0n,
-      compensationAssets: 0n,
-      payoutWad: 0n,
-      hasReading: false,
-      isRefunded: false,
-    })),
+    shareBps: BigInt(shares.reduce((sum, { bps }) => sum + bps, 0)),
+    sharedAssets: 0n,
+    covers: offers.map(emptyTotals),
     accounts: new Map(),
     faults: [],
   }
@@ -148,18 +144,12 @@ function idsOf(log: PoolLog): readonly bigint[] {
       return [log.args.id]
     case 'TransferBatch':
       return [...new Set(log.args.ids)]
-    case 'CoverBought':
-    case 'CoverCancelled':
-    case 'CoverClosed':
-    case 'CoverCompensated':
-    case 'PoolRefunded':
-    case 'ReadingCounted':
-      return [log.args.coverId]
     default:
-      return []
+      return 'coverId' in log.args ? [log.args.coverId] : []
   }
 }
 
+const isCapital = (id: bigint) => (id & INDEX_MASK) < 2n
 const coverAt = (pool: Pool, id: bigint) => pool.covers[Number(id & INDEX_MASK) - 2]
 
 function accountAt(pool: Pool, id: bigint, address: Address): Account {
@@ -178,10 +168,8 @@ function accountAt(pool: Pool, id: bigint, address: Address): Account {
 
 function perUnitOf(pool: Pool, id: bigint, time: number): bigint {
   const cover = coverAt(pool, id)
-  if (cover) {
-    const more = cover.compensationAssets + (cover.isRefunded ? cover.premiumAssets : 0n)
-    return perUnit(cover.payoutWad, WAD) + perUnit(more, cover.soldAssets)
-  }
+  if (cover) return coverPerUnit(cover)
+  if ((id & INDEX_MASK) === SHARES) return perUnit(pool.sharedAssets, pool.shareBps)
   if (time < pool.endsAt) return 0n
   const { junior, senior } = layersOf(pool)
   return (id & INDEX_MASK) === 0n ? perUnit(junior, pool.juniorAssets) : perUnit(senior, pool.seniorAssets)
@@ -200,17 +188,13 @@ async function apply(
 ): Promise<void> {
   if (!pool) return
   const cover = coverAt(pool, id)
-  const expect = (what: string, statedAssets: bigint, computedAssets: bigint) => {
+  const expect: Expect = (what, statedAssets, computedAssets) => {
     const { blockNumber, logIndex, transactionHash } = log
     if (statedAssets !== computedAssets)
       pool.faults.push({ blockNumber, logIndex, transactionHash, what, statedAssets, computedAssets })
   }
-  const free = (assets: bigint, earned: bigint) => {
-    pool.freeAssets += assets + earned
-    pool.earnedAssets += earned
-  }
-  // what capital was given depends on the time, what covers were given does not
-  const each = async () => perUnitOf(pool, id, cover ? 0 : await timeOf(log.blockNumber))
+  // only what capital was given depends on the time
+  const each = async () => perUnitOf(pool, id, isCapital(id) ? await timeOf(log.blockNumber) : 0)
 
   if (log.eventName === 'PoolEnded') {
     pool.endsAt = log.args.endsAt
@@ -225,10 +209,10 @@ async function apply(
     for (const address of [from, to]) if (address !== zeroAddress) credit(accountAt(pool, id, address), all)
     if (from !== zeroAddress) accountAt(pool, id, from).units -= amount
     if (to !== zeroAddress) accountAt(pool, id, to).units += amount
-    if (cover || from !== zeroAddress) return
+    if (!isCapital(id) || from !== zeroAddress) return
     pool[(id & INDEX_MASK) === 0n ? 'juniorAssets' : 'seniorAssets'] += amount
     pool.heldAssets += amount
-    free(amount, 0n)
+    pool.freeAssets += amount
   } else if (log.eventName === 'Collected') {
     const account = accountAt(pool, id, log.args.account)
     credit(account, await each())
@@ -237,62 +221,33 @@ async function apply(
     account.collected += log.args.assets
     account.paymentTxs.push(log.transactionHash)
     pool.heldAssets -= log.args.assets
-  } else if (!cover) {
-    return
-  } else if (log.eventName === 'CoverBought') {
-    const { coverAssets, premiumAssets } = log.args
-    expect('premium', premiumAssets, premiumOf(coverAssets, cover.premiumPpm))
-    cover.soldAssets += coverAssets
-    cover.premiumAssets += premiumAssets
-    pool.heldAssets += premiumAssets
-    free(-coverAssets, 0n)
-  } else if (log.eventName === 'CoverCancelled') {
-    const { coverAssets, refundAssets } = log.args
-    const paid = (cover.premiumAssets * coverAssets) / cover.soldAssets
-    expect('refund', refundAssets, (paid * (ONE_BPS - cover.cancelFeeBps)) / ONE_BPS)
-    cover.soldAssets -= coverAssets
-    cover.premiumAssets -= paid
-    pool.heldAssets -= refundAssets
-    free(coverAssets, paid - refundAssets)
-  } else if (log.eventName === 'ReadingCounted') {
-    cover.payoutWad = log.args.payoutWad
-    cover.hasReading = true
-  } else if (log.eventName === 'CoverClosed') {
-    const [freed, earned] = cover.hasReading
-      ? [cover.soldAssets - payoutOf(cover.soldAssets, cover.payoutWad), cover.premiumAssets]
-      : [cover.soldAssets, 0n]
-    expect('capital freed', log.args.freedAssets, freed)
-    expect('premium earned', log.args.earnedAssets, earned)
-    cover.isRefunded = !cover.hasReading
-    free(freed, earned)
-  } else if (log.eventName === 'PoolRefunded') {
-    pool.heldAssets += log.args.assets
-    free(log.args.assets, 0n)
-  } else if (log.eventName === 'CoverCompensated') {
-    pool.heldAssets += log.args.assets
-    cover.compensationAssets += log.args.assets
+  } else if (cover) {
+    applyToCover(pool, cover, log, expect)
   }
 }
 
 function resultOf(pool: Pool, now: number): PoolAudit {
   const { poolId, asset, manager, startsAt, endsAt, heldAssets, faults } = pool
-  const tokens = [poolId, poolId + 1n, ...pool.covers.map((_, i) => poolId + 2n + BigInt(i))].map(
-    (id, i): AuditedToken => {
-      const each = perUnitOf(pool, id, now)
-      const holdings = [...(pool.accounts.get(id) ?? [])].map(([account, found]) => ({
-        account,
-        units: found.units,
-        collectedAssets: found.collected,
-        paymentTxs: found.paymentTxs,
-        collectableAssets: found.credits + given(found.units, each - found.creditedPerUnit),
-      }))
-      return {
-        id,
-        kind: i === 0 ? 'junior capital' : i === 1 ? 'senior capital' : 'cover',
-        units: holdings.reduce((sum, { units }) => sum + units, 0n),
-        holdings,
-      }
-    },
+  const token = (kind: AuditedToken['kind'], index: bigint): AuditedToken => {
+    const id = poolId + index
+    const each = perUnitOf(pool, id, now)
+    const holdings = [...(pool.accounts.get(id) ?? [])].map(([account, found]) => ({
+      account,
+      units: found.units,
+      collectedAssets: found.collected,
+      paymentTxs: found.paymentTxs,
+      collectableAssets: found.credits + given(found.units, each - found.creditedPerUnit),
+    }))
+    return { id, kind, units: holdings.reduce((sum, { units }) => sum + units, 0n), holdings }
+  }
+  const tokens = [
+    token('junior capital', 0n),
+    token('senior capital', 1n),
+    ...pool.covers.map((_, i) => token('cover', 2n + BigInt(i))),
+    ...(pool.shareBps > 0n ? [token('premium shares', SHARES)] : []),
+  ]
+  const subsidies = pool.covers.flatMap(({ offer: { sponsor }, seller, subsidyAssets, budgetAssets }, i) =>
+    sponsor ? { coverId: poolId + 2n + BigInt(i), sponsor, seller, paidAssets: subsidyAssets, budgetAssets } : [],
   )
-  return { poolId, asset, manager, startsAt, endsAt, heldAssets, tokens, faults }
+  return { poolId, asset, manager, startsAt, endsAt, heldAssets, tokens, subsidies, faults }
 }

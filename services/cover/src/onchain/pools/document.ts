@@ -39,11 +39,12 @@ export const toOfferFacts = (manager: Address, { combine, limit, parts }: Covere
   }),
 })
 
-/** The bytes with this hash; null if nobody has published them. */
+/** The bytes with this hash; null if nobody has published them, or not by `toBlock`. */
 export async function readPublishedDocument(
   { client, manifest }: Readable,
   products: Address,
   documentHash: Hex,
+  range: { toBlock?: bigint } = {},
 ): Promise<Uint8Array | null> {
   const [published] = await reading(() =>
     readEvents(client, {
@@ -52,6 +53,7 @@ export async function readPublishedDocument(
       eventName: 'DocumentPublished',
       args: { documentHash },
       fromBlock: BigInt(manifest.deployedAtBlock),
+      ...range,
       strict: true,
     }),
   )
