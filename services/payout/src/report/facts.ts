@@ -12,6 +12,8 @@ export interface Place {
 /** A cover that somebody bought. Amounts are base units of its asset. */
 export interface CoverFact extends Subject {
   id: Hex
+  /** From the offer's document, if that agrees with its terms. A stranger wrote it. */
+  name?: string | undefined
   pool: string
   asset: Asset
   /** Unix seconds, half-open. */
@@ -24,11 +26,14 @@ export interface CoverFact extends Subject {
 }
 
 /** Money that came into a pool. */
-const incoming = ['deposit', 'premium', 'repayment', 'compensation'] as const
-/** Money that left it: for a cancelled cover, to holders of covers, and to depositors. */
-const outgoing = ['refund', 'payment', 'capital returned'] as const
-/** Owed to holders from then on: by evidence, or because there was none. */
-const due = ['payout due', 'premium due back'] as const
+const incoming = ['deposit', 'premium', 'repayment', 'compensation', 'subsidy budget'] as const
+/**
+ * Money that left it: for a cancelled cover, to holders of covers, to depositors, to premium shares and to a sponsor.
+ * A `subsidy` leaves a sponsor's budget, and comes back as a part of the `premium`.
+ */
+const outgoing = ['refund', 'payment', 'capital returned', 'premium share paid', 'budget returned', 'subsidy'] as const
+/** Owed from then on: to holders by evidence or because there was none, to a sponsor's budget, and to premium shares. */
+const due = ['payout due', 'premium due back', 'subsidy due back', 'premium share due'] as const
 export type MoneyKind = (typeof incoming | typeof outgoing | typeof due)[number]
 
 /** By how much a movement changes what a pool holds. */

@@ -1,27 +1,48 @@
-import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { auditPools, type PoolAudit, type PoolLog, poolIdOf } from '@nexus/cover/onchain/pools/audit'
-import { coverPoolsOf, formulaOf, productAt, tokenIdText } from '@nexus/cover/onchain/pools/read'
+import { combineBasket } from '@nexus/cover/onchain/pools/basket'
+import { readPublishedDocument, toOfferFacts } from '@nexus/cover/onchain/pools/document'
+import { type CoverParts, type OfferedProduct, readCoverParts } from '@nexus/cover/onchain/pools/parts'
+import { decodePoolTerms, type OfferTerms } from '@nexus/cover/onchain/pools/pool-terms'
+import { coverPoolsOf, formulaOf, isCoverId, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { payoutOf } from '@nexus/cover/onchain/pools/shares'
+import { readPoolsVersion } from '@nexus/cover/onchain/pools/version'
 import { subjects } from '@nexus/cover/onchain/subjects'
 import { mostPayoutWad } from '@nexus/cover/terms/most'
+import { checkOfferDocument } from '@nexus/cover/terms/offer-document'
 import { blockTimes } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
-import { decodeAbiParameters, getAbiItem, type Hex, zeroAddress } from 'viem'
+import { type Address, type Hex, zeroAddress } from 'viem'
 import { type Blocks, type Chain, type CoverFact, changeOf, type Facts, type MoneyFact } from './facts.ts'
 
-const [terms] = getAbiItem({ abi: coverPoolsAbi, name: 'open' }).inputs
 const REFUNDED = 2
+const max = (a: bigint, b: bigint) => (a > b ? a : b)
 const isCapital = (id: bigint) => (id & 0xffffn) < 2n
 
-interface Cover {
-  productId: Hex
-  from: number
-  to: number
+/** Events that state one amount, and change nothing else that a report shows. */
+const PLAIN_KINDS = {
+  CoverCompensated: 'compensation',
+  PoolRefunded: 'repayment',
+  PremiumShared: 'premium share due',
+  SubsidyFunded: 'subsidy budget',
+  SubsidySpent: 'subsidy',
+  SubsidyWithdrawn: 'budget returned',
+} as const
+const isPlain = (log: PoolLog): log is Extract<PoolLog, { eventName: keyof typeof PLAIN_KINDS }> =>
+  log.eventName in PLAIN_KINDS
+
+interface Cover extends OfferedProduct {
+  offer: OfferTerms
   soldAssets: bigint
+  /** Exact without a subsidy. Only the first version needs it, which has none. */
   premiumAssets: bigint
   payoutWad: bigint
   isOpen: boolean
+  /** The second version states its refund in an event of its own. */
+  hasRefund: boolean
+  counted: Set<Hex>
+  /** The last rise of its payout. */
+  due?: MoneyFact | undefined
 }
 
 /**
@@ -42,7 +63,9 @@ export async function factsOfOffers(chain: Chain, { first, last }: Blocks): Prom
     const asset = tokens.get(audit.asset.toLowerCase())
     return asset ? [{ ...audit, asset, pool: tokenIdText(audit.poolId) }] : []
   })
-  const { covers, money } = follow(logs, new Map(counted.map(({ poolId, asset }) => [poolId, asset])))
+  const version = await readPoolsVersion(chain)
+  const partsOf = (offer: OfferedProduct) => readCoverParts(chain, offer, { version })
+  const { covers, money } = await follow(logs, new Map(counted.map(({ poolId, asset }) => [poolId, asset])), partsOf)
   const before = new Map<string, bigint>()
   for (const one of money) if (one.block < first) before.set(one.pool, (before.get(one.pool) ?? 0n) + changeOf(one))
   const subjectOf = subjects(chain)
@@ -51,13 +74,18 @@ export async function factsOfOffers(chain: Chain, { first, last }: Blocks): Prom
       ...{ pool, asset, heldBefore: before.get(pool) ?? 0n, heldAssets },
     })),
     covers: await Promise.all(
-      counted.flatMap(({ pool, asset, tokens: sold }) =>
+      counted.flatMap(({ pool, asset, manager, tokens: sold }) =>
         sold.flatMap(({ id, holdings }: PoolAudit['tokens'][number]) => {
           const cover = covers.get(id)
           if (!cover || cover.soldAssets === 0n) return []
           const holders = holdings.filter(({ units }) => units > 0n).length
-          return coverOf(chain, subjectOf, cover).then(found => ({
+          const reads = [
+            coverOf(chain, subjectOf, cover, partsOf),
+            readName(chain, last.number, manager, cover.offer, partsOf),
+          ] as const
+          return Promise.all(reads).then(([found, name]) => ({
             id: tokenIdText(id),
+            name,
             pool,
             asset,
             holders,
@@ -75,31 +103,43 @@ export async function factsOfOffers(chain: Chain, { first, last }: Blocks): Prom
   }
 }
 
+type ReadParts = (offer: OfferedProduct) => Promise<CoverParts>
+
 /** @param tokens of the pools that count, by their IDs */
-function follow(logs: readonly PoolLog[], tokens: ReadonlyMap<bigint, Asset>) {
+async function follow(logs: readonly PoolLog[], tokens: ReadonlyMap<bigint, Asset>, partsOf: ReadParts) {
   const covers = new Map<bigint, Cover>()
   const money: MoneyFact[] = []
   for (const log of logs) {
     const add = (id: bigint, kind: MoneyFact['kind'], assets: bigint, more: Partial<MoneyFact> = {}) => {
       const asset = tokens.get(poolIdOf(id))
-      if (assets === 0n || !asset) return
+      if (assets === 0n || !asset) return undefined
       const place = { pool: tokenIdText(poolIdOf(id)), block: log.blockNumber, tx: log.transactionHash }
-      const cover = isCapital(id) ? {} : { cover: tokenIdText(id) }
+      const cover = isCoverId(id) ? { cover: tokenIdText(id) } : {}
       money.push({ kind, ...place, ...cover, asset, assets, ...more })
+      return money.at(-1)
     }
     if (log.eventName === 'PoolOpened') {
-      const [{ offers }] = decodeAbiParameters([terms], log.args.terms)
-      for (const [n, { productId, from, to }] of offers.entries())
+      const { offers } = decodePoolTerms(log.args.terms)
+      for (const [n, offer] of offers.entries())
         covers.set(log.args.poolId + 2n + BigInt(n), {
-          ...{ productId, from, to },
-          ...{ soldAssets: 0n, premiumAssets: 0n, payoutWad: 0n, isOpen: true },
+          offer,
+          productId: offer.productId,
+          from: offer.from,
+          to: offer.to,
+          soldAssets: 0n,
+          premiumAssets: 0n,
+          payoutWad: 0n,
+          isOpen: true,
+          hasRefund: false,
+          counted: new Set(),
         })
     } else if (log.eventName === 'TransferSingle') {
       const { id, from, value } = log.args
       if (isCapital(id) && from === zeroAddress) add(id, 'deposit', value)
     } else if (log.eventName === 'Collected') {
       const { id, assets, account } = log.args
-      add(id, isCapital(id) ? 'capital returned' : 'payment', assets, isCapital(id) ? {} : { paidTo: account })
+      if (isCoverId(id)) add(id, 'payment', assets, { paidTo: account })
+      else add(id, isCapital(id) ? 'capital returned' : 'premium share paid', assets)
     } else if ('coverId' in log.args) {
       const id = log.args.coverId
       const cover = covers.get(id)
@@ -115,34 +155,67 @@ function follow(logs: readonly PoolLog[], tokens: ReadonlyMap<bigint, Asset>) {
         add(id, 'refund', refundAssets)
       } else if (log.eventName === 'ReadingCounted') {
         const { payoutWad, aepId } = log.args
-        add(id, 'payout due', payoutOf(cover.soldAssets, payoutWad) - payoutOf(cover.soldAssets, cover.payoutWad), {
-          aepId,
-        })
+        const rise = payoutOf(cover.soldAssets, payoutWad) - payoutOf(cover.soldAssets, cover.payoutWad)
+        const due = add(id, 'payout due', rise, { aepId })
+        // A basket lists the readings of all its parts each time. The new one raised its payout.
+        if (due) cover.due = due
+        else if (cover.due?.tx === log.transactionHash && !cover.counted.has(aepId) && (await partsOf(cover)).isBasket)
+          cover.due.aepId = aepId
+        cover.counted.add(aepId)
         cover.payoutWad = payoutWad
       } else if (log.eventName === 'ProductReplaced') {
         cover.productId = log.args.productId
       } else if (log.eventName === 'CoverClosed') {
         cover.isOpen = false
-        if (log.args.status === REFUNDED) add(id, 'premium due back', cover.premiumAssets)
-      } else if (log.eventName === 'CoverCompensated') {
-        add(id, 'compensation', log.args.assets)
-      } else if (log.eventName === 'PoolRefunded') {
-        add(id, 'repayment', log.args.assets)
+        if (log.args.status === REFUNDED && !cover.hasRefund) add(id, 'premium due back', cover.premiumAssets)
+      } else if (log.eventName === 'PremiumRefunded') {
+        cover.hasRefund = true
+        add(id, 'premium due back', log.args.holderAssets)
+        add(id, 'subsidy due back', log.args.sponsorAssets)
+      } else if (log.eventName === 'SubsidyCancelled') {
+        add(id, 'subsidy due back', log.args.refundAssets)
+      } else if (isPlain(log)) {
+        add(id, PLAIN_KINDS[log.eventName], log.args.assets)
       }
     }
   }
   return { covers, money }
 }
 
+/** A document that was published after the report's last block does not count, so that the report can be made again. */
+async function readName(chain: Chain, toBlock: bigint, manager: Address, offer: OfferTerms, partsOf: ReadParts) {
+  if (!offer.documentHash) return undefined
+  const offered = await partsOf(offer)
+  const bytes = await readPublishedDocument(chain, offered.products, offer.documentHash, { toBlock })
+  const check = checkOfferDocument(offer.documentHash, bytes, toOfferFacts(manager, offered))
+  return check.status === 'checked' ? check.document.name : undefined
+}
+
 async function coverOf(
   chain: Chain,
   subjectOf: ReturnType<typeof subjects>,
-  { productId, soldAssets, payoutWad, isOpen, from, to }: Cover,
+  cover: Cover,
+  partsOf: ReadParts,
 ): Promise<Pick<CoverFact, 'place' | 'peril' | 'from' | 'to' | 'atRiskAssets'>> {
-  const { product } = await productAt(chain, productId)
-  const formula = await formulaOf(chain, product)
+  const { soldAssets, payoutWad, isOpen, from, to } = cover
+  const basket = await partsOf(cover)
+  const parts = await Promise.all(
+    basket.parts.map(async ({ product, fallbacks }) => {
+      const formula = await formulaOf(chain, product)
+      // No event says when the fallback of a basket's part takes over.
+      const others = await Promise.all((basket.isBasket ? fallbacks : []).map(one => formulaOf(chain, one.product)))
+      return { terms: product, formula, maxWad: [formula, ...others].map(mostPayoutWad).reduce(max) }
+    }),
+  )
+  const maxWad = max(
+    payoutWad,
+    combineBasket(
+      basket,
+      parts.map(part => part.maxWad),
+    ).payoutWad,
+  )
   return {
-    ...{ from, to, ...(await subjectOf([{ terms: product, formula }])) },
-    atRiskAssets: isOpen ? payoutOf(soldAssets, mostPayoutWad(formula)) - payoutOf(soldAssets, payoutWad) : 0n,
+    ...{ from, to, ...(await subjectOf(parts)) },
+    atRiskAssets: isOpen ? payoutOf(soldAssets, maxWad) - payoutOf(soldAssets, payoutWad) : 0n,
   }
 }

@@ -64,17 +64,26 @@ export async function tablesOf(chain: Chain, blocks: Blocks, facts: Facts): Prom
     pools: facts.pools.map(({ pool, asset, heldBefore, heldAssets }) => ({
       ...{ pool, before: decimalOf(heldBefore, asset), ...amount(heldAssets, asset) },
     })),
-    covers: facts.covers.map(({ id, pool, asset, peril, place, from, to, holders, atRiskAssets }) => ({
+    covers: facts.covers.map(({ id, name, pool, asset, peril, place, from, to, holders, atRiskAssets }) => ({
       ...{ cover: id, pool, peril, data: place, from: formatUtcSeconds(from), to: formatUtcSeconds(to), holders },
       ...amount(atRiskAssets, asset),
+      ...(name !== undefined && { name }),
     })),
-    premiums: await moneyRows('premium', 'refund', 'premium due back'),
+    premiums: await moneyRows(
+      'premium',
+      'refund',
+      'premium due back',
+      'subsidy',
+      'subsidy due back',
+      'premium share due',
+      'premium share paid',
+    ),
     payouts: await moneyRows('payout due', 'compensation'),
     payments: await rowsOf(payments, ({ what, asset, assets, account }) => ({
       ...{ what, ...amount(assets, asset) },
       account: what === 'to a list of households' ? null : numberOf(account),
     })),
-    capital: await moneyRows('deposit', 'repayment', 'capital returned'),
+    capital: await moneyRows('deposit', 'repayment', 'capital returned', 'subsidy budget', 'budget returned'),
     orders: await rowsOf(orders, ({ order, account }, time) => ({
       ...{ order, account: numberOf(account), days: daysOf(time - (openedAt.get(order) ?? time)) },
     })),
