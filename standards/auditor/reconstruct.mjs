@@ -208,6 +208,11 @@ const EVENT = {
   reading: topic('ReadingCounted(uint256,bytes32,int64,uint64)'),
   replaced: topic('ProductReplaced(uint256,bytes32)'),
   poolClosed: topic('CoverClosed(uint256,uint8,uint256,uint256)'),
+  refunded: topic('PremiumRefunded(uint256,uint64,uint256,uint256)'),
+  shared: topic('PremiumShared(uint256,uint256)'),
+  subsidised: topic('SubsidySpent(uint256,uint256)'),
+  bondsSet: topic('BondsSet(address)'),
+  provedFalse: topic('EvidenceProvedFalse(bytes32,uint32)'),
   collected: topic('Collected(uint256,address,address,uint256)'),
   bought: topic('CoverBought(uint256,address,address,uint256,uint256)'),
   cancelled: topic('CoverCancelled(uint256,address,uint256,uint256)'),
@@ -313,7 +318,7 @@ function chainAt(url, firstBlock) {
     } catch (cause) {
       throw outOfReach('rpc-unreachable', `${method}: no answer from ${url}`, cause)
     }
-    if (answer.error) throw outOfReach('rpc-error', `${method}: ${answer.error.message}`)
+    if (answer.error) throw outOfReach('rpc-error', `${method}: ${answer.error.message}`, answer.error)
     return answer.result
   }
   const quantity = n => `0x${BigInt(n).toString(16)}`
@@ -447,6 +452,11 @@ function chainByProof(chain, proof, payoutBlock, hasPolicies) {
       const count = events.filter(one => flags & FLAGS[one]).length
       return complete(`the disputes of ${id}`, address, topics, logs => logs.length === count)
     }
+    if (event === EVENT.provedFalse) {
+      const isFalse = number(await call(address, 'falseBy(bytes32)', id)) !== 0n
+      return isFalse ? complete(`the proof against ${id}`, address, topics, logs => logs.length > 0) : []
+    }
+    if (event === EVENT.bondsSet) return complete('the bonds', address, topics, logs => logs.length > 0)
     if (event === EVENT.listed)
       return complete('all packs of the window', address, topics, async logs => {
         const kept = await call(address, 'historyOf(bytes32,uint40,uint40)', id, ...window)
@@ -466,16 +476,17 @@ function chainByProof(chain, proof, payoutBlock, hasPolicies) {
     return complete(`the event of ${id}`, address, topics, logs => logs.length > 0, toBlock)
   }
 
-  /** One purchase with the contract's totals stands for all purchases and cancellations: they end before the window begins. */
+  /** One purchase with the contract's totals stands for all purchases, subsidies and cancellations: they end before the window begins. */
   async function coverLogs(pools, coverId, holders) {
     const [id, poolId] = [topicOf(coverId), topicOf((coverId >> 16n) << 16n)]
-    let state
+    let [state, isSubsidised] = [[], false]
     const all = await complete('all events of the cover and of its paid holders', pools, [], async logs => {
       const of = event => logs.filter(({ topics }) => topics[0] === event && topics[1] === id)
       const opened = logs.find(({ topics }) => topics[0] === EVENT.poolOpened && topics[1] === poolId)
       if (!opened) return false
       state = words(await call(pools, 'coverOf(uint256)', id))
       const [status, hasReading, payoutWad, , , compensation] = state.slice(7).map(number)
+      isSubsidised = offerIn(opened, coverId).isSubsidised
       const reading = of(EVENT.reading).at(-1)
       const productId = of(EVENT.replaced).at(-1)?.topics[2] ?? hex(offerIn(opened, coverId).offer[0])
       if (productId !== hex(state[0]) || (status === 0n) !== (of(EVENT.poolClosed).length === 0)) return false
@@ -489,8 +500,11 @@ function chainByProof(chain, proof, payoutBlock, hasPolicies) {
       }
       return true
     })
-    const totals = { block: 0n, index: -1n, topics: [EVENT.bought, id], data: concat(state[10], state[11]) }
-    return [totals, ...all.filter(({ topics }) => topics[0] !== EVENT.bought && topics[0] !== EVENT.cancelled)]
+    const totalOf = (event, ...data) => ({ block: 0n, index: -1n, topics: [event, id], data: concat(...data) })
+    const totals = [totalOf(EVENT.bought, state[10], state[11])]
+    if (isSubsidised) totals.push(totalOf(EVENT.subsidised, wordAt(await call(pools, 'coverLedgerOf(uint256)', id), 6)))
+    const ofSales = [EVENT.bought, EVENT.subsidised, EVENT.cancelled]
+    return [...totals, ...all.filter(({ topics }) => !ofSales.includes(topics[0]))]
   }
 
   const constant = onceEach(key => chain.call(key.slice(0, 42), bytesOf(key.slice(42))))
@@ -498,6 +512,7 @@ function chainByProof(chain, proof, payoutBlock, hasPolicies) {
   return {
     ...chain,
     coverLogs,
+    scan: chain.logs,
     logs: async (address, topics, toBlock) =>
       (await allLogs(address, topics, toBlock)).filter(log => log.block <= toBlock),
     call: (to, data, block) => (CONSTANTS.includes(hex(data)) ? constant(to + hex(data)) : chain.call(to, data, block)),
@@ -1613,9 +1628,10 @@ async function coverSteps(f, logs) {
 const PARTS = WAD << 40n
 const BRIEF_SECONDS = 4n * 86_400n
 const SETTLING_SECONDS = 42n * 86_400n
-const OF_POOL_COVER = [EVENT.reading, EVENT.replaced, EVENT.poolClosed, EVENT.collected]
+const OF_POOL_COVER = [EVENT.reading, EVENT.replaced, EVENT.refunded, EVENT.poolClosed, EVENT.collected]
+const CAPITAL_AND_SHARES = [0n, 1n, 0xffffn]
 const isOfPoolCover = ({ topics }) =>
-  OF_POOL_COVER.includes(topics[0]) && topics.length > 1 && (BigInt(topics[1]) & 0xffffn) >= 2n
+  OF_POOL_COVER.includes(topics[0]) && topics.length > 1 && !CAPITAL_AND_SHARES.includes(BigInt(topics[1]) & 0xffffn)
 
 /** The text of a pool's terms in its `PoolOpened`, and the words of one cover's offer. */
 function offerIn(log, coverId) {
@@ -1624,7 +1640,18 @@ function offerIn(log, coverId) {
   const fields = text.subarray(Number(number(wordAt(text, 0)))) // a limit by bonds can stand before them
   const offer = words(dynamicAt(fields, 6, 7 * 32).subarray(7 * 32 * n, 7 * 32 * (n + 1)))
   if (offer.length === 0) throw mismatch('no-offer', `the pool has no offer ${n}`)
-  return { text, fields, offer }
+  // terms that begin at byte 64 come with details: bonds, their limit, paying during a dispute, shares, and three words for each offer
+  const details = number(wordAt(text, 0)) === 64n && text.subarray(Number(number(wordAt(text, 1))))
+  if (!details) return { text, fields, offer, paysDuringDispute: false, shareBps: 0n, isSubsidised: false }
+  const shares = words(dynamicAt(details, 3, 3 * 32)).map(number)
+  return {
+    text,
+    fields,
+    offer,
+    paysDuringDispute: number(wordAt(details, 2)) === 1n,
+    shareBps: total(shares.filter((_, place) => place % 3 === 1)),
+    isSubsidised: number(wordAt(dynamicAt(details, 4, 3 * 32), 3 * n + 2)) !== 0n,
+  }
 }
 
 /** The units of a cover that an event moved; null if it moved none. */
@@ -1659,11 +1686,13 @@ function poolCoverOf({ chain, chainId, store, pinnedBook }, mine) {
     const isOpening = log => log.topics[0] === EVENT.poolOpened && log.topics[1] === poolId
     const logs = await (chain.coverLogs ? chain.logs(pools, [EVENT.poolOpened, poolId], last.block) : all())
     const log = only(logs.filter(isOpening), 'not-open', `pool ${poolId}`)
-    const { text, fields, offer } = offerIn(log, coverId)
+    const { text, fields, offer, paysDuringDispute, shareBps } = offerIn(log, coverId)
     const [from, to] = [number(offer[1]), number(offer[2])]
     const name = hex(word((number(keccak256(text)) >> 16n) << 16n))
     return {
       name,
+      paysDuringDispute,
+      shareBps,
       asset: addressOf(wordAt(fields, 0)),
       productId: hex(offer[0]),
       from,
@@ -1714,17 +1743,28 @@ function poolCoverOf({ chain, chainId, store, pinnedBook }, mine) {
       aepId,
       once(() => termsOf(productId)),
     )
-  return { coverId, poolId, pools, all, knownAt, pool, product, termsOf, decisions, evidence }
+  /** The first version has no `version()`. Only a revert shows that, and no other failure. */
+  const isFirstVersion = once(async () => {
+    await products()
+    const version = await chain.call(pools, selector('version()')).then(number, error => {
+      if (error.code !== 'rpc-error' || !(error.cause.code === 3 || /revert/i.test(error.cause.message))) throw error
+      return 1n
+    })
+    if (version > 2n) throw mismatch('unknown-version', `the pools are of version ${version}`)
+    return version === 1n
+  })
+  return { coverId, last, isFirstVersion, poolId, pools, all, knownAt, pool, product, termsOf, decisions, evidence }
 }
 
 /** Follows the units of one cover up to an event. Gives what that event should have said. */
-function followUnits(logs, coverId) {
-  let [wad, sold, premium, more, hasReading, isRefunded] = [0n, 0n, 0n, 0n, false, false]
-  const accounts = new Map()
-  const perUnit = () => {
-    const extra = more + (isRefunded ? premium : 0n)
-    return (wad << 40n) + (sold === 0n ? 0n : (extra * PARTS) / sold)
+function followUnits(logs, coverId, shareBps) {
+  let [wad, sold, premium, sponsored, more, hasReading, refundWad] = [0n, 0n, 0n, 0n, 0n, false, 0n]
+  const refunds = () => {
+    const back = part => (part * (hasReading ? refundWad : WAD)) / WAD
+    return { holderAssets: back(premium - sponsored), sponsorAssets: back(sponsored) }
   }
+  const accounts = new Map()
+  const perUnit = () => (wad << 40n) + (sold === 0n ? 0n : (more * PARTS) / sold)
   const credited = topicOfAccount => {
     const account = accounts.get(topicOfAccount) ?? { units: 0n, seen: 0n, credit: 0n }
     accounts.set(topicOfAccount, account)
@@ -1750,18 +1790,26 @@ function followUnits(logs, coverId) {
     } else if (event === EVENT.bought) {
       ;[sold, premium] = [sold + amounts[0], premium + amounts[1]]
     } else if (event === EVENT.cancelled) {
-      ;[sold, premium] = [sold - amounts[0], premium - (premium * amounts[0]) / sold]
+      const [ofBuyers, ofSponsor] = [premium - sponsored, sponsored].map(part => (part * amounts[0]) / sold)
+      ;[sold, premium, sponsored] = [sold - amounts[0], premium - ofBuyers - ofSponsor, sponsored - ofSponsor]
+    } else if (event === EVENT.subsidised) {
+      sponsored += amounts[0]
+    } else if (event === EVENT.refunded) {
+      refundWad = amounts[0]
+      said = refunds()
     } else if (event === EVENT.reading) {
       ;[wad, hasReading] = [amounts[1], true]
     } else if (event === EVENT.compensated) {
       more += amounts[0]
     } else if (event === EVENT.poolClosed) {
       const paid = divide(sold * wad, WAD, true)
-      isRefunded = !hasReading
+      const { holderAssets, sponsorAssets } = refunds()
+      const kept = premium - holderAssets - sponsorAssets
+      more += holderAssets
       said = {
-        status: hasReading ? 'paid' : 'refunded',
+        status: !hasReading || (refundWad === WAD && wad === 0n) ? 'refunded' : 'paid',
         freedAssets: sold - paid,
-        earnedAssets: hasReading ? premium : 0n,
+        earnedAssets: kept - (kept * shareBps) / 10_000n,
       }
     } else if (event === EVENT.collected) {
       const holder = credited(account)
@@ -1810,14 +1858,16 @@ const POOL_STEPS = {
       `${value} lies ${why}`,
     ]
   },
-  async amount({ all, coverId, decisions }, log) {
+  async amount({ all, coverId, pool }, log) {
     const derived = followUnits(
       (await all()).filter(one => !before(log, one)),
       coverId,
+      (await pool()).shareBps,
     )
+    if (log.topics[0] === EVENT.refunded)
+      return [{ holderAssets: number(wordAt(log.data, 1)), sponsorAssets: number(wordAt(log.data, 2)) }, derived]
     if (log.topics[0] === EVENT.collected)
       return [{ account: addressOf(bytesOf(log.topics[2])), assets: number(wordAt(log.data, 0)) }, derived]
-    await decisions() // a status holds only if the decisions that led to it can be read
     const [status, freedAssets, earnedAssets] = words(log.data).map(number)
     return [{ status: ['open', 'paid', 'refunded'][status], freedAssets, earnedAssets }, derived]
   },
@@ -1833,7 +1883,7 @@ const POOL_STEPS = {
   },
 }
 
-async function poolCoverSteps(f, mine, logs) {
+async function firstVersionSteps(f) {
   const decisions = await f.decisions().catch(error => (isOfStep(error) ? [] : Promise.reject(error)))
   const steps = [{ step: 'terms', derive: () => POOL_STEPS.terms(f) }]
   for (const decision of decisions) {
@@ -1843,11 +1893,367 @@ async function poolCoverSteps(f, mine, logs) {
     for (const step of PACK_STEPS) steps.push({ step, derive: async () => STEPS[step](await evidence()) })
     steps.push({ step: 'formula', derive: () => POOL_STEPS.formula(f, decision) })
   }
+  return steps
+}
+
+async function poolCoverSteps(f, mine, logs) {
+  const steps = await f
+    .isFirstVersion()
+    .then(isFirst => (isFirst ? firstVersionSteps(f) : secondVersionSteps(f)))
+    .catch(error =>
+      isOfStep(error) ? [{ step: 'terms', derive: () => Promise.reject(error) }] : Promise.reject(error),
+    )
   for (const log of mine) {
-    if ([EVENT.poolClosed, EVENT.collected].includes(log.topics[0]))
+    if ([EVENT.refunded, EVENT.poolClosed, EVENT.collected].includes(log.topics[0]))
       steps.push({ step: 'amount', derive: () => POOL_STEPS.amount(f, log) })
     if (log.topics[0] === EVENT.collected)
       steps.push({ step: 'transfer', derive: () => POOL_STEPS.transfer(f, log, logs) })
+  }
+  return steps
+}
+
+// —— which evidence counts in pools of the second version (standards/covers.md) ————————————————————————————————————————————————————————
+
+const DAY = 86_400n
+const greatest = (...amounts) => ascending(amounts).at(-1)
+const ask = async (chain, address, signature, ...args) =>
+  words(await chain.call(address, concat(selector(signature), ...args.map(arg => word(BigInt(arg))))))
+
+/** The parts of a cover, each with its product and that product's fallbacks. Each has the hash of its text as `name`. */
+async function partsOf({ chain, book }, { productId, from, to }) {
+  async function productsFrom(id) {
+    if (BigInt(id) === 0n) return []
+    const fields = await ask(chain, book, 'productOf(bytes32)', id)
+    const [feedId, formulaId, insteadId] = fields.map(hex)
+    const [reportSeconds, minEql, provisional, any] = fields.slice(3).map(number)
+    const windows = any ? await ask(chain, book, 'windowsOf(bytes32)', id) : []
+    const [length, step] = windows.map(number)
+    const [plain, windowed] = [fields, [...fields, ...windows]].map(text => hex(keccak256(concat(...text))))
+    const name = plain === id && length === DAY && step === DAY ? plain : windowed
+    const product = { id, name, feedId, formulaId, reportSeconds, minEql, provisional, any, length, step }
+    return [product, ...(await productsFrom(insteadId))]
+  }
+  const text = await ask(chain, book, 'basketOf(bytes32)', productId)
+  const [, combine, limit, , count] = text.map(number)
+  if (count === 0n)
+    return { combine: 0n, limit: 1n, parts: [{ from, to, limit: 1n, products: await productsFrom(productId) }] }
+  const parts = []
+  for (let n = 5; n < text.length; n += 4) {
+    const [start, end, worth] = text.slice(n + 1, n + 4).map(number)
+    parts.push({ from: start, to: end, limit: worth, products: await productsFrom(hex(text[n])) })
+  }
+  return { basket: { id: productId, name: hex(keccak256(concat(...text))) }, combine, limit, parts }
+}
+
+function windowsOf({ from, to }, { length = to - from, step = to - from }) {
+  const windows = []
+  for (let start = from; start + length <= to; start += step) windows.push([start, start + length])
+  return windows
+}
+
+/** What each call of `settle` stated. Its events stand together, and only a basket has several readings in one call. */
+function callsOf(logs, { coverId, last }, { basket, parts }) {
+  const kinds = [EVENT.backed, EVENT.replaced, EVENT.reading, EVENT.refunded, EVENT.shared, EVENT.poolClosed]
+  const calls = []
+  let previous
+  for (const log of logs.filter(({ topics }) => kinds.includes(topics[0]) && BigInt(topics[1]) === coverId)) {
+    const [event, , id] = log.topics
+    let call = calls.at(-1)
+    const isNext = call && log.block === previous.block && log.index === previous.index + 1n
+    const isAnother = kinds.indexOf(event) < 2 || (event === EVENT.reading && !basket && call?.readings.length > 0)
+    if (!isNext || isAnother || call.isClosed || call.isReplaced) {
+      if (event === EVENT.shared) continue
+      const wad = call?.wad ?? 0n
+      const replacements = calls.filter(one => one.isReplaced)
+      call = { log, replacements, earlier: wad, wad, readings: [], refundWad: 0n, isDisputed: false, isReplaced: false }
+      calls.push(call)
+    }
+    previous = log
+    if (event === EVENT.backed) call.isDisputed = true
+    if (event === EVENT.refunded) call.refundWad = number(wordAt(log.data, 0))
+    if (event === EVENT.poolClosed) call.isClosed = true
+    if (event === EVENT.reading) {
+      call.readings.push({ aepId: id, value: BigInt.asIntN(64, number(wordAt(log.data, 0))) })
+      call.wad = number(wordAt(log.data, 1))
+    }
+    if (event === EVENT.replaced) {
+      if (basket || parts[0].products[call.replacements.length + 1]?.id !== id)
+        throw mismatch('not-on-chain', `the replacement by product ${id} is not on this chain`)
+      call.isReplaced = true
+    }
+  }
+  const first = calls.find(({ readings }) => readings.length > 0)
+  const matters = call => call.wad !== call.earlier || call.isClosed || call.isReplaced || call === first
+  return calls.filter(call => matters(call) || call.log.block === last.block)
+}
+
+/** Reads the registry and the bonds once. `packAt` and `packsAt` give what they showed at an event. */
+function registryOf(known) {
+  const { chain, book, logsOf, registry } = known
+  const bonds = once(async () => addressOf((await ask(chain, book, 'bonds()'))[0]))
+  const bondsSet = once(async () => logsOf(book, [EVENT.bondsSet, topicOf(await bonds())]))
+  const lifeLogs = onceEach(async aepId => [
+    ...(await logsOf(await registry(), [[EVENT.disputed, EVENT.extended, EVENT.upheld, EVENT.voided], aepId])),
+    ...(BigInt(await bonds()) === 0n ? [] : await logsOf(await bonds(), [EVENT.provedFalse, aepId])),
+  ])
+  /** 28 days after the last proof against the committee, or after its end. A closed committee ends 180 days later at most. */
+  async function replaceBy(proof, at) {
+    const version = proof.topics[2]
+    const until = number((await ask(chain, await registry(), 'configuration(uint32)', version))[3])
+    const closedAt = number((await ask(chain, await bonds(), 'accountOf(uint32)', version))[1])
+    const proofs = await (chain.scan ?? chain.logs)(
+      proof.address,
+      [EVENT.provedFalse, null, version],
+      at.block,
+      proof.block,
+    )
+    const provedAt = await chain.timeOf((proofs.findLast(log => before(log, at)) ?? proof).block)
+    return greatest(closedAt ? least(until, closedAt + 180n * DAY) : until, provedAt) + 28n * DAY
+  }
+  async function packAt(aepId, at) {
+    const logs = (await lifeLogs(aepId)).filter(log => before(log, at))
+    const [disputed, extended, upheld, voided, proof] = ['disputed', 'extended', 'upheld', 'voided', 'provedFalse'].map(
+      name => logs.find(log => log.topics[0] === EVENT[name]),
+    )
+    const pack = { ...(await known.anchorOf(aepId)), isVoid: Boolean(voided), disputeSeconds: 0n }
+    if (disputed) {
+      const timeout = number(wordAt((extended ?? disputed).data, 1))
+      pack.disputedAt = await chain.timeOf(disputed.block)
+      pack.disputeSeconds = timeout - pack.disputedAt
+      pack.finalAt = upheld ? await chain.timeOf(upheld.block) : timeout
+    }
+    if (proof && (await bondsSet()).some(log => before(log, at))) pack.replaceBy = await replaceBy(proof, at)
+    return pack
+  }
+  const newest = once(() => chain.newestBlock())
+  const history = onceEach(async key => {
+    const [window, address, block] = [key.split(' ').map(topicOf), await registry(), await newest()]
+    const question = concat(selector('historyOf(bytes32,uint40,uint40)'), ...window.map(bytesOf))
+    const logs = await chain.logs(address, [EVENT.listed, ...window], block)
+    const listed = logs.reduce((hash, { data }) => keccak256(concat(hash, data)), word(0))
+    return { kept: await chain.call(address, question, block), listed, logs }
+  })
+  async function packsAt(feedId, [from, to], at) {
+    const { logs, ...hashes } = await history(`${feedId} ${from} ${to}`)
+    const packs = []
+    for (const { data } of logs.filter(log => before(log, at)))
+      packs.push({ ...(await packAt(hex(wordAt(data, 0)), at)), listedAt: number(wordAt(data, 1)) })
+    return { hashes, packs }
+  }
+  return { packAt, packsAt }
+}
+
+function standingOf(pack, { product, now, cutoff, challenge, paysDuringDispute }) {
+  if (pack.eql < product.minEql || (pack.flags & 1n && !product.provisional)) return 'not accepted'
+  if (pack.replaceBy) return 'false'
+  if (pack.isVoid || (now >= cutoff && pack.finalAt > cutoff)) return 'void'
+  if (now >= pack.finalAt) return 'final'
+  return paysDuringDispute && pack.disputedAt && now >= pack.disputedAt + challenge ? 'disputed' : 'not final'
+}
+
+/** Of the readings that pay most: the first that is not disputed, or else the first. */
+function highestOf(readings) {
+  const most = greatest(...readings.map(({ wad }) => wad))
+  const best = readings.filter(({ wad }) => wad === most)
+  return best.find(({ isDisputed }) => !isDisputed) ?? best[0]
+}
+
+/** The reading of one window, whether it can still change, and its deadline after all extensions. */
+function countedIn(packs, rules) {
+  const { product, now, running, cutoff, challenge, formula } = rules
+  const live = []
+  const sure = () => live.find(({ standing }) => standing !== 'not final')
+  let { deadline } = rules
+  for (const pack of packs) {
+    const isRevision = !product.any && live.length > 0
+    if (isRevision ? sure() && pack.listedAt >= sure().listedAt + challenge : pack.listedAt >= deadline) break
+    const standing = standingOf(pack, rules)
+    if (standing === 'void' || standing === 'false') {
+      deadline = greatest(deadline, pack.listedAt + 14n * DAY) + challenge + pack.disputeSeconds
+      if (standing === 'false') deadline = greatest(deadline, pack.replaceBy - rules.pausedBefore)
+    } else if (standing !== 'not accepted') {
+      live.push({ ...pack, standing, isDisputed: standing === 'disputed', wad: payout(formula, pack.value).wad })
+    }
+  }
+  if (product.any || live.length === 0) {
+    const isOver = (running >= deadline || now >= cutoff) && live.every(({ standing }) => standing === 'final')
+    return { reading: highestOf(live.filter(({ standing }) => standing !== 'not final')), isOver, deadline }
+  }
+  const last = live.at(-1)
+  const isLast = last.standing !== 'not final' && last.listedAt < live[0].listedAt + challenge
+  if (!isLast || (running < sure().listedAt + challenge && now < cutoff)) return { isOver: false, deadline }
+  const isDisputed = live.some(pack => pack.isDisputed)
+  return { reading: { ...last, isDisputed }, isOver: !isDisputed, deadline }
+}
+
+/** The share of the sum insured that the parts pay together, and the share of the premium that the parts without a reading return. */
+function combined({ combine, limit, parts }, readings) {
+  const paid = parts.map((part, n) => part.limit * (readings[n]?.wad ?? 0n))
+  const sum = [total(paid), greatest(...paid), least(...paid)][Number(combine)]
+  const unmeasured = total(parts.filter((_, n) => !readings[n]).map(part => part.limit))
+  const share = (unmeasured * WAD) / total(parts.map(part => part.limit))
+  return { wad: least(WAD, divide(sum, limit, true)), refundWad: combine === 2n && unmeasured > 0n ? WAD : share }
+}
+
+/** Derives what a cover was due at each call of `settle`. */
+function outcomesOf(known, pool, cover) {
+  const { packAt, packsAt } = registryOf(known)
+  const paused = once(() => pausesUpTo(known))
+  const challenge = once(async () => number((await ask(known.chain, await known.registry(), 'challengeSeconds()'))[0]))
+  const formulaOf = onceEach(known.formulaOf)
+  const isMissing = ({ isOver, reading }) => isOver && !reading
+
+  /** @param replaced the result of the product whose fallback this one is */
+  async function rulesAt(log, part, product, replaced) {
+    const [now, pausedAt] = [await known.chain.timeOf(log.block), await paused()]
+    const [due, pausedBefore] = [part.to + product.reportSeconds, pausedAt(pool.at)]
+    return {
+      product,
+      paysDuringDispute: pool.paysDuringDispute,
+      formula: await formulaOf(product.formulaId),
+      challenge: await challenge(),
+      now,
+      running: now - pausedAt(now),
+      pausedBefore,
+      deadline: greatest(due - pausedBefore, replaced ? replaced.deadline + 30n * DAY : 0n),
+      cutoff: due + 180n * DAY,
+    }
+  }
+  async function resultAt(log, part, product, replaced) {
+    const rules = await rulesAt(log, part, product, replaced)
+    const windows = []
+    for (const window of windowsOf(part, product)) {
+      const { hashes, packs } = await packsAt(product.feedId, window, log)
+      windows.push({ hashes, ...countedIn(packs, rules) })
+    }
+    return {
+      product,
+      hashes: windows.map(({ hashes }) => hashes),
+      reading: highestOf(windows.flatMap(({ reading }) => reading ?? [])),
+      isOver: windows.every(({ isOver }) => isOver),
+      deadline: greatest(...windows.map(({ deadline }) => deadline)),
+    }
+  }
+  const [sole] = cover.parts
+  const productAt = call => sole.products[call.replacements.length]
+  const replacedBefore = call => (call.replacements.length > 0 ? single(call.replacements.at(-1)) : undefined)
+  const single = onceEach(async call => resultAt(call.log, sole, productAt(call), await replacedBefore(call)))
+
+  const outcome = onceEach(async call => {
+    const read = cover.basket ? [] : [await single(call)]
+    const results = [...read]
+    for (const part of cover.basket ? cover.parts : []) {
+      let result
+      for (const product of part.products) {
+        if (result && !isMissing(result)) break
+        result = await resultAt(call.log, part, product, result)
+        read.push(result)
+      }
+      results.push(result)
+    }
+    const readings = results.map(({ reading }) => reading)
+    const isOver = results.every(result => result.isOver)
+    const isReplaced = !cover.basket && isMissing(results[0]) && productAt(call) !== sole.products.at(-1)
+    const { wad, refundWad } = combined(cover, readings)
+    const hashes = read.flatMap(result => result.hashes)
+    return {
+      results,
+      hashes,
+      counted: readings.filter(Boolean),
+      isOver,
+      isReplaced,
+      wad,
+      refundWad: isOver && !isReplaced ? refundWad : 0n,
+    }
+  })
+
+  /** Before its deadline, an any-reading product pays on a pack that the caller chooses. */
+  async function chosen(call) {
+    const product = productAt(call)
+    if (cover.basket || !product.any || call.readings.length === 0 || call.isClosed) return null
+    const rules = await rulesAt(call.log, sole, product, await replacedBefore(call))
+    if (rules.running >= rules.deadline || rules.now >= rules.cutoff) return null
+    const pack = await packAt(call.readings[0].aepId, call.log)
+    const standing = standingOf(pack, rules)
+    const objections = [
+      pack.feedId !== product.feedId && 'another feed',
+      !windowsOf(sole, product).some(([from, to]) => pack.from === from && pack.to === to) && 'another window',
+      standing !== 'final' && standing !== 'disputed' && standing,
+    ].filter(Boolean)
+    return { objections, isDisputed: standing === 'disputed' && payout(rules.formula, pack.value).wad > call.earlier }
+  }
+  return { outcome, chosen, productAt, formulaOf }
+}
+
+async function secondVersionSteps(f) {
+  const [pool, known] = [await f.pool(), await f.knownAt(f.last)]
+  const cover = await partsOf(known, pool)
+  const calls = callsOf(await f.all(), f, cover)
+  const { outcome, chosen, productAt, formulaOf } = outcomesOf(known, pool, cover)
+
+  async function history(call) {
+    const { isDisputed, isReplaced, refundWad } = call
+    const choice = await chosen(call)
+    if (choice) return [{ objections: [], isDisputed }, choice]
+    const due = await outcome(call)
+    const [kept, listed] = ['kept', 'listed'].map(name => {
+      const hashes = due.hashes.map(one => one[name])
+      return hex(hashes.length === 1 ? hashes[0] : keccak256(concat(...hashes)))
+    })
+    const ids = readings => readings.map(({ aepId }) => aepId)
+    const isOver = Boolean(call.isClosed) || isReplaced
+    return [
+      { history: kept, counted: ids(call.readings), isOver, isReplaced, isDisputed, refundWad },
+      {
+        history: listed,
+        counted: ids(due.counted),
+        isOver: due.isOver,
+        isReplaced: due.isReplaced,
+        isDisputed: due.counted.some(reading => reading.isDisputed) && due.wad > call.earlier,
+        refundWad: due.refundWad,
+      },
+    ]
+  }
+  async function formula(call) {
+    if (cover.basket) {
+      const { counted, wad } = await outcome(call)
+      const values = readings => readings.map(({ value }) => value)
+      return [
+        { values: values(call.readings), payoutWad: call.wad },
+        { values: values(counted), payoutWad: greatest(wad, call.earlier) },
+      ]
+    }
+    const [stated] = call.readings
+    const { value } = await known.anchorOf(stated.aepId)
+    const { wad, why } = payout(await formulaOf(productAt(call).formulaId), value)
+    return [
+      { value: stated.value, payoutWad: call.wad },
+      { value, payoutWad: greatest(wad, call.earlier) },
+      `${value} lies ${why}`,
+    ]
+  }
+
+  const texts = [...(cover.basket ? [cover.basket] : []), ...cover.parts.flatMap(({ products }) => products)]
+  const terms = async () => [
+    { poolId: f.poolId, products: texts.map(({ id }) => id) },
+    { poolId: pool.name, products: texts.map(({ name }) => name) },
+  ]
+  const steps = [{ step: 'terms', derive: terms }]
+  const seen = new Set()
+  for (const call of calls) {
+    steps.push({ step: 'history', derive: () => history(call) })
+    const { results } = cover.basket
+      ? await outcome(call).catch(error => (isOfStep(error) ? { results: [] } : Promise.reject(error)))
+      : { results: [{ product: productAt(call), reading: call.readings[0] }] }
+    for (const [part, { product, reading }] of results.entries()) {
+      const key = `${part} ${product.id} ${reading?.aepId}`
+      if (!reading || seen.has(key)) continue
+      seen.add(key)
+      const evidence = evidenceOf(known, reading.aepId, async () => product)
+      for (const step of PACK_STEPS)
+        steps.push({ step, ...(cover.basket && { part }), derive: () => STEPS[step](evidence) })
+    }
+    if (call.readings.length > 0) steps.push({ step: 'formula', derive: () => formula(call) })
   }
   return steps
 }
@@ -1868,7 +2274,11 @@ async function audit(tx, { rpc, store: place, proof: proofAt, book, fromBlock })
     (topics[0] === EVENT.settled && topics.length === 4) || (topics[0] === EVENT.coverSettled && topics.length === 3)
   const settlements = logs.filter(isSettlement)
   const ofPools = Map.groupBy(logs.filter(isOfPoolCover), ({ address, topics }) => `${address} ${topics[1]}`)
-  if (settlements.length + ofPools.size === 0) throw wrong('no-settlement', `${tx} settles no policy or cover`)
+  if (settlements.length + ofPools.size === 0) {
+    const isOther = logs.some(({ topics }) => topics[0] === EVENT.collected)
+    const what = isOther ? 'pays depositors or premium shares, which is not a payout' : 'settles no policy or cover'
+    throw wrong('no-settlement', `${tx} ${what}`)
+  }
   if (proof) chain = chainByProof(chain, proof, BigInt(receipt.blockNumber), settlements.length > 0)
   const pinnedBook = book && addressOf(bytesOf(book))
   const steps = []

@@ -40,6 +40,7 @@ import {
 } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { startDeployedChain } from '../../support/deployed-chain.ts'
+import { deployFirstVersion } from './first-version.ts'
 
 const DAY = 86_400
 export const CHAIN_ID = 31337
@@ -94,6 +95,7 @@ export async function startChain(
   module: DeployOptions['module'] = releasedLocalModule,
   rain: Rain = ofStation,
   bondAssets = 0n,
+  poolsVersion: 1 | 2 = 2,
 ) {
   const folder = await mkdtemp(path.join(tmpdir(), 'nexus-reconstruct-'))
   const { chain, deployed } = await startDeployedChain({
@@ -109,6 +111,7 @@ export async function startChain(
   }
   try {
     const rpc = localRpc(chain.url)
+    if (poolsVersion === 1) Object.assign(deployed, await deployFirstVersion(rpc, deployed))
     const clock = chainClock(rpc.request)
     const abis = Object.fromEntries(
       await Promise.all(

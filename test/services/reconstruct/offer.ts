@@ -1,6 +1,7 @@
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
-import { productIdOf, productOf } from '@nexus/cover/onchain/pools/product'
+import type { Windows } from '@nexus/cover/onchain/pools/basket'
+import { productIdOf, productOf, windowedProductIdOf } from '@nexus/cover/onchain/pools/product'
 import { encodeFormula } from '@nexus/cover/terms/formula'
 import type { TermsDocument } from '@nexus/cover/terms/terms'
 import { toHex } from '@nexus/kit/canonical'
@@ -14,12 +15,14 @@ const { underwriter } = accounts
 /**
  * Publishes the product of these terms.
  * @param insteadId the product that counts if this one gets no evidence
+ * @param windows of an any-reading product
  * @returns its offer, at a premium of 5 %
  */
 export async function offerOf(
   { rpc, termsStore, deployed }: World,
   document: TermsDocument,
   insteadId: Hex = zeroHash,
+  windows?: Windows,
 ) {
   const product = { ...productOf(document), insteadId }
   const publish = (address: Hex, abi: Abi, functionName: string, ...args: unknown[]) =>
@@ -27,8 +30,16 @@ export async function offerOf(
   const { header, words } = encodeFormula(document.formula)
   if (document.feed) await publish(termsStore, termsStoreAbi, 'publishFeed', toHex(feedSpecBytes(document.feed)))
   await publish(termsStore, termsStoreAbi, 'publishFormula', header, words)
-  await publish(deployed['Local#CoverProducts'] ?? '0x', coverProductsAbi, 'publish', product)
+  const products = deployed['Local#CoverProducts'] ?? '0x'
+  if (windows) await publish(products, coverProductsAbi, 'publishWithWindows', product, windows)
+  else await publish(products, coverProductsAbi, 'publish', product)
   const { from, to, waitingSeconds } = document.terms
   const price = { premiumPpm: 50_000, cancelFeeBps: 1_000, maxBps: 10_000 }
-  return { productId: productIdOf(product), from, to, waitingSeconds, ...price }
+  return {
+    productId: windows ? windowedProductIdOf(product, windows) : productIdOf(product),
+    from,
+    to,
+    waitingSeconds,
+    ...price,
+  }
 }

@@ -39,7 +39,10 @@ const compared = ({ payoutTx, ok, steps }: Reconstruction) => ({
 const failing = ({ steps }: Reconstruction) => steps.filter(({ ok }) => !ok).map(({ step }) => step)
 const actualOf = ({ steps }: Reconstruction, name: string) => steps.findLast(({ step }) => step === name)?.actual
 
-describe('a cover from a pool with fixed offers', () => {
+describe('a cover from a pool with fixed offers', () => testCover(2))
+describe('a cover from a pool of the first version (long)', () => testCover(1))
+
+function testCover(version: 1 | 2) {
   let world: World
   let empty: string
   let pools: Hex
@@ -65,7 +68,7 @@ describe('a cover from a pool with fixed offers', () => {
 
   before(async () => {
     empty = await mkdtemp(path.join(tmpdir(), 'nexus-no-packs-'))
-    world = await startChain(settlingModule)
+    world = await startChain(settlingModule, undefined, 0n, version)
     await world.open()
     const { rpc, clock, asset, registry, deployed } = world
     pools = deployed['Local#CoverPools'] ?? '0x'
@@ -74,9 +77,10 @@ describe('a cover from a pool with fixed offers', () => {
     const onPools = (from: typeof holder, functionName: string, ...args: unknown[]) =>
       call(from, pools, coverPoolsAbi, functionName, ...args)
 
+    const windows = version === 2 ? { lengthSeconds: 12 * DAY, stepSeconds: DAY } : undefined
     const offers = [
       await offerOf(world, world.terms('0', '60')),
-      await offerOf(world, world.terms('0', '100', 'any')),
+      await offerOf(world, world.terms('0', '100', 'any'), zeroHash, windows),
       await offerOf(world, world.terms('0', '60', 'whole', NEVER)),
     ]
     const fallback = await offerOf(world, world.terms('0', '70', 'whole', NEVER), offers[2]?.productId)
@@ -132,7 +136,10 @@ describe('a cover from a pool with fixed offers', () => {
     refunded = await onPools(keeper, 'settle', never, [])
     returned = await onPools(keeper, 'collect', never, holder.address, holder.address)
     replaced = []
-    for (let turn = 0; turn < 3; turn++) replaced.push(await onPools(keeper, 'settle', poolId + 5n, []))
+    for (let turn = 0; turn < 3; turn++) {
+      replaced.push(await onPools(keeper, 'settle', poolId + 5n, []))
+      if (version === 2) await clock.moveBy(30 * DAY)
+    }
   })
   after(async () => {
     await world?.stop()
@@ -322,9 +329,9 @@ describe('a cover from a pool with fixed offers', () => {
     )
     return { ...receipt, logs }
   }
-})
+}
 
-describe('a cover that was paid during a brief dispute', () => {
+describe('a cover of the first version that was paid during a brief dispute', () => {
   const BOND = 10n ** 10n
   let world: World
   let pools: Hex
@@ -341,7 +348,7 @@ describe('a cover that was paid during a brief dispute', () => {
   }
 
   before(async () => {
-    world = await startChain(undefined, undefined, BOND)
+    world = await startChain(undefined, undefined, BOND, 1)
     await world.open(BOND)
     const { rpc, clock, asset, registry, deployed } = world
     const at = (name: string) => deployed[`Local#${name}`] ?? '0x'

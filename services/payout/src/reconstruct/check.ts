@@ -7,7 +7,7 @@ import { openLegacySettlement } from '../legacy/reconstruct/settlement.ts'
 import { describePayout, type PayoutDescription, type SettledCover } from './describe.ts'
 import { describeSettlement } from './describe-settlement.ts'
 import { poolChainFactsOf } from './pool-chain-facts.ts'
-import { poolStepsWith } from './pool-chain-steps.ts'
+import { openOutcomes, poolStepsWith } from './pool-chain-steps.ts'
 import type { PoolSettlement } from './pool-settlement.ts'
 import { hintedChain } from './proof/chain.ts'
 import { checkWithPublished } from './proof/published.ts'
@@ -72,6 +72,7 @@ function openPoolSettlement(
   settlement: PoolSettlement,
 ): SettledCover {
   const facts = poolChainFactsOf(chain, settlement, book, evidence.addPack)
+  const outcomes = openOutcomes(facts)
   const payments = settlement.events.flatMap(event =>
     event.eventName === 'Collected' ? { to: event.args.to, assets: event.args.assets } : [],
   )
@@ -81,9 +82,11 @@ function openPoolSettlement(
     paidAssets: payments.length === 0 ? null : payments.reduce((sum, { assets }) => sum + assets, 0n),
     payments,
     settlement: () => describeSettlement(facts),
-    steps: () => poolStepsWith(evidence.steps, facts, transaction),
+    steps: () => poolStepsWith(evidence.steps, facts, transaction, outcomes),
     asset: async () => (await facts.pool()).terms.asset,
     async evidence() {
+      const packs = await (await outcomes())?.packs()
+      if (packs) return packs.map(({ facts: pack, part }) => ({ ...pack, part }))
       const decisions = await facts.decisions()
       return Promise.all(decisions.flatMap(one => (one.reading ? facts.evidence(one, one.reading.aepId) : [])))
     },

@@ -9,11 +9,14 @@ import type { PoolChainFacts } from './pool-chain-facts.ts'
 export async function describeSettlement({
   chain,
   settlement,
-  decisions,
+  eventsUpTo,
+  context,
 }: PoolChainFacts): Promise<CoverSettlement | null> {
   const { book, coverId, events } = settlement
   if (events.every(({ eventName }) => eventName === 'Collected')) return null
-  const payoutWad = (await decisions()).findLast(({ reading }) => reading)?.reading?.payoutWad ?? 0n
+  const readings = (await eventsUpTo((await context()).last)).filter(log => log.eventName === 'ReadingCounted')
+  const payoutWad = readings.findLast(({ args }) => args.coverId === coverId)?.args.payoutWad ?? 0n
+  const refunded = events.find(event => event.eventName === 'PremiumRefunded')
   const closed = events.find(event => event.eventName === 'CoverClosed')
   const status = (closed && coverStatuses[closed.args.status]) ?? 'open'
   // Sales and cancellations end before any settlement, so the latest block has the amounts of that time.
@@ -23,6 +26,7 @@ export async function describeSettlement({
   return {
     outcome: coverOutcome(status, payoutWad),
     payoutAssets: payoutOf(soldAssets, payoutWad),
-    refundAssets: status === 'refunded' ? premiumAssets : 0n,
+    // The first version has no such event, and returns all or nothing.
+    refundAssets: refunded?.args.holderAssets ?? (status === 'refunded' ? premiumAssets : 0n),
   }
 }

@@ -8,9 +8,9 @@ import type { Address, Hex } from 'viem'
 import type { ChainFacts } from './chain-facts.ts'
 import type { NamedStep } from './named-step.ts'
 import type { ChainReader } from './reader.ts'
-import { explainPayout } from './sentence.ts'
+import { type BasketPart, explainPart, explainPayout } from './sentence.ts'
 import type { SettlementTransaction } from './settlement.ts'
-import { failureOf } from './step.ts'
+import { nullIfFailed } from './step.ts'
 import type { StepResult } from './types.ts'
 import { combineVerdicts, stepVerdict, type Verdict } from './verdict.ts'
 
@@ -49,18 +49,20 @@ export interface CoverSettlement {
   outcome: CoverOutcome
   /** The payout so far. */
   payoutAssets: bigint
-  /** The premiums that go back because no evidence came. */
+  /** The holders' premiums that go back because evidence is missing. A basket can return a part of them beside a payout. */
   refundAssets: bigint
 }
 
 export interface PaidReading {
   aepId: Hex
+  /** The part of a basket that it decides, from 0. */
+  part?: number
   /** The anchored value of the index, such as `17.4`. */
   value: string
   /** The measured window, in unix seconds. Its end is exclusive. */
   startsAt: number
   endsAt: number
-  /** The part of the sum insured that the formula gives at this value; 10^18 is all of it. */
+  /** The part of the sum insured, or of a part's limit, that the formula gives at this value; 10^18 is all of it. */
   payoutWad: bigint
   /** The formula at this value, in an English sentence. */
   explanation: string
@@ -71,7 +73,7 @@ export interface SettledCover extends Pick<PaidCover, 'coverId' | 'contract' | '
   steps(): Promise<NamedStep[]>
   asset(): Promise<Address>
   settlement(): Promise<CoverSettlement | null>
-  evidence(): Promise<readonly ChainFacts[]>
+  evidence(): Promise<readonly (ChainFacts & { part?: BasketPart | undefined })[]>
 }
 
 export interface DescribeInput {
@@ -96,12 +98,6 @@ export async function describePayout(input: DescribeInput): Promise<PayoutDescri
   }
 }
 
-/** The steps report such a failure already. */
-function nullIfFailed(error: unknown): null {
-  if (failureOf(error) === null) throw error
-  return null
-}
-
 async function describeCover({ chain, manifest, steps }: DescribeInput, cover: SettledCover): Promise<PaidCover> {
   const { coverId, contract, paidAssets, payments } = cover
   const asset = await cover
@@ -124,14 +120,20 @@ async function describeCover({ chain, manifest, steps }: DescribeInput, cover: S
   }
 }
 
-async function describeReading(facts: ChainFacts, asset: Asset | null): Promise<PaidReading> {
+async function describeReading(
+  { part, ...facts }: ChainFacts & { part?: BasketPart | undefined },
+  asset: Asset | null,
+): Promise<PaidReading> {
   const [{ value, from, to }, formula, terms] = [await facts.anchor(), await facts.formula(), await facts.terms()]
   return {
     aepId: facts.aepId,
+    ...(part && { part: part.index }),
     value: unscaleDecimal(value, formula.xDecimals),
     startsAt: from,
     endsAt: to,
     payoutWad: payoutAt(formula, value).payoutWad,
-    explanation: explainPayout(formula, value, terms.coverAssets, asset ?? undefined),
+    explanation: part
+      ? explainPart(formula, value, part)
+      : explainPayout(formula, value, terms.coverAssets, asset ?? undefined),
   }
 }

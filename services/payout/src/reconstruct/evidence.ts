@@ -47,7 +47,7 @@ export async function lifeOf(
   aepId: Hex,
   undisputedAt: number,
 ): Promise<Life> {
-  const address = await registry()
+  const eventsOf = (eventName: LifeEvent) => readLifeEvents({ chain, registry }, settlement, aepId, eventName)
   const [disputed, upheld, voided] = [
     await eventsOf('AepDisputed'),
     await eventsOf('AepUpheld'),
@@ -57,16 +57,24 @@ export async function lifeOf(
   const finalAt = dispute ? Number((dispute.args as { upheldAt: number }).upheldAt) : undisputedAt
   const disputedIn = dispute === disputed[0] ? dispute?.blockNumber : undefined
   return { isVoid: voided.length > 0, isUpheld: upheld.length > 0, finalAt, disputedIn }
+}
 
-  async function eventsOf(eventName: LifeEvent) {
-    const logs = await chain.ask(eventName, () =>
-      inChunks(chain.firstBlock, settlement.blockNumber, range =>
-        readEvents(chain.client, {
-          ...{ address, abi: evidenceRegistryAbi, eventName, args: { aepId }, strict: true },
-          ...range,
-        }),
-      ),
-    )
-    return logs.filter(log => isBefore(log, settlement))
-  }
+/** The events of one kind that an anchor had before a settlement. */
+export async function readLifeEvents(
+  { chain, registry }: Pick<PolicyChainFacts, 'chain' | 'registry'>,
+  settlement: Position,
+  aepId: Hex,
+  eventName: LifeEvent,
+) {
+  const query = {
+    address: await registry(),
+    abi: evidenceRegistryAbi,
+    eventName,
+    args: { aepId },
+    strict: true,
+  } as const
+  const logs = await chain.ask(eventName, () =>
+    inChunks(chain.firstBlock, settlement.blockNumber, range => readEvents(chain.client, { ...query, ...range })),
+  )
+  return logs.filter(log => isBefore(log, settlement))
 }

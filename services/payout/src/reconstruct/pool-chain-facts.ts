@@ -2,33 +2,25 @@ import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { type PoolLog, poolIdOf } from '@nexus/cover/onchain/pools/audit'
+import type { Period } from '@nexus/cover/onchain/pools/basket'
+import { decodePoolTerms, type OfferTerms, type PoolTerms } from '@nexus/cover/onchain/pools/pool-terms'
 import { type Product, productIdOf } from '@nexus/cover/onchain/pools/product'
+import { type PoolsVersion, readPoolsVersionAt } from '@nexus/cover/onchain/pools/version'
 import { WAD } from '@nexus/cover/terms/formula'
 import type { Terms } from '@nexus/cover/terms/terms'
 import { readEvents } from '@nexus/runtime/events'
-import {
-  type Address,
-  type ContractFunctionArgs,
-  decodeAbiParameters,
-  getAbiItem,
-  type Hex,
-  keccak256,
-  toHex,
-} from 'viem'
+import { type Address, decodeAbiParameters, getAbiItem, type Hex, keccak256, toHex } from 'viem'
 import { type BookFacts, bookFactsOf, missing, once, onceEach, preimage, requireTrusted } from './book.ts'
 import { type ChainFacts, chainFactsOf } from './chain-facts.ts'
 import { historyOf, pausedSecondsAt, pausesOf, type WindowHistory } from './history.ts'
-import type { PoolEvent, PoolSettlement } from './pool-settlement.ts'
+import type { PoolSettlement } from './pool-settlement.ts'
 import { type ChainReader, isBefore, type Position } from './reader.ts'
 
-type PoolTerms = ContractFunctionArgs<typeof coverPoolsAbi, 'nonpayable', 'open'>[0]
-
-const [poolTerms] = getAbiItem({ abi: coverPoolsAbi, name: 'open' }).inputs
 const [productText] = getAbiItem({ abi: coverProductsAbi, name: 'publish' }).inputs
 /** Disputes, and two weeks to settle on what they upheld: as `CoverProducts` waits for any reading. */
 const SETTLING_SECONDS = 42 * 86_400
 
-/** One event of a cover that rests on evidence, or on there being none. */
+/** In the first version: one event of a cover that rests on evidence, or on there being none. */
 export interface Decision extends Position {
   /** Whose evidence counted then. */
   productId: Hex
@@ -43,7 +35,13 @@ export interface PoolChainFacts<F extends ChainFacts = ChainFacts> {
   settlement: PoolSettlement
   /** The text of the pool's terms, and the name that it gives the pool. */
   pool(): Promise<{ poolId: Hex; terms: PoolTerms }>
-  /** All that the cover's payout rests on so far, in order. */
+  version(): Promise<PoolsVersion>
+  offer(): Promise<OfferTerms>
+  /** The chain up to `last`, the cover's last event in the transaction. */
+  context(): Promise<{ known: BookFacts; last: Position; products: Address; openedIn: bigint }>
+  /** The facts about a pack that a product pays on. */
+  packFacts(aepId: Hex, product: Product, period: Period): Promise<F>
+  /** All that the cover's payout rests on so far, in order. This and the next four are for the first version. */
   decisions(): Promise<readonly Decision[]>
   product(id: Hex): Promise<Product>
   history(decision: Decision): Promise<WindowHistory>
@@ -52,7 +50,7 @@ export interface PoolChainFacts<F extends ChainFacts = ChainFacts> {
   /** The facts from the chain about a payout on the pack of a decision. */
   evidence(decision: Decision, aepId: Hex): Promise<F & Pick<BookFacts, 'settledAt'>>
   /** Events of all covers and depositors of the contract, up to one of this cover's, which is the last. */
-  eventsUpTo(event: PoolEvent): Promise<readonly PoolLog[]>
+  eventsUpTo(event: Position): Promise<readonly PoolLog[]>
   timeOf(block: bigint): Promise<number>
 }
 
@@ -89,7 +87,7 @@ export function poolChainFactsOf<F extends ChainFacts>(
   })
   const pool = once(async () => {
     const { args } = await opened()
-    const [terms] = decodeAbiParameters([poolTerms], args.terms)
+    const terms = decodePoolTerms(args.terms)
     return { poolId: toHex(poolIdOf(BigInt(keccak256(args.terms))), { size: 32 }), terms }
   })
   const offer = async () => {
@@ -157,8 +155,8 @@ export function poolChainFactsOf<F extends ChainFacts>(
   })
 
   /** The terms of a policy on the same evidence. */
-  const termsOf = async (id: Hex): Promise<Terms> => {
-    const [{ from, to, waitingSeconds }, { terms }, insured] = [await offer(), await pool(), await product(id)]
+  const policyTerms = async (insured: Product, { from, to }: Period): Promise<Terms> => {
+    const [{ waitingSeconds }, { terms }] = [await offer(), await pool()]
     return {
       ...{ version: 1, asset: terms.asset, coverAssets: WAD, from, to, waitingSeconds },
       ...{ feedId: insured.feedId, formulaId: insured.formulaId, minEql: insured.minEql },
@@ -167,6 +165,8 @@ export function poolChainFactsOf<F extends ChainFacts>(
       reportingDeadline: to + insured.reportSeconds,
     }
   }
+
+  const termsOf = async (id: Hex) => policyTerms(await product(id), await offer())
 
   const pausesAt = async (known: BookFacts) => {
     const pauses = await pausesOf(known)
@@ -177,6 +177,21 @@ export function poolChainFactsOf<F extends ChainFacts>(
     chain,
     settlement,
     pool,
+    offer,
+    version: once(async () => {
+      requireTrusted(book, trusted)
+      return ask('version of the pools', () => readPoolsVersionAt(client, book))
+    }),
+    context: async () => ({
+      known: await knownAt(last.blockNumber),
+      last,
+      products: await products(),
+      openedIn: (await opened()).blockNumber,
+    }),
+    async packFacts(aepId, insured, period) {
+      const known = await knownAt(last.blockNumber)
+      return complete(chainFactsOf({ known, aepId, terms: () => policyTerms(insured, period) }))
+    },
     decisions,
     product,
     eventsUpTo: event => eventsUpTo(event),

@@ -1,35 +1,55 @@
 import { auditPools } from '@nexus/cover/onchain/pools/audit'
 import { productIdOf } from '@nexus/cover/onchain/pools/product'
 import { coverStatuses } from '@nexus/cover/onchain/pools/settle'
-import { payoutAt } from '@nexus/cover/terms/formula'
+import { payoutAt, WAD } from '@nexus/cover/terms/formula'
 import { erc20Abi, getAddress, parseEventLogs, toHex } from 'viem'
 import { once } from './book.ts'
 import type { ChainFacts } from './chain-facts.ts'
 import { objectionsTo } from './evidence.ts'
 import type { NamedStep, SharedSteps } from './named-step.ts'
+import { type Outcomes, readOutcomes } from './outcome/steps.ts'
 import type { Decision, PoolChainFacts } from './pool-chain-facts.ts'
 import type { PoolEvent } from './pool-settlement.ts'
 import { explainPayout } from './sentence.ts'
 import type { SettlementTransaction } from './settlement.ts'
-import { type Comparison, failureOf } from './step.ts'
+import { type Comparison, nullIfFailed } from './step.ts'
 
 type Collected = Extract<PoolEvent, { eventName: 'Collected' }>
 
 /**
  * Terms first; then which evidence counted so far, with each pack in the steps that every book has; then what the transaction gave
  * back to the pool, or paid.
+ * @param outcomes lets a caller share what was read; null for the first version
  */
 export async function poolStepsWith<F extends ChainFacts>(
   shared: SharedSteps<F>,
   facts: PoolChainFacts<F>,
   transaction: SettlementTransaction,
+  outcomes = openOutcomes(facts),
 ): Promise<NamedStep[]> {
   // without terms nobody knows what was decided
-  const decisions = await facts.decisions().catch(error => {
-    if (failureOf(error) === null) throw error
-    return []
-  })
-  const steps: NamedStep[] = [{ step: 'terms', compare: () => terms(facts) }]
+  const found = await outcomes().catch(nullIfFailed)
+  const steps: NamedStep[] = [
+    { step: 'terms', compare: async () => (await outcomes())?.terms() ?? terms(facts) },
+    ...(found ? await found.steps(shared) : await firstVersionSteps(shared, facts)),
+  ]
+  for (const event of facts.settlement.events) {
+    if (event.eventName === 'PremiumRefunded' || event.eventName === 'CoverClosed' || event.eventName === 'Collected')
+      steps.push({ step: 'amount', compare: () => amount(facts, event) })
+    if (event.eventName === 'Collected')
+      steps.push({ step: 'transfer', compare: () => transfer(facts, event, transaction) })
+  }
+  return steps
+}
+
+/** Reads once what a cover of the second version rests on. Its result is null for the first version. */
+export const openOutcomes = <F extends ChainFacts>(facts: PoolChainFacts<F>): (() => Promise<Outcomes<F> | null>) =>
+  once(async () => ((await facts.version()) === 1 ? null : readOutcomes(facts)))
+
+async function firstVersionSteps<F extends ChainFacts>(shared: SharedSteps<F>, facts: PoolChainFacts<F>) {
+  const isFirst = (await facts.version().catch(nullIfFailed)) === 1
+  const decisions = (isFirst && (await facts.decisions().catch(nullIfFailed))) || []
+  const steps: NamedStep[] = []
   for (const decision of decisions) {
     steps.push({ step: 'history', compare: () => history(facts, decision) })
     const { reading } = decision
@@ -37,12 +57,6 @@ export async function poolStepsWith<F extends ChainFacts>(
     const evidence = once(() => facts.evidence(decision, reading.aepId))
     for (const [step, compare] of shared) steps.push({ step, compare: async () => compare(await evidence()) })
     steps.push({ step: 'formula', compare: () => formula(facts, decision, reading) })
-  }
-  for (const event of facts.settlement.events) {
-    if (event.eventName === 'CoverClosed' || event.eventName === 'Collected')
-      steps.push({ step: 'amount', compare: () => amount(facts, event) })
-    if (event.eventName === 'Collected')
-      steps.push({ step: 'transfer', compare: () => transfer(facts, event, transaction) })
   }
   return steps
 }
@@ -98,7 +112,8 @@ async function formula(
 
 /** Follows all units and payments of the pool, as `nexus pool audit` does, up to this event. */
 async function amount(facts: PoolChainFacts, event: PoolEvent): Promise<Comparison> {
-  const pools = await auditPools(await facts.eventsUpTo(event), facts.timeOf, 0)
+  const logs = await facts.eventsUpTo(event)
+  const pools = await auditPools(logs, facts.timeOf, 0)
   const faults = pools
     .flatMap(pool => pool.faults)
     .filter(({ blockNumber, logIndex }) => blockNumber === event.blockNumber && logIndex === event.logIndex)
@@ -108,9 +123,22 @@ async function amount(facts: PoolChainFacts, event: PoolEvent): Promise<Comparis
     const { account, assets } = event.args
     return { expected: { account, assets: `${assets}` }, actual: { account, assets: derived('payment', assets) } }
   }
+  if (event.eventName === 'PremiumRefunded') {
+    const { holderAssets, sponsorAssets } = event.args
+    return {
+      expected: { holderAssets: `${holderAssets}`, sponsorAssets: `${sponsorAssets}` },
+      actual: {
+        holderAssets: derived('refund to the holders', holderAssets),
+        sponsorAssets: derived('refund to the sponsor', sponsorAssets),
+      },
+    }
+  }
   if (event.eventName !== 'CoverClosed') throw new Error(`${event.eventName} has no amount`)
   const { status, freedAssets, earnedAssets } = event.args
-  const hasReading = (await facts.decisions()).some(({ reading }) => reading)
+  const own = logs.filter(({ args }) => 'coverId' in args && args.coverId === event.args.coverId)
+  const reading = own.findLast(log => log.eventName === 'ReadingCounted')
+  const refund = own.find(log => log.eventName === 'PremiumRefunded')
+  const isRefunded = !reading || (reading.args.payoutWad === 0n && refund?.args.refundWad === WAD)
   return {
     expected: {
       status: coverStatuses[status] ?? status,
@@ -118,7 +146,7 @@ async function amount(facts: PoolChainFacts, event: PoolEvent): Promise<Comparis
       earnedAssets: `${earnedAssets}`,
     },
     actual: {
-      status: hasReading ? 'paid' : 'refunded',
+      status: isRefunded ? 'refunded' : 'paid',
       freedAssets: derived('capital freed', freedAssets),
       earnedAssets: derived('premium earned', earnedAssets),
     },

@@ -1,7 +1,8 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { isCoverId } from '@nexus/cover/onchain/pools/read'
 import { type Address, type GetContractEventsReturnType, getAddress, type Log, parseEventLogs } from 'viem'
 
-const names = ['ReadingCounted', 'ProductReplaced', 'CoverClosed', 'Collected'] as const
+const names = ['ReadingCounted', 'ProductReplaced', 'PremiumRefunded', 'CoverClosed', 'Collected'] as const
 export type PoolEvent = GetContractEventsReturnType<typeof coverPoolsAbi, (typeof names)[number], true>[number]
 
 /** The effect of one transaction on a cover of `CoverPools`: settled it for all its holders, or paid some of them. */
@@ -14,10 +15,6 @@ export interface PoolSettlement {
   events: readonly PoolEvent[]
 }
 
-/** The last bits of a token ID: 0 and 1 are capital, the others covers. */
-const INDEX_MASK = 0xffffn
-const FIRST_COVER = 2n
-
 export const tokenOf = (event: PoolEvent): bigint =>
   event.eventName === 'Collected' ? event.args.id : event.args.coverId
 
@@ -25,7 +22,7 @@ export function poolSettlementsIn(logs: readonly Log<bigint, number, false>[]): 
   const found = new Map<string, PoolSettlement & { events: PoolEvent[] }>()
   for (const event of parseEventLogs({ abi: coverPoolsAbi, eventName: [...names], logs: [...logs] })) {
     const [book, coverId] = [getAddress(event.address), tokenOf(event)]
-    if ((coverId & INDEX_MASK) < FIRST_COVER) continue
+    if (!isCoverId(coverId)) continue
     const key = `${book} ${coverId}`
     const known = found.get(key) ?? { book, coverId, blockNumber: event.blockNumber, events: [] }
     found.set(key, known)
@@ -33,3 +30,9 @@ export function poolSettlementsIn(logs: readonly Log<bigint, number, false>[]): 
   }
   return [...found.values()]
 }
+
+/** Whether a transaction paid a pool's depositors or its premium shares. Neither is a payout. */
+export const paysCapitalOrShares = (logs: readonly Log<bigint, number, false>[]): boolean =>
+  parseEventLogs({ abi: coverPoolsAbi, eventName: 'Collected', logs: [...logs] }).some(
+    ({ args }) => !isCoverId(args.id),
+  )

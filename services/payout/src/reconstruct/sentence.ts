@@ -1,4 +1,5 @@
 import { amountText, type Unit } from '@nexus/cover/onchain/asset'
+import type { BasketLimits } from '@nexus/cover/onchain/pools/basket'
 import { type Formula, paidAssetsOf, payoutAt } from '@nexus/cover/terms/formula'
 import { percentOf } from '@nexus/cover/terms/percent'
 import { unscaleDecimal } from '@nexus/kit/decimal'
@@ -6,9 +7,15 @@ import { unscaleDecimal } from '@nexus/kit/decimal'
 /** All holders of a pool's cover are paid the same part of their sums, which is computed for a sum of 1. */
 const WAD = 10n ** 18n
 
-/** The formula as a sentence: where the index lies, and what that pays. Without `unit`, amounts are base units. */
-export function explainPayout(f: Formula, x: bigint, coverAssets: bigint, unit?: Unit): string {
-  const { segment, knots, payoutWad } = payoutAt(f, x)
+/** One part of a basket, counted from 0. */
+export interface BasketPart {
+  index: number
+  basket: BasketLimits
+}
+
+/** Where the index lies on the formula. */
+function locate(f: Formula, x: bigint): string {
+  const { segment, knots } = payoutAt(f, x)
   const [i, j] = knots.map(n => f.knots[n] ?? f.knots[0])
   const at = (index: bigint) => unscaleDecimal(index, f.xDecimals)
   const [left, right] = [i ?? f.knots[0], j ?? f.knots[0]]
@@ -18,10 +25,24 @@ export function explainPayout(f: Formula, x: bigint, coverAssets: bigint, unit?:
     between: `between the knots ${at(left.x)} (${percentOf(left.above)}) and ${at(right.x)} (${percentOf(right.below)})`,
     'above-last': `above the last knot ${at(right.x)}`,
   }[segment]
-  if (coverAssets === WAD) return `${at(x)} is ${where}: ${percentOf(payoutWad)} of the sum insured`
+  return `${at(x)} is ${where}`
+}
+
+export const explainBasket = ({ combine, limit }: BasketLimits): string =>
+  `the cover pays the ${combine} of its parts' payouts, and ${limit} is the whole sum insured`
+
+export function explainPart(f: Formula, x: bigint, { index, basket }: BasketPart): string {
+  const share = `${percentOf(payoutAt(f, x).payoutWad)} of its limit of ${basket.parts[index]?.limit}`
+  return `${locate(f, x)}: part ${index + 1} pays ${share}; ${explainBasket(basket)}`
+}
+
+/** The formula as a sentence: where the index lies, and what that pays. Without `unit`, amounts are base units. */
+export function explainPayout(f: Formula, x: bigint, coverAssets: bigint, unit?: Unit): string {
+  const { payoutWad } = payoutAt(f, x)
+  if (coverAssets === WAD) return `${locate(f, x)}: ${percentOf(payoutWad)} of the sum insured`
   const assets = paidAssetsOf(coverAssets, payoutWad, f.rounding)
   const [sum, paid] = unit
     ? [amountText(coverAssets, unit), amountText(assets, unit)]
     : [`${coverAssets} base units`, assets]
-  return `${at(x)} is ${where}: ${percentOf(payoutWad)} of ${sum} is ${paid}, rounded ${f.rounding}`
+  return `${locate(f, x)}: ${percentOf(payoutWad)} of ${sum} is ${paid}, rounded ${f.rounding}`
 }

@@ -4,7 +4,7 @@ import { type PolicyStatus, policyStatusOf } from '@nexus/chain/states'
 import { splitPolicyId } from '@nexus/cover/legacy/policy/quote'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, getAddress, type Hex, type Log, parseEventLogs } from 'viem'
-import { type PoolSettlement, poolSettlementsIn } from './pool-settlement.ts'
+import { type PoolSettlement, paysCapitalOrShares, poolSettlementsIn } from './pool-settlement.ts'
 import { type ChainReader, isBefore, type Position } from './reader.ts'
 
 /** A payment by a book of either kind. */
@@ -79,7 +79,9 @@ export async function settlementsOf(chain: ChainReader, hash: Hex): Promise<Sett
   if (settlements.length + ofPools.length === 0)
     throw inputError(
       'no-settlement',
-      `${hash} settles no policy or cover. For a household of a list, check the payout to the list: "nexus pool audit" prints its transaction`,
+      paysCapitalOrShares(logs)
+        ? `${hash} pays a pool's depositors or its premium shares, such as a commission. That is not a payout: "nexus pool audit" recomputes it`
+        : `${hash} settles no policy or cover. For a household of a list, check the payout to the list: "nexus pool audit" prints its transaction`,
       { hash },
     )
   return { hash, blockNumber, logs, settlements, ofPools }

@@ -26,3 +26,9 @@ export function failureOf(error: unknown): string | null {
     return null
   return `${error.code}: ${error.message}`
 }
+
+/** For facts whose failure a step reports already. */
+export function nullIfFailed(error: unknown): null {
+  if (failureOf(error) === null) throw error
+  return null
+}

@@ -54,9 +54,11 @@ const linesOf = (steps: readonly StepResult[]): string[] =>
 /** What a settlement decided, in English. */
 export function settlementText({ outcome, payoutAssets, refundAssets }: CoverSettlement, asset: Asset): string {
   const payout = `its holders get ${amountText(payoutAssets, asset)} in all`
+  const refund =
+    refundAssets > 0n ? `; for missing evidence, premiums of ${amountText(refundAssets, asset)} go back` : ''
   return {
-    payout: `closed the cover: ${payout}, and each collects a share`,
-    'no-payout': 'closed the cover: its result pays nothing',
+    payout: `closed the cover: ${payout}, and each collects a share${refund}`,
+    'no-payout': `closed the cover: its result pays nothing${refund}`,
     refund: `closed the cover without evidence: its holders get premiums of ${amountText(refundAssets, asset)} back, and each collects a share`,
     open: `left the cover open: ${payoutAssets > 0n ? payout : 'it pays nothing'} so far`,
   }[outcome]

@@ -1,14 +1,18 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
+import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { unpackHeader } from '@nexus/kit/report'
-import { decodeAbiParameters, type GetContractEventsReturnType, getAbiItem, zeroAddress } from 'viem'
+import { decodeAbiParameters, type GetContractEventsReturnType, getAbiItem, type Hex, size, zeroAddress } from 'viem'
 
 export const payoutEvents = [
   getAbiItem({ abi: termsStoreAbi, name: 'FeedPublished' }),
   getAbiItem({ abi: termsStoreAbi, name: 'FormulaPublished' }),
   getAbiItem({ abi: coverProductsAbi, name: 'ProductPublished' }),
+  getAbiItem({ abi: coverProductsAbi, name: 'BasketPublished' }),
+  getAbiItem({ abi: coverProductsAbi, name: 'BondsSet' }),
+  getAbiItem({ abi: evidenceBondsAbi, name: 'EvidenceProvedFalse' }),
   getAbiItem({ abi: windowRegistryAbi, name: 'ConfigurationAnnounced' }),
   getAbiItem({ abi: windowRegistryAbi, name: 'AepAnchored' }),
   getAbiItem({ abi: windowRegistryAbi, name: 'PackListed' }),
@@ -37,13 +41,26 @@ export interface Entry {
   value?: string
 }
 
-/** The last 16 bits of a token ID: 0 and 1 are capital, the others covers. */
+/** The last 16 bits of a token ID: 0 and 1 are capital, 0xffff is the premium shares, and the others are covers. */
 const FIRST_COVER = 2n
-const isCover = (id: bigint) => (id & 0xffffn) >= FIRST_COVER
+const isCover = (id: bigint) => (id & 0xffffn) >= FIRST_COVER && (id & 0xffffn) !== 0xffffn
 const [poolTerms] = getAbiItem({ abi: coverPoolsAbi, name: 'open' }).inputs
-const [productText] = getAbiItem({ abi: coverProductsAbi, name: 'publish' }).inputs
+const windowedProduct = getAbiItem({ abi: coverProductsAbi, name: 'publishWithWindows' }).inputs
+const basketText = getAbiItem({ abi: coverProductsAbi, name: 'publishBasket' }).inputs
+const PRODUCT_BYTES = 7 * 32
+const DAY = 86_400
 
-export function entriesOf({ eventName, args, transactionHash }: PayoutEvent): Entry[] {
+/** Feed, formula and fallback; for an any-reading product also the length and step of its windows. */
+function productValue(text: Hex): string {
+  const [{ feedId, formulaId, insteadId, paysAnyReading }, { lengthSeconds, stepSeconds }] =
+    size(text) > PRODUCT_BYTES
+      ? decodeAbiParameters(windowedProduct, text)
+      : [decodeAbiParameters([windowedProduct[0]], text)[0], { lengthSeconds: DAY, stepSeconds: DAY }]
+  return [feedId, formulaId, insteadId, ...(paysAnyReading ? [lengthSeconds, stepSeconds] : [])].join(' ')
+}
+
+/** One database can have the entries of both versions of the pools, so their products have different keys. */
+export function entriesOf({ eventName, args, transactionHash }: PayoutEvent, poolsVersion: 1 | 2 = 1): Entry[] {
   const payout = (coverId: bigint, account = '', aepId = ''): Entry => ({
     key: `payout ${transactionHash}`,
     value: `${coverId} ${account} ${aepId}`,
@@ -53,10 +70,20 @@ export function entriesOf({ eventName, args, transactionHash }: PayoutEvent): En
       return [{ key: `feed ${args.feedId}` }]
     case 'FormulaPublished':
       return [{ key: `formula ${args.formulaId}` }]
-    case 'ProductPublished': {
-      const [{ feedId, formulaId }] = decodeAbiParameters([productText], args.product)
-      return [{ key: `product ${args.productId}`, value: `${feedId} ${formulaId}` }]
+    case 'ProductPublished':
+      return [
+        { key: `${poolsVersion === 1 ? 'product' : 'product-2'} ${args.productId}`, value: productValue(args.product) },
+      ]
+    case 'BasketPublished': {
+      const parts = decodeAbiParameters(basketText, args.basket)[0].parts.map(
+        one => `${one.productId}/${one.from}/${one.to}`,
+      )
+      return [{ key: `basket ${args.productId}`, value: parts.join(' ') }]
     }
+    case 'BondsSet':
+      return [{ key: 'bonds' }]
+    case 'EvidenceProvedFalse':
+      return [{ key: `false ${args.aepId}`, value: `${args.configVersion}` }]
     case 'ConfigurationAnnounced':
       return [{ key: `committee ${args.configVersion}` }]
     case 'AepAnchored':
@@ -94,7 +121,11 @@ export function entriesOf({ eventName, args, transactionHash }: PayoutEvent): En
     case 'ProductReplaced':
       return [{ key: `cover ${args.coverId}`, value: args.productId }, payout(args.coverId)]
     case 'CoverClosed':
-      return [{ key: `cover ${args.coverId}` }, payout(args.coverId)]
+      return [
+        { key: `cover ${args.coverId}` },
+        { key: `closed ${args.coverId}`, value: `${args.status}` },
+        payout(args.coverId),
+      ]
     case 'Collected':
       return isCover(args.id) ? [{ key: `holder ${args.id} ${args.account}` }, payout(args.id, args.account)] : []
   }

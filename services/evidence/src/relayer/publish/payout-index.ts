@@ -4,8 +4,10 @@ import type { Hex } from '@nexus/kit/canonical'
 import { MAX_PROOF_BLOCKS } from '@nexus/kit/proof-file'
 import { type Chain, type Head, readChain } from '@nexus/runtime/chain'
 import { readEvents } from '@nexus/runtime/events'
+import { revertDataOf } from '@nexus/runtime/failures'
 import { follow } from '@nexus/runtime/follow'
 import type { Store } from '@nexus/runtime/sqlite'
+import { zeroAddress } from 'viem'
 import { entriesOf, type PayoutEvent, payoutEvents } from './payout-events.ts'
 
 export const payoutIndexMigration = `
@@ -33,17 +35,21 @@ const MAX_ROWS = 10 * MAX_PROOF_BLOCKS
  */
 export function openPayoutIndex(chain: Chain, database: Store, { registry, coverPools, fromBlock }: IndexedContracts) {
   const { client } = chain
-  let addresses: Hex[] | undefined
+  /** `bonds` is null for pools of the first version, and 0 until the products have learned theirs. */
+  let contracts: { products: Hex; store: Hex; bonds: Hex | null } | undefined
   let syncedHash: Hex | undefined
 
-  async function findAddresses(): Promise<Hex[]> {
+  async function findContracts() {
     const products = await client.readContract({ address: coverPools, abi: coverPoolsAbi, functionName: 'products' })
     const store = await client.readContract({ address: products, abi: coverProductsAbi, functionName: 'termsStore' })
-    return [registry, coverPools, products, store]
+    const bonds = await client
+      .readContract({ address: products, abi: coverProductsAbi, functionName: 'bonds' })
+      .catch(error => (revertDataOf(error) === '0x' ? null : Promise.reject(error)))
+    return { products, store, bonds }
   }
 
   function apply(event: PayoutEvent): void {
-    for (const { key, value = '' } of entriesOf(event)) {
+    for (const { key, value = '' } of entriesOf(event, contracts?.bonds ? 2 : 1)) {
       // Anyone can repeat a reading. Only the first one with each payout matters to later transactions.
       const isRepeat =
         key.startsWith('reading ') &&
@@ -63,8 +69,9 @@ export function openPayoutIndex(chain: Chain, database: Store, { registry, cover
     /** @returns whether it has reached the head */
     async sync(head: Head, signal: AbortSignal): Promise<boolean> {
       if (head.hash === syncedHash) return true
-      addresses ??= await readChain(findAddresses)
-      const address = addresses
+      if (!contracts || contracts.bonds === zeroAddress) contracts = await readChain(findContracts)
+      const { products, store, bonds } = contracts
+      const address = [registry, coverPools, products, store, ...(bonds && bonds !== zeroAddress ? [bonds] : [])]
       const cursor = database.get<{ n: number }>('SELECT block_number AS n FROM followed WHERE name = ?', CURSOR)
       const { logBlocks, confirmations } = chain.config
       const limit = (cursor?.n ?? fromBlock) + MAX_REQUESTS_PER_SYNC * logBlocks + confirmations
@@ -115,8 +122,8 @@ function blocksOf(database: Store, tx: Hex): number[] | undefined {
   const blocks = new Set<number>()
   const known = new Map<string, string[][]>()
   let rowsLeft = MAX_ROWS
-  /** Adds the blocks of a key. @returns the values of its entries */
-  function visit(key: string): string[][] {
+  /** Adds the blocks of a key, unless readers take its text from contract state. @returns the values of its entries */
+  function visit(key: string, isInState = false): string[][] {
     const found = known.get(key)
     if (found || rowsLeft === 0) return found ?? []
     const rows = database.all<{ block: number; value: string }>(
@@ -125,21 +132,38 @@ function blocksOf(database: Store, tx: Hex): number[] | undefined {
       rowsLeft,
     )
     rowsLeft -= rows.length
-    for (const { block } of rows) blocks.add(block)
+    if (!isInState) for (const { block } of rows) blocks.add(block)
     const values = rows.flatMap(({ value }) => (value === '' ? [] : [value.split(' ')]))
     known.set(key, values)
     return values
   }
   function visitPack(aepId: string | undefined): void {
     for (const [configVersion] of visit(`pack ${aepId}`)) visit(`committee ${configVersion}`)
+    if (visit(`false ${aepId}`).length > 0) visit('bonds')
+  }
+  /** @returns the product's fallback */
+  function visitProduct(productId: string | undefined, from: number, to: number, needsEveryWindow: boolean) {
+    const [[first], [second]] = [visit(`product ${productId}`), visit(`product-2 ${productId}`, true)]
+    const [feedId, formulaId, insteadId, ...windows] = second ?? first ?? []
+    if (feedId === undefined) return undefined
+    visit(`feed ${feedId}`)
+    visit(`formula ${formulaId}`)
+    const [length = to - from, step = to - from] = second && needsEveryWindow ? windows.map(Number) : []
+    for (let start = from; start + length <= to && rowsLeft > 0; start += step)
+      for (const [aepId] of visit(`window ${feedId} ${start} ${start + length}`)) visitPack(aepId)
+    return insteadId
   }
   function visitCover(coverId: string | undefined): void {
     const [[offered, from, to] = []] = visit(`offer ${coverId}`)
-    for (const productId of [offered, ...visit(`cover ${coverId}`).flat()]) {
-      const [[feedId, formulaId] = []] = visit(`product ${productId}`)
-      visit(`feed ${feedId}`)
-      visit(`formula ${formulaId}`)
-      for (const [aepId] of visit(`window ${feedId} ${from} ${to}`)) visitPack(aepId)
+    const fallbacks = visit(`cover ${coverId}`).flat()
+    const isClosed = visit(`closed ${coverId}`).length > 0
+    // Until its deadline, an any-reading product pays on single packs.
+    for (const [n, productId] of [offered, ...fallbacks].entries())
+      visitProduct(productId, Number(from), Number(to), isClosed || n < fallbacks.length)
+    for (const part of visit(`basket ${offered}`, true).flat()) {
+      const [first, start, end] = part.split('/')
+      for (let productId = first; productId !== undefined; )
+        productId = visitProduct(productId, Number(start), Number(end), true)
     }
     for (const [, aepId] of visit(`reading ${coverId}`)) visitPack(aepId)
   }

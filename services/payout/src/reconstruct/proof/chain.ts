@@ -62,7 +62,9 @@ export function hintedChain(
 
   async function hintedEvents(query: Query & { address: Address; fromBlock: bigint; toBlock: bigint }) {
     const { fromBlock, toBlock, ...subject } = query
-    const rule = rules.get(subject.eventName ?? '')
+    // No state counts the proofs against a committee.
+    const isScanned = subject.eventName === 'EvidenceProvedFalse' && !subject.args?.['aepId']
+    const rule = isScanned ? undefined : rules.get(subject.eventName ?? '')
     if (!rule) return readEvents(base, query)
     return (await rule(subject, toBlock)).filter(
       ({ blockNumber }) => blockNumber >= fromBlock && blockNumber <= toBlock,

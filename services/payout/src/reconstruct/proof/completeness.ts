@@ -1,3 +1,4 @@
+import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { historyHash } from '@nexus/cover/terms/covers/counted'
@@ -44,6 +45,13 @@ export function completenessRules(client: ChainReader['client'], { complete }: H
     })
   }
 
+  /** An event that happened once, but maybe after the settlement. */
+  const present = (subject: Subject) =>
+    complete(`${subject.eventName} of ${Object.values(subject.args ?? {})}`, async find => {
+      const events = await find(subject)
+      return events.length > 0 ? events : undefined
+    })
+
   const packs: Rule = subject =>
     complete('all packs of the window', async find => {
       const { feedId, from, to } = subject.args as { feedId: Hex; from: number; to: number } // as the ABI has them
@@ -64,11 +72,15 @@ export function completenessRules(client: ChainReader['client'], { complete }: H
     async subject => {
       const aepId = subject.args?.['aepId'] as Hex
       if (((await flagsOf(`${subject.address} ${aepId}`)) & flag) === 0) return []
-      return complete(`${subject.eventName} of ${aepId}`, async find => {
-        const events = await find(subject)
-        return events.length > 0 ? events : undefined
-      })
+      return present(subject)
     }
+
+  const provedFalse: Rule = async subject => {
+    const aepId = subject.args?.['aepId'] as Hex // as the ABI has it
+    const bonds = { address: subject.address, abi: evidenceBondsAbi } as const
+    if ((await client.readContract({ ...bonds, functionName: 'falseBy', args: [aepId] })) === 0) return []
+    return present(subject)
+  }
 
   const allPauses = onceEach((address: Address) =>
     complete('all pauses of the registry', async (find: Find) => {
@@ -119,10 +131,12 @@ export function completenessRules(client: ChainReader['client'], { complete }: H
     })
 
   return new Map<string, Rule>([
+    ['BondsSet', present],
     ...SINGLE_EVENTS.map(name => [name, single] as const),
     ...Object.entries(ANCHOR_FLAGS).map(([name, flag]) => [name, flagged(flag)] as const),
     ...PAUSE_EVENTS.map(name => [name, pauses] as const),
     ['PackListed', packs],
+    ['EvidenceProvedFalse', provedFalse],
     ['Settled', payments],
     ['CoverSettled', payments],
     ['Transfer', owners],

@@ -1,6 +1,7 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { type PoolLog, poolIdOf } from '@nexus/cover/onchain/pools/audit'
-import { type Address, decodeAbiParameters, getAbiItem, type Hex, zeroAddress } from 'viem'
+import { decodePoolTerms } from '@nexus/cover/onchain/pools/pool-terms'
+import { type Address, zeroAddress } from 'viem'
 import type { ChainReader } from '../reader.ts'
 import type { Hints } from './hints.ts'
 
@@ -30,18 +31,21 @@ function balanceFrom(logs: readonly PoolLog[], coverId: bigint, account: Address
 /** The events of the cover as a whole, and those of these holders. */
 function relevant(logs: readonly PoolLog[], { coverId, blockNumber, holders }: Settlement) {
   const closedIn = logs.find(log => log.eventName === 'CoverClosed' && log.args.coverId === coverId)?.blockNumber
-  let payoutWad = -1n
+  let [payoutWad, raisedIn] = [-1n, -1n]
   return logs.filter(log => {
     switch (log.eventName) {
       case 'PoolOpened':
         return log.args.poolId === poolIdOf(coverId)
       case 'ReadingCounted': {
         if (log.args.coverId !== coverId) return false
-        // Anyone can settle an any-reading cover again and again. Only a reading that raises the payout matters later.
-        const raises = log.args.payoutWad > payoutWad
+        // Anyone can settle an any-reading cover again and again. Only a settlement that raises the payout matters later.
+        if (log.args.payoutWad > payoutWad) raisedIn = log.blockNumber
         payoutWad = log.args.payoutWad
-        return raises || log.blockNumber === blockNumber || log.blockNumber === closedIn
+        return [raisedIn, blockNumber, closedIn].includes(log.blockNumber)
       }
+      case 'PremiumShared':
+        return log.args.coverId === coverId && log.blockNumber === closedIn
+      case 'PremiumRefunded':
       case 'PaidDuringDispute':
       case 'ProductReplaced':
       case 'CoverClosed':
@@ -59,7 +63,7 @@ function relevant(logs: readonly PoolLog[], { coverId, blockNumber, holders }: S
 
 /**
  * The events that a settlement of a cover rests on, checked against `coverOf` and `balanceOf`. The number of other holders does not
- * matter: one purchase with the contract's totals stands for all purchases and cancellations, which end before the window begins.
+ * matter: one purchase with the contract's totals stands for all purchases, subsidies and cancellations, which end before the window begins.
  * @throws NexusError `not-checked`
  */
 export async function coverEvents(
@@ -74,6 +78,7 @@ export async function coverEvents(
     const logs = relevant((await find(pools)) as unknown as PoolLog[], settlement) // events of this ABI
     const [opened, ...later] = logs
     if (opened?.eventName !== 'PoolOpened') return undefined
+    const offer = decodePoolTerms(opened.args.terms).offers[Number(coverId - poolIdOf(coverId)) - 2]
     const state = await client.readContract({ ...pools, functionName: 'coverOf', args: [coverId] })
     const reading = later.findLast(log => log.eventName === 'ReadingCounted')
     const replaced = later.findLast(log => log.eventName === 'ProductReplaced')
@@ -83,7 +88,7 @@ export async function coverEvents(
       state.payoutWad === (reading?.args.payoutWad ?? 0n) &&
       (state.status !== OPEN) === later.some(log => log.eventName === 'CoverClosed') &&
       state.compensationAssets === compensations.reduce((sum, assets) => sum + assets, 0n) &&
-      state.offer.productId === (replaced?.args.productId ?? firstProduct(opened.args.terms, coverId))
+      state.offer.productId === (replaced?.args.productId ?? offer?.productId)
     if (!explainsCover) return undefined
     for (const account of holders) {
       const balance = await client.readContract({ ...pools, functionName: 'balanceOf', args: [account, coverId] })
@@ -96,11 +101,15 @@ export async function coverEvents(
       coverAssets: state.soldAssets,
       premiumAssets: state.premiumAssets,
     }
-    return [opened, { ...opened, eventName: 'CoverBought', args } as PoolLog, ...later] // it has no topics of its own
+    const totals = [{ ...opened, eventName: 'CoverBought', args } as PoolLog] // these have no topics of their own
+    if (offer?.sponsor) {
+      const { subsidy } = await client.readContract({ ...pools, functionName: 'coverLedgerOf', args: [coverId] })
+      totals.push({
+        ...opened,
+        eventName: 'SubsidySpent',
+        args: { coverId, assets: subsidy.paidAssets },
+      } as unknown as PoolLog)
+    }
+    return [opened, ...totals, ...later]
   })
 }
-
-const [poolTerms] = getAbiItem({ abi: coverPoolsAbi, name: 'open' }).inputs
-
-const firstProduct = (terms: Hex, coverId: bigint): Hex | undefined =>
-  decodeAbiParameters([poolTerms], terms)[0].offers[Number(coverId - poolIdOf(coverId)) - 2]?.productId

@@ -2,6 +2,7 @@ import { coverBookAbi } from '@nexus/chain/abi/CoverBook'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { coverStoreAbi } from '@nexus/chain/abi/CoverStore'
+import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
@@ -41,7 +42,8 @@ export const eventsNamed = (abi: Abi, ...names: string[]): AbiEvent[] =>
 
 const eventsOfAllBooks = [
   ...eventsNamed(termsStoreAbi, 'FeedPublished', 'FormulaPublished', 'TermsPublished'),
-  ...eventsNamed(coverProductsAbi, 'ProductPublished'),
+  ...eventsNamed(coverProductsAbi, 'ProductPublished', 'BondsSet'),
+  ...eventsNamed(evidenceBondsAbi, 'EvidenceProvedFalse'),
   ...windowRegistryAbi.filter(item => item.type === 'event'),
   ...coverPoolsAbi.filter(item => item.type === 'event'),
 ]

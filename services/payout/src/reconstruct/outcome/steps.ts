@@ -1,0 +1,177 @@
+/** The steps that show which evidence counted for a cover of the second version, and what it pays. */
+import { combineModes } from '@nexus/cover/onchain/pools/basket'
+import { type CoverParts, type PartProduct, readCoverPartsAt } from '@nexus/cover/onchain/pools/parts'
+import { basketIdOf, productIdOf, windowedProductIdOf } from '@nexus/cover/onchain/pools/product'
+import { payoutAt, WAD } from '@nexus/cover/terms/formula'
+import { percentOf } from '@nexus/cover/terms/percent'
+import { concat, type Hex, keccak256, toHex } from 'viem'
+import { once } from '../book.ts'
+import type { ChainFacts } from '../chain-facts.ts'
+import type { NamedStep, SharedSteps } from '../named-step.ts'
+import type { PoolChainFacts } from '../pool-chain-facts.ts'
+import { type BasketPart, explainBasket, explainPayout } from '../sentence.ts'
+import { type Comparison, nullIfFailed } from '../step.ts'
+import { type Deriver, openDeriver, productAt } from './derive.ts'
+import { groupOutcomes, type StatedOutcome } from './stated.ts'
+
+const DAY = 86_400
+
+/** A pack that a payout rests on. */
+interface CountedPack<F> {
+  facts: F
+  part?: BasketPart
+}
+
+export interface Outcomes<F extends ChainFacts> {
+  terms(): Promise<Comparison>
+  steps(shared: SharedSteps<F>): Promise<NamedStep[]>
+  packs(): Promise<CountedPack<F>[]>
+}
+
+/** @throws NexusError if the cover's terms or events cannot be read */
+export async function readOutcomes<F extends ChainFacts>(facts: PoolChainFacts<F>): Promise<Outcomes<F>> {
+  const { chain, settlement } = facts
+  const [{ poolId, terms }, offer, { known, last, products, openedIn }] = [
+    await facts.pool(),
+    await facts.offer(),
+    await facts.context(),
+  ]
+  const cover = await chain.ask('products of the cover', () =>
+    readCoverPartsAt(chain.client, settlement.book, offer, { version: 2, products }),
+  )
+  const stated = groupOutcomes(await facts.eventsUpTo(last), settlement, cover)
+  const deriver = openDeriver({ known, last, cover, openedIn, paysDuringDispute: terms.paysDuringDispute })
+
+  /** Events do not say to which part a reading belongs, so the packs of a basket are the derived ones. */
+  async function packsAt(outcome: StatedOutcome): Promise<(CountedPack<F> & { key: string })[]> {
+    const open = async (index: number, { productId, product }: PartProduct, aepId: Hex) => ({
+      key: `${index} ${productId} ${aepId}`,
+      facts: await facts.packFacts(aepId, product, cover.parts[index] ?? offer),
+      ...(cover.isBasket && { part: { index, basket: cover } }),
+    })
+    if (!cover.isBasket)
+      return Promise.all(outcome.readings.map(({ aepId }) => open(0, productAt(cover, outcome), aepId)))
+    const derived = await deriver.outcome(outcome).catch(nullIfFailed) // `history` reports the failure
+    const packs = (derived?.parts ?? []).flatMap((results, index) => {
+      const deciding = results.at(-1)
+      return deciding?.counted ? open(index, deciding.product, deciding.counted.aepId) : []
+    })
+    return Promise.all(packs)
+  }
+  /** A pack is recomputed once, at the first settlement in which it counted. */
+  const newPacks = once(async () => {
+    const seen = new Set<string>()
+    const found = new Map<StatedOutcome, CountedPack<F>[]>()
+    for (const outcome of stated) {
+      const packs = (await packsAt(outcome)).filter(({ key }) => !seen.has(key))
+      for (const { key } of packs) seen.add(key)
+      found.set(outcome, packs)
+    }
+    return found
+  })
+
+  async function formula(outcome: StatedOutcome): Promise<Comparison> {
+    const [reading] = outcome.readings
+    if (cover.isBasket || !reading) return basketFormula(cover, deriver, outcome)
+    const formulaOfProduct = await known.formulaOf(productAt(cover, outcome).product.formulaId)
+    const { value } = await known.anchorOf(reading.aepId)
+    return {
+      expected: { value: `${reading.value}`, payoutWad: `${outcome.payoutWad}` },
+      actual: {
+        value: `${value}`,
+        payoutWad: `${max(outcome.earlierWad, payoutAt(formulaOfProduct, value).payoutWad)}`,
+      },
+      note: explainPayout(formulaOfProduct, value, WAD),
+    }
+  }
+
+  return {
+    packs: async () => [...(await newPacks()).values()].flat(),
+    async terms() {
+      const products = cover.parts.flatMap(part => [part, ...part.fallbacks])
+      return {
+        expected: {
+          poolId: toHex(settlement.coverId & ~0xffffn, { size: 32 }),
+          products: [...(cover.isBasket ? [offer] : []), ...products].map(({ productId }) => productId),
+        },
+        actual: { poolId, products: [...(cover.isBasket ? [hashBasket(cover)] : []), ...products.map(hashProduct)] },
+      }
+    },
+    async steps(shared) {
+      const steps: NamedStep[] = []
+      for (const [outcome, packs] of await newPacks()) {
+        steps.push({ step: 'history', compare: () => history(cover, deriver, outcome) })
+        for (const { facts: pack, part } of packs)
+          for (const [step, compare] of shared)
+            steps.push({ step, ...(part && { part: part.index }), compare: () => compare(pack) })
+        if (outcome.readings.length > 0) steps.push({ step: 'formula', compare: () => formula(outcome) })
+      }
+      return steps
+    },
+  }
+}
+
+const max = (a: bigint, b: bigint) => (a > b ? a : b)
+
+/** A product whose windows are single days can be published with them or without, and so has two IDs. */
+function hashProduct({ productId, product, windows }: PartProduct): Hex {
+  const isDaily = windows?.lengthSeconds === DAY && windows.stepSeconds === DAY
+  const plainId = productIdOf(product)
+  return !windows || (isDaily && plainId === productId) ? plainId : windowedProductIdOf(product, windows)
+}
+
+const hashBasket = ({ combine, limit, parts }: CoverParts): Hex =>
+  basketIdOf({ combine: combineModes.indexOf(combine), limit, parts })
+
+const joinHashes = (hashes: readonly Hex[]) => (hashes.length === 1 ? hashes[0] : keccak256(concat(hashes)))
+
+/** No pack is missing, the packs that counted are those that count, and the cover closes only when no other can. */
+async function history(cover: CoverParts, deriver: Deriver, stated: StatedOutcome): Promise<Comparison> {
+  const { isDisputed, isReplaced, isClosed, earlierWad } = stated
+  const chosen = await deriver.chosen(stated)
+  if (chosen)
+    return {
+      expected: { objections: [], isDisputed },
+      actual: { objections: chosen.objections, isDisputed: chosen.isDisputed && chosen.payoutWad > earlierWad },
+    }
+  const derived = await deriver.outcome(stated)
+  const windows = derived.parts.flat().flatMap(result => result.windows)
+  const explain = (results: (typeof derived.parts)[number]) =>
+    results.map(({ fates }) => fates.join('; ')).join('; its fallback: ')
+  return {
+    expected: {
+      history: joinHashes(windows.map(({ kept }) => kept)),
+      counted: stated.readings.map(({ aepId }) => aepId),
+      isOver: isClosed || isReplaced,
+      isReplaced,
+      isDisputed,
+      refundWad: `${stated.refundWad}`,
+    },
+    actual: {
+      history: joinHashes(windows.map(({ listed }) => listed)),
+      counted: derived.readings.flatMap(reading => reading?.aepId ?? []),
+      isOver: derived.isOver,
+      isReplaced: derived.isReplaced,
+      isDisputed: derived.readings.some(reading => reading?.isDisputed) && derived.payoutWad > earlierWad,
+      refundWad: `${derived.refundWad}`,
+    },
+    note: derived.parts.map((results, n) => `${cover.isBasket ? `part ${n + 1}: ` : ''}${explain(results)}`).join('. '),
+  }
+}
+
+/** Each part's formula at its anchored value, combined under the basket's limit. A payout never falls. */
+async function basketFormula(cover: CoverParts, deriver: Deriver, stated: StatedOutcome): Promise<Comparison> {
+  const { readings, payoutWad } = await deriver.outcome(stated)
+  const paid = cover.parts.map(({ limit }, n) => {
+    const reading = readings[n]
+    return `part ${n + 1} ${reading ? `pays ${percentOf(reading.payoutWad)} of ${limit}` : 'has no reading'}`
+  })
+  return {
+    expected: { values: stated.readings.map(({ value }) => `${value}`), payoutWad: `${stated.payoutWad}` },
+    actual: {
+      values: readings.flatMap(reading => (reading ? `${reading.value}` : [])),
+      payoutWad: `${max(stated.earlierWad, payoutWad)}`,
+    },
+    note: `${paid.join(', ')}; ${explainBasket(cover)}: ${percentOf(payoutWad)} of the sum insured`,
+  }
+}
