@@ -359,7 +359,7 @@ describe('nexus cover', () => {
     )
     expect([run.status, run.error().message]).to.deep.equal([
       2,
-      'this chain has no cover book: the manifest does not list one',
+      "this network lacks the contracts for this command. `nexus cover show` is for earlier contracts. For today's pools, use `nexus pool show`",
     ])
   })
 })

@@ -55,6 +55,7 @@ describe('A city with a spreadsheet of 200 residents', () => {
       chain: { firstBlock: 0n },
       manifest: {
         chainId: 31_337,
+        genesis: (await client.getBlock({ blockNumber: 0n })).hash,
         deployedAtBlock: 0,
         funding: { factory: await r.factory.getAddress() },
         assets: { USD: await r.usd.getAddress() },
