@@ -130,13 +130,15 @@ dataSources:
       apiVersion: 0.0.9
       language: wasm/assemblyscript
       file: ./src/cover-products.ts
-      entities: [CoverProduct, Feed, Protocol]
+      entities: [BasketPart, CoverBasket, CoverProduct, Feed, Protocol]
       abis:
         - name: CoverProducts
           file: ./generated/abis/CoverProducts.json
       eventHandlers:
         - event: ProductPublished(indexed bytes32,indexed bytes32,bytes)
           handler: handleProductPublished
+        - event: BasketPublished(indexed bytes32,bytes)
+          handler: handleBasketPublished
   - kind: ethereum/contract
     name: CoverPools
     network: nexus
@@ -149,7 +151,7 @@ dataSources:
       apiVersion: 0.0.9
       language: wasm/assemblyscript
       file: ./src/cover-pools.ts
-      entities: [Asset, CoverCancellation, CoverPool, CoverPurchase, CoverReading, PoolDeposit, PoolHolding, PoolOffer, PoolPayment]
+      entities: [Asset, BasketPart, CoverCancellation, CoverPool, CoverPurchase, CoverReading, OfferSubsidy, PoolDeposit, PoolHolding, PoolOffer, PoolPayment, PremiumShare]
       abis:
         - name: CoverPools
           file: ./generated/abis/CoverPools.json
@@ -158,6 +160,20 @@ dataSources:
           handler: handlePoolOpened
         - event: PoolEnded(indexed uint256,uint40)
           handler: handlePoolEnded
+        - event: PoolAccepted(indexed uint256,indexed address)
+          handler: handlePoolAccepted
+        - event: PremiumShared(indexed uint256,uint256)
+          handler: handlePremiumShared
+        - event: PremiumRefunded(indexed uint256,uint64,uint256,uint256)
+          handler: handlePremiumRefunded
+        - event: SubsidyFunded(indexed uint256,indexed address,uint256)
+          handler: handleSubsidyFunded
+        - event: SubsidySpent(indexed uint256,uint256)
+          handler: handleSubsidySpent
+        - event: SubsidyCancelled(indexed uint256,uint256,uint256)
+          handler: handleSubsidyCancelled
+        - event: SubsidyWithdrawn(indexed uint256,indexed address,uint256)
+          handler: handleSubsidyWithdrawn
         - event: CoverBought(indexed uint256,indexed address,indexed address,uint256,uint256)
           handler: handleCoverBought
         - event: CoverCancelled(indexed uint256,indexed address,uint256,uint256)

@@ -49,7 +49,7 @@ const calledFunctions: Record<string, string[]> = {
     'totalSupply',
     'valueAssetsOf',
   ],
-  CoverPools: ['coverOf', 'poolOf'],
+  CoverPools: ['coverLedgerOf', 'coverOf', 'poolOf'],
   ERC20Metadata: ['decimals', 'symbol'],
   NexusValidationModule: ['lostSeats', 'ruleOf'],
   OperatorBonds: ['potOf'],

@@ -6,33 +6,50 @@ import {
   CoverClosed,
   CoverCompensated,
   CoverPools,
+  PoolAccepted,
   PoolEnded,
   PoolOpened,
   PoolRefunded,
+  PremiumRefunded,
+  PremiumShared,
   ProductReplaced,
   ReadingCounted,
+  SubsidyCancelled,
+  SubsidyFunded,
+  SubsidySpent,
+  SubsidyWithdrawn,
   TransferBatch,
   TransferSingle,
 } from '../generated/CoverPools/CoverPools'
 import {
+  BasketPart,
   CoverCancellation,
   CoverPool,
   CoverPurchase,
   CoverReading,
+  OfferSubsidy,
   PoolDeposit,
   PoolHolding,
   PoolOffer,
   PoolPayment,
+  PremiumShare,
 } from '../generated/schema'
 import { ZERO, asset, logId } from './protocol'
-import { unsigned, word } from './words'
+import { isZero, unsigned, word } from './words'
 
 // asset, manager, isManagerSeller, startsAt, seniorPerJunior, juniorPremiumPercent, offers
 // of an offer: productId, from, to, waitingSeconds, premiumPpm, cancelFeeBps, maxBps
 const TERMS = '(address,address,bool,uint40,uint8,uint16,(bytes32,uint40,uint40,uint32,uint24,uint16,uint16)[])'
-// In the order of the contract's enum
+// bonds, maxBondPercent, paysDuringDispute, shares, offers
+// of a share: account, bps, kind; of an offer: documentHash, sponsor, subsidyBps
+const DETAILS = '(address,uint16,bool,(address,uint16,uint8)[],(bytes32,address,uint16)[])'
+/** The terms of `openPool` begin at this byte, after the offset of its details. */
+const TERMS_WITH_DETAILS = 64
+// In the order of the contract's enums
+const SHARE_KIND = ['COMMISSION', 'OPERATORS', 'RAIL', 'AUTHOR']
 const STATUS = ['OPEN', 'PAID', 'REFUNDED']
 const FIRST_COVER = 2
+const SHARES = 0xffff
 /** The last two bytes of a token's id say which token of its pool it is. */
 const INDEX_BYTES = 2
 
@@ -44,6 +61,16 @@ function poolIdOf(id: Bytes): Bytes {
   const bytes = new Uint8Array(32)
   for (let i = 0; i < 32 - INDEX_BYTES; i++) bytes[i] = id[i]
   return Bytes.fromUint8Array(bytes)
+}
+
+function offsetOf(text: Bytes, argument: i32): i32 {
+  return unsigned(text, 32 * argument, 32).toI32()
+}
+
+/** One tuple among ABI-encoded arguments. */
+function tupleAt(types: string, text: Bytes, argument: i32): ethereum.Tuple {
+  const alone = word(BigInt.fromI32(32)).concat(Bytes.fromUint8Array(text.slice(offsetOf(text, argument))))
+  return ethereum.decode(types, alone)!.toTuple()
 }
 
 /** Money is read from the contract after each event, so that none of its rules is repeated here. */
@@ -62,7 +89,8 @@ function readPool(id: Bytes, contract: Address): void {
 function readOffer(coverId: BigInt, contract: Address): PoolOffer {
   const offer = PoolOffer.load(word(coverId))!
   const state = CoverPools.bind(contract).coverOf(coverId)
-  offer.product = state.offer.productId
+  if (state.offer.productId != offer.product && BasketPart.load(state.offer.productId.concatI32(0)) == null)
+    offer.product = state.offer.productId
   offer.status = STATUS[state.status]
   offer.payoutWad = state.hasReading ? state.payoutWad : null
   offer.soldAssets = state.soldAssets
@@ -74,10 +102,11 @@ function readOffer(coverId: BigInt, contract: Address): PoolOffer {
 }
 
 export function handlePoolOpened(event: PoolOpened): void {
-  const fields = ethereum.decode(TERMS, event.params.terms)!.toTuple()
+  const fields = tupleAt(TERMS, event.params.terms, 0)
   const pool = new CoverPool(word(event.params.poolId))
   pool.asset = asset(event.params.asset).id
   pool.manager = event.params.manager
+  pool.paysDuringDispute = false
   pool.onlyManagerSells = fields[2].toBoolean()
   pool.startsAt = fields[3].toBigInt()
   pool.endsAt = pool.startsAt
@@ -87,6 +116,7 @@ export function handlePoolOpened(event: PoolOpened): void {
   pool.seniorAssets = ZERO
   pool.freeAssets = ZERO
   pool.earnedAssets = ZERO
+  pool.sharedAssets = ZERO
   pool.openedAt = event.block.timestamp
   pool.openedTx = event.transaction.hash
   pool.save()
@@ -98,6 +128,11 @@ export function handlePoolOpened(event: PoolOpened): void {
     offer.pool = pool.id
     offer.index = i
     offer.product = sold[0].toBytes()
+    const firstPart = BasketPart.load(offer.product.concatI32(0))
+    if (firstPart != null) {
+      offer.basket = firstPart.basket
+      offer.product = firstPart.product
+    }
     offer.from = sold[1].toBigInt()
     offer.to = sold[2].toBigInt()
     offer.soldUntil = offer.from.minus(sold[3].toBigInt())
@@ -107,10 +142,92 @@ export function handlePoolOpened(event: PoolOpened): void {
     offer.status = STATUS[0]
     offer.soldAssets = ZERO
     offer.premiumAssets = ZERO
+    offer.refundAssets = ZERO
     offer.compensationAssets = ZERO
     offer.save()
   }
+  if (offsetOf(event.params.terms, 0) == TERMS_WITH_DETAILS)
+    addDetails(pool, event.params.poolId, tupleAt(DETAILS, event.params.terms, 1))
   readPool(pool.id, event.address)
+}
+
+function addDetails(pool: CoverPool, poolId: BigInt, details: ethereum.Tuple): void {
+  pool.paysDuringDispute = details[2].toBoolean()
+  pool.save()
+  const shares = details[3].toTupleArray<ethereum.Tuple>()
+  for (let i = 0; i < shares.length; i++) {
+    const share = new PremiumShare(pool.id.concatI32(i))
+    share.pool = pool.id
+    share.account = shares[i][0].toAddress()
+    share.bps = shares[i][1].toI32()
+    share.kind = SHARE_KIND[shares[i][2].toI32()]
+    share.save()
+  }
+  const offers = details[4].toTupleArray<ethereum.Tuple>()
+  for (let i = 0; i < offers.length; i++) {
+    const offer = PoolOffer.load(word(poolId.plus(BigInt.fromI32(FIRST_COVER + i))))!
+    const documentHash: Bytes = offers[i][0].toBytes()
+    if (!isZero(documentHash)) offer.documentHash = documentHash
+    offer.save()
+    if (offers[i][2].toI32() == 0) continue
+    const subsidy = new OfferSubsidy(offer.id)
+    subsidy.offer = offer.id
+    subsidy.sponsor = offers[i][1].toAddress()
+    subsidy.bps = offers[i][2].toI32()
+    subsidy.budgetAssets = ZERO
+    subsidy.paidAssets = ZERO
+    subsidy.refundAssets = ZERO
+    subsidy.save()
+  }
+}
+
+export function handlePoolAccepted(event: PoolAccepted): void {
+  const pool = CoverPool.load(word(event.params.poolId))!
+  pool.acceptedAt = event.block.timestamp
+  pool.save()
+}
+
+export function handlePremiumShared(event: PremiumShared): void {
+  const pool = CoverPool.load(poolIdOf(word(event.params.coverId)))!
+  pool.sharedAssets = pool.sharedAssets.plus(event.params.assets)
+  pool.save()
+}
+
+function readSubsidy(coverId: BigInt, contract: Address): OfferSubsidy {
+  const subsidy = OfferSubsidy.load(word(coverId))!
+  const state = CoverPools.bind(contract).coverLedgerOf(coverId).subsidy
+  if (isZero(state.seller)) subsidy.seller = null
+  else subsidy.seller = state.seller
+  subsidy.budgetAssets = state.budgetAssets
+  subsidy.paidAssets = state.paidAssets
+  subsidy.save()
+  return subsidy
+}
+
+export function handleSubsidyFunded(event: SubsidyFunded): void {
+  readSubsidy(event.params.coverId, event.address)
+}
+
+export function handleSubsidySpent(event: SubsidySpent): void {
+  readSubsidy(event.params.coverId, event.address)
+}
+
+export function handleSubsidyCancelled(event: SubsidyCancelled): void {
+  readSubsidy(event.params.coverId, event.address)
+}
+
+export function handleSubsidyWithdrawn(event: SubsidyWithdrawn): void {
+  readSubsidy(event.params.coverId, event.address)
+}
+
+export function handlePremiumRefunded(event: PremiumRefunded): void {
+  const offer = PoolOffer.load(word(event.params.coverId))!
+  offer.refundAssets = event.params.holderAssets
+  offer.save()
+  if (event.params.sponsorAssets.isZero()) return
+  const subsidy = readSubsidy(event.params.coverId, event.address)
+  subsidy.refundAssets = event.params.sponsorAssets
+  subsidy.save()
 }
 
 export function handlePoolEnded(event: PoolEnded): void {
@@ -157,6 +274,8 @@ export function handleProductReplaced(event: ProductReplaced): void {
 
 export function handleCoverClosed(event: CoverClosed): void {
   const offer = readOffer(event.params.coverId, event.address)
+  // Pools of the first version return the whole premium, and have no event for it.
+  if (offer.status == 'REFUNDED' && OfferSubsidy.load(offer.id) == null) offer.refundAssets = offer.premiumAssets
   offer.closedAt = event.block.timestamp
   offer.closedTx = event.transaction.hash
   offer.save()
@@ -175,11 +294,12 @@ function holding(id: Bytes, account: Address): PoolHolding | null {
   const known = PoolHolding.load(id.concat(account))
   if (known != null) return known
   const pool = poolIdOf(id)
-  const isCover = indexOf(id) >= FIRST_COVER
+  const index = indexOf(id)
+  const isCover = index >= FIRST_COVER && index != SHARES
   if (CoverPool.load(pool) == null || (isCover && PoolOffer.load(id) == null)) return null
   const fresh = new PoolHolding(id.concat(account))
   fresh.pool = pool
-  fresh.kind = isCover ? 'COVER' : indexOf(id) == 0 ? 'JUNIOR' : 'SENIOR'
+  fresh.kind = isCover ? 'COVER' : index == SHARES ? 'SHARES' : index == 0 ? 'JUNIOR' : 'SENIOR'
   if (isCover) fresh.offer = id
   fresh.account = account
   fresh.units = ZERO

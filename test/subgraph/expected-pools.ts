@@ -6,7 +6,10 @@ import { decodeFunctionData, erc20Abi, type PublicClient, toHex, zeroAddress } f
 import { chainReader, low, type Row, text, unique } from './rows.ts'
 
 const STATUS = ['OPEN', 'PAID', 'REFUNDED']
-const KIND = ['JUNIOR', 'SENIOR']
+const KIND: Record<number, string> = { 0: 'JUNIOR', 1: 'SENIOR', 65535: 'SHARES' }
+const COMBINATION = ['SUM', 'LARGEST', 'SMALLEST']
+const SHARE_KIND = ['COMMISSION', 'OPERATORS', 'RAIL', 'AUTHOR']
+const WAD = 10n ** 18n
 const idOf = (id: bigint) => toHex(id, { size: 32 })
 const indexOf = (id: bigint) => Number(id & 0xffffn)
 
@@ -26,6 +29,14 @@ export async function expectedPools(client: PublicClient, { contracts }: Manifes
     logs(pools.address, pools.abi, 'TransferSingle'),
     logs(pools.address, pools.abi, 'TransferBatch'),
   ])
+  const [baskets, accepted] = await Promise.all([
+    logs(products.address, products.abi, 'BasketPublished'),
+    logs(pools.address, pools.abi, 'PoolAccepted'),
+  ])
+  const basketOf = (id: Hex) => client.readContract({ ...products, functionName: 'basketOf', args: [id] })
+  const ledgerOf = (id: bigint) => client.readContract({ ...pools, functionName: 'coverLedgerOf', args: [id] })
+  const callOf = async ({ transactionHash: hash }: { transactionHash: Hex }) =>
+    (await client.getTransaction({ hash })).input
   /** The amount that the token moved in a transaction. */
   async function paidIn({ transactionHash, blockNumber }: { transactionHash: Hex; blockNumber: bigint }) {
     const moved = await client.getContractEvents({
@@ -41,6 +52,8 @@ export async function expectedPools(client: PublicClient, { contracts }: Manifes
     published.map(async log => {
       const { productId } = log.args
       const product = await client.readContract({ ...products, functionName: 'productOf', args: [productId] })
+      const call = decodeFunctionData({ abi: products.abi, data: await callOf(log) })
+      const windows = call.functionName === 'publishWithWindows' ? call.args[1] : null
       return {
         id: productId,
         feed: { id: product.feedId },
@@ -50,24 +63,52 @@ export async function expectedPools(client: PublicClient, { contracts }: Manifes
         minEql: product.minEql,
         evidence: product.acceptsProvisional ? 'PROVISIONAL' : 'FINAL',
         readings: product.paysAnyReading ? 'ANY' : 'WHOLE',
+        windowSeconds: windows && text(windows.lengthSeconds),
+        stepSeconds: windows && text(windows.stepSeconds),
         publishedAt: await timeOf(log),
       }
     }),
   )
 
+  const coverBaskets: Row[] = []
+  const basketParts: Row[] = []
+  for (const log of baskets) {
+    const { productId: id } = log.args
+    const { combine, limit, parts } = await basketOf(id)
+    coverBaskets.push({ id, combination: COMBINATION[combine], limit: text(limit), publishedAt: await timeOf(log) })
+    for (const [index, part] of parts.entries())
+      basketParts.push({
+        basket: { id },
+        index,
+        product: { id: part.productId },
+        from: text(part.from),
+        to: text(part.to),
+        limit: text(part.limit),
+      })
+  }
+
   const coverPools: Row[] = []
   const poolOffers: Row[] = []
+  const premiumShares: Row[] = []
+  const offerSubsidies: Row[] = []
   for (const log of opened) {
     const { poolId } = log.args
-    const { input } = await client.getTransaction({ hash: log.transactionHash })
-    const { functionName, args } = decodeFunctionData({ abi: pools.abi, data: input })
-    if (functionName !== 'open') throw new Error('a pool that another call opened')
+    const { functionName, args } = decodeFunctionData({ abi: pools.abi, data: await callOf(log) })
+    if (functionName !== 'open' && functionName !== 'openPool') throw new Error('a pool that another call opened')
+    const details = functionName === 'openPool' ? args[1] : null
+    const ledger = await client.readContract({ ...pools, functionName: 'poolLedgerOf', args: [poolId] })
+    const consent = accepted.find(({ args }) => args.poolId === poolId)
+    for (const { account, bps, kind } of details?.shares ?? [])
+      premiumShares.push({ pool: { id: idOf(poolId) }, kind: SHARE_KIND[kind], account: low(account), bps })
     const state = await client.readContract({ ...pools, functionName: 'poolOf', args: [poolId] })
     const [{ offers, isManagerSeller, seniorPerJunior, juniorPremiumPercent }] = args
     coverPools.push({
       id: idOf(poolId),
       asset: { id: low(state.asset) },
       manager: low(state.manager),
+      acceptedAt: consent ? await timeOf(consent) : null,
+      paysDuringDispute: ledger.paysDuringDispute,
+      sharedAssets: text(ledger.sharedAssets),
       onlyManagerSells: isManagerSeller,
       startsAt: text(state.startsAt),
       endsAt: text(state.endsAt),
@@ -84,11 +125,26 @@ export async function expectedPools(client: PublicClient, { contracts }: Manifes
       const { offer, status, hasReading, payoutWad, soldAssets, premiumAssets, compensationAssets } =
         await coverOf(coverId)
       const closing = closed.find(({ args }) => args.coverId === coverId)
+      const [{ refundWad, subsidy }, { parts }] = [await ledgerOf(coverId), await basketOf(offer.productId)]
+      if (subsidy.bps > 0)
+        offerSubsidies.push({
+          id: idOf(coverId),
+          offer: { id: idOf(coverId) },
+          sponsor: low(subsidy.sponsor),
+          bps: subsidy.bps,
+          seller: subsidy.seller === zeroAddress ? null : low(subsidy.seller),
+          budgetAssets: text(subsidy.budgetAssets),
+          paidAssets: text(subsidy.paidAssets),
+          refundAssets: text((subsidy.paidAssets * refundWad) / WAD),
+        })
       poolOffers.push({
         id: idOf(coverId),
         pool: { id: idOf(poolId) },
         index,
-        product: { id: offer.productId },
+        product: { id: parts[0]?.productId ?? offer.productId },
+        basket: parts.length > 0 ? { id: offer.productId } : null,
+        documentHash: details?.offers[index]?.documentHash ?? null,
+        refundAssets: text(((premiumAssets - subsidy.paidAssets) * refundWad) / WAD),
         from: text(offer.from),
         to: text(offer.to),
         soldUntil: text(offer.from - offer.waitingSeconds),
@@ -126,7 +182,7 @@ export async function expectedPools(client: PublicClient, { contracts }: Manifes
         id: `${idOf(id)}${low(account).slice(2)}`,
         pool: { id: idOf(id - BigInt(indexOf(id))) },
         kind: KIND[indexOf(id)] ?? 'COVER',
-        offer: indexOf(id) < 2 ? null : { id: idOf(id) },
+        offer: KIND[indexOf(id)] ? null : { id: idOf(id) },
         account: low(account),
         units: text(await client.readContract({ ...pools, functionName: 'balanceOf', args: [account, id] })),
         collectedAssets: text(assets.reduce((sum, one) => sum + BigInt(one), 0n)),
@@ -137,13 +193,19 @@ export async function expectedPools(client: PublicClient, { contracts }: Manifes
 
   return {
     ...{ coverProducts, coverPools, poolOffers, poolHoldings },
+    coverBaskets,
+    basketParts,
+    premiumShares,
+    offerSubsidies,
     coverPurchases: await Promise.all(
       bought.map(async log => ({
         offer: { id: idOf(log.args.coverId) },
         holder: low(log.args.holder),
         payer: low((await client.getTransaction({ hash: log.transactionHash })).from),
         coverAssets: text(log.args.coverAssets),
-        premiumAssets: await paidIn(log),
+        // the token moves only the buyer's part of a subsidised premium
+        premiumAssets:
+          (await ledgerOf(log.args.coverId)).subsidy.bps > 0 ? text(log.args.premiumAssets) : await paidIn(log),
         boughtAt: await timeOf(log),
         tx: log.transactionHash,
       })),

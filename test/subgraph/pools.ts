@@ -6,7 +6,7 @@ import { formulaId } from '@nexus/cover/terms/formula'
 import type { Hex } from '@nexus/kit/canonical'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import type { LocalRpc } from '@nexus/practice/local/rpc'
-import { zeroHash } from 'viem'
+import { type Abi, zeroAddress, zeroHash } from 'viem'
 import { FEED, RAMP, SILENT_FEED, type Story } from './story.ts'
 
 const DAY = 86_400
@@ -77,6 +77,57 @@ export async function playPools({ client, send }: LocalRpc, manifest: Manifest, 
     )
   }
 
+  const simulated = async (
+    contract: typeof pools | typeof products,
+    who: Account,
+    functionName: string,
+    ...args: unknown[]
+  ) => {
+    const request = { address: contract.address, abi: contract.abi as Abi, functionName, args }
+    const { result } = await client.simulateContract({ ...request, account: who.address })
+    await send(who, request)
+    return result
+  }
+  const daily = {
+    feedId: FEED,
+    formulaId: formulaId(RAMP),
+    insteadId: zeroHash,
+    reportSeconds: 30 * DAY,
+    minEql: 3,
+    acceptsProvisional: false,
+    paysAnyReading: true,
+  }
+  await simulated(products, sponsor, 'publishWithWindows', daily, { lengthSeconds: 3 * DAY, stepSeconds: DAY })
+  // a basket of which one part is never measured, with a sponsor and a commission
+  const [from, to] = window
+  const basketParts = [whole, silent].map((productId, n) => ({ productId, from, to, limit: 60n + BigInt(n) }))
+  const productId = await simulated(products, sponsor, 'publishBasket', { combine: 0, limit: 100n, parts: basketParts })
+  const offers = [{ productId, from, to, waitingSeconds: DAY, premiumPpm: 50_001, cancelFeeBps: 1_000, maxBps: 5_000 }]
+  const split = (await simulated(
+    pools,
+    underwriter,
+    'openPool',
+    {
+      asset,
+      manager: underwriter.address,
+      isManagerSeller: false,
+      startsAt,
+      seniorPerJunior: 0,
+      juniorPremiumPercent: 100,
+      offers,
+    },
+    {
+      bonds: zeroAddress,
+      maxBondPercent: 0,
+      paysDuringDispute: true,
+      shares: [{ account: bob.address, bps: 1_250, kind: 3 }],
+      offers: [{ documentHash: FEED, sponsor: sponsor.address, subsidyBps: 4_000 }],
+    },
+  )) as bigint
+  await pay(alice, 1_000n * UNIT, 'deposit', split, 1_000n * UNIT, alice.address)
+  await pay(sponsor, 50n * UNIT, 'fundSubsidy', split + 2n, underwriter.address, 50n * UNIT)
+
+  await call(governor, 'accept', pool)
   await pay(alice, 1_000n * UNIT, 'deposit', pool, 1_000n * UNIT, alice.address)
   await pay(bob, 2_000n * UNIT, 'deposit', pool + 1n, 2_000n * UNIT, bob.address)
   await pay(alice, 500n * UNIT, 'deposit', early, 500n * UNIT, bob.address)
@@ -88,6 +139,8 @@ export async function playPools({ client, send }: LocalRpc, manifest: Manifest, 
     await pay(sponsor, 100n * UNIT, 'buy', cover(offer), 200n * UNIT + 1n, holder.address)
   await pay(ana, 100n * UNIT, 'buy', cover(0), 50n * UNIT, ana.address)
   await call(ana, 'cancel', cover(0), 30n * UNIT, ana.address)
+  await pay(underwriter, 100n * UNIT, 'buy', split + 2n, 300n * UNIT, ben.address)
+  await call(ben, 'cancel', split + 2n, 70n * UNIT, ben.address)
   const parts = [
     [cover(0), cover(3)],
     [20n * UNIT, 40n * UNIT],
@@ -105,7 +158,10 @@ export async function playPools({ client, send }: LocalRpc, manifest: Manifest, 
   return {
     async toTheEnd(): Promise<void> {
       await told.clock.moveTo(window[1] + 200 * DAY)
-      await call(sponsor, 'settle', cover(1), [])
+      await settle(cover(1))
+      await call(sponsor, 'withdrawSubsidy', split + 2n, sponsor.address)
+      await settle(split + 2n)
+      await call(sponsor, 'collect', split + 0xffffn, bob.address, bob.address)
       await settle(cover(2), SILENT_FEED)
       await settle(cover(3), SILENT_FEED) // another product counts from now on
       await settle(cover(3))

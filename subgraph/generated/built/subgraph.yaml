@@ -155,6 +155,8 @@ dataSources:
       language: wasm/assemblyscript
       file: CoverProducts/CoverProducts.wasm
       entities:
+        - BasketPart
+        - CoverBasket
         - CoverProduct
         - Feed
         - Protocol
@@ -164,6 +166,8 @@ dataSources:
       eventHandlers:
         - event: ProductPublished(indexed bytes32,indexed bytes32,bytes)
           handler: handleProductPublished
+        - event: BasketPublished(indexed bytes32,bytes)
+          handler: handleBasketPublished
   - kind: ethereum/contract
     name: CoverPools
     network: nexus
@@ -178,14 +182,17 @@ dataSources:
       file: CoverPools/CoverPools.wasm
       entities:
         - Asset
+        - BasketPart
         - CoverCancellation
         - CoverPool
         - CoverPurchase
         - CoverReading
+        - OfferSubsidy
         - PoolDeposit
         - PoolHolding
         - PoolOffer
         - PoolPayment
+        - PremiumShare
       abis:
         - name: CoverPools
           file: CoverPools/CoverPools.json
@@ -194,6 +201,20 @@ dataSources:
           handler: handlePoolOpened
         - event: PoolEnded(indexed uint256,uint40)
           handler: handlePoolEnded
+        - event: PoolAccepted(indexed uint256,indexed address)
+          handler: handlePoolAccepted
+        - event: PremiumShared(indexed uint256,uint256)
+          handler: handlePremiumShared
+        - event: PremiumRefunded(indexed uint256,uint64,uint256,uint256)
+          handler: handlePremiumRefunded
+        - event: SubsidyFunded(indexed uint256,indexed address,uint256)
+          handler: handleSubsidyFunded
+        - event: SubsidySpent(indexed uint256,uint256)
+          handler: handleSubsidySpent
+        - event: SubsidyCancelled(indexed uint256,uint256,uint256)
+          handler: handleSubsidyCancelled
+        - event: SubsidyWithdrawn(indexed uint256,indexed address,uint256)
+          handler: handleSubsidyWithdrawn
         - event: CoverBought(indexed uint256,indexed address,indexed address,uint256,uint256)
           handler: handleCoverBought
         - event: CoverCancelled(indexed uint256,indexed address,uint256,uint256)
