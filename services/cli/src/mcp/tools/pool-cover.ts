@@ -81,6 +81,7 @@ export function offerAnswer(offer: OfferDescription, index?: string) {
     payout: payoutText(offer),
     ...(offer.compensationAssets > 0n && { compensation: amountText(offer.compensationAssets, pool.asset) }),
     ...(basket ? basketAnswer(offer, basket.combine) : paysAt(offer.formula, index)),
+    ...(basket && index !== undefined && { note: 'a basket has one index for each part, so `index` was not used' }),
   }
 }
 
