@@ -111,7 +111,7 @@ describe('the walkthrough of docs/cover.md', () => {
     await type('nexus pool deposit $POOL --amount "500 nxUSD"')
     await type('nexus clock 2027-06-01T00:00:00Z')
     env['NEXUS_KEY_ENV'] = 'HOLDER_KEY'
-    for (const offer of [0, 1]) await type(`nexus pool buy $POOL --offer ${offer} --amount "200 nxUSD"`)
+    await type('nexus pool buy $POOL --offer 0 --amount "200 nxUSD"')
 
     // The gauge measures 60 mm until 15 April and loses two days, on which the satellite saw 10 mm each; then it is dry.
     const wet = (date: string) => (date >= '2028-03-01' && date <= '2028-03-12' ? '5' : '0')
@@ -127,8 +127,8 @@ describe('the walkthrough of docs/cover.md', () => {
     await type('nexus clock 2028-06-02T00:00:00Z')
     await anchored('2028-03-01', '2028-04-16')
     await type('nexus clock 2028-06-05T00:00:00Z')
-    // half of 200 USD for 80 mm, and all of it for none
-    for (const due of [100, 200]) await paid(due, 200)
+    // each phase has 100 USD: half of that for 80 mm, and all of it for none
+    await paid(150, 200)
   })
 })
 

@@ -24,7 +24,7 @@ describe('the catalogue of browsers', () => {
       history: ['date,rain (mm)', ...days, ''].join('\n'),
     }
     const bundled = await offerDesign(createStudy(getCatalogue(), cover), { year: 2027 })
-    expect(bundled.offers.map(({ premiumPercent, terms }) => [premiumPercent, terms.minEql])).to.deep.equal([[50, 2]])
+    expect(bundled.offers.map(({ premiumPercent, terms }) => [premiumPercent, terms?.minEql])).to.deep.equal([[50, 2]])
     expect(bundled).to.deep.equal(await offerDesign(createStudy(loadCatalogue(), cover), { year: 2027 }))
   })
 })

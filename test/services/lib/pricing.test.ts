@@ -153,19 +153,41 @@ describe('pricing with the SDK', () => {
     expect(skipped.map(({ place }) => place)).to.deep.equal(['Siaya'])
   })
 
-  it('prices each phase by itself, and refuses phases that share a limit', async () => {
+  it('makes one basket of the phases, at the price of their shared limit', async () => {
     const phases = [
       { season: '03-01..03-02', pays, limit: '40 USD' },
       { season: '04-01..04-02', pays, limit: '160 USD' },
     ]
     const cover = { name: 'Maize', limit: '200 USD', phases, loadings: { administration: '10 USD' } }
-    // March pays 15 USD a year and bears 2 USD of the costs; April pays 0, 160, 160 and 80 USD, and bears 8 USD
-    const { offers } = await createOffers({ design: cover, history, year: 2027 })
-    expect(offers.map(({ premiumPercent }) => premiumPercent)).to.deep.equal([42.5, 67.5])
-    for (const shared of [{ limit: '180 USD' }, { combine: 'largest' }]) {
-      const { code } = await errorFrom(createOffers({ design: { ...cover, ...shared }, history, year: 2027 }))
-      expect(code).to.equal('shared-limit')
+    // March pays 0, 20, 40 and 0 USD; April pays 0, 160, 160 and 80 USD
+    const cases = [
+      [{}, { combine: 'sum', limit: '20000', premiumPercent: 62.5 }], // 115 + 10 of 200
+      [{ limit: '160 USD' }, { combine: 'sum', limit: '16000', premiumPercent: 68.75 }], // 100 + 10 of 160
+      [{ combine: 'smallest' }, { combine: 'smallest', limit: '20000', premiumPercent: 12.5 }], // 15 + 10 of 200
+    ] as const
+    for (const [change, expected] of cases) {
+      const { offers } = await createOffers({ design: { ...cover, ...change }, history, year: 2027 })
+      expect(offers).to.have.length(1)
+      expect(offers[0]).to.include(expected)
+      expect(offers[0]?.parts?.map(({ limit }) => limit)).to.deep.equal(['4000', '16000'])
     }
+    const fine = { ...design, limit: `200.${'0'.repeat(18)} DAI`, loadings: {} }
+    expect((await errorFrom(createOffers({ design: fine, history, year: 2027 }))).code).to.equal('limit-too-large')
+  })
+
+  it('describes each place in a public document', async () => {
+    const files = { 'places.csv': 'place,lat,lon\nKisumu,-0.1,34.75\nBusia,0°27N,34°07E\n' }
+    const cover = { design: { ...design, station: 'rain', source: 'KMD', places: 'places.csv' }, files }
+    const [kisumu, busia] = (await createOffers({ ...cover, history: stations, year: 2027 })).offers
+    expect(kisumu?.document).to.deep.include({
+      name: 'Long rains',
+      source: 'KMD',
+      place: { name: 'Kisumu', coordinates: { latitude: -0.1, longitude: 34.75 } },
+    })
+    const past = { firstYear: 2001, lastYear: 2004, years: 4, paidYears: 2, expectedLossPpm: 375_000 }
+    expect(kisumu?.document.backtest).to.include(past)
+    expect(kisumu?.document.wording.join()).to.include('1 March to 2 March: full payout at 20.0 mm or less')
+    expect(busia?.document.place).to.deep.equal({ name: 'Busia', coordinates: null })
   })
 
   it('says what is wrong with its input', async () => {
@@ -223,7 +245,10 @@ describe('pricing with the SDK', () => {
         asset: 'nxUSD',
         manager,
         startsAt: '2027-01-15T00:00:00Z',
-        offers: (await createOffers({ design: text, history, year: 2027 })).offers,
+        offers: (await createOffers({ design: text, history, year: 2027 })).offers.map(offer => ({
+          ...offer,
+          document: { ...offer.document, seller: manager.toLowerCase() },
+        })),
       })
     })
 

@@ -3,25 +3,46 @@ import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import type { Address, Hex } from 'viem'
 import { missingText } from '../backtest/documents/findings.ts'
 import { doubtsText } from '../backtest/doubts.ts'
-import { type PhasePrice, premiumPercent, priceDoubts, pricePhases } from '../backtest/price.ts'
+import { type CoverPrice, premiumPercent, priceDoubts } from '../backtest/price.ts'
+import type { Report } from '../backtest/report.ts'
 import { backtestEveryPlace } from '../backtest/run.ts'
 import type { OnPlace, Study } from '../backtest/study.ts'
-import { renderTerms, type TermsJson } from '../terms/terms.ts'
+import { type Combine, combineBasket } from '../onchain/pools/basket.ts'
+import type { OfferDraft } from '../terms/offer-document.ts'
+import type { TermsDocument, TermsJson } from '../terms/terms.ts'
+import type { Design } from './design.ts'
+import { draftDocument } from './offer-document.ts'
 import { checkSale, reportForSale, type SaleOptions } from './sale.ts'
-import { createPhaseTerms } from './to-terms.ts'
+import { createPhaseTerms, renderPhaseTerms } from './to-terms.ts'
 
-/** An entry of `offers` in a pool file, with its terms inline. */
-export interface Offer {
-  terms: TermsJson
+/** An entry of `offers` in a pool file, with everything inline. A design of one phase has `terms`; any other is a basket. */
+export type Offer = (Single | Basket) & {
   /** The premium in per cent of the sum insured. */
   premiumPercent: number
+  document: OfferDraft
+}
+
+interface Single {
+  terms: TermsJson
+  parts?: never
+}
+
+/** Limits are in the smallest unit of the design's currency. */
+interface Basket {
+  terms?: never
+  parts: { terms: TermsJson; limit: string }[]
+  combine: Combine
+  limit: string
 }
 
 /** What an offer was made from. Amounts are in the smallest unit of the design's currency. */
-export interface OfferBasis extends PhasePrice {
+export interface OfferBasis extends CoverPrice {
   place: string
-  phase: string
+  /** The feed of the first phase. */
   feedId: Hex
+  phases: { name: string; feedId: Hex }[]
+  /** The back-test without rounding to the currency: the part of any sum insured that a pool pays for each year, where 10^18 is all. */
+  years: { year: number; payoutWad: bigint }[]
   /** Signs of a broken or moved instrument in the history, and reasons not to sell at this price: a sentence each. */
   doubts: string[]
 }
@@ -35,8 +56,8 @@ export interface DesignOffers {
 }
 
 /**
- * Back-tests a design, and makes one offer for each place and phase. Its terms are exactly what the back-test assumed.
- * @throws NexusError `no-result` if no place has a price; `shared-limit`, `eql-out-of-reach`, `fallback`, `source-ends`
+ * Back-tests a design, and makes one offer for each place, with the terms and the price of the back-test.
+ * @throws NexusError `no-result` if no place has a price; `limit-too-large`, `eql-out-of-reach`, `fallback`, `source-ends`
  */
 export async function offerDesign(study: Study, options: SaleOptions, onPlace?: OnPlace): Promise<DesignOffers> {
   const sale = checkSale(study.design, options)
@@ -47,27 +68,74 @@ export async function offerDesign(study: Study, options: SaleOptions, onPlace?: 
       continue
     }
     const sold = reportForSale(report, sale)
-    const doubts = doubtsText(report)
-    for (const { phase, price } of pricePhases(report)) {
-      const { terms, formula, feed } = createPhaseTerms(study.catalogue, sold, phase, sale)
-      result.offers.push({
-        terms: renderTerms(terms, formula, feed),
-        premiumPercent: premiumPercent(price.premiumAssets, price.sumInsuredAssets),
-      })
-      result.basis.push({
-        place,
-        phase: phase.name,
-        feedId: terms.feedId,
-        ...price,
-        doubts: [...doubts, ...priceDoubts(price)],
-      })
+    const { design } = sold
+    const parts = design.phases.map(phase => ({
+      name: phase.name,
+      ...createPhaseTerms(study.catalogue, sold, phase, sale),
+    }))
+    const [first] = parts
+    if (first === undefined) throw new Error(`the design of ${place} has no phase`)
+    const price = {
+      sumInsuredAssets: design.limit.assets,
+      expectedLossAssets: report.expectedLoss.assets,
+      premiumAssets: report.premium.assets,
     }
+    result.offers.push({
+      ...coveredBy(design, parts),
+      premiumPercent: premiumPercent(price.premiumAssets, price.sumInsuredAssets),
+      document: draftDocument(study.design, sold, parts),
+    })
+    result.basis.push({
+      place,
+      feedId: first.terms.feedId,
+      phases: parts.map(({ name, terms }) => ({ name, feedId: terms.feedId })),
+      ...price,
+      years: poolPayouts(report),
+      doubts: [...doubtsText(report), ...fallbackDoubts(sold), ...priceDoubts(price)],
+    })
   }
   const { offers, skipped } = result
   if (offers.length > 0) return result
   const first = skipped.slice(0, 1).map(({ place, problem }) => `${place}: ${problem}`)
   throw inputError('no-result', ['no year has a result, so there is no price', ...first].join('. '), { skipped })
 }
+
+const MAX_BASKET_LIMIT = 2n ** 64n - 1n
+
+function coveredBy(design: Design, documents: readonly TermsDocument[]): Single | Basket {
+  const limit = design.limit.assets
+  if ([design, ...design.phases].some(one => one.limit.assets > MAX_BASKET_LIMIT))
+    throw inputError(
+      'limit-too-large',
+      `a limit of "${design.name}" is above 2^64 - 1 of its smallest unit, which an offer cannot hold: write it with fewer decimals`,
+    )
+  const parts = documents.map(document => ({
+    terms: renderPhaseTerms(design, document, limit),
+    limit: `${document.terms.coverAssets}`,
+  }))
+  const [only, second] = parts
+  if (only?.limit === `${limit}` && second === undefined) return { terms: only.terms }
+  return { parts, combine: design.combination, limit: `${limit}` }
+}
+
+function poolPayouts({ design, years }: Report): OfferBasis['years'] {
+  const parts = design.phases.map(({ limit }) => ({ limit: limit.assets }))
+  const basket = { combine: design.combination, limit: design.limit.assets, parts }
+  return years
+    .filter(({ payout }) => payout !== null)
+    .map(({ year, phases }) => {
+      const payouts = phases.map(({ payout }) => payout?.wad ?? null)
+      return { year, payoutWad: combineBasket(basket, payouts).payoutWad }
+    })
+}
+
+/** @param sold its design lacks the fallback if that is not sold */
+const fallbackDoubts = ({ design, fallback }: Report): string[] =>
+  design.fallback === null && fallback !== null && fallback.used.length > 0
+    ? [
+        `The price counts ${fallback.source} in ${fallback.used.join(', ')}, but the offer has no fallback. Remove it from the design to price what is sold`,
+      ]
+    : []
 
 const MAX_OFFERS = 100
 
@@ -86,7 +154,8 @@ export function createPoolFile(pool: {
       'too-many-offers',
       `a pool has at most ${MAX_OFFERS} offers, and the design needs ${offers.length}: split its places over several designs`,
     )
-  const buyBy = Math.min(...offers.map(({ terms }) => parseUtcSeconds(terms.window.from) - terms.waitingSeconds))
+  const parts = offers.flatMap<{ terms: TermsJson }>(offer => offer.parts ?? [offer])
+  const buyBy = Math.min(...parts.map(({ terms }) => parseUtcSeconds(terms.window.from) - terms.waitingSeconds))
   if (startsAt >= buyBy)
     throw inputError(
       'too-late',
@@ -98,6 +167,6 @@ export function createPoolFile(pool: {
     manager,
     startsAt: formatUtcSeconds(startsAt),
     ...(complaintBond !== undefined && { complaintBond }),
-    offers,
+    offers: offers.map(offer => ({ ...offer, document: { ...offer.document, seller: manager.toLowerCase() } })),
   }
 }

@@ -2,12 +2,15 @@ import { inputError } from '@nexus/kit/errors'
 import { dialectOf, plainName } from '@nexus/kit/tables/dialect'
 import { plainNumber } from '@nexus/kit/tables/numbers'
 import { readRecords } from '@nexus/kit/tables/records'
+import { coordinatesSchema } from '../terms/offer-document.ts'
 import type { WrittenPhase, WrittenPlace } from './schema.ts'
 
 /** A name alone or with something in brackets: a header is tried with each separator, and a tab counts as a blank in a name. */
 const PLACE = /^(?:place|name|village|district|location|site)(?: name)?(?: ?\([^,;|]*\))?$/
 const STATION = /^(?:station|gauge|file|history)\b/
 const LIMIT = /^(?:limit|sum insured|max(?:imum|\.)? payout)\b/
+const LATITUDE = /^lat(?:itude)?$/
+const LONGITUDE = /^(?:lon|long|lng|longitude)$/
 
 /** Spreadsheets write 150.5 as 1.505E+02. */
 const withoutExponent = (text: string | undefined): string | undefined =>
@@ -49,8 +52,15 @@ export function readPlacesTable(text: string, file: string, phases: readonly Wri
       return field(of.pays) ?? (trigger === undefined ? '' : `${trigger}: 0 %, ${exit}: 100 %`)
     })
     const isSaid = pays.some(rule => rule !== '')
+    // No payout depends on them, so a place whose coordinates are not decimal degrees has none.
+    const degrees = (pattern: RegExp) => Number(field(column(pattern))?.replace(',', '.'))
+    const { data: coordinates } = coordinatesSchema.safeParse({
+      latitude: degrees(LATITUDE),
+      longitude: degrees(LONGITUDE),
+    })
     return {
       name,
+      ...(coordinates && { coordinates }),
       ...(field(station) === undefined ? {} : { station: field(station) }),
       ...(field(limit) === undefined ? {} : { limit: field(limit) }),
       ...(isSaid ? { pays: pays.map((rule, n) => rule || (phases[n]?.pays ?? '')) } : {}),

@@ -1,6 +1,7 @@
 import { explainIssues } from '@nexus/kit/issues'
 import { z } from 'zod'
 import { MAX_PARTS } from '../terms/covers/terms.ts'
+import { coordinatesSchema } from '../terms/offer-document.ts'
 import type { JsonText } from './json-text.ts'
 import type { Problems } from './problems.ts'
 
@@ -24,6 +25,7 @@ const gauges = z.strictObject({
 })
 const place = z.strictObject({
   name: words,
+  coordinates: coordinatesSchema.optional(),
   station: words.optional(),
   limit: words.optional(),
   pays: z.union([rule, z.array(rule)], 'a rule, or a list with one for each phase').optional(),
@@ -32,6 +34,7 @@ const place = z.strictObject({
 export const schema = z.strictObject({
   name: words,
   place: words.optional(),
+  coordinates: coordinatesSchema.optional(),
   source: words.optional(),
   index: words.default(RAIN),
   station: words.optional(),
@@ -61,7 +64,7 @@ export type WrittenRule = z.infer<typeof rule>
 /** As a file has it. */
 export type WrittenDesign = z.input<typeof schema>
 
-const PARTS = { phases: phase, places: place, fallback, gauges } as const
+const PARTS = { phases: phase, places: place, fallback, gauges, coordinates: coordinatesSchema } as const
 
 /** Checks which fields there are, and of what kind. @throws NexusError `bad-design` */
 export function checkFields(json: JsonText, problems: Problems): Written {

@@ -11,8 +11,15 @@ import type { Asset } from '../onchain/asset.ts'
 import { NO_LIMIT } from '../terms/covers/formula.ts'
 import { type CoverTerms, renderCover } from '../terms/covers/terms.ts'
 import { formulaId } from '../terms/formula.ts'
-import { bindableTerms, LEAST_REPORTING_SECONDS, renderTerms, type TermsDocument, termsHash } from '../terms/terms.ts'
-import type { DesignPhase } from './design.ts'
+import {
+  bindableTerms,
+  LEAST_REPORTING_SECONDS,
+  renderTerms,
+  type TermsDocument,
+  type TermsJson,
+  termsHash,
+} from '../terms/terms.ts'
+import type { Design, DesignPhase } from './design.ts'
 import { feedSource } from './feed-source.ts'
 import { slug } from './slug.ts'
 
@@ -55,7 +62,7 @@ export function createCoverTerms(catalogue: Catalogue, report: Report, sale: Sal
   }
   const partFiles = documents.map((document, n) => ({
     name: `${name}-${documents.length === 1 ? 'terms' : slug(design.phases[n]?.name ?? '')}.json`,
-    json: renderTerms(document.terms, document.formula, document.feed),
+    json: renderPhaseTerms(design, document, limitAssets),
   }))
   const cover = { ...renderCover(terms), parts: partFiles.map(file => file.name) }
   return { terms, documents, files: [...partFiles, { name: `${name}-cover.json`, json: cover }] }
@@ -104,6 +111,21 @@ export function createPhaseTerms(
     reportingDeadline: to + REPORTING_SECONDS,
   }
   return { terms, formula: phase.formula, feed }
+}
+
+/**
+ * The terms of a phase as a file. If the phases could pay more one by one than the design does, it names their shared limit.
+ * @param limitAssets the design's limit, in the unit of the terms
+ */
+export function renderPhaseTerms(
+  { phases, combination, limit }: Design,
+  { terms, formula, feed }: TermsDocument,
+  limitAssets: bigint,
+): TermsJson {
+  const json = renderTerms(terms, formula, feed)
+  const total = phases.reduce((sum, phase) => sum + phase.limit.assets, 0n)
+  if (total <= limit.assets && (combination === 'sum' || phases.length === 1)) return json
+  return { ...json, sharedLimit: { limitAssets: `${limitAssets}`, combine: combination, parts: phases.length } }
 }
 
 /** The same amount in units of a token. */

@@ -8,6 +8,8 @@ import type { Grid, Place } from './grid.ts'
 /** A point, or an area with some cells: what becomes one row for each day. */
 export interface Area {
   name: string
+  /** Only for a point. */
+  place?: Place
   /** Cells with their weights, which add up to 1. @throws NexusError `outside` */
   cellsIn(grid: Grid): readonly Cell[]
 }
@@ -21,6 +23,7 @@ export interface Cell {
 export function pointArea(name: string, place: Place): Area {
   return {
     name,
+    place,
     cellsIn(grid) {
       const cell = grid.cellAt(place)
       if (cell === null) throw inputError('outside', `${name} (${place.lat}, ${place.lon}) is outside of this grid`)

@@ -5,20 +5,23 @@ import type { Address } from 'viem'
 import { formatDay, SECONDS_PER_DAY } from '../../../../oracles/shared/calendar.ts'
 import { parseMoney } from '../backtest/money.ts'
 import { parseSeason, seasonDays } from '../backtest/season.ts'
-import { LEAST_REPORTING_SECONDS } from '../terms/terms.ts'
+import { type OfferDraft, renderPart } from '../terms/offer-document.ts'
+import { LEAST_REPORTING_SECONDS, parseTerms } from '../terms/terms.ts'
 import { feedOf } from './feed.ts'
 import { checkService } from './forecast-services.ts'
-import type { Plan } from './schema.ts'
+import type { Plan, PlanPhase } from './schema.ts'
+import { phaseSources, phaseWording } from './words.ts'
 
 const ONE = '1000000000000000000'
 /** The donor has what was not needed back six weeks after that. */
 const REPORT_DAYS = 30
 /** All is paid at 1, and nothing below. */
 const FORMULA = { rounding: 'down', knots: [{ x: '1', below: '0', at: ONE, above: ONE }] }
+const SINGLE_DAYS = { lengthSeconds: SECONDS_PER_DAY, stepSeconds: SECONDS_PER_DAY }
 
 /**
- * A plan as a pool of the donor, with one cover for each phase: any reading of the season pays it, once. The pool file names the terms of
- * a phase as `NAME.json`.
+ * A plan as a pool of the donor, with one cover for each phase: the reading of any single day pays it, once. The pool file names the
+ * terms of a phase as `NAME.json`.
  * @throws NexusError `thresholds-changed`
  */
 export function createPlanPool(
@@ -34,6 +37,7 @@ export function createPlanPool(
   }
   const [from, to] = [first * SECONDS_PER_DAY, end * SECONDS_PER_DAY]
   const phases = plan.phases.map(phase => ({
+    phase,
     name: phase.name,
     budget: parseMoney(phase.budget, 'budget'),
     feed: feedOf(plan, phase, catalogue),
@@ -64,12 +68,16 @@ export function createPlanPool(
     startsAt: formatUtcSeconds(from - SECONDS_PER_DAY),
     // friends of operators may be on the list, so a lie must cost more than it wins
     maxBondPercent: 100,
-    offers: phases.map(({ name, budget }) => ({
+    // the money is of no use after the flood, so a dispute must not hold it back
+    paysDuringDispute: true,
+    offers: phases.map(({ phase, name, budget }, n) => ({
       terms: `${name}.json`,
+      windows: SINGLE_DAYS,
       premiumPercent: 0,
       reportDays: REPORT_DAYS,
       // rounded up, so that the whole budget fits
       maxPercent: Number((budget.assets * 10_000n + total - 1n) / total) / 100,
+      document: { ...draftDocument(plan, phase, terms[n]?.json), seller: manager.toLowerCase() },
     })),
   }
   // For observatories of earlier releases, which do not follow the sold covers.
@@ -86,3 +94,18 @@ export function createPlanPool(
   )
   return { terms, pool, jobs }
 }
+
+/** A plan may have longer texts than a document. */
+const shorten = (text: string, max: number) => (text.length <= max ? text : `${text.slice(0, max - 1).toWellFormed()}…`)
+
+const draftDocument = (plan: Plan, phase: PlanPhase, terms: unknown): OfferDraft => ({
+  version: 1,
+  name: `${shorten(plan.name, 150)}: ${phase.name}`,
+  place: { name: shorten(plan.place, 200), coordinates: plan.coordinates ?? null },
+  source: shorten(phaseSources(plan, phase).join('; '), 1_000),
+  combine: 'sum',
+  limit: '1',
+  parts: [renderPart(phase.name, parseTerms(terms), SINGLE_DAYS)],
+  wording: phaseWording(plan, phase),
+  backtest: null,
+})

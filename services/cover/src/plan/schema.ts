@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { coordinatesSchema } from '../terms/offer-document.ts'
 
 const text = z.string().trim().min(1).max(4_000)
 const setting = z.union([z.string(), z.number()]).transform(value => `${value}`.trim())
@@ -95,6 +96,9 @@ export const schema = z.strictObject({
   version: z.literal(1),
   name: text,
   place: text,
+  coordinates: coordinatesSchema
+    .optional()
+    .describe('Of the place, in degrees, for the public document of each cover.'),
   season: text.describe('First and last day, such as 06-01..09-30.'),
   sources: z.record(name, z.discriminatedUnion('kind', [forecast, gauge, warning, decision])),
   conditions: z.record(name, condition),

@@ -1,5 +1,5 @@
 import { ruleOf } from './feed.ts'
-import type { Plan, PlanCondition } from './schema.ts'
+import type { Plan, PlanCondition, PlanPhase } from './schema.ts'
 
 const COMPARED: Readonly<Record<string, string>> = { '>=': 'or more', '<=': 'or less', '>': 'above', '<': 'below' }
 
@@ -32,9 +32,35 @@ function conditionText(plan: Plan, condition: PlanCondition): string {
     : `${title}: ${threshold(is, '%')} of its members are ${threshold(condition.members, unit)}, ${when}`
 }
 
+const UNREADABLE = 'If a source cannot be read, or is no longer as the plan says, nothing is paid because of it.'
+
+/** The conditions that the rules of some phases name. */
+function conditionsIn(plan: Plan, phases: readonly PlanPhase[]): [name: string, condition: PlanCondition][] {
+  const used = new Set(phases.flatMap(phase => ruleOf(plan, phase).match(/[a-z][a-z0-9-]*/g) ?? []))
+  return Object.entries(plan.conditions).filter(([name]) => used.has(name))
+}
+
+/** The titles of the sources that decide a phase. */
+export const phaseSources = (plan: Plan, phase: PlanPhase): string[] => [
+  ...new Set(conditionsIn(plan, [phase]).map(([, { source }]) => plan.sources[source]?.title ?? source)),
+]
+
+/** One phase for its public document, in paragraphs. It goes on chain, so it names neither payees nor those who decide. */
+export function phaseWording(plan: Plan, phase: PlanPhase): string[] {
+  const publicText = (condition: PlanCondition) =>
+    plan.sources[condition.source]?.kind === 'decision'
+      ? `two people signed "${condition.source}" ${daysText(condition.days)}`
+      : conditionText(plan, condition)
+  return [
+    `It pays the whole sum insured once, on the first day on which this holds: ${phase.when}`,
+    ...(plan.stop === undefined ? [] : [`Nothing is paid while this holds: ${plan.stop}`]),
+    ...conditionsIn(plan, [phase]).map(([name, condition]) => `${name}: ${publicText(condition)}`),
+    UNREADABLE,
+  ]
+}
+
 /** A plan in plain words, line by line. */
 export function planText(plan: Plan): readonly string[] {
-  const used = new Set(plan.phases.flatMap(phase => ruleOf(plan, phase).match(/[a-z][a-z0-9-]*/g) ?? []))
   return [
     `${plan.name}, ${plan.place}: each year, ${plan.season.replace('..', ' to ')}`,
     ...plan.phases.map(
@@ -42,9 +68,7 @@ export function planText(plan: Plan): readonly string[] {
         `${n + 1}. ${name}: ${budget} to the people in ${payees}, once a season, on the first day on which this holds: ${when}`,
     ),
     ...(plan.stop === undefined ? [] : [`Nothing is paid while this holds: ${plan.stop}`]),
-    ...Object.entries(plan.conditions)
-      .filter(([name]) => used.has(name))
-      .map(([name, condition]) => `  ${name}: ${conditionText(plan, condition)}`),
-    'If a source cannot be read, or is no longer as the plan says, nothing is paid because of it.',
+    ...conditionsIn(plan, plan.phases).map(([name, condition]) => `  ${name}: ${conditionText(plan, condition)}`),
+    UNREADABLE,
   ]
 }

@@ -8,6 +8,7 @@ import { checksum, validate } from 'ox/Address'
 import { hashStruct } from 'ox/TypedData'
 import type { Address, Hex } from 'viem'
 import { z } from 'zod'
+import { combinations } from './covers/formula.ts'
 import { type Formula, formula, formulaId, MOST_DECIMALS, MOST_KNOTS } from './formula.ts'
 
 export const TERMS_VERSION = 1
@@ -46,6 +47,17 @@ export interface TermsDocument {
   terms: Omit<Terms, 'asset' | 'reportingDeadline'> & { asset: Address | null; reportingDeadline: number | null }
   formula: Formula
   feed: FeedSpec | null
+  /** Only for a phase that must not be sold alone. It is not hashed. */
+  sharedLimit?: SharedLimit
+}
+
+/** The one limit over the phases of a design. */
+export interface SharedLimit {
+  /** In the unit of `coverAssets`. */
+  limitAssets: bigint
+  combine: (typeof combinations)[number]
+  /** How many phases share it. */
+  parts: number
 }
 
 const time = z.string().transform((text, context) => {
@@ -92,6 +104,7 @@ const schema = z.strictObject({
   readings: z.enum(readingKinds).default('whole'),
   waitingSeconds: z.int().min(0).max(MOST_WAITING_SECONDS),
   reportingDeadline: time.optional(),
+  sharedLimit: z.strictObject({ limitAssets: amount, combine: z.enum(combinations), parts: z.int().min(1) }).optional(),
 })
 
 /**
@@ -138,7 +151,12 @@ export function parseTerms(json: unknown): TermsDocument {
     evidence,
     readings,
   } as const
-  return { terms: { ...terms, asset: data.asset ?? null, waitingSeconds, reportingDeadline }, formula: f, feed }
+  return {
+    terms: { ...terms, asset: data.asset ?? null, waitingSeconds, reportingDeadline },
+    formula: f,
+    feed,
+    ...(data.sharedLimit && { sharedLimit: data.sharedLimit }),
+  }
 }
 
 /** The struct for the chain. @throws NexusError `terms-incomplete` where the document leaves open what a chain must know. */

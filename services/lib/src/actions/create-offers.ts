@@ -10,7 +10,7 @@ export interface CreateOffersParameters extends CoverData, SaleOptions {}
 
 export interface CreateOffersReturnType extends Omit<DesignOffers, 'basis'> {
   /** What each offer was made from, in the same order. */
-  basis: (Pick<OfferBasis, 'place' | 'phase' | 'feedId' | 'doubts'> & {
+  basis: (Pick<OfferBasis, 'place' | 'feedId' | 'phases' | 'years' | 'doubts'> & {
     sumInsured: PriceAmount
     expectedLoss: PriceAmount
     premium: PriceAmount
@@ -21,12 +21,13 @@ export type CreateOffersErrorCode =
   | Exclude<PriceCoverErrorCode, 'several-places'>
   | 'eql-out-of-reach'
   | 'fallback'
-  | 'shared-limit'
+  | 'limit-too-large'
   | 'source-ends'
 
 /**
- * Prices a design and turns it into the offers of a pool for one year: one offer for each place and phase. Each has the feed, window
- * and formula that the back-test assumed, and its premium rate. `openPool` takes `offers` as they are. It needs no chain.
+ * Prices a design and turns it into the offers of a pool for one year: one offer for each place. Each has the phases and the one limit
+ * that the back-test assumed, its premium rate, and a public document.
+ * `openPool` takes `offers` as they are. It needs no chain.
  * The feed's dataset is named after the design's `station`, or else its `name`. Operators must read a dataset of that name.
  * @throws NexusError with a {@link CreateOffersErrorCode}
  * @example

@@ -245,11 +245,12 @@ describe('nexus grid cut', () => {
 
     it('writes the design of a cover for a place without a gauge', async () => {
       const place = ['--place', '13.5, 2.1', '--source', 'chirps-v3', '--mirror', url, '--from', '2024-05']
-      const { status, stderr } = await nexus([
+      const { status, stdout, stderr } = await nexus([
         ...['cover', 'new', at('niamey.json'), '--template', 'drought', ...place],
         ...['--season', '05-01..05-31', '--limit', '200 USD', '--pays', '60 mm: 0 %, 20 mm: 100 %', '--json'],
       ])
       expect(status, stderr).to.equal(0)
+      expect(JSON.parse(stdout).design.coordinates).to.deep.equal({ latitude: 13.5, longitude: 2.1 })
       const found = await nexus(['cover', 'backtest', at('niamey.json'), '--json'])
       expect(found.status, found.stderr).to.equal(0)
       expect(JSON.parse(found.stdout).years[0].phases[0].index).to.equal('33.0') // 3 + 4 + 5 + 6 + 7 + 8

@@ -112,7 +112,8 @@ async function designFrom(asked: Asked): Promise<WrittenDesign> {
         })
       : null
   const grid = Object.hasOwn(published, options.source) ? publishedNamed(options.source) : null
-  const station = await questions.ask(grid === null ? options.station : await pastOf(grid, asked), {
+  const past = grid && (await pastOf(grid, asked))
+  const station = await questions.ask(past?.table ?? options.station, {
     flag: '--station',
     text: 'Which file has the measurements of past years, such as kisumu.csv?',
     read: required('the name of a file'),
@@ -128,6 +129,7 @@ async function designFrom(asked: Asked): Promise<WrittenDesign> {
     station: relative(dirname(resolve(file)), resolve(station)),
     limit: moneyText(limit.assets, limit).replaceAll(',', ''),
     ...(grid === null ? {} : { source: grid.title }),
+    ...(past?.coordinates && { coordinates: past.coordinates }),
     ...gauges,
   }
   return template === null
@@ -138,8 +140,8 @@ async function designFrom(asked: Asked): Promise<WrittenDesign> {
     : { ...written, ...(await fromTemplate(asked, template, station)) }
 }
 
-/** Writes the past of some places beside the design, from a published grid. */
-async function pastOf(grid: PublishedGrid, { file, options, notes }: Asked): Promise<string> {
+/** Writes the past of some places beside the design, from a published grid. A single point also gives the design's coordinates. */
+async function pastOf(grid: PublishedGrid, { file, options, notes }: Asked) {
   const [{ parsePlace, readAreas }, { writePublished }] = await Promise.all([
     import('@nexus/cover/grid/areas'),
     import('@nexus/cover/grid/published'),
@@ -152,7 +154,10 @@ async function pastOf(grid: PublishedGrid, { file, options, notes }: Asked): Pro
   notes.push(
     `The past is in ${printable(table)}, from ${source}. Operators make the same table: nexus grid cut --source ${source}`,
   )
-  return table
+  const point = areas.length === 1 ? areas[0]?.place : undefined
+  // grids also take longitudes up to 360
+  const longitude = point && (Math.abs(point.lon) > 180 ? point.lon - Math.sign(point.lon) * 360 : point.lon)
+  return { table, coordinates: point && { latitude: point.lat, longitude: Number(longitude?.toFixed(6)) } }
 }
 
 const METRIC_OF: Readonly<Record<string, WrittenGauges['metric']>> = { mm: 'rain', m: 'level', hours: 'down' }

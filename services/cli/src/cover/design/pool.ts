@@ -21,12 +21,12 @@ export async function writePoolFile(input: PoolInput): Promise<void> {
   const { offers, basis, skipped } = await offerDesign(study, input, progress.show).finally(progress.end)
   await writeJson(file, createPoolFile({ asset, manager, startsAt, complaintBond, offers }))
   const priced = basis.map((one, n) => ({ ...one, premiumPercent: offers[n]?.premiumPercent }))
-  const { limit, phases } = study.design
+  const { limit } = study.design
   emit(input.json === true, { file, offers: priced, skipped }, () =>
     [
       ...priced.map(
-        ({ place, phase, premiumPercent, premiumAssets, sumInsuredAssets }, n) =>
-          `offer ${n}: ${place}${phases.length > 1 ? `, ${phase}` : ''}: premium ${premiumPercent} %, or ${moneyText(premiumAssets, limit)} for a sum insured of ${moneyText(sumInsuredAssets, limit)}`,
+        ({ place, phases, premiumPercent, premiumAssets, sumInsuredAssets }, n) =>
+          `offer ${n}: ${place}${phases.length > 1 ? ` (${phases.map(({ name }) => name).join(', ')})` : ''}: premium ${premiumPercent} %, or ${moneyText(premiumAssets, limit)} for a sum insured of ${moneyText(sumInsuredAssets, limit)}`,
       ),
       ...new Set(basis.flatMap(({ place, doubts }) => doubts.map(doubt => `${place}: ${doubt}`))),
       ...skipped.map(({ place, problem }) => `No offer for ${place}: ${problem}`),

@@ -12,6 +12,7 @@ import {
   hasDailyIndex,
   methodText,
   missingDayText,
+  paysText,
   percent,
   premiumParts,
   type Report,
@@ -89,6 +90,37 @@ function placeSection(report: Report, isOne: boolean): Markup {
     ...(phases.some(isProportional) ? ['Between the values of the table, it pays in proportion.'] : []),
     ...(together === null ? [] : [`In all, it pays ${together}.`]),
   ].join(' ')}</p></section>`
+}
+
+/** The wording for the document of a pool's offer, in paragraphs. Buyers choose their sum insured, so it gives shares of that. */
+export function offerWording(report: Report): string[] {
+  const { design } = report
+  const { phases, limit, combination, maxMissingDays, fallback } = design
+  const isOne = phases.length === 1
+  const phaseText = (phase: DesignPhase) => {
+    const share = percent(Number(phase.limit.assets) / Number(limit.assets))
+    const most = phase.limit.assets === limit.assets ? '' : ` Its full payout is ${share} of the sum insured.`
+    return `${measureOf(design, phase)}, ${datesOf(design, phase).replace(', each year', '')}: ${paysText(design, phase)}.${most}`
+  }
+  const days = `${maxMissingDays} ${maxMissingDays === 1 ? 'day' : 'days'}`
+  const missing =
+    !hasDailyIndex(report) || (maxMissingDays === 0 && fallback === null)
+      ? 'There is no result while measurements are missing.'
+      : fallback === null
+        ? `Up to ${days} can be missing: ${missingDayText(design)}. With more missing, there is no result.`
+        : missingText(design, true)
+  const refund =
+    isOne || combination === 'smallest'
+      ? `If ${isOne ? 'no result comes' : 'a phase has no result'} in time, nothing is paid, and the premium returns.`
+      : 'A phase without a result in time pays nothing, and its share of the premium returns. The other phases still pay.'
+  return [
+    `It pays when ${perilOf(design)}. You do not have to prove a loss.`,
+    ...phases.map(phaseText),
+    ...[...startOf(design), ...settingsOf(report)].map(([name, text]) => `${name}: ${text}.`),
+    ...(isOne ? [] : [`In all, it pays the ${combination} of the phases' payouts, and at most the sum insured.`]),
+    `${missing} ${refund}`,
+    ...notCovered(design).map(text => `Not covered: ${text}`),
+  ]
 }
 
 const isProportional = ({ formula }: DesignPhase): boolean => partsOf(formula).some(({ first, last }) => first !== last)

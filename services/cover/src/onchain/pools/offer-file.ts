@@ -10,6 +10,7 @@ import { type Combine, combineModes, countWindows, type WindowedPeriod, type Win
 import { toOfferFacts } from './document.ts'
 import type { OfferTerms } from './pool-terms.ts'
 import { type Basket, basketIdOf, type Product, productIdOf, productOf, windowedProductIdOf } from './product.ts'
+import { requireSharedLimit } from './shared-limit.ts'
 import type { PoolsVersion } from './version.ts'
 
 /** A phase or place of a basket. */
@@ -195,7 +196,9 @@ function parseSingle({ terms, windows, combine, limit, reportDays }: WrittenOffe
       'bad-pool',
       'combine and limit are only for a basket: remove them, or give parts in place of terms',
     )
-  return { parts: [parsePart({ terms, windows, limit: 1n }, reportDays, context)], basket: null }
+  const parts = [parsePart({ terms, windows, limit: 1n }, reportDays, context)] as const
+  requireSharedLimit({ combine: 'sum', limit: 1n, parts })
+  return { parts, basket: null }
 }
 
 function parseBasket(offer: WrittenOffer, written: readonly WrittenPart[], context: OfferContext): Covered {
@@ -209,6 +212,7 @@ function parseBasket(offer: WrittenOffer, written: readonly WrittenPart[], conte
   )
   if (!first) throw inputError('bad-pool', 'parts is empty')
   const parts = [first, ...others] as const
+  requireSharedLimit({ combine, limit, parts })
   return {
     parts,
     basket: {
