@@ -6,7 +6,9 @@ import { feedOf } from '@nexus/cover/plan/feed'
 import { produceAep } from '@nexus/evidence/observatory/produce'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { encodeProof } from '@nexus/kit/proof-file'
+import { createOffers } from '@nexus/lib/actions/create-offers'
 import { getCover } from '@nexus/lib/actions/get-cover'
+import { openPool } from '@nexus/lib/actions/open-pool'
 import { accounts } from '@nexus/practice/local/accounts'
 import { forecastOf, planFor } from '@nexus/practice/local/early-action/scenario'
 import { DAY, scenario } from '@nexus/practice/local/scenario'
@@ -307,5 +309,51 @@ describe('the pages of pools and their covers', () => {
     await open(`/evidence/${aepId}`)
     await says('It also gets 0.')
     await says('flood-likely: 0.0, does not hold')
+  })
+
+  it('show a basket with its document and subsidy, and no seller until the manager consents', async () => {
+    const { underwriter: manager } = accounts
+    const startsAt = (await pools.clock.nowSeconds()) + DAY
+    const design = {
+      ...{ name: '<b>Long rains</b>', place: 'Kisumu', coordinates: { latitude: -0.1, longitude: 34.75 } },
+      limit: '200 USD',
+      phases: ['03', '04'].map(month => ({ season: `${month}-01..${month}-01`, limit: '150 USD', pays: 'under 5 mm: 100 %' })),
+    }
+    const history = 'date,rain (mm)\n2001-03-01,0\n2001-04-01,0\n2002-03-01,9\n2002-04-01,9\n'
+    const { offers } = await createOffers({ design, history, year: new Date(startsAt * 1_000).getUTCFullYear() + 2 })
+    const definition = {
+      ...{ asset: 'nxUSD', startsAt, manager: manager.address, complaintBond: '0', paysDuringDispute: true },
+      shares: [{ kind: 'commission', account: farmer.address, percent: 12.5 }] as const,
+      offers: offers.map(offer => ({ ...offer, sponsor: { account: depositor.address, percent: 40 } })),
+    }
+    const { poolId } = await openPool(pools.rpc.walletOf(depositor), { manifest: pools.manifest, pool: definition })
+    await open(`/pool/${poolId}`)
+    await says('the pool has no seller, and no bond')
+    await says('pays even while a measurement is disputed')
+    await says('12.5%')
+    await page.getByRole('link', { name: '<b>Long rains</b>, Kisumu' }).click()
+    await says('the seller has not agreed to this pool')
+    await says('It pays its parts added up, and at most 100% of the sum insured.')
+    await says('Part 2: its full payout is 75% of the sum insured.')
+    await says('(-0.1, 34.75)')
+    await says('From 2001 to 2002 it would have paid in 1 of 2 years: on average 50%')
+    expect(await page.getByText('Seller', { exact: true }).count()).to.equal(0)
+
+    const contract = { address: pools.address, abi: coverPoolsAbi } as const
+    await place.mint(depositor.address, 2_000n * USD)
+    await pools.deposit(depositor, poolId, 1_000n * USD)
+    await pools.rpc.send(manager, { ...contract, functionName: 'accept', args: [BigInt(poolId)] })
+    const token = { address: pools.manifest.assets['nxUSD'] ?? '0x', abi: erc20Abi }
+    await pools.rpc.send(depositor, { ...token, functionName: 'approve', args: [pools.address, 100n * USD] })
+    const budget = [BigInt(poolId) + 2n, farmer.address, 100n * USD]
+    await pools.rpc.send(depositor, { ...contract, functionName: 'fundSubsidy', args: budget })
+    await pools.clock.moveTo(startsAt)
+    await page.reload()
+    await says('A sponsor pays 40% of the price.')
+    await page.getByLabel('Sum insured').fill('200')
+    await says('You pay 60 nxUSD. The cover pays 200 nxUSD at most.')
+    expect(await page.getByText('Seller', { exact: true }).count()).to.equal(1)
+    expect(await isTooWide(page)).to.equal(false)
+    expect(await barriers(page)).to.deep.equal([])
   })
 })

@@ -1,6 +1,6 @@
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import { premiumOf, WAD } from '@nexus/cover/onchain/pools/shares'
+import { premiumOf, subsidyOf, WAD } from '@nexus/cover/onchain/pools/shares'
 import { useState } from 'react'
 import { type Address, getAddress, type Hex, isAddress, isAddressEqual } from 'viem'
 import { sumOf, transfersIn } from '../chain/moved.ts'
@@ -38,17 +38,22 @@ export function Buy({ cover, proposed, changed }: BuyProps) {
   const [text, setText] = useState(proposed.amount)
   const [holder, setHolder] = useState(proposed.holder)
   const prepare = usePrepare()
-  const { coverId, pool, capacityAssets, premiumPpm, cancelFeeBps, cancellationEndsAt } = cover
+  const { coverId, pool, capacityAssets, premiumPpm, cancelFeeBps, cancellationEndsAt, subsidy } = cover
   const { asset, manager, isManagerSeller } = pool
   const { address } = coverPoolsOf(suite.manifest)
   const amount = (assets: bigint) => formats.amount(locale, assets, asset)
   const insured = assetsIn(text, asset)
-  const price = insured === null ? null : premiumOf(insured, BigInt(premiumPpm))
+  const premium = insured === null ? null : premiumOf(insured, BigInt(premiumPpm))
+  const price = premium === null ? null : premium - subsidyOf(premium, subsidy?.bps ?? 0)
+  const sponsored =
+    subsidy?.seller &&
+    say('buy.subsidy', { share: formats.percent(locale, BigInt(subsidy.bps) * 10n ** 14n), seller: subsidy.seller })
   const other = isAddress(holder, { strict: false }) ? holder : null
 
   async function plan(account: Address): Promise<readonly Call[]> {
     if (insured === null) throw new Impossible(money.say('pool.no-amount'))
     if (holder && !other) throw new Impossible(say('buy.no-account'))
+    if (sponsored && subsidy?.seller && !isAddressEqual(account, subsidy.seller)) throw new Impossible(sponsored)
     const { preparePurchase } = await import('@nexus/lib/purchase')
     const purchase = { coverId, sumInsuredAssets: insured, holder: getAddress(other ?? account) }
     const notManager = () => say('buy.manager', { manager })
@@ -75,6 +80,7 @@ export function Buy({ cover, proposed, changed }: BuyProps) {
     <section>
       <h2>{say('buy.title')}</h2>
       {isManagerSeller && <p>{say('buy.manager', { manager })}</p>}
+      {sponsored && <p>{sponsored}</p>}
       <Sending
         name={`buy.${coverId}`}
         plan={plan}

@@ -1,4 +1,5 @@
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
+import { printable } from '@nexus/kit/printable'
 import { indexTitle } from '../index/phrases.ts'
 import type { Link } from '../ui/lists.tsx'
 import * as formats from '../words/formats.ts'
@@ -9,12 +10,14 @@ const SALE_TEXTS = { upcoming: 'cover.from', 'on-sale': 'cover.until', 'sold-out
 /** A cover in a list: what it insures, when, and at what price. */
 export function coverLink(words: ReturnType<typeof usePoolsWords>, offer: OfferDescription): Link {
   const { say, locale } = words
-  const { pool, sale } = offer
+  const { pool, sale, untrustedDocument: said } = offer
+  const insured = offer.basket ? say('basket.title') : indexTitle(words, offer.untrusted?.feed ?? null)
   const day = formats.day(locale, sale === 'upcoming' ? pool.startsAt : offer.saleEndsAt)
   const price = say('cover.costs', { price: formats.percent(locale, BigInt(offer.premiumPpm) * 10n ** 12n) })
   return {
     href: `#/cover/${offer.coverId}`,
-    main: indexTitle(words, offer.untrusted?.feed ?? null),
+    // What the chain says comes first, and a stranger's words follow in quotes.
+    main: said ? `${insured}: “${printable(said.name)}, ${printable(said.place.name)}”` : insured,
     side: formats.period(locale, offer.windowStartsAt, offer.windowEndsAt),
     about: sale === 'closed' || sale === 'suspended' ? price : `${price}, ${say(SALE_TEXTS[sale], { day })}`,
   }

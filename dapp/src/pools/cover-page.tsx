@@ -2,7 +2,7 @@ import { type CoverDescription, describeCover } from '@nexus/cover/onchain/pools
 import type { PoolHolding } from '@nexus/cover/onchain/pools/read'
 import type { Address, Hex } from 'viem'
 import type { Suite } from '../chain/open.ts'
-import { PartView, progressText } from '../cover/part.tsx'
+import { progressText } from '../cover/part.tsx'
 import { indexName, indexValue, triggerText } from '../index/phrases.ts'
 import { triggerOf } from '../index/trigger.ts'
 import { Headline } from '../ui/headline.tsx'
@@ -11,7 +11,10 @@ import { Share } from '../ui/share.tsx'
 import * as formats from '../words/formats.ts'
 import { Buy } from './buy.tsx'
 import { Cancel } from './cancel.tsx'
+import { DocumentProblem, OfferDocument } from './document.tsx'
 import { Mine } from './mine.tsx'
+import { Parts, toPart } from './parts.tsx'
+import { PremiumShares } from './premium-shares.tsx'
 import { cachedFeeds, keepingTerms } from './read.ts'
 import { UnknownToken } from './unknown-token.tsx'
 import { usePoolsWords } from './words.ts'
@@ -21,13 +24,6 @@ type Words = ReturnType<typeof usePoolsWords>
 const readCover = (suite: Suite, coverId: Hex) =>
   describeCover(keepingTerms(suite), coverId, { readFeed: cachedFeeds(suite) })
 
-/** The window and its reading, in the form that the picture takes. */
-const toPart = ({ windowStartsAt, windowEndsAt, formula, reading }: CoverDescription) => ({
-  terms: { from: windowStartsAt, to: windowEndsAt },
-  formula,
-  reading: reading && { ...reading, to: reading.measuredUntilAt, isWhole: reading.payoutWad !== null },
-})
-
 const STEP_TEXTS = {
   'sale-starts': 'cover.sale',
   'window-starts': 'next.begins',
@@ -36,9 +32,9 @@ const STEP_TEXTS = {
   'becomes-final': 'next.final',
 } as const
 
-function nextText({ say, locale }: Words, { next, reading }: CoverDescription): string | null {
+function nextText({ say, locale }: Words, { next, partReadings }: CoverDescription): string | null {
   if (!next || next.kind === 'collect') return null // the headline says it
-  const hasResult = reading !== null && reading.payoutWad !== null
+  const hasResult = partReadings.some(reading => reading !== null && reading.payoutWad !== null)
   if (next.kind === 'settle') return say(hasResult ? 'next.settles' : 'cover.refunded')
   if (next.kind === 'becomes-final' && !hasResult) return null
   return say(STEP_TEXTS[next.kind], { day: formats.day(locale, next.at) })
@@ -54,6 +50,7 @@ function headline(words: Words, cover: CoverDescription): [string, string] {
   if (payoutWad !== null && payoutWad > 0n)
     return [formats.percent(locale, payoutWad), say(status === 'paid' ? 'cover.paid' : 'cover.paid-so-far')]
   if (status === 'paid') return [say('payout.nothing'), say('cover.nothing')]
+  if (cover.basket) return [say('basket.title'), formats.period(locale, terms.from, terms.to)]
   if (!feed) return [say('index.other', { model: '?' }), formats.period(locale, terms.from, terms.to)]
   if (reading && !reading.isWhole) return [indexValue(words, feed, reading.value), progressText(words, terms, reading)]
   const trigger = triggerText(words, feed, triggerOf(formula))
@@ -63,20 +60,26 @@ function headline(words: Words, cover: CoverDescription): [string, string] {
 /** A cover of a pool: people buy it here, follow it, and collect what it pays. */
 export function PoolCoverPage({ id, query }: { id: Hex; query: string }) {
   const words = usePoolsWords()
-  const { say } = words
+  const { say, locale } = words
   const { data: cover, again: changed, pending } = useLive(`pool cover ${id}`, suite => readCover(suite, id))
   if (!cover) return pending
   const given = new URLSearchParams(query)
   const proposed = { amount: given.get('amount') ?? '', holder: given.get('for') ?? '' }
-  const { coverId, pool, sale, untrusted } = cover
+  const { coverId, pool, sale, suspension, basket } = cover
   const [title, lead] = headline(words, cover)
   return (
     <article className="payout">
       <Headline title={title} lead={lead} />
       <p className="next">{nextText(words, cover)}</p>
+      {cover.status === 'paid' && cover.refundAssets > 0n && <p>{say('basket.refund')}</p>}
       <UnknownToken pool={pool} />
+      {suspension && <p>{say(`sale.${suspension}`)}</p>}
+      {basket && <p>{say(`basket.${basket.combine}`, { most: formats.percent(locale, cover.maxPayoutWad) })}</p>}
+      <DocumentProblem offer={cover} />
       {(sale === 'on-sale' || sale === 'sold-out') && <Buy cover={cover} proposed={proposed} changed={changed} />}
-      {untrusted && <PartView part={{ ...toPart(cover), feed: untrusted.feed }} />}
+      <Parts cover={cover} />
+      <OfferDocument offer={cover} />
+      <PremiumShares pool={pool} />
       <h2>{say('mine.title')}</h2>
       <Mine pool={pool} coverId={coverId} changed={changed}>
         {(holding, account, moved) => <Held cover={cover} holding={holding} account={account} changed={moved} />}

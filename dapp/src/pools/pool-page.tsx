@@ -13,6 +13,7 @@ import { BeyondBonds } from './beyond-bonds.tsx'
 import { coverLink } from './cover-link.ts'
 import { Deposit } from './deposit.tsx'
 import { Mine } from './mine.tsx'
+import { PremiumShares } from './premium-shares.tsx'
 import { readPoolWithOffers } from './read.ts'
 import { UnknownToken } from './unknown-token.tsx'
 import { usePoolsWords } from './words.ts'
@@ -35,10 +36,10 @@ export function OfferPoolPage({ id }: { id: Hex }) {
   const { offers: covers } = all.data ?? first.data
   const isWhole = covers.length === pool.coverIds.length
   const changed = first.again
-  const { asset, startsAt, endsAt, manager, juniorAssets, seniorAssets, freeAssets } = pool
+  const { asset, startsAt, endsAt, seller, juniorAssets, seniorAssets, freeAssets } = pool
   const amount = (assets: bigint) => formats.amount(locale, assets, asset)
   const title = amount(pool.capitalAssets)
-  const name = config.names[manager.toLowerCase()]
+  const name = seller && config.names[seller.toLowerCase()]
   const paid = covers.reduce((sum, cover) => sum + (cover.payoutAssets ?? 0n), 0n)
   const locked = covers.reduce(
     (sum, cover) => sum + (cover.status === 'open' ? cover.sumInsuredAssets - (cover.payoutAssets ?? 0n) : 0n),
@@ -77,9 +78,12 @@ export function OfferPoolPage({ id }: { id: Hex }) {
         rows={[
           seniorAssets > 0n && [money.say('pool.senior'), amount(seniorAssets)],
           [money.say('pool.junior'), amount(juniorAssets)],
-          [say('pool.manager'), <Account key="manager" address={manager} />],
+          seller && [say('pool.manager'), <Account key="manager" address={seller} />],
         ]}
       />
+      {!seller && <p>{say('pool.no-seller')}</p>}
+      {pool.paysDuringDispute && <p>{say('pool.disputes')}</p>}
+      <PremiumShares pool={pool} />
       {pool.state === 'funding' && (
         <>
           {!name && <p>{say('pool.stranger')}</p>}

@@ -1,0 +1,61 @@
+import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
+import { Account } from '../ui/account.tsx'
+import { Facts } from '../ui/lists.tsx'
+import * as formats from '../words/formats.ts'
+import { usePoolsWords } from './words.ts'
+
+const PROBLEM_TEXTS = {
+  none: 'document.none',
+  missing: 'document.missing',
+  invalid: 'document.missing',
+  contradicts: 'document.contradicts',
+} as const
+
+/** Says why an offer shows no document. */
+export function DocumentProblem({ offer: { documentStatus } }: { offer: OfferDescription }) {
+  const { say } = usePoolsWords()
+  return documentStatus === 'checked' ? null : <p>{say(PROBLEM_TEXTS[documentStatus])}</p>
+}
+
+/** The public document of an offer. A stranger wrote it, so its text is isolated from the direction of the page. */
+export function OfferDocument({ offer: { untrustedDocument, pool } }: { offer: OfferDescription }) {
+  const { say, locale } = usePoolsWords()
+  if (!untrustedDocument) return null
+  const { name, place, source, wording, backtest } = untrustedDocument
+  const point = place.coordinates && <bdi dir="ltr">{`(${place.coordinates.latitude}, ${place.coordinates.longitude})`}</bdi>
+  return (
+    <section>
+      <h2>{say('document.title')}</h2>
+      <p>{say('document.claims')}</p>
+      <Facts
+        rows={[
+          [say('document.name'), <bdi key="name">{name}</bdi>],
+          [say('document.place'), <span key="place"><bdi>{place.name}</bdi> {point}</span>],
+          [say('document.source'), <bdi key="source">{source}</bdi>],
+          pool.seller && [say('document.seller'), <Account key="seller" address={pool.seller} />],
+        ]}
+      />
+      {backtest && (
+        <p>
+          {say('document.past', {
+            first: `${backtest.firstYear}`,
+            last: `${backtest.lastYear}`,
+            paid: backtest.paidYears,
+            years: backtest.years,
+            loss: formats.percent(locale, BigInt(backtest.expectedLossPpm) * 10n ** 12n),
+          })}
+          {backtest.isAdjusted && ` ${say('document.adjusted')}`}
+        </p>
+      )}
+      <details>
+        <summary>{say('document.wording')}</summary>
+        {wording.map((paragraph, n) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: paragraphs can repeat, and keep their order
+          <p key={n} dir="auto">
+            {paragraph}
+          </p>
+        ))}
+      </details>
+    </section>
+  )
+}
