@@ -1,3 +1,5 @@
+import { createPlanPool } from '@nexus/cover/plan/pool'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { sellerOf } from '@nexus/governance/grievance/seller'
 import {
   acceptPool,
@@ -12,6 +14,7 @@ import {
   settleCover,
 } from '@nexus/lib/actions'
 import { accounts } from '@nexus/practice/local/accounts'
+import { planFor } from '@nexus/practice/local/early-action/scenario'
 import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
 import { expect } from 'chai'
@@ -64,6 +67,15 @@ describe('the SDK on pools of the first version', () => {
       })
       expect(await failure(asked), JSON.stringify(changes)).to.equal('not-supported')
     }
+  })
+
+  it('still opens the pool of a plan', async () => {
+    const plan = planFor('https://forecasts.example/')
+    const made = createPlanPool(plan, loadCatalogue(), { year: 2018, asset: 'nxUSD', manager: opener.address })
+    const offers = made.pool.offers.map((offer, n) => ({ ...offer, terms: made.terms[n]?.json }))
+    const definition = { ...made.pool, version: 1, offers } as const
+    const { coverIds } = await prepareOpenPool(help.clientFor(opener), { manifest, pool: definition })
+    expect(coverIds).to.have.length(plan.phases.length)
   })
 
   it('names a seller only if the manager opened the pool', async () => {

@@ -13,10 +13,11 @@ import type { Plan, PlanPhase } from './schema.ts'
 import { phaseSources, phaseWording } from './words.ts'
 
 const ONE = '1000000000000000000'
-/** The donor has what was not needed back six weeks after that. */
+/** The covers then close, and the donor gets back what was not needed. */
 const REPORT_DAYS = 30
 /** All is paid at 1, and nothing below. */
 const FORMULA = { rounding: 'down', knots: [{ x: '1', below: '0', at: ONE, above: ONE }] }
+/** The default of a pool file, which the document pins. Pools of the first version would refuse a file with `windows`. */
 const SINGLE_DAYS = { lengthSeconds: SECONDS_PER_DAY, stepSeconds: SECONDS_PER_DAY }
 
 /**
@@ -72,7 +73,6 @@ export function createPlanPool(
     paysDuringDispute: true,
     offers: phases.map(({ phase, name, budget }, n) => ({
       terms: `${name}.json`,
-      windows: SINGLE_DAYS,
       premiumPercent: 0,
       reportDays: REPORT_DAYS,
       // rounded up, so that the whole budget fits

@@ -163,7 +163,8 @@ export function parseOffer(offer: WrittenOffer, context: OfferContext): { planne
       `document is the name of a file, "${offer.document}": pass the parsed JSON of that file`,
     )
   const facts = toOfferFacts(context.manager, { combine: offer.combine ?? 'sum', limit: offer.limit ?? 1n, parts })
-  const publicDocument = offer.document ? encodeOfferDocument(offer.document, facts) : null
+  // A document moves no money, and every generated file has one. So the first version sells without it.
+  const publicDocument = offer.document && context.version === 2 ? encodeOfferDocument(offer.document, facts) : null
   const productId = basket ? basketIdOf(basket) : first.productId
   const from = Math.min(...parts.map(part => part.from))
   // No part may be sold during its own waiting period.
@@ -178,8 +179,7 @@ export function parseOffer(offer: WrittenOffer, context: OfferContext): { planne
       premiumPpm: Math.round(offer.premiumPercent * 10_000),
       cancelFeeBps: Math.round(offer.cancelFeePercent * 100),
       maxBps: Math.round(offer.maxPercent * 100),
-      // A document moves no money, and every generated file has one. So the first version sells without it.
-      documentHash: context.version === 2 ? (publicDocument?.documentHash ?? null) : null,
+      documentHash: publicDocument?.documentHash ?? null,
       sponsor: offer.sponsor?.account ?? null,
       subsidyBps: offer.sponsor?.percent ?? 0,
     },

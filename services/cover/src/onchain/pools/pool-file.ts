@@ -152,8 +152,8 @@ export async function parsePool(network: Readable, definition: unknown, options:
 /** A pool must not open without a term that its file asks for. */
 function requireFirstVersion({ paysDuringDispute, maxBondPercent, shares, offers }: WrittenPool): void {
   const fields = [
-    // There, a listed pool with a limit pays during some disputes, whatever its file says.
-    ...(paysDuringDispute || (paysDuringDispute === false && maxBondPercent) ? ['paysDuringDispute'] : []),
+    // There, a listed pool with a limit pays during some disputes, whatever its file says, and a pool without one never does.
+    ...(paysDuringDispute === (maxBondPercent === undefined) ? ['paysDuringDispute'] : []),
     ...(shares.length > 0 ? ['shares'] : []),
     ...offers.flatMap((offer, index) =>
       (['parts', 'windows', 'sponsor'] as const).flatMap(name => (offer[name] ? `offers.${index}.${name}` : [])),
