@@ -10,6 +10,7 @@ import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
 import { expect } from 'chai'
 import { erc20Abi, type Hex, keccak256, parseAbi, toHex } from 'viem'
+import { poolHelpers } from '../lib/pool-fixtures.ts'
 import { anchorReport } from './anchor-report.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
 
@@ -42,7 +43,7 @@ describe('a design or a plan, sold by a pool', () => {
     await anchorReport(world, { feedId, from, to, value, sequence, aepRoot, eql: 1, flags: 0 }, { signing: 5 })
     return aepRoot
   }
-  const sdk = () => [world.rpc.walletOf(seller), { manifest: world.manifest }] as const
+  const sdk = () => [poolHelpers(world).clientFor(seller), { manifest: world.manifest }] as const
   const describeCover = (coverId: Hex) => getCover(world.rpc.client, { manifest: world.manifest, coverId })
   /** Settles a cover, and pays its holder. @returns what reached the holder's account */
   async function payOut(coverId: Hex): Promise<bigint> {

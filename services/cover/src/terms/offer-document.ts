@@ -7,8 +7,8 @@ import { keccak256 } from 'ox/Hash'
 import type { Address, Hex } from 'viem'
 import { z } from 'zod'
 import { combinations } from './covers/formula.ts'
-import { formula, formulaId, MOST_DECIMALS, MOST_KNOTS } from './formula.ts'
-import { renderTerms, type TermsDocument } from './terms.ts'
+import { type Formula, formula, formulaId, MOST_DECIMALS, MOST_KNOTS } from './formula.ts'
+import type { TermsDocument } from './terms.ts'
 
 export const MAX_DOCUMENT_BYTES = 16_384
 /** As in ProductCatalogue.sol. */
@@ -148,16 +148,27 @@ export function encodeOfferDocument(
   return { document, bytes, documentHash: keccak256(bytes, { as: 'Hex' }) }
 }
 
+/** A formula as a document has it. */
+export const renderCurve = ({ rounding, xDecimals, knots }: Formula): OfferDocument['parts'][number]['curve'] => ({
+  rounding,
+  xDecimals,
+  knots: knots.map(({ x, below, at, above }) => ({ x: `${x}`, below: `${below}`, at: `${at}`, above: `${above}` })),
+})
+
 /** Terms as a part of a document. Their sum insured is the part's limit. */
-export function renderPart(
+export const renderPart = (
   name: string,
   { terms, formula: f }: TermsDocument,
   windows: OfferDocument['parts'][number]['windows'],
-): OfferDocument['parts'][number] {
-  const { window, xDecimals, formula: written } = renderTerms(terms, f)
-  const curve = { ...written, xDecimals }
-  return { name, ...window, limit: `${terms.coverAssets}`, feedId: terms.feedId, windows, curve }
-}
+): OfferDocument['parts'][number] => ({
+  name,
+  from: formatUtcSeconds(terms.from),
+  to: formatUtcSeconds(terms.to),
+  limit: `${terms.coverAssets}`,
+  feedId: terms.feedId,
+  windows,
+  curve: renderCurve(f),
+})
 
 /** Other bytes than the canonical ones could mean different things to two parsers, as with a repeated key. */
 function decodeDocument(bytes: Uint8Array): OfferDocument | null {
