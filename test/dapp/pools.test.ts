@@ -317,7 +317,11 @@ describe('the pages of pools and their covers', () => {
     const design = {
       ...{ name: '<b>Long rains</b>', place: 'Kisumu', coordinates: { latitude: -0.1, longitude: 34.75 } },
       limit: '200 USD',
-      phases: ['03', '04'].map(month => ({ season: `${month}-01..${month}-01`, limit: '150 USD', pays: 'under 5 mm: 100 %' })),
+      phases: ['03', '04'].map(month => ({
+        season: `${month}-01..${month}-01`,
+        limit: '150 USD',
+        pays: 'under 5 mm: 100 %',
+      })),
     }
     const history = 'date,rain (mm)\n2001-03-01,0\n2001-04-01,0\n2002-03-01,9\n2002-04-01,9\n'
     const { offers } = await createOffers({ design, history, year: new Date(startsAt * 1_000).getUTCFullYear() + 2 })

@@ -22,7 +22,9 @@ export function OfferDocument({ offer: { untrustedDocument, pool } }: { offer: O
   const { say, locale } = usePoolsWords()
   if (!untrustedDocument) return null
   const { name, place, source, wording, backtest } = untrustedDocument
-  const point = place.coordinates && <bdi dir="ltr">{`(${place.coordinates.latitude}, ${place.coordinates.longitude})`}</bdi>
+  const point = place.coordinates && (
+    <bdi dir="ltr">{`(${place.coordinates.latitude}, ${place.coordinates.longitude})`}</bdi>
+  )
   return (
     <section>
       <h2>{say('document.title')}</h2>
@@ -30,7 +32,12 @@ export function OfferDocument({ offer: { untrustedDocument, pool } }: { offer: O
       <Facts
         rows={[
           [say('document.name'), <bdi key="name">{name}</bdi>],
-          [say('document.place'), <span key="place"><bdi>{place.name}</bdi> {point}</span>],
+          [
+            say('document.place'),
+            <span key="place">
+              <bdi>{place.name}</bdi> {point}
+            </span>,
+          ],
           [say('document.source'), <bdi key="source">{source}</bdi>],
           pool.seller && [say('document.seller'), <Account key="seller" address={pool.seller} />],
         ]}

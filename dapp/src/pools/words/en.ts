@@ -37,8 +37,10 @@ export const en = {
   'plan.bonds':
     'One false measurement could make all plans together pay {most}. The operators who sign it would lose {bonds}.',
 
-  'pool.no-seller': 'The account that this pool names as its seller has not agreed to it. So the pool has no seller, and no bond stands behind it.',
-  'pool.disputes': 'This pool pays even while a measurement is disputed. If it proves false, people keep that money, and whoever put money in can lose it.',
+  'pool.no-seller':
+    'The account that this pool names as its seller has not agreed to it. So the pool has no seller, and no bond stands behind it.',
+  'pool.disputes':
+    'This pool pays even while a measurement is disputed. If it proves false, people keep that money, and whoever put money in can lose it.',
   'shares.title': 'Who else gets a part of the price',
   'shares.commission': 'Commission',
   'shares.operators': 'Operators',
@@ -55,19 +57,23 @@ export const en = {
   'basket.part': 'Part {number}: its full payout is {share} of the sum insured.',
   'basket.refund': 'Some parts were not measured in time. Their share of the price goes back.',
   'document.title': 'How the offer describes itself',
-  'document.claims': 'Whoever opened the pool wrote this. Its dates, limits and payout rules agree with the cover. Nobody has checked the other words.',
+  'document.claims':
+    'Whoever opened the pool wrote this. Its dates, limits and payout rules agree with the cover. Nobody has checked the other words.',
   'document.name': 'Name',
   'document.place': 'Place',
   'document.source': 'Measured by',
   'document.seller': 'Seller',
-  'document.past': 'From {first} to {last} it would have paid in {paid} of {years} years: on average {loss} of the sum insured per year.',
+  'document.past':
+    'From {first} to {last} it would have paid in {paid} of {years} years: on average {loss} of the sum insured per year.',
   'document.adjusted': 'These years were adjusted for a changing climate.',
   'document.wording': 'Full wording',
   'document.none': 'This offer has no description of its own.',
   'document.missing': 'The description of this offer is missing or unreadable. Only the terms on this page count.',
-  'document.contradicts': 'Be careful: the description of this offer contradicts its terms, so it is not shown. Only the terms on this page count.',
+  'document.contradicts':
+    'Be careful: the description of this offer contradicts its terms, so it is not shown. Only the terms on this page count.',
 
-  'buy.subsidy': 'A sponsor pays {share} of the price. So only this account can buy the cover, for the people it is for: {seller}',
+  'buy.subsidy':
+    'A sponsor pays {share} of the price. So only this account can buy the cover, for the people it is for: {seller}',
   'buy.title': 'Buy this cover',
   'buy.sum': 'Sum insured',
   'buy.price': 'You pay {price}. The cover pays {most} at most.',

@@ -39,8 +39,10 @@ export const es: PoolsMessages = {
   'plan.bonds':
     'Una sola medición falsa podría hacer que todos los planes juntos paguen {most}. Los operadores que la firmen perderían {bonds}.',
 
-  'pool.no-seller': 'La cuenta que este fondo nombra como vendedora no lo ha aceptado. Por eso el fondo no tiene vendedor ni fianza que lo respalde.',
-  'pool.disputes': 'Este fondo paga aunque una medición esté en disputa. Si resulta falsa, la gente conserva ese dinero, y quien puso dinero puede perderlo.',
+  'pool.no-seller':
+    'La cuenta que este fondo nombra como vendedora no lo ha aceptado. Por eso el fondo no tiene vendedor ni fianza que lo respalde.',
+  'pool.disputes':
+    'Este fondo paga aunque una medición esté en disputa. Si resulta falsa, la gente conserva ese dinero, y quien puso dinero puede perderlo.',
   'shares.title': 'Quién más recibe una parte del precio',
   'shares.commission': 'Comisión',
   'shares.operators': 'Operadores',
@@ -57,19 +59,24 @@ export const es: PoolsMessages = {
   'basket.part': 'Parte {number}: su pago completo es el {share} de la suma asegurada.',
   'basket.refund': 'Algunas partes no se midieron a tiempo. Se devuelve su parte del precio.',
   'document.title': 'Cómo se describe la oferta',
-  'document.claims': 'Lo escribió quien abrió el fondo. Sus fechas, límites y reglas de pago coinciden con el seguro. Nadie ha comprobado el resto del texto.',
+  'document.claims':
+    'Lo escribió quien abrió el fondo. Sus fechas, límites y reglas de pago coinciden con el seguro. Nadie ha comprobado el resto del texto.',
   'document.name': 'Nombre',
   'document.place': 'Lugar',
   'document.source': 'Medido por',
   'document.seller': 'Vendedor',
-  'document.past': 'De {first} a {last} habría pagado en {paid} de {years} años: en promedio, el {loss} de la suma asegurada por año.',
+  'document.past':
+    'De {first} a {last} habría pagado en {paid} de {years} años: en promedio, el {loss} de la suma asegurada por año.',
   'document.adjusted': 'Estos años se ajustaron por el cambio del clima.',
   'document.wording': 'Texto completo',
   'document.none': 'Esta oferta no tiene descripción propia.',
-  'document.missing': 'La descripción de esta oferta falta o no se puede leer. Solo cuentan las condiciones de esta página.',
-  'document.contradicts': 'Cuidado: la descripción de esta oferta contradice sus condiciones, por eso no se muestra. Solo cuentan las condiciones de esta página.',
+  'document.missing':
+    'La descripción de esta oferta falta o no se puede leer. Solo cuentan las condiciones de esta página.',
+  'document.contradicts':
+    'Cuidado: la descripción de esta oferta contradice sus condiciones, por eso no se muestra. Solo cuentan las condiciones de esta página.',
 
-  'buy.subsidy': 'Un patrocinador paga el {share} del precio. Por eso solo esta cuenta puede comprar el seguro, para sus destinatarios: {seller}',
+  'buy.subsidy':
+    'Un patrocinador paga el {share} del precio. Por eso solo esta cuenta puede comprar el seguro, para sus destinatarios: {seller}',
   'buy.title': 'Comprar este seguro',
   'buy.sum': 'Suma asegurada',
   'buy.price': 'Usted paga {price}. El seguro paga {most} como máximo.',

@@ -42,8 +42,10 @@ export const fr: PoolsMessages = {
   'plan.bonds':
     'Une seule mesure fausse pourrait faire payer {most} à tous les plans ensemble. Les opérateurs qui la signent perdraient {bonds}.',
 
-  'pool.no-seller': 'Le compte que ce fonds désigne comme vendeur ne l’a pas accepté. Le fonds n’a donc ni vendeur ni caution.',
-  'pool.disputes': 'Ce fonds paie même quand une mesure est contestée. Si elle se révèle fausse, les gens gardent cet argent, et ceux qui ont déposé peuvent le perdre.',
+  'pool.no-seller':
+    'Le compte que ce fonds désigne comme vendeur ne l’a pas accepté. Le fonds n’a donc ni vendeur ni caution.',
+  'pool.disputes':
+    'Ce fonds paie même quand une mesure est contestée. Si elle se révèle fausse, les gens gardent cet argent, et ceux qui ont déposé peuvent le perdre.',
   'shares.title': 'Qui d’autre reçoit une part du prix',
   'shares.commission': 'Commission',
   'shares.operators': 'Opérateurs',
@@ -60,19 +62,24 @@ export const fr: PoolsMessages = {
   'basket.part': 'Partie {number} : son versement complet vaut {share} de la somme assurée.',
   'basket.refund': 'Certaines parties n’ont pas été mesurées à temps. Leur part du prix est remboursée.',
   'document.title': 'Comment l’offre se présente',
-  'document.claims': 'Celui qui a ouvert le fonds a écrit ceci. Ses dates, limites et règles de versement correspondent à l’assurance. Personne n’a vérifié le reste du texte.',
+  'document.claims':
+    'Celui qui a ouvert le fonds a écrit ceci. Ses dates, limites et règles de versement correspondent à l’assurance. Personne n’a vérifié le reste du texte.',
   'document.name': 'Nom',
   'document.place': 'Lieu',
   'document.source': 'Mesuré par',
   'document.seller': 'Vendeur',
-  'document.past': 'De {first} à {last}, elle aurait payé {paid} années sur {years} : en moyenne {loss} de la somme assurée par an.',
+  'document.past':
+    'De {first} à {last}, elle aurait payé {paid} années sur {years} : en moyenne {loss} de la somme assurée par an.',
   'document.adjusted': 'Ces années ont été corrigées de l’évolution du climat.',
   'document.wording': 'Texte complet',
   'document.none': 'Cette offre n’a pas de description.',
-  'document.missing': 'La description de cette offre est absente ou illisible. Seules les conditions de cette page comptent.',
-  'document.contradicts': 'Attention : la description de cette offre contredit ses conditions, elle n’est donc pas affichée. Seules les conditions de cette page comptent.',
+  'document.missing':
+    'La description de cette offre est absente ou illisible. Seules les conditions de cette page comptent.',
+  'document.contradicts':
+    'Attention : la description de cette offre contredit ses conditions, elle n’est donc pas affichée. Seules les conditions de cette page comptent.',
 
-  'buy.subsidy': 'Un bailleur paie {share} du prix. Seul ce compte peut donc acheter l’assurance, pour ses bénéficiaires : {seller}',
+  'buy.subsidy':
+    'Un bailleur paie {share} du prix. Seul ce compte peut donc acheter l’assurance, pour ses bénéficiaires : {seller}',
   'buy.title': 'Acheter cette assurance',
   'buy.sum': 'Somme assurée',
   'buy.price': 'Vous payez {price}. L’assurance verse {most} au plus.',

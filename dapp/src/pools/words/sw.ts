@@ -39,8 +39,10 @@ export const sw: PoolsMessages = {
   'plan.bonds':
     'Kipimo kimoja cha uongo kinaweza kufanya mipango yote kwa pamoja ilipe {most}. Waendeshaji wanaokitia sahihi wangepoteza {bonds}.',
 
-  'pool.no-seller': 'Akaunti ambayo mfuko huu unaitaja kama muuzaji haijakubali. Kwa hiyo mfuko hauna muuzaji wala dhamana.',
-  'pool.disputes': 'Mfuko huu hulipa hata kipimo kikiwa kinapingwa. Kikithibitika kuwa cha uongo, watu wanabaki na pesa hizo, na aliyeweka pesa anaweza kuzipoteza.',
+  'pool.no-seller':
+    'Akaunti ambayo mfuko huu unaitaja kama muuzaji haijakubali. Kwa hiyo mfuko hauna muuzaji wala dhamana.',
+  'pool.disputes':
+    'Mfuko huu hulipa hata kipimo kikiwa kinapingwa. Kikithibitika kuwa cha uongo, watu wanabaki na pesa hizo, na aliyeweka pesa anaweza kuzipoteza.',
   'shares.title': 'Nani mwingine anapata sehemu ya bei',
   'shares.commission': 'Kamisheni',
   'shares.operators': 'Waendeshaji',
@@ -52,24 +54,30 @@ export const sw: PoolsMessages = {
   'sale.no-seller': 'Haiuzwi: mfadhili wake hajataja muuzaji.',
   'basket.title': 'Bima yenye sehemu kadhaa',
   'basket.sum': 'Inalipa jumla ya sehemu zake, isiyozidi {most} ya kiasi kilichokatiwa bima.',
-  'basket.largest': 'Sehemu inayolipa zaidi pekee ndiyo inahesabiwa. Malipo hayazidi {most} ya kiasi kilichokatiwa bima.',
-  'basket.smallest': 'Sehemu inayolipa kidogo zaidi pekee ndiyo inahesabiwa. Malipo hayazidi {most} ya kiasi kilichokatiwa bima.',
+  'basket.largest':
+    'Sehemu inayolipa zaidi pekee ndiyo inahesabiwa. Malipo hayazidi {most} ya kiasi kilichokatiwa bima.',
+  'basket.smallest':
+    'Sehemu inayolipa kidogo zaidi pekee ndiyo inahesabiwa. Malipo hayazidi {most} ya kiasi kilichokatiwa bima.',
   'basket.part': 'Sehemu ya {number}: malipo yake kamili ni {share} ya kiasi kilichokatiwa bima.',
   'basket.refund': 'Baadhi ya sehemu hazikupimwa kwa wakati. Fungu lao la bei linarudishwa.',
   'document.title': 'Jinsi ofa inavyojieleza',
-  'document.claims': 'Aliyefungua mfuko ndiye aliyeandika haya. Tarehe, vikomo na kanuni zake za malipo zinalingana na bima. Hakuna aliyehakiki maneno mengine.',
+  'document.claims':
+    'Aliyefungua mfuko ndiye aliyeandika haya. Tarehe, vikomo na kanuni zake za malipo zinalingana na bima. Hakuna aliyehakiki maneno mengine.',
   'document.name': 'Jina',
   'document.place': 'Mahali',
   'document.source': 'Inapimwa na',
   'document.seller': 'Muuzaji',
-  'document.past': 'Kuanzia {first} hadi {last} ingelipa katika miaka {paid} kati ya {years}: wastani wa {loss} ya kiasi kilichokatiwa bima kwa mwaka.',
+  'document.past':
+    'Kuanzia {first} hadi {last} ingelipa katika miaka {paid} kati ya {years}: wastani wa {loss} ya kiasi kilichokatiwa bima kwa mwaka.',
   'document.adjusted': 'Miaka hii ilirekebishwa kwa mabadiliko ya tabianchi.',
   'document.wording': 'Maelezo kamili',
   'document.none': 'Ofa hii haina maelezo yake.',
   'document.missing': 'Maelezo ya ofa hii hayapo au hayasomeki. Masharti ya ukurasa huu pekee ndiyo yanahesabiwa.',
-  'document.contradicts': 'Tahadhari: maelezo ya ofa hii yanapingana na masharti yake, kwa hiyo hayaonyeshwi. Masharti ya ukurasa huu pekee ndiyo yanahesabiwa.',
+  'document.contradicts':
+    'Tahadhari: maelezo ya ofa hii yanapingana na masharti yake, kwa hiyo hayaonyeshwi. Masharti ya ukurasa huu pekee ndiyo yanahesabiwa.',
 
-  'buy.subsidy': 'Mfadhili analipa {share} ya bei. Kwa hiyo akaunti hii pekee inaweza kununua bima, kwa ajili ya walengwa: {seller}',
+  'buy.subsidy':
+    'Mfadhili analipa {share} ya bei. Kwa hiyo akaunti hii pekee inaweza kununua bima, kwa ajili ya walengwa: {seller}',
   'buy.title': 'Nunua bima hii',
   'buy.sum': 'Kiasi cha bima',
   'buy.price': 'Unalipa {price}. Bima inalipa {most} au pungufu.',
