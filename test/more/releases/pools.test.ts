@@ -191,6 +191,8 @@ describe("the network of the third release, with today's pools beside its own", 
   })
 
   it('announces its next committee through the new bonds, and none through the earlier ones', async () => {
+    const opening = ['nvm', 'open', '--seat', '2', '--calls', 'calls.json', '--rationale', 'New pools and bonds']
+    expect(await act(accounts.seats[2] ?? sponsor, 'second.json', ...opening)).to.include({ sent: true })
     const written: Omit<NvmCall, 'value'>[] = JSON.parse(readFileSync(at('calls.json'), 'utf8'))
     await nvm.execute(
       await pass(
