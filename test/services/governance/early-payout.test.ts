@@ -3,9 +3,18 @@ import { noticesOf } from '@nexus/governance/watch/notices'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { expect } from 'chai'
 import { createPublicClient, custom, type Hex } from 'viem'
-import { anchorPack, CHALLENGE, DAY, deploy, goTo, networkHelpers, roles } from '../../contracts/cover/world.ts'
+import {
+  anchorPack,
+  CHALLENGE,
+  DAY,
+  deploy,
+  goTo,
+  networkHelpers,
+  publish,
+  roles,
+} from '../../contracts/cover/world.ts'
 import { connection } from '../../contracts/evidence/world.ts'
-import { publish, sellWithDetails } from '../keeper/pool-worlds.ts'
+import { sellWithDetails } from '../keeper/pool-worlds.ts'
 
 describe('the governance watch, where a pool pays during disputes', () => {
   /** Disputes a pack of so many days, inside a cover that counts single days. */

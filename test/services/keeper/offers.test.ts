@@ -7,15 +7,18 @@ import {
   goTo,
   networkHelpers,
   productIdOf,
+  publish,
+  publishBasket,
   REPORT,
   Status,
   UNIT,
 } from '../../contracts/cover/world.ts'
 import { eventually } from '../../support/process.ts'
-import { OTHER_FEED, publish, publishBasket, sellWithDetails, voidPack } from './pool-worlds.ts'
+import { OTHER_FEED, sellWithDetails, voidPack } from './pool-worlds.ts'
 import { receives, useKeeper } from './running.ts'
 
 const { time } = networkHelpers
+const SUM = 0
 
 describe('a keeper of pools of the second version', () => {
   const keeper = useKeeper()
@@ -78,7 +81,7 @@ describe('a keeper of pools of the second version', () => {
   })
 
   it('pays a basket part by part, then the refund, the commission and the sponsor', async () => {
-    const productId = await publishBasket(w, 400, [
+    const { productId } = await publishBasket(w, SUM, 400, [
       { productId: productIdOf(w.product), ...days(0, 2), limit: 200 },
       {
         productId: await publish(w, { insteadId: await publish(w, { feedId: OTHER_FEED }) }),

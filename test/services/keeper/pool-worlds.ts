@@ -3,7 +3,6 @@ import {
   goTo,
   type Offer,
   offerOf,
-  type Product,
   people,
   termsOf,
   UNIT,
@@ -28,29 +27,6 @@ export async function withFirstVersion<W extends World>(w: W): Promise<W> {
   for (const who of [alice, bob, buyer]) await w.token.connect(who).approve(pools, ethers.MaxUint256)
   await products.publish(w.product)
   return { ...w, products, pools }
-}
-
-/** @param windowSeconds the length and step of its windows, if it states them @returns the product's ID */
-export async function publish(w: World, changes: Partial<Product>, windowSeconds?: number): Promise<string> {
-  const product = { ...w.product, ...changes }
-  const windows = windowSeconds && { lengthSeconds: windowSeconds, stepSeconds: windowSeconds }
-  const id = await (windows
-    ? w.products.publishWithWindows.staticCall(product, windows)
-    : w.products.publish.staticCall(product))
-  await (windows ? w.products.publishWithWindows(product, windows) : w.products.publish(product))
-  return id
-}
-
-/** A basket that pays the sum of its parts. @returns its ID */
-export async function publishBasket(
-  w: World,
-  limit: number,
-  parts: { productId: string; from: number; to: number; limit: number }[],
-): Promise<string> {
-  const basket = { combine: 0, limit, parts }
-  const id = await w.products.publishBasket.staticCall(basket)
-  await w.products.publishBasket(basket)
-  return id
 }
 
 interface Details {

@@ -18,10 +18,11 @@ import * as books from '../../contracts/capital/covers/world.ts'
 import * as pools from '../../contracts/cover/world.ts'
 import { CHALLENGE, connection, DAY, ethers, HOUR, networkHelpers } from '../../contracts/evidence/world.ts'
 import { manualClock } from '../runtime/support.ts'
-import { OTHER_FEED, publish, publishBasket, sellWithDetails, voidPack, withFirstVersion } from './pool-worlds.ts'
+import { OTHER_FEED, sellWithDetails, voidPack, withFirstVersion } from './pool-worlds.ts'
 
 const { time, loadFixture } = networkHelpers
-const { UNIT } = pools
+const { UNIT, publish, publishBasket } = pools
+const SUM = 0
 const MANY = process.env['NEXUS_DEEP'] === '1' ? 1_000 : 100
 const quoteTypes = {
   Quote: ['bytes32 termsHash', 'address holder', 'uint256 premium', 'address pool', 'uint96 nonce', 'uint40 expiry']
@@ -154,7 +155,11 @@ describe('the oldest cover that is due and unpaid', () => {
     for (const version of [1, 2])
       it(`is due for a reading only if that pays more, where any reading pays, in version ${version}`, async () => {
         if (version === 1) w = await withFirstVersion(w)
-        const productId = await publish(w, { paysAnyReading: true }, version === 2 ? HOUR : undefined)
+        const productId = await publish(
+          w,
+          { paysAnyReading: true },
+          version === 2 ? { lengthSeconds: HOUR, stepSeconds: HOUR } : undefined,
+        )
         const { cover, window } = await sold([{ productId }])
         const hour = (n: number) => ({ from: window.from + n * HOUR, to: window.from + (n + 1) * HOUR })
         await pools.goTo(window.to)
@@ -180,7 +185,7 @@ describe('the oldest cover that is due and unpaid', () => {
         { from: from + 3 * DAY, to: from + 7 * DAY },
       ]
       const insteadId = await publish(w, { feedId: OTHER_FEED })
-      const productId = await publishBasket(w, 200, [
+      const { productId } = await publishBasket(w, SUM, 200, [
         { productId: pools.productIdOf(w.product), ...first, limit: 100 },
         { productId: await publish(w, { insteadId }), ...second, limit: 100 },
       ])
