@@ -22,7 +22,7 @@ struct MatchLeaf {
 /// @title A result that was computed off chain, as a round reads it
 interface IMatchResult {
     /// @notice Returns the final result. Reverts before there is one. It never changes afterwards.
-    /// @return resultRoot root over the `MatchLeaf`s of all projects, by `standards/posted-matching.md`
+    /// @return resultRoot root over the `MatchLeaf`s of all projects, by `docs/released/posted-matching.md`
     /// @return totalMatched sum of the matches, at most the round's budget
     function finalResult(address round) external view returns (bytes32 resultRoot, uint256 totalMatched);
 

@@ -34,12 +34,12 @@ export async function lostSeatsOf({ client, manifest }: Network): Promise<Addres
  * @param instead what to do if it has not
  * @throws NexusError `older-nvm`
  */
-export async function requireLostSeats(network: Network, instead: string): Promise<Address> {
+export async function requireLostSeats(network: Network, instead: string, details: object = {}): Promise<Address> {
   const address = await lostSeatsOf(network)
   if (address) return address
   throw inputError('older-nvm', `the NVM on this chain is an older version that cannot do this: ${instead}`, {
     module: governanceOf(network.manifest).nvm,
-    instead,
+    ...details,
   })
 }
 

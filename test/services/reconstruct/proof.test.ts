@@ -165,11 +165,14 @@ describe("a payout's proof file", () => {
 
   it('is served by a relayer without a public store, also to browsers', async () => {
     const chain = connectChain(chainSchema.parse({ chainId: CHAIN_ID, rpcUrls: [world.url] }))
-    const head = await headOf(chain)
+    let head: Awaited<ReturnType<typeof headOf>> | undefined
     const deps = { chain, database: memoryState().store, registry: { head: () => head } }
     const server = fastify()
     addProofRoute(server, openProofSource(deps, { registry: world.registry, coverPools: pools, fromBlock: 1 }))
-    const answers = await Promise.all([collected, zeroHash, 'x'].map(tx => server.inject(`/proofs/${tx}.json`)))
+    expect((await server.inject(`/proofs/${collected}.json`)).statusCode).to.equal(503)
+    head = await headOf(chain)
+    const inCapitals = `0x${collected.slice(2).toUpperCase()}`
+    const answers = await Promise.all([inCapitals, zeroHash, 'x'].map(tx => server.inject(`/proofs/${tx}.json`)))
     expect(answers.map(({ statusCode }) => statusCode)).to.deep.equal([200, 404, 404])
     for (const { headers } of answers) expect(headers['access-control-allow-origin']).to.equal('*')
     const served = parseProof(answers[0]?.rawPayload ?? new Uint8Array(), 'the served file')

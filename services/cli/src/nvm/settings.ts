@@ -16,8 +16,10 @@ export const hints: Hints = {
   'ballot-withdrawn': () => 'the seat must vote again with --until',
   'not-a-safe': () => 'leave out --for-safe, and vote with that key',
   'needs-until': () => 'add --until TIME',
-  'older-nvm': ({ instead }) =>
-    `${instead}`.endsWith(' a deadline') ? `${instead}`.replace(/a deadline$/, '--until') : undefined,
+  'older-nvm': ({ deadline, seatId }) => {
+    if (deadline === undefined) return undefined
+    return seatId === undefined ? 'vote without --until' : `ask seat ${seatId} for a ballot without --until`
+  },
   'until-past': () => 'give a later --until',
 }
 

@@ -109,7 +109,10 @@ async function requireValid(network: Network, { ballot, where }: NamedBallot): P
       { seatId, expected: withdrawals, actual: signedAfter },
     )
   if (!end) return
-  await requireLostSeats(network, `ask seat ${seatId} for a ballot without a deadline`)
+  await requireLostSeats(network, `ask seat ${seatId} for a ballot without a deadline`, {
+    seatId,
+    deadline: end.deadline,
+  })
   const deadline = formatUtcSeconds(end.deadline)
   if ((await network.client.getBlock()).timestamp >= end.deadline)
     throw invalid('ballot-over', `this ballot ended on ${deadline}: the seat must vote again`, { seatId, deadline })

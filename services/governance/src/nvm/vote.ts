@@ -81,7 +81,7 @@ export async function withCheckedDeadline(
 ): Promise<BallotFile> {
   const withdrawals = await readWithdrawals(network, ballot.decisionId, ballot.seatId)
   if (deadline === undefined) return withDeadline(ballot, deadline, withdrawals)
-  await requireLostSeats(network, 'vote without a deadline')
+  await requireLostSeats(network, 'vote without a deadline', { deadline })
   const now = Number((await network.client.getBlock()).timestamp)
   if (now < deadline) return withDeadline(ballot, deadline, withdrawals)
   const until = formatUtcSeconds(deadline)

@@ -1,8 +1,9 @@
 import { admission, type FastifyInstance } from '@nexus/runtime/server'
-import { isHash } from 'viem'
+import { type Hex, isHash } from 'viem'
 import type { ProofSource } from './proof-jobs.ts'
 
 const NO_PROOF = { code: 'no-proof', message: 'we have no proof file for this transaction', details: {} }
+const BEHIND = { code: 'index-behind', message: 'our index has not reached the head: try again', details: {} }
 
 /**
  * Serves proof files at the path of a public store, for networks whose relayers are their stores. The index catches up when a file is asked
@@ -18,7 +19,8 @@ export function addProofRoute(server: FastifyInstance, proofs: ProofSource | und
     reply.header('access-control-allow-origin', '*')
     const payoutTx = request.params.file.replace(/\.json$/, '')
     if (!proofs || !isHash(payoutTx)) return reply.code(404).send(NO_PROOF)
-    const bytes = await serving(async () => ((await proofs.sync(closing.signal)) ? proofs.file(payoutTx) : undefined))
+    if (!(await serving(() => proofs.sync(closing.signal)))) return reply.code(503).send(BEHIND)
+    const bytes = proofs.file(payoutTx.toLowerCase() as Hex)
     return bytes ? reply.type('application/json').send(Buffer.from(bytes)) : reply.code(404).send(NO_PROOF)
   })
 }
