@@ -28,7 +28,7 @@ import { createPublicClient, http } from 'viem'
 import { optimism } from 'viem/chains'
 declare const manifest: Manifest
 const client = createPublicClient({ chain: optimism, transport: http() })
-export const paid: bigint | undefined = (await checkPayout(client, { manifest, hash: '0x' })).covers[0]?.paidAssets
+export const paid: bigint | null | undefined = (await checkPayout(client, { manifest, hash: '0x' })).covers[0]?.paidAssets
 // @ts-expect-error: viem's types are there, so this is no client
 await checkPayout({}, { manifest, hash: '0x' })
 // @ts-expect-error: zod's types are there
