@@ -69,6 +69,7 @@ describe('catalogue of packs', () => {
       expect((await readFile(catalogue.packFile(pack.id, pack.playbook), 'utf8')).length).to.be.greaterThan(500)
       for (const terms of pack.terms) await readFile(catalogue.packFile(pack.id, terms))
       for (const dataset of pack.datasets) {
+        if (dataset.service !== undefined) continue // its options have placeholders: see named-sources.test.ts
         expect(catalogue.source(dataset.adapter).normaliseOptions(dataset.options)).to.deep.include(dataset.options)
         const access = accessOf(dataset)
         if (access.kind !== 'pinned') continue

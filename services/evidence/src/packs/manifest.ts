@@ -4,6 +4,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js'
 import formats from 'ajv-formats'
+import type { Service } from './service.ts'
 
 /** A pack as its `pack.json` says it; the meaning of each field is in standards/pack-manifest.schema.json. */
 export interface PackManifest {
@@ -67,6 +68,8 @@ export interface DatasetEntry {
   /** Instead of the source's. */
   settlesAfterHours?: number
   access: PinnedAccess | HttpAccess
+  /** Makes it a named source: `options` then has placeholders for what the user chooses. */
+  service?: Service
 }
 
 /** A file inside an npm package, pinned by its hash. */
@@ -84,7 +87,8 @@ export interface PinnedAccess {
 /** The live service. */
 export interface HttpAccess {
   kind: 'http'
-  baseUrl: string
+  /** Null: there is no public server, and each operator lists the ones that it asks. */
+  baseUrl: string | null
 }
 
 export type JsonSchema = Readonly<Record<string, unknown>> & {
