@@ -163,7 +163,11 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     expect(await failure(acceptPool(help.clientFor(opener), { manifest, poolId }))).to.equal('not-manager')
     await acceptPool(help.clientFor(manager), { manifest, poolId })
     expect((await acceptPool(help.clientFor(manager), { manifest, poolId })).transactions).to.deep.equal([])
-    expect((await purchase()).sellerBond).to.include({ seller: manager.address, bondAssets: 100n * USD })
+    expect((await purchase()).sellerBond).to.include({
+      seller: manager.address,
+      bondAssets: 100n * USD,
+      status: 'committed',
+    })
   })
 
   it('shows a document only if it agrees with the terms on chain', async () => {

@@ -80,8 +80,7 @@ export async function planAccept(deps: Deps, poolId: Hex): Promise<Plan> {
     poolText(await getPool(client, { manifest, poolId })),
     'You become the seller of these covers, and your bond answers for complaints about them. You cannot take this back.',
   ].join('\n')
-  const next = 'Buyers are told if your bond is not committed: nexus grievance bonds commit DATE'
-  return { calls, effects, text, ...(manifest.grievance && { after: async () => next }) }
+  return { calls, effects, text }
 }
 
 export async function planDeposit(

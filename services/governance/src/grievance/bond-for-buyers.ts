@@ -47,7 +47,7 @@ export async function describeSellerBond(
   const [bond, { token }, reportingEndsAt] = await Promise.all([
     reading(() => describeBond(network, seller)),
     readGrievanceToken(network),
-    readReportingDeadline(network, coverId),
+    coverAt(network, coverId).then(({ offer }) => readReportingDeadline(network, offer)),
   ])
   const neededUntil = bondNeededUntil(reportingEndsAt)
   const facts = { seller, asset: token, bondAssets: bond.forNewCasesAssets, neededUntil }
@@ -57,8 +57,12 @@ export async function describeSellerBond(
   return { ...facts, status: committedUntil >= neededUntil ? 'committed' : 'uncommitted', staysUntil }
 }
 
-async function readReportingDeadline(network: Readable, coverId: Hex): Promise<number> {
-  const { parts } = await readCoverParts(network, (await coverAt(network, coverId)).offer)
+/** The last reporting deadline of an offer's parts and their fallbacks. Unix seconds. */
+export async function readReportingDeadline(
+  network: Readable,
+  offer: { productId: Hex; from: number; to: number },
+): Promise<number> {
+  const { parts } = await readCoverParts(network, offer)
   return Math.max(
     ...parts.flatMap(part => [part, ...part.fallbacks].map(({ product }) => part.to + product.reportSeconds)),
   )

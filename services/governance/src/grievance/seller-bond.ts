@@ -2,13 +2,14 @@ import { respondentBondsAbi } from '@nexus/chain/abi/RespondentBonds'
 import { amountText, assetAt, parseAmount } from '@nexus/cover/onchain/asset'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import type { ParsedPool } from '@nexus/cover/onchain/pools/pool-file'
+import { readOpening } from '@nexus/cover/onchain/pools/read'
 import { type Readable, reading } from '@nexus/cover/onchain/reading'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
-import { type Address, erc20Abi, isAddressEqual } from 'viem'
+import { type Address, erc20Abi, type Hex, isAddressEqual } from 'viem'
 import { grievanceAssets, readGrievanceToken, viewBond } from './accounts.ts'
-import { bondNeededUntil } from './bond-for-buyers.ts'
+import { bondNeededUntil, readReportingDeadline } from './bond-for-buyers.ts'
 import { canCommit, describeBond } from './bonds.ts'
 
 /** As in RespondentBonds.sol. */
@@ -24,23 +25,44 @@ export async function planPoolBond(
   { terms, offers, complaintBond }: ParsedPool,
   sender: Address,
 ): Promise<PlannedCall[]> {
-  const { grievance } = network.manifest
   const raise = await planSellerBond(network, terms.manager, complaintBond)
-  if (!grievance || !isAddressEqual(sender, terms.manager) || !(await canCommit(network))) return raise
-  const [bond, { timestamp }] = await reading(() =>
-    Promise.all([describeBond(network, sender), network.client.getBlock()]),
-  )
+  if (!network.manifest.grievance || !isAddressEqual(sender, terms.manager)) return raise
   // A pool that says "0" promises no bond, so it does not lock one that the seller has for other reasons.
   const { token } = await readGrievanceToken(network)
   if (complaintBond !== undefined && parseAmount(complaintBond, token) === 0n) return raise
   const deadline = Math.max(
     ...offers.flatMap(({ parts }) => parts.map(({ to, product }) => to + product.reportSeconds)),
   )
-  const until = Math.min(bondNeededUntil(deadline), Number(timestamp) + MAX_COMMIT_SECONDS)
-  if (until <= (bond.committedUntil ?? timestamp)) return raise
+  return [...raise, ...(await planCommitment(network, sender, deadline))]
+}
+
+/** Plans the commitment of a manager who consents to a pool. There is no call if it has no bond. */
+export async function planConsentBond(
+  network: Readable & SmallChainReader,
+  poolId: Hex,
+  manager: Address,
+): Promise<PlannedCall[]> {
+  if (!network.manifest.grievance) return []
+  if ((await reading(() => viewBond(network, manager))).bondAssets === 0n) return []
+  const { terms } = await readOpening(network, poolId)
+  const deadlines = await Promise.all(terms.offers.map(offer => readReportingDeadline(network, offer)))
+  return planCommitment(network, manager, Math.max(...deadlines))
+}
+
+async function planCommitment(
+  network: Readable & SmallChainReader,
+  seller: Address,
+  reportingEndsAt: number,
+): Promise<PlannedCall[]> {
+  const { grievance } = network.manifest
+  if (!grievance || !(await canCommit(network))) return []
+  const [bond, { timestamp }] = await reading(() =>
+    Promise.all([describeBond(network, seller), network.client.getBlock()]),
+  )
+  const until = Math.min(bondNeededUntil(reportingEndsAt), Number(timestamp) + MAX_COMMIT_SECONDS)
+  if (until <= (bond.committedUntil ?? timestamp)) return []
   const label = `commit your bond until ${formatUtcSeconds(until)}`
-  const commit = { label, address: grievance.respondents, abi: respondentBondsAbi, functionName: 'commit' }
-  return [...raise, { ...commit, args: [until] }]
+  return [{ label, address: grievance.respondents, abi: respondentBondsAbi, functionName: 'commit', args: [until] }]
 }
 
 /**

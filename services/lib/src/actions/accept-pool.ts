@@ -1,6 +1,7 @@
 import { parsePoolId } from '@nexus/cover/onchain/pools/ids'
 import { planAcceptance } from '@nexus/cover/onchain/pools/seller'
 import type { SentCall } from '@nexus/cover/onchain/send-calls'
+import { planConsentBond } from '@nexus/governance/grievance/seller-bond'
 import type { Address, Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import { requireNetwork } from '../usage.ts'
@@ -22,7 +23,8 @@ export type AcceptPoolErrorCode = SendErrorCode | GetPoolErrorCode | 'not-manage
 
 /**
  * Gives the manager's consent to a pool that another account opened in its name. The manager is then the seller: its bond answers for
- * complaints about the covers. Consent cannot be taken back, so read the pool with `getPool` first. It is safe to repeat.
+ * complaints about the covers, and is committed until buyers have had their time to complain.
+ * Consent cannot be taken back, so read the pool with `getPool` first. It is safe to repeat.
  * @throws NexusError with an `AcceptPoolErrorCode`
  * @example
  * await acceptPool(client, { manifest, poolId })
@@ -33,7 +35,7 @@ export async function acceptPool(client: Client, parameters: AcceptPoolParameter
 }
 
 /**
- * Simulates the consent, and returns the call of `acceptPool`; none if the manager has consented. It sends nothing.
+ * Simulates the consent, and returns the calls of `acceptPool`; none if the manager has consented. It sends nothing.
  * @throws NexusError with an `AcceptPoolErrorCode`
  * @example
  * const { calls } = await prepareAcceptPool(client, { manifest, account, poolId })
@@ -44,5 +46,9 @@ export async function prepareAcceptPool(
 ): Promise<PrepareAcceptPoolReturnType> {
   requireNetwork(client, parameters, '{ manifest, poolId }')
   const poolId = parsePoolId(parameters.poolId)
-  return { poolId, ...(await planAcceptance(await connectSender(client, parameters), poolId)) }
+  const sender = await connectSender(client, parameters)
+  const { seller, calls } = await planAcceptance(sender, poolId)
+  // The commitment goes first, so that no cover is sold before it.
+  const commitment = calls.length > 0 ? await planConsentBond(sender.network, poolId, seller) : []
+  return { poolId, seller, calls: [...commitment, ...calls] }
 }

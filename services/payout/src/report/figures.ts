@@ -52,20 +52,19 @@ function waits(id: string, title: string, table: TableName, rows: readonly Row[]
 
 const having = (rows: readonly Row[], column: string, value: string) => rows.filter(row => row[column] === value)
 const BACK = ['refund', 'premium due back', 'subsidy due back']
-/** Subsidies and premium shares are parts of the premiums, and count for nothing here. */
+/** Subsidies and premium shares are parts of the premiums. A premium that goes back takes its subsidy with it. */
 const earned = ({ what }: Row) => (what === 'premium' ? 1n : BACK.includes(String(what)) ? -1n : 0n)
 
 const inForce = ({ covers }: Tables) => covers.filter(row => row['amount'] !== '0')
 const held = ({ pools }: Tables) => money('held', 'In pools at the end of the period', 'pools', sums(pools))
 function premiums({ premiums: rows }: Tables): Figure[] {
   const returned = having(rows, 'what', 'subsidy due back')
-  const title = `Premiums, less what went back to holders${returned.length > 0 ? ' and sponsors' : ''}`
   const subsidies = sums([...having(rows, 'what', 'subsidy'), ...returned], ({ what }) =>
     what === 'subsidy' ? 1n : -1n,
   )
   const shared = sums(having(rows, 'what', 'premium share due'))
   return [
-    ...money('premiums', title, 'premiums', sums(rows, earned)),
+    ...money('premiums', 'Premiums, less what went back to holders', 'premiums', sums(rows, earned)),
     ...money('subsidies', 'Premiums paid by sponsors, less what went back', 'premiums', subsidies),
     ...money('premium shares', 'Earned by premium shares, such as commissions', 'premiums', shared),
   ]

@@ -100,12 +100,14 @@ function explainWrongHistory(error: unknown): never {
 
 /**
  * The packs that `settle` needs now, in either version. It may still be too early: simulate the call.
+ * With `recordsZero`, the first reading of an any-reading cover is shown even if it pays nothing.
  * @throws NexusError `no-such-cover`, `history-incomplete`
  */
 export async function findSettlementPacks(
   network: Readable,
   coverId: Hex,
   known: KnownDeployment = {},
+  { recordsZero = false } = {},
 ): Promise<Pack[]> {
   const cover = await coverAt(network, coverId)
   const parts = await readCoverParts(network, cover.offer, known)
@@ -128,7 +130,8 @@ export async function findSettlementPacks(
     await readFullHistory(network, parts),
   )
   const aepId = readings[0]?.aepId ?? zeroHash
-  return payoutWad > cover.payoutWad ? [{ aepId, listedAt: 0 }] : []
+  const isFirstReading = !cover.hasReading && aepId !== zeroHash
+  return (recordsZero && isFirstReading) || payoutWad > cover.payoutWad ? [{ aepId, listedAt: 0 }] : []
 }
 
 /** In the first version, any window within the period counts, and closing needs no pack. */

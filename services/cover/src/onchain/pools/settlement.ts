@@ -40,7 +40,7 @@ export async function planSettlement(sender: Sender, coverId: Hex): Promise<Sett
   const { cover, asset } = await readOpenCover(network, coverId)
   const pools = coverPoolsOf(network.manifest).address
   const version = await readPoolsVersion(network)
-  const packs = await findSettlementPacks(network, coverId, { version })
+  const packs = await findSettlementPacks(network, coverId, { version }, { recordsZero: true })
   const { after, ledger } = await simulateSettlement(sender, { pools, version, coverId: BigInt(coverId), packs })
   const status = coverStatuses[after.status] ?? 'open'
   return {
