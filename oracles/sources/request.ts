@@ -9,6 +9,8 @@ export interface SourceRequestInput {
   window: Window
   /** Instead of the public service: a mirror, a proxy, a test server. */
   baseUrl: string | null
+  /** When it is asked, in unix seconds. Some services refuse days that have not come. */
+  nowSeconds?: number
 }
 
 export interface SourceRequest {
@@ -20,4 +22,6 @@ export interface RequestModule {
   request(input: SourceRequestInput): SourceRequest
   /** Does this answer mean that the window holds more than the service gives at once? Then ask for shorter windows. */
   tooMany?(status: number, body: string): boolean
+  /** The parser joins inputs named `NAME[.at-TIME][.page-N].EXT`: the pages of an answer, and answers that were collected over time. */
+  readsParts?: boolean
 }

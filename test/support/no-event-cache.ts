@@ -1,2 +1,5 @@
 // Tests, and the commands that they start, share no cached events and leave none in the developer's home. A test of the cache names a folder.
 process.env.NEXUS_EVENT_CACHE = 'off'
+// The same for downloads. Test servers need no rate limit; a test of it sets the variable to another value.
+process.env.NEXUS_DOWNLOAD_CACHE = 'off'
+process.env.NEXUS_LOCAL_RATE_LIMIT = 'off'

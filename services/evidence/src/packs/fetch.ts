@@ -6,15 +6,15 @@ import { inputError, NexusError, verificationError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Window } from '@nexus/kit/observation'
 import { partsOf } from '../../../../oracles/shared/parts.ts'
-import type { Catalogue, CatalogueSource } from './catalogue.ts'
+import type { Catalogue } from './catalogue.ts'
 import type { NamedInput } from './compute.ts'
+import type { DownloaderOptions } from './downloader.ts'
 import { fallbackOf, PLAN } from './feed-sources.ts'
-import { type Answer, type Document, download } from './http.ts'
+import type { FetchRules } from './fetch-rules.ts'
 import { readInputFile } from './input-file.ts'
 import { MAX_INPUT_BYTES } from './limits.ts'
 import type { DatasetEntry } from './manifest.ts'
-import { refusalAsInputError } from './refusal.ts'
-import { documentsOf } from './window-parts.ts'
+import { askSource } from './source-documents.ts'
 
 export { fallbackOf, PLAN } from './feed-sources.ts'
 export { retryAfterMs } from './retry-after.ts'
@@ -30,8 +30,17 @@ export type SourceAccess =
       retrievedAt?: string
       sha256?: Hex
     }
-  | { kind: 'http'; baseUrl: string | null; licence: string }
+  | HttpAccess
   | StationAccess
+
+/** A live service. The rules that are given here replace those of its description. */
+export interface HttpAccess extends Omit<FetchRules, 'paging'> {
+  kind: 'http'
+  baseUrl: string | null
+  licence: string
+  /** Holds the login for the server of `baseUrl`. */
+  loginFile?: string | undefined
+}
 
 /** Signed readings of field stations. Receivers need not be trusted. */
 export interface StationAccess {
@@ -62,6 +71,8 @@ export interface ObtainOptions {
   clock: { nowSeconds(): number }
   /** Needed for access of the kind `stations`. */
   readStations?: ReadStations | undefined
+  /** For commands: waits, tries again and caches, where a service gives up and comes back later. */
+  interactive?: Pick<DownloaderOptions, 'onProgress' | 'cacheFolder'> | undefined
   timeoutMs?: number
   maxBytes?: number
   fetch?: typeof globalThis.fetch
@@ -144,12 +155,14 @@ async function obtainDataset(options: ObtainOptions): Promise<{ inputs: readonly
     const retrievedAt = new Date(options.clock.nowSeconds() * 1000).toISOString()
     return { inputs: [{ name, bytes, url: receivers.join(' '), licence, retrievedAt }] }
   }
-  const documents = await downloadAll(source, access.baseUrl, maxBytes, options)
-  const digits = String(documents.length).length
-  const inputs = documents.map(({ url, bytes, retrievedAt }, i) => {
-    const part = documents.length === 1 ? '' : `-${String(i + 1).padStart(digits, '0')}`
-    return { name: `${feed.source.dataset}${part}${source.extension}`, bytes, url, licence, retrievedAt }
-  })
+  const documents = await askSource(access, options.window, options)
+  const inputs = documents.map(({ suffix, url, bytes, retrievedAt }) => ({
+    name: `${feed.source.dataset}${suffix}${source.extension}`,
+    bytes,
+    url,
+    licence,
+    retrievedAt,
+  }))
   return { inputs }
 }
 
@@ -171,33 +184,5 @@ function packageFolder(name: string): string {
     return folder
   } catch (cause) {
     throw inputError('dataset-not-installed', `npm package ${name} is not installed`, { package: name }, cause)
-  }
-}
-
-/** One document, or several where the service gives the window only in parts. */
-async function downloadAll(
-  source: CatalogueSource,
-  baseUrl: string | null,
-  maxBytes: number,
-  { feed, window, clock, timeoutMs = 60_000, fetch = globalThis.fetch }: ObtainOptions,
-): Promise<readonly Document[]> {
-  const { request, tooMany } = await source.loadRequest()
-  const { params } = feed
-  const { options } = feed.source
-  let bytesBefore = 0
-  const ask = async (part: Window): Promise<Answer> => {
-    const asked = refusing(() => request({ params, options, window: part, baseUrl }))
-    const answer = await download(asked, { fetch, timeoutMs, maxBytes, bytesBefore, clock })
-    if (answer.kind === 'document') bytesBefore += answer.bytes.length
-    return answer
-  }
-  return documentsOf(window, ask, tooMany)
-}
-
-function refusing<T>(work: () => T): T {
-  try {
-    return work()
-  } catch (error) {
-    throw refusalAsInputError(error)
   }
 }

@@ -7,7 +7,25 @@ const url = z.url({ protocol: /^https?$/, error: 'an http(s) URL' })
 
 /** Where a service gets a dataset, and under which licence. */
 const accessSchema = z.discriminatedUnion('kind', [
-  z.strictObject({ kind: z.literal('http'), baseUrl: url.nullable().default(null), licence: z.string().min(1) }),
+  z.strictObject({
+    kind: z.literal('http'),
+    baseUrl: url.nullable().default(null),
+    licence: z.string().min(1),
+    /** A token, or `Basic user:password`, in a file that only its owner can read. */
+    loginFile: z.string().min(1).optional(),
+    // These replace what the description of a named source says.
+    login: z
+      .strictObject({
+        in: z.enum(['header', 'query']),
+        name: z.string().regex(/^[\w-]+$/, 'the name of a header or a parameter'),
+        prefix: z.string().optional(),
+      })
+      .optional(),
+    requestsPerSecond: z.number().min(0.001).max(1_000).optional(),
+    redirectsTo: z
+      .array(z.string().regex(/^https?:\/\/[^/]+\/?$/, 'an origin such as https://*.example.org'))
+      .optional(),
+  }),
   z.strictObject({
     kind: z.literal('pinned'),
     path: z.string().min(1),
@@ -23,10 +41,11 @@ export const sourcesSchema = z.record(z.string(), accessSchema).prefault({})
 
 export type Sources = Record<string, SourceAccess>
 
-/** Paths of pinned copies are relative to the configuration file. */
+/** Paths of pinned copies and logins are relative to the configuration file. */
 export const resolveSources = (sources: z.infer<typeof sourcesSchema>, at: (file: string) => string): Sources =>
   Object.fromEntries(
     Object.entries(sources).map(([dataset, access]) => {
+      if (access.kind === 'http' && access.loginFile) return [dataset, { ...access, loginFile: at(access.loginFile) }]
       if (access.kind !== 'pinned') return [dataset, access]
       const { sha256, retrievedAt, ...rest } = access
       const known = { ...(sha256 ? { sha256 } : {}), ...(retrievedAt ? { retrievedAt } : {}) }

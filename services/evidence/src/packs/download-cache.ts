@@ -1,0 +1,81 @@
+/** What commands have downloaded, on disk. A cache that is damaged or cannot be written only costs requests. */
+import { createHash, randomUUID } from 'node:crypto'
+import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs'
+import { homedir } from 'node:os'
+import path from 'node:path'
+import { DAY_MS } from '@nexus/kit/time'
+import type { Document } from './http.ts'
+
+const MAX_UNUSED_MS = 90 * DAY_MS
+/** Other files in the folder are not ours to remove. */
+const ENTRY = /^[0-9a-f]{64}(\.[0-9a-f-]{36})?$/
+
+interface Entry {
+  document: Document
+  version: string | null
+}
+
+export interface DownloadCache {
+  read(key: string): Entry | undefined
+  write(key: string, entry: Entry): void
+}
+
+/** `NEXUS_DOWNLOAD_CACHE` is `off` or a folder. */
+export function defaultCacheFolder(): string | null {
+  const { NEXUS_DOWNLOAD_CACHE: chosen, XDG_CACHE_HOME } = process.env
+  if (chosen === 'off') return null
+  return chosen || path.join(XDG_CACHE_HOME || path.join(homedir(), '.cache'), 'nexus', 'downloads')
+}
+
+const sha256 = (content: string | Uint8Array): string => createHash('sha256').update(content).digest('hex')
+
+/** The file or folder of an entry. It counts as used now. */
+export function entryPath(folder: string, key: string): string {
+  const entry = path.join(folder, sha256(key))
+  orNothing(() => utimesSync(entry, new Date(), new Date()))
+  orNothing(() => removeUnused(folder))
+  return entry
+}
+
+/** An entry has the hash of the rest, a line of JSON, and the bytes. */
+export function openDownloadCache(folder: string): DownloadCache {
+  return {
+    read: key =>
+      orNothing(() => {
+        const file = readFileSync(entryPath(folder, key))
+        const rest = file.subarray(64)
+        if (file.toString('latin1', 0, 64) !== sha256(rest)) return undefined
+        const end = rest.indexOf('\n')
+        const { document, version } = JSON.parse(rest.toString('utf8', 0, end)) as Entry // as `write` made it
+        return { document: { ...document, bytes: new Uint8Array(rest.subarray(end + 1)) }, version }
+      }),
+    write(key, { document: { bytes, ...document }, version }) {
+      const rest = Buffer.concat([Buffer.from(`${JSON.stringify({ document, version })}\n`), bytes])
+      const file = entryPath(folder, key)
+      const temporary = `${file}.${randomUUID()}`
+      orNothing(() => {
+        mkdirSync(folder, { recursive: true, mode: 0o700 })
+        writeFileSync(temporary, Buffer.concat([Buffer.from(sha256(rest)), rest]))
+        renameSync(temporary, file)
+      })
+    },
+  }
+}
+
+/** At most once a day. */
+function removeUnused(folder: string): void {
+  const stamp = path.join(folder, 'swept')
+  const ageMs = (file: string) => Date.now() - (statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0)
+  if (ageMs(stamp) < DAY_MS) return
+  writeFileSync(stamp, '')
+  for (const name of readdirSync(folder).filter(name => ENTRY.test(name)))
+    if (ageMs(path.join(folder, name)) > MAX_UNUSED_MS) rmSync(path.join(folder, name), { recursive: true })
+}
+
+function orNothing<T>(work: () => T): T | undefined {
+  try {
+    return work()
+  } catch {
+    return undefined
+  }
+}

@@ -1,0 +1,160 @@
+/** Follows an answer that comes in pages to its end. */
+import { sha256Hex } from '@nexus/kit/canonical'
+import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
+import type { Document } from './http.ts'
+import type { Paging } from './service.ts'
+
+/** Each page is an input of a pack, and an operator's receipt lists them all. */
+export const MAX_PAGES = 100
+
+interface Page {
+  next: string | null
+  /** On this page, and on all pages; null where the page does not say. */
+  rows: number | null
+  total: number | null
+}
+/** Null: the document is no page of this kind. */
+type PageReader = (json: unknown, url: string) => Page | null
+
+const at = (json: unknown, path: string): unknown =>
+  path.split('.').reduce((value, key) => (value as Record<string, unknown> | null | undefined)?.[key], json)
+const listAt = (json: unknown, path: string): unknown[] | null => {
+  const list = at(json, path)
+  return Array.isArray(list) ? list : null
+}
+const numberAt = (json: unknown, path: string): number | null => {
+  const number = at(json, path)
+  return typeof number === 'number' ? number : null
+}
+
+/** Leaves the other parameters as they are written. */
+function withParam(address: string, name: string, value: number): string {
+  const url = new URL(address)
+  const others = url.search.split(/^\?|&/).filter(pair => pair !== '' && !pair.startsWith(`${name}=`))
+  url.search = [...others, `${name}=${value}`].join('&')
+  return url.href
+}
+
+function nextLink(links: unknown[] | null, relation: string, address: string): string | null {
+  const all = links?.filter(link => at(link, relation) === 'next') ?? []
+  const link = all.find(one => /json/.test(`${at(one, 'type')}`)) ?? all[0]
+  if (link === undefined) return null
+  const url = at(link, address)
+  return typeof url === 'string' ? url : '' // which leads to the same page, and is refused
+}
+
+const offsetAfter = (url: string, param: string, rows: number): string =>
+  withParam(url, param, Number(new URL(url).searchParams.get(param)) + rows)
+
+/** `total` counts only the entries that match the search. */
+const fhir: PageReader = json => {
+  if (at(json, 'resourceType') !== 'Bundle') return null
+  const rows = listAt(json, 'entry')?.filter(entry => (at(entry, 'search.mode') ?? 'match') === 'match').length ?? 0
+  return { next: nextLink(listAt(json, 'link'), 'relation', 'url'), rows, total: numberAt(json, 'total') }
+}
+
+const ogc: PageReader = json => {
+  const [links, features] = [listAt(json, 'links'), listAt(json, 'features')]
+  if (features === null && numberAt(json, 'numberReturned') === null) return null
+  const rows = features?.length ?? numberAt(json, 'numberReturned')
+  return { next: nextLink(links, 'rel', 'href'), rows, total: numberAt(json, 'numberMatched') }
+}
+
+/** As GeoJSON, it has the flag under `properties`. */
+const arcgis: PageReader = (json, url) => {
+  const rows = listAt(json, 'features')?.length
+  if (rows === undefined) return null
+  const isMore = (at(json, 'exceededTransferLimit') ?? at(json, 'properties.exceededTransferLimit')) === true
+  return { next: isMore ? offsetAfter(url, 'resultOffset', rows) : null, rows, total: null }
+}
+
+/** Its `nextPage` is not used: behind a proxy it names the inner host. Analytics have their pager in `metaData`. */
+const dhis2: PageReader = (json, url) => {
+  const pager = at(json, 'pager') ?? at(json, 'metaData.pager')
+  const page = numberAt(pager, 'page')
+  if (page === null) return null
+  const isMore =
+    page < (numberAt(pager, 'pageCount') ?? 0) || at(pager, 'isLastPage') === false || Boolean(at(pager, 'nextPage'))
+  const rows = listAt(json, 'rows')?.length ?? null
+  return { next: isMore ? withParam(url, 'page', page + 1) : null, rows, total: numberAt(pager, 'total') }
+}
+
+const described =
+  (paging: Paging): PageReader =>
+  (json, url) => {
+    if (paging.kind === 'link') {
+      const links = listAt(json, paging.links)
+      return links && { next: nextLink(links, paging.relation, paging.url), rows: null, total: null }
+    }
+    const rows = listAt(json, paging.rows)?.length
+    if (rows === undefined) return null
+    return { next: at(json, paging.more) === true ? offsetAfter(url, paging.param, rows) : null, rows, total: null }
+  }
+
+function jsonOf({ bytes }: Document): unknown {
+  if (!/^\s*\{/.test(new TextDecoder().decode(bytes.subarray(0, 256)))) return null
+  try {
+    return JSON.parse(new TextDecoder().decode(bytes))
+  } catch {
+    return null
+  }
+}
+
+/**
+ * All pages of an answer, or none. A document that names no next page is the only one.
+ * @throws NexusError `source-refused`, `too-many-pages`; `source-unavailable` if a page fails or the pages do not add up
+ */
+export async function allPages(
+  first: Document,
+  get: (url: string) => Promise<Document>,
+  paging?: Paging,
+): Promise<readonly Document[]> {
+  const json = jsonOf(first)
+  const read = [fhir, ogc, arcgis, dhis2, ...(paging ? [described(paging)] : [])].find(
+    reader => typeof reader(json, first.url)?.next === 'string',
+  )
+  if (read === undefined) return [first]
+  const details = { url: first.url }
+  const incomplete = (why: string, more = {}) =>
+    tryAgainError('source-unavailable', `${first.url} gave an incomplete answer: ${why}`, { ...details, ...more })
+  const documents: Document[] = []
+  const pages: Page[] = []
+  const seen = new Set<string>()
+  for (let document = first; ; ) {
+    const page = read(jsonOf(document), document.url)
+    if (page === null) throw incomplete(`page ${pages.length + 1} is not a page of data`)
+    documents.push(document)
+    pages.push(page)
+    const hash = sha256Hex(document.bytes)
+    const next = page.next === null ? null : onSameServer(page.next, document.url)
+    if (seen.has(hash) || (next !== null && documents.some(({ url }) => url === next)))
+      throw inputError('source-refused', `${first.url} repeats a page after page ${pages.length}`, details)
+    seen.add(hash)
+    if (next === null) break
+    if (pages.length === MAX_PAGES) {
+      const message = `${first.url} has more than ${MAX_PAGES} pages: ask for larger pages, or for fewer rows`
+      throw inputError('too-many-pages', message, details)
+    }
+    document = await get(next).catch((error: unknown) => {
+      if (!(error instanceof NexusError) || !error.code.startsWith('source-')) throw error
+      // Without its status: a search that has expired halfway is not a document that is gone.
+      const { retryAfterSeconds } = error.details
+      throw incomplete(`page ${pages.length + 1}: ${error.message}`, { retryAfterSeconds })
+    })
+  }
+  // Some servers count the rest from their cursor, so only the first total is that of all pages.
+  const total = pages[0]?.total ?? null
+  const rows = pages.reduce((sum, page) => sum + (page.rows ?? Number.NaN), 0)
+  if (total !== null && !Number.isNaN(rows) && rows !== total)
+    throw incomplete(`its ${pages.length} pages have ${rows} rows, and the first announced ${total}`)
+  return documents
+}
+
+/** A server behind a proxy often writes `http:` into its links. */
+function onSameServer(link: string, current: string): string {
+  const [next, here] = [URL.parse(link, current), new URL(current)]
+  if (next?.protocol === 'http:' && next.host === here.host) next.protocol = here.protocol
+  if (next?.origin === here.origin && next.username === '' && next.password === '') return next.href
+  const message = `${current} has its next page on another server, ${next?.host ?? 'without a valid address'}`
+  throw inputError('source-refused', message, { url: current })
+}

@@ -1,0 +1,154 @@
+/** Asks a live service for the documents of a feed's window. */
+import { inputError } from '@nexus/kit/errors'
+import type { Params, Window } from '@nexus/kit/observation'
+import { commandOptions } from './downloader.ts'
+import type { HttpAccess, ObtainOptions } from './fetch.ts'
+import { type FetchRules, rulesOf } from './fetch-rules.ts'
+import { type Answer, type Document, type DownloadOptions, download } from './http.ts'
+import { MAX_INPUT_BYTES } from './limits.ts'
+import { type Credentials, readLogin } from './login.ts'
+import { atMirror, choicesIn, findNamedSource, type NamedSource, publisherUrl } from './named-sources.ts'
+import { allPages } from './paging.ts'
+import { refusalAsInputError } from './refusal.ts'
+import type { Patience } from './send.ts'
+import { documentsOf } from './window-parts.ts'
+
+/** To give up on a later page would throw away those before it, each time at the same page. */
+const OF_LATER_PAGES: Patience = { tries: 3, resumes: 2, maxPauseMs: 15_000, maxQueueMs: Infinity }
+/** The FHIR resources that say nothing about a person. */
+const AGGREGATES: ReadonlySet<string> = new Set(['Bundle', 'Measure', 'MeasureReport', 'OperationOutcome'])
+
+export interface SourceDocument extends Pick<Document, 'url' | 'bytes' | 'retrievedAt'> {
+  /** Stands between the dataset and the extension in the name of its input. Empty for the only document. */
+  suffix: string
+}
+
+/** The described rules, and the operator's own where it has any. */
+function rulesFor(named: NamedSource | null, { requestsPerSecond, redirectsTo, login }: HttpAccess): FetchRules {
+  const described = rulesOf(named?.service)
+  return {
+    ...described,
+    requestsPerSecond: requestsPerSecond ?? described.requestsPerSecond,
+    redirectsTo: redirectsTo ?? described.redirectsTo,
+    login: login ?? described.login,
+  }
+}
+
+/** Whether a description gives this address. The other options only say how the answer is read. */
+function hasAddress({ id, options, service }: NamedSource, asked: Params): boolean {
+  const onlyAddress = ({ address }: Params = {}): Params => (address === undefined ? {} : { address })
+  const variables = Object.entries(service.variables).map(([name, variable]) => [
+    name,
+    { ...variable, options: onlyAddress(variable.options) },
+  ])
+  const described = {
+    id,
+    options: onlyAddress(options),
+    service: { ...service, variables: Object.fromEntries(variables) },
+  }
+  return choicesIn(described, onlyAddress(asked)) !== null
+}
+
+/**
+ * Strangers write feeds, and answers are published. So the login for a named source is used only for the addresses that it describes.
+ * @throws NexusError `not-listed`, `login-needed`, `bad-login`
+ */
+function loginFor(
+  named: NamedSource | null,
+  { dataset, options }: { dataset: string; options: Params },
+  { loginFile, baseUrl }: HttpAccess,
+  rules: FetchRules,
+): Credentials | undefined {
+  if (named !== null) {
+    const { aggregatesOnly, login } = named.service
+    const isDescribed = hasAddress(named, options)
+    if (!isDescribed && (aggregatesOnly || login?.required)) {
+      const message = `${dataset} is asked only for the addresses that ${named.id} describes: make the feed with --source ${named.id}`
+      throw inputError('not-listed', message, { dataset })
+    }
+    if (!isDescribed) return undefined
+    if (login?.required && loginFile === undefined)
+      throw inputError('login-needed', `${dataset} needs a login: name a file with it as loginFile. ${login.note}`, {
+        dataset,
+      })
+  }
+  if (loginFile === undefined) return undefined
+  const server = baseUrl ?? (named && publisherUrl(named))
+  if (server === null)
+    throw inputError('bad-login', `${dataset} has a login but no baseUrl to which it belongs`, { dataset })
+  return readLogin(loginFile, server, rules.login)
+}
+
+/** A FHIR search can bring other resources along, with `_include`. */
+function requireAggregates({ url, bytes }: Document): void {
+  const text = Buffer.from(bytes).toString('latin1')
+  for (const [, inJson, inXml] of text.matchAll(/"resourceType"\s*:\s*"(\w+)"|<(?:resource|contained)>\s*<(\w+)/g)) {
+    const type = inJson ?? inXml ?? ''
+    if (AGGREGATES.has(type) || (inXml !== undefined && !text.includes('http://hl7.org/fhir'))) continue
+    throw inputError('source-refused', `${url} gives ${type} records: only aggregates can be evidence`, { url })
+  }
+}
+
+const numbered = (n: number, digits: number): string => String(n + 1).padStart(digits, '0')
+
+/** One document; or several, where the service gives the window in parts or in pages. Their suffixes are in order. */
+export async function askSource(
+  access: HttpAccess,
+  window: Window,
+  { catalogue, feed, clock, interactive, timeoutMs = 60_000, fetch = globalThis.fetch, ...rest }: ObtainOptions,
+): Promise<readonly SourceDocument[]> {
+  const { request, tooMany, readsParts } = await catalogue
+    .source(feed.source.adapter, feed.source.codeHash)
+    .loadRequest()
+  const { baseUrl } = access
+  const named = findNamedSource(catalogue, feed.source)
+  const rules = rulesFor(named, access)
+  const login = loginFor(named, feed.source, access, rules)
+  const options = named ? atMirror(named, feed.source.options, baseUrl) : feed.source.options
+  const ofCommand = interactive && commandOptions({ ...interactive, fetch })
+  const shared = { fetch, timeoutMs, clock, rules, login, maxBytes: rest.maxBytes ?? MAX_INPUT_BYTES }
+  let bytesBefore = 0
+  let headers = {}
+
+  async function get(url: string, more: Partial<DownloadOptions> = {}): Promise<Answer> {
+    const answer = await download({ url, headers }, { ...shared, ...more, ...ofCommand, bytesBefore })
+    if (answer.kind === 'refused') return answer
+    if (login || named?.service.aggregatesOnly) requireAggregates(answer)
+    bytesBefore += answer.bytes.length
+    return answer
+  }
+  async function laterPage(url: string): Promise<Document> {
+    const answer = await get(url, { patience: OF_LATER_PAGES })
+    if (answer.kind === 'refused') throw answer.error
+    return answer
+  }
+  function ask(part: Window): Promise<Answer> {
+    const nowSeconds = clock.nowSeconds()
+    const asked = refusing(() => request({ params: feed.params, options, window: part, baseUrl, nowSeconds }))
+    headers = asked.headers
+    return get(asked.url)
+  }
+
+  const parts = await documentsOf(window, ask, tooMany)
+  const documents: SourceDocument[] = []
+  for (const [n, first] of parts.entries()) {
+    const part = parts.length === 1 ? '' : `-${numbered(n, String(parts.length).length)}`
+    const pages = readsParts ? await allPages(first, laterPage, rules.paging) : [first]
+    for (const [page, { url, bytes, retrievedAt }] of pages.entries())
+      documents.push({
+        suffix: pages.length === 1 ? part : `${part}.page-${numbered(page, 3)}`,
+        url,
+        bytes,
+        retrievedAt,
+      })
+  }
+  return documents
+}
+
+function refusing<T>(work: () => T): T {
+  try {
+    return work()
+  } catch (error) {
+    throw refusalAsInputError(error)
+  }
+}
