@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { good, unknown } from '@nexus/runtime/finding'
 import { z } from 'zod'
-import { parse } from '../../../../oracles/sources/series/v2/parse.ts'
+import { readSeries } from '../../../../oracles/sources/series/v3/parse.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
 import { attempt, type Conformity } from './conformity.ts'
 import { levelOf } from './sector.ts'
@@ -19,7 +19,7 @@ export const sourceSchema = z.object({
 export function checkSource(path: string, source: z.infer<typeof sourceSchema>, catalogue: Catalogue): Conformity {
   const { file, options, listed, uncertainty } = source
   const read = attempt('source', 'Describe it anew: nexus source new', () =>
-    parse(readFileSync(resolve(dirname(path), file)), catalogue.source('series').normaliseOptions(options)),
+    readSeries(readFileSync(resolve(dirname(path), file)), catalogue.source('series').normaliseOptions(options)),
   )
   if ('finding' in read) return { findings: [read.finding], level: null }
   const licence = listed?.licence ?? 'unknown'

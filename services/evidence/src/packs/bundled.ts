@@ -47,6 +47,8 @@ export const bundledModels: Readonly<Record<string, () => Promise<ModelModule>>>
     import('../../../../oracles/models/series/index.ts'),
   '0x77687b9571b3fe3f38062dd8a4abc9a7d3fefc7d13e10b784f540fdcbc760e93': () =>
     import('../../../../oracles/models/series/v2/index.ts'),
+  '0x13a39eae0e792ab2d151992565da8d8b88d4974719b5654222940746c28368fc': () =>
+    import('../../../../oracles/models/series/v3/index.ts'),
   '0x97d243234a9730b0a5452dd4841f6e94e04c21bca52e14fc21ebb5fd7eb3af9b': () =>
     import('../../../../oracles/models/spi/index.ts'),
   '0xfe01626226973cf94ba6def46f90150d7a9806ba3ebe174bb7ec97957b7f1f94': () =>
@@ -86,6 +88,8 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/series/parse.ts'),
   '0xcd9d4861d6ef806635ecb29d8f6eeb17e5fb5d3173111f7dcce6e7dd88bce52d': () =>
     import('../../../../oracles/sources/series/v2/parse.ts'),
+  '0x25000d232e289c7635eb9a8d13719dc5887fcb9645644e69216a5cc0ec9a69fa': () =>
+    import('../../../../oracles/sources/series/v3/parse.ts'),
   '0xccc7e30a01408cfd9e3a7076a832d8e0457ae1ab5e8f1c3e5db2bb0727a10fae': () =>
     import('../../../../oracles/sources/stations/parse.ts'),
   '0x720a0f9788f92459d13dcc8c30a071aaa95df34efb3b24dd4950c8f5f1100c93': () =>
