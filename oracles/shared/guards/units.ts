@@ -102,7 +102,7 @@ export const withoutBrackets = (name: string): string => name.replace(/[ _,]*[([
  * @param dimension the one that is expected. A mere last word counts only if it has this one: `ships_in` is not in inches
  */
 export function unitInName(name: string, dimension: string | null): Unit | null {
-  const bracketed = /[([]([^()[\]]+)[)\]]$/.exec(name)?.[1]
+  const bracketed = /[([（［]([^()[\]（）［］]+)[)\]）］]$/.exec(name)?.[1]
   if (bracketed !== undefined) return unitNamed(bracketed)
   const unit = unitNamed(/[ _,]([^ _,]+)$/.exec(name)?.[1] ?? '')
   return unit?.dimension === dimension ? unit : null

@@ -26,7 +26,7 @@ describe('series 2.0.0: what a file says about itself', () => {
   it("takes NASA POWER's fill value and unit from the head of a table, and from JSON", () => {
     const sun = { value: 'SUN', unit: 'kWh/m²' }
     expect(valuesIn(power('kW-hr/m^2/day'), sun)).to.deep.equal(['18', null, '9'])
-    expect(valuesIn(power('MJ/m^2/day'), sun)).to.deep.equal(['5', null, '2.5'])
+    expect(valuesIn(power('MJ/m^2/day').replace('DY,SUN', 'DY,Sun'), sun)).to.deep.equal(['5', null, '2.5'])
     expect(codeOf(power('W/m^2'), sun)).to.equal('unit-differs')
     const json = {
       properties: { parameter: { SUN: { 20250101: 18, 20250102: -999 } } },
@@ -50,6 +50,8 @@ describe('series 2.0.0: what a file says about itself', () => {
     expect(valuesIn(days('t', 300), { value: 't', unit: '°F', sourceUnit: 'K' })).to.deep.equal(['80.33'])
     expect(valuesIn(days('level_cm', 55), { value: 'level_cm', unit: 'm' })).to.deep.equal(['0.55'])
     expect(valuesIn(days('v,unit', '10,ft', '1,m'), { value: 'v', unit: 'm' })).to.deep.equal(['3.048', '1'])
+    for (const table of [days('Wind [km/h]', 9), days('wind （km/h）', 9), 'date,wind\n,(km/h)\n2024-01-01,9'])
+      expect(valuesIn(table, { value: 'wind', unit: 'm/s' }), table).to.deep.equal(['2.5'])
     expect(valuesIn(days('ships_in', 55), { value: 'ships_in', unit: 'ships' })).to.deep.equal(['55'])
   })
 

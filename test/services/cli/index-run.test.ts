@@ -16,6 +16,16 @@ const failure = ({ stdout, stderr, status }: Ran) => {
 }
 
 describe('nexus index run', () => {
+  it('begins with the first value if the data begin with missing days, and nobody has said from when', () =>
+    withFolder(async folder => {
+      const input = join(folder, 'gsod.csv')
+      await writeFile(input, 'DATE,PRCP,PRCP_ATTRIBUTES\n2022-08-01,0.00,I\n2022-08-02,1.10,G\n')
+      const indexOf = async (...more: string[]) =>
+        JSON.parse((await indexRun('rain-sum-extreme', 'days=1', '--input', input, '--json', ...more)).stdout).index
+          .value
+      expect([await indexOf(), await indexOf('--from', '2022-08-01')]).to.deep.equal(['27.9', null])
+    }))
+
   it('prints the documented JSON document for a dry spell', async () => {
     const { status, stdout, stderr } = await indexRun(
       'dry-spell',

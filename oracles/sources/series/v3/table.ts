@@ -1,5 +1,5 @@
 import { statedCodes } from '../../../shared/guards/codes.ts'
-import { withoutBrackets } from '../../../shared/guards/units.ts'
+import { unitNamed, withoutBrackets } from '../../../shared/guards/units.ts'
 import { dialectOf, plainName } from '../../../shared/intake/dialect.ts'
 import { readRecords } from '../../../shared/intake/records.ts'
 import { excerpt, Refusal } from '../../../shared/refusal.ts'
@@ -31,12 +31,17 @@ export function tableDocument(text: string, { needed, isHeader }: Layout): Docum
     return at
   }
   const rows: Row[] = []
+  let units: readonly string[] = []
   readRecords(text, dialect, (fields, line) => {
     if (names.length === 0) {
       names = fields.map(name => name.trim())
       return
     }
     if (rows.length === 0 && isAboutColumns(fields)) return
+    if (rows.length === 0 && units.length === 0 && areUnits(fields)) {
+      units = fields.map(bareUnit)
+      return
+    }
     if (dialect.delimiter !== ' ' && fields.slice(names.length).some(field => field.trim() !== ''))
       throw new Refusal(
         'bad-row',
@@ -58,7 +63,7 @@ export function tableDocument(text: string, { needed, isHeader }: Layout): Docum
       const name = names[place(field)] ?? field
       return isUsgs
         ? (USGS_UNITS[/^(?:\d+_)?(\d{5})(?:_\d{5})?$/.exec(name)?.[1] ?? ''] ?? null)
-        : unitAbove(head, name)
+        : units[place(field)] || unitAbove(head, name)
     },
     zone: zoneAbove(head),
   }
@@ -75,10 +80,17 @@ function placeOf(names: readonly string[], name: string): number {
 const isAboutColumns = (fields: readonly string[]): boolean =>
   fields.every(field => /^(?:#[a-z].*)?$/i.test(field.trim())) || fields.every(field => /^\d+[sdn]$/.test(field.trim()))
 
+const bareUnit = (field: string): string => field.replace(/[()[\]]/g, '').trim()
+
+/** A line below the header with units, as loggers and ERDDAP write it. */
+const areUnits = (fields: readonly string[]): boolean =>
+  fields.some(field => unitNamed(bareUnit(field)) !== null) &&
+  fields.every(field => !/\d/.test(field) || unitNamed(bareUnit(field)) !== null)
+
 /** NASA POWER: `WS2M   MERRA-2 Wind Speed at 2 Meters (m/s)`. */
 function unitAbove(head: readonly string[], name: string): string | null {
   if (!head.some(line => line.includes('-END HEADER-'))) return null
-  const line = head.find(one => /^"?([^\s,;]+)/.exec(one)?.[1] === name)
+  const line = head.find(one => /^"?([^\s,;]+)/.exec(one)?.[1]?.toLowerCase() === name.toLowerCase())
   return /\(([^()]+)\)[\s",;]*$/.exec(line ?? '')?.[1] ?? null
 }
 

@@ -19,7 +19,8 @@ export function timeFields(names: readonly string[]): readonly string[] | null {
   const named = (known: readonly string[]) => names.find(name => isCalled(known, name))
   const ends = names.map(name => name.replace(/^.*\./, ''))
   const usual = usualFields(names) ?? usualFields(ends)?.map(end => names[ends.indexOf(end)] ?? end)
-  if (usual === undefined) {
+  // "Data" is a date in Portuguese, and what was counted in a table of DHIS2
+  if (usual === undefined || (isCalled(['data'], usual[0]) && named(OTHERS) !== undefined)) {
     const other = named(OTHERS) ?? names.find(name => name.endsWith('period.start'))
     return other === undefined ? null : [other]
   }

@@ -1,5 +1,13 @@
 import { decimalsOf, format, isDecimal, rescale, scale } from '../../../shared/decimal.ts'
-import { convert, ratio, type Unit, unitInName, unitNamed, unitsLike } from '../../../shared/guards/units.ts'
+import {
+  convert,
+  ratio,
+  type Unit,
+  unitInName,
+  unitNamed,
+  unitsLike,
+  withoutBrackets,
+} from '../../../shared/guards/units.ts'
 import { plainName } from '../../../shared/intake/dialect.ts'
 import { excerpt, Refusal } from '../../../shared/refusal.ts'
 import type { Row } from '../rows.ts'
@@ -23,10 +31,11 @@ export function conversions(document: Document, settings: Settings): (row: Row, 
   const known = new Map<string, Conversion>()
   const fields = new Map<string, { stated: string | null; beside: string | undefined }>()
   const describe = (row: Row, field: string) => {
-    const name = document.names.find(one => plainName(one).startsWith(`${plainName(field)} (`)) ?? field
+    const name = document.names.find(one => plainName(one) === plainName(field))
+    const longer = document.names.find(one => withoutBrackets(plainName(one)) === plainName(field))
     const siblings = UNIT_FIELDS.map(unit => field.replace(/[^.]*$/, unit))
     return {
-      stated: document.unitOf(field) ?? unitInName(name, dimension)?.name ?? null,
+      stated: document.unitOf(field) ?? unitInName(name ?? longer ?? field, dimension)?.name ?? null,
       beside: siblings.find(one => plainName(one) !== plainName(settings.place) && row.cell(one) !== null),
     }
   }

@@ -66,6 +66,8 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/csv-or-fallback/parse.ts'),
   '0xa7943bb1f6ef154c840fd4ecdf07053868bdf433b94ed639e71d92d4e5f0fd3b': () =>
     import('../../../../oracles/sources/csv-or-fallback/v2/parse.ts'),
+  '0x4e49e2cd7a206791808d3fa001c8e3a2852b677b66899b1806cf2f230c2398d0': () =>
+    import('../../../../oracles/sources/csv-or-fallback/v3/parse.ts'),
   '0x917f62113ff7da3ff924b3b00211b8f082b0c8f7700b6d4a190d5c61f33d839a': () =>
     import('../../../../oracles/sources/csv/parse.ts'),
   '0x783b7b2d92b0458e4712c59735a7e896f50d2c4503acf379701c368f2aa19b7f': () =>
@@ -74,6 +76,8 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/csv/v3/parse.ts'),
   '0x7676bd4df95c4315ab563995c4ec2051bd9aec00b0d6d8c2de36b83a04f33568': () =>
     import('../../../../oracles/sources/csv/v4/parse.ts'),
+  '0x3bb94578072d29944caca1a5619f32558f50eb934067fde615e89f8954c5ff15': () =>
+    import('../../../../oracles/sources/csv/v5/parse.ts'),
   '0x156dda36ee4f465e3f2a78c12a2191b6d7078344957552944ffd73b6be0b3653': () =>
     import('../../../../oracles/sources/ghcn-daily/parse.ts'),
   '0x9da95fb6116fa6702e0a651517be14385e88eb89843acec6231c2e192c2ed288': () =>
@@ -84,11 +88,13 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/river-csv/parse.ts'),
   '0xdb1c89c303946b5e0ec9772b1893aed9357e94de3d6dcfb7a04da6b59d13f336': () =>
     import('../../../../oracles/sources/river-csv/v2/parse.ts'),
+  '0xc2f3869e1a3175158d56eaf6ccd489b0f8387e05ebf024792edcfc71f87b61bb': () =>
+    import('../../../../oracles/sources/river-csv/v3/parse.ts'),
   '0xdf4aa8700ec29d630e8d6f3a1c81107148885f40dc529c172b98d72436842a07': () =>
     import('../../../../oracles/sources/series/parse.ts'),
   '0xcd9d4861d6ef806635ecb29d8f6eeb17e5fb5d3173111f7dcce6e7dd88bce52d': () =>
     import('../../../../oracles/sources/series/v2/parse.ts'),
-  '0x25000d232e289c7635eb9a8d13719dc5887fcb9645644e69216a5cc0ec9a69fa': () =>
+  '0xc9edf41c8a5fba1706bd9cb0adbc1ed173e9fae4e009882507ff70ed772219c2': () =>
     import('../../../../oracles/sources/series/v3/parse.ts'),
   '0xccc7e30a01408cfd9e3a7076a832d8e0457ae1ab5e8f1c3e5db2bb0727a10fae': () =>
     import('../../../../oracles/sources/stations/parse.ts'),
@@ -106,6 +112,8 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/temperature-csv/parse.ts'),
   '0xde359560d8230c1ce41196732cfbc06d3ba4bb3bb5a21fc1f604d98a5f513714': () =>
     import('../../../../oracles/sources/temperature-csv/v2/parse.ts'),
+  '0xff54c9cb9f46cec1292e6c1234383d8cf2bdae63354dff6979077a375012e7df': () =>
+    import('../../../../oracles/sources/temperature-csv/v3/parse.ts'),
   '0x81f8cf1dd6d6ae34d952b996e7ce28adbb6a58a65faf421a990a6f5ad24f64d5': () =>
     import('../../../../oracles/sources/usgs-geojson/parse.ts'),
   '0x08da320679adc34be3b7792581e5fb55d5abbd8d18049b60dd3c5390327a1554': () =>
@@ -114,6 +122,8 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/yield-csv/parse.ts'),
   '0x19adcb79073c4a30f83f8a955037f499a81fbd6bffbdcb63c29b82cb5b89b005': () =>
     import('../../../../oracles/sources/yield-csv/v2/parse.ts'),
+  '0x0bc0ed1e5f3833a59e0c1928cac2c78a08fbdab0850ebc83134c64d1e49ac343': () =>
+    import('../../../../oracles/sources/yield-csv/v3/parse.ts'),
 }
 
 /** @returns null if no bundled model has this hash */

@@ -9,7 +9,14 @@ import {
   SECONDS_PER_DAY,
 } from '../../../../oracles/shared/calendar.ts'
 import type { Catalogue, CatalogueModel, CatalogueSource } from './catalogue.ts'
-import { computeIndex, type InputReading, type NamedInput, type NamedParse } from './compute.ts'
+import {
+  type Computed,
+  type ComputeInput,
+  computeIndex,
+  type InputReading,
+  type NamedInput,
+  type NamedParse,
+} from './compute.ts'
 import { feedSpecFor } from './feed-spec.ts'
 import { checkMagnitudeTypes } from './magnitude-types.ts'
 import { checkUnit } from './plausible.ts'
@@ -48,8 +55,8 @@ export async function runIndex(options: IndexRunOptions): Promise<IndexRun> {
   const model = catalogue.model(options.model)
   const source = catalogue.source(options.adapter ?? (await adapterFor(catalogue, model, inputs[0])))
   const settings = readSettings(options.settings, model, source)
-  const asked = settings.params['decimals']
-  const decimals = options.decimals ?? (asked === undefined ? undefined : Number(asked))
+  const places = settings.params['decimals']
+  const decimals = options.decimals ?? (places === undefined ? undefined : Number(places))
   const feed = feedSpecFor({
     catalogue,
     model: model.id,
@@ -66,11 +73,13 @@ export async function runIndex(options: IndexRunOptions): Promise<IndexRun> {
     wrongSource({ catalogue, model, source, inputs }, objection, cause)
   let ran: IndexRun
   try {
-    const window =
+    const asked =
       from !== undefined && to !== undefined
         ? { from: seconds('from', from), to: seconds('to', to) }
         : await defaultWindow(source, feed, inputs, { from, to }, model.id === 'spi')
-    const { dataset, result, read } = await computeIndex({ catalogue, feed, window, inputs })
+    const whole = { window: asked, ...(await computeIndex({ catalogue, feed, window: asked, inputs })) }
+    const later = from === undefined ? await fromFirstValue({ catalogue, feed, inputs }, whole) : null
+    const { window, dataset, result, read } = later ?? whole
     checkMagnitudeTypes(model, feed.params, dataset)
     checkUnit(dataset, read.map(({ understood }) => understood).join(), feed.source.options)
     ran = { model, source, feed, window, result, read, waitingFor: reasonsOf(result) }
@@ -83,6 +92,20 @@ export async function runIndex(options: IndexRunOptions): Promise<IndexRun> {
   const nothing = passedOver ? refusal(`nothing in it is of use (${Object.keys(quality.excluded).join(', ')})`) : null
   if (nothing) throw nothing
   return ran
+}
+
+/** Data that begin with missing days cover the time from their first value on. Null if that gives no index either. */
+async function fromFirstValue(input: Omit<ComputeInput, 'window'>, whole: Computed & { window: Window }) {
+  const first = whole.dataset.observations.find(({ value }) => value !== null)
+  if (first === undefined || !whole.result.quality.flags.includes('too-many-missing-days')) return null
+  const window = { ...whole.window, from: Math.floor(unixSeconds(first.time) / SECONDS_PER_DAY) * SECONDS_PER_DAY }
+  if (window.from <= whole.window.from || window.from >= window.to) return null
+  // some models need whole months, or a longer window
+  const computed = await computeIndex({ ...input, window }).catch(error => {
+    if (error instanceof NexusError && error.exitCode === ExitCode.input) return null
+    throw error
+  })
+  return computed === null || computed.result.index.value === null ? null : { window, ...computed }
 }
 
 /**
