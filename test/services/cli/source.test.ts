@@ -3,6 +3,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { feedAddress } from '@nexus/cover/design/series-address'
 import { expect } from 'chai'
 import { nexus } from '../../support/nexus.ts'
 
@@ -69,12 +70,64 @@ describe('nexus source new', () => {
       const out = path.join(folder, 'flood.json')
       const { stdout } = await describeSource(url, 'value=flow', '--out', out, '--json')
       const { options, listed, last } = JSON.parse(stdout)
-      expect([options, last.value, requests]).to.deep.equal([{ rows: 'daily', value: 'flow' }, '668.88', 1])
+      expect([options, last.value, requests]).to.deep.equal([
+        { rows: 'daily', value: 'flow', address: url },
+        '668.88',
+        1,
+      ])
       expect(listed.baseUrl).to.equal(new URL('.', url).href)
       expect(readFileSync(out, 'utf8')).to.equal(body)
       expect((await describeSource(url, 'value=flow', '--out', out)).stderr).to.include('exists')
     } finally {
       server.close()
     }
+  })
+
+  it('sees codes for missing values, units and weeks', async () => {
+    const file = path.join(folder, 'sun.csv')
+    const table = 'YEAR,MO,DY,SUN\n2025,1,1,5.2\n2025,1,2,-999\n'
+    writeFileSync(file, `The value for missing source data is: -999\nSUN  Sun (MJ/m^2/day)\n-END HEADER-\n${table}`)
+    const { options, understood } = JSON.parse((await describeSource(file, 'value=SUN', '--json')).stdout)
+    expect(options).to.deep.equal({ value: 'SUN', missing: '-999', sourceUnit: 'MJ/m²/day' })
+    expect(understood).to.equal('SUN in MJ/m²/day, 2 values, 1 missing')
+    writeFileSync(file, table)
+    expect((await describeSource(file, 'value=SUN')).stderr).to.include('missing=-999')
+    writeFileSync(file, 'Data,Period,Value\ncholera,2020W1,12\n')
+    expect((await describeSource(file, 'value=Value')).stdout).to.include('2019-12-30  12')
+  })
+
+  it('gives an address for any window, and tries it as an operator', async () => {
+    const asked: string[] = []
+    const server = createServer((request, response) => {
+      asked.push(request.url ?? '')
+      const query = new URL(request.url ?? '', 'http://localhost').searchParams
+      const wind = query.has('start_date') && query.has('drifts') ? 9 : 4
+      response.end(JSON.stringify({ utc_offset_seconds: 0, daily: { time: ['2024-01-01'], wind: [wind] } }))
+    })
+    await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
+    try {
+      const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/v1/archive?latitude=1`
+      const out = (name: string) => ['value=wind', '--out', path.join(folder, name)]
+      const { options, tried } = JSON.parse((await describeSource(url, ...out('a.json'), '--json')).stdout)
+      expect(options.address).to.equal(`${url}&start_date={first}&end_date={last}`)
+      expect(tried).to.deep.equal({ from: '2024-01-01', to: '2024-01-01', problem: null })
+      expect(asked[1]).to.include('&start_date=2024-01-01&end_date=2024-01-')
+      expect((await describeSource(`${url}&drifts`, ...out('b.json'))).stdout).to.include(
+        'operators cannot use this address. Tried for 2024-01-01 to 2024-01-01: it gives 9 for 2024-01-01',
+      )
+    } finally {
+      server.close()
+    }
+  })
+
+  it('finds the days in an address, and keeps a key out of it', () => {
+    const addressOf = (query: string) =>
+      feedAddress(`https://data.example/q?${query}`, new Uint8Array()).address.split('?')[1]
+    expect(addressOf('end=20241231&start=20130101&lat=1.20240101')).to.equal(
+      'end={last-compact}&start={first-compact}&lat=1.20240101',
+    )
+    expect(addressOf('period=ge2024-01-01&period=lt2024-02-01')).to.equal('period=ge{first}&period=lt{end}')
+    expect(addressOf('time=2024-01-01%2F2024-01-31&apikey=abc')).to.equal('time={first}%2F{last}')
+    expect(addressOf('since=2024-01-01')).to.equal('since=2024-01-01')
   })
 })

@@ -1,15 +1,15 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { understand } from '@nexus/cover/design/describe-series'
+import { feedAddress, sampleRequest, type Trial, tryAddress } from '@nexus/cover/design/series-address'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
-import { download } from '@nexus/evidence/packs/http'
 import { readInputFile } from '@nexus/evidence/packs/input-file'
-import { MAX_INPUT_BYTES } from '@nexus/evidence/packs/limits'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import type { Command } from 'commander'
 import { action, build, group } from '../shared/define.ts'
+import { commandDownloader } from '../shared/download.ts'
 import { type Input, jsonOption, optional, optionalList, required } from '../shared/fields.ts'
 import { requireAbsent } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
@@ -45,29 +45,49 @@ async function describeSource(
   const isRemote = /^https?:\/\//i.test(address)
   const file = isRemote ? (options.out ?? (path.basename(new URL(address).pathname) || 'series.txt')) : address
   if (isRemote) await requireAbsent(file)
-  const bytes = isRemote ? await fetched(address) : await readInputFile(address)
+  const pages = isRemote ? await fetchPages(address) : [await readInputFile(address)]
+  const catalogue = loadCatalogue()
   const questions = terminalQuestions(process.stdin, process.stderr)
-  try {
-    const found = await understand(bytes, given, loadCatalogue().source('series'), questions)
-    if (isRemote) await writeFileDurably(file, bytes)
-    const settings = Object.entries(found.options).map(([name, value]) => `${name}=${value}`)
-    const listed = isRemote ? { kind: 'http', baseUrl: new URL('.', address).href, licence: 'unknown' } : null
-    const { first, last, sentence } = found
-    emit(options.json === true, { file, options: found.options, understood: sentence, first, last, listed }, () =>
-      [
-        `Understood: ${printable(sentence)}`,
-        ...[first, last].map(({ time, value }) => `${time}  ${value ?? 'missing'}`),
-        ...(isRemote ? [`Saved as ${printable(file)}`] : []),
-        `Settings: ${printable(settings.map(quoted).join(' '))}`,
-        ...(listed === null
-          ? []
-          : [`Operators list it in their configuration under "sources": ${printable(JSON.stringify(listed))}`]),
-        'Add the settings to `nexus cover new` or `nexus cover backtest` with --model series',
-      ].join('\n'),
-    )
-  } finally {
-    questions.close()
-  }
+  const found = await understand(pages, given, catalogue.source('series'), questions).finally(() => questions.close())
+  const files = isRemote ? await savePages(file, pages) : [file]
+  const feed = isRemote ? feedAddress(given['address'] ?? address, pages[0] ?? new Uint8Array()) : null
+  const settings = { ...found.options, ...(feed && { address: feed.address }) }
+  const listed = feed && { kind: 'http', baseUrl: feed.baseUrl, licence: 'unknown' }
+  // an address without days was asked just now as operators ask it
+  const tried =
+    feed?.hasDays && feed.secret === null
+      ? await tryAddress({ catalogue, options: settings, baseUrl: feed.baseUrl, sample: found.observations, clock })
+      : null
+  const { first, last, sentence } = found
+  const answer = { file: files[0], files, options: settings, understood: sentence, first, last, listed, tried }
+  emit(options.json === true, answer, () =>
+    [
+      `Understood: ${sentence}`,
+      ...[first, last].map(({ time, value }) => `${time}  ${value ?? 'missing'}`),
+      ...(isRemote ? [`Saved as ${files.join(', ')}`] : []),
+      `Settings: ${Object.entries(settings)
+        .map(([name, value]) => quoted(`${name}=${value}`))
+        .join(' ')}`,
+      ...(feed === null ? [] : [trialText(tried, feed.secret)]),
+      ...(listed === null
+        ? []
+        : [`Operators list it in their configuration under "sources": ${JSON.stringify(listed)}`]),
+      'Add the settings to `nexus cover new` or `nexus cover backtest` with --model series',
+    ]
+      .map(line => printable(line))
+      .join('\n'),
+  )
+}
+
+function trialText(tried: Trial | null, secret: string | null): string {
+  if (secret !== null)
+    return `Not tried as an operator: ${secret} was taken out of the address, since terms are public. Each operator needs a login of its own`
+  if (tried === null)
+    return 'The address names no days, so it must always give the whole season. If the service takes days, put {first} and {last} into address='
+  const days = `${tried.from} to ${tried.to}`
+  return tried.problem === null
+    ? `Tried as an operator for ${days}: the same values`
+    : `Warning: operators cannot use this address. Tried for ${days}: ${tried.problem}`
 }
 
 const quoted = (setting: string): string =>
@@ -80,17 +100,21 @@ function settingOf(word: string): [string, string] {
   throw inputError('bad-param', `"${word}" is not name=value${hint}`, { param: word })
 }
 
-async function fetched(url: string): Promise<Uint8Array> {
-  const answer = await download(
-    { url, headers: {} },
-    {
-      fetch: globalThis.fetch,
-      timeoutMs: 60_000,
-      maxBytes: MAX_INPUT_BYTES,
-      bytesBefore: 0,
-      clock: { nowSeconds: () => Math.floor(Date.now() / 1000) },
-    },
-  )
-  if (answer.kind === 'document') return answer.bytes
-  throw answer.error
+const clock = { nowSeconds: () => Math.floor(Date.now() / 1000) }
+
+async function fetchPages(address: string): Promise<Uint8Array[]> {
+  const { url, headers } = sampleRequest(address, clock.nowSeconds())
+  return (await commandDownloader().pages(url, { headers })).map(({ bytes }) => bytes)
+}
+
+/** Several pages become `NAME.page-001.EXT` and so on. */
+async function savePages(file: string, pages: readonly Uint8Array[]): Promise<string[]> {
+  const { dir, name, ext } = path.parse(file)
+  const named = pages.map((bytes, n) => ({
+    bytes,
+    to: pages.length === 1 ? file : path.join(dir, `${name}.page-${`${n + 1}`.padStart(3, '0')}${ext}`),
+  }))
+  for (const { to } of named) await requireAbsent(to)
+  for (const { to, bytes } of named) await writeFileDurably(to, bytes)
+  return named.map(({ to }) => to)
 }

@@ -17,6 +17,9 @@ const series = (
   index: 'series',
 })
 
+/** A mean over a season hardly moves without so many days, and services have single gaps. */
+const FEW_GAPS = { maxMissing: 3 }
+
 export const sectorTemplates: Readonly<Record<string, Template>> = {
   // pastures and fields
   'little-green': series('too little green for herds', 'less', {
@@ -27,8 +30,18 @@ export const sectorTemplates: Readonly<Record<string, Template>> = {
   }),
   'dry-soil': series('soil too dry for crops', 'less', { operation: 'mean', by: 'value', decimals: 3 }),
   // energy
-  'little-wind': series('too little wind for a plant', 'less', { operation: 'mean', unit: 'm/s', decimals: 2 }),
-  'little-sun': series('too little sun for a plant', 'less', { operation: 'mean', unit: 'kWh/m²', decimals: 2 }),
+  'little-wind': series('too little wind for a plant', 'less', {
+    operation: 'mean',
+    unit: 'm/s',
+    decimals: 2,
+    ...FEW_GAPS,
+  }),
+  'little-sun': series('too little sun for a plant', 'less', {
+    operation: 'mean',
+    unit: 'kWh/m²',
+    decimals: 2,
+    ...FEW_GAPS,
+  }),
   'cold-winter': series('a winter colder than usual', 'more', { operation: 'excess', when: '< 15', unit: '°C' }),
   // cyber
   outage: series(
