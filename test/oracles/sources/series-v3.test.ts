@@ -64,6 +64,7 @@ describe('series 2.0.0: what a file says about itself', () => {
 
   it('refuses a unit that it does not know, or that changes', () => {
     expect(codeOf(meteo('furlongs'), wind)).to.equal('unknown-unit')
+    expect(codeOf(days('pr (kg m-2 s-1)', 1), { value: 'pr', unit: 'mm' })).to.equal('unknown-unit')
     expect(codeOf(meteo('km/h'), { ...wind, sourceUnit: 'm/s' })).to.equal('source-changed')
     expect(codeOf(days('price,unit', '400,46 KG', '9,KG'), { value: 'price' })).to.equal('unit-differs')
     expect(codeOf(days('price,currency', '400,NIO', '9,USD'), { value: 'price' })).to.equal('unit-differs')
@@ -146,6 +147,8 @@ describe('series 2.0.0: times', () => {
         timesIn(`date,v\n${text},1`, { value: 'v', ...(text.includes('PM') && { dates: 'mdy' }) }),
         text,
       ).to.deep.equal(['2024-06-01T12:00:00.000Z'])
+    expect(at('2024060124')).to.equal('2024-06-02T00:00:00.000Z')
+    expect(codeOf('date,v\n2024060112,1\n2024063112,1', { value: 'v' })).to.equal('bad-date')
     expect(at('946684800000')).to.equal('2000-01-01T00:00:00.000Z')
   })
 
@@ -226,6 +229,10 @@ describe('series 2.0.0: pages', () => {
 
   it('does not take a sum that is called total for a number of records', () => {
     expect(valuesIn({ total: 70, d: [{ date: day(1), v: 70 }] }, { rows: 'd', value: 'v' })).to.deep.equal(['70'])
+  })
+
+  it('joins tables that overlap and agree', () => {
+    expect(joined({ value: 'v' }, { a: days('v', 1, 2), b: days('v', '1.0', 2, 3) })).to.deep.equal(['1', '2', '3'])
   })
 
   it('lets an answer that was collected later replace an earlier one, and no other', () => {

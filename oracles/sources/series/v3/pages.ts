@@ -79,7 +79,7 @@ export function requireAllPages(all: readonly Page[], repeated: number): void {
   const problems = [
     pages.every(({ next }) => next !== null) ? pages.at(-1)?.next : null,
     pages.every(({ previous }) => previous !== null) ? pages[0]?.previous : null,
-    count < total ? `the total is ${total} with ${count} records here` : null,
+    total > 0 && count < total ? `the total is ${total} with ${count} records here` : null,
   ].filter(problem => typeof problem === 'string')
   if (problems.length > 0)
     throw new Refusal(

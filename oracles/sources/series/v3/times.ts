@@ -61,7 +61,7 @@ export interface Time {
 /** How a column writes its times. */
 export type TimeForm = DateOrder | 'epoch-ms' | 'epoch-s' | null
 
-const COMPACT = /^((?:19|20)\d\d)(\d\d)(\d\d)([01]\d|2[0-3])([0-5]\d)?([0-5]\d)?$/
+const COMPACT = /^((?:19|20)\d\d)(\d\d)(\d\d)([01]\d|2[0-4])([0-5]\d)?([0-5]\d)?$/
 
 /** `2023010115` as `2023-01-01 15:00:00`; null if it is no such time. */
 function spelledOut(text: string): string | null {
@@ -70,11 +70,11 @@ function spelledOut(text: string): string | null {
   return parseDay(date) === null ? null : `${date} ${hour}:${minute}:${second}`
 }
 
-/** Finds the form from all times of a column. Long numbers count from 1970, unless all of them spell a date and an hour. @throws Refusal */
+/** Finds the form from all times of a column. Long numbers count from 1970, unless most of them spell a date and an hour. @throws Refusal */
 export function timeFormOf(said: string, cells: readonly { date: string; line: number }[]): TimeForm {
   if (said === 'dmy' || said === 'mdy' || said === 'epoch-ms' || said === 'epoch-s') return said
-  const long = cells.filter(({ date }) => /^-?\d{9,14}$/.test(date) && spelledOut(date) === null)
-  if (long.length === 0) return dateOrderOf(cells)
+  const long = cells.filter(({ date }) => /^-?\d{9,14}$/.test(date))
+  if (2 * long.filter(({ date }) => spelledOut(date) !== null).length >= long.length) return dateOrderOf(cells)
   return long.some(({ date }) => date.replace('-', '').length > 10) ? 'epoch-ms' : 'epoch-s'
 }
 

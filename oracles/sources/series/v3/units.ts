@@ -24,6 +24,8 @@ export interface Conversion {
 }
 
 const UNIT_FIELDS = ['unit', 'units', 'unit_of_measure', 'uom']
+/** Such as `(kg m-2 s-1)`: not known here, but surely a unit, unlike `(station A)`. */
+const LIKE_A_UNIT = /[([]([^()[\]]{0,20}(?:[/^²³°]|[a-z]-\d)[^()[\]]{0,20})[)\]]$/
 
 /** Finds the conversion of each value, from what the file states and the options say. The function throws a Refusal. */
 export function conversions(document: Document, settings: Settings): (row: Row, field: string) => Conversion {
@@ -31,11 +33,14 @@ export function conversions(document: Document, settings: Settings): (row: Row, 
   const known = new Map<string, Conversion>()
   const fields = new Map<string, { stated: string | null; beside: string | undefined }>()
   const describe = (row: Row, field: string) => {
-    const name = document.names.find(one => plainName(one) === plainName(field))
-    const longer = document.names.find(one => withoutBrackets(plainName(one)) === plainName(field))
+    const plain = plainName(field)
+    const name =
+      document.names.find(one => plainName(one) === plain) ??
+      document.names.find(one => withoutBrackets(plainName(one)) === plain) ??
+      field
     const siblings = UNIT_FIELDS.map(unit => field.replace(/[^.]*$/, unit))
     return {
-      stated: document.unitOf(field) ?? unitInName(name ?? longer ?? field, dimension)?.name ?? null,
+      stated: document.unitOf(field) ?? unitInName(name, dimension)?.name ?? LIKE_A_UNIT.exec(name)?.[1] ?? null,
       beside: siblings.find(one => plainName(one) !== plainName(settings.place) && row.cell(one) !== null),
     }
   }

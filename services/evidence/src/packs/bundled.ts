@@ -94,7 +94,7 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/series/parse.ts'),
   '0xcd9d4861d6ef806635ecb29d8f6eeb17e5fb5d3173111f7dcce6e7dd88bce52d': () =>
     import('../../../../oracles/sources/series/v2/parse.ts'),
-  '0xc9edf41c8a5fba1706bd9cb0adbc1ed173e9fae4e009882507ff70ed772219c2': () =>
+  '0x8848ac3eaaac414546c8e86ea06993248f2a0a125deb9af907723cc4969bbbc4': () =>
     import('../../../../oracles/sources/series/v3/parse.ts'),
   '0xccc7e30a01408cfd9e3a7076a832d8e0457ae1ab5e8f1c3e5db2bb0727a10fae': () =>
     import('../../../../oracles/sources/stations/parse.ts'),
