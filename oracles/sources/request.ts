@@ -11,6 +11,8 @@ export interface SourceRequestInput {
   baseUrl: string | null
   /** When it is asked, in unix seconds. Some services refuse days that have not come. */
   nowSeconds?: number
+  /** The window is a part of what `askedSpan` gave: ask for it as it is. */
+  exact?: boolean
 }
 
 export interface SourceRequest {
@@ -20,6 +22,8 @@ export interface SourceRequest {
 
 export interface RequestModule {
   request(input: SourceRequestInput): SourceRequest
+  /** The time that the index of a window needs, where that is more than the window. */
+  askedSpan?(input: SourceRequestInput): Window
   /** Does this answer mean that the window holds more than the service gives at once? Then ask for shorter windows. */
   tooMany?(status: number, body: string): boolean
   /** The parser joins inputs named `NAME[.at-TIME][.page-N].EXT`: the pages of an answer, and answers that were collected over time. */

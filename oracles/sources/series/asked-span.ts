@@ -13,14 +13,16 @@ const MARGIN = { usual: 14, monthly: 62 }
  * enough after the window to see that its values are final. It never goes beyond the window into today, which services refuse.
  */
 export function askedSpan({ params, options, window, nowSeconds }: SpanInput): Window {
-  const days = params['days'] ? daysFrom(`${params['days']}`, window.to) : window
+  // for the models of rain and rivers, `days` is a count
+  const days = `${params['days']}`.includes('..') ? daysFrom(`${params['days']}`, window.to) : window
   const years = yearsOf(`${params['normal'] ?? ''}`, days)
   const from = Math.min(window.from, days.from, yearsLater(days.from, years.first))
   const to = Math.max(window.to, days.to, yearsLater(days.to, years.last))
   const open = Number(options['finalAfterDays'] ?? 0)
   const isMonthly = params['by'] === 'month' || `${options['step']}`.endsWith('month')
   // a whole series by day shows by itself that it has reached the last day
-  const isByDay = (params['by'] ?? 'day') === 'day' && !params['each'] && !params['maxMissing'] && !options['stamp']
+  const mayMiss = params['maxMissing'] || params['maxMissingDays']
+  const isByDay = (params['by'] ?? 'day') === 'day' && !params['each'] && !mayMiss && !options['stamp']
   const margin = nowSeconds === undefined || (isByDay && open === 0) ? 0 : isMonthly ? MARGIN.monthly : MARGIN.usual
   const today = Math.floor((nowSeconds ?? Infinity) / SECONDS_PER_DAY) * SECONDS_PER_DAY
   // a local day can begin after the window does

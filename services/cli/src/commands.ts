@@ -213,7 +213,7 @@ export const commands: Record<string, Entry> = {
   },
   source: {
     job: 'build',
-    summary: 'Describe a public data series, such as prices, as a source for covers',
+    summary: 'List and check named sources, or describe a public data series of your own',
     load: () => import('./source/command.ts'),
   },
   pack: {

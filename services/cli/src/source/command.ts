@@ -14,6 +14,7 @@ import { type Input, jsonOption, optional, optionalList, required } from '../sha
 import { requireAbsent } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
 import { terminalQuestions } from '../shared/questions.ts'
+import { check, list, show } from './named.ts'
 
 const newOptions = {
   out: optional('file', 'Where to save what an address gave (default: its last part)'),
@@ -33,7 +34,10 @@ const create = action({
 })
 
 export function command(): Command {
-  return build('source', group('Describe a public series of numbers, so that covers can rest on it', { new: create }))
+  return build(
+    'source',
+    group('List, check and describe the sources that covers rest on', { list, show, check, new: create }),
+  )
 }
 
 async function describeSource(

@@ -138,6 +138,10 @@ export function readDesign(text: string, file: string, { indexOf, tableIn }: Des
     at(['gauges'], () => {
       throw refuse('gauges: remove them, or places and fallback: they can only measure one place, alone')
     })
+  if (written.feed !== undefined && (written.gauges !== undefined || written.fallback !== undefined))
+    at(['feed'], () => {
+      throw refuse('feed: remove it, or gauges and fallback: a named source measures alone')
+    })
   const { climateChange } = written
   if (climateChange !== undefined) at(['climateChange'], () => parseChange(climateChange, 'climateChange'))
   const loadings = Object.entries(written.loadings).map(

@@ -23,6 +23,7 @@ const gauges = z.strictObject({
   sites: z.array(hex(32)).min(1).max(31),
   metric: z.enum(['rain', 'level', 'down']),
 })
+const feed = z.object({ source: words }).catchall(words)
 const place = z.strictObject({
   name: words,
   coordinates: coordinatesSchema.optional(),
@@ -40,6 +41,7 @@ export const schema = z.strictObject({
   station: words.optional(),
   format: words.optional(),
   gauges: gauges.optional(),
+  feed: feed.optional(),
   settings,
   combine: words.default('sum'),
   limit: words,
@@ -60,6 +62,7 @@ export type Written = z.infer<typeof schema>
 export type WrittenPhase = z.infer<typeof phase>
 export type WrittenPlace = z.infer<typeof place>
 export type WrittenGauges = z.infer<typeof gauges>
+export type WrittenFeed = z.infer<typeof feed>
 export type WrittenRule = z.infer<typeof rule>
 /** As a file has it. */
 export type WrittenDesign = z.input<typeof schema>

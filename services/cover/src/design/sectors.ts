@@ -20,7 +20,7 @@ const series = (
 /** A mean over a season hardly moves without so many days, and services have single gaps. */
 const FEW_GAPS = { maxMissing: 3 }
 
-export const sectorTemplates: Readonly<Record<string, Template>> = {
+const bySector: Readonly<Record<string, Template>> = {
   // pastures and fields
   'little-green': series('too little green for herds', 'less', {
     operation: 'mean',
@@ -58,6 +58,8 @@ export const sectorTemplates: Readonly<Record<string, Template>> = {
   ),
   // supply chains
   'low-river': series('a river too low for ships', 'more', { operation: 'count', unit: 'm' }, ['value', 'when']),
+  'high-flow': series('a river that carries too much water', 'more', { operation: 'most', unit: 'm³/s' }),
+  'low-flow': series('a river that carries too little water', 'less', { operation: 'mean', unit: 'm³/s' }),
   'few-ships': series('fewer ships through a canal', 'less', { operation: 'mean', unit: 'ships' }),
   // health
   outbreak: series('more cases of a disease', 'more', { operation: 'sum', by: 'value', unit: 'cases' }),
@@ -70,3 +72,25 @@ export const sectorTemplates: Readonly<Record<string, Template>> = {
     normal: '-5..-1',
   }),
 }
+
+/** What each needs of a named source. */
+const VARIABLES: Readonly<Record<string, string>> = {
+  'little-wind': 'wind',
+  'little-sun': 'sun',
+  'cold-winter': 'tmean',
+  'low-river': 'level',
+  'high-flow': 'flow',
+  'low-flow': 'flow',
+  'few-ships': 'ships',
+  outbreak: 'cases',
+  'work-heat': 'tmax',
+  'food-prices': 'price',
+  'crop-price': 'price',
+}
+
+export const sectorTemplates: Readonly<Record<string, Template>> = Object.fromEntries(
+  Object.entries(bySector).map(([name, template]) => {
+    const variable = VARIABLES[name]
+    return [name, variable === undefined ? template : { ...template, variable }]
+  }),
+)

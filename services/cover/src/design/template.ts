@@ -6,6 +6,8 @@ export interface Template {
   settings: Readonly<Record<string, string | number>>
   /** Settings that only the user knows. */
   needs: readonly string[]
+  /** What it needs of a named source. */
+  variable?: string
   /** The side on which it pays. */
   side: 'less' | 'more'
 }

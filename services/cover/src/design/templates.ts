@@ -7,16 +7,24 @@ import type { Template } from './template.ts'
 export type { Template } from './template.ts'
 
 export const templates: Readonly<Record<string, Template>> = {
-  drought: { title: 'too little rain', index: 'rain-sum', settings: {}, needs: [], side: 'less' },
+  drought: { title: 'too little rain', index: 'rain-sum', settings: {}, needs: [], variable: 'rain', side: 'less' },
   'excess-rain': {
     title: 'too much rain in 3 days',
     index: 'rain-sum-extreme',
     settings: { days: 3 },
     needs: [],
+    variable: 'rain',
     side: 'more',
   },
-  heat: { title: 'too many hot days', index: 'hot-days', settings: {}, needs: ['atLeast'], side: 'more' },
-  flood: { title: 'a high river', index: 'river-level', settings: {}, needs: [], side: 'more' },
+  heat: {
+    title: 'too many hot days',
+    index: 'hot-days',
+    settings: {},
+    needs: ['atLeast'],
+    variable: 'tmax',
+    side: 'more',
+  },
+  flood: { title: 'a high river', index: 'river-level', settings: {}, needs: [], variable: 'level', side: 'more' },
   storm: {
     title: 'a strong storm in a box on the map',
     index: 'storm-pressure',

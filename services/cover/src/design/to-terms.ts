@@ -21,6 +21,7 @@ import {
 } from '../terms/terms.ts'
 import type { Design, DesignPhase } from './design.ts'
 import { feedSource } from './feed-source.ts'
+import { feedOfDesign } from './named-feed.ts'
 import { slug } from './slug.ts'
 
 export interface Sale {
@@ -82,8 +83,10 @@ export function createPhaseTerms(
     catalogue,
     model: model.id,
     params: { ...code.params, ...phase.params, ...(hasMissingDays ? { maxMissingDays: design.maxMissingDays } : {}) },
-    ...feedSource(report, catalogue),
-    dataset: slug(source.replace(/\.[^.]*$/, '')),
+    ...(feedOfDesign(catalogue, design) ?? {
+      ...feedSource(report, catalogue),
+      dataset: slug(source.replace(/\.[^.]*$/, '')),
+    }),
     datasetVersion: sale.edition,
     decimals: design.index.decimals,
     uncertainty: design.uncertainty,

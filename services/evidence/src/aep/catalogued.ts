@@ -1,5 +1,7 @@
 import { canonicalJson } from '@nexus/kit/canonical'
 import type { FeedSpec } from '@nexus/kit/feed'
+import { choicesIn, hasOwnServer } from '../packs/named-sources.ts'
+import type { Service } from '../packs/service.ts'
 import type { BuildInput } from './build.ts'
 import type { CodeBundle } from './code.ts'
 
@@ -15,7 +17,7 @@ export interface CodeCatalogue {
     version: string
     models: readonly { id: string; version: string; listed?: boolean }[]
     datasets: readonly (Pick<FeedSpec['source'], 'adapter' | 'options'> &
-      Pick<FeedSpec, 'uncertainty'> & { id: string })[]
+      Pick<FeedSpec, 'uncertainty'> & { id: string; service?: Service })[]
   }[]
   model(id: string, version?: string): CataloguedCode
   source(adapter: string, codeHash?: string): CataloguedCode
@@ -30,11 +32,12 @@ const isVouchedFor = (catalogue: CodeCatalogue, { source: { adapter, dataset, op
   catalogue
     .packs()
     .flatMap(({ datasets }) => datasets)
-    .some(
-      one =>
-        one.id === dataset &&
-        canonicalJson([one.adapter, one.options, one.uncertainty]) === canonicalJson([adapter, options, uncertainty]),
-    )
+    .some(({ service, ...one }) => {
+      if (one.id !== dataset || one.adapter !== adapter) return false
+      if (canonicalJson(one.uncertainty) !== canonicalJson(uncertainty)) return false
+      if (service === undefined) return canonicalJson(one.options) === canonicalJson(options)
+      return !hasOwnServer({ ...one, service }) && choicesIn({ ...one, service }, options) !== null
+    })
 
 const bundle = ({ entry, codeFiles }: CataloguedCode): CodeBundle => ({ entry, files: codeFiles })
 

@@ -12,6 +12,7 @@ import {
   schemaProblem,
   validateTemplate,
 } from '../packs/manifest.ts'
+import { bindSource, exampleChoices } from '../packs/named-sources.ts'
 import { attempt, type Conformity } from './conformity.ts'
 
 /**
@@ -82,10 +83,15 @@ function fileFindings({ terms, playbook }: PackManifest, folder: string): Findin
 }
 
 function datasetFinding(dataset: DatasetEntry, { sources }: PackManifest, catalogue: Catalogue): Finding {
-  const { id, adapter, options } = dataset
+  const { id, adapter, service } = dataset
   const read = attempt(`data set ${id}`, 'Correct its options.', () => {
     const own = sources.findLast(one => one.adapter === adapter)
-    normalise(own?.options ?? catalogue.source(adapter).optionSchema, options, `options of ${id}`)
+    const schema = own?.options ?? catalogue.source(adapter).optionSchema
+    if (service === undefined) return void normalise(schema, dataset.options, `options of ${id}`)
+    for (const variable of Object.keys(service.variables)) {
+      const { options } = bindSource({ ...dataset, service }, { ...exampleChoices(service), variable })
+      normalise(schema, options, `options of ${id}, ${variable}`)
+    }
   })
   if ('finding' in read) return read.finding
   const level = levelOf(dataset)

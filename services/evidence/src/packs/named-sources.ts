@@ -3,7 +3,7 @@ import { canonicalJson } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import type { Params } from '@nexus/kit/observation'
 import type { DatasetEntry } from './manifest.ts'
-import type { Choice, Service } from './service.ts'
+import type { Choice, Service, Variable } from './service.ts'
 
 export type NamedSource = DatasetEntry & { service: Service }
 /** By name; `variable` names one of the service's variables. */
@@ -16,6 +16,8 @@ type Described = Pick<NamedSource, 'id' | 'options' | 'service'>
 
 /** The choice that is the start of an address, for a source that everyone runs on a server of their own. */
 const SERVER = 'server'
+/** The seller weighs a quick payout against revised values, so the description only has its default. */
+const FINAL_AFTER = 'finalAfterDays'
 const PLACEHOLDER = /\{([a-z][a-zA-Z]*)\}/g
 
 export const namedSources = (catalogue: Datasets): readonly NamedSource[] =>
@@ -34,57 +36,94 @@ export function namedSource(catalogue: Datasets, name: string): NamedSource {
 export const publisherUrl = ({ access }: DatasetEntry): string | null =>
   access.kind === 'http' ? access.baseUrl : null
 
-/** The description behind a feed's source, or a plan's: by its dataset, or else by its address. */
-export function findNamedSource(catalogue: Datasets, source: { dataset: string; options: Params }): NamedSource | null {
-  const all = namedSources(catalogue)
-  const address = `${source.options['address'] ?? ''}`
-  const isAt = (url: string | null) => url !== null && address.startsWith(asFolder(url))
-  return (
-    all.find(one => isDatasetOf(one, source.dataset)) ??
-    all.find(one => isAt(publisherUrl(one)) && choicesIn(one, source.options) !== null) ??
-    all.find(one => isAt(publisherUrl(one))) ??
-    null
-  )
+/** Whether an operator can get a dataset without listing it under `sources`. */
+export const needsNoSetup = (dataset: DatasetEntry): boolean =>
+  dataset.service === undefined ||
+  (publisherUrl(dataset) !== null && dataset.options['address'] !== undefined && !dataset.service.login?.required)
+
+/**
+ * The description behind a feed's source, or a plan's. Its address decides where there is one: a table of the user's can have the name of a
+ * source too.
+ */
+export function findNamedSource(
+  catalogue: Datasets,
+  { dataset, options }: { dataset: string; options: Params },
+): NamedSource | null {
+  const candidates = namedSources(catalogue).filter(source => {
+    const url = publisherUrl(source)
+    if (hasOwnServer(source)) return dataset.startsWith(`${source.id}-at-`)
+    if (url !== null && options['address'] !== undefined) return `${options['address']}`.startsWith(asFolder(url))
+    return dataset === source.id && source.options['address'] === undefined
+  })
+  return candidates.find(source => choicesIn(source, options) !== null) ?? candidates[0] ?? null
 }
 
-/** A source without a public server has one dataset for each server, so that an operator can list several. */
-export const isDatasetOf = ({ id, service }: Described, dataset: string): boolean =>
-  dataset === id || (Object.hasOwn(service.choices, SERVER) && dataset.startsWith(`${id}-at-`))
+/** Such a source has one dataset for each server, so that an operator can list several. */
+export const hasOwnServer = ({ service }: Described): boolean => Object.hasOwn(service.choices, SERVER)
+
+export interface BoundSource {
+  dataset: string
+  options: Params
+  /** With their defaults, and the name of the variable. */
+  choices: Choices
+  variable: Variable
+}
+
+/** All that a user can choose. */
+export const choiceNames = ({ service }: Described): readonly string[] => [
+  'variable',
+  ...Object.keys(service.choices),
+  FINAL_AFTER,
+]
+
+export const exampleChoices = ({ choices }: Service): Choices =>
+  Object.fromEntries(Object.entries(choices).map(([name, { example }]) => [name, example]))
 
 /** The dataset and the parser's options of a feed on a named source. @throws NexusError `bad-param` */
-export function bindSource(source: Described, given: Choices): { dataset: string; options: Params; choices: Choices } {
+export function bindSource(source: Described, given: Choices): BoundSource {
   const { id, service } = source
-  const known = ['variable', ...Object.keys(service.choices)]
+  const known = choiceNames(source)
   const unknown = Object.keys(given).find(name => !known.includes(name))
-  if (unknown !== undefined) throw badChoice(unknown, `${id} has no "${unknown}"; use: ${known.join(', ')}`)
-  const variables = Object.keys(service.variables)
-  const variable = given['variable'] ?? variables[0] ?? ''
-  if (!variables.includes(variable))
-    throw badChoice('variable', `${id} has no variable "${variable}"; use one of: ${variables.join(', ')}`)
+  if (unknown !== undefined) throw badChoice(unknown, `${id} has no "${unknown}"; use one of: ${known.join(', ')}`)
+  const names = Object.keys(service.variables)
+  const name = given['variable'] ?? names[0] ?? ''
+  const variable = names.includes(name) ? service.variables[name] : undefined
+  if (variable === undefined)
+    throw badChoice('variable', `${id} has no variable "${name}"; use one of: ${names.join(', ')}`)
   const chosen = Object.fromEntries(
-    Object.entries(service.choices).map(([name, choice]) => [name, readChoice(id, name, choice, given[name])]),
+    Object.entries(service.choices).map(([key, choice]) => [key, readChoice(id, key, choice, given[key])]),
   )
+  const days = given[FINAL_AFTER]
+  if (days !== undefined && !/^\d{1,3}$/.test(days))
+    throw badChoice(FINAL_AFTER, `invalid ${FINAL_AFTER} "${days}": expected a number of days, such as 30`)
   const server = chosen[SERVER]?.replace(/^https?:\/\//, '').toLowerCase()
   return {
     dataset: server === undefined ? id : `${id}-at-${server.replace(/[^a-z0-9]+/g, '-').replace(/-$/, '')}`,
-    options: fill(templateFor(source, variable), chosen),
-    choices: { variable, ...chosen },
+    options: { ...fill(templateFor(source, name), chosen), ...(days !== undefined && { [FINAL_AFTER]: Number(days) }) },
+    choices: { variable: name, ...chosen, ...(days !== undefined && { [FINAL_AFTER]: days }) },
+    variable,
   }
 }
 
 /** The choices that give exactly these options; null if none do. */
-export function choicesIn(source: Described, options: Params): Choices | null {
-  for (const variable of Object.keys(source.service.variables)) {
-    const found = readPlaceholders(templateFor(source, variable), options, source.service.choices)
+export function choicesIn(source: Described, { [FINAL_AFTER]: _, ...options }: Params): Choices | null {
+  const { choices, variables } = source.service
+  for (const variable of Object.keys(variables)) {
+    const { [FINAL_AFTER]: __, ...template } = templateFor(source, variable)
+    const found = readPlaceholders(template, options, choices)
     if (found === null) continue
-    const { choices } = source.service
-    const examples = Object.fromEntries(Object.entries(choices).map(([name, { example }]) => [name, example]))
-    const all = { ...examples, ...found }
-    if (!Object.entries(choices).every(([name, choice]) => fits(choice, all[name] ?? ''))) continue
-    if (canonicalJson(fill(templateFor(source, variable), all)) === canonicalJson(options))
-      return { variable, ...found }
+    const isValid = Object.entries(choices).every(([name, choice]) => fits(choice, found[name] ?? choice.example))
+    if (isValid && canonicalJson(fill(template, found)) === canonicalJson(options)) return { variable, ...found }
   }
   return null
+}
+
+/** The choices in a link that the user copied from the publisher. @throws NexusError `bad-param` */
+export function choicesInLink({ id, options, service }: Described, link: string): Choices {
+  const address = `${options['address']}`
+  const found = readPlaceholders({ address }, { address: link }, service.choices)
+  if (found !== null) return found
+  throw badChoice('address', `"${link}" is not an address of ${id}, which has the form ${address}`)
 }
 
 /** The options with which a mirror is asked instead of the publisher. The feed keeps the publisher's address. */
@@ -110,7 +149,9 @@ function readChoice(id: string, name: string, choice: Choice, given: string | un
 /** The options of one variable, with the user's choices still open. */
 function templateFor({ options, service }: Described, name: string): Params {
   const variable = service.variables[name]
-  return fill({ ...options, ...variable?.options }, { code: variable?.code ?? '', unit: variable?.unit ?? '{unit}' })
+  const [min = '', max = ''] = variable?.range?.map(String) ?? []
+  const words = { code: variable?.code ?? '', unit: variable?.unit ?? '{unit}', min, max }
+  return fill({ ...options, ...variable?.options }, words)
 }
 
 /** Other placeholders, such as `{first}`, stay for the request. */

@@ -9,7 +9,7 @@ export interface Service {
   /** The first is the default. */
   variables: Readonly<Record<string, Variable>>
   /** The time between two values. */
-  step: 'minutes' | 'hour' | 'day' | 'pentad' | 'week' | 'month'
+  step: Step
   /** The first day with data. Null: it depends on the station, or the service forgets. */
   since: string | null
   /** A value is normally published at most so many days after its period ends. */
@@ -33,6 +33,8 @@ export interface Service {
   checked: { on: string; against: readonly string[]; unverified: readonly string[] }
 }
 
+export type Step = 'minutes' | 'hour' | 'day' | 'pentad' | 'week' | 'month'
+
 export interface Choice {
   description: string
   /** A regular expression for the whole text. */
@@ -50,10 +52,14 @@ export interface Variable {
   unit: string | null
   /** As the publisher gives them, if that differs. */
   publishedUnit?: string
-  /** The lowest and highest value that can be true, in `unit`. */
+  /** The lowest and highest value that can be true, in `unit`. `{min}` and `{max}` in an option stand for them. */
   range?: readonly [number, number]
   /** Added to the dataset's options, or instead of them. */
   options?: Params
+  /** Instead of the service's. */
+  step?: Step
+  /** Its values lie ahead, so plans can use it and covers cannot. */
+  forecast?: boolean
 }
 
 /** Paths lead into a JSON reply, with dots between their keys. */

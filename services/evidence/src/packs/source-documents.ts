@@ -11,7 +11,7 @@ import { atMirror, choicesIn, findNamedSource, type NamedSource, publisherUrl } 
 import { allPages } from './paging.ts'
 import { refusalAsInputError } from './refusal.ts'
 import type { Patience } from './send.ts'
-import { documentsOf } from './window-parts.ts'
+import { documentsOf, inParts } from './window-parts.ts'
 
 /** To give up on a later page would throw away those before it, each time at the same page. */
 const OF_LATER_PAGES: Patience = { tries: 3, resumes: 2, maxPauseMs: 15_000, maxQueueMs: Infinity }
@@ -97,7 +97,7 @@ export async function askSource(
   window: Window,
   { catalogue, feed, clock, interactive, timeoutMs = 60_000, fetch = globalThis.fetch, ...rest }: ObtainOptions,
 ): Promise<readonly SourceDocument[]> {
-  const { request, tooMany, readsParts } = await catalogue
+  const { request, askedSpan, tooMany, readsParts } = await catalogue
     .source(feed.source.adapter, feed.source.codeHash)
     .loadRequest()
   const { baseUrl } = access
@@ -122,14 +122,17 @@ export async function askSource(
     if (answer.kind === 'refused') throw answer.error
     return answer
   }
+  const input = { params: feed.params, options, window, baseUrl, nowSeconds: clock.nowSeconds() }
+  const maxDays = named?.service.maxDaysPerRequest
   function ask(part: Window): Promise<Answer> {
-    const nowSeconds = clock.nowSeconds()
-    const asked = refusing(() => request({ params: feed.params, options, window: part, baseUrl, nowSeconds }))
+    const asked = refusing(() => request({ ...input, window: part, exact: maxDays !== undefined }))
     headers = asked.headers
     return get(asked.url)
   }
 
-  const parts = await documentsOf(window, ask, tooMany)
+  const spans = maxDays === undefined ? [window] : inParts(refusing(() => askedSpan?.(input)) ?? window, maxDays)
+  const parts: Document[] = []
+  for (const span of spans) parts.push(...(await documentsOf(span, ask, tooMany)))
   const documents: SourceDocument[] = []
   for (const [n, first] of parts.entries()) {
     const part = parts.length === 1 ? '' : `-${numbered(n, String(parts.length).length)}`

@@ -8,6 +8,18 @@ const MIN_SECONDS = 3600
 /** For the whole window. */
 const MAX_REQUESTS = 64
 
+/** A window in parts of at most so many days. @throws NexusError `window-too-long` */
+export function inParts({ from, to }: Window, days: number): readonly Window[] {
+  const seconds = days * 86_400
+  const length = Math.ceil((to - from) / seconds)
+  if (length > MAX_REQUESTS)
+    throw inputError(
+      'window-too-long',
+      `this source gives ${days} days at a time: ask for at most ${MAX_REQUESTS * days}`,
+    )
+  return Array.from({ length }, (_, n) => ({ from: from + n * seconds, to: Math.min(to, from + (n + 1) * seconds) }))
+}
+
 /**
  * The documents of a window in the order of time: one, or those of its halves where the service says that it holds too much.
  * Both halves include the instant between them: `merge` of the source keeps once what comes twice.

@@ -11,6 +11,7 @@ import { readDocument } from '../aep/pack.ts'
 import { verifyPack } from '../aep/verify.ts'
 import { unzipPack } from '../aep/zip.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
+import { needsNoSetup } from '../packs/named-sources.ts'
 import type { PackRecord, State } from './state.ts'
 import type { PackStore } from './store.ts'
 
@@ -125,7 +126,7 @@ function requireOurs(
     if (mine !== theirs)
       throw inputError('code-differs', `the feed was made for other ${what} code`, { what, mine, theirs })
   const { dataset } = feed.source
-  if (!datasets.has(dataset) && !catalogue.datasets().some(({ id }) => id === dataset))
+  if (!datasets.has(dataset) && !catalogue.datasets().some(one => one.id === dataset && needsNoSetup(one)))
     throw inputError('no-access', `this operator has no access to dataset ${dataset}`, { dataset })
 }
 

@@ -4,6 +4,7 @@ import { address, hash } from '@nexus/runtime/config'
 import { z } from 'zod'
 import type { Catalogue } from '../packs/catalogue.ts'
 import type { SourceAccess } from '../packs/fetch.ts'
+import { needsNoSetup } from '../packs/named-sources.ts'
 import type { Sources } from '../packs/sources-config.ts'
 import { MAX_POOLS, MAX_SCHEDULES, type ScheduleConfig, type ScopeConfig } from './config.ts'
 
@@ -56,7 +57,7 @@ const hostOf = (access: { kind: SourceAccess['kind']; baseUrl?: string | null })
 
 /** The scope that a service's configuration gives it. */
 export function scopeOf({ sources, chain, feeds, scope }: ScopeSettings, catalogue: Catalogue): Scope {
-  const builtIn = scope?.catalogue === false ? [] : catalogue.datasets()
+  const builtIn = scope?.catalogue === false ? [] : catalogue.datasets().filter(needsNoSetup)
   const datasets = [
     ...builtIn
       .filter(({ id }) => !Object.hasOwn(sources, id))

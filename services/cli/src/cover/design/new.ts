@@ -15,7 +15,7 @@ import { type Shape, shapes, type Template, templates } from '@nexus/cover/desig
 import { designText } from '@nexus/cover/design/write'
 import { type PublishedGrid, published, publishedNamed } from '@nexus/cover/grid/products'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
-import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { readInputFile } from '@nexus/evidence/packs/input-file'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
@@ -23,8 +23,10 @@ import { printable } from '@nexus/kit/printable'
 import { requireAbsent } from '../../shared/files.ts'
 import { emit } from '../../shared/output.ts'
 import { lineProgress } from '../../shared/progress.ts'
-import { type Questions, terminalQuestions } from '../../shared/questions.ts'
+import { terminalQuestions } from '../../shared/questions.ts'
 import { readCoverFile } from '../../shared/terms-file.ts'
+import { splitSetting } from '../../source/asking.ts'
+import { type Asked, namedDesign, seriesSource, withoutSource } from './named.ts'
 import type { NewOptions } from './options.ts'
 
 /** Writes a design that is ready for a backtest. */
@@ -32,14 +34,16 @@ export async function newDesign(file: string, settings: readonly string[], optio
   if (extname(file).toLowerCase() !== '.json')
     throw inputError('usage', `${file} must end in .json, such as ${basename(file, extname(file))}.json`)
   await requireAbsent(file)
-  requireEffect(options)
+  const catalogue = loadCatalogue()
+  const named = seriesSource(catalogue, options.source)
+  requireEffect(named === null ? options : withoutSource(options))
   if (options.table !== undefined && settings.length > 0)
     throw inputError('usage', `${settings.join(' ')} has no effect with --table: leave out one of them`)
   const questions = terminalQuestions(process.stdin, process.stderr)
   try {
-    const catalogue = loadCatalogue()
     const notes: string[] = []
-    const design = await designFrom({ file, settings, options, questions, catalogue, notes })
+    const asked = { file, settings, options, questions, catalogue, notes }
+    const design = await (named === null ? designFrom(asked) : namedDesign(named, asked, designFrom))
     const text = designText(design)
     readDesign(text, file, designSources(file, catalogue)) // what is wrong with it shows now
     await writeFileDurably(file, new TextEncoder().encode(text))
@@ -66,11 +70,11 @@ function requireEffect(options: NewOptions): void {
   if (hasPlace && !isGrid)
     throw inputError(
       'usage',
-      `a place needs a grid: add --source with one of ${Object.keys(published).join(', ')}, or leave out --place`,
+      `a place needs a grid: add --source with one of ${Object.keys(published).join(', ')}, nasa-power, open-meteo, or leave out --place`,
     )
   const useless = [
     { name: 'station', value: station, beside: isGrid ? `--source ${source}` : null },
-    ...Object.entries({ from, mirror }).map(([name, value]) => ({
+    ...Object.entries({ from, mirror, login: options.login }).map(([name, value]) => ({
       name,
       value,
       beside: isGrid ? null : `--source ${source}`,
@@ -89,16 +93,6 @@ function requireEffect(options: NewOptions): void {
   ].find(({ value, beside }) => value !== undefined && beside !== null)
   if (useless)
     throw inputError('usage', `--${useless.name} has no effect with ${useless.beside}: leave out one of them`)
-}
-
-interface Asked {
-  file: string
-  settings: readonly string[]
-  options: NewOptions
-  questions: Questions
-  catalogue: Catalogue
-  /** Notes about the design for the user. */
-  notes: string[]
 }
 
 async function designFrom(asked: Asked): Promise<WrittenDesign> {
@@ -305,9 +299,3 @@ async function settingsFor(
 
 /** The model and the source of any series of numbers. */
 const SERIES = 'series'
-
-function splitSetting(setting: string): [string, string] {
-  const equals = setting.indexOf('=')
-  if (equals > 0) return [setting.slice(0, equals), setting.slice(equals + 1)]
-  throw inputError('bad-param', `"${setting}" is not name=value`, { param: setting })
-}

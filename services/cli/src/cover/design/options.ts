@@ -1,7 +1,6 @@
 import { shapes, templates } from '@nexus/cover/design/templates'
-import { published } from '@nexus/cover/grid/products'
 import { inputError } from '@nexus/kit/errors'
-import { flag, type Input, jsonOption, oneOf, optional, repeated, required, withDefault } from '../../shared/fields.ts'
+import { flag, type Input, jsonOption, optional, repeated, required, withDefault } from '../../shared/fields.ts'
 import { networkOptions } from '../../shared/network-options.ts'
 
 export const newOptions = {
@@ -21,8 +20,7 @@ export const newOptions = {
   source: withDefault(
     optional(
       'name',
-      'What operators read for the cover: a table like that of the history, signed readings of field stations, or with --place the rain that satellites saw',
-      oneOf(['table', 'stations', ...Object.keys(published)]),
+      'What operators read for the cover: table (one like that of the history), stations (their signed readings), or a publisher of `nexus source list`',
     ),
     'table',
   ),
@@ -34,8 +32,12 @@ export const newOptions = {
     'file',
     'As --place, for a table with the columns place, lat and lon, or a GeoJSON file with districts',
   ),
-  from: optional('month', 'With --place: the first month of the past (default: all that there is)'),
-  mirror: optional('url', 'With --place: another server with the same files'),
+  from: optional(
+    'month',
+    'With a publisher: the first month of the past (default: all of a grid, 40 years of a series)',
+  ),
+  mirror: optional('url', 'With a publisher: another server with the same data'),
+  login: optional('file', 'With a publisher that takes a login: a file with your token'),
   sites: optional(
     'ids',
     'With --source stations: their IDs, separated by commas. They are checked in the register on chain',

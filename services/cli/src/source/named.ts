@@ -1,0 +1,102 @@
+/** The commands on named sources. */
+import { checkDrift } from '@nexus/evidence/conformance/drift'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { type NamedSource, namedSource, namedSources, needsNoSetup } from '@nexus/evidence/packs/named-sources'
+import { action } from '../shared/define.ts'
+import { jsonOption, optional, optionalList, required } from '../shared/fields.ts'
+import { emitFindings } from '../shared/findings.ts'
+import { withFlagNames } from '../shared/flag-names.ts'
+import { emit, listed, type Row, rows } from '../shared/output.ts'
+import { askingOf, readChoices, splitSetting } from './asking.ts'
+
+const name = required('name', 'A source of `nexus source list`')
+
+export const list = action({
+  description: 'List the sources that --source knows by name',
+  example: '',
+  options: jsonOption,
+  run({ json }) {
+    const sources = namedSources(loadCatalogue()).map(({ id, title, licence, service }) => ({
+      name: id,
+      title,
+      licence,
+      variables: Object.keys(service.variables),
+    }))
+    emit(json === true, { sources }, () =>
+      rows(
+        'Sources (more: nexus source show NAME)',
+        sources.map((source): Row => [source.name, source.title]),
+      ),
+    )
+  },
+})
+
+export const show = action({
+  description: 'Show what a named source gives, what you must name, its delay, limits, licence and known defects',
+  example: 'nasa-power',
+  args: { name },
+  options: jsonOption,
+  run(input) {
+    const source = namedSource(loadCatalogue(), input.name)
+    emit(input.json === true, source, () => rows(source.title, describe(source)))
+  },
+})
+
+const checkOptions = {
+  mirror: optional('url', "Ask this address instead of the publisher's"),
+  login: optional('file', 'File with the token, for a source that takes one'),
+  ...jsonOption,
+}
+
+export const check = action({
+  description:
+    'Ask the live service of a named source, and report where it differs from its description. Exits with 3 if it does, and with 75 if it does not answer.',
+  example: 'usgs gauge=01646500 variable=flow',
+  args: {
+    name,
+    settings: optionalList('name=value', 'A place or variable, instead of the examples of the description'),
+  },
+  options: checkOptions,
+  async run(input) {
+    const catalogue = loadCatalogue()
+    const source = namedSource(catalogue, input.name)
+    const choices = await readChoices(source, (input.settings ?? []).map(splitSetting))
+    const { findings, isComplete } = await withFlagNames(checkOptions, () =>
+      checkDrift(source, choices, askingOf(catalogue, input)),
+    )
+    emitFindings(input.json === true, findings, { isComplete })
+  },
+})
+
+function describe(source: NamedSource): Row[] {
+  const { service, options, licence, licencePage, provenance } = source
+  const { since, revisions, retentionDays, rateLimit, paging, login, checked } = service
+  const variables = Object.entries(service.variables).map(
+    ([key, { title, unit, publishedUnit }]) =>
+      `${key}: ${title}${unit === null ? '' : `, in ${unit}`}${publishedUnit ? ` (published in ${publishedUnit})` : ''}`,
+  )
+  const choices = Object.entries(service.choices).map(
+    ([key, choice]) =>
+      `${key}=: ${choice.description}, ${choice.default === undefined ? `such as ${choice.example}` : `by default ${choice.default}`}`,
+  )
+  const optionally = (title: string, value: unknown): Row[] => (value === undefined ? [] : [[title, `${value}`]])
+  return [
+    ...listed('Variables', variables),
+    ...listed('You name', choices),
+    ['Step', `${service.step}${since === null ? '' : `, since ${since}`}`],
+    ...optionally('Missing', options['missing']),
+    ['Delay', `up to ${service.delayDays} days`],
+    ['Revisions', revisions === null ? 'none known' : `${revisions.days} days. ${revisions.note}`],
+    ['Keeps', retentionDays === null ? 'all of its past' : `${retentionDays} days`],
+    ['Rate limit', `${rateLimit.requests} in ${rateLimit.seconds} s. ${rateLimit.note}`],
+    ['Pages', paging === null ? 'none' : `by ${paging.kind}`],
+    ['Login', login === null ? 'none' : `${login.required ? 'needed' : 'optional'}. ${login.note}`],
+    ['Operators', needsNoSetup(source) ? 'need no configuration' : 'list it under "sources"'],
+    ['Licence', `${licence}: ${licencePage}`],
+    ['Publisher', provenance],
+    ['Docs', service.docs],
+    ...listed('Defects', service.defects),
+    ...listed('Checked', [`on ${checked.on}, against:`, ...checked.against]),
+    ...listed('Unverified', checked.unverified),
+  ]
+}

@@ -1,0 +1,79 @@
+/** The feed of a design whose values operators get from a named source. */
+import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+import { type BoundSource, bindSource, namedSource } from '@nexus/evidence/packs/named-sources'
+import { inputError } from '@nexus/kit/errors'
+import type { Design } from './design.ts'
+import type { WrittenFeed } from './schema.ts'
+
+const SERIES = 'series'
+/** What the models of daily values read. Any other reads no series. */
+const DAILY_UNITS: Readonly<Record<string, string>> = {
+  'rain-sum': 'mm',
+  'rain-sum-extreme': 'mm',
+  'rain-after-start': 'mm',
+  'dry-spell': 'mm',
+  'hot-days': '°C',
+  'river-level': 'm',
+}
+
+interface Point {
+  latitude: number
+  longitude: number
+}
+
+/** What a design computes, and in which unit it reads its history. */
+interface Reading {
+  model: string | null
+  unit: string | null
+}
+
+/** Binds a source to a place, and checks that the index can be computed from it. @throws NexusError `bad-param`, `unknown-source`, `wrong-source` */
+export function bindFeed(
+  catalogue: Catalogue,
+  { source: name, ...choices }: WrittenFeed,
+  point: Point | undefined,
+  reading: Reading,
+): BoundSource & { adapter: string } {
+  const source = namedSource(catalogue, name)
+  const refuse = (problem: string) => inputError('wrong-source', problem, { source: name })
+  if (source.adapter !== SERIES || source.options['address'] === undefined)
+    throw refuse(`${name} is a grid, of which operators cut a table: remove feed from the design`)
+  const isPoint = takesPoint(catalogue, name)
+  if (isPoint && point === undefined) throw refuse(`${name} needs the coordinates of the place`)
+  const degrees = (value: number) => `${Number(value.toFixed(6))}`
+  const at = isPoint && point ? { latitude: degrees(point.latitude), longitude: degrees(point.longitude) } : {}
+  const bound = bindSource(source, { ...choices, ...at })
+  const what = `${bound.choices['variable']} of ${name}`
+  if (bound.variable.forecast)
+    throw refuse(`${what} lies ahead, so it suits a plan and no cover: see \`nexus plan new\``)
+  const model = reading.model ?? 'rain-sum'
+  const unit = model === SERIES ? reading.unit : DAILY_UNITS[model]
+  if (unit === undefined) throw refuse(`the index ${model} cannot be computed from ${name}`)
+  if (model !== SERIES && (bound.variable.step ?? source.service.step) !== 'day')
+    throw refuse(`the index ${model} needs one value a day, which ${name} does not give: use the index series`)
+  if (unit !== bound.options['unit'])
+    throw refuse(`${what} is in ${bound.options['unit']}, and the design reads its history in ${unit ?? 'no unit'}`)
+  return { ...bound, adapter: source.adapter }
+}
+
+/** Whether a source has values for any latitude and longitude. */
+export const takesPoint = (catalogue: Catalogue, name: string): boolean =>
+  Object.hasOwn(namedSource(catalogue, name).service.choices, 'latitude')
+
+/** Null for a design without `feed`. @param design of one place, as its back-test has it */
+export function feedOfDesign(catalogue: Catalogue, { name, written, index }: Design) {
+  const { feed, places, settings = {} } = written
+  if (feed === undefined) return null
+  const isOneOfMany = places !== undefined || name !== written.name
+  const listed = Array.isArray(places) ? places.find(place => place.name === name) : undefined
+  const point = isOneOfMany ? listed?.coordinates : written.coordinates
+  const source = `${feed.source}`
+  if (isOneOfMany && (point === undefined || !takesPoint(catalogue, source)))
+    throw inputError(
+      'wrong-source',
+      `${name} would be measured by the same feed as other places: give each place its coordinates, or a design of its own`,
+    )
+  const unit = settings['unit'] === undefined ? null : `${settings['unit']}`
+  const texts = Object.fromEntries(Object.entries(feed).map(([key, value]) => [key, `${value}`]))
+  return bindFeed(catalogue, { ...texts, source }, point, { model: index.model, unit })
+}

@@ -1,0 +1,191 @@
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { computeIndex } from '@nexus/evidence/packs/compute'
+import { obtainSource } from '@nexus/evidence/packs/fetch'
+import type { FeedSpec } from '@nexus/kit/feed'
+import { expect } from 'chai'
+import { nexus } from '../../support/nexus.ts'
+import { type Publishers, startPublishers, TOKEN } from '../../support/publishers.ts'
+
+const catalogue = loadCatalogue()
+const YEAR = new Date().getUTCFullYear()
+const MARCH = ['--season', '03-01..03-31', '--limit', '100 USD']
+
+describe('nexus with a named source', () => {
+  let publishers: Publishers
+  let cwd: string
+  before(async () => {
+    publishers = await startPublishers(Math.floor(Date.now() / 86_400_000))
+    cwd = mkdtempSync(join(tmpdir(), 'nexus-named-'))
+    writeFileSync(join(cwd, 'token'), TOKEN, { mode: 0o600 })
+  })
+  beforeEach(() => publishers.reset())
+  after(async () => {
+    await publishers.close()
+    rmSync(cwd, { recursive: true })
+  })
+
+  async function run(...args: string[]) {
+    const { status, stdout, stderr } = await nexus([...args, '--json'], { cwd })
+    expect(status, stderr).to.equal(0)
+    return JSON.parse(stdout)
+  }
+  const refusal = async (...args: string[]): Promise<string> =>
+    JSON.parse((await nexus([...args, '--json'], { cwd })).stderr).message
+  const from = (name: string) => ['--source', name, '--mirror', publishers.at(name), '--from', `${YEAR - 3}-01`]
+
+  /** Sells a design, and measures each feed for March two years ago, as an operator with a mirror does. */
+  async function sellAndMeasure(file: string, name: string, window = march(YEAR - 2)) {
+    const sale = ['--year', `${YEAR + 2}`, '--asset', 'nxUSD', '--starts-at', `${YEAR + 1}-06-01T00:00:00Z`]
+    await run('cover', 'pool', file, ...sale, '--manager', `0x${'1'.repeat(40)}`, '--out', `pool-${file}`)
+    const { offers } = JSON.parse(readFileSync(join(cwd, `pool-${file}`), 'utf8'))
+    const login = name === 'dhis2' && { loginFile: join(cwd, 'token') }
+    const access = { kind: 'http', baseUrl: publishers.at(name), licence: 'unknown', ...login } as const
+    const measured: { feed: FeedSpec; index: string | null }[] = []
+    for (const { terms } of offers) {
+      const { feed } = terms
+      const { inputs } = await obtainSource({
+        catalogue,
+        feed,
+        window,
+        access,
+        clock: { nowSeconds: () => Date.now() / 1000 },
+      })
+      measured.push({ feed, index: (await computeIndex({ catalogue, feed, window, inputs })).result.index.value })
+    }
+    return { measured, offers }
+  }
+  const march = (year: number) => ({ from: Date.UTC(year, 2) / 1000, to: Date.UTC(year, 3) / 1000 })
+
+  it('goes from two places to a feed for each, which pays what the back-test does', async () => {
+    const places = ['--place', 'Niamey 13.5, 2.1', '--place', 'Tahoua 14, 5.25']
+    const pays = ['--pays', '992 mm: 0 %, 0 mm: 100 %']
+    await run('cover', 'new', 'rain.json', '--template', 'drought', ...from('nasa-power'), ...places, ...MARCH, ...pays)
+    const { measured, offers } = await sellAndMeasure('rain.json', 'nasa-power')
+    expect(measured.map(({ index }) => Number(index))).to.deep.equal([496, 992])
+    expect(
+      offers.map(
+        (offer: { document: { backtest: { expectedLossPpm: number } } }) => offer.document.backtest.expectedLossPpm,
+      ),
+    ).to.deep.equal([500_000, 0])
+    const { dataset, options } = measured[1]?.feed.source ?? {}
+    expect(dataset).to.equal('nasa-power')
+    expect(options?.['address']).to.match(/^https:\/\/power\.larc\.nasa\.gov\/.*latitude=14&longitude=5\.25&/)
+  })
+
+  const COVERS = [
+    ['open-meteo', 'heat', ['--place', '13.5, 2.1', 'atLeast=22'], '0 days: 0 %, 20 days: 100 %', 10],
+    ['open-meteo', 'little-wind', ['--place', '13.5, 2.1'], '32 m/s: 0 %, 0 m/s: 100 %', 16],
+    ['nasa-power', 'excess-rain', ['--place', '13.5, 2.1'], '0 mm: 0 %, 180 mm: 100 %', 90],
+    ['usgs', 'flood', ['gauge=05427718'], '0 m: 0 %, 18.9 m: 100 %', 9.45],
+    ['geoglows', 'high-flow', ['river=760021611'], '0 m³/s: 0 %, 62 m³/s: 100 %', 31],
+    ['portwatch', 'few-ships', ['chokepoint=2'], '32 ships: 0 %, 0 ships: 100 %', 16],
+    [
+      'wfp',
+      'food-prices',
+      [
+        `address=https://data.humdata.org/dataset/abc/resource/${'0'.repeat(36)}/download/wfp_food_prices_ken.csv`,
+        ...['market=Nairobi', 'commodity=Maize', 'quantity=KG', 'currency=KES'],
+      ],
+      '0 percent: 0 %, 200 percent: 100 %',
+      100,
+    ],
+  ] as const
+  for (const [name, template, choices, pays, index] of COVERS)
+    it(`prices and measures ${template} on ${name} alike`, async () => {
+      const file = `${template}.json`
+      await run('cover', 'new', file, ...choices, '--template', template, ...from(name), ...MARCH, '--pays', pays)
+      const { measured, offers } = await sellAndMeasure(file, name)
+      expect(measured.map(one => Number(one.index))).to.deep.equal([index])
+      expect(offers[0].document.backtest.expectedLossPpm).to.equal(500_000)
+    })
+
+  it('fetches years of weeks from DHIS2 with a login, which stands in no file', async () => {
+    const choices = [`server=${publishers.at('dhis2')}`, 'data=fbfJHSPpUQD', 'orgUnit=ImspTQPwCqd']
+    const args = ['cover', 'new', 'cholera.json', ...choices, '--template', 'outbreak', '--source', 'dhis2', ...MARCH]
+    const more = ['--from', `${YEAR - 3}-01`, '--pays', '0 cases: 0 %, 200 cases: 100 %']
+    expect(await refusal(...args, ...more))
+      .to.include('needs a login')
+      .and.include('--login')
+    const { notes } = await run(...args, ...more, '--login', 'token')
+    expect(notes.join()).to.match(/"dhis2-at-127-0-0-1-\d+-dhis2": \{"kind":"http"/)
+    const { measured } = await sellAndMeasure('cholera.json', 'dhis2')
+    const mondays = Array.from({ length: 31 }, (_, n) => n + 1).filter(
+      day => new Date(Date.UTC(YEAR - 2, 2, day)).getUTCDay() === 1,
+    )
+    expect(Number(measured[0]?.index)).to.equal(mondays.reduce((sum, day) => sum + day))
+    for (const file of ['cholera.json', 'cholera.csv', 'pool-cholera.json'])
+      expect(readFileSync(join(cwd, file), 'utf8')).not.to.include(TOKEN)
+  })
+
+  it('takes the past from a file where the source forgets, and the payout from the source', async () => {
+    const args = [
+      'cover',
+      'new',
+      'rhine.json',
+      'gauge=KAUB',
+      'when=< 9',
+      '--template',
+      'low-river',
+      '--source',
+      'pegelonline',
+    ]
+    const more = [...MARCH, '--pays', '0 days: 0 %, 62 days: 100 %']
+    expect(await refusal(...args, ...more)).to.include('keeps only 31 days')
+    const rows = Array.from(
+      { length: 32 },
+      (_, n) => `${new Date(Date.UTC(2020, 2, n + 1)).toISOString().slice(0, 10)},70`,
+    )
+    writeFileSync(join(cwd, 'kaub.csv'), ['date,level (cm)', ...rows].join('\n'))
+    await run(...args, 'value=level', ...more, '--station', 'kaub.csv')
+    const window = { from: (publishers.today - 10) * 86_400, to: (publishers.today - 3) * 86_400 }
+    const { measured, offers } = await sellAndMeasure('rhine.json', 'pegelonline', window)
+    expect([Number(measured[0]?.index), offers[0].document.backtest.expectedLossPpm]).to.deep.equal([7, 500_000])
+  })
+
+  it('says what does not fit, before it asks anyone, and leaves no file', async () => {
+    const wrong = (...args: string[]) => refusal('cover', 'new', 'x.json', ...args, ...MARCH)
+    const [drought, place] = [
+      ['--template', 'drought'],
+      ['--place', '13.5, 2.1'],
+    ]
+    expect(await wrong(...drought, ...from('nasa-power'))).to.include('needs a place')
+    expect(await wrong('gauge=05427718', ...drought, ...from('usgs'))).to.include('does not measure what drought needs')
+    expect(await wrong('variable=wind', ...drought, ...place, ...from('nasa-power'))).to.include('is in m/s')
+    expect(await wrong('factor=2', ...drought, ...place, ...from('nasa-power'))).to.include('factor= has no effect')
+    expect(await wrong('--template', 'flood', ...from('usgs'))).to.include('gauge= is missing')
+    expect(await wrong('--template', 'flood', ...place, ...from('usgs'))).to.include('takes no coordinates')
+    expect(await wrong('gauge=KAUB', '--template', 'flood', '--source', 'pegelonline')).to.include('one value a day')
+    expect(
+      await wrong('river=760021611', 'variable=forecast', '--template', 'high-flow', ...from('geoglows')),
+    ).to.include('plan')
+    expect(await wrong(...drought, '--source', 'nasa')).to.include('nasa-power')
+    expect(publishers.asked).to.deep.equal([])
+    publishers.isEmpty = true
+    expect(await wrong('gauge=99999999', '--template', 'flood', ...from('usgs'))).to.include(
+      'no final values for gauge=99999999',
+    )
+    expect(['x.json', 'x.csv'].filter(file => existsSync(join(cwd, file)))).to.deep.equal([])
+  })
+
+  it('refuses to sell several stations on the feed of one place', async () => {
+    const { places: _, ...design } = JSON.parse(readFileSync(join(cwd, 'rain.json'), 'utf8'))
+    writeFileSync(join(cwd, 'one.json'), JSON.stringify({ ...design, coordinates: { latitude: 1, longitude: 2 } }))
+    const error = await sellAndMeasure('one.json', 'nasa-power').catch(cause => cause)
+    expect(error.message).to.include('the same feed as other places')
+  })
+
+  it('lists and shows the sources, and checks one', async () => {
+    const { sources } = await run('source', 'list')
+    expect(sources.map(({ name }: { name: string }) => name)).to.include.members(['nasa-power', 'wfp', 'fhir'])
+    expect((await nexus(['source', 'show', 'pegelonline'])).stdout).to.match(/Keeps +31 days/)
+    const check = ['source', 'check', 'usgs', 'variable=flow', '--mirror', publishers.at('usgs')]
+    expect((await run(...check)).ok).to.equal(true)
+    publishers.alter = reply => ({ ...reply, body: reply.body.replaceAll('ft^3/s', 'deg C') })
+    const { status, stdout } = await nexus(check)
+    expect(status).to.equal(3)
+    expect(stdout).to.include('deg C')
+  })
+})
