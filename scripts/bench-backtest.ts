@@ -1,6 +1,6 @@
 /** Measures the cost of a backtest as a whole process: `node scripts/bench-backtest.ts` prints it, and `npm run bench` publishes it. */
 import { execFileSync } from 'node:child_process'
-import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { rainTable } from './bench-inputs.ts'
@@ -35,31 +35,21 @@ export function usageOf(args: readonly string[], folder: string): Usage {
 export function backtestRates(): [what: string, rate: string][] {
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-bench-history-'))
   const history = path.join(folder, 'rain.csv')
-  const rateOf = (what: string, times = RUNS): [string, string] => {
+  const rateOf = (what: string): [string, string] => {
     const run = () => usageOf(['services/cli/src/main.ts', 'cover', 'backtest', history, ...COVER], folder)
-    if (times > 1) run() // fills the cache of compiled modules
-    const runs = Array.from({ length: times }, run)
-    const median = (name: keyof Usage) => runs.map(one => one[name]).sort((a, b) => a - b)[Math.floor(times / 2)] ?? 0
+    run() // fills the cache of compiled modules
+    const runs = Array.from({ length: RUNS }, run)
+    const median = (name: keyof Usage) => runs.map(one => one[name]).sort((a, b) => a - b)[Math.floor(RUNS / 2)] ?? 0
     return [
       `${what} to yearly payouts and a page, by \`nexus cover backtest\`, whole process`,
       `the processors worked ${(median('cpuMs') / 1000).toFixed(1)} s; ${Math.round(median('memoryMiB'))} MB at most`,
     ]
   }
-  const writePlaces = (count: number) => {
-    const [, ...days] = rainTable(40).trimEnd().split('\n')
-    writeFileSync(history, 'station,date,rain (mm)\n')
-    for (let n = 1; n <= count; n++) appendFileSync(history, days.map(day => `place ${n},${day}\n`).join(''))
-  }
   try {
-    const ofYears = [60, 120].map(years => {
+    return [60, 120].map(years => {
       writeFileSync(history, rainTable(years))
       return rateOf(`${years} years of daily rain`)
     })
-    const ofPlaces = [60, 1000].map(count => {
-      writePlaces(count)
-      return rateOf(`40 years of daily rain at ${count.toLocaleString('en')} places`, count > 60 ? 1 : RUNS)
-    })
-    return [...ofYears, ...ofPlaces]
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }

@@ -24,6 +24,7 @@ import { idleRates } from './bench-idle.ts'
 import { inputRates, writeLargeList } from './bench-inputs.ts'
 import { pageRates } from './bench-pages.ts'
 import { paymentRates } from './bench-payments.ts'
+import { portfolioRates } from './bench-portfolio.ts'
 import { slashingPeers } from './bench-slashing.ts'
 import { startRates } from './bench-start.ts'
 import { stationRates } from './bench-stations.ts'
@@ -130,7 +131,7 @@ say('field stations')
 rates.push(...stationRates())
 
 say('backtests')
-rates.push(...backtestRates())
+rates.push(...backtestRates(), ...portfolioRates())
 
 say('web pages')
 rates.push(...(await pageRates()))

@@ -45,15 +45,11 @@ export const withFiles: readonly Use[] = [
   },
   {
     title: 'backtests a large table of many stations in threads',
-    loads: [
-      'ajv-formats',
-      'services/cover/src/backtest/node/place-thread.js',
-      'services/cover/src/backtest/node/table-thread.js',
-    ],
+    loads: ['ajv-formats', 'services/cover/src/backtest/node/place-thread.js'],
     async run({ at, nexus, write }) {
       const stations = Array.from({ length: 24 }, (_, n) => n + 1)
       const days = [2001, 2002, 2003].flatMap(year => Array.from({ length: 20 }, (_, n) => `${year}-01-${n + 10}`))
-      // Only a table beyond this size is split in a thread.
+      // Only a table beyond this size is sorted in a temporary file.
       const remark = 'x'.repeat(MAX_INPUT_BYTES / stations.length / days.length)
       write('rain.csv', 'station,date,rain (mm),remark\n')
       for (const day of days)
@@ -62,6 +58,16 @@ export const withFiles: readonly Use[] = [
       const { places } = JSON.parse(await nexus(`cover backtest rain.csv ${cover} --json`))
       expect(places).to.have.length(stations.length)
       expect(places[6], JSON.stringify(places[6])).to.have.nested.property('years[0].phases[0].index', '140.0')
+    },
+  },
+  {
+    title: 'draws the places of a portfolio on a map',
+    loads: [],
+    async run({ nexus, read, write }) {
+      const rows = ['Niamey,13.5,2.1', 'Kisumu,-0.1,34.75'].map(place => `${place},2001-01,50\n`)
+      write('towns.csv', `station,lat,lon,date,rain (mm)\n${rows.join('')}`)
+      await nexus('cover backtest towns.csv --season 01-01..01-31 --pays "under 60 mm: 100 %" --limit "200 USD"')
+      expect(read('towns.html')).to.match(/<path class="border" d="M/)
     },
   },
   {

@@ -2,10 +2,13 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect } from 'chai'
+import fc from 'fast-check'
 import { placesDocument } from '../../../services/cli/src/cover/backtest/print.ts'
 import { readStudy } from '../../../services/cli/src/cover/backtest/study.ts'
+import { memoryStore, StationSorter } from '../../../services/cover/src/backtest/history/station-store.ts'
 import { stationTables } from '../../../services/cover/src/backtest/history/station-tables.ts'
 import { stationSplitter, tableBytes } from '../../../services/cover/src/backtest/history/stations.ts'
+import { fileStore } from '../../../services/cover/src/backtest/node/file-store.ts'
 import { readHistoryFiles, streamHistory } from '../../../services/cover/src/backtest/node/history-files.ts'
 import { backtestPlace, backtestPlaces, backtestSinglePlace } from '../../../services/cover/src/backtest/run.ts'
 
@@ -56,6 +59,53 @@ describe('tables of many stations', () => {
     expect(tablesOf(pieces)).to.deep.equal({ ...expected, Kollo: `${expected.Kollo.trimEnd()}\r\n${later}` })
   })
 
+  it('are sorted by station in any order of rows, in memory and in a file', () => {
+    const row = fc.tuple(fc.nat(6), fc.string({ minLength: 1, maxLength: 120, size: 'max' }))
+    fc.assert(
+      fc.property(
+        fc.array(row, { maxLength: 200, size: 'max' }),
+        fc.boolean(),
+        fc.boolean(),
+        (mixed, isSorted, isOnDisk) => {
+          const rows = isSorted ? mixed.toSorted(([a], [b]) => a - b) : mixed
+          const store = isOnDisk ? fileStore() : memoryStore()
+          const sorter = new StationSorter(store, 500)
+          for (const [station, text] of rows) sorter.add(station, Buffer.from(`<${text}>`), 1, text.length + 1)
+          const found = sorter.end().map(extents => Buffer.concat(store.read(extents)).toString())
+          const textOf = (station: number) => rows.flatMap(([own, text]) => (own === station ? [text] : [])).join('')
+          expect([0, 1, 2, 3, 4, 5, 6].map(station => found[station] ?? '')).to.deep.equal(
+            [0, 1, 2, 3, 4, 5, 6].map(textOf),
+          )
+        },
+      ),
+      { numRuns: 40 },
+    )
+  })
+
+  it('tell names apart that have the same hash, and keep characters whole between pieces', async () => {
+    const towns = ['Aa', 'BB', 'Köln 🌧']
+    const rowsOf = (name: string) => `${name},2001-01-01,1\n`
+    const file = path.join(folder, 'accents.csv')
+    const [header, plain] = ['station,date,rain\n', rowsOf('Aa').repeat(10_000)]
+    writeFileSync(file, header + plain + towns.map(rowsOf).join('').repeat(25_000))
+    const texts: string[] = []
+    for await (const text of streamHistory({ bytes: new Uint8Array(), parts: [file] })) texts.push(text)
+    const expected = towns.map(name => [name, header + (name === 'Aa' ? plain : '') + rowsOf(name).repeat(25_000)])
+    for (const pieces of [texts, [texts.join('')]]) expect(tablesOf(pieces)).to.deep.equal(Object.fromEntries(expected))
+  })
+
+  it('say where they find no room for a large table', () => {
+    const { env } = process
+    const before = env['TMPDIR']
+    env['TMPDIR'] = path.join(folder, 'none')
+    try {
+      expect(fileStore).to.throw(/cannot sort the table by station in .*none: .* Set TMPDIR/)
+    } finally {
+      if (before === undefined) delete env['TMPDIR']
+      else env['TMPDIR'] = before
+    }
+  })
+
   it('are found below a title that names places', async () => {
     const table = 'Yields by district\n\nDistrict;Harvest year;Yield (t/ha)\nNorth;1990;3,1\nSouth;1990;2,4\n'
     expect(Object.keys(tablesOf([table]))).to.deep.equal(['North', 'South'])
@@ -100,6 +150,7 @@ describe('tables of many stations', () => {
     // as a file that is too large to be read at once
     const large = { ...study, bytes: study.bytes.subarray(0, 500), parts: [file] }
     expect(await backtestSinglePlace(large)).to.equal(null)
+    expect(placesDocument(await backtestPlaces(large, () => {}), []).places).to.deep.equal(expected)
     const fifth = await backtestSinglePlace({ ...large, design: { ...design, settings: [`station=${names[4]}`] } })
     expect(fifth?.expectedLoss).to.deep.equal(places[4]?.report?.expectedLoss)
     const nobody = { ...large, design: { ...design, settings: ['station=Nowhere'] } }
@@ -118,6 +169,18 @@ describe('tables of many stations', () => {
     expect(table && new TextDecoder().decode(tableBytes(table)).split('\n')[60]).to.equal(
       `Village 999,2002-01-01,${rainOf(998, 59)}`,
     )
+  })
+
+  it('are told from the table of one station by their first rows', async () => {
+    const file = path.join(folder, 'wide.csv')
+    const rows = (station: string) => days.map(day => `${station},${day},2,${'x'.repeat(20_000)}\n`).join('')
+    const single = async (text: string) => {
+      writeFileSync(file, `station,date,rain,remark\n${text}`)
+      return (await backtestSinglePlace(await readStudy(file, [], options)))?.counted ?? 'several'
+    }
+    expect(await single(rows('A'))).to.equal(2)
+    expect(await single(`B,2001-01-01,1,\n${rows('A')}`)).to.equal('several')
+    expect(await single(`${rows('A')}B,2001-01-01,1,\n`)).to.equal('several')
   })
 
   it('can come in a file for each year, also if they are too large to be read at once', async () => {

@@ -1,7 +1,12 @@
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { parseInputs } from '@nexus/evidence/packs/compute'
 import { expect } from 'chai'
+import fc from 'fast-check'
+import { readStudy } from '../../../services/cli/src/cover/backtest/study.ts'
 import { readPlainDays } from '../../../services/cover/src/backtest/history/plain-days.ts'
+import { packYears, unpackYears } from '../../../services/cover/src/backtest/packed-years.ts'
+import { backtestPlace } from '../../../services/cover/src/backtest/run.ts'
+import { rainTables } from './rain-tables.ts'
 
 describe('the quick way to read tables by day', () => {
   const source = loadCatalogue().source('csv')
@@ -13,6 +18,7 @@ describe('the quick way to read tables by day', () => {
     return [await readPlainDays(asked), await parseInputs(asked).catch(() => null)]
   }
 
+  const changed = (row: string) => rows.map((own, n) => (n === 300 ? row : own))
   const plain: Record<string, [header: string, lines: readonly string[], end?: string]> = {
     'station, date and rain': ['station,date,rain (mm)', rows],
     'a unit that nobody says': ['station,date,rain', rows],
@@ -22,6 +28,11 @@ describe('the quick way to read tables by day', () => {
       'id,date,station,rain (mm),unit',
       rows.map(row => row.replace(/^Say,(.*),(.*)/, '7,$1,Say,$2,mm')),
     ],
+    'a missing value': ['station,date,rain (mm)', changed(`Say,${dates[300]},`)],
+    'a trace of rain': ['station,date,rain (mm)', changed(`Say,${dates[300]},T`)],
+    'decimal commas': ['station;date;rain (mm)', rows.map(row => row.replaceAll(',', ';').replace('.', ','))],
+    'quotes and accents': ['station,date,rain (mm)', rows.map(row => row.replace(/^Say,(.*),/, '"Tillabéri","$1",'))],
+    months: ['station,date,rain (mm)', rows.map((_, n) => `Say,${1980 + n}-03,${3 * n}.5`)],
     'another delimiter': ['station;date;rain (mm)', rows.map(row => row.replaceAll(',', ';'))],
   }
   for (const [what, table] of Object.entries(plain))
@@ -31,12 +42,13 @@ describe('the quick way to read tables by day', () => {
       expect(quick).to.deep.equal(slow)
     })
 
-  const changed = (row: string) => rows.map((own, n) => (n === 300 ? row : own))
   const others: Record<string, [header: string, lines: readonly string[]]> = {
-    'a missing value': ['station,date,rain (mm)', changed(`Say,${dates[300]},`)],
+    'another column that changes late, while the rain never does': [
+      'station,date,snow,rain (mm)',
+      dates.map((date, n) => `Say,${date},${n === 300 ? 5 : 0},0`),
+    ],
     'a code for a missing value': ['station,date,rain (mm)', changed(`Say,${dates[300]},999.9`)],
     'a negative amount': ['station,date,rain (mm)', changed(`Say,${dates[300]},-1`)],
-    'a trace of rain': ['station,date,rain (mm)', changed(`Say,${dates[300]},T`)],
     'a day that comes twice': ['station,date,rain (mm)', changed(`Say,${dates[299]},1`)],
     'a day that does not exist': ['station,date,rain (mm)', changed('Say,2004-09-31,1')],
     'another station': ['station,date,rain (mm)', changed(`Kollo,${dates[300]},1`)],
@@ -49,4 +61,53 @@ describe('the quick way to read tables by day', () => {
     it(`leaves the table to the adapter: ${what}`, async () => {
       expect((await both(...table))[0]).to.equal(null)
     })
+
+  it('gives what the adapter gives, or nothing, for any table', async () => {
+    let quickly = 0
+    await fc.assert(
+      fc.asyncProperty(rainTables(120), async ({ bytes, options }) => {
+        const asked = { source, options: source.normaliseOptions(options), inputs: [{ name: 'rain.csv', bytes }] }
+        const quick = await readPlainDays(asked)
+        if (quick === null) return
+        quickly += 1
+        expect(quick).to.deep.equal(await parseInputs(asked))
+      }),
+      { numRuns: 600 },
+    )
+    expect(quickly).to.be.within(120, 500)
+  })
+
+  it('gives the back-test that the sealed reader gives, for any table', async () => {
+    const covers = await Promise.all(
+      [
+        { season: '01-01..02-29' },
+        { season: '11-01..01-31', maxMissingDays: '31' },
+        { season: '03-10..04-05', maxMissingDays: '3', pays: 'over 40 mm: 100 %' },
+        { season: '01-01..03-31', model: 'rain-sum', maxMissingDays: '2' },
+      ].map(options =>
+        readStudy('node_modules/vega-datasets/data/seattle-weather.csv', [], {
+          pays: '300 mm: 0 %, 50 mm: 100 %',
+          limit: '200 USD',
+          ...options,
+        }),
+      ),
+    )
+    const seen = { paid: 0, stuck: 0 }
+    await fc.assert(
+      fc.asyncProperty(rainTables(1500), fc.constantFrom(...covers), async ({ bytes, options }, cover) => {
+        const settings = Object.entries(options).map(([name, value]) => `${name}=${value}`)
+        const study = { ...cover, design: { ...cover.design, settings } }
+        const table = { name: 'Say', column: 'station', pieces: [bytes] }
+        const asked = { place: { ...study.design, station: 'Say' }, table }
+        const quick = await backtestPlace(study, asked)
+        expect(quick).to.deep.equal(await backtestPlace({ ...study, sealedReaderOnly: true }, asked))
+        const { years = [], paid = 0, stuck = [] } = quick.report ?? {}
+        expect(unpackYears(packYears(years))).to.deep.equal(years)
+        seen.paid += Math.sign(paid)
+        seen.stuck += Math.sign(stuck.length)
+      }),
+      { numRuns: 150 },
+    )
+    expect(Math.min(seen.paid, seen.stuck)).to.be.above(15)
+  })
 })

@@ -5,7 +5,7 @@ import { backtestHistory } from '@nexus/cover/backtest/backtest-history'
 import * as fallback from '@nexus/cover/backtest/fallback'
 import type { HistoryData } from '@nexus/cover/backtest/history/seasons'
 import * as tables from '@nexus/cover/backtest/history/station-tables'
-import { stationSplitter, tableBytes } from '@nexus/cover/backtest/history/stations'
+import { type StationTable, stationSplitter, tableBytes } from '@nexus/cover/backtest/history/stations'
 import { readHistoryFile, streamHistory } from '@nexus/cover/backtest/node/history-files'
 import { nodeHost } from '@nexus/cover/backtest/node/host'
 import { loadStudy } from '@nexus/cover/backtest/node/load-study'
@@ -66,13 +66,12 @@ export { type StationTable, stationSplitter, stationsAre, tableBytes } from '@ne
 export { certificateText, dossier } from '@nexus/cover/backtest/node/dossier'
 export {
   readHistoryFiles as joinedHistory,
+  splitLargeHistory as takenApartInThread,
   streamHistory as textsOf,
 } from '@nexus/cover/backtest/node/history-files'
 export { designSources as sourcesFor } from '@nexus/cover/backtest/node/load-study'
 export {
   backtestInThreads as placesInThreads,
-  type SplitResult as TakenApart,
-  splitInThread as takenApartInThread,
   type ThreadPlace as PlaceOfThread,
   type ThreadStudy as StudyOfThread,
 } from '@nexus/cover/backtest/node/threads'
@@ -114,6 +113,10 @@ export { readStudy } from '../../src/cover/backtest/study.ts'
 export { type Target, writeOutputs } from '../../src/cover/backtest/write.ts'
 
 export type Study = Omit<HostedStudy, 'host'>
+
+export type TakenApart =
+  | { stations: ReadonlyMap<string, StationTable> }
+  | { code: string; message: string; details: Record<string, unknown> }
 
 export const historyIn = readHistoryFile
 

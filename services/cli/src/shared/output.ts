@@ -4,10 +4,12 @@ import { explain } from './explain.ts'
 
 /** One JSON document on stdout with `--json`, else text for people. Logs and progress go to stderr. */
 export function emit(json: boolean, document: unknown, text: () => string): void {
-  process.stdout.write(
-    json ? `${JSON.stringify(document, (_, v) => (typeof v === 'bigint' ? v.toString() : v))}\n` : `${text()}\n`,
-  )
+  process.stdout.write(`${json ? jsonText(document) : text()}\n`)
 }
+
+/** JSON on one line, with amounts as decimal text. */
+export const jsonText = (document: unknown): string =>
+  JSON.stringify(document, (_, v) => (typeof v === 'bigint' ? v.toString() : v))
 
 /**
  * Writes `{"code","message","details"}` to stderr and returns the exit status that goes with it.

@@ -2,10 +2,10 @@ import type { CatalogueModel } from '@nexus/evidence/packs/catalogue'
 import { inputError } from '@nexus/kit/errors'
 import { backtest } from './backtest.ts'
 import { changed, detrended, parseChange } from './detrend.ts'
-import { findStuckSpans } from './doubts.ts'
 import { withFallback } from './fallback.ts'
 import { fittedLoss } from './fitted.ts'
 import { fileName } from './history/file-name.ts'
+import { inspectData } from './history/inspect.ts'
 import { withMissingDayRain } from './history/missing-days.ts'
 import { countsMissingDays, type HistoryData, indexPhases, RAIN_MODEL, readHistory } from './history/seasons.ts'
 import { premiumOf } from './premium.ts'
@@ -21,7 +21,7 @@ export async function backtestHistory(study: Study): Promise<Report> {
     ...study.design,
     file,
     model: index.model,
-    isOneOfMany: study.station !== undefined,
+    isOneOfMany: study.station !== undefined && study.sealedReaderOnly !== true,
   })
   if (study.design.maxMissingDays > 0 && history.model && !countsMissingDays(history.model))
     throw inputError(
@@ -52,7 +52,7 @@ export async function backtestHistory(study: Study): Promise<Report> {
     source: fileName(file),
     understood: history.understood,
     historyHash,
-    stuck: findStuckSpans(history.dataset),
+    ...inspectData(history.dataset),
     unadjusted: isAdjusted ? asItWas.expectedLoss.assets : null,
     unused: [
       ...(history.isMissingUnused ? [`missing=${history.options['missing']} has no effect: no value is that`] : []),
@@ -60,8 +60,6 @@ export async function backtestHistory(study: Study): Promise<Report> {
         ? ['`detrend` has no effect: a trend needs 10 years']
         : []),
     ],
-    unitOfData: history.dataset.observations[0]?.unit ?? '',
-    isWeak: history.dataset.observations.some(({ attributes }) => attributes['weak'] === true),
     code: describeCode(history, history.model ?? catalogue.model(RAIN_MODEL)),
     station: study.station ?? null,
     fallback,

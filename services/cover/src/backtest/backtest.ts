@@ -1,4 +1,4 @@
-import { type CoverLimits, combinedAssets, NO_LIMIT } from '../terms/covers/formula.ts'
+import { type CoverLimits, combinedAssets, min, NO_LIMIT } from '../terms/covers/formula.ts'
 import { type Formula, paidAssetsOf, payoutAt, WAD } from '../terms/formula.ts'
 import { compareLosses, type LossComparison } from './basis-risk.ts'
 import { type Interval, meanInterval } from './interval.ts'
@@ -100,10 +100,12 @@ type Cover = Pick<BacktestInput, 'combination' | 'limit'> & {
 /** The payout of all phases of a cover together. */
 export function payoutTogether({ phases, combination, limit }: Cover, payouts: readonly Payout[]): Payout {
   const together = (most: bigint, amounts: readonly bigint[]) =>
-    combinedAssets(
-      { combination, limitAssets: most, occurrenceAssets: NO_LIMIT, annualAssets: NO_LIMIT, reinstatementBps: 0 },
-      amounts.map((assets, from) => ({ from, assets })),
-    )
+    amounts.length === 1 // nothing to combine, for each of a thousand points of a fitted distribution
+      ? min(min(amounts[0] ?? 0n, NO_LIMIT), most)
+      : combinedAssets(
+          { combination, limitAssets: most, occurrenceAssets: NO_LIMIT, annualAssets: NO_LIMIT, reinstatementBps: 0 },
+          amounts.map((assets, from) => ({ from, assets })),
+        )
   const shares = payouts.map(({ wad }, n) => (wad * (phases[n]?.limit ?? limit).assets) / limit.assets)
   return {
     wad: together(WAD, shares),

@@ -1,6 +1,7 @@
+import { plainName } from '@nexus/kit/tables/dialect'
 import { max, min } from '../terms/covers/formula.ts'
 import { type HedgedYear, hedgingEffectiveness, relativeBenefit } from './hedge.ts'
-import type { Losses } from './losses.ts'
+import { isLoss, type Losses } from './losses.ts'
 import type { YearResult } from './year-result.ts'
 
 export interface LossComparison {
@@ -27,15 +28,76 @@ export interface LossAmounts {
   income: bigint
 }
 
+/** How often the index and the reported losses disagree. Counts are years, of each place. */
+export interface BasisRisk {
+  /** With both a result and a report of losses. */
+  compared: number
+  /** Years with a loss, and those of them without any payout. */
+  losses: number
+  unpaid: number
+  /** Null without a loss: then nobody knows. */
+  unpaidShare: number | null
+  /** Years with a payout, and those of them without a loss. */
+  payouts: number
+  withoutLoss: number
+  /** Null without a payout. */
+  withoutLossShare: number | null
+}
+
+export interface PortfolioBasisRisk extends BasisRisk {
+  /** With at least one compared year, and without. */
+  places: number
+  placesLeftOut: number
+  /** Names in the table of losses that are of no place. */
+  unknownPlaces: readonly string[]
+}
+
+/** Of one place, or of all years of several. */
+export function basisRisk(comparisons: readonly LossComparison[]): BasisRisk {
+  const count = (kind: Kind) => comparisons.reduce((sum, one) => sum + one[kind].length, 0)
+  const [hits, unpaid, withoutLoss] = [count('hits'), count('misses'), count('falsePays')]
+  const [losses, payouts] = [hits + unpaid, hits + withoutLoss]
+  return {
+    compared: losses + withoutLoss + count('quiet'),
+    losses,
+    unpaid,
+    unpaidShare: losses === 0 ? null : unpaid / losses,
+    payouts,
+    withoutLoss,
+    withoutLossShare: payouts === 0 ? null : withoutLoss / payouts,
+  }
+}
+
+/** Null if nobody gave losses. A place that the losses do not name is left out: no report is not the same as no loss. */
+export function portfolioBasisRisk(
+  places: readonly { name: string; report: { losses: LossComparison | null; station: string | null } | null }[],
+  losses: Losses | null,
+): PortfolioBasisRisk | null {
+  if (losses === null) return null
+  const comparisons = places.flatMap(({ report }) => report?.losses ?? [])
+  const compared = comparisons.filter(one => basisRisk([one]).compared > 0).length
+  const names = new Set(places.flatMap(({ name, report }) => [name, report?.station ?? name]).map(plainName))
+  const named = [...(losses.places ?? [])]
+  // a cover of one place takes a table of one place, whatever its name
+  const isAllUsed = named.length === 1 && comparisons.length > 0
+  return {
+    ...basisRisk(comparisons),
+    places: compared,
+    placesLeftOut: places.length - compared,
+    unknownPlaces: isAllUsed ? [] : named.flatMap(([key, { name }]) => (names.has(key) ? [] : [name])),
+  }
+}
+
 type Kind = Exclude<keyof LossComparison, 'amounts'>
 
 /** Compares payouts with losses from the first to the last year that people name. A year between them without a row had no loss. */
 export function compareLosses(years: readonly YearResult[], losses: Losses, limit: bigint): LossComparison {
   const named = [...losses.years.keys()]
+  const [first, last] = losses.span ?? [Math.min(...named), Math.max(...named)]
   const found: Record<Kind, number[]> = { hits: [], misses: [], falsePays: [], quiet: [], left: [] }
   const amounts: { loss: bigint; paid: bigint }[] = []
   const results = new Map(years.map(({ year, payout }) => [year, payout]))
-  for (let year = Math.min(...named); year <= Math.max(...named); year++) {
+  for (let year = first; year <= last; year++) {
     const payout = results.get(year) ?? null
     const loss = losses.years.has(year) ? (losses.years.get(year) ?? null) : false
     if (payout === null || loss === null) {
@@ -43,8 +105,7 @@ export function compareLosses(years: readonly YearResult[], losses: Losses, limi
       continue
     }
     const isPaid = payout.assets > 0n
-    const isLoss = loss === true || (typeof loss === 'bigint' && loss > 0n)
-    found[isLoss ? (isPaid ? 'hits' : 'misses') : isPaid ? 'falsePays' : 'quiet'].push(year)
+    found[isLoss(loss) ? (isPaid ? 'hits' : 'misses') : isPaid ? 'falsePays' : 'quiet'].push(year)
     amounts.push({ loss: typeof loss === 'bigint' ? loss : 0n, paid: payout.assets })
   }
   return { ...found, amounts: losses.hasAmounts ? amountsOf(amounts, losses.income, limit) : null }

@@ -1,6 +1,8 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import type { WrittenDesign } from '../design/schema.ts'
 import { formulaId } from '../terms/formula.ts'
+import { type BasisRisk, basisRisk } from './basis-risk.ts'
+import { type Losses, type LossMarks, lossMarks } from './losses.ts'
 import type { Report } from './report.ts'
 
 export const CERTIFICATE_VERSION = 1
@@ -11,6 +13,9 @@ export interface Certificate {
   version: number
   /** As its file has it; paths are relative to the certificate. */
   design: WrittenDesign
+  /** Only with reported losses: of all covers together, and the bad years that it comes from. */
+  basisRisk?: BasisRisk
+  losses?: LossMarks
   covers: readonly CertifiedCover[]
 }
 
@@ -28,12 +33,18 @@ interface CertifiedCover {
   years: Readonly<Record<string, string>>
   expectedLoss: string
   premium: string | null
+  basisRisk?: BasisRisk
 }
 
-export const createCertificate = (design: WrittenDesign, reports: readonly Report[]): Certificate => ({
+export const createCertificate = (
+  design: WrittenDesign,
+  reports: readonly Report[],
+  losses: Losses | null = null,
+): Certificate => ({
   certificate: 'nexus cover',
   version: CERTIFICATE_VERSION,
   design,
+  ...(losses && { basisRisk: basisRisk(reports.flatMap(report => report.losses ?? [])), losses: lossMarks(losses) }),
   covers: reports.map(report => {
     const { years, expectedLoss, premium, code, historyHash, source } = report
     const { name, phases, limit } = report.design
@@ -50,6 +61,7 @@ export const createCertificate = (design: WrittenDesign, reports: readonly Repor
       ),
       expectedLoss: money(expectedLoss.assets),
       premium: premium && money(premium.assets),
+      ...(losses && report.losses && { basisRisk: basisRisk([report.losses]) }),
     }
   }),
 })

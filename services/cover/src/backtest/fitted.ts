@@ -1,6 +1,6 @@
 import { incompleteGamma } from '../../../../oracles/models/math/gamma.ts'
 import { fitGamma, type MixedGamma } from '../../../../oracles/models/spi/distribution.ts'
-import { WAD } from '../terms/formula.ts'
+import { type Formula, WAD } from '../terms/formula.ts'
 import { type BacktestInput, payoutOf, payoutTogether } from './backtest.ts'
 
 const MIN_YEARS = 20
@@ -26,23 +26,29 @@ export function fittedLoss(cover: BacktestInput): number | null {
       years.map(xs => xs[i] ?? 0n),
       formula.xDecimals,
     )
-    return fitted && quantilesOf(fitted, 10 ** formula.xDecimals)
+    return fitted && quantilesOf(fitted, formula)
   })
   const ranks = phases.map((_, i) => ranksOf(years.map(xs => xs[i] ?? 0n)))
+  // most points are where the payout is flat
+  let last = { xs: [] as readonly bigint[], share: 0 }
+  const shareOf = (xs: readonly bigint[]): number => {
+    if (xs.some((x, i) => x !== last.xs[i])) {
+      const payouts = phases.map((phase, i) => payoutOf(phase, xs[i] ?? 0n))
+      last = { xs, share: Number(payoutTogether(cover, payouts).wad) / Number(WAD) }
+    }
+    return last.share
+  }
   let sum = 0
   for (let year = 0; year < years.length; year++)
     for (let point = 0; point < POINTS; point++) {
-      const payouts = phases.map((phase, i) => {
+      const xs: bigint[] = []
+      for (let i = 0; i < phases.length; i++) {
         const within = (((point * (STRIDES[i] ?? 1)) % POINTS) + 0.5) / POINTS
         const x = quantiles[i]?.(((ranks[i]?.[year] ?? 0) + within) / years.length)
-        return x === undefined ? null : payoutOf(phase, x)
-      })
-      if (payouts.some(payout => payout === null)) return null
-      const { wad } = payoutTogether(
-        cover,
-        payouts.flatMap(payout => payout ?? []),
-      )
-      sum += Number(wad) / Number(WAD)
+        if (x === undefined) return null
+        xs.push(x)
+      }
+      sum += shareOf(xs)
     }
   return sum / (years.length * POINTS)
 }
@@ -59,23 +65,33 @@ function ranksOf(values: readonly bigint[]): number[] {
   return ranks
 }
 
-/** The index value that a share of all years does not exceed, from a table of the distribution. */
-function quantilesOf({ q, shape, scale }: MixedGamma, units: number): (share: number) => bigint {
+/**
+ * The index value that a share of all years does not exceed, from a table of the distribution. Beyond the formula's knots, all values pay the
+ * same, so the search ends there. Only the entries that it visits are computed.
+ */
+function quantilesOf({ q, shape, scale }: MixedGamma, { knots, xDecimals }: Formula): (share: number) => bigint {
+  const units = 10 ** xDecimals
   const deviation = Math.sqrt(shape) * scale
   const step = (shape * scale + 10 * deviation) / TABLE
-  const shares = Array.from(
-    { length: TABLE + 1 },
-    (_, n) => q + (1 - q) * incompleteGamma(shape, (n * step) / scale).lower,
-  )
+  const shares = new Float64Array(TABLE + 1).fill(-1)
+  const shareAt = (n: number): number => {
+    if (shares[n] === -1) shares[n] = q + (1 - q) * incompleteGamma(shape, (n * step) / scale).lower
+    return shares[n] ?? 1
+  }
+  const [belowAll, aboveAll] = [knots[0].x - 1n, (knots.at(-1) ?? knots[0]).x + 1n]
+  const [min, max] = [Number(belowAll), Number(aboveAll)]
   return share => {
     if (share <= q) return 0n
-    let [low, high] = [0, TABLE]
+    let low = 0
+    let high = TABLE
     while (high - low > 1) {
       const middle = (low + high) >> 1
-      if ((shares[middle] ?? 1) < share) low = middle
+      if (shareAt(middle) < share) low = middle
       else high = middle
+      if (low * step * units > max) return aboveAll
+      if (high < TABLE && high * step * units < min) return belowAll
     }
-    const [below, above] = [shares[low] ?? 0, shares[high] ?? 1]
+    const [below, above] = [shareAt(low), shareAt(high)]
     const x = (low + (above > below ? (share - below) / (above - below) : 0)) * step
     return BigInt(Math.round(x * units))
   }

@@ -29,7 +29,7 @@ export interface CoverData {
 
 /** Real losses, to measure the basis risk of a cover. */
 export interface LossData {
-  /** A table of years and losses, or a list of bad years. */
+  /** A table of years and losses, or a list of bad years. With a column of places, each has its own. */
   losses?: FileContent
   /** With `losses`: what people earn in a year without a loss, such as "900 USD". Default: twice the largest loss. */
   income?: string

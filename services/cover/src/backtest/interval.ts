@@ -19,28 +19,58 @@ const MIN_PRODUCT = Number.MIN_VALUE / Number.EPSILON ** 2
 export function meanInterval(values: readonly number[]): Interval {
   const known = new Map<number, number>()
   for (const value of values) known.set(value, (known.get(value) ?? 0) + 1)
-  const shares = Float64Array.from(known.keys())
-  const counts = Int32Array.from(known.values())
-  const lows = new Float64Array(DRAWS)
-  const highs = new Float64Array(DRAWS)
-  let at = 0
+  // places have few different numbers of years with a payout
+  const key = known.size <= 2 ? [...known].join(' ') : null
+  if (key === null) return drawInterval(known, values.length)
+  const interval = intervalsKept.get(key) ?? drawInterval(known, values.length)
+  if (intervalsKept.size < MAX_INTERVALS) intervalsKept.set(key, interval)
+  return { ...interval }
+}
+
+const intervalsKept = new Map<string, Interval>()
+const MAX_INTERVALS = 10_000
+const lows = new Float64Array(DRAWS)
+const highs = new Float64Array(DRAWS)
+const totals = new Float64Array(DRAWS)
+
+/** @param groups how often each value was observed */
+function drawInterval(groups: ReadonlyMap<number, number>, observations: number): Interval {
+  const extras = weightsOf(observations, 0, 1)
+  lows.fill(0)
+  totals.set(extras)
+  let position = 1
+  const weighted = [...groups].map(([value, count]): Group => {
+    position += count
+    return { value, weights: weightsOf(observations, position - count, count) }
+  })
+  for (let n = 0; n < weighted.length; n += 4) addGroups(weighted.slice(n, n + 4))
   for (let draw = 0; draw < DRAWS; draw++) {
-    const extra = weightAt(at)
-    at += 1
-    let sum = 0
-    let weights = extra
-    for (let group = 0; group < counts.length; group++) {
-      const count = counts[group] ?? 0
-      const weight = count === 1 ? weightAt(at) : sumOfWeights(at, count)
-      at += count
-      sum += weight * (shares[group] ?? 0)
-      weights += weight
-    }
-    lows[draw] = sum / weights
-    highs[draw] = (sum + extra) / weights
+    const sum = lows[draw] ?? 0
+    const total = totals[draw] ?? 1
+    lows[draw] = sum / total
+    highs[draw] = (sum + (extras[draw] ?? 0)) / total
   }
   const tail = Math.round(DRAWS * TAIL)
   return { low: smallest(lows, tail), high: smallest(highs, DRAWS - 1 - tail) }
+}
+
+interface Group {
+  value: number
+  weights: Float64Array
+}
+const NO_GROUP: Group = { value: 0, weights: new Float64Array(DRAWS) }
+
+/** Four at once take half the time of one after the other, and give the same sums. */
+function addGroups([a = NO_GROUP, b = NO_GROUP, c = NO_GROUP, d = NO_GROUP]: readonly Group[]): void {
+  const [ofA, ofB, ofC, ofD] = [a.weights, b.weights, c.weights, d.weights]
+  for (let draw = 0; draw < DRAWS; draw++) {
+    const first = ofA[draw] ?? 0
+    const second = ofB[draw] ?? 0
+    const third = ofC[draw] ?? 0
+    const fourth = ofD[draw] ?? 0
+    lows[draw] = (lows[draw] ?? 0) + first * a.value + second * b.value + third * c.value + fourth * d.value
+    totals[draw] = (totals[draw] ?? 0) + first + second + third + fourth
+  }
 }
 
 /** Number `at` of a series of random numbers in (0, 1], by Mulberry32 (T. Ettinger, 2017). Nothing but `at` decides it. */
@@ -51,16 +81,22 @@ function randomAt(at: number): number {
   return 1 - ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32
 }
 
-/** Logarithms take most of the time, and are the same for each place: those for 50 years are kept. 0: not yet known. */
-const weightsKept = new Float64Array(DRAWS * 51)
+/** Drawing weights takes most of the time, and places with as many years have the same. Those used last are kept: 80 kB each. */
+const weightsKept = new Map<string, Float64Array>()
+const MAX_KEPT = 200
 
-/** An exponential weight. */
-function weightAt(at: number): number {
-  const kept = weightsKept[at] ?? 0
-  if (kept > 0) return kept
-  const weight = -Math.log(randomAt(at))
-  if (at < weightsKept.length) weightsKept[at] = weight
-  return weight
+/** The exponential weight in each draw of `count` observations together, from a position on. Position 0 is the unseen one. */
+function weightsOf(observations: number, position: number, count: number): Float64Array {
+  const key = `${observations} ${position} ${count}`
+  let weights = weightsKept.get(key)
+  weightsKept.delete(key)
+  if (weights === undefined) {
+    weights = new Float64Array(DRAWS)
+    for (let draw = 0; draw < DRAWS; draw++) weights[draw] = sumOfWeights(draw * (observations + 1) + position, count)
+  }
+  weightsKept.set(key, weights)
+  if (weightsKept.size > MAX_KEPT) weightsKept.delete(weightsKept.keys().next().value ?? '')
+  return weights
 }
 
 /** Of several weights: the negative logarithm of a product, so that all years without a payout need one logarithm. */
@@ -81,7 +117,8 @@ function smallest(values: Float64Array, at: number): number {
   let [low, high] = [0, values.length - 1]
   while (low < high) {
     const pivot = values[at] ?? 0
-    let [left, right] = [low, high]
+    let left = low
+    let right = high
     while (left <= right) {
       while ((values[left] ?? 0) < pivot) left += 1
       while ((values[right] ?? 0) > pivot) right -= 1

@@ -14,6 +14,10 @@ export interface Losses {
   hasAmounts: boolean
   /** In a year without a loss; null: not known. */
   income: bigint | null
+  /** The first and the last year of the whole table. Default: those of `years`. */
+  span?: readonly [first: number, last: number]
+  /** Of a table with a column of places, by their plain names. `years` is empty if there are several. */
+  places?: ReadonlyMap<string, Losses & { name: string }>
 }
 
 /** A name alone or with something in brackets: a header is tried with each separator, and a tab counts as a blank in a name. */
@@ -38,7 +42,51 @@ interface Row {
  * @throws Refusal
  */
 export function readLosses(bytes: Uint8Array, limit: Money, income: Money | null = null): Losses {
-  return lossesIn(readRows(tableText(bytes)), limit, income)
+  return lossesByPlace(readRows(tableText(bytes)), limit, income)
+}
+
+/** Whether each year was bad, by place and year; null: not known. The only place of a table without places has an empty name. */
+export type LossMarks = Readonly<Record<string, Readonly<Record<string, boolean | null>>>>
+
+export const isLoss = (loss: bigint | boolean): boolean => loss === true || (typeof loss === 'bigint' && loss > 0n)
+
+/** Losses without their amounts: all that basis risk needs. */
+export const lossMarks = (losses: Losses): LossMarks =>
+  Object.fromEntries(
+    [...(losses.places?.values() ?? [{ ...losses, name: '' }])].map(({ name, years }) => [
+      name,
+      Object.fromEntries([...years].map(([year, loss]) => [year, loss === null ? null : isLoss(loss)])),
+    ]),
+  )
+
+/** The reverse of `lossMarks`. @throws Refusal */
+export function lossesFromMarks(marks: LossMarks, limit: Money): Losses {
+  const rows = Object.entries(marks).flatMap(([place, years]) =>
+    Object.entries(years).map(([year, mark]): Row => ({ place, year, value: `${mark ?? '?'}`, line: 1 })),
+  )
+  return lossesByPlace(rows, limit, null)
+}
+
+/** The losses of a place, by the first of its names that the table has. A table without places is of every place. */
+export function lossesAt(losses: Losses | null, names: readonly (string | null)[]): Losses | null {
+  const { places } = losses ?? {}
+  if (places === undefined) return losses
+  return names.map(name => places.get(plainName(name ?? ''))).find(own => own !== undefined) ?? null
+}
+
+function lossesByPlace(rows: readonly Row[], limit: Money, income: Money | null): Losses {
+  const read = lossReader(rows, limit, income)
+  const nameless = rows.filter(({ place }) => plainName(place) === '')
+  if (nameless.length === rows.length) return read(rows)
+  const groups = [...Map.groupBy(rows, ({ place }) => plainName(place))]
+  // a spreadsheet may name its one place in the first row only
+  if (groups.length === 2 && nameless.length > 0) return read(rows)
+  if (nameless[0]) throw refuseAt(nameless[0].line)('no-place', 'the place is missing: name it in every row')
+  const all = groups.map(([key, own]) => [key, { ...read(own), name: own[0]?.place ?? key }] as const)
+  const years = [...new Set(all.flatMap(([, own]) => [...own.years.keys()]))]
+  const span = [Math.min(...years), Math.max(...years)] as const
+  const places = new Map(all.map(([key, own]) => [key, { ...own, span }]))
+  return { ...read(all.length === 1 ? rows : []), places }
 }
 
 /** The bad years of each place in a table of losses, by the plain name of the place; of a table without places, by an empty one. @throws Refusal */
@@ -46,27 +94,29 @@ export function readBadYears(bytes: Uint8Array, limit: Money): ReadonlyMap<strin
   const rows = Map.groupBy(readRows(tableText(bytes)), ({ place }) => plainName(place))
   return new Map(
     [...rows].map(([place, own]) => {
-      const { years } = lossesIn(own, limit, null)
-      const isBad = (loss: bigint | boolean | null) => loss === true || (typeof loss === 'bigint' && loss > 0n)
-      return [place, new Set([...years].flatMap(([year, loss]) => (isBad(loss) ? [year] : [])))]
+      const { years } = lossReader(own, limit, null)(own)
+      return [place, new Set([...years].flatMap(([year, loss]) => (isLoss(loss ?? false) ? [year] : [])))]
     }),
   )
 }
 
-function lossesIn(rows: readonly Row[], limit: Money, income: Money | null): Losses {
+/** Reads some rows of a table. All of its rows together tell whether it has amounts, and how they are written. */
+function lossReader(all: readonly Row[], limit: Money, income: Money | null): (rows: readonly Row[]) => Losses {
   const isNumber = ({ value }: Row) => /\d/.test(value)
   // marks can be 1 and 0 as well; nobody insures a loss of 1
-  const hasAmounts = rows.some(isNumber) && !rows.filter(isNumber).every(({ value }) => /^[01]$/.test(value))
-  const amountOf = amountReader(rows, limit)
-  const years = new Map<number, bigint | boolean | null>()
-  for (const row of rows) {
-    const refuse = refuseAt(row.line)
-    const year = Number(YEAR.exec(row.year)?.[1] ?? 0)
-    if (year === 0) throw refuse('bad-year', `"${excerpt(row.year)}" is not a year such as 1984 or 1984/85`)
-    if (years.has(year)) throw refuse('duplicate-year', `${year} comes twice: give one row a year`)
-    years.set(year, UNKNOWN.test(row.value) ? null : hasAmounts ? amountOf(row) : markOf(row))
+  const hasAmounts = all.some(isNumber) && !all.filter(isNumber).every(({ value }) => /^[01]$/.test(value))
+  const amountOf = amountReader(all, limit)
+  return rows => {
+    const years = new Map<number, bigint | boolean | null>()
+    for (const row of rows) {
+      const refuse = refuseAt(row.line)
+      const year = Number(YEAR.exec(row.year)?.[1] ?? 0)
+      if (year === 0) throw refuse('bad-year', `"${excerpt(row.year)}" is not a year such as 1984 or 1984/85`)
+      if (years.has(year)) throw refuse('duplicate-year', `${year} comes twice: give one row a year`)
+      years.set(year, UNKNOWN.test(row.value) ? null : hasAmounts ? amountOf(row) : markOf(row))
+    }
+    return { years, hasAmounts, income: income?.assets ?? null }
   }
-  return { years, hasAmounts, income: income?.assets ?? null }
 }
 
 const refuseAt = (line: number) => (code: string, what: string) =>

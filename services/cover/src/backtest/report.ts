@@ -4,6 +4,7 @@ import type { Params } from '@nexus/kit/observation'
 import { civilFromDays } from '../../../../oracles/shared/calendar.ts'
 import type { Design, DesignPhase } from '../design/design.ts'
 import { WAD } from '../terms/formula.ts'
+import type { Coordinates } from '../terms/offer-document.ts'
 import { triggerOf } from '../terms/trigger.ts'
 import type { StuckSpan } from './anomalies.ts'
 import type { Backtest, PhaseYear } from './backtest.ts'
@@ -66,6 +67,8 @@ export interface Place {
   report: Report | null
   /** Why there is no result; empty if there is one. */
   problem: string
+  /** From the design, or from columns of the station's rows. */
+  coordinates?: Coordinates
 }
 
 /** A share of the limit, rounded down to a tenth of a per cent: `71.4 %`. */
@@ -165,7 +168,7 @@ export function methodText(report: Report, isPortfolio = false): string[] {
     'Trend: Mann-Kendall test at the 5 % level, from 10 years on; the slope is the median between all pairs of years (Sen 1968).',
     ...(report.losses
       ? [
-          'Losses are compared from the first to the last year that their file names; a year between them without a row had no loss. Losses covered: the payout of each year, at most its loss.',
+          'Losses are compared from the first to the last year that their file names; a year between them without a row had no loss. A loss is unpaid if its year has no payout at all. Losses covered: the payout of each year, at most its loss.',
         ]
       : []),
   ]

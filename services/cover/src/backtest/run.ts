@@ -1,8 +1,10 @@
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
+import { isZip } from '@nexus/kit/tables/archive'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { backtestHistory } from './backtest-history.ts'
 import { findSetting, hasSeveralStations, stationTables } from './history/station-tables.ts'
 import { type StationTable, tableBytes } from './history/stations.ts'
+import { type Losses, lossesAt } from './losses.ts'
 import type { Place, Report } from './report.ts'
 import type { OnPlace, PlaceInput, Study } from './study.ts'
 
@@ -38,6 +40,23 @@ export async function requireSinglePlace(study: Study): Promise<Report> {
 
 /** Null if there are many: places in the design, or stations in the file of which none was chosen. */
 export async function backtestSinglePlace(study: Study): Promise<Report | null> {
+  const losses = lossesOfCover(study)
+  const report = await backtestOneHistory({ ...study, losses })
+  if (report === null || losses !== null || study.losses === null) return report
+  const name = findSetting(study.design, 'station') ?? study.design.place ?? study.design.name
+  throw inputError(
+    'which-place',
+    `the losses are of several places, and none is called "${name}": keep the rows of this place only`,
+  )
+}
+
+/** A table of one place is that of a cover of one place, whatever it calls it. */
+function lossesOfCover({ losses, design }: Study): Losses | null {
+  if (losses?.places?.size === 1) return losses
+  return lossesAt(losses, [findSetting(design, 'station'), design.place, design.name])
+}
+
+async function backtestOneHistory(study: Study): Promise<Report | null> {
   const { design, file } = study
   if (design.places.length > 0) return null
   if (study.parts !== undefined) {
@@ -46,6 +65,7 @@ export async function backtestSinglePlace(study: Study): Promise<Report | null> 
     const bytes = tableBytes(stationNamed(await stationTables(study), name, file))
     return requireEffect(await backtestHistory({ ...study, bytes }))
   }
+  if (await beginsWithSeveralStations(study)) return null
   const report = await backtestHistory(study).catch(async error => {
     if (await hasSeveralStations(error, study)) return null
     throw error
@@ -53,8 +73,21 @@ export async function backtestSinglePlace(study: Study): Promise<Report | null> 
   return report && requireEffect(report)
 }
 
+const START_BYTES = 262_144
+const LF = 0x0a
+
+/** An adapter reads all of a table before it says so, which takes gigabytes for 50 MB with a column for each station. */
+async function beginsWithSeveralStations(study: Study): Promise<boolean> {
+  const { bytes } = study
+  if (bytes.length < 8 * START_BYTES || isZip(bytes)) return false
+  const start = { ...study, bytes: bytes.subarray(0, bytes.lastIndexOf(LF, START_BYTES) + 1) }
+  const error = await backtestHistory(start).catch(cause => cause)
+  // any other problem shows again with the whole table, unless the cut has caused it
+  return hasSeveralStations(error, start).catch(() => false)
+}
+
 /** An option of the command line that changes nothing at any place was meant to do something. A design is also for the years to come. */
-function requireEffect(report: Report, ...others: readonly Report[]): Report {
+function requireEffect(report: Report, others: readonly Report[] = []): Report {
   const unused = report.unused.find(text => others.every(other => other.unused.includes(text)))
   if (report.design.file !== null || unused === undefined) return report
   throw inputError('no-effect', `${unused}. Leave it out`)
@@ -86,8 +119,12 @@ export async function backtestPlaces(study: Study, onPlace: OnPlace): Promise<Pl
       ? await study.host.backtestInParallel(study, all, onPlace)
       : await oneByOne(study, all, onPlace)
   const [first, ...others] = places.flatMap(({ report }) => report ?? [])
-  if (first) requireEffect(first, ...others)
-  return places
+  if (first) requireEffect(first, others)
+  const written = Array.isArray(design.written.places) ? design.written.places : []
+  return places.map((place, n) => {
+    const coordinates = written[n]?.coordinates ?? all[n]?.table?.coordinates
+    return coordinates === undefined ? place : { ...place, coordinates }
+  })
 }
 
 async function oneByOne(study: Study, all: readonly PlaceInput[], onPlace: OnPlace): Promise<Place[]> {
@@ -111,7 +148,13 @@ export async function backtestPlace(study: Omit<Study, 'bytes'>, { place, table 
       ? { bytes: tableBytes(table), station: table.name }
       : await study.host.readHistory(station, design.file ?? file)
     const settings = table && design.index.model === SERIES ? withPlace(design.settings, table) : design.settings
-    const report = await backtestHistory({ ...study, ...own, design: { ...design, name, phases, limit, settings } })
+    const losses = lossesAt(study.losses, [name, table?.name ?? null])
+    const report = await backtestHistory({
+      ...study,
+      ...own,
+      losses,
+      design: { ...design, name, phases, limit, settings },
+    })
     return { name, report, problem: '' }
   } catch (error) {
     if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input) throw error

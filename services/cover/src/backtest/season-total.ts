@@ -1,7 +1,9 @@
 import { unreached } from '../../../../oracles/models/daily/v2/reach.ts'
 import { lostDayUnits, readTotals, seasonOf } from '../../../../oracles/models/daily/v3/totals.ts'
-import { rescale } from '../../../../oracles/shared/decimal.ts'
+import { firstDayOfMonth, monthOfDay } from '../../../../oracles/shared/calendar.ts'
+import { rescale, scale } from '../../../../oracles/shared/decimal.ts'
 import type { Dataset } from '../../../../oracles/types.ts'
+import { COLUMN_DECIMALS, columnsOf, rowFrom } from './history/rain-columns.ts'
 import type { SeasonDays } from './season.ts'
 
 /** The index of one season. */
@@ -30,15 +32,71 @@ export function seasonTotals(
   const record = readTotals(dataset)
   const lostDay = lostDayMm === 'mean' ? null : lostDayUnits(record, lostDayMm)
   const begin = record.totals.keys().reduce((earliest, day) => Math.min(earliest, day), Number.POSITIVE_INFINITY)
-  return ({ first, end }) => {
-    const { sum, missing } = seasonOf(record, first, end)
+  const sumOf = (first: number, end: number) => seasonOf(record, first, end)
+  return indexFrom({ dataset, decimals: record.decimals, begin, lostDay, sumOf }, maxMissingDays)
+}
+
+/**
+ * The same from the columns of a dataset. Null if it has none, if a season cuts a month, or if the rain of a missing day depends on the
+ * data: then `seasonTotals` has the answer.
+ */
+export function columnTotals(
+  dataset: Dataset,
+  seasons: readonly SeasonDays[],
+  maxMissingDays: number,
+  lostDayMm: string,
+): ((season: SeasonDays) => SeasonIndex) | null {
+  const columns = columnsOf(dataset)
+  if (columns === undefined || !(lostDayMm === '' ? maxMissingDays === 0 : TENTHS.test(lostDayMm))) return null
+  const { days, amounts, isMonthly } = columns
+  const isFirstOfMonth = (day: number) => firstDayOfMonth(monthOfDay(day)) === day
+  if (isMonthly && !seasons.every(({ first, end }) => isFirstOfMonth(first) && isFirstOfMonth(end))) return null
+  const sumOf = (first: number, end: number) => {
+    let sum = 0
+    let missing = end - first
+    for (let row = rowFrom(columns, first); (days[row] ?? end) < end; row++) {
+      const amount = amounts[row] ?? Number.NaN
+      if (Number.isNaN(amount)) continue
+      const day = days[row] ?? 0
+      sum += amount
+      missing -= isMonthly ? firstDayOfMonth(monthOfDay(day) + 1) - day : 1
+    }
+    return { sum: BigInt(sum), missing }
+  }
+  const totals = {
+    dataset: { observations: [], coverage: dataset.coverage },
+    decimals: COLUMN_DECIMALS,
+    begin: days[amounts.findIndex(amount => !Number.isNaN(amount))] ?? Number.POSITIVE_INFINITY,
+    lostDay: scale(lostDayMm || '0', COLUMN_DECIMALS),
+    sumOf,
+  }
+  return indexFrom(totals, maxMissingDays)
+}
+
+const TENTHS = /^\d{1,4}(?:\.\d)?$/
+
+interface Totals {
+  /** Says how far the data reach. */
+  dataset: Dataset
+  /** Of `lostDay` and of sums. */
+  decimals: number
+  /** The first day with a value. */
+  begin: number
+  /** Null: the mean of the season's other days. */
+  lostDay: bigint | null
+  sumOf(first: number, end: number): { sum: bigint; missing: number }
+}
+
+function indexFrom({ dataset, decimals, begin, lostDay, sumOf }: Totals, maxMissingDays: number) {
+  return ({ first, end }: SeasonDays): SeasonIndex => {
+    const { sum, missing } = sumOf(first, end)
     const ahead = unreached(dataset, first, end)
     const missingDays = missing - ahead.days
     const reason = missingDays > maxMissingDays ? lack(missingDays, begin - first) : ahead.days > 0 ? UNFINISHED : ''
     if (reason !== '') return { x: null, missingDays, reason }
     const known = BigInt(end - first - missingDays)
     const lost = BigInt(missingDays) * (lostDay ?? (known === 0n ? 0n : sum / known))
-    return { x: rescale(sum + lost, record.decimals, TOTAL_DECIMALS), missingDays, reason }
+    return { x: rescale(sum + lost, decimals, TOTAL_DECIMALS), missingDays, reason }
   }
 }
 

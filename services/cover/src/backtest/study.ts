@@ -24,6 +24,8 @@ export interface Study extends History {
   /** The station of these measurements, in a file with several. */
   station?: string
   losses: Losses | null
+  /** The sealed parser reads every row, also of many stations: for a sale. */
+  sealedReaderOnly?: boolean
 }
 
 /** A history that may hold several stations, with the settings that say how to read it. */

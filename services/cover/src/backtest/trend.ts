@@ -13,11 +13,12 @@ export function trendOf(points: readonly { year: number; value: number }[]): Tre
   const n = points.length
   if (n < MIN_YEARS) return null
   let score = 0
-  const slopes: number[] = []
+  const slopes = new Float64Array((n * (n - 1)) / 2)
+  let pair = 0
   for (const [i, a] of points.entries())
     for (const b of points.slice(i + 1)) {
       score += Math.sign(b.value - a.value)
-      slopes.push((b.value - a.value) / (b.year - a.year))
+      slopes[pair++] = (b.value - a.value) / (b.year - a.year)
     }
   const counts = new Map<number, number>()
   for (const { value } of points) counts.set(value, (counts.get(value) ?? 0) + 1)
@@ -27,8 +28,8 @@ export function trendOf(points: readonly { year: number; value: number }[]): Tre
   return { perDecade: 10 * median(slopes), z, isSignificant: Math.abs(z) > 1.96 }
 }
 
-function median(values: number[]): number {
-  const sorted = values.sort((a, b) => a - b)
+function median(values: Float64Array): number {
+  const sorted = values.sort()
   const middle = sorted.length / 2
   return ((sorted[Math.ceil(middle) - 1] ?? 0) + (sorted[Math.floor(middle)] ?? 0)) / 2
 }

@@ -2,7 +2,8 @@ import { inputError } from '@nexus/kit/errors'
 import type { Dataset, Params } from '@nexus/kit/observation'
 
 /** Of so many days with rain, one has at least so much in mm, nearly wherever on Earth. */
-const [MIN_DAYS, MIN_WETTEST] = [100, 10]
+const MIN_DAYS = 100
+export const MIN_WETTEST = 10
 /** Gauges in mm have one decimal or none; inches need two, and metres more. */
 const FINE = /\.\d*[1-9]\d*[1-9]|\.0\d*[1-9]/
 

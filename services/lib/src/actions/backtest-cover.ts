@@ -21,6 +21,7 @@ export type BacktestCoverErrorCode =
   | 'several-places'
   | 'source-needed'
   | 'usage'
+  | 'which-place'
 
 /**
  * Back-tests a cover at one place: the payout of each past year, the expected loss (burn cost), the attachment probability, value at

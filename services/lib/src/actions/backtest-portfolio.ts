@@ -1,5 +1,6 @@
+import { type PortfolioBasisRisk, portfolioBasisRisk } from '@nexus/cover/backtest/basis-risk'
 import { describePlace, type PlaceDescription } from '@nexus/cover/backtest/documents/json'
-import { type CoverData, createStudy } from '@nexus/cover/backtest/from-data'
+import { type CoverData, createStudy, type LossData } from '@nexus/cover/backtest/from-data'
 import { aggregatePortfolio, type Portfolio } from '@nexus/cover/backtest/portfolio'
 import { backtestEveryPlace } from '@nexus/cover/backtest/run'
 import type { OnPlace } from '@nexus/cover/backtest/study'
@@ -7,7 +8,7 @@ import { getCatalogue } from '../catalogue.ts'
 import { requireParameters } from '../usage.ts'
 import type { BacktestCoverErrorCode } from './backtest-cover.ts'
 
-export interface BacktestPortfolioParameters extends CoverData {
+export interface BacktestPortfolioParameters extends CoverData, LossData {
   /** The retention, such as "10000 USD": the result then says what a reinsurer would pay above it each year. */
   retain?: string
   /** Is called before each place, with its name, its position and the number of places. */
@@ -19,6 +20,8 @@ export interface BacktestPortfolioReturnType {
   places: PlaceDescription[]
   /** The payouts of all places by year, in the smallest unit of the currency. Null if fewer than two places have a result. */
   portfolio: Portfolio | null
+  /** How often a loss went unpaid, and how often a payout had no loss, over all places. Null without `losses`. */
+  basisRisk: PortfolioBasisRisk | null
 }
 
 export type BacktestPortfolioErrorCode = Exclude<BacktestCoverErrorCode, 'several-places'> | 'bad-amount'
@@ -32,6 +35,11 @@ export type BacktestPortfolioErrorCode = Exclude<BacktestCoverErrorCode, 'severa
  */
 export async function backtestPortfolio(parameters: BacktestPortfolioParameters): Promise<BacktestPortfolioReturnType> {
   requireParameters(parameters, '{ design, files }')
-  const places = await backtestEveryPlace(createStudy(getCatalogue(), parameters), parameters.onProgress)
-  return { places: places.map(describePlace), portfolio: aggregatePortfolio(places, parameters.retain ?? null) }
+  const study = createStudy(getCatalogue(), parameters)
+  const places = await backtestEveryPlace(study, parameters.onProgress)
+  return {
+    places: places.map(describePlace),
+    portfolio: aggregatePortfolio(places, parameters.retain ?? null),
+    basisRisk: portfolioBasisRisk(places, study.losses),
+  }
 }

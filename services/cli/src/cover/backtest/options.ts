@@ -33,7 +33,10 @@ export const coverOptions = {
 export type CoverOptions = Input<typeof coverOptions>
 
 const lossesOptions = {
-  losses: optional('file', 'Table of years and losses, or of bad years, to compare the payouts with'),
+  losses: optional(
+    'file',
+    'Table of years and losses, or of bad years, for all places or by place; gives the basis risk',
+  ),
   income: optional(
     'amount',
     'With --losses: what people earn in a year without a loss (default: twice the largest loss)',

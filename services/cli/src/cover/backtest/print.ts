@@ -1,4 +1,6 @@
 /** What `nexus cover backtest` and `nexus cover price` print: text for a terminal, and the documents of `--json`. */
+import { basisRisk, type PortfolioBasisRisk } from '@nexus/cover/backtest/basis-risk'
+import { portfolioBasisRiskText } from '@nexus/cover/backtest/documents/basis-risk'
 import {
   adjustedText,
   findings,
@@ -22,10 +24,19 @@ export const placesDocument = (
   places: readonly Place[],
   files: readonly string[],
   portfolio: Portfolio | null = null,
+  risk: PortfolioBasisRisk | null = null,
+) => ({ places: places.map(describePlace), ...placesSummary(files, portfolio, risk) })
+
+/** What the document of several places says about all of them. */
+export const placesSummary = (
+  files: readonly string[],
+  portfolio: Portfolio | null,
+  risk: PortfolioBasisRisk | null,
 ) => ({
-  places: places.map(describePlace),
   /** Amounts are in the smallest unit of the currency. */
   together: portfolio,
+  /** Null without reported losses. */
+  basisRisk: risk,
   files,
 })
 
@@ -97,11 +108,18 @@ export function priceText(report: Report, premium: Premium): string {
   ].join('\n')
 }
 
+function riskCells(report: Report): string[] {
+  if (report.losses === null) return []
+  const { unpaid, losses, withoutLoss, payouts } = basisRisk([report.losses])
+  return [`losses unpaid ${unpaid} of ${losses}`, `payouts without loss ${withoutLoss} of ${payouts}`]
+}
+
 /** One row for each place, for a terminal. */
 export function placesText(
   places: readonly Place[],
   files: readonly string[],
   portfolio: Portfolio | null = null,
+  risk: PortfolioBasisRisk | null = null,
 ): string {
   const rows = places.map(({ name, report, problem }) => {
     if (report === null) return [printable(name), printable(problem)]
@@ -117,11 +135,12 @@ export function placesText(
       `expected loss ${moneyText(expectedLoss.assets, design.limit)}`,
       `(${shareAmountText(report, low)} to ${shareAmountText(report, high)})`,
       report.premium === null ? 'no premium' : `premium ${moneyText(report.premium.assets, design.limit)}`,
+      ...riskCells(report),
     ]
   })
   const width = (column: number) =>
     rows.reduce((most, row) => (column < row.length - 1 ? Math.max(most, row[column]?.length ?? 0) : most), 0)
-  const widths = [0, 1, 2, 3, 4].map(width)
+  const widths = [0, 1, 2, 3, 4, 5, 6].map(width)
   return [
     `${places.length} places`,
     ...rows.map(row =>
@@ -132,6 +151,7 @@ export function placesText(
     ),
     ...adjustedText(places.flatMap(({ report }) => report ?? [])),
     ...(portfolio === null ? [] : portfolioText(portfolio)),
+    ...portfolioBasisRiskText(risk).map(printable),
     ...filesText(files).map(printable),
   ].join('\n')
 }

@@ -1,20 +1,24 @@
+import { once } from 'node:events'
+import { type PortfolioBasisRisk, portfolioBasisRisk } from '@nexus/cover/backtest/basis-risk'
+import { describePlace } from '@nexus/cover/backtest/documents/json'
 import type { Output } from '@nexus/cover/backtest/documents/output'
 import { backtestPage, PAGE_MARK } from '@nexus/cover/backtest/documents/page'
 import { PLACES_START, placesTable } from '@nexus/cover/backtest/documents/places'
 import { portfolioPage } from '@nexus/cover/backtest/documents/portfolio-page'
 import { TABLE_START, yearsTable } from '@nexus/cover/backtest/documents/years-table'
-import { aggregatePortfolio } from '@nexus/cover/backtest/portfolio'
+import { aggregatePortfolio, type Portfolio } from '@nexus/cover/backtest/portfolio'
 import { parseLoading } from '@nexus/cover/backtest/premium'
 import { requirePremium } from '@nexus/cover/backtest/price'
-import type { Report } from '@nexus/cover/backtest/report'
+import type { Place, Report } from '@nexus/cover/backtest/report'
 import { type BacktestResult, runBacktest } from '@nexus/cover/backtest/run'
 import type { Study } from '@nexus/cover/backtest/study'
 import { inputError } from '@nexus/kit/errors'
 import { nameFlags } from '../../shared/flag-names.ts'
-import { emit } from '../../shared/output.ts'
+import { emit, jsonText } from '../../shared/output.ts'
 import { lineProgress } from '../../shared/progress.ts'
 import { type BacktestInput, coverOptions, type PriceInput } from './options.ts'
-import { backtestDocument, backtestText, placesDocument, placesText, priceText } from './print.ts'
+import { readOutlines } from './outlines.ts'
+import { backtestDocument, backtestText, placesSummary, placesText, priceText } from './print.ts'
 import { readStudy } from './study.ts'
 import { writeOutputs } from './write.ts'
 
@@ -28,34 +32,37 @@ export async function backtest(input: BacktestInput): Promise<void> {
     )
   if (folder !== null && settings.some(text => !text.includes('=')))
     throw inputError('usage', '--out certifies one file with measurements: join them into one first')
-  const write = async (reports: readonly Report[], own: readonly Output[]) => {
+  const write = async (reports: readonly Report[], own: () => readonly Output[]) => {
     if (folder === null && json) return []
     const more =
       folder === null ? [] : (await import('@nexus/cover/backtest/node/dossier')).dossier(study, reports, folder)
-    return writeOutputs({ file, folder, overwrite }, [...own, ...more])
+    return writeOutputs({ file, folder, overwrite }, [...own(), ...more])
   }
   const result = await runWithProgress(study)
   if (result.kind === 'portfolio') {
     const { places } = result
     const portfolio = aggregatePortfolio(places, retain)
+    const basisRisk = portfolioBasisRisk(places, study.losses)
+    const outlines = places.some(({ coordinates }) => coordinates !== undefined) ? await readOutlines() : null
     const files = await write(
       places.flatMap(place => place.report ?? []),
-      [
-        { ending: '.html', text: portfolioPage(study.design.name, places, portfolio), mark: PAGE_MARK },
+      () => [
+        {
+          ending: '.html',
+          text: portfolioPage(study.design.name, places, portfolio, { basisRisk, outlines }),
+          mark: PAGE_MARK,
+        },
         { ending: '-places.csv', text: placesTable(places, study.design), mark: PLACES_START },
       ],
     )
-    return emit(json, placesDocument(places, files, portfolio), () => placesText(places, files, portfolio))
+    return emitPlaces(json, places, files, portfolio, basisRisk)
   }
   if (retain !== null) throw inputError('usage', '--retain has no effect on a cover of one place: leave it out')
   const { report } = result
-  const files = await write(
-    [report],
-    [
-      { ending: '.html', text: backtestPage(report), mark: PAGE_MARK },
-      { ending: '-years.csv', text: yearsTable(report), mark: TABLE_START },
-    ],
-  )
+  const files = await write([report], () => [
+    { ending: '.html', text: backtestPage(report), mark: PAGE_MARK },
+    { ending: '-years.csv', text: yearsTable(report), mark: TABLE_START },
+  ])
   emit(json, backtestDocument(report, files), () => backtestText(report, files))
 }
 
@@ -67,11 +74,26 @@ export async function price(input: PriceInput): Promise<void> {
   if (result.kind === 'portfolio') {
     const { places } = result
     const portfolio = aggregatePortfolio(places, null)
-    return emit(json, placesDocument(places, [], portfolio), () => placesText(places, [], portfolio))
+    return emitPlaces(json, places, [], portfolio, null)
   }
   const { report } = result
   const premium = requirePremium(report)
   emit(json, backtestDocument(report, []), () => priceText(report, premium))
+}
+
+/** The document of 10,000 places has 100 MB, so it is written place by place. */
+async function emitPlaces(
+  json: boolean,
+  places: readonly Place[],
+  files: readonly string[],
+  portfolio: Portfolio | null,
+  risk: PortfolioBasisRisk | null,
+): Promise<void> {
+  if (!json) return emit(false, null, () => placesText(places, files, portfolio, risk))
+  const write = async (text: string) => process.stdout.write(text) || once(process.stdout, 'drain')
+  await write('{"places":[')
+  for (const [n, place] of places.entries()) await write(`${n === 0 ? '' : ','}${jsonText(describePlace(place))}`)
+  await write(`],${jsonText(placesSummary(files, portfolio, risk)).slice(1)}\n`)
 }
 
 async function runWithProgress(study: Study): Promise<BacktestResult> {

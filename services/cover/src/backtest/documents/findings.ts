@@ -1,7 +1,9 @@
+import { basisRisk } from '../basis-risk.ts'
 import { doubtsText } from '../doubts.ts'
 import { moneyText } from '../money.ts'
 import { combinationText, paysText, percent, type Report, shareAmountText, shareText, yearName } from '../report.ts'
 import type { Tail } from '../tail.ts'
+import { basisRiskText } from './basis-risk.ts'
 
 /** The rules of the cover. */
 export function rulesText({ design }: Report): string[] {
@@ -17,6 +19,7 @@ export function rulesText({ design }: Report): string[] {
 /** The results from the history, a sentence each: also at the top of the page. */
 export function findings(report: Report): string[] {
   return [
+    ...(report.losses === null ? [] : [basisRiskText(basisRisk([report.losses]))]),
     paidText(report),
     ...missingText(report),
     ...doubtsText(report),

@@ -1,5 +1,7 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { formatDay } from '../../../../../oracles/shared/calendar.ts'
+import type { Coordinates } from '../../terms/offer-document.ts'
+import { basisRisk } from '../basis-risk.ts'
 import { doubtsText } from '../doubts.ts'
 import { indexText, methodText, type Place, paysText, type Report } from '../report.ts'
 import type { Payout } from '../year-result.ts'
@@ -62,6 +64,8 @@ export function describeBacktest(report: Report) {
       valueAtRisk: valueAtRisk === null ? null : money(valueAtRisk),
       expectedShortfall: expectedShortfall === null ? null : money(expectedShortfall),
     })),
+    /** Null without reported losses. */
+    basisRisk: losses && basisRisk([losses]),
     losses: losses && {
       ...losses,
       amounts: losses.amounts && {
@@ -85,7 +89,13 @@ export function describeBacktest(report: Report) {
   }
 }
 
-export type PlaceDescription = { place: string } & (BacktestDescription | { problem: string })
+export type PlaceDescription = { place: string; coordinates?: Coordinates } & (
+  | BacktestDescription
+  | { problem: string }
+)
 
-export const describePlace = ({ name, report, problem }: Place): PlaceDescription =>
-  report === null ? { place: name, problem } : { place: name, ...describeBacktest(report) }
+export const describePlace = ({ name, coordinates, report, problem }: Place): PlaceDescription => ({
+  place: name,
+  ...(coordinates && { coordinates }),
+  ...(report === null ? { problem } : describeBacktest(report)),
+})

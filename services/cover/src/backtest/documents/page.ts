@@ -1,5 +1,6 @@
 import { html, Markup, nothing } from '@nexus/evidence/aep/html'
 import { STYLE } from '@nexus/evidence/aep/page-style'
+import { type BasisRisk, basisRisk } from '../basis-risk.ts'
 import { amountText, exactText, moneyText } from '../money.ts'
 import { indexText, methodText, percent, premiumParts, type Report, shareText, spanText, yearName } from '../report.ts'
 import type { Payout } from '../year-result.ts'
@@ -14,11 +15,35 @@ export const PAGE_MARK = '<meta name="generator" content="nexus cover backtest">
 const MORE_STYLE = `
 svg .bar{fill:var(--line)}svg .none{fill:var(--rule)}svg .pays .bar{fill:var(--index)}svg text{fill:var(--soft)}
 td.number,th.number{text-align:right}.years tbody th{width:auto}
+.reading+.reading{margin-top:.5rem}.reading+.reading strong{font-size:1.7rem}
 `
+
+interface PageHead {
+  title: string
+  kind: string
+  heading: string
+  /** Expected loss and limit, as text. */
+  loss: string
+  most: string
+  basisRisk?: BasisRisk | null
+  /** More CSS. */
+  style?: string
+}
+
+const headline = (figure: string, text: string) =>
+  html`<p class="reading"><strong>${figure}</strong> <b>${text}</b></p>`
+
+function basisRiskHeadlines({ losses, unpaid, payouts, withoutLoss }: BasisRisk): Markup {
+  const share = (part: number, all: number, text: string) =>
+    all === 0
+      ? nothing
+      : headline(percent(part / all), `${text} (${part.toLocaleString('en')} of ${all.toLocaleString('en')})`)
+  return html`${share(unpaid, losses, 'of reported losses went unpaid')}${share(withoutLoss, payouts, 'of payouts had no loss')}`
+}
 
 /** A page that fetches nothing and runs nothing. All text from files and options stays text. */
 export function renderPage(
-  { title, kind, heading, loss, most }: { title: string; kind: string; heading: string; loss: string; most: string },
+  { title, kind, heading, loss, most, basisRisk: risk, style = '' }: PageHead,
   main: Markup,
 ): string {
   const page = html`<!doctype html>
@@ -30,13 +55,13 @@ ${new Markup(PAGE_MARK)}
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
 <meta name="color-scheme" content="light dark">
 <title>${title}</title>
-<style>${new Markup(STYLE + MORE_STYLE)}</style>
+<style>${new Markup(STYLE + MORE_STYLE + style)}</style>
 </head>
 <body>
 <header>
 <p class="kind">${kind}</p>
 <h1>${heading}</h1>
-<p class="reading"><strong>${loss}</strong> <b>${`expected loss a year, of at most ${most}`}</b></p>
+${headline(loss, `expected loss a year, of at most ${most}`)}${risk ? basisRiskHeadlines(risk) : nothing}
 </header>
 ${main}
 </body>
@@ -112,6 +137,7 @@ ${
       heading: title,
       loss: moneyText(expectedLoss.assets, limit),
       most: moneyText(limit.assets, limit),
+      basisRisk: report.losses && basisRisk([report.losses]),
     },
     main,
   )

@@ -2,6 +2,7 @@ import { csvText } from '@nexus/kit/csv'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import type { Design } from '../../design/design.ts'
 import { reachOf } from '../../terms/reach.ts'
+import { basisRisk } from '../basis-risk.ts'
 import { doubtsText } from '../doubts.ts'
 import { type Place, type Report, yearName } from '../report.ts'
 
@@ -19,6 +20,8 @@ export const attachmentAndExhaustion = ({ phases, index }: Design): [trigger: st
 /** A note for the analyst. */
 export const placeNote = (report: Report): string =>
   [...doubtsText(report), ...(report.trends.some(trend => trend?.isSignificant) ? ['has a trend'] : [])].join('; ')
+
+const RISK_NAMES = ['years with a loss', 'losses unpaid', 'payouts compared', 'payouts without a loss']
 
 /** One row for each place, for spreadsheets. */
 export function placesTable(
@@ -61,5 +64,12 @@ export function placesTable(
       placeNote(report),
     ]
   })
-  return csvText([['place', 'first year', 'last year', ...names], ...rows])
+  const header = ['place', 'first year', 'last year', ...names]
+  if (places.every(({ report }) => !report?.losses)) return csvText([header, ...rows])
+  const risks = places.map(({ report }) => {
+    if (!report?.losses) return RISK_NAMES.map(() => '')
+    const { losses, unpaid, payouts, withoutLoss } = basisRisk([report.losses])
+    return [losses, unpaid, payouts, withoutLoss].map(String)
+  })
+  return csvText([[...header, ...RISK_NAMES], ...rows.map((row, n) => [...row, ...(risks[n] ?? [])])])
 }

@@ -1,14 +1,25 @@
-import { html, nothing } from '@nexus/evidence/aep/html'
+import { html, type Markup, nothing } from '@nexus/evidence/aep/html'
 import { unscaleDecimal } from '@nexus/kit/decimal'
+import { basisRisk, type PortfolioBasisRisk } from '../basis-risk.ts'
 import { amountText, moneyText } from '../money.ts'
 import { type Portfolio, portfolioText } from '../portfolio.ts'
-import { methodText, type Place, type Report, shareAmountText } from '../report.ts'
+import { methodText, type Place, percent, type Report, shareAmountText } from '../report.ts'
+import { basisRiskText, portfolioBasisRiskText } from './basis-risk.ts'
 import { barChart } from './chart.ts'
+import { MAP_STYLE, type MapPlace, type Outlines, placesMap } from './map.ts'
 import { renderPage } from './page.ts'
 import { attachmentAndExhaustion, placeNote } from './places.ts'
 
 /** All places of a cover on one page that can be sent. */
-export function portfolioPage(name: string, places: readonly Place[], portfolio: Portfolio | null): string {
+export function portfolioPage(
+  name: string,
+  places: readonly Place[],
+  portfolio: Portfolio | null,
+  {
+    basisRisk: risk = null,
+    outlines = null,
+  }: { basisRisk?: PortfolioBasisRisk | null; outlines?: Outlines | null } = {},
+): string {
   const reports = places.flatMap(({ report }) => report ?? [])
   const [first] = reports
   const sumOf = (amountIn: (report: Report) => bigint) =>
@@ -20,12 +31,18 @@ export function portfolioPage(name: string, places: readonly Place[], portfolio:
       : 'unknown'
   const cell = (text: string) => html`<td class="number">${text}</td>`
   const head = (text: string) => html`<th scope="col" class="number">${text}</th>`
+  const partText = (part: number, all: number) => (all === 0 ? '' : `${part} of ${all}`)
+  const riskCells = ({ losses: compared }: Report) => {
+    const { unpaid, losses, withoutLoss, payouts } = basisRisk(compared === null ? [] : [compared])
+    return risk === null ? nothing : [cell(partText(unpaid, losses)), cell(partText(withoutLoss, payouts))]
+  }
   const rows = places.map(({ name: place, report, problem }) => {
-    if (report === null) return html`<tr><th scope="row">${place}</th><td colspan="6">${problem}</td></tr>`
+    if (report === null)
+      return html`<tr><th scope="row">${place}</th><td colspan="${risk === null ? 6 : 8}">${problem}</td></tr>`
     const { design, expectedLoss, paid, counted, premium } = report
     const { low, high } = expectedLoss.interval
     const pays = attachmentAndExhaustion(design).map(([trigger, exit]) => `${trigger} to ${exit}`)
-    return html`<tr><th scope="row">${place}</th>${cell(pays.join(', '))}${cell(`${paid} of ${counted}`)}${cell(amountText(expectedLoss.assets, design.limit))}${cell(`${shareAmountText(report, low)} to ${shareAmountText(report, high)}`)}${cell(premium === null ? '' : amountText(premium.assets, design.limit))}<td>${placeNote(report)}</td></tr>`
+    return html`<tr><th scope="row">${place}</th>${cell(pays.join(', '))}${cell(`${paid} of ${counted}`)}${cell(amountText(expectedLoss.assets, design.limit))}${cell(`${shareAmountText(report, low)} to ${shareAmountText(report, high)}`)}${cell(premium === null ? '' : amountText(premium.assets, design.limit))}${riskCells(report)}<td>${placeNote(report)}</td></tr>`
   })
   const { years, limit } = portfolio ?? { years: [], limit: null }
   const main = html`<main>
@@ -43,14 +60,16 @@ ${
         })),
       })}</div><figcaption>What all places together would have cost</figcaption></figure>`
 }
+${risk === null ? nothing : html`<section><h2>Payouts and reported losses</h2><ul>${portfolioBasisRiskText(risk).map(line => html`<li>${line}</li>`)}</ul></section>`}
 ${
   first === undefined
     ? nothing
     : html`<section><h2>Places</h2>
-<table class="years"><thead><tr><th scope="col">place</th>${head(`pays from, to (${first.design.index.unit})`)}${head('years paid')}${head(`expected loss (${first.design.limit.currency})`)}${head('range')}${head('premium')}<th scope="col">note</th></tr></thead>
-<tbody>${rows}</tbody></table></section>
+${mapFigure(places, outlines)}
+<div class="plot" tabindex="0" role="group" aria-label="Places"><table class="years"><thead><tr><th scope="col">place</th>${head(`pays from, to (${first.design.index.unit})`)}${head('years paid')}${head(`expected loss (${first.design.limit.currency})`)}${head('range')}${head('premium')}${risk === null ? nothing : [head('losses unpaid'), head('payouts without loss')]}<th scope="col">note</th></tr></thead>
+<tbody>${rows}</tbody></table></div></section>
 <section><h2>Data</h2><p>${`${first.source}, first place: ${first.understood}`}</p></section>
-<section><h2>Method</h2><ul>${methodText(first, true).map(line => html`<li>${line}</li>`)}</ul></section>`
+<section><h2>Method</h2><ul>${methodText(reports.find(({ losses }) => losses !== null) ?? first, true).map(line => html`<li>${line}</li>`)}</ul></section>`
 }
 </main>`
   const insured = `${places.length} places`
@@ -61,7 +80,30 @@ ${
       heading: name,
       loss: sumOf(({ expectedLoss }) => expectedLoss.assets),
       most: sumOf(({ design }) => design.limit.assets),
+      basisRisk: risk,
+      style: `${MAP_STYLE}figure+.plot{margin-top:1.2rem}.years tbody th{min-width:8rem}.years thead th{white-space:normal;overflow-wrap:normal}.years td:last-child:not(:empty){min-width:10rem}`,
     },
     main,
   )
+}
+
+function mapFigure(places: readonly Place[], outlines: Outlines | null): Markup {
+  const located = places.flatMap(({ name, coordinates, report }): MapPlace[] => {
+    if (coordinates === undefined) return []
+    if (report === null || report.counted === 0) return [{ ...coordinates, name, share: null, text: 'no result' }]
+    const { expectedLoss, design, losses } = report
+    const risk = losses === null ? '' : `. ${basisRiskText(basisRisk([losses]))}`
+    const text = `expected loss ${moneyText(expectedLoss.assets, design.limit)}, ${percent(expectedLoss.share)} of the limit${risk}`
+    return [{ ...coordinates, name, share: expectedLoss.share, text }]
+  })
+  if (located.length === 0)
+    return html`<p class="kind">There is no map, because the table of places or of measurements has no columns lat and lon.</p>`
+  const { svg, isOutlined } = placesMap(located, outlines)
+  const others = places.length - located.length
+  const caption = [
+    'Expected loss of each place, as a share of its limit.',
+    ...(others === 0 ? [] : [`Not shown, without coordinates: ${others} ${others === 1 ? 'place' : 'places'}.`]),
+    ...(isOutlined ? ['Coasts and borders are approximate (Natural Earth).'] : []),
+  ]
+  return html`<figure><div class="plot" tabindex="0" role="group" aria-label="Map">${svg}</div><figcaption>${caption.join(' ')}</figcaption></figure>`
 }

@@ -6,6 +6,7 @@ import { START_MODEL } from '../../design/starts.ts'
 import { formulaId } from '../../terms/formula.ts'
 import { reachOf } from '../../terms/reach.ts'
 import { partsOf } from '../../terms/trigger.ts'
+import { basisRisk } from '../basis-risk.ts'
 import { moneyText } from '../money.ts'
 import {
   combinationText,
@@ -18,6 +19,7 @@ import {
   type Report,
   spanText,
 } from '../report.ts'
+import { basisRiskText } from './basis-risk.ts'
 import { payoutTable } from './payout-table.ts'
 
 /** Tells that this command wrote a page. */
@@ -210,6 +212,7 @@ function regulatorText(report: Report, said: readonly string[]): Markup {
             .join(', ')}.`,
         ]),
     ...(ratio ? [`Of the price, ${percent(ratio)} pays for losses.`] : []),
+    ...(losses === null ? [] : [`${basisRiskText(basisRisk([losses]))}.`]),
     ...(losses?.amounts?.relativeBenefit
       ? [`Relative insurance benefit: ${percent(losses.amounts.relativeBenefit)}.`]
       : []),

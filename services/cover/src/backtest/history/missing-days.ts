@@ -4,6 +4,7 @@ import { START_MODEL } from '../../design/starts.ts'
 import { paysForLess } from '../../terms/reach.ts'
 import { seasonsWithin } from '../season.ts'
 import { observationDay } from './day-of.ts'
+import { columnsOf, wettestDay } from './rain-columns.ts'
 import type { HistoryData } from './seasons.ts'
 
 /**
@@ -20,6 +21,9 @@ export function withMissingDayRain(design: Design, history: HistoryData): Design
 }
 
 function wettestIn({ dataset }: HistoryData, { season }: DesignPhase): string {
+  const columns = columnsOf(dataset)
+  if (columns?.isMonthly === false)
+    return wettestDay(columns, seasonsWithin(season, columns.days[0] ?? 0, (columns.days.at(-1) ?? 0) + 1))
   const days = dataset.observations.map(({ time }) => observationDay(time))
   const [from, to] = days.reduce(([low, high], day) => [Math.min(low, day), Math.max(high, day)], [Infinity, -Infinity])
   if (from > to) return '0'

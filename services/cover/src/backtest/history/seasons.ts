@@ -1,17 +1,18 @@
 import type { Catalogue, CatalogueModel, CatalogueSource } from '@nexus/evidence/packs/catalogue'
 import { parseInputs } from '@nexus/evidence/packs/compute'
 import { readSettings } from '@nexus/evidence/packs/index-run'
-import { checkUnit } from '@nexus/evidence/packs/plausible'
+import { checkUnit, MIN_WETTEST } from '@nexus/evidence/packs/plausible'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { adapterFor } from '@nexus/evidence/packs/source-of-file'
 import { inputError } from '@nexus/kit/errors'
 import type { Dataset, Observation, Params } from '@nexus/kit/observation'
 import { type Season, type SeasonDays, seasonDays, seasonsWithin, seasonText, yearsAfter } from '../season.ts'
-import { type SeasonIndex, seasonTotals } from '../season-total.ts'
+import { columnTotals, type SeasonIndex, seasonTotals } from '../season-total.ts'
 import { indexByModel } from './by-model.ts'
 import { observationDay } from './day-of.ts'
 import { fileName } from './file-name.ts'
-import { readPlainDays } from './plain-days.ts'
+import { readPlainTable } from './plain-days.ts'
+import { columnsOf, PER_MM } from './rain-columns.ts'
 
 export interface HistoryInput {
   catalogue: Catalogue
@@ -45,6 +46,9 @@ export interface HistoryData {
 /** Of the parameters of `rain-sum`, the one that a design does not say in another place. */
 const LOST_DAY = { properties: { lostDayMm: {} } }
 
+/** The table of one station begins with its header, so its format shows in so many bytes. */
+const STATION_START = 16_384
+
 /** Without a model, any file of rain will do. */
 export const RAIN_MODEL = 'rain-sum'
 
@@ -52,7 +56,8 @@ export async function readHistory(input: HistoryInput): Promise<HistoryData> {
   const { catalogue, file, bytes } = input
   const inputs = [{ name: fileName(file), bytes }]
   const model = catalogue.model(input.model ?? RAIN_MODEL)
-  const source = catalogue.source(input.adapter ?? (await adapterFor(catalogue, model, inputs[0])))
+  const start = { name: fileName(file), bytes: input.isOneOfMany ? bytes.subarray(0, STATION_START) : bytes }
+  const source = catalogue.source(input.adapter ?? (await adapterFor(catalogue, model, start)))
   const settings = readSettings(
     input.settings,
     input.model === null ? { id: 'the rain of a season', paramSchema: LOST_DAY } : model,
@@ -61,14 +66,19 @@ export async function readHistory(input: HistoryInput): Promise<HistoryData> {
   const span = spanOptions(source, settings)
   const options = source.normaliseOptions({ ...settings.options, ...span })
   const asked = { source, options, inputs }
-  const { dataset, read } = (input.isOneOfMany && (await readPlainDays(asked))) || (await parseInputs(asked))
+  const plain = input.isOneOfMany ? await readPlainTable(asked) : null
+  const { dataset, read } = plain?.reading ?? (await parseInputs(asked))
   const understood = read.map(one => one.understood).join('; ') || source.title
-  checkUnit(dataset, understood, options)
+  if (!columnsOf(dataset)?.amounts.some(amount => amount >= MIN_WETTEST * PER_MM))
+    checkUnit(dataset, understood, options)
   const isUnused = async (name: string): Promise<boolean> => {
     const { [name]: value, ...others } = options
     if (value === undefined) return false
-    const without = await parseInputs({ source, options: others, inputs }).catch(() => null)
-    return JSON.stringify(without?.dataset.observations) === JSON.stringify(dataset.observations)
+    // a sample has each cell that an option can change
+    const own = plain === null ? inputs : [plain.sample]
+    const without = await parseInputs({ source, options: others, inputs: own }).catch(() => null)
+    const withIt = plain === null ? dataset : (await parseInputs({ source, options, inputs: own })).dataset
+    return JSON.stringify(without?.dataset.observations) === JSON.stringify(withIt.observations)
   }
   if (await isUnused('dates'))
     throw inputError(
@@ -127,10 +137,11 @@ export async function indexPhases(
     const ownParams = { ...params, ...own }
     const lostDayMm = String(ownParams['lostDayMm'] ?? '')
     // the wettest day of all counts only where a day may be missing and nobody says what it is
-    const counted = maxMissingDays > 0 && lostDayMm === '' ? dataset : nearTo(windows, dataset)
+    const counted = () => (maxMissingDays > 0 && lostDayMm === '' ? dataset : nearTo(windows, dataset))
     const indexOf =
       model === null
-        ? refusing(() => seasonTotals(counted, maxMissingDays, lostDayMm))
+        ? (columnTotals(dataset, windows, maxMissingDays, lostDayMm) ??
+          refusing(() => seasonTotals(counted(), maxMissingDays, lostDayMm)))
         : await indexByModel(dataset, windows, model, { ...ownParams, ...missingDaysParam(model, maxMissingDays) })
     return refusing(() => windows.map((window, n) => ({ ...window, ...indexOf(window), year: years[n] ?? 0 })))
   })
@@ -165,9 +176,11 @@ function yearsCovered({ file, dataset }: HistoryData, phases: readonly Season[])
 }
 
 /** The first day of the data, and the day after the last. */
-function daysCovered({ coverage, observations }: Dataset): [from: number, end: number] {
-  let [first, last] = [Infinity, -Infinity]
-  for (const { time } of observations) {
+function daysCovered(dataset: Dataset): [from: number, end: number] {
+  const { coverage } = dataset
+  const days = columnsOf(dataset)?.days
+  let [first, last] = [days?.[0] ?? Infinity, days?.at(-1) ?? -Infinity]
+  for (const { time } of days === undefined ? dataset.observations : []) {
     const day = observationDay(time)
     if (day < first) first = day
     if (day > last) last = day

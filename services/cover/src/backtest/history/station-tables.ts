@@ -5,6 +5,7 @@ import { tableText } from '../../../../../oracles/shared/intake/table-text.ts'
 import { sheetOf } from '../../../../../oracles/shared/table/workbook.ts'
 import type { Design } from '../../design/design.ts'
 import type { StationsInput, Study } from '../study.ts'
+import type { BatchStore } from './station-store.ts'
 import { type StationTable, stationSplitter, stationsAre } from './stations.ts'
 
 type Input = StationsInput & Pick<Study, 'host'>
@@ -36,14 +37,19 @@ export async function stationTables(history: Input): Promise<ReadonlyMap<string,
 /** The name of a column of measurements, for the models that read no rain. */
 const VALUES: Readonly<Record<string, string>> = { 'hot-days': 'tmax', 'river-level': 'level' }
 
-/** Splits a history into its stations, in this thread. @param pieces the text of a history that has `parts` */
+/**
+ * Splits a history into its stations.
+ * @param pieces the text of a history that has `parts`
+ * @param store keeps their rows. Default: the memory
+ */
 export async function splitHistory(
   { design, bytes }: StationsInput,
   pieces?: Iterable<string> | AsyncIterable<string>,
+  store?: BatchStore,
 ): Promise<ReadonlyMap<string, StationTable>> {
   const named = namedColumns(design)
   const sheet = findSetting(design, 'sheet')
-  const splitter = stationSplitter(named, VALUES[design.index.model ?? ''])
+  const splitter = stationSplitter(named, VALUES[design.index.model ?? ''], store)
   if (isZip(bytes)) splitter.add(sheetOf(bytes, sheet, text => stationsAre(text, named) !== null).text)
   else for await (const text of pieces ?? [tableText(bytes)]) splitter.add(text)
   return splitter.end()

@@ -1,4 +1,3 @@
-import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { quoted } from '@nexus/kit/csv'
 import { inputError } from '@nexus/kit/errors'
 import { type Dialect, dialectOf, plainName } from '@nexus/kit/tables/dialect'
@@ -7,18 +6,28 @@ import { bareExports } from '../../../../../oracles/shared/intake/exports.ts'
 import type { NamedColumns } from '../../../../../oracles/shared/intake/rain-columns.ts'
 import { type Form, formOf, stationsForm } from '../../../../../oracles/shared/table/form.ts'
 import { PLACE_COLUMN } from '../../../../../oracles/shared/table/places.ts'
+import type { Coordinates } from '../../terms/offer-document.ts'
+import { coordinateColumns } from './coordinates.ts'
+import { rowScanner } from './station-rows.ts'
+import { type BatchStore, memoryStore, StationSorter } from './station-store.ts'
 
-/** The table of one station, packed: those of 1,000 stations fit into memory. */
+/** The table of one station. */
 export interface StationTable {
   name: string
   /** Of the names, as the header has it; null if each station has a column of its own. */
   column: string | null
-  pieces: readonly Uint8Array[]
+  /** If its first row has them. */
+  coordinates?: Coordinates
+  /** Header and rows, in UTF-8. Each access reads them from their store, which can be a file. */
+  readonly pieces: readonly Uint8Array[]
 }
 
 /** With a byte-order mark, which spares the parser the search for the encoding. */
-export function tableBytes({ pieces }: StationTable): Uint8Array {
-  const parts = [new TextEncoder().encode('\ufeff'), ...pieces.map(piece => inflateRawSync(piece))]
+export const tableBytes = ({ pieces }: StationTable): Uint8Array => joinBytes([encoder.encode('\ufeff'), ...pieces])
+
+const encoder = new TextEncoder()
+
+export function joinBytes(parts: readonly Uint8Array[]): Uint8Array {
   const bytes = new Uint8Array(parts.reduce((length, part) => length + part.length, 0))
   let at = 0
   for (const part of parts) {
@@ -30,8 +39,10 @@ export function tableBytes({ pieces }: StationTable): Uint8Array {
 
 /** The header stands within so many characters. */
 const HEAD = 262_144
-/** Of one station, in characters, before they are packed. */
-const UNPACKED = 65_536
+/** So many characters are encoded at once. */
+const PIECE = 1_048_576
+/** A record that is longer has a quote that does not end. */
+const MAX_RECORD = 16 * PIECE
 /** Names of columns are looked for in so much of a line. */
 const HEADER_PART = 8_000
 
@@ -40,90 +51,130 @@ const HEADER_PART = 8_000
  * can be longer than the memory. Empty if nothing tells stations apart.
  * @param valueName of the measurements, where each station has a column of its own
  */
-export function stationSplitter(named: NamedColumns, valueName = 'rain') {
-  const tables = new Tables()
-  let [rest, addRows]: [string, AddRows | null] = ['', null]
+export function stationSplitter(named: NamedColumns, valueName = 'rain', store = memoryStore()) {
+  const tables = new Tables(store)
+  let [head, addRows]: [string, AddRows | null] = ['', null]
   let isStarted = false
+  /** Begins with the bytes of a record that is not complete yet. */
+  let [buffer, length] = [new Uint8Array(0), 0]
+  const addText = (text: string) => {
+    for (let at = 0; at < text.length && addRows !== null; ) {
+      if (length > MAX_RECORD) throw endlessQuote()
+      const piece = text.slice(at, at + PIECE + 1)
+      const room = length + Math.min(piece.length, PIECE) + 4 // a character has at most 4 bytes
+      if (buffer.length < room) buffer = joinBytes([buffer.subarray(0, length), new Uint8Array(room)])
+      const { read, written } = encoder.encodeInto(piece, buffer.subarray(length, room))
+      const end = addRows(buffer.subarray(0, length + written))
+      buffer.copyWithin(0, end, length + written)
+      length += written - end
+      at += read
+    }
+  }
   const start = () => {
     isStarted = true
-    const bare = bareExports.find(({ begins }) => begins.test(rest.slice(0, 100)))
-    if (bare !== undefined) rest = `${bare.header}\n${rest}`
-    const found = findRows(rest, named, tables, valueName)
+    const bare = bareExports.find(({ begins }) => begins.test(head.slice(0, 100)))
+    const text = bare === undefined ? head : `${bare.header}\n${head}`
+    head = ''
+    const found = findRows(text, named, tables, valueName)
     addRows = found?.addRows ?? null
-    rest = rest.slice(found?.from)
+    addText(text.slice(found?.from))
   }
   return {
+    /** @throws NexusError `bad-quoting` */
     add(text: string): void {
-      if (isStarted && addRows === null) return
-      rest += text
-      if (!isStarted && rest.length >= HEAD) start()
-      if (addRows !== null) rest = rest.slice(addRows(rest))
+      if (isStarted) addText(text)
+      else {
+        head += text
+        if (head.length >= HEAD) start()
+      }
     },
     /** @throws NexusError `bad-quoting` */
     end(): ReadonlyMap<string, StationTable> {
       if (!isStarted) start()
-      if (addRows === null) return new Map()
-      if (!rest.endsWith('\n')) rest += '\n'
-      if (addRows(rest) < rest.length) throw inputError('bad-quoting', 'a quote in the table does not end')
-      return tables.packed()
+      if (length > 0) addText('\n')
+      if (length > 0) throw endlessQuote()
+      return tables.end()
     },
   }
 }
 
+const endlessQuote = () => inputError('bad-quoting', 'a quote in the table does not end')
+
 /** Takes whole records and says where they end. */
-type AddRows = (text: string) => number
+type AddRows = (bytes: Uint8Array) => number
+
+/** In place of a station's number. */
+const NO_STATION = -1
 
 class Tables {
-  readonly #known = new Map<string, { name: string; texts: string[]; length: number; pieces: Uint8Array[] }>()
-  /** Names as they were written, which are looked up for each row. */
-  readonly #written = new Map<string, string>()
-  #head = ''
+  /** By plain name. */
+  readonly #known = new Map<string, { name: string; station: number; coordinates?: Coordinates }>()
+  /** Names as they were written. */
+  readonly #written = new Map<string, number>()
+  readonly #head: Uint8Array[] = []
+  readonly #store: BatchStore
+  readonly #sorter: StationSorter
+  #hasRows = false
   /** Of the names. */
   column: string | null = null
 
+  constructor(store: BatchStore) {
+    this.#store = store
+    this.#sorter = new StationSorter(store)
+  }
+
   /** The header, and rows below it that are of no station, such as those of units. */
-  addHead(text: string): void {
-    if (this.#known.size === 0) this.#head += text
+  addHead(bytes: Uint8Array): void {
+    if (!this.#hasRows) this.#head.push(bytes.slice())
   }
 
-  add(written: string, text: string): void {
-    const key = this.keyOf(written)
-    let table = this.#known.get(key)
-    if (table === undefined) {
-      table = { name: written.trim(), texts: [this.#head], length: 0, pieces: [] }
-      this.#known.set(key, table)
+  add(station: number, bytes: Uint8Array, from: number, to: number): void {
+    if (station === NO_STATION) this.addHead(bytes.subarray(from, to))
+    else {
+      this.#hasRows = true
+      this.#sorter.add(station, bytes, from, to)
     }
-    table.texts.push(text)
-    table.length += text.length
-    if (table.length > UNPACKED) pack(table)
   }
 
-  /** Empty for what is no name. */
-  keyOf(written: string): string {
-    let key = this.#written.get(written)
-    if (key === undefined) {
-      key = /^\d+[sdn]$/.test(written) ? '' : plainName(written) // the USGS writes the widths of columns below their names
-      this.#written.set(written, key)
+  /** @param locate is asked once for each station */
+  stationNamed(written: string, locate?: () => Coordinates | undefined): number {
+    let station = this.#written.get(written)
+    if (station === undefined) {
+      const key = /^\d+[sdn]$/.test(written) ? '' : plainName(written) // the USGS writes the widths of columns below their names
+      if (key !== '' && !this.#known.has(key)) {
+        const coordinates = locate?.()
+        this.#known.set(key, { name: written.trim(), station: this.#known.size, ...(coordinates && { coordinates }) })
+      }
+      station = this.#known.get(key)?.station ?? NO_STATION
+      this.#written.set(written, station)
     }
-    return key
+    return station
   }
 
-  packed(): ReadonlyMap<string, StationTable> {
-    for (const table of this.#known.values()) pack(table)
-    return new Map([...this.#known].map(([key, { name, pieces }]) => [key, { name, column: this.column, pieces }]))
+  end(): ReadonlyMap<string, StationTable> {
+    const [head, extents] = [joinBytes(this.#head), this.#sorter.end()]
+    const tables = new Map<string, StationTable>()
+    for (const [key, { station, ...known }] of this.#known)
+      tables.set(key, storedTable({ ...known, column: this.column }, head, this.#store, extents[station] ?? []))
+    return tables
   }
 }
 
-function pack(table: { texts: string[]; length: number; pieces: Uint8Array[] }): void {
-  // a copy, since zlib's own buffer is several times as large as what is in it
-  if (table.texts.length > 0) table.pieces.push(new Uint8Array(deflateRawSync(table.texts.join(''), { level: 1 })))
-  table.texts = []
-  table.length = 0
-}
+const storedTable = (
+  known: Omit<StationTable, 'pieces'>,
+  head: Uint8Array,
+  store: BatchStore,
+  extents: readonly number[],
+): StationTable => ({
+  ...known,
+  get pieces() {
+    return [head, ...store.read(extents)]
+  },
+})
 
 /** How the header of a text tells stations apart; null if it does not. */
 export const stationsAre = (text: string, named: NamedColumns): 'column' | 'across' | null =>
-  findRows(text, named, new Tables())?.stations ?? null
+  findRows(text, named, new Tables(memoryStore()))?.stations ?? null
 
 interface Rows {
   stations: 'column' | 'across'
@@ -140,19 +191,19 @@ function findRows(text: string, named: NamedColumns, tables: Tables, valueName =
   const { delimiter } = dialect
   let at = 0
   for (let line = 1; line < dialect.headerLine; line++) at = text.indexOf('\n', at) + 1
-  const from = recordsIn(text, at).next().value?.end ?? text.length
+  const from = recordEnd(text, at) ?? text.length
   const header = text.slice(at, from)
   const names = fieldsOf(header, delimiter)
   const plain = names.map(plainName)
   if (byColumn !== null) {
-    tables.addHead(header)
+    tables.addHead(encoder.encode(header))
     const at = column(plain) ?? 0
     tables.column = names[at]?.trim() ?? null
-    return { stations: 'column', from, addRows: rowsByColumn(tables, delimiter, at) }
+    return { stations: 'column', from, addRows: rowsByColumn(tables, delimiter, at, coordinateColumns(plain)) }
   }
   const form = stationsForm(plain, named)
   if (form === null) return null
-  tables.addHead(`station,date,${valueName}\n`)
+  tables.addHead(encoder.encode(`station,date,${valueName}\n`))
   const written = new Map(plain.map((name, n) => [name, names[n] ?? '']))
   return { stations: 'across', from, addRows: rowsAcross(tables, delimiter, form, written) }
 }
@@ -177,60 +228,55 @@ function placeAt(names: readonly string[]): number | null {
   return at < 0 ? null : at
 }
 
-/** Rows stay as they are. Those of one station in a row are taken together. */
-const rowsByColumn =
-  (tables: Tables, delimiter: Dialect['delimiter'], column: number): AddRows =>
-  text => {
-    let [first, name, key, at] = [0, '', '', 0]
-    const add = () => {
-      if (key !== '') tables.add(name, text.slice(first, at))
-      else tables.addHead(text.slice(first, at))
-    }
-    for (const { end, hasQuote } of recordsIn(text)) {
-      const own =
-        hasQuote || delimiter === ' '
-          ? (fieldsOf(text.slice(at, end), delimiter)[column] ?? '')
-          : fieldAt(text, at, end, delimiter, column)
-      if (own !== name) {
-        const next = tables.keyOf(own)
-        if (next !== key) {
-          add()
-          first = at
-        }
-        name = own
-        key = next
-      }
-      at = end
-    }
-    add()
-    return at
-  }
-
-function fieldAt(text: string, start: number, end: number, delimiter: string, column: number): string {
-  let from = start
-  for (let n = 0; n < column; n++) {
-    from = text.indexOf(delimiter, from) + 1
-    if (from === 0 || from > end) return ''
-  }
-  const to = text.indexOf(delimiter, from)
-  return text.slice(from, to < 0 || to > end ? end : to).trim()
-}
+/** Rows stay as they are. */
+const rowsByColumn = (
+  tables: Tables,
+  delimiter: Dialect['delimiter'],
+  column: number,
+  coordinatesIn: ReturnType<typeof coordinateColumns>,
+): AddRows =>
+  rowScanner({
+    delimiter,
+    column,
+    stationIn(record) {
+      const fields =
+        record.includes('"') || delimiter === ' '
+          ? fieldsOf(record, delimiter)
+          : record.split(delimiter).map(field => field.trim())
+      return tables.stationNamed(fields[column] ?? '', () => coordinatesIn(fields))
+    },
+    add: (station, bytes, from, to) => tables.add(station, bytes, from, to),
+  })
 
 /** Each station has a column of its own. */
-const rowsAcross =
-  (tables: Tables, delimiter: Dialect['delimiter'], { cellsOf }: Form, written: ReadonlyMap<string, string>): AddRows =>
-  text => {
+function rowsAcross(
+  tables: Tables,
+  delimiter: Dialect['delimiter'],
+  { cellsOf }: Form,
+  written: ReadonlyMap<string, string>,
+): AddRows {
+  const decoder = new TextDecoder('utf-8', { ignoreBOM: true })
+  return bytes => {
+    const text = decoder.decode(bytes)
     let at = 0
-    for (const { end } of recordsIn(text)) {
-      const fields = fieldsOf(text.slice(at, end), delimiter)
-      for (const { station, date, value } of cellsOf?.(fields) ?? []) {
-        const name = written.get(station) ?? station
-        if (/\d/.test(date)) tables.add(name, `${quoted(name)},${quoted(date)},${quoted(value)}\n`)
+    for (let end = recordEnd(text, at); end !== null; end = recordEnd(text, at)) {
+      const cells = (cellsOf?.(fieldsOf(text.slice(at, end), delimiter)) ?? []).filter(({ date }) => /\d/.test(date))
+      const names = cells.map(({ station }) => written.get(station) ?? station)
+      const rows = cells.map(({ date, value }, n) => `${quoted(names[n] ?? '')},${quoted(date)},${quoted(value)}\n`)
+      const joined = rows.join('')
+      const encoded = encoder.encode(joined)
+      let from = 0
+      for (const [n, row] of rows.entries()) {
+        const to = from + (encoded.length === joined.length ? row.length : encoder.encode(row).length)
+        const station = tables.stationNamed(names[n] ?? '')
+        if (station !== NO_STATION) tables.add(station, encoded, from, to)
+        from = to
       }
       at = end
     }
-    return at
+    return bytes.length - encoder.encode(text.slice(at)).length
   }
+}
 
 function fieldsOf(record: string, delimiter: Dialect['delimiter']): readonly string[] {
   let found: readonly string[] = []
@@ -240,19 +286,12 @@ function fieldsOf(record: string, delimiter: Dialect['delimiter']): readonly str
   return found
 }
 
-/** Where each whole record ends. Quoted fields may go over several lines. */
-function* recordsIn(text: string, from = 0): Generator<{ end: number; hasQuote: boolean }, undefined> {
-  let [at, quote] = [from, text.indexOf('"', from)]
-  for (let line = text.indexOf('\n', at) + 1; line > 0; line = text.indexOf('\n', at) + 1) {
-    let [end, quotes] = [line, 0]
-    for (;;) {
-      for (; quote >= 0 && quote < end; quote = text.indexOf('"', quote + 1)) quotes += 1
-      if (quotes % 2 === 0) break
-      const next = text.indexOf('\n', end) + 1
-      if (next === 0) return
-      end = next
-    }
-    yield { end, hasQuote: quotes > 0 }
-    at = end
+/** Where the record that begins here ends; null if it is not whole. Quoted fields may go over several lines. */
+function recordEnd(text: string, from: number): number | null {
+  let quotes = 0
+  for (let at = from, end = text.indexOf('\n', at) + 1; end > 0; at = end, end = text.indexOf('\n', at) + 1) {
+    quotes += text.slice(at, end).split('"').length - 1
+    if (quotes % 2 === 0) return end
   }
+  return null
 }

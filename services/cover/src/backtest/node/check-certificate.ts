@@ -1,9 +1,13 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
+import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError, verificationError } from '@nexus/kit/errors'
+import { z } from 'zod'
 import type { WrittenDesign } from '../../design/schema.ts'
 import { CERTIFICATE_VERSION, type Certificate, createCertificate, differences } from '../certificate.ts'
+import { lossesFromMarks } from '../losses.ts'
 import { backtestReports } from '../run.ts'
+import type { Study } from '../study.ts'
 import { loadStudy } from './load-study.ts'
 
 const MAX_SHOWN = 10
@@ -12,7 +16,8 @@ const MAX_SHOWN = 10
 export async function checkCertificate(json: unknown, file: string): Promise<Certificate> {
   const known = parseCertificate(file, json)
   const study = await loadStudy(JSON.stringify(besideCertificate(file, known.design)), file)
-  const repeated = createCertificate(known.design, await backtestReports(study))
+  const losses = lossesIn(file, known, study)
+  const repeated = createCertificate(known.design, await backtestReports({ ...study, losses }), losses)
   const found = differences(known, JSON.parse(JSON.stringify(repeated)))
   if (found.length === 0) return known
   throw verificationError('differs', [`${file} cannot be repeated:`, ...found.slice(0, MAX_SHOWN)].join('\n'), {
@@ -27,6 +32,21 @@ function parseCertificate(file: string, json: unknown): Certificate {
   throw inputError('bad-certificate', `${file} is not a certificate that \`nexus cover backtest --out\` wrote`, {
     file,
   })
+}
+
+const marksSchema = z.record(z.string(), z.record(z.string().regex(/^\d{4}$/), z.boolean().nullable()))
+
+function lossesIn(file: string, { losses }: Certificate, { design }: Study): Study['losses'] {
+  if (losses === undefined) return null
+  if (!marksSchema.safeParse(losses).success)
+    throw inputError('bad-certificate', `${file}: "losses" must have true, false or null for each place and year`, {
+      file,
+    })
+  try {
+    return lossesFromMarks(losses, design.limit)
+  } catch (error) {
+    throw refusalAsInputError(error, { file })
+  }
 }
 
 /** A certificate can be sent with its histories in one folder, whatever folders they were in. */

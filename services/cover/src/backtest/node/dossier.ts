@@ -19,7 +19,7 @@ export function dossier(study: Study, reports: readonly Report[], folder: string
 
 /** @param folder where the certificate will stand */
 export const certificateText = (study: Study, reports: readonly Report[], folder: string): string =>
-  `${JSON.stringify(createCertificate(designSeenFrom(folder, study), reports), null, 2)}\n`
+  `${JSON.stringify(createCertificate(designSeenFrom(folder, study), reports, study.losses), null, 2)}\n`
 
 /** The design with the paths of its histories relative to the folder of the certificate. */
 function designSeenFrom(folder: string, { design, file }: Study): WrittenDesign {

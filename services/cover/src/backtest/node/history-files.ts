@@ -1,3 +1,4 @@
+import { isAscii } from 'node:buffer'
 import { createHash } from 'node:crypto'
 import { statSync } from 'node:fs'
 import { open } from 'node:fs/promises'
@@ -8,12 +9,17 @@ import { inputError } from '@nexus/kit/errors'
 import { isZip } from '@nexus/kit/tables/archive'
 import { encodingOf } from '@nexus/kit/tables/text'
 import { tableText } from '../../../../../oracles/shared/intake/table-text.ts'
-import { createHistory, type History } from '../study.ts'
+import { splitHistory } from '../history/station-tables.ts'
+import type { StationTable } from '../history/stations.ts'
+import { createHistory, type History, type StationsInput } from '../study.ts'
+import { fileStore } from './file-store.ts'
 
 /** A header stands in the first lines of a file. */
 const MAX_HEAD = 100
 /** Texts of this size are short-lived for the garbage collector; larger ones fill the memory. */
 const PIECE = 65_536
+/** So many bytes are read at once. */
+const BLOCK = 16 * PIECE
 
 type Files = readonly [string, ...string[]]
 
@@ -42,7 +48,7 @@ async function largeHistory(files: Files): Promise<History> {
   let start: Uint8Array | null = null
   for (const file of files)
     for await (const piece of streamBytes(file)) {
-      start ??= new Uint8Array(piece)
+      start ??= new Uint8Array(piece.subarray(0, PIECE))
       hash.update(piece)
     }
   const bytes = start ?? new Uint8Array()
@@ -57,13 +63,17 @@ export const streamHistory = ({
 }: Pick<History, 'bytes' | 'parts'>): Iterable<string> | AsyncIterable<string> =>
   parts.length === 0 ? [tableText(bytes)] : joined(parts, streamText)
 
+/** The stations of a history that has `parts`. Their rows wait in a temporary file. @throws NexusError `no-temporary-space` */
+export const splitLargeHistory = async (history: StationsInput): Promise<ReadonlyMap<string, StationTable>> =>
+  splitHistory(history, streamHistory(history), fileStore())
+
 /** The bytes of a file, in one buffer that each piece overwrites: gigabytes of them would otherwise wait for the garbage collector. */
-async function* streamBytes(path: string): AsyncGenerator<Uint8Array> {
+async function* streamBytes(path: string): AsyncGenerator<Buffer> {
   const file = await open(path)
   try {
-    const buffer = new Uint8Array(PIECE)
+    const buffer = Buffer.alloc(BLOCK)
     for (;;) {
-      const { bytesRead } = await file.read(buffer, 0, PIECE, null)
+      const { bytesRead } = await file.read(buffer, 0, BLOCK, null)
       if (bytesRead === 0) return
       yield buffer.subarray(0, bytesRead)
     }
@@ -75,10 +85,15 @@ async function* streamBytes(path: string): AsyncGenerator<Uint8Array> {
 async function* streamText(file: string): AsyncGenerator<string> {
   let decoder: InstanceType<typeof TextDecoder> | null = null
   try {
-    for await (const piece of streamBytes(file)) {
-      decoder ??= new TextDecoder(encodingOf(piece), { fatal: true })
-      yield decoder.decode(piece, { stream: true })
-    }
+    let isBetweenCharacters = false
+    for await (const block of streamBytes(file))
+      for (let at = 0; at < block.length; at += PIECE) {
+        const piece = block.subarray(at, at + PIECE)
+        decoder ??= new TextDecoder(encodingOf(piece), { fatal: true })
+        // ASCII needs no decoder, which takes several times as long
+        yield isBetweenCharacters && isAscii(piece) ? piece.toString('latin1') : decoder.decode(piece, { stream: true })
+        isBetweenCharacters = !decoder.encoding.startsWith('utf-16') && isAscii(piece.subarray(-1))
+      }
   } catch (cause) {
     if (!(cause instanceof TypeError)) throw cause
     throw inputError('not-text', `${file} is not text throughout: save the table as CSV UTF-8`, { file }, cause)

@@ -1,11 +1,11 @@
 import { dirname, resolve } from 'node:path'
 import type { Host } from '../study.ts'
-import { readHistoryFile } from './history-files.ts'
+import { readHistoryFile, splitLargeHistory } from './history-files.ts'
 
 /** Histories come from disk, and large work runs in worker threads. */
 export const nodeHost: Host = {
   readHistory: (name, beside) => readHistoryFile(resolve(dirname(beside), name)),
-  splitLargeHistory: async history => (await import('./threads.ts')).splitInThread(history),
+  splitLargeHistory,
   backtestInParallel: async (study, places, onPlace) =>
     (await import('./threads.ts')).backtestInThreads(study, places, onPlace),
 }

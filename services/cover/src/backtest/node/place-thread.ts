@@ -2,18 +2,16 @@
 import '@nexus/runtime/built-packages'
 import { parentPort, workerData } from 'node:worker_threads'
 import type { PlaceInput } from '../study.ts'
-import type { ThreadPlace, ThreadStudy } from './threads.ts'
+import type { ThreadStudy } from './threads.ts'
 
-const [{ backtestPlace }, { loadCatalogue }, { nodeHost }] = await Promise.all([
-  import('../run.ts'),
+const [{ packedPlace }, { loadCatalogue }, { nodeHost }] = await Promise.all([
+  import('./threads.ts'),
   import('@nexus/evidence/packs/catalogue'),
   import('./host.ts'),
 ])
 const study = { ...(workerData as ThreadStudy), host: nodeHost, catalogue: loadCatalogue() } // sent by threads.ts
 
-parentPort?.on('message', async (asked: PlaceInput) => {
-  const { report, ...place } = await backtestPlace(study, asked)
-  if (report === null) return parentPort?.postMessage({ ...place, report } satisfies ThreadPlace)
-  const { design, ...found } = report
-  parentPort?.postMessage({ ...place, report: { ...found, phases: design.phases } } satisfies ThreadPlace)
+let queue = Promise.resolve()
+parentPort?.on('message', (asked: PlaceInput) => {
+  queue = queue.then(async () => parentPort?.postMessage(await packedPlace(study, asked)))
 })

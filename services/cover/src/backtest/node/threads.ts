@@ -1,23 +1,27 @@
-import { once } from 'node:events'
 import { availableParallelism } from 'node:os'
+import { setImmediate } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { Worker } from 'node:worker_threads'
-import { inputError } from '@nexus/kit/errors'
-import type { StationTable } from '../history/stations.ts'
+import { type PackedYears, packYears, withPackedYears } from '../packed-years.ts'
 import type { Place, Report } from '../report.ts'
-import type { OnPlace, PlaceInput, StationsInput, Study } from '../study.ts'
+import { backtestPlace } from '../run.ts'
+import type { OnPlace, PlaceInput, Study } from '../study.ts'
 
-/** Each needs some 100 MB of memory. */
-const MAX_THREADS = 3
+/** Beside the main thread, which works too. Each needs some 100 MB of memory. */
+const MAX_THREADS = 2
 /** A thread collects its garbage in time: one place needs some 20 MB, most of which is garbage before the young generation is full. */
 const LIMITS = { maxOldGenerationSizeMb: 256, maxYoungGenerationSizeMb: 48 }
+
+/** So many places wait for each thread, so that it never waits for the next. */
+const QUEUE = 8
 
 /** The part of a study that can be copied to a thread. */
 export type ThreadStudy = Omit<Study, 'host' | 'catalogue' | 'bytes'>
 
 /** A place without what all of them have. */
 export interface ThreadPlace extends Omit<Place, 'report'> {
-  report: (Omit<Report, 'design'> & { phases: Report['design']['phases'] }) | null
+  /** `phases` is null if they are those that were asked. */
+  report: (Omit<Report, 'design' | 'years'> & { phases: Report['design']['phases'] | null; years: PackedYears }) | null
 }
 
 /** The results of `backtestPlace` for all places, in their order, from several threads. */
@@ -28,56 +32,61 @@ export async function backtestInThreads(study: Study, all: readonly PlaceInput[]
   const { places: _places, ...written } = study.design.written
   const workerData: ThreadStudy = { ...asked, design: { ...study.design, places: [], written } }
   const threads = Array.from(
-    { length: Math.min(availableParallelism(), MAX_THREADS, all.length) },
+    { length: Math.min(Math.max(1, availableParallelism() - 1), MAX_THREADS) },
     () => new Worker(fileURLToPath(import.meta.resolve('./place-thread.ts')), { workerData, resourceLimits: LIMITS }),
   )
   const work = (thread: Worker) =>
     new Promise<void>((resolve, reject) => {
+      /** The thread answers in this order. */
+      const waiting: { n: number; place: PlaceInput['place'] }[] = []
       const ask = () => {
-        const n = next++
-        const one = all[n]
-        if (one === undefined) return resolve()
-        onPlace(one.place.name, n, all.length)
-        thread.once('message', ({ report, ...place }: ThreadPlace) => {
-          const { name, limit } = one.place
-          const design = { ...study.design, name, limit, phases: report?.phases ?? [] }
-          places[n] = { ...place, report: report && { ...report, design } }
-          ask()
-        })
-        thread.postMessage(one)
+        for (let one = all[next]; one !== undefined && waiting.length < QUEUE; one = all[++next]) {
+          onPlace(one.place.name, next, all.length)
+          waiting.push({ n: next, place: one.place })
+          thread.postMessage(one)
+        }
+        if (waiting.length === 0) resolve()
       }
+      thread.on('message', (answer: ThreadPlace) => {
+        try {
+          const asked = waiting.shift()
+          if (asked !== undefined) places[asked.n] = placeFrom(study, asked.place, answer)
+          ask()
+        } catch (error) {
+          reject(error)
+        }
+      })
       thread.once('error', reject)
       ask()
     })
+  const workHere = async () => {
+    for (let n = next++, one = all[n]; one !== undefined; n = next++, one = all[n]) {
+      onPlace(one.place.name, n, all.length)
+      places[n] = placeFrom(study, one.place, await packedPlace(study, one))
+      await setImmediate() // lets the other threads hand in their results
+    }
+  }
   try {
-    await Promise.all(threads.map(work))
+    await Promise.all([...threads.map(work), workHere()])
     return places
   } finally {
+    next = all.length
     await Promise.all(threads.map(thread => thread.terminate()))
   }
 }
 
-/** The answer of table-thread.ts: the stations, or what is wrong with the table. */
-export type SplitResult =
-  | { stations: ReadonlyMap<string, StationTable> }
-  | { code: string; message: string; details: Record<string, unknown> }
+/** The result of `backtestPlace`, small enough to send, and to keep for 10,000 places. */
+export async function packedPlace(study: Omit<Study, 'bytes'>, asked: PlaceInput): Promise<ThreadPlace> {
+  const { report, ...place } = await backtestPlace(study, asked)
+  if (report === null) return { ...place, report }
+  const { design, years, ...found } = report
+  const phases = design.phases === asked.place.phases ? null : design.phases
+  return { ...place, report: { ...found, phases, years: packYears(years) } }
+}
 
-/** As `splitHistory`. The text of a large table fills the memory with garbage, which a thread of its own collects in time, and gives back. */
-export async function splitInThread({
-  bytes,
-  parts = [],
-  design: { settings, index },
-}: StationsInput): Promise<ReadonlyMap<string, StationTable>> {
-  const workerData: StationsInput = { bytes, parts, design: { settings, index: { model: index.model } } }
-  const thread = new Worker(fileURLToPath(import.meta.resolve('./table-thread.ts')), {
-    workerData,
-    resourceLimits: { maxOldGenerationSizeMb: 128, maxYoungGenerationSizeMb: 8 },
-  })
-  try {
-    const [answer] = (await once(thread, 'message')) as [SplitResult] // sent by table-thread.ts
-    if ('stations' in answer) return answer.stations
-    throw inputError(answer.code, answer.message, answer.details)
-  } finally {
-    await thread.terminate()
-  }
+function placeFrom(study: Study, { name, limit, phases }: PlaceInput['place'], answer: ThreadPlace): Place {
+  if (answer.report === null) return { ...answer, report: null }
+  const { years, phases: changed, ...report } = answer.report
+  const design = { ...study.design, name, limit, phases: changed ?? phases }
+  return { ...answer, report: withPackedYears({ ...report, design }, years) }
 }
