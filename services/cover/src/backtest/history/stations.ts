@@ -27,7 +27,7 @@ export const tableBytes = ({ pieces }: StationTable): Uint8Array => joinBytes([e
 
 const encoder = new TextEncoder()
 
-export function joinBytes(parts: readonly Uint8Array[]): Uint8Array {
+export function joinBytes(parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
   const bytes = new Uint8Array(parts.reduce((length, part) => length + part.length, 0))
   let at = 0
   for (const part of parts) {
