@@ -151,6 +151,7 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     const money = ['pool', 'deposit', poolId, '--amount', '1 nxUSD', '--key-env', 'THE_KEY', '--dry-run']
     expect((await world.nexus(investor, ...money, ...world.on)).stderr)
       .to.include('depositors may bear a false payout')
+      .and.include('the manager has not accepted the pool')
       .and.include(`10 % commission (${agent}), 0.98 % operators (7 accounts)`)
     await deposit(help.clientFor(investor), { manifest, poolId, assets: 5_000n * USD })
     await world.clock.moveTo(seconds('2018-01-01') + 60)
@@ -210,6 +211,21 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     expect(await describeCover(season)).to.include({ sale: 'on-sale', capacityAssets: 2_000n * USD })
     expect(await failure(buyCover(help.clientFor(investor), one))).to.equal('Pools_NotSeller')
     expect(await failure(buyCover(client, { ...one, sumInsuredAssets: 2_001n * USD }))).to.equal('Pools_BudgetSpent')
+    const tooMuch = [
+      'pool',
+      'buy',
+      poolId,
+      '--offer',
+      '0',
+      '--amount',
+      '2001 nxUSD',
+      '--key-env',
+      'THE_KEY',
+      '--dry-run',
+    ]
+    expect((await world.nexus(cooperative, ...tooMuch, ...world.on)).stderr).to.include(
+      'is 120.06 nxUSD, and its budget has 120 nxUSD left',
+    )
 
     const before = await help.balance(cooperative)
     const bought = await buyCover(client, one)

@@ -153,6 +153,7 @@ describe('a table of members', () => {
     ]
     expect(read(`account,sum_insured\n${a.toLowerCase()},"1,250.5"\n${b},80 nxUSD\n`)).to.deep.equal(expected)
     expect(read(`Members 2027\n\nName;Wallet;Amount\r\nA;${a};1.250,50\r\nB;${b};80\r\n`)).to.deep.equal(expected)
+    expect(read(`account,Sum insured (nxUSD)\n${a},1250.5\n${b},80\n`)).to.deep.equal(expected)
     expect(read(`account\n${a}\n`, 5n)).to.deep.equal([[a, 5n]])
   })
 
@@ -168,6 +169,7 @@ describe('a table of members', () => {
       expect(() => read(`account,amount\n${row}\n`)).to.throw(message)
     expect(() => read(`account,amount\n${a},1\n`, 5n)).to.throw('both give the sums')
     expect(() => read(`account,amount,cover\n${a},1,2\n`)).to.throw('can both be the sum')
+    expect(() => read(`account,amount [KES]\n${a},1\n`)).to.throw('is not in nxUSD')
     expect(() => read(`account\n${a}\n`)).to.throw('no column of sums')
   })
 })

@@ -13,7 +13,7 @@ import { openList } from '../distribution/claims.ts'
 import { readBytes } from '../shared/files.ts'
 import { rows } from '../shared/output.ts'
 import type { Deps, Plan } from '../shared/write.ts'
-import { withPoolHints } from './hints.ts'
+import { withAmountHints } from './hints.ts'
 import { measurementAdvice } from './measurement-text.ts'
 import { sending } from './plans.ts'
 import { NO_SELLER } from './terms-text.ts'
@@ -57,17 +57,19 @@ async function forHolder(deps: Deps, poolId: Hex, { offer, amount, holder, list,
   if (amount === undefined)
     throw inputError('usage', 'the sum insured is missing: give --amount, such as --amount "1000 nxUSD"')
   const listTerms = list === undefined ? undefined : (await openList(list)).terms
-  const sumInsuredAssets = parseAmount(amount, await assetOfPool(deps.network, poolId))
+  const asset = await assetOfPool(deps.network, poolId)
+  const sumInsuredAssets = parseAmount(amount, asset)
   const parameters = { ...sending(deps), poolId, offer, sumInsuredAssets, holder, beyondBonds }
-  const prepared = await withPoolHints(() => preparePurchase(deps.network.client, parameters, listTerms), list)
+  const prepared = await withAmountHints(asset, () => preparePurchase(deps.network.client, parameters, listTerms), list)
   return { insured: prepared.holder, prepared }
 }
 
 async function forMembers(deps: Deps, poolId: Hex, { offer, amount, list, beyondBonds }: Purchase, file: string) {
   if (list !== undefined) throw inputError('usage', 'give either --members or --list')
-  const members = await readMembersFile(file, await assetOfPool(deps.network, poolId), amount)
+  const asset = await assetOfPool(deps.network, poolId)
+  const members = await readMembersFile(file, asset, amount)
   const parameters = { ...sending(deps), poolId, offer, members, beyondBonds }
-  const prepared = await withPoolHints(() => prepareGroupPurchase(deps.network.client, parameters), file)
+  const prepared = await withAmountHints(asset, () => prepareGroupPurchase(deps.network.client, parameters), file)
   return { insured: members.length === 1 ? '1 member' : `${members.length} members together`, prepared }
 }
 

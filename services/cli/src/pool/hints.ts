@@ -1,3 +1,4 @@
+import { type Asset, amountText } from '@nexus/cover/onchain/asset'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 
 /** What a user of the command line can do about an error of the SDK. */
@@ -27,5 +28,20 @@ export async function withPoolHints<T>(run: () => Promise<T>, file?: string): Pr
       ['bad-pool', 'bad-document', 'bad-members', 'other-asset', 'claims-end-early'].includes(code)
     const text = `${isAboutFile ? `${file}: ` : ''}${message}${HINTS[code]?.(details) ?? ''}`
     throw new NexusError(exitCode, code, text, { details: { ...details, ...(isAboutFile && { file }) }, cause })
+  }
+}
+
+/** Reverts whose only numbers are amounts of the pool's token. */
+const ABOUT_AMOUNTS = new Set<unknown>(['Pools_TooMuchSenior', 'Pools_SoldOut', 'Pools_BudgetSpent'])
+
+/** As `withPoolHints`, and states the amounts of a revert in the pool's token. */
+export async function withAmountHints<T>(asset: Asset, run: () => Promise<T>, file?: string): Promise<T> {
+  try {
+    return await withPoolHints(run, file)
+  } catch (cause) {
+    if (!(cause instanceof NexusError && ABOUT_AMOUNTS.has(cause.details['reason']))) throw cause
+    const { exitCode, code, message, details } = cause
+    const text = message.replace(/\b(\d+)\b(?: base units)?/g, (_, assets) => amountText(BigInt(assets), asset))
+    throw new NexusError(exitCode, code, text, { details, cause })
   }
 }

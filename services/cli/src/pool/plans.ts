@@ -18,10 +18,10 @@ import type { Address, Hex } from 'viem'
 import type { NamedPlan } from '../shared/named-calls.ts'
 import { type Row, rows } from '../shared/output.ts'
 import type { Deps, Plan } from '../shared/write.ts'
-import { withPoolHints } from './hints.ts'
+import { withAmountHints, withPoolHints } from './hints.ts'
 import { measurementAdvice, measurementText } from './measurement-text.ts'
 import { readPoolFile } from './pool-file.ts'
-import { combineText, depositorRows, windowsText } from './terms-text.ts'
+import { combineText, depositorRows, SUSPENSIONS, windowsText } from './terms-text.ts'
 import { poolText, windowText } from './text.ts'
 
 export const sending = ({ network, account }: Deps) => ({ manifest: network.manifest, account })
@@ -89,12 +89,15 @@ export async function planDeposit(
   money: { amount: string; layer?: Layer | undefined },
 ): Promise<Plan> {
   const { network } = deps
-  const assets = parseAmount(money.amount, await assetOfPool(network, poolId))
-  const { calls, asset, layer, pool } = await withPoolHints(() =>
+  const asset = await assetOfPool(network, poolId)
+  const assets = parseAmount(money.amount, asset)
+  const { calls, layer, pool } = await withAmountHints(asset, () =>
     prepareDeposit(network.client, { ...sending(deps), poolId, assets, layer: money.layer }),
   )
   const text = rows(`Deposit into pool ${poolId} as ${layer} capital`, [
     ['you pay', amountText(assets, asset)],
+    ['locked until', `${formatUtcSeconds(pool.endsAt)}; the sums insured stay locked until their covers close`],
+    ...(pool.awaitsConsent ? [['sales', `none so far: ${SUSPENSIONS['no-consent']}`] as const] : []),
     ...depositorRows(pool),
   ])
   return { calls, effects: { assets, paysDuringDispute: pool.paysDuringDispute, shares: pool.shares }, text }

@@ -79,9 +79,12 @@ function resultText({ status, outcome, payoutWad, payoutAssets, pool }: OfferDes
   return status === 'open' ? `${payout} so far` : payout
 }
 
-/** What the full payout of a basket's part is worth. */
-export const partLimitText = ({ basket }: OfferDescription, { limit }: PartDescription): string =>
-  `${percentOf((limit * WAD) / (basket?.limit ?? limit))} of the sum insured`
+/** What the full payout of a basket's part is worth, rounded down to a hundredth of a per cent. */
+export function partLimitText({ basket }: OfferDescription, { limit }: PartDescription): string {
+  const whole = basket?.limit ?? limit
+  const about = (limit * 10_000n) % whole === 0n ? '' : 'about '
+  return `${about}${percentOf(((limit * 10_000n) / whole) * (WAD / 10_000n))} of the sum insured`
+}
 
 const partText = (offer: OfferDescription, part: PartDescription): string =>
   `${productText(part)}, ${windowText(part)}; its limit is ${partLimitText(offer, part)}`

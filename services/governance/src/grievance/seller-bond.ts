@@ -98,7 +98,7 @@ export async function planSellerBond(
       args: [spender, missing],
     },
     {
-      label: `bond ${amountText(missing, token)} for complaints about these covers`,
+      label: `bond ${amountText(missing, token)} for complaints about these covers; it belongs to ${manager}`,
       address: grievance.respondents,
       abi: respondentBondsAbi,
       functionName: 'bondFor',

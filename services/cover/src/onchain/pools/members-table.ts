@@ -24,7 +24,7 @@ interface Row {
  * @throws Refusal
  */
 export function readMembers(bytes: Uint8Array, unit: Unit, eachAssets?: bigint): Member[] {
-  const rows = readRows(tableText(bytes), eachAssets === undefined)
+  const rows = readRows(tableText(bytes), unit, eachAssets === undefined)
   const readSum = eachAssets === undefined ? sumReader(rows, unit) : () => eachAssets
   const lines = new Map<Address, number>()
   return rows.map(row => {
@@ -44,7 +44,7 @@ export function readMembers(bytes: Uint8Array, unit: Unit, eachAssets?: bigint):
 
 const columnName = (field: string) => plainName(field).replace(/[_-]/g, ' ')
 
-function readRows(text: string, needsSums: boolean): Row[] {
+function readRows(text: string, unit: Unit, needsSums: boolean): Row[] {
   const accountPlace = (header: readonly string[]) =>
     ACCOUNT_COLUMNS.map(name => header.map(columnName).indexOf(name)).find(place => place >= 0)
   const dialect = dialectOf(text, names => accountPlace(names) !== undefined)
@@ -53,7 +53,7 @@ function readRows(text: string, needsSums: boolean): Row[] {
   let header: { account: number; sum: number; width: number } | undefined
   readRecords(text, dialect, (fields, line) => {
     if (!header) {
-      header = { account: accountPlace(fields) ?? -1, sum: sumPlace(fields, needsSums), width: fields.length }
+      header = { account: accountPlace(fields) ?? -1, sum: sumPlace(fields, unit, needsSums), width: fields.length }
       return
     }
     // An unquoted 1,500 would otherwise insure 1.
@@ -67,8 +67,13 @@ function readRows(text: string, needsSums: boolean): Row[] {
   return rows
 }
 
-function sumPlace(header: readonly string[], needsSums: boolean): number {
-  const names = header.map(columnName)
+function sumPlace(header: readonly string[], { symbol }: Unit, needsSums: boolean): number {
+  const names = header.map(field => {
+    const [, name = '', stated] = /^(.*?) ?(?:[([]([^()[\]]*)[)\]])?$/.exec(columnName(field)) ?? []
+    if (stated !== undefined && SUM_COLUMNS.includes(name) && stated !== columnName(symbol))
+      throw new Refusal('other-unit', `the column "${excerpt(field)}" is not in ${symbol}: convert its sums`)
+    return name
+  })
   const [found, other] = names.filter(name => SUM_COLUMNS.includes(name))
   if (!needsSums && found)
     throw new Refusal('which-column', `the column "${found}" and --amount both give the sums: leave out one of them`)
