@@ -132,6 +132,7 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
       [{ ...basket, parts: [{ ...parts[0], windows: hourly }] }, 'part 0: windows is only for terms with'],
       [{ ...anyDay, limit: 100 }, 'only for a basket'],
       [{ ...anyDay, windows: hourly }, 'it has 576 windows'],
+      [{ ...anyDay, windows: { lengthSeconds: DAY, stepSeconds: DAY / 4 } }, 'measures whole days'],
       [{ ...anyDay, windows: { lengthSeconds: 5 * DAY, stepSeconds: DAY } }, '5 days does not fit'],
     ] as const)
       expect(await problem({ offers: [offer] })).to.include(message)
@@ -291,6 +292,12 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     for (const aepId of [wrong, highest])
       await world.rpc.send(accounts.governor, { ...registry, functionName: 'dispute', args: [aepId, reason] })
     await world.rpc.send(accounts.governor, { ...registry, functionName: 'rule', args: [wrong, false, reason] })
+    const {
+      pool: { readAt },
+      next,
+    } = await describeCover(daily)
+    expect(next?.at, 'one challenge window after the dispute began').to.be.closeTo(readAt + 2 * DAY, 60)
+    expect(await world.read('pool', 'show', daily)).to.include('; disputed')
     await world.clock.moveBy(2 * DAY + 60)
     const disputed = await describeCover(daily)
     expect([disputed.reading?.aepId, disputed.reading?.isFinal, disputed.next?.kind]).to.deep.equal([

@@ -118,7 +118,8 @@ export function partReadingText(part: PartDescription, reading: CoverReading | n
   const value = unscaleDecimal(reading.value, product.formula.xDecimals)
   const index = [value, hasUnit && safeUnit(product), product !== part && 'by the fallback'].filter(Boolean).join(' ')
   if (reading.payoutWad === null) return `${index} so far, until ${at(reading.measuredUntilAt)}; this is no result`
-  return `${index}, which pays ${percentOf(reading.payoutWad)}; ${reading.isFinal ? 'final' : 'not final yet'}`
+  const standing = reading.isFinal ? 'final' : reading.isDisputed ? 'disputed' : 'not final yet'
+  return `${index}, which pays ${percentOf(reading.payoutWad)}; ${standing}`
 }
 
 /** What the seller says about an offer. Only its terms were checked, so each text stays in quotes. */
@@ -201,9 +202,11 @@ export function coverText(cover: CoverDescription & { holding: CoverHolding | nu
     ['insures', subjectText(cover)],
     ['window', windowText(cover)],
     !basket && ['pays', paysText(cover.parts[0])],
+    !basket && ['feed', cover.feedId],
     ...(basket ? cover.parts : []).flatMap((part, n): Row[] => [
       [`part ${n}`, partText(cover, part)],
       ['  pays', paysText(part)],
+      ['  feed', part.feedId],
       ['  reading', partReadingText(part, cover.partReadings[n] ?? null)],
     ]),
     ['premium', priceText(cover)],

@@ -58,7 +58,7 @@ ${reports.map(report => placeSection(report, isOne))}
 <section><h2>What it does not cover</h2><ul>
 ${notCovered(design).map(text => html`<li>${text}</li>`)}
 <li>Anything outside of the dates above.</li></ul></section>
-<section><h2>If measurements are missing</h2><p>${missingText(design, first === undefined || hasDailyIndex(first))}</p></section>
+<section><h2>If measurements are missing</h2><p>${missingText(design, first === undefined || hasDailyIndex(first))} ${refundText(design)}</p></section>
 <section><h2>For the regulator</h2>${reports.map(report => regulatorText(report, first && report !== first ? methodText(first) : []))}</section>
 </main>
 </body>
@@ -109,16 +109,12 @@ export function offerWording(report: Report): string[] {
       : fallback === null
         ? `Up to ${days} can be missing: ${missingDayText(design)}. With more missing, there is no result.`
         : missingText(design, true)
-  const refund =
-    isOne || combination === 'smallest'
-      ? `If ${isOne ? 'no result comes' : 'a phase has no result'} in time, nothing is paid, and the premium returns.`
-      : 'A phase without a result in time pays nothing, and its share of the premium returns. The other phases still pay.'
   return [
     `It pays when ${perilOf(design)}. You do not have to prove a loss.`,
     ...phases.map(phaseText),
     ...[...startOf(design), ...settingsOf(report)].map(([name, text]) => `${name}: ${text}.`),
     ...(isOne ? [] : [`In all, it pays the ${combination} of the phases' payouts, and at most the sum insured.`]),
-    `${missing} ${refund}`,
+    `${missing} ${refundText(design)}`,
     ...notCovered(design).map(text => `Not covered: ${text}`),
   ]
 }
@@ -183,6 +179,13 @@ function notCovered({ index }: Design): string[] {
   ]
 }
 
+function refundText({ phases, combination }: Design): string {
+  if (phases.length === 1) return 'If no result comes in time, nothing is paid, and the premium returns.'
+  return combination === 'smallest'
+    ? 'If a phase has no result in time, nothing is paid, and the premium returns.'
+    : 'A phase without a result in time pays nothing, and its share of the premium returns. The other phases still pay.'
+}
+
 function missingText(design: Design, isCounted: boolean): string {
   const { maxMissingDays, fallback } = design
   if (!isCounted) return 'If the data do not cover the season, there is no result, and nothing is paid until they do.'
@@ -190,7 +193,7 @@ function missingText(design: Design, isCounted: boolean): string {
   if (fallback !== null)
     return `If the station misses more than ${days}, or ends, ${fallback.source} counts in its place. With fewer, ${missingDayText(design)}.`
   return maxMissingDays === 0
-    ? 'A season with a missing day has no result, and pays nothing until the station has reported it.'
+    ? `A ${design.phases.length === 1 ? 'season' : 'phase'} with a missing day has no result, and pays nothing until the station has reported it.`
     : `Up to ${days} can be missing: ${missingDayText(design)}. With more missing, there is no result, and nothing is paid.`
 }
 

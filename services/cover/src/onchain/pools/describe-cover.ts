@@ -28,6 +28,8 @@ export interface CoverReading {
   anchoredAt: number
   /** Nobody can dispute it any more. */
   isFinal: boolean
+  /** A dispute about it is open. */
+  isDisputed: boolean
 }
 
 /** What happens next to a cover, and when. */
@@ -35,7 +37,7 @@ export type CoverStep =
   | { kind: 'sale-starts' | 'window-starts' | 'window-ends'; at: number }
   /** No evidence has come. It can come until then. */
   | { kind: 'reporting-ends'; at: number }
-  /** The payout is certain from then on, unless a dispute, a revision or a pause comes first. */
+  /** The cover can pay more, or close, from then on, unless a dispute, a revision or a pause comes first. */
   | { kind: 'becomes-final'; at: number }
   /** Anyone can settle the cover now. */
   | { kind: 'settle'; at: null }
@@ -78,6 +80,7 @@ async function describeReading({ client }: Readable, shown: ShownReading): Promi
     measuredUntilAt: to,
     anchoredAt: Number(timestamp),
     isFinal: isFinal(shown.state),
+    isDisputed: shown.state === 'disputed',
   }
 }
 

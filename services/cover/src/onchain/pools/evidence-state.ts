@@ -12,7 +12,7 @@ import type { OfferDescription } from './describe-offer.ts'
 import type { PartDescription, ProductDescription } from './describe-parts.ts'
 import { judgePacks } from './judged-packs.ts'
 import { type Query, readQuery, readWindowPacks } from './packs.ts'
-import { FALLBACK_SECONDS, MAX_DELAY_SECONDS, projectWindow } from './projection.ts'
+import { FALLBACK_SECONDS, MAX_DELAY_SECONDS, payableAt, projectWindow } from './projection.ts'
 import { coverPoolsOf } from './read.ts'
 
 export interface ShownReading {
@@ -113,6 +113,7 @@ async function readProduct(context: Context, part: PartDescription, product: Pro
     cutoffAt: dueAt + MAX_DELAY_SECONDS,
     pausedBefore: query.pausedSeconds,
     pausedSeconds: Math.max(clock.now, clock.pausedUntil) - clock.runningTime,
+    countsDisputed: query.countsDisputed,
   }
   const windows = listWindows(period).map(({ from }) =>
     projectWindow(
@@ -122,7 +123,7 @@ async function readProduct(context: Context, part: PartDescription, product: Pro
   )
   const [best] = windows
     .flatMap(({ counting }) => counting)
-    .sort((a, b) => Number(payoutOf(product, b) - payoutOf(product, a)) || a.finalAt - b.finalAt)
+    .sort((a, b) => Number(payoutOf(product, b) - payoutOf(product, a)) || payableAt(rules, a) - payableAt(rules, b))
   const counted = anchored.find(({ aepId }) => aepId === best?.aepId)
   const deadline = Math.max(...windows.map(window => window.deadline))
   const overAt = Math.max(...windows.map(window => window.overAt))
@@ -132,7 +133,8 @@ async function readProduct(context: Context, part: PartDescription, product: Pro
         ? { reading: counted, state: best.state, product, counts: true }
         : await findProgress(network, product, anchored),
     reportingEndsAt: Math.min(deadline + rules.pausedSeconds, rules.cutoffAt),
-    countsAt: best && product.paysAnyReading ? best.finalAt : overAt,
+    countsAt:
+      best && product.paysAnyReading ? payableAt(rules, best) : Math.max(...windows.map(({ paysAt }) => paysAt)),
     overAt,
     deadline,
   }

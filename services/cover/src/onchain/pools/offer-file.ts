@@ -157,6 +157,7 @@ export function parseOffer(offer: WrittenOffer, context: OfferContext): { planne
       'bad-pool',
       `it has ${windowCount} windows, and an offer can have ${MAX_WINDOWS}: choose a shorter period, or a longer windows.stepSeconds`,
     )
+  for (const part of parts) requireMeasurableWindows(part)
   if (typeof offer.document === 'string')
     throw inputError(
       'bad-pool',
@@ -184,6 +185,30 @@ export function parseOffer(offer: WrittenOffer, context: OfferContext): { planne
       subsidyBps: offer.sponsor?.percent ?? 0,
     },
   }
+}
+
+/** These models refuse a window that does not run from one midnight (UTC) to another. */
+const DAILY_MODELS = new Set([
+  'area-yield',
+  'dry-spell',
+  'hot-days',
+  'rain-after-start',
+  'rain-of-normal',
+  'rain-sum',
+  'rain-sum-extreme',
+  'river-level',
+  'spi',
+  'storm-pressure',
+])
+
+function requireMeasurableWindows({ document, windows }: PlannedPart): void {
+  const model = document.feed?.model.id ?? ''
+  if (!windows || !DAILY_MODELS.has(model)) return
+  if (windows.lengthSeconds % SECONDS_PER_DAY !== 0 || windows.stepSeconds % SECONDS_PER_DAY !== 0)
+    throw inputError(
+      'bad-pool',
+      `the model ${model} measures whole days, so these windows would get no evidence: set windows.lengthSeconds and stepSeconds to multiples of ${SECONDS_PER_DAY}`,
+    )
 }
 
 type Covered = Pick<PlannedOffer, 'parts' | 'basket'>

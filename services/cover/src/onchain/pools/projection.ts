@@ -33,6 +33,8 @@ export interface WindowRules {
   pausedBefore: number
   /** All its pauses, with the rest of a running one: unix seconds less running time. */
   pausedSeconds: number
+  /** The pool pays during disputes. */
+  countsDisputed?: boolean
 }
 
 export interface WindowProjection {
@@ -42,6 +44,8 @@ export interface WindowProjection {
   deadline: number
   /** Unix seconds: nothing is awaited from then on. */
   overAt: number
+  /** Unix seconds: the window pays from then on. It is before `overAt` only during a dispute. */
+  paysAt: number
 }
 
 /** @param packs all packs of one window, in order */
@@ -60,8 +64,19 @@ export function projectWindow(rules: WindowRules, packs: readonly JudgedPack[]):
     deadline = Math.max(deadline, pack.listedAt + REOPEN_SECONDS) + challengeSeconds + disputeSeconds(pack)
     if (pack.replaceBy !== null) deadline = Math.max(deadline, pack.replaceBy - rules.pausedBefore)
   }
-  const overAt = Math.max(acceptsUntil() + rules.pausedSeconds, ...usable.map(({ finalAt }) => finalAt))
-  return { counting: product.paysAnyReading ? usable : usable.slice(-1), deadline, overAt: Math.min(overAt, cutoffAt) }
+  const afterAll = (times: number[]) => Math.min(Math.max(acceptsUntil() + rules.pausedSeconds, ...times), cutoffAt)
+  return {
+    counting: product.paysAnyReading ? usable : usable.slice(-1),
+    deadline,
+    overAt: afterAll(usable.map(({ finalAt }) => finalAt)),
+    paysAt: afterAll(usable.map(pack => payableAt(rules, pack))),
+  }
+}
+
+/** Unix seconds: when a pack is final or, in a pool that pays during disputes, a challenge window after its dispute began. */
+export function payableAt({ countsDisputed, challengeSeconds }: WindowRules, pack: JudgedPack): number {
+  if (!countsDisputed || pack.state !== 'disputed') return pack.finalAt
+  return Math.min(pack.finalAt, pack.finalAt - disputeSeconds(pack) + challengeSeconds)
 }
 
 function disputeSeconds({ flags }: JudgedPack): number {
