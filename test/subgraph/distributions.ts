@@ -5,7 +5,7 @@ import { claimOf, distributionList } from '@nexus/cover/terms/distribution/list'
 import type { Hex } from '@nexus/kit/canonical'
 import { accounts } from '@nexus/practice/local/accounts'
 import type { LocalRpc } from '@nexus/practice/local/rpc'
-import { erc20Abi } from 'viem'
+import { parseAbi } from 'viem'
 
 /** A list of three households. */
 export async function openList({ client, send }: LocalRpc, manifest: Manifest, claimsEndAt: number) {
@@ -22,7 +22,7 @@ export async function openList({ client, send }: LocalRpc, manifest: Manifest, c
   await send(sponsor, { ...factory, functionName: 'open', args: [terms] })
   return {
     holder: await client.readContract({ ...distribution, functionName: 'holder' }),
-    /** Two households are paid; one sends tokens to the distribution by mistake, and those go to the commons. */
+    /** Two households are paid; tokens that reach the distribution by mistake go to the commons. */
     async share(moveTo: (seconds: number) => Promise<void>) {
       await send(sponsor, { ...distribution, functionName: 'collect', args: [] })
       const claim = claimOf(list, 0, 2)
@@ -31,8 +31,8 @@ export async function openList({ client, send }: LocalRpc, manifest: Manifest, c
         functionName: 'claim',
         args: [0n, claim.entries, claim.proof.map(BigInt)],
       })
-      const mistake = { address: terms.asset, abi: erc20Abi, functionName: 'transfer', args: [address, 7n] } as const
-      await send(people[0] ?? sponsor, mistake)
+      const abi = parseAbi(['function mint(address to, uint256 assets)'])
+      await send(sponsor, { address: terms.asset, abi, functionName: 'mint', args: [address, 7n] })
       await moveTo(claimsEndAt)
       await send(sponsor, { ...distribution, functionName: 'sendRest', args: [terms.asset] })
     },

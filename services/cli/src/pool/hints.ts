@@ -41,7 +41,11 @@ export async function withAmountHints<T>(asset: Asset, run: () => Promise<T>, fi
   } catch (cause) {
     if (!(cause instanceof NexusError && ABOUT_AMOUNTS.has(cause.details['reason']))) throw cause
     const { exitCode, code, message, details } = cause
-    const text = message.replace(/\b(\d+)\b(?: base units)?/g, (_, assets) => amountText(BigInt(assets), asset))
-    throw new NexusError(exitCode, code, text, { details, cause })
+    const { refusalText } = await import('@nexus/lib/revert-messages')
+    const { reason, args } = details as { reason: string; args: string[] } // as `would-revert` has them
+    const explanation = refusalText(reason, args).replace(/\b(\d+)\b(?: base units)?/g, (_, assets) =>
+      amountText(BigInt(assets), asset),
+    )
+    throw new NexusError(exitCode, code, message, { details: { ...details, explanation }, cause })
   }
 }

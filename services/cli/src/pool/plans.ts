@@ -96,7 +96,10 @@ export async function planDeposit(
   )
   const text = rows(`Deposit into pool ${poolId} as ${layer} capital`, [
     ['you pay', amountText(assets, asset)],
-    ['locked until', `${formatUtcSeconds(pool.endsAt)}; the sums insured stay locked until their covers close`],
+    [
+      'locked until',
+      `${formatUtcSeconds(pool.endsAt)}; the sums insured stay locked until their covers close: see nexus pool show`,
+    ],
     ...(pool.awaitsConsent ? [['sales', `none so far: ${SUSPENSIONS['no-consent']}`] as const] : []),
     ...depositorRows(pool),
   ])

@@ -143,6 +143,11 @@ function documentRows(
 export const backtestText = (past: NonNullable<OfferDocument['backtest']>): string =>
   `paid in ${past.paidYears} of ${past.years} years from ${past.firstYear} to ${past.lastYear}; expected loss ${past.expectedLossPpm / 10_000} % of the sum insured${past.isAdjusted ? ', on adjusted data' : ''}`
 
+function evidenceDueText({ parts }: OfferDescription): string {
+  const dueAt = Math.max(...parts.map(part => part.windowEndsAt + part.reportSeconds))
+  return `due by ${at(dueAt)}; without it, the sum insured is locked at least until then`
+}
+
 const warningRows = (pool: PoolDescription): Row[] => (pool.isAssetListed ? [] : [['WARNING', unlistedAssetText(pool)]])
 
 export const poolLine = (pool: PoolDescription): string =>
@@ -168,6 +173,7 @@ export function poolText(pool: GetPoolReturnType): string {
       ...(offer.basket || !offer.windows ? [] : [['readings', windowsText(offer.windows)] as const]),
       ...(offer.subsidy ? [['subsidy', subsidyText(offer.subsidy, pool.asset)] as const] : []),
       ['sale', saleText(offer)],
+      ...(offer.status === 'open' ? [['evidence', evidenceDueText(offer)] as const] : []),
       ['insured', money(offer.sumInsuredAssets)],
       ['payout', payoutText(offer)],
     ]),

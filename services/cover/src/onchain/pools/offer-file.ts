@@ -202,7 +202,7 @@ const DAILY_MODELS = new Set([
 ])
 
 function requireMeasurableWindows({ document, windows }: PlannedPart): void {
-  const model = document.feed?.model.id ?? ''
+  const model = document.feed?.model ?? ''
   if (!windows || !DAILY_MODELS.has(model)) return
   if (windows.lengthSeconds % SECONDS_PER_DAY !== 0 || windows.stepSeconds % SECONDS_PER_DAY !== 0)
     throw inputError(
