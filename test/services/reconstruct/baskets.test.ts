@@ -265,6 +265,8 @@ describe('a pool with a basket, a sponsor and premium shares', () => {
     expect(payouts).to.deep.equal(['450000000000000000', '486000000000000000', '486000000000000000'])
     // 48.6 % of 1,000,000,001, and five sevenths of the holders' refund of 10,500,000
     expect(actuals(found, 'transfer')).to.deep.equal([{ to: holder.address, assets: '493500000' }])
+    const { describe } = await checkByUrl({ tx: tx.paid, rpcUrl: world.url, packs: packSource(empty), manifest })
+    expect(renderReconstruction(found, await describe(manifest))).to.match(/25\s?% of the holders' premium goes back/)
   })
 
   it('divides the premium between holders, sponsor, shares and depositors, and says so', async () => {

@@ -50,7 +50,7 @@ function poolText(pool: PoolAudit, balances: readonly Balance[]): string {
     const subsidy = pool.subsidies.find(({ coverId }) => coverId === id)
     const sponsor =
       subsidy &&
-      `sponsor ${subsidy.sponsor}: paid ${money(subsidy.paidAssets)} of the premium, has a budget of ${money(subsidy.budgetAssets)}`
+      `sponsor ${subsidy.sponsor}: paid ${money(subsidy.paidAssets)} of the premium, has a budget of ${money(subsidy.budgetAssets)}; refunds go back into the budget`
     return [
       kind === 'cover'
         ? [`cover ${id - pool.poolId - 2n}`, `${size(units)}, ID ${tokenIdText(id)}`]

@@ -86,8 +86,10 @@ export function partLimitText({ basket }: OfferDescription, { limit }: PartDescr
   return `${about}${percentOf(((limit * 10_000n) / whole) * (WAD / 10_000n))} of the sum insured`
 }
 
-const partText = (offer: OfferDescription, part: PartDescription): string =>
-  `${productText(part)}, ${windowText(part)}; its limit is ${partLimitText(offer, part)}`
+function partText(offer: OfferDescription, part: PartDescription): string {
+  const name = offer.untrustedDocument?.parts[offer.parts.indexOf(part)]?.name
+  return `${name ? `${JSON.stringify(name)}: ` : ''}${productText(part)}, ${windowText(part)}; its limit is ${partLimitText(offer, part)}`
+}
 
 /** Options of the feed can name its unit, so it may be a stranger's text. */
 function safeUnit({ untrusted }: ProductDescription): string | null {
@@ -169,7 +171,7 @@ export function poolText(pool: GetPoolReturnType): string {
     rows(`Offer ${offer.offer}: cover ${offer.coverId}`, [
       ...documentRows(offer, false),
       ['insures', offerLine(offer)],
-      ...offer.parts.flatMap((part, n): Row[] => (offer.basket ? [[`part ${n}`, partText(offer, part)]] : [])),
+      ...offer.parts.flatMap((part, n): Row[] => (offer.basket ? [[`part ${n + 1}`, partText(offer, part)]] : [])),
       ...(offer.basket || !offer.windows ? [] : [['readings', windowsText(offer.windows)] as const]),
       ...(offer.subsidy ? [['subsidy', subsidyText(offer.subsidy, pool.asset)] as const] : []),
       ['sale', saleText(offer)],
@@ -210,7 +212,7 @@ export function coverText(cover: CoverDescription & { holding: CoverHolding | nu
     !basket && ['pays', paysText(cover.parts[0])],
     !basket && ['feed', cover.feedId],
     ...(basket ? cover.parts : []).flatMap((part, n): Row[] => [
-      [`part ${n}`, partText(cover, part)],
+      [`part ${n + 1}`, partText(cover, part)],
       ['  pays', paysText(part)],
       ['  feed', part.feedId],
       ['  reading', partReadingText(part, cover.partReadings[n] ?? null)],

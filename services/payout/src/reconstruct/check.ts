@@ -5,7 +5,7 @@ import type { ProofFile } from '@nexus/kit/proof-file'
 import { type Address, toHex } from 'viem'
 import { openLegacySettlement } from '../legacy/reconstruct/settlement.ts'
 import { describePayout, type PayoutDescription, type SettledCover } from './describe.ts'
-import { describeSettlement } from './describe-settlement.ts'
+import { describeSettlement, explainRefund } from './describe-settlement.ts'
 import { poolChainFactsOf } from './pool-chain-facts.ts'
 import { openOutcomes, poolStepsWith } from './pool-chain-steps.ts'
 import type { PoolSettlement } from './pool-settlement.ts'
@@ -82,6 +82,7 @@ function openPoolSettlement(
     paidAssets: payments.length === 0 ? null : payments.reduce((sum, { assets }) => sum + assets, 0n),
     payments,
     settlement: () => describeSettlement(facts),
+    refund: () => explainRefund(facts),
     steps: () => poolStepsWith(evidence.steps, facts, transaction, outcomes),
     asset: async () => (await facts.pool()).terms.asset,
     async evidence() {

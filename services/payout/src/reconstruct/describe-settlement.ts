@@ -2,6 +2,7 @@ import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverOutcome } from '@nexus/cover/onchain/pools/outcome'
 import { coverStatuses } from '@nexus/cover/onchain/pools/settle'
 import { payoutOf } from '@nexus/cover/onchain/pools/shares'
+import { percentOf } from '@nexus/cover/terms/percent'
 import type { CoverSettlement } from './describe.ts'
 import type { PoolChainFacts } from './pool-chain-facts.ts'
 
@@ -29,4 +30,12 @@ export async function describeSettlement({
     // The first version has no such event, and returns all or nothing.
     refundAssets: refunded?.args.holderAssets ?? (status === 'refunded' ? premiumAssets : 0n),
   }
+}
+
+/** Says why premiums had gone back by the end of the transaction. Null if none had. */
+export async function explainRefund({ settlement, eventsUpTo, context }: PoolChainFacts): Promise<string | null> {
+  const refunds = (await eventsUpTo((await context()).last)).filter(log => log.eventName === 'PremiumRefunded')
+  const refund = refunds.find(({ args }) => args.coverId === settlement.coverId)
+  if (!refund) return null
+  return `evidence did not come in time: ${percentOf(refund.args.refundWad)} of the holders' premium goes back. A payment has what its holder had not collected yet, of the payout and of this refund`
 }

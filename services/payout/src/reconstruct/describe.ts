@@ -41,6 +41,8 @@ export interface PaidCover {
   settlement: CoverSettlement | null
   /** The evidence that counted. A refund of premiums has none. */
   readings: readonly PaidReading[]
+  /** Only if premiums went back: why, and how much, in an English sentence. */
+  refundExplanation?: string
 }
 
 /** What a settlement decided for all holders together. It moves no money: each holder collects a share. */
@@ -73,6 +75,7 @@ export interface SettledCover extends Pick<PaidCover, 'coverId' | 'contract' | '
   steps(): Promise<NamedStep[]>
   asset(): Promise<Address>
   settlement(): Promise<CoverSettlement | null>
+  refund?(): Promise<string | null>
   evidence(): Promise<readonly (ChainFacts & { part?: BasketPart | undefined })[]>
 }
 
@@ -108,6 +111,7 @@ async function describeCover({ chain, manifest, steps }: DescribeInput, cover: S
     .evidence()
     .then(all => Promise.all(all.map(facts => describeReading(facts, asset))))
     .catch(nullIfFailed)
+  const refundExplanation = await cover.refund?.().catch(nullIfFailed)
   return {
     coverId,
     contract,
@@ -117,6 +121,7 @@ async function describeCover({ chain, manifest, steps }: DescribeInput, cover: S
     payments,
     settlement: await cover.settlement().catch(nullIfFailed),
     readings: readings ?? [],
+    ...(refundExplanation && { refundExplanation }),
   }
 }
 

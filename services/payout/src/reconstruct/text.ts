@@ -64,7 +64,14 @@ export function settlementText({ outcome, payoutAssets, refundAssets }: CoverSet
   }[outcome]
 }
 
-function summary({ asset, payments, paidAssets, settlement, readings, verdict }: PaidCover): string[] {
+/** Why a cover pays what it does, in English. */
+export const reasonsFor = ({ readings, refundExplanation }: PaidCover): string[] => [
+  ...readings.map(({ explanation }) => explanation),
+  ...(refundExplanation ? [refundExplanation] : []),
+]
+
+function summary(cover: PaidCover): string[] {
+  const { asset, payments, paidAssets, settlement, verdict } = cover
   if (!asset) return []
   const to = payments.length === 1 ? payments[0]?.to : `${payments.length} accounts`
   const effects = [
@@ -73,7 +80,7 @@ function summary({ asset, payments, paidAssets, settlement, readings, verdict }:
   ]
   return [
     `  ${effects.join('; ') || 'paid nothing in this transaction'}${verdict === 'holds' ? '' : ', which the check does not confirm'}`,
-    ...readings.map(({ explanation }) => `  because ${explanation}`),
+    ...reasonsFor(cover).map(reason => `  because ${reason}`),
   ]
 }
 

@@ -2,7 +2,7 @@ import { amountText } from '@nexus/cover/onchain/asset'
 import { printable } from '@nexus/kit/printable'
 import { type CheckPayoutReturnType, checkPayout } from '@nexus/lib/actions/check-payout'
 import type { PaidCover } from '@nexus/payout/reconstruct/describe'
-import { settlementText } from '@nexus/payout/reconstruct/text'
+import { reasonsFor, settlementText } from '@nexus/payout/reconstruct/text'
 import type { Hex } from 'viem'
 import { z } from 'zod'
 import { tool, type World } from '../tool.ts'
@@ -39,7 +39,7 @@ async function renderCover(world: World, payout: CheckPayoutReturnType, cover: P
     paid: asset ? amountText(paidAssets ?? 0n, asset) : null,
     ...(asset &&
       settlement && { outcome: settlement.outcome, settled: `This transaction ${settlementText(settlement, asset)}` }),
-    because: readings.map(({ explanation }) => explanation),
+    because: reasonsFor(cover),
     evidence: await Promise.all(readings.map(({ aepId }) => contentOf(world, aepId))),
     checked: steps.length,
     wrong: steps
