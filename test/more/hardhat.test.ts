@@ -52,13 +52,14 @@ describe('Hardhat in the repository', () => {
     url = `http://127.0.0.1:${port}`
     explorer = await startExplorer(url)
     // The repository's configuration, with a free port, an explorer on this machine, and artifacts apart from those of other tests.
+    // Each request has its own connection: on a busy machine, the node closes an idle one just as Ignition reuses it.
     mkdirSync(folder, { recursive: true })
     writeFileSync(
       path.join(folder, 'hardhat.config.ts'),
       `import config from '../../hardhat.config.ts'
       export default {
         ...config,
-        networks: { ...config.networks, localhost: { type: 'http', url: '${url}' } },
+        networks: { ...config.networks, localhost: { type: 'http', url: '${url}', httpHeaders: { connection: 'close' } } },
         paths: { ...config.paths, artifacts: '${folder}/artifacts', cache: '${folder}/cache' },
         typechain: { dontOverrideCompile: true },
         ignition: { requiredConfirmations: 1 },
@@ -87,15 +88,8 @@ describe('Hardhat in the repository', () => {
     for (const made of [folder, deployments]) rmSync(made, { recursive: true, force: true })
   })
 
-  /** On a busy machine the node closes an idle connection just as Hardhat reuses it. Ignition then resumes from its journal. */
-  const deploy = (attempts = 4): Promise<string> =>
-    hardhat(root, 'ignition deploy deploy/modules/local.ts --network localhost', [
-      '--deployment-id',
-      id,
-      ...config,
-    ]).catch((error: Error) =>
-      attempts > 1 && /ECONNRESET|other side closed/.test(error.message) ? deploy(attempts - 1) : Promise.reject(error),
-    )
+  const deploy = () =>
+    hardhat(root, 'ignition deploy deploy/modules/local.ts --network localhost', ['--deployment-id', id, ...config])
 
   it("deploys today's contracts to `hardhat node` with Ignition", async () => {
     await deploy()
