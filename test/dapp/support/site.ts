@@ -58,5 +58,7 @@ export const loadedBytes = (page: Page, selector?: string): Promise<number> =>
     const checks = performance.getEntries().find(({ name }) => name.includes('/assets/checks-'))
     const until = shown === undefined ? Infinity : Math.min(shown, checks?.startTime ?? Infinity)
     const own = performance.getEntries().filter(({ name, responseEnd }) => name.startsWith(location.origin) && responseEnd <= until)
-    own.filter(({ transferSize }) => transferSize > 0).reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0) // not from the cache
+    // Once all is shown, the page fetches index.html for its offline copy.
+    const needed = own.filter(({ name, initiatorType }) => initiatorType !== 'fetch' || name !== location.origin + '/')
+    needed.filter(({ transferSize }) => transferSize > 0).reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0) // not from the cache
   }`)
