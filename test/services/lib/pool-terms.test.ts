@@ -132,6 +132,7 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
       [{ ...basket, parts: [{ ...parts[0], windows: hourly }] }, 'part 0: windows is only for terms with'],
       [{ ...anyDay, limit: 100 }, 'only for a basket'],
       [{ ...anyDay, windows: hourly }, 'it has 576 windows'],
+      [{ ...anyDay, windows: { lengthSeconds: DAY, stepSeconds: DAY / 4 } }, 'measures whole days'],
       [{ ...anyDay, windows: { lengthSeconds: 5 * DAY, stepSeconds: DAY } }, '5 days does not fit'],
     ] as const)
       expect(await problem({ offers: [offer] })).to.include(message)
@@ -151,6 +152,7 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     const money = ['pool', 'deposit', poolId, '--amount', '1 nxUSD', '--key-env', 'THE_KEY', '--dry-run']
     expect((await world.nexus(investor, ...money, ...world.on)).stderr)
       .to.include('depositors may bear a false payout')
+      .and.include('the manager has not accepted the pool')
       .and.include(`10 % commission (${agent}), 0.98 % operators (7 accounts)`)
     await deposit(help.clientFor(investor), { manifest, poolId, assets: 5_000n * USD })
     await world.clock.moveTo(seconds('2018-01-01') + 60)
@@ -210,6 +212,21 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     expect(await describeCover(season)).to.include({ sale: 'on-sale', capacityAssets: 2_000n * USD })
     expect(await failure(buyCover(help.clientFor(investor), one))).to.equal('Pools_NotSeller')
     expect(await failure(buyCover(client, { ...one, sumInsuredAssets: 2_001n * USD }))).to.equal('Pools_BudgetSpent')
+    const tooMuch = [
+      'pool',
+      'buy',
+      poolId,
+      '--offer',
+      '0',
+      '--amount',
+      '2001 nxUSD',
+      '--key-env',
+      'THE_KEY',
+      '--dry-run',
+    ]
+    expect((await world.nexus(cooperative, ...tooMuch, ...world.on)).stderr).to.include(
+      'is 120.06 nxUSD, and its budget has 120 nxUSD left',
+    )
 
     const before = await help.balance(cooperative)
     const bought = await buyCover(client, one)
@@ -275,6 +292,12 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     for (const aepId of [wrong, highest])
       await world.rpc.send(accounts.governor, { ...registry, functionName: 'dispute', args: [aepId, reason] })
     await world.rpc.send(accounts.governor, { ...registry, functionName: 'rule', args: [wrong, false, reason] })
+    const {
+      pool: { readAt },
+      next,
+    } = await describeCover(daily)
+    expect(next?.at, 'one challenge window after the dispute began').to.be.closeTo(readAt + 2 * DAY, 60)
+    expect(await world.read('pool', 'show', daily)).to.include('; disputed')
     await world.clock.moveBy(2 * DAY + 60)
     const disputed = await describeCover(daily)
     expect([disputed.reading?.aepId, disputed.reading?.isFinal, disputed.next?.kind]).to.deep.equal([

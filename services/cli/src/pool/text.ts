@@ -79,12 +79,17 @@ function resultText({ status, outcome, payoutWad, payoutAssets, pool }: OfferDes
   return status === 'open' ? `${payout} so far` : payout
 }
 
-/** What the full payout of a basket's part is worth. */
-export const partLimitText = ({ basket }: OfferDescription, { limit }: PartDescription): string =>
-  `${percentOf((limit * WAD) / (basket?.limit ?? limit))} of the sum insured`
+/** What the full payout of a basket's part is worth, rounded down to a hundredth of a per cent. */
+export function partLimitText({ basket }: OfferDescription, { limit }: PartDescription): string {
+  const whole = basket?.limit ?? limit
+  const about = (limit * 10_000n) % whole === 0n ? '' : 'about '
+  return `${about}${percentOf(((limit * 10_000n) / whole) * (WAD / 10_000n))} of the sum insured`
+}
 
-const partText = (offer: OfferDescription, part: PartDescription): string =>
-  `${productText(part)}, ${windowText(part)}; its limit is ${partLimitText(offer, part)}`
+function partText(offer: OfferDescription, part: PartDescription): string {
+  const name = offer.untrustedDocument?.parts[offer.parts.indexOf(part)]?.name
+  return `${name ? `${JSON.stringify(name)}: ` : ''}${productText(part)}, ${windowText(part)}; its limit is ${partLimitText(offer, part)}`
+}
 
 /** Options of the feed can name its unit, so it may be a stranger's text. */
 function safeUnit({ untrusted }: ProductDescription): string | null {
@@ -115,7 +120,8 @@ export function partReadingText(part: PartDescription, reading: CoverReading | n
   const value = unscaleDecimal(reading.value, product.formula.xDecimals)
   const index = [value, hasUnit && safeUnit(product), product !== part && 'by the fallback'].filter(Boolean).join(' ')
   if (reading.payoutWad === null) return `${index} so far, until ${at(reading.measuredUntilAt)}; this is no result`
-  return `${index}, which pays ${percentOf(reading.payoutWad)}; ${reading.isFinal ? 'final' : 'not final yet'}`
+  const standing = reading.isFinal ? 'final' : reading.isDisputed ? 'disputed' : 'not final yet'
+  return `${index}, which pays ${percentOf(reading.payoutWad)}; ${standing}`
 }
 
 /** What the seller says about an offer. Only its terms were checked, so each text stays in quotes. */
@@ -139,6 +145,11 @@ function documentRows(
 export const backtestText = (past: NonNullable<OfferDocument['backtest']>): string =>
   `paid in ${past.paidYears} of ${past.years} years from ${past.firstYear} to ${past.lastYear}; expected loss ${past.expectedLossPpm / 10_000} % of the sum insured${past.isAdjusted ? ', on adjusted data' : ''}`
 
+function evidenceDueText({ parts }: OfferDescription): string {
+  const dueAt = Math.max(...parts.map(part => part.windowEndsAt + part.reportSeconds))
+  return `due by ${at(dueAt)}; without it, the sum insured is locked at least until then`
+}
+
 const warningRows = (pool: PoolDescription): Row[] => (pool.isAssetListed ? [] : [['WARNING', unlistedAssetText(pool)]])
 
 export const poolLine = (pool: PoolDescription): string =>
@@ -160,10 +171,11 @@ export function poolText(pool: GetPoolReturnType): string {
     rows(`Offer ${offer.offer}: cover ${offer.coverId}`, [
       ...documentRows(offer, false),
       ['insures', offerLine(offer)],
-      ...offer.parts.flatMap((part, n): Row[] => (offer.basket ? [[`part ${n}`, partText(offer, part)]] : [])),
+      ...offer.parts.flatMap((part, n): Row[] => (offer.basket ? [[`part ${n + 1}`, partText(offer, part)]] : [])),
       ...(offer.basket || !offer.windows ? [] : [['readings', windowsText(offer.windows)] as const]),
       ...(offer.subsidy ? [['subsidy', subsidyText(offer.subsidy, pool.asset)] as const] : []),
       ['sale', saleText(offer)],
+      ...(offer.status === 'open' ? [['evidence', evidenceDueText(offer)] as const] : []),
       ['insured', money(offer.sumInsuredAssets)],
       ['payout', payoutText(offer)],
     ]),
@@ -198,9 +210,11 @@ export function coverText(cover: CoverDescription & { holding: CoverHolding | nu
     ['insures', subjectText(cover)],
     ['window', windowText(cover)],
     !basket && ['pays', paysText(cover.parts[0])],
+    !basket && ['feed', cover.feedId],
     ...(basket ? cover.parts : []).flatMap((part, n): Row[] => [
-      [`part ${n}`, partText(cover, part)],
+      [`part ${n + 1}`, partText(cover, part)],
       ['  pays', paysText(part)],
+      ['  feed', part.feedId],
       ['  reading', partReadingText(part, cover.partReadings[n] ?? null)],
     ]),
     ['premium', priceText(cover)],
