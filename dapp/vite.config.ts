@@ -72,10 +72,14 @@ const namesOfPacks = {
   transform: {
     filter: { id: /packs\/[^/]+\/pack\.json$/ },
     handler(code: string) {
-      const { models, datasets } = JSON.parse(code) as Record<string, { id: string; unit?: string; title: string }[]>
+      const { models, datasets } = JSON.parse(code) as Record<
+        string,
+        { id: string; unit?: string; title: string; service?: object }[]
+      >
       return JSON.stringify({
         models: models?.map(({ id, unit }) => ({ id, unit })),
-        datasets: datasets?.map(({ id, title }) => ({ id, title })),
+        // a named source is known by its publisher, who stands before the colon
+        datasets: datasets?.map(({ id, title, service }) => ({ id, title: service ? title.split(':')[0] : title })),
       })
     },
   },

@@ -88,31 +88,31 @@ function openMeteo({ query, today, isEmpty }: Request): Reply {
   }
 }
 
-/** Tables as pandas writes them. Member 52 is hourly and ends early, so the others have gaps. */
+/** Lists side by side, with '' for no value. Member 52 is hourly and ends early, so the others have gaps. An empty table is an error. */
 function geoglows({ url, query, today, isEmpty }: Request): Reply {
-  const [product, river] = url.pathname.split('/').slice(-2)
+  const [product, river = ''] = url.pathname.split('/').slice(-2)
   if (Number(river) <= 110_000_000)
     return { status: 400, body: { error: 'Invalid request: river_id must be a 9 digit integer of a valid river ID' } }
+  const metadata = { river_id: Number(river), series: [], units: { name: 'streamflow', short: 'cms' } }
+  const timeAt = (hour: number) => `${new Date(hour * 3_600_000).toISOString().slice(0, 19)}+00:00`
   if (product === 'retrospectivedaily') {
-    const days = isEmpty ? [] : range(dayNumber(query('start_date')), Math.min(dayNumber(query('end_date')), today - 9))
-    return {
-      body: [`time,${river}`, ...days.map(day => `${dayText(day)} 00:00:00+00:00,${measured(day)}.0`), ''].join('\n'),
-    }
+    const days = range(dayNumber(query('start_date')), Math.min(dayNumber(query('end_date')), today - 9))
+    if (isEmpty || days.length === 0)
+      return { status: 500, body: { error: 'An unexpected error occurred: index 0 is out of bounds' } }
+    return { body: { [river]: days.map(measured), datetime: days.map(day => timeAt(24 * day)), metadata } }
   }
   const issue = dayNumber(query('date'))
   if (issue >= today)
     return { status: 400, body: { error: `Invalid request: Data not found for date ${query('date')}00.` } }
-  const members = range(1, 52)
-  const rows = range(issue, issue + 14).flatMap(day => [
-    `${dayText(day)}T00:00:00+00:00,${members.map(member => (member === 52 && day > issue + 9 ? '' : member)).join()}`,
-    ...(day < issue + 3 ? [`${dayText(day)}T01:00:00+00:00${','.repeat(52)}52`] : []),
+  const hours = range(0, 360).filter(hour => hour % 24 === 0 || hour < 3)
+  const members = range(1, 52).map(member => [
+    `ensemble_${`${member}`.padStart(2, '0')}`,
+    hours.map(hour => ((member === 52 ? hour <= 240 : hour % 24 === 0) ? member : '')),
   ])
-  return {
-    body: [`datetime,${members.map(n => `ensemble_${`${n}`.padStart(2, '0')}`).join()}`, ...rows, ''].join('\n'),
-  }
+  return { body: { datetime: hours.map(hour => timeAt(24 * issue + hour)), ...Object.fromEntries(members), metadata } }
 }
 
-export const PAGE_SIZE = 20
+const PAGE_SIZE = 20
 
 /** Values are text, rows come in no order, and the last page has no link to a next one. */
 function usgs({ url, query, today, isEmpty }: Request): Reply {

@@ -154,6 +154,7 @@ describe('nexus with a named source', () => {
     expect(await wrong(...drought, ...from('nasa-power'))).to.include('needs a place')
     expect(await wrong('gauge=05427718', ...drought, ...from('usgs'))).to.include('does not measure what drought needs')
     expect(await wrong('variable=wind', ...drought, ...place, ...from('nasa-power'))).to.include('is in m/s')
+    expect(await wrong('finalAfterDays=144', ...drought, ...place, ...from('nasa-power'))).to.include('too late to pay')
     expect(await wrong('factor=2', ...drought, ...place, ...from('nasa-power'))).to.include('factor= has no effect')
     expect(await wrong('--template', 'flood', ...from('usgs'))).to.include('gauge= is missing')
     expect(await wrong('--template', 'flood', ...place, ...from('usgs'))).to.include('takes no coordinates')

@@ -121,7 +121,10 @@ describe('named sources', () => {
 
   it('gives no index for an empty reply of any of them', async () => {
     publishers.isEmpty = true
-    for (const one of firstOfEach) expect(await outcome(one), one.name).to.be.oneOf([null, 'no-rows'])
+    for (const one of firstOfEach)
+      expect(await outcome(one), one.name).to.be.oneOf(
+        one.name === 'geoglows' ? ['source-unavailable'] : [null, 'no-rows'],
+      )
   })
 
   it('gives no index while a service is down, or for a page of text in place of data', async () => {
@@ -174,13 +177,15 @@ describe('named sources', () => {
     expect(await outcome({ ...september, choices: { finalAfterDays: '0' } })).to.equal('55.00')
   })
 
-  it('counts a missing day as missing, and refuses another place', async () => {
+  it('counts a missing day as missing, and refuses another place or unit', async () => {
     replace('2026,3,9,9', '2026,3,9,-999.0')
     expect(await outcome(caseOf('nasa-power'))).to.equal(null)
     replace('"value":"9"', '"value":null')
     expect(await outcome(caseOf('usgs'))).to.equal(null)
     replace('"chokepoint1"', '"chokepoint2"')
     expect(await outcome(caseOf('portwatch'))).to.equal('source-changed')
+    replace('"cms"', '"cfs"')
+    expect(await outcome(caseOf('geoglows'))).to.equal('source-changed')
     replace(',KG,', ',2 KG,')
     expect(await outcome(caseOf('wfp'))).to.equal('no-rows')
   })
@@ -296,7 +301,7 @@ describe('named sources', () => {
       publishers.reset()
       publishers.today = TODAY - 8
       expect(await drift('geoglows', { variable: 'flow' })).to.deep.equal([
-        'bad flow: the newest value is 14.0 m³/s for 2026-09-14T00:00:00.000Z, and the delay should be at most 12 days',
+        'bad flow: the newest value is 14 m³/s for 2026-09-14T00:00:00.000Z, and the delay should be at most 12 days',
       ])
     })
 

@@ -16,6 +16,9 @@ const DAILY_UNITS: Readonly<Record<string, string>> = {
   'river-level': 'm',
 }
 
+/** Terms accept evidence for 210 days after a season, and it needs up to 44 to become final. */
+const MAX_WAIT_DAYS = 150
+
 interface Point {
   latitude: number
   longitude: number
@@ -53,6 +56,11 @@ export function bindFeed(
     throw refuse(`the index ${model} needs one value a day, which ${name} does not give: use the index series`)
   if (unit !== bound.options['unit'])
     throw refuse(`${what} is in ${bound.options['unit']}, and the design reads its history in ${unit ?? 'no unit'}`)
+  const { delayDays } = source.service
+  if (delayDays + Number(bound.options['finalAfterDays'] ?? 0) > MAX_WAIT_DAYS)
+    throw refuse(
+      `evidence on ${name} would come too late to pay: use at most finalAfterDays=${MAX_WAIT_DAYS - delayDays}`,
+    )
   return { ...bound, adapter: source.adapter }
 }
 
