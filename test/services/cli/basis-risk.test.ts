@@ -10,7 +10,7 @@ import { nexus } from '../../support/nexus.ts'
 /** The rain of January, 2001 to 2005. The cover pays below 50 mm. */
 const PLACES = {
   'Say <&>,13.1,2.35': [10, 90, 20, 90, 90],
-  'Kollo,13.3,2.3': [90, 30, 90, 90, 40],
+  'Kollo,1.33E+01,2.3': [90, 30, 90, 90, 40],
   'Zinder,13.8,8.99': [10, 10, 10, 10, 90],
   'Gaya,,': [90, 90, 90, 90, 90],
 }
@@ -87,6 +87,15 @@ describe('basis risk and the map of a portfolio', () => {
     expect(await backtestCover({ ...zinder, losses }).catch(error => error.code)).to.equal('which-place')
     const { basisRisk } = await backtestCover({ ...zinder, losses: 'year\n1990\n' })
     expect(basisRisk).to.include({ compared: 0, unpaidShare: null, withoutLossShare: null })
+  })
+
+  it('matches accents however they are stored, and passes over a row of totals', async () => {
+    const own = {
+      history: history.replaceAll('Gaya', 'Gayé'),
+      losses: 'place,year,loss\nGaye\u0301,2005,70\nTotal,,70\n',
+    }
+    const { basisRisk } = await backtestPortfolio({ design, ...own })
+    expect(basisRisk).to.deep.include({ places: 1, unpaid: 1, unknownPlaces: [] })
   })
 
   it('refuses a loss without a place among those of several', async () => {

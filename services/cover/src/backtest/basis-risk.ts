@@ -1,7 +1,6 @@
-import { plainName } from '@nexus/kit/tables/dialect'
 import { max, min } from '../terms/covers/formula.ts'
 import { type HedgedYear, hedgingEffectiveness, relativeBenefit } from './hedge.ts'
-import { isLoss, type Losses } from './losses.ts'
+import { isLoss, type Losses, placeKey } from './losses.ts'
 import type { YearResult } from './year-result.ts'
 
 export interface LossComparison {
@@ -76,7 +75,7 @@ export function portfolioBasisRisk(
   if (losses === null) return null
   const comparisons = places.flatMap(({ report }) => report?.losses ?? [])
   const compared = comparisons.filter(one => basisRisk([one]).compared > 0).length
-  const names = new Set(places.flatMap(({ name, report }) => [name, report?.station ?? name]).map(plainName))
+  const names = new Set(places.flatMap(({ name, report }) => [name, report?.station ?? name]).map(placeKey))
   const named = [...(losses.places ?? [])]
   // a cover of one place takes a table of one place, whatever its name
   const isAllUsed = named.length === 1 && comparisons.length > 0

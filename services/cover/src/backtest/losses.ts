@@ -16,7 +16,7 @@ export interface Losses {
   income: bigint | null
   /** The first and the last year of the whole table. Default: those of `years`. */
   span?: readonly [first: number, last: number]
-  /** Of a table with a column of places, by their plain names. `years` is empty if there are several. */
+  /** Of a table with a column of places, by `placeKey`. `years` is empty if there are several. */
   places?: ReadonlyMap<string, Losses & { name: string }>
 }
 
@@ -67,18 +67,21 @@ export function lossesFromMarks(marks: LossMarks, limit: Money): Losses {
   return lossesByPlace(rows, limit, null)
 }
 
+/** Losses and measurements come from different programs, some of which write accents as separate characters. */
+export const placeKey = (name: string): string => plainName(name).normalize()
+
 /** The losses of a place, by the first of its names that the table has. A table without places is of every place. */
 export function lossesAt(losses: Losses | null, names: readonly (string | null)[]): Losses | null {
   const { places } = losses ?? {}
   if (places === undefined) return losses
-  return names.map(name => places.get(plainName(name ?? ''))).find(own => own !== undefined) ?? null
+  return names.map(name => places.get(placeKey(name ?? ''))).find(own => own !== undefined) ?? null
 }
 
 function lossesByPlace(rows: readonly Row[], limit: Money, income: Money | null): Losses {
   const read = lossReader(rows, limit, income)
   const nameless = rows.filter(({ place }) => plainName(place) === '')
   if (nameless.length === rows.length) return read(rows)
-  const groups = [...Map.groupBy(rows, ({ place }) => plainName(place))]
+  const groups = [...Map.groupBy(rows, ({ place }) => placeKey(place))]
   // a spreadsheet may name its one place in the first row only
   if (groups.length === 2 && nameless.length > 0) return read(rows)
   if (nameless[0]) throw refuseAt(nameless[0].line)('no-place', 'the place is missing: name it in every row')
@@ -132,7 +135,7 @@ function readRows(text: string): Row[] {
     if (places === undefined) places = placesIn(fields.map(plainName), line)
     else {
       const field = (at: number) => (fields[at] ?? '').replace(/\s+/g, ' ').trim()
-      if (/^total\b/i.test(field(places.year))) return
+      if (/^total\b/i.test(field(places.year) || field(places.place))) return
       if (field(places.year) === '') throw refuseAt(line)('bad-year', 'the year is missing')
       const [place, value] = [places.place < 0 ? '' : field(places.place), places.value < 0 ? 'x' : field(places.value)]
       rows.push({ place, year: field(places.year), value, line })
