@@ -3,6 +3,7 @@ import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import type { Address, Hex } from 'viem'
 import { missingText } from '../backtest/documents/findings.ts'
 import { doubtsText } from '../backtest/doubts.ts'
+import { implausiblePlacesText, implausibleText } from '../backtest/implausible.ts'
 import { type CoverPrice, premiumPercent, priceDoubts } from '../backtest/price.ts'
 import type { Report } from '../backtest/report.ts'
 import { backtestEveryPlace } from '../backtest/run.ts'
@@ -48,6 +49,8 @@ export interface OfferBasis extends CoverPrice {
 }
 
 export interface DesignOffers {
+  /** Results of the back-test that can hardly be true, a sentence each. Read them before you sell. */
+  implausible: string[]
   offers: Offer[]
   /** One for each offer, in the same order. */
   basis: OfferBasis[]
@@ -61,8 +64,11 @@ export interface DesignOffers {
  */
 export async function offerDesign(study: Study, options: SaleOptions, onPlace?: OnPlace): Promise<DesignOffers> {
   const sale = checkSale(study.design, options)
-  const result: DesignOffers = { offers: [], basis: [], skipped: [] }
-  for (const { name: place, report, problem } of await backtestEveryPlace(study, onPlace)) {
+  const places = await backtestEveryPlace(study, onPlace)
+  const single = places.length === 1 ? places[0]?.report : null
+  const implausible = single ? implausibleText(single) : implausiblePlacesText(places)
+  const result: DesignOffers = { implausible, offers: [], basis: [], skipped: [] }
+  for (const { name: place, report, problem } of places) {
     if (report === null || report.premium === null) {
       result.skipped.push({ place, problem: report === null ? problem : missingText(report).join('') })
       continue

@@ -1,6 +1,7 @@
 import { type PortfolioBasisRisk, portfolioBasisRisk } from '@nexus/cover/backtest/basis-risk'
 import { describePlace, type PlaceDescription } from '@nexus/cover/backtest/documents/json'
 import { type CoverData, createStudy, type LossData } from '@nexus/cover/backtest/from-data'
+import { implausiblePlacesText } from '@nexus/cover/backtest/implausible'
 import { aggregatePortfolio, type Portfolio } from '@nexus/cover/backtest/portfolio'
 import { backtestEveryPlace } from '@nexus/cover/backtest/run'
 import type { OnPlace } from '@nexus/cover/backtest/study'
@@ -16,6 +17,8 @@ export interface BacktestPortfolioParameters extends CoverData, LossData {
 }
 
 export interface BacktestPortfolioReturnType {
+  /** Results that can hardly be true, a sentence each. Read them first. */
+  implausible: string[]
   /** The back-test and premium of each place, or its `problem`. */
   places: PlaceDescription[]
   /** The payouts of all places by year, in the smallest unit of the currency. Null if fewer than two places have a result. */
@@ -38,6 +41,7 @@ export async function backtestPortfolio(parameters: BacktestPortfolioParameters)
   const study = createStudy(getCatalogue(), parameters)
   const places = await backtestEveryPlace(study, parameters.onProgress)
   return {
+    implausible: implausiblePlacesText(places),
     places: places.map(describePlace),
     portfolio: aggregatePortfolio(places, parameters.retain ?? null),
     basisRisk: portfolioBasisRisk(places, study.losses),

@@ -37,9 +37,10 @@ export type CreateOffersErrorCode =
 export async function createOffers(parameters: CreateOffersParameters): Promise<CreateOffersReturnType> {
   requireParameters(parameters, '{ design, history, year }')
   const study = createStudy(getCatalogue(), parameters)
-  const { offers, basis, skipped } = await offerDesign(study, parameters)
+  const { implausible, offers, basis, skipped } = await offerDesign(study, parameters)
   const money = (minorUnits: bigint) => priceAmount(minorUnits, study.design.limit.decimals)
   return {
+    implausible,
     offers,
     basis: basis.map(({ sumInsuredAssets, expectedLossAssets, premiumAssets, ...rest }) => ({
       ...rest,

@@ -10,6 +10,8 @@ import type { BacktestCoverErrorCode } from './backtest-cover.ts'
 export type PriceCoverParameters = CoverData
 
 export interface PriceCoverReturnType {
+  /** Results of the back-test that can hardly be true, a sentence each. The price rests on them. */
+  implausible: string[]
   currency: string
   /** The `limit` of the design. */
   sumInsured: PriceAmount
@@ -56,6 +58,7 @@ export async function priceCover(parameters: PriceCoverParameters): Promise<Pric
     premiumAssets: premium.assets,
   }
   return {
+    implausible: backtest.implausible,
     currency: limit.currency,
     sumInsured: money(limit.assets),
     expectedLoss: money(report.expectedLoss.assets),

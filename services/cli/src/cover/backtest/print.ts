@@ -12,6 +12,7 @@ import {
 import { describeBacktest, describePlace } from '@nexus/cover/backtest/documents/json'
 import { attachmentAndExhaustion } from '@nexus/cover/backtest/documents/places'
 import { doubtsText } from '@nexus/cover/backtest/doubts'
+import { implausiblePlacesText, implausibleText } from '@nexus/cover/backtest/implausible'
 import { exactText, moneyText } from '@nexus/cover/backtest/money'
 import { type Portfolio, portfolioText } from '@nexus/cover/backtest/portfolio'
 import type { Premium } from '@nexus/cover/backtest/premium'
@@ -25,7 +26,7 @@ export const placesDocument = (
   files: readonly string[],
   portfolio: Portfolio | null = null,
   risk: PortfolioBasisRisk | null = null,
-) => ({ places: places.map(describePlace), ...placesSummary(files, portfolio, risk) })
+) => ({ implausible: implausiblePlacesText(places), places: places.map(describePlace), ...placesSummary(files, portfolio, risk) })
 
 /** What the document of several places says about all of them. */
 export const placesSummary = (
@@ -43,6 +44,7 @@ export const placesSummary = (
 /** The answer in a few lines, for a terminal. */
 export function backtestText(report: Report, files: readonly string[]): string {
   return [
+    ...implausibleText(report),
     `${report.understood}; seasons ${spanText(report)}`,
     ...rulesText(report),
     ...findings(report),
@@ -96,6 +98,7 @@ export function priceText(report: Report, premium: Premium): string {
   const [names, amounts] = [lines.map(({ name }) => name.length), lines.map(({ amount }) => amount.length)]
   const { low, high } = expectedLoss.interval
   return [
+    ...implausibleText(report),
     printable(understood),
     ...lines.map(
       line =>
@@ -142,6 +145,7 @@ export function placesText(
     rows.reduce((most, row) => (column < row.length - 1 ? Math.max(most, row[column]?.length ?? 0) : most), 0)
   const widths = [0, 1, 2, 3, 4, 5, 6].map(width)
   return [
+    ...implausiblePlacesText(places).map(printable),
     `${places.length} places`,
     ...rows.map(row =>
       row

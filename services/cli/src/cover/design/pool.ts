@@ -18,12 +18,13 @@ export async function writePoolFile(input: PoolInput): Promise<void> {
   await requireAbsent(file) // people add to a pool file by hand
   const study = await readDesignStudy(design)
   const progress = lineProgress(process.stderr)
-  const { offers, basis, skipped } = await offerDesign(study, input, progress.show).finally(progress.end)
+  const { implausible, offers, basis, skipped } = await offerDesign(study, input, progress.show).finally(progress.end)
   await writeJson(file, createPoolFile({ asset, manager, startsAt, complaintBond, offers }))
   const priced = basis.map((one, n) => ({ ...one, premiumPercent: offers[n]?.premiumPercent }))
   const { limit } = study.design
-  emit(input.json === true, { file, offers: priced, skipped }, () =>
+  emit(input.json === true, { implausible, file, offers: priced, skipped }, () =>
     [
+      ...implausible,
       ...priced.map(
         ({ place, phases, premiumPercent, premiumAssets, sumInsuredAssets }, n) =>
           `offer ${n}: ${place}${phases.length > 1 ? ` (${phases.map(({ name }) => name).join(', ')})` : ''}: premium ${premiumPercent} %, or ${moneyText(premiumAssets, limit)} for a sum insured of ${moneyText(sumInsuredAssets, limit)}`,

@@ -3,6 +3,7 @@ import { formatDay } from '../../../../../oracles/shared/calendar.ts'
 import type { Coordinates } from '../../terms/offer-document.ts'
 import { basisRisk } from '../basis-risk.ts'
 import { doubtsText } from '../doubts.ts'
+import { implausibleText } from '../implausible.ts'
 import { indexText, methodText, type Place, paysText, type Report } from '../report.ts'
 import type { Payout } from '../year-result.ts'
 
@@ -17,6 +18,8 @@ export function describeBacktest(report: Report) {
     payout && { payoutWad: payout.wad, assets: payout.assets, amount: money(payout.assets) }
   const ofLimit = (share: number) => Number(money(limit.assets)) * share
   return {
+    /** Results that can hardly be true. Read them first. */
+    implausible: implausibleText(report),
     name: design.name,
     source: report.source,
     understood: report.understood,

@@ -1,6 +1,7 @@
 import { html, Markup, nothing } from '@nexus/evidence/aep/html'
 import { STYLE } from '@nexus/evidence/aep/page-style'
 import { type BasisRisk, basisRisk } from '../basis-risk.ts'
+import { implausibleText } from '../implausible.ts'
 import { amountText, exactText, moneyText } from '../money.ts'
 import { indexText, methodText, percent, premiumParts, type Report, shareText, spanText, yearName } from '../report.ts'
 import type { Payout } from '../year-result.ts'
@@ -14,6 +15,7 @@ export const PAGE_MARK = '<meta name="generator" content="nexus cover backtest">
 
 const MORE_STYLE = `
 svg .bar{fill:var(--line)}svg .none{fill:var(--rule)}svg .pays .bar{fill:var(--index)}svg text{fill:var(--soft)}
+.implausible{border:2px solid var(--index);padding:.6em .8em;font-weight:600}
 td.number,th.number{text-align:right}.years tbody th{width:auto}
 .reading+.reading{margin-top:.5rem}.reading+.reading strong{font-size:1.7rem}
 `
@@ -45,6 +47,7 @@ function basisRiskHeadlines({ losses, unpaid, payouts, withoutLoss }: BasisRisk)
 export function renderPage(
   { title, kind, heading, loss, most, basisRisk: risk, style = '' }: PageHead,
   main: Markup,
+  implausible: readonly string[] = [],
 ): string {
   const page = html`<!doctype html>
 <html lang="en">
@@ -59,7 +62,7 @@ ${new Markup(PAGE_MARK)}
 </head>
 <body>
 <header>
-<p class="kind">${kind}</p>
+${implausible.map(line => html`<p class="implausible" role="alert">${line}</p>`)}<p class="kind">${kind}</p>
 <h1>${heading}</h1>
 ${headline(loss, `expected loss a year, of at most ${most}`)}${risk ? basisRiskHeadlines(risk) : nothing}
 </header>
@@ -140,5 +143,6 @@ ${
       basisRisk: report.losses && basisRisk([report.losses]),
     },
     main,
+    implausibleText(report),
   )
 }

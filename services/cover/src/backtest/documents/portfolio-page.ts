@@ -1,6 +1,7 @@
 import { html, type Markup, nothing } from '@nexus/evidence/aep/html'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { basisRisk, type PortfolioBasisRisk } from '../basis-risk.ts'
+import { implausiblePlacesText } from '../implausible.ts'
 import { amountText, moneyText } from '../money.ts'
 import { type Portfolio, portfolioText } from '../portfolio.ts'
 import { methodText, type Place, percent, type Report, shareAmountText } from '../report.ts'
@@ -84,6 +85,7 @@ ${mapFigure(places, outlines)}
       style: `${MAP_STYLE}figure+.plot{margin-top:1.2rem}.years tbody th{min-width:8rem}.years thead th{white-space:normal;overflow-wrap:normal}.years td:last-child:not(:empty){min-width:10rem}`,
     },
     main,
+    implausiblePlacesText(places),
   )
 }
 
