@@ -7,6 +7,8 @@ const MIN_YEARS = 5
 const MAX_PAID_SHARE = 0.9
 /** Half the rain of a year that was a little wetter than usual. */
 const MAX_RAIN_SHARE = 0.6
+/** Two neighbours often share a real drought. */
+const MIN_PLACES = 3
 const MAX_NAMED = 3
 
 const START = 'This can hardly be true:'
@@ -56,7 +58,7 @@ function findDryYears(reports: readonly Report[]): string[] {
     }
   }
   return [...byYear]
-    .filter(([, { places, dry }]) => dry === places && places > 1 && 2 * places > compared)
+    .filter(([, { places, dry }]) => dry === places && places >= MIN_PLACES && 2 * places > compared)
     .sort(([a], [b]) => a - b)
     .map(([year, { report }]) => yearName(report, year))
 }
