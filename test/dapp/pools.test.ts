@@ -328,6 +328,7 @@ describe('the pages of pools and their covers', () => {
     const definition = {
       ...{ asset: 'nxUSD', startsAt, manager: manager.address, complaintBond: '0', paysDuringDispute: true },
       shares: [{ kind: 'commission', account: farmer.address, percent: 12.5 }] as const,
+      sources: { 'b-long-rains-b': history },
       offers: offers.map(offer => ({ ...offer, sponsor: { account: depositor.address, percent: 40 } })),
     }
     const { poolId } = await openPool(pools.rpc.walletOf(depositor), { manifest: pools.manifest, pool: definition })
@@ -341,6 +342,7 @@ describe('the pages of pools and their covers', () => {
     await says('Part 2: its full payout is 75% of the sum insured.')
     await says('(-0.1, 34.75)')
     await says('From 2001 to 2002 it would have paid in 1 of 2 years: on average 50%')
+    await says('The seller says that it was rehearsed')
     expect(await page.getByText('Seller', { exact: true }).count()).to.equal(0)
 
     const contract = { address: pools.address, abi: coverPoolsAbi } as const

@@ -91,7 +91,7 @@ describe('the walkthrough of docs/cover.md', () => {
         const audit = await paid(1000, 1000)
         env['TRANSACTION'] = /paid in (0x[0-9a-f]{64})/.exec(audit)?.[1]
       } else answers.push(await type(line))
-      if (line.startsWith('nexus pool offer')) env['POOL'] = poolIn(answers.at(-1))
+      if (line.startsWith('nexus pool create')) env['POOL'] = poolIn(answers.at(-1))
       if (line.startsWith('nexus clock 2027-03-03')) await anchored('2027-03-02')
     }
     expect(answers.at(-1)).to.include('every step holds')
@@ -106,7 +106,7 @@ describe('the walkthrough of docs/cover.md', () => {
     await type(
       'nexus cover pool long-rains.json --year 2028 --asset nxUSD --manager $UNDERWRITER --starts-at 2027-06-01T00:00:00Z --out phases.json',
     )
-    env['POOL'] = poolIn(await type('nexus pool offer phases.json'))
+    env['POOL'] = poolIn(await type('nexus pool create phases.json --source chirps-v3=chirps-v3.csv'))
     env['NEXUS_KEY_ENV'] = 'INVESTOR_KEY'
     await type('nexus pool deposit $POOL --amount "500 nxUSD"')
     await type('nexus clock 2027-06-01T00:00:00Z')

@@ -28,7 +28,8 @@ globalThis.run = async ({ rpcUrl, account, json, history, paidCoverId }) => {
   const { premiumPercent } = await nexus.priceCover(cover)
   const { offers } = await nexus.createOffers({ ...cover, year: 2028 })
   const pool = { asset: 'nxUSD', startsAt: '2028-01-02T00:00:00Z', complaintBond: '0', offers }
-  const { poolId } = await nexus.openPool(client, { manifest, pool })
+  const unrehearsed = await nexus.openPool(client, { manifest, pool }).catch(error => error.code)
+  const { poolId } = await nexus.openPool(client, { manifest, pool, skipRehearsal: true })
   await nexus.deposit(client, { manifest, poolId, assets: 500_000_000n })
   const buy = () => nexus.buyCover(client, { manifest, poolId, sumInsuredAssets: 100_000_000n })
   const tooEarly = await buy().catch(error => nexus.isRevert(error) && error.details.reason)
@@ -42,7 +43,7 @@ globalThis.run = async ({ rpcUrl, account, json, history, paidCoverId }) => {
     paidAssets: covers[0].paidAssets,
     index: steps.find(({ step }) => step === 'index').actual?.value ?? null,
   }))
-  return { premiumPercent, tooEarly, sales, premiumAssets, checks }
+  return { premiumPercent, unrehearsed, tooEarly, sales, premiumAssets, checks }
 }`
 
 describe('docs/tutorial.md, with the installed package', () => {
@@ -137,6 +138,7 @@ describe('docs/tutorial.md, with the installed package', () => {
       // Two of ten years had 10 mm or more.
       expect(await page.evaluate(`run(${JSON.stringify(input)})`)).to.deep.equal({
         premiumPercent: 20,
+        unrehearsed: 'cannot-rehearse',
         tooEarly: 'Pools_NotOnSale',
         sales: ['on-sale'],
         premiumAssets: 20_000_000n,

@@ -21,7 +21,7 @@ export function DocumentProblem({ offer: { documentStatus } }: { offer: OfferDes
 export function OfferDocument({ offer: { untrustedDocument, pool } }: { offer: OfferDescription }) {
   const { say, locale } = usePoolsWords()
   if (!untrustedDocument) return null
-  const { name, place, source, wording, backtest } = untrustedDocument
+  const { name, place, source, wording, backtest, rehearsal } = untrustedDocument
   const point = place.coordinates && (
     <bdi dir="ltr">{`(${place.coordinates.latitude}, ${place.coordinates.longitude})`}</bdi>
   )
@@ -54,6 +54,14 @@ export function OfferDocument({ offer: { untrustedDocument, pool } }: { offer: O
           {backtest.isAdjusted && ` ${say('document.adjusted')}`}
         </p>
       )}
+      <p>
+        {rehearsal
+          ? say(`document.rehearsed.${rehearsal.data}`, {
+              first: formats.utcDay(locale, Date.parse(rehearsal.from) / 1000),
+              last: formats.utcDay(locale, Date.parse(rehearsal.to) / 1000 - 1),
+            })
+          : say('document.notRehearsed')}
+      </p>
       <details>
         <summary>{say('document.wording')}</summary>
         {wording.map((paragraph, n) => (

@@ -1,20 +1,60 @@
-import { planOpening } from '@nexus/cover/onchain/pools/open'
-import { type PoolDefinition, parsePool } from '@nexus/cover/onchain/pools/pool-file'
+import { planOpening, requireInTime } from '@nexus/cover/onchain/pools/open'
+import { type ParsedPool, type PoolDefinition, parsePool } from '@nexus/cover/onchain/pools/pool-file'
 import { coverIdOf } from '@nexus/cover/onchain/pools/read'
+import { findOpenedStatements, withStatements } from '@nexus/cover/onchain/pools/rehearsed-pool'
 import { readSeller } from '@nexus/cover/onchain/pools/seller'
 import { simulateCall } from '@nexus/cover/onchain/send-calls'
+import { type Rehearsal, requireNoFailure, toStatement } from '@nexus/cover/rehearsal/result'
 import { createFeedCatalogue } from '@nexus/cover/terms/complete-feed'
 import { planPoolBond } from '@nexus/governance/grievance/seller-bond'
 import { type Client, isAddressEqual } from 'viem'
 import { getCatalogue } from './catalogue.ts'
+import { rehearse } from './rehearse.ts'
 import { connectSender, type WriteParameters } from './write.ts'
 
-/** `prepareOpenPool`, but it returns `tooLate` in place of throwing it: `nexus pool offer` was released without that refusal. */
+type Sender = Awaited<ReturnType<typeof connectSender>>
+
+export interface OpeningParameters extends WriteParameters {
+  pool: PoolDefinition
+  skipRehearsal?: boolean | undefined
+  loginFiles?: Readonly<Record<string, string>> | undefined
+  onProgress?: ((name: string, n: number, all: number) => void) | undefined
+}
+
+/** Rehearses a pool, states the result in its documents, and plans its opening. A pool that is open is not rehearsed again. */
+export async function prepareRehearsedOpening(client: Client, parameters: OpeningParameters) {
+  const { pool: definition, skipRehearsal, loginFiles, onProgress: onOffer } = parameters
+  const sender = await connectSender(client, parameters)
+  const { network } = sender
+  const pool = await parseFor(sender, definition)
+  let statements = await findOpenedStatements(network, pool)
+  let rehearsals: Rehearsal[] = []
+  if (statements === null) {
+    await requireInTime(network, pool)
+    if (skipRehearsal !== true)
+      rehearsals = await rehearse(network, pool, { catalogue: getCatalogue(), loginFiles, onOffer })
+    requireNoFailure(rehearsals)
+    statements = pool.offers.map((_, n) => (rehearsals[n] ? toStatement(rehearsals[n]) : null))
+  }
+  const opening = await plan(sender, await parseFor(sender, withStatements(definition, statements)))
+  if (opening.tooLate) throw opening.tooLate
+  return { ...opening, offers: opening.offers.map((offer, n) => ({ ...offer, rehearsal: rehearsals[n] ?? null })) }
+}
+
+/** For `nexus pool offer`, which was released without refusals: it returns `tooLate`, and leaves the rehearsal to the caller. */
 export async function prepareOpening(client: Client, parameters: WriteParameters & { pool: PoolDefinition }) {
   const sender = await connectSender(client, parameters)
+  const pool = await parseFor(sender, parameters.pool)
+  const hasDocuments = pool.offers.some(({ publicDocument }) => publicDocument)
+  const statements = hasDocuments ? await findOpenedStatements(sender.network, pool) : null
+  return plan(sender, statements ? await parseFor(sender, withStatements(parameters.pool, statements)) : pool)
+}
+
+const parseFor = ({ network, account }: Sender, definition: PoolDefinition): Promise<ParsedPool> =>
+  parsePool(network, definition, { catalogue: createFeedCatalogue(getCatalogue()), sender: account.address })
+
+async function plan(sender: Sender, pool: ParsedPool) {
   const { network, account } = sender
-  const catalogue = createFeedCatalogue(getCatalogue())
-  const pool = await parsePool(network, parameters.pool, { catalogue, sender: account.address })
   const { poolId, isOpen, tooLate, calls: opening, offers } = await planOpening(network, pool)
   const bond = isOpen ? [] : await planPoolBond(network, pool, account.address)
   const calls = [...bond, ...opening]

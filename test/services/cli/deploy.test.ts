@@ -128,7 +128,7 @@ describe('nexus deploy', () => {
       ['pool show', 'policy', 'show', '--policy', '1'],
       ['pool show', 'cover', 'show', '--policy', '1'],
       ['pool withdraw', 'pool', 'leave', `0x${'0f'.repeat(30)}0000`],
-      ['pool offer', 'pool', 'open', 'pool.json'],
+      ['pool create', 'pool', 'open', 'pool.json'],
     ]) {
       const { stderr } = await nexus([...args, '--json'], { cwd: folder, env })
       expect(JSON.parse(stderr).message).to.include(

@@ -96,8 +96,28 @@ describe('a design or a plan, sold by a pool', () => {
     const about = ['--manager', seller.address, '--starts-at', startsAt, '--complaint-bond', '0']
     const made = await world.nexus(seller, 'cover', 'pool', design, ...sale, ...about)
     expect(made.stdout, made.stderr).to.include('offer 0: Long rains (sowing, flowering): premium 33.33 %')
-    const { poolId } = (await world.act(seller, 'pool', 'offer', world.file('long-rains-2027-pool.json'))).json()
-      .effects
+    const file = world.file('long-rains-2027-pool.json')
+    const open = (command: string, ...more: string[]) =>
+      world.nexus(seller, 'pool', command, file, ...world.on, '--key-env', 'THE_KEY', '--json', ...more)
+    const history = readFileSync(world.file('kisumu.csv'), 'utf8')
+    writeFileSync(world.file('kisumu.csv'), history.replace('2003-03-09,5', '2003-03-09,lots'))
+    const stopped = await open('create', '--yes')
+    expect([stopped.status, stopped.error().code]).to.deep.equal([3, 'rehearsal-failed'])
+    expect(stopped.error().message).to.match(/offer 0, part 0, kisumu: .*"lots"/)
+    const released = await open('offer', '--dry-run')
+    expect(released.status, 'the released command only warns').to.equal(0)
+    expect(released.json().effects.warnings[0]).to.match(/^Warning: the rehearsal failed: .*"lots"/)
+    const [young] = (await open('create', '--dry-run', '--source', 'kisumu=none')).json().effects.rehearsals
+    expect(young.status).to.equal('not-rehearsed')
+
+    writeFileSync(world.file('kisumu.csv'), history)
+    const { poolId } = (await open('create', '--yes')).json().effects
+    writeFileSync(world.file('kisumu.csv'), history.replaceAll('2001-', '2005-'))
+    for (const command of ['create', 'offer'])
+      expect((await open(command, '--yes')).json().effects, 'with a later season').to.include({ poolId, calls: 0 })
+    expect((await world.nexus(seller, 'pool', 'show', poolId, ...world.on)).stdout).to.match(
+      /stated rehearsal +rehearsed on 2003-03-01 to 2003-05-31, with the seller's file/,
+    )
     const [wallet, on] = sdk()
     await deposit(wallet, { ...on, poolId, assets: 200n * USD }) // the limit, not the sum of the phases
     await world.clock.moveTo(seconds('2027-01-05') + 60)
@@ -107,6 +127,7 @@ describe('a design or a plan, sold by a pool', () => {
       name: 'Long rains',
       place: { name: 'Kisumu', coordinates: { latitude: -0.1, longitude: 34.75 } },
       seller: seller.address.toLowerCase(),
+      rehearsal: { from: '2003-03-01T00:00:00Z', to: '2003-06-01T00:00:00Z', data: 'file' },
     })
     await world.clock.moveTo(seconds('2027-06-01') + 60)
     for (const part of cover.parts) await sign({ ...part, from: part.windowStartsAt, to: part.windowEndsAt }, 0n)
@@ -178,7 +199,8 @@ describe('a design or a plan, sold by a pool', () => {
     }
     const [wallet, on] = sdk()
     const offers = cases.flatMap(one => one.offers)
-    const pool = { asset: 'nxUSD', startsAt: '2028-01-05T00:00:00Z', complaintBond: '0', offers }
+    const sources = Object.fromEntries(cases.map(({ history }, n) => [`design-${n}`, history]))
+    const pool = { asset: 'nxUSD', startsAt: '2028-01-05T00:00:00Z', complaintBond: '0', offers, sources }
     const { poolId } = await openPool(wallet, { ...on, pool })
     await deposit(wallet, { ...on, poolId, assets: 20_000n * USD })
     await world.clock.moveTo(seconds('2028-01-05') + 60)

@@ -36,6 +36,7 @@ describe('the page for insurers (long)', () => {
     folder = await mkdtemp(path.join(tmpdir(), 'nexus-insurers-'))
     await writeFile(path.join(folder, 'kisumu.csv'), madeUpRain())
     await writeFile(path.join(folder, 'ahero.csv'), madeUpRain())
+    await writeFile(path.join(folder, 'kisumu-chirps.csv'), madeUpRain())
     for (const { name, text } of files) await writeFile(path.join(folder, name), text)
   })
   after(() => rm(folder, { recursive: true, force: true }))
@@ -73,7 +74,7 @@ describe('the page for insurers (long)', () => {
       const values: Record<string, string> = { URL: world.chain.url, FILE: world.manifestFile }
       const env = { PATH: process.env['PATH'], KEY: underwriter.privateKey }
       const onChain = commands.filter(args => args.includes('--rpc'))
-      expect(onChain.map(([, name]) => name)).to.deep.equal(['offer', 'show'])
+      expect(onChain.map(([, name]) => name)).to.deep.equal(['create', 'show'])
       for (const args of onChain) {
         const yes = args.includes('--key-env') ? ['--yes'] : []
         const { status, stderr } = await nexus([...args.map(word => values[word] ?? word), ...yes], {

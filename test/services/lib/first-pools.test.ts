@@ -33,6 +33,7 @@ const pool: PoolDefinition = {
   startsAt: '2018-01-01',
   complaintBond: 100n * USD,
   offers: [anyReading, whole],
+  sources: { kisumu: null },
 }
 
 describe('the SDK on pools of the first version', () => {
@@ -74,7 +75,11 @@ describe('the SDK on pools of the first version', () => {
     const made = createPlanPool(plan, loadCatalogue(), { year: 2018, asset: 'nxUSD', manager: opener.address })
     const offers = made.pool.offers.map((offer, n) => ({ ...offer, terms: made.terms[n]?.json }))
     const definition = { ...made.pool, version: 1, offers } as const
-    const { coverIds } = await prepareOpenPool(help.clientFor(opener), { manifest, pool: definition })
+    const { coverIds } = await prepareOpenPool(help.clientFor(opener), {
+      manifest,
+      pool: definition,
+      skipRehearsal: true,
+    })
     expect(coverIds).to.have.length(plan.phases.length)
   })
 

@@ -93,6 +93,7 @@ const pool: PoolDefinition = {
     { kind: 'operators', account: 'committee', percent: 1 },
   ],
   offers: [basket, anyDay],
+  sources: { kisumu: null },
 }
 
 describe('a pool with a basket, windows, a sponsor and premium shares', () => {
@@ -175,9 +176,14 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
   it('shows a document only if it agrees with the terms on chain', async () => {
     const { offers } = await getPool(help.clientFor(), { manifest, poolId })
     expect(offers.map(({ documentStatus }) => documentStatus)).to.deep.equal(['checked', 'none'])
-    expect(offers[0]?.untrustedDocument).to.deep.equal({ ...document, seller: manager.address.toLowerCase() })
+    expect(offers[0]?.untrustedDocument).to.deep.equal({
+      ...document,
+      seller: manager.address.toLowerCase(),
+      rehearsal: null,
+    })
     expect(await world.read('pool', 'show', season))
       .to.include(JSON.stringify(NAME))
+      .and.include('not rehearsed')
       .and.include('pays the sum of its 3 parts')
       .and.include('its limit is 75 % of the sum insured')
 
@@ -382,7 +388,7 @@ describe('a cooperative', () => {
         maxBondPercent: 100,
         offers: [sponsored],
       }
-      const { poolId } = await openPool(client, { manifest, pool: own, allowUnmeasured: true })
+      const { poolId } = await openPool(client, { manifest, pool: own, allowUnmeasured: true, skipRehearsal: true })
       await deposit(client, { manifest, poolId, assets: 6_000n * USD })
       await fundSubsidy(client, { manifest, poolId, assets: 500n * USD, seller: cooperative.address })
       await world.clock.moveTo(seconds('2018-01-01') + 60)

@@ -72,6 +72,7 @@ const termsFor = (from: string, to: string, readings = 'whole') => ({
 })
 
 const pool: PoolDefinition = {
+  sources: { [PLACE]: null },
   asset: 'nxUSD',
   startsAt: seconds('2018-01-01'),
   complaintBond: 100n * USD,
@@ -142,6 +143,9 @@ describe('the SDK for pools and covers', () => {
     expect(await refused({ offers: inCentimetres })).to.equal('bad-terms')
     expect(await refused({ offers: [{ terms: 'terms.json', premiumPercent: 5 }] })).to.equal('bad-pool')
     expect(await refused({ startsAt: Date.parse('2036-01-01') }), 'milliseconds').to.equal('bad-pool')
+    expect(await refused({ sources: {} })).to.equal('rehearsal-failed')
+    expect(await refused({ sources: { [PLACE]: 'rain.csv' } }), 'the name of a file').to.equal('bad-pool')
+    expect(await refused({ sources: { [PLACE]: null, other: null } })).to.equal('bad-pool')
     expect(await refused({ complaintBond: undefined })).to.equal('no-complaint-bond')
 
     const late = (changes: object) => complaint(openPool(client, { manifest, pool: { ...pool, ...changes } }))

@@ -65,6 +65,7 @@ describe('pricing with the SDK', () => {
   it('prices a cover', async () => {
     const { backtest: _, ...price } = await priceCover({ design, history })
     expect(price).to.deep.equal({
+      implausible: [],
       currency: 'USD',
       sumInsured: { minorUnits: 20_000n, amount: '200.00' },
       expectedLoss: { minorUnits: 7_500n, amount: '75.00' },
@@ -245,6 +246,7 @@ describe('pricing with the SDK', () => {
         asset: 'nxUSD',
         manager,
         startsAt: '2027-01-15T00:00:00Z',
+        sources: { kisumu: 'kisumu.csv' },
         offers: (await createOffers({ design: text, history, year: 2027 })).offers.map(offer => ({
           ...offer,
           document: { ...offer.document, seller: manager.toLowerCase() },
@@ -259,7 +261,7 @@ describe('pricing with the SDK', () => {
         const { keeper } = accounts
         const [startsAt, file] = ['2027-01-15T00:00:00Z', path.join(cwd, 'opened.json')]
         await nexus([...pool, startsAt, '--manager', keeper.address, '--complaint-bond', '0', '--out', file], { cwd })
-        const { poolId } = (await world.act(keeper, 'pool', 'offer', file)).json().effects
+        const { poolId } = (await world.act(keeper, 'pool', 'create', file)).json().effects
         const client = createPublicClient({ transport: http(world.chain.url) })
         const { offers } = await createOffers({ design: text, history, year: 2027 })
         const definition = { asset: 'nxUSD', startsAt, complaintBond: '0', offers }

@@ -65,6 +65,9 @@ export const ar: PoolsMessages = {
   'document.past':
     'من {first} إلى {last} كان سيدفع في {paid} من أصل {years} سنة: في المتوسط {loss} من المبلغ المؤمّن سنويًا.',
   'document.adjusted': 'عُدّلت هذه السنوات لمراعاة تغيّر المناخ.',
+  'document.rehearsed.service': 'يقول البائع إنه جرّبها مسبقًا: نجح القياس من {first} إلى {last} ببيانات من المصدر.',
+  'document.rehearsed.file': 'يقول البائع إنه جرّبها مسبقًا: نجح القياس من {first} إلى {last} بملف البائع نفسه.',
+  'document.notRehearsed': 'لم تُجرَّب مسبقًا: لم يُظهر البائع ببيانات سابقة أن هذه التغطية يمكن قياسها.',
   'document.wording': 'النص الكامل',
   'document.none': 'ليس لهذا العرض وصف خاص به.',
   'document.missing': 'وصف هذا العرض مفقود أو غير مقروء. العبرة بالشروط في هذه الصفحة فقط.',

@@ -66,6 +66,11 @@ export const en = {
   'document.past':
     'From {first} to {last} it would have paid in {paid} of {years} years: on average {loss} of the sum insured per year.',
   'document.adjusted': 'These years were adjusted for a changing climate.',
+  'document.rehearsed.service':
+    'The seller says that it was rehearsed: the measuring worked for {first} to {last}, with data from the source.',
+  'document.rehearsed.file':
+    'The seller says that it was rehearsed: the measuring worked for {first} to {last}, with the seller’s own file.',
+  'document.notRehearsed': 'Not rehearsed: the seller has not shown on past data that this cover can be measured.',
   'document.wording': 'Full wording',
   'document.none': 'This offer has no description of its own.',
   'document.missing': 'The description of this offer is missing or unreadable. Only the terms on this page count.',

@@ -68,6 +68,12 @@ export const es: PoolsMessages = {
   'document.past':
     'De {first} a {last} habría pagado en {paid} de {years} años: en promedio, el {loss} de la suma asegurada por año.',
   'document.adjusted': 'Estos años se ajustaron por el cambio del clima.',
+  'document.rehearsed.service':
+    'El vendedor dice que se ensayó: la medición funcionó del {first} al {last}, con datos de la fuente.',
+  'document.rehearsed.file':
+    'El vendedor dice que se ensayó: la medición funcionó del {first} al {last}, con un archivo del propio vendedor.',
+  'document.notRehearsed':
+    'Sin ensayar: el vendedor no ha mostrado con datos pasados que esta cobertura se puede medir.',
   'document.wording': 'Texto completo',
   'document.none': 'Esta oferta no tiene descripción propia.',
   'document.missing':

@@ -71,6 +71,12 @@ export const fr: PoolsMessages = {
   'document.past':
     'De {first} à {last}, elle aurait payé {paid} années sur {years} : en moyenne {loss} de la somme assurée par an.',
   'document.adjusted': 'Ces années ont été corrigées de l’évolution du climat.',
+  'document.rehearsed.service':
+    'Le vendeur déclare un essai préalable : la mesure a fonctionné du {first} au {last}, avec les données de la source.',
+  'document.rehearsed.file':
+    'Le vendeur déclare un essai préalable : la mesure a fonctionné du {first} au {last}, avec son propre fichier.',
+  'document.notRehearsed':
+    'Sans essai préalable : le vendeur n’a pas montré sur des données passées que cette couverture peut être mesurée.',
   'document.wording': 'Texte complet',
   'document.none': 'Cette offre n’a pas de description.',
   'document.missing':

@@ -70,6 +70,11 @@ export const sw: PoolsMessages = {
   'document.past':
     'Kuanzia {first} hadi {last} ingelipa katika miaka {paid} kati ya {years}: wastani wa {loss} ya kiasi kilichokatiwa bima kwa mwaka.',
   'document.adjusted': 'Miaka hii ilirekebishwa kwa mabadiliko ya tabianchi.',
+  'document.rehearsed.service':
+    'Muuzaji anasema ilijaribiwa: upimaji ulifanya kazi kuanzia {first} hadi {last}, kwa data kutoka kwenye chanzo.',
+  'document.rehearsed.file':
+    'Muuzaji anasema ilijaribiwa: upimaji ulifanya kazi kuanzia {first} hadi {last}, kwa faili la muuzaji mwenyewe.',
+  'document.notRehearsed': 'Haijajaribiwa: muuzaji hajaonyesha kwa data za zamani kwamba bima hii inaweza kupimwa.',
   'document.wording': 'Maelezo kamili',
   'document.none': 'Ofa hii haina maelezo yake.',
   'document.missing': 'Maelezo ya ofa hii hayapo au hayasomeki. Masharti ya ukurasa huu pekee ndiyo yanahesabiwa.',

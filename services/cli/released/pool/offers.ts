@@ -4,7 +4,8 @@ import { withPoolHints } from '../../src/pool/hints.ts'
 import type { Network } from '../../src/shared/network.ts'
 
 export { planBuy } from '../../src/pool/buy.ts'
-export { planCollect, planDeposit as planCapital, planOpenPool as planOffers } from '../../src/pool/plans.ts'
+export { planOfferPool as planOffers } from '../../src/pool/open.ts'
+export { planCollect, planDeposit as planCapital } from '../../src/pool/plans.ts'
 
 export const requireBonds = (network: Network, asset: Asset, coverId: bigint, coverAssets: bigint): Promise<void> =>
   withPoolHints(() => requireWithinBonds(network, asset, coverId, coverAssets))

@@ -4,15 +4,15 @@ import { CommanderError } from 'commander'
 
 const SUCCESSORS: ReadonlyMap<string, string> = new Map([
   ['cover deploy', 'cover pool'],
-  ['cover terms', 'pool offer'],
-  ['cover quote', 'pool offer'],
+  ['cover terms', 'pool create'],
+  ['cover quote', 'pool create'],
   ['cover bind', 'pool buy'],
   ['cover settle', 'pool settle'],
   ['cover cancel', 'pool cancel'],
   ['cover show', 'pool show'],
   ['cover report', 'report'],
-  ['policy terms', 'pool offer'],
-  ['policy quote', 'pool offer'],
+  ['policy terms', 'pool create'],
+  ['policy quote', 'pool create'],
   ['policy bind', 'pool buy'],
   ['policy settle', 'pool settle'],
   ['policy lapse', 'pool settle'],
@@ -22,8 +22,8 @@ const SUCCESSORS: ReadonlyMap<string, string> = new Map([
   ['pool holders', 'pool audit'],
   ['pool leave', 'pool withdraw'],
   ['pool pay-out', 'pool withdraw'],
-  ['pool open', 'pool offer'],
-  ['pool more', 'pool offer'],
+  ['pool open', 'pool create'],
+  ['pool more', 'pool create'],
 ])
 
 const NO_CONTRACT = ['no-policy-book', 'no-covers']

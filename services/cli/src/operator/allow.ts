@@ -43,7 +43,7 @@ type Options = Input<typeof allowOptions>
 
 export const allow = action({
   description:
-    'Agree to measure more: a dataset, a pool, or the windows of a cover that pays on any reading. `nexus pool offer` tells sellers which options to ask for. Restart the relayer and its observatory afterwards.',
+    'Agree to measure more: a dataset, a pool, or the windows of a cover that pays on any reading. `nexus pool create` tells sellers which options to ask for. Restart the relayer and its observatory afterwards.',
   example: '--source village-rain=rain.csv',
   options: allowOptions,
   run,

@@ -54,7 +54,7 @@ const payees = action({
 
 const pool = action({
   description:
-    "Write a donor's pool with a cover for each phase, for `nexus pool offer`, and the readings that operators make each day",
+    "Write a donor's pool with a cover for each phase, for `nexus pool create`, and the readings that operators make each day",
   example: 'karnali.json --year 2027 --asset nxUSD --manager 0x70997970C51812dc3A010C7d01b50e0d17dc79C8',
   args: { file: planFile },
   options: poolOptions,

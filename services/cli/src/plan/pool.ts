@@ -35,7 +35,7 @@ export async function writePool(
   emit(json === true, { folder, phases: terms.map(({ name }) => name), readings: jobs.length }, () =>
     [
       `Written to ${folder}: the pool, its ${terms.length} covers and ${jobs.length} readings for operators`,
-      `Next: nexus pool offer ${path.join(folder, 'pool.json')}`,
+      `Next: nexus pool create ${path.join(folder, 'pool.json')}`,
     ].join('\n'),
   )
 }

@@ -5,14 +5,15 @@ import type { Command } from 'commander'
 import { earlierPoolCommands, layerField } from '../legacy/pool/commands.ts'
 import { planDeposit as planEarlierDeposit, planWithdraw } from '../legacy/pool/money.ts'
 import { action, build, group } from '../shared/define.ts'
-import { flag, optional, required } from '../shared/fields.ts'
+import { flag, optional, repeated, required } from '../shared/fields.ts'
 import { lookOptions } from '../shared/look.ts'
 import { query } from '../shared/query.ts'
 import { parseAddress, poolOf } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
 import { audit } from './audit.ts'
 import { planBuy } from './buy.ts'
-import { planAccept, planCancel, planCollect, planDeposit, planListing, planOpenPool, planSettle } from './plans.ts'
+import { planCreatePool, planOfferPool } from './open.ts'
+import { planAccept, planCancel, planCollect, planDeposit, planListing, planSettle } from './plans.ts'
 import { show } from './show.ts'
 import { planSponsor } from './sponsor.ts'
 
@@ -22,6 +23,7 @@ const anyPool = required(
   'ID of the pool; for a pool of earlier contracts, its name in the manifest or its address',
 )
 const cover = required('cover', 'ID of the cover, as `nexus pool show` lists it', parseCoverId)
+const poolFile = required('file', 'the pool and its offers (JSON, described in docs/cover.md#the-pool-file)')
 const beyondBonds = flag('for plans: also if all of them together could pay more than the operators would lose')
 
 function parseOffer(text: string, name: string): number {
@@ -42,11 +44,26 @@ export const poolCommands = {
     json: ({ document }) => document,
     text: ({ text }) => text,
   }),
-  offer: transaction({
-    description: 'Open a pool with fixed offers, which nobody can change. Anyone can do this.',
+  create: transaction({
+    description:
+      'Rehearse each feed on the latest period of its source, and open a pool with fixed offers, which nobody can change. Exits with 3 if the rehearsal fails. Anyone can do this.',
     example: 'village-2027.json',
-    args: { file: required('file', 'the pool and its offers (JSON, described in docs/cover.md#the-pool-file)') },
-    plan: ({ file }, deps) => planOpenPool(deps, file),
+    args: { file: poolFile },
+    options: {
+      source: repeated(
+        'name=file',
+        'file or URL from which operators read a dataset, or "none" if it has no past yet; can be repeated (default: as the pool file, the catalogue or the feed says)',
+      ),
+      login: repeated('name=file', 'file with your login for the service of a dataset; can be repeated'),
+    },
+    plan: (input, deps) => planCreatePool(deps, input.file, input),
+  }),
+  offer: transaction({
+    description:
+      'Open a pool as `nexus pool create` does, but only warn if its rehearsal fails. It asks no public service, and sells the pool as not rehearsed.',
+    example: 'village-2027.json',
+    args: { file: poolFile },
+    plan: ({ file }, deps) => planOfferPool(deps, file),
   }),
   accept: transaction({
     description:

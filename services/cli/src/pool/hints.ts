@@ -6,6 +6,10 @@ const HINTS: Readonly<Record<string, (details: Record<string, unknown>) => strin
   'plans-exceed-bonds': () => ', or add --beyond-bonds if you trust the operators',
   'other-asset': ({ asset }) => `: make the list with --asset ${asset}`,
   'claims-end-early': () => '. Make the list with a later --claims-end',
+  'rehearsal-failed': ({ causes }) =>
+    `${causes}`.includes('login-needed')
+      ? '\nName the file with your login: --login NAME=FILE'
+      : '\nCorrect the terms or the source. --source NAME=FILE or NAME=URL says where operators read a dataset, and NAME=none that it has no past yet',
   'no-seller': () => ' with --seller',
   'cover-closed': () => ' with `nexus pool withdraw`',
 }

@@ -1,9 +1,7 @@
 /** What each command that writes to a pool shows before it sends. The SDK prepares the calls. */
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
-import { combineModes } from '@nexus/cover/onchain/pools/basket'
 import type { Layer } from '@nexus/cover/onchain/pools/deposit'
 import { requireWithinBonds } from '@nexus/cover/onchain/pools/exposure'
-import type { ParsedPool } from '@nexus/cover/onchain/pools/pool-file'
 import { assetOfPool, coverIdOf, readOpenCover } from '@nexus/cover/onchain/pools/read'
 import type { Settlement } from '@nexus/cover/onchain/pools/settlement'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -13,63 +11,15 @@ import { prepareCollect } from '@nexus/lib/actions/collect'
 import { prepareDeposit } from '@nexus/lib/actions/deposit'
 import { getPool } from '@nexus/lib/actions/get-pool'
 import { prepareSettleCover } from '@nexus/lib/actions/settle-cover'
-import { prepareOpening } from '@nexus/lib/opening'
 import type { Address, Hex } from 'viem'
 import type { NamedPlan } from '../shared/named-calls.ts'
-import { type Row, rows } from '../shared/output.ts'
+import { rows } from '../shared/output.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { withAmountHints, withPoolHints } from './hints.ts'
-import { measurementAdvice, measurementText } from './measurement-text.ts'
-import { readPoolFile } from './pool-file.ts'
-import { combineText, depositorRows, SUSPENSIONS, windowsText } from './terms-text.ts'
+import { depositorRows, SUSPENSIONS } from './terms-text.ts'
 import { poolText, windowText } from './text.ts'
 
 export const sending = ({ network, account }: Deps) => ({ manifest: network.manifest, account })
-
-export async function planOpenPool(deps: Deps, file: string): Promise<Plan> {
-  const pool = await readPoolFile(file)
-  const { calls, poolId, startsAt, manager, seller, offers, tooLate, parsed } = await withPoolHints(
-    () => prepareOpening(deps.network.client, { ...sending(deps), pool }),
-    file,
-  )
-  const measurements = offers.map(({ measurement }) => measurement)
-  const table = rows(calls.length > 0 ? 'Open a pool with fixed offers' : 'This pool is already open; nothing to do', [
-    ['pool', poolId],
-    ['deposits', `until ${formatUtcSeconds(startsAt)}`],
-    ...depositorRows(parsed.terms),
-    ...offers.map((offer, n): Row => {
-      const facts = [windowText(offer), ...offerFacts(parsed, n), measurementText(offer.measurement)]
-      return [`offer ${n}`, facts.join('; ')]
-    }),
-    ...calls.map(({ label }, n): Row => [`call ${n + 1}`, label]),
-  ])
-  const warnings = tooLate ? ['', `Warning: ${file}: ${tooLate.message}`] : []
-  const consent =
-    parsed.version === 1
-      ? `The pool has no seller and no bond, because its manager ${manager} does not open it.`
-      : `The pool sells nothing until its manager ${manager} runs: nexus pool accept ${poolId}`
-  const text = [table, ...warnings, ...(seller ? [] : ['', consent]), ...measurementAdvice(measurements, 'sell')]
-  return {
-    calls,
-    effects: { poolId, calls: calls.length, measurements, seller },
-    text: text.join('\n'),
-    ...(!seller && { after: async () => consent }),
-  }
-}
-
-/** What an offer has beyond one product with one reading. */
-function offerFacts({ version, offers, terms }: ParsedPool, index: number): string[] {
-  const [offer, { sponsor = null, subsidyBps = 0 } = {}] = [offers[index], terms.offers[index]]
-  const combine = offer?.basket && combineModes[offer.basket.combine]
-  return [
-    ...(combine ? [combineText(combine, offer.parts.length)] : []),
-    ...new Set(offer?.parts.flatMap(({ windows }) => (windows ? windowsText(windows) : []))),
-    ...(sponsor ? [`${sponsor} pays ${subsidyBps / 100} % of the premium`] : []),
-    ...(version === 1 && offer?.publicDocument
-      ? ['WITHOUT its document, which pools of the first version cannot have']
-      : []),
-  ]
-}
 
 export async function planAccept(deps: Deps, poolId: Hex): Promise<Plan> {
   const { client, manifest } = deps.network

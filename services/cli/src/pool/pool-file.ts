@@ -1,6 +1,9 @@
 import path from 'node:path'
 import type { OfferDefinition, PartDefinition, PoolDefinition } from '@nexus/cover/onchain/pools/pool-file'
-import { readJson } from '../shared/files.ts'
+import type { RehearsalSource } from '@nexus/cover/rehearsal/result'
+import { MAX_INPUT_BYTES } from '@nexus/evidence/packs/limits'
+import { inputError } from '@nexus/kit/errors'
+import { readBytes, readJson } from '../shared/files.ts'
 
 /** Reads a pool file, and the files that its offers and their parts name. The SDK checks the content. */
 export async function readPoolFile(file: string): Promise<PoolDefinition> {
@@ -19,4 +22,40 @@ export async function readPoolFile(file: string): Promise<PoolDefinition> {
     return { ...offer, parts: await Promise.all(offer.parts.map((part: PartDefinition) => inline(part, 'terms'))) }
   })
   return { ...pool, offers: await Promise.all(offers) }
+}
+
+const IS_URL = /^https?:\/\//
+
+/**
+ * The `sources` of a pool file, with the content of each file.
+ * @param given values of `--source`, which replace those of the same name. One name can have several URLs
+ */
+export async function readPoolSources(
+  file: string,
+  pool: PoolDefinition,
+  given: readonly string[],
+): Promise<Record<string, RehearsalSource>> {
+  const written = pool?.sources ?? {}
+  if (typeof written !== 'object' || Array.isArray(written))
+    throw inputError('bad-pool', `${file}: sources must be an object, such as { "rain": "rain.csv" }`, { file })
+  const isPath = (source: RehearsalSource): source is string => typeof source === 'string' && !IS_URL.test(source)
+  const sources = new Map(
+    Object.entries(written).map(([name, one]) => [name, isPath(one) ? path.resolve(path.dirname(file), one) : one]),
+  )
+  for (const [name, pairs] of Map.groupBy(
+    given.map(text => parseNamed('--source', text)),
+    ([name]) => name,
+  )) {
+    const places = pairs.map(([, place]) => place)
+    const [only = '', second] = places
+    sources.set(name, second === undefined ? (only === 'none' ? null : only) : places)
+  }
+  for (const [name, one] of sources) if (isPath(one)) sources.set(name, await readBytes(one, MAX_INPUT_BYTES))
+  return Object.fromEntries(sources)
+}
+
+export function parseNamed(flag: string, text: string): [name: string, place: string] {
+  const [, name, place] = /^([^=]+)=(.+)$/.exec(text) ?? []
+  if (name !== undefined && place !== undefined) return [name, place]
+  throw inputError('usage', `invalid ${flag} "${text}": expected the name of a dataset first, as in rain=${text}`)
 }

@@ -37,7 +37,7 @@ async function showPools({ client, manifest }: Network): Promise<Shown> {
   const earlierPools = Object.keys(manifest.pools)
   const lines = [
     ...pools.map(poolLine),
-    ...(total === 0 ? ['No pool was opened yet: nexus pool offer opens one.'] : []),
+    ...(total === 0 ? ['No pool was opened yet: nexus pool create opens one.'] : []),
     ...(total > pools.length
       ? [`These are the newest ${pools.length} of ${total} pools: nexus pool audit lists all.`]
       : []),

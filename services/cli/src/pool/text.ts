@@ -6,7 +6,7 @@ import type { PartDescription, ProductDescription } from '@nexus/cover/onchain/p
 import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
 import type { CoverHolding } from '@nexus/cover/onchain/pools/holdings'
 import { WAD } from '@nexus/cover/onchain/pools/shares'
-import type { OfferDocument } from '@nexus/cover/terms/offer-document'
+import { type OfferDocument, rehearsalText } from '@nexus/cover/terms/offer-document'
 import { percentOf } from '@nexus/cover/terms/percent'
 import { triggerOf } from '@nexus/cover/terms/trigger'
 import { unitOfFeed } from '@nexus/evidence/packs/units'
@@ -133,9 +133,11 @@ function documentRows(
   const { name, place, source, wording, backtest } = untrustedDocument
   const coordinates = place.coordinates ? ` (${place.coordinates.latitude}, ${place.coordinates.longitude})` : ''
   const summary: Row = ['offered as', `${JSON.stringify(name)}, ${JSON.stringify(place.name)}${coordinates}`]
-  if (!isWhole) return [summary]
+  const rehearsal: Row = ['stated rehearsal', rehearsalText(untrustedDocument)]
+  if (!isWhole) return [summary, rehearsal]
   return [
     summary,
+    rehearsal,
     ['stated source', JSON.stringify(source)],
     ...(backtest ? [['stated back-test', backtestText(backtest)] as const] : []),
     ...wording.map((paragraph, n): Row => [n === 0 ? 'wording' : '', JSON.stringify(paragraph)]),

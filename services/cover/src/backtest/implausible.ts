@@ -14,10 +14,12 @@ const MAX_NAMED = 3
 const START = 'This can hardly be true:'
 const CHECK_UNIT = 'Check the unit of the data, their codes for missing values, and the payout rule'
 
-const paysAlways = ({ paid, counted }: Report): boolean => counted >= MIN_YEARS && paid >= MAX_PAID_SHARE * counted
+type Paid = Pick<Report, 'paid' | 'counted'>
+
+const paysAlways = ({ paid, counted }: Paid): boolean => counted >= MIN_YEARS && paid >= MAX_PAID_SHARE * counted
 
 /** For one place, a sentence each. */
-export const implausibleText = (report: Report): string[] =>
+export const implausibleText = (report: Paid): string[] =>
   paysAlways(report) ? [`${START} the cover paid in ${report.paid} of ${report.counted} years. ${CHECK_UNIT}`] : []
 
 /** For all places of a cover, a sentence each. */

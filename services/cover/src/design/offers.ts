@@ -64,7 +64,8 @@ export interface DesignOffers {
  */
 export async function offerDesign(study: Study, options: SaleOptions, onPlace?: OnPlace): Promise<DesignOffers> {
   const sale = checkSale(study.design, options)
-  const places = await backtestEveryPlace(study, onPlace)
+  // What is sold is priced with the operators' own reader, however many places there are.
+  const places = await backtestEveryPlace({ ...study, sealedReaderOnly: true }, onPlace)
   const single = places.length === 1 ? places[0]?.report : null
   const implausible = single ? implausibleText(single) : implausiblePlacesText(places)
   const result: DesignOffers = { implausible, offers: [], basis: [], skipped: [] }
@@ -145,16 +146,18 @@ const fallbackDoubts = ({ design, fallback }: Report): string[] =>
 
 const MAX_OFFERS = 100
 
-/** The document that `nexus pool offer` reads. @throws NexusError `too-late`, `too-many-offers` */
+/** The document that `nexus pool create` reads. @throws NexusError `too-late`, `too-many-offers` */
 export function createPoolFile(pool: {
   asset: string
   manager: Address
   /** Unix seconds. */
   startsAt: number
   complaintBond?: string | undefined
+  /** Paths of files, relative to the pool file, by the name of their dataset. */
+  sources: Readonly<Record<string, string>>
   offers: readonly Offer[]
 }) {
-  const { asset, manager, startsAt, complaintBond, offers } = pool
+  const { asset, manager, startsAt, complaintBond, sources, offers } = pool
   if (offers.length > MAX_OFFERS)
     throw inputError(
       'too-many-offers',
@@ -173,6 +176,7 @@ export function createPoolFile(pool: {
     manager,
     startsAt: formatUtcSeconds(startsAt),
     ...(complaintBond !== undefined && { complaintBond }),
+    ...(Object.keys(sources).length > 0 && { sources }),
     offers: offers.map(offer => ({ ...offer, document: { ...offer.document, seller: manager.toLowerCase() } })),
   }
 }

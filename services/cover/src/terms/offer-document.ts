@@ -49,6 +49,14 @@ const part = z.strictObject({
     .describe('The payout formula.'),
 })
 
+const rehearsalSchema = z.strictObject({
+  from: time,
+  to: time.describe('Excluded.'),
+  data: z.enum(['service', 'file']).describe("`file`: the seller's file stood in for at least one source."),
+})
+/** The past period for which the operators' code gave the index of the back-test. For several feeds, it spans all their periods. */
+export type RehearsalStatement = z.infer<typeof rehearsalSchema>
+
 export const offerDocumentSchema = z.strictObject({
   version: z.literal(1),
   name: text(200),
@@ -74,6 +82,7 @@ export const offerDocumentSchema = z.strictObject({
     })
     .nullable()
     .describe('Null if the offer was not priced from a back-test.'),
+  rehearsal: rehearsalSchema.nullable().optional().describe('Null or absent if the offer was not rehearsed.'),
 })
 
 export type OfferDocument = z.infer<typeof offerDocumentSchema>
@@ -148,6 +157,19 @@ export function encodeOfferDocument(
   return { document, bytes, documentHash: keccak256(bytes, { as: 'Hex' }) }
 }
 
+/** Whole days by their first and last date, and other periods by their times. */
+export function periodText({ from, to }: Pick<RehearsalStatement, 'from' | 'to'>): string {
+  if (![from, to].every(at => at.endsWith('T00:00:00Z'))) return `${from} to ${to}`
+  const [first, last] = [from, new Date(Date.parse(to) - 1).toISOString()].map(at => at.slice(0, 10))
+  return first === last ? `${first}` : `${first} to ${last}`
+}
+
+/** What a document says about its rehearsal. */
+export const rehearsalText = ({ rehearsal }: Pick<OfferDocument, 'rehearsal'>): string =>
+  rehearsal
+    ? `rehearsed on ${periodText(rehearsal)}, with ${rehearsal.data === 'file' ? "the seller's file" : 'data from the service'}`
+    : 'not rehearsed'
+
 /** A formula as a document has it. */
 export const renderCurve = ({ rounding, xDecimals, knots }: Formula): OfferDocument['parts'][number]['curve'] => ({
   rounding,
@@ -171,7 +193,7 @@ export const renderPart = (
 })
 
 /** Other bytes than the canonical ones could mean different things to two parsers, as with a repeated key. */
-function decodeDocument(bytes: Uint8Array): OfferDocument | null {
+export function decodeDocument(bytes: Uint8Array): OfferDocument | null {
   if (bytes.length > MAX_DOCUMENT_BYTES) return null
   try {
     const parsed = offerDocumentSchema.safeParse(JSON.parse(new TextDecoder().decode(bytes)))
@@ -207,6 +229,8 @@ function findContradiction(document: OfferDocument, facts: OfferFacts): string |
   }
   const past = document.backtest
   if (past && (past.paidYears > past.years || past.years > past.lastYear - past.firstYear + 1)) return 'backtest'
+  const { rehearsal } = document
+  if (rehearsal && !(Date.parse(rehearsal.from) < Date.parse(rehearsal.to))) return 'rehearsal'
   return null
 }
 

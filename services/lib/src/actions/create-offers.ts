@@ -31,8 +31,10 @@ export type CreateOffersErrorCode =
  * The feed's dataset is named after the design's `station`, or else its `name`. Operators must read a dataset of that name.
  * @throws NexusError with a {@link CreateOffersErrorCode}
  * @example
- * const { offers } = await createOffers({ design, history: await readFile('kisumu.csv'), year: 2027 })
- * await openPool(client, { manifest, pool: { asset: 'nxUSD', startsAt: '2027-01-15T00:00:00Z', offers } })
+ * const history = await readFile('kisumu.csv')
+ * const { offers } = await createOffers({ design, history, year: 2027 })
+ * const pool = { asset: 'nxUSD', startsAt: '2027-01-15T00:00:00Z', offers, sources: { kisumu: history } }
+ * await openPool(client, { manifest, pool })
  */
 export async function createOffers(parameters: CreateOffersParameters): Promise<CreateOffersReturnType> {
   requireParameters(parameters, '{ design, history, year }')

@@ -3,9 +3,10 @@ import { type Measurement, requireMeasured } from '@nexus/cover/onchain/pools/me
 import type { PoolDefinition } from '@nexus/cover/onchain/pools/pool-file'
 import type { PremiumShare } from '@nexus/cover/onchain/pools/pool-terms'
 import type { SentCall } from '@nexus/cover/onchain/send-calls'
+import type { Rehearsal } from '@nexus/cover/rehearsal/result'
 import type { Address, Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
-import { prepareOpening } from '../opening.ts'
+import { prepareRehearsedOpening } from '../opening.ts'
 import { requireBoolean, requireNetwork } from '../usage.ts'
 import { type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
 
@@ -14,6 +15,10 @@ export interface OpenPoolParameters extends WriteParameters {
   pool: PoolDefinition
   /** Lets `openPool` go ahead although the `measurement.verdict` of an offer is `no`. */
   allowUnmeasured?: boolean | undefined
+  /** Opens the pool without a rehearsal, and sells its offers as "not rehearsed". A browser cannot rehearse, and needs this. */
+  skipRehearsal?: boolean | undefined
+  /** For the rehearsal of a service with a login: the path of a private file with your token, by the name of the dataset. */
+  loginFiles?: Readonly<Record<string, string>> | undefined
 }
 
 export interface OpenedPool {
@@ -35,6 +40,8 @@ export interface OpenedPool {
     windowEndsAt: number
     /** Whether a quorum of operators has agreed to measure it. A cover without evidence pays nothing. */
     measurement: Measurement
+    /** The period and index of each feed, or why it has none. Null if the rehearsal was skipped, or the pool was open before. */
+    rehearsal: Rehearsal | null
   }[]
 }
 
@@ -49,6 +56,8 @@ export type OpenPoolErrorCode =
   | 'bad-time'
   | 'too-late'
   | 'not-measured'
+  | 'rehearsal-failed'
+  | 'cannot-rehearse'
   | 'bad-terms'
   | 'bad-formula'
   | 'decimals-differ'
@@ -70,7 +79,8 @@ export type OpenPoolErrorCode =
  * Opens a pool, whose offers nobody can change afterwards. It first publishes the feeds, formulas, products and documents that the chain lacks, and
  * raises the manager's bond for complaints. Anyone can do this; the manager also commits its bond until buyers have had their time to
  * complain. It is safe to repeat: a pool that is open sends nothing.
- * It refuses an offer that could never be sold (`too-late`), or that operators will not measure (`not-measured`), and terms that
+ * Before that, it rehearses each feed: the operators' code must give the back-test's index for the latest period of the source.
+ * It refuses an offer that fails this (`rehearsal-failed`), that could never be sold (`too-late`), or that operators will not measure (`not-measured`), and terms that
  * the chain's contracts cannot enforce (`not-supported`).
  * @throws NexusError with an `OpenPoolErrorCode`
  * @example
@@ -81,6 +91,7 @@ export type OpenPoolErrorCode =
  *     startsAt: '2027-02-01T00:00:00Z',
  *     complaintBond: '500 nxUSD',
  *     offers: [{ terms, premiumPercent: 8 }],
+ *     sources: { rain: await readFile('rain.csv') },
  *   },
  * })
  */
@@ -92,7 +103,7 @@ export async function openPool(client: Client, parameters: OpenPoolParameters): 
 }
 
 /**
- * Checks a pool, and returns its ID and the calls of `openPool`. It sends nothing, and leaves each `measurement` for you to judge.
+ * Checks and rehearses a pool, and returns its ID and the calls of `openPool`. It sends nothing, and leaves each `measurement` for you to judge.
  * @throws NexusError with an `OpenPoolErrorCode`
  * @example
  * const { offers } = await prepareOpenPool(client, { manifest, pool })
@@ -104,7 +115,7 @@ export async function prepareOpenPool(
 ): Promise<PrepareOpenPoolReturnType> {
   requireNetwork(client, parameters, '{ manifest, pool }')
   requireBoolean('allowUnmeasured', parameters.allowUnmeasured)
-  const { tooLate, parsed: _parsed, ...opening } = await prepareOpening(client, parameters)
-  if (tooLate) throw tooLate
+  requireBoolean('skipRehearsal', parameters.skipRehearsal)
+  const { tooLate: _tooLate, parsed: _parsed, ...opening } = await prepareRehearsedOpening(client, parameters)
   return opening
 }

@@ -1,5 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { SIGNED_SOURCE } from '@nexus/evidence/aep/eql'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import { accounts } from './accounts.ts'
@@ -14,7 +15,7 @@ import { ASSET, termsOf } from './suite.ts'
 const COMPLAINT_BOND = 500n * USD
 
 /**
- * The underwriter opens a pool with an offer for each cover, with `nexus pool offer`.
+ * The underwriter opens a pool with an offer for each cover, with `nexus pool create`.
  * @param startsAt unix seconds: deposits until then, covers from then on
  */
 export async function offerCovers(deps: NetworkDeps, covers: readonly Cover[], startsAt: number): Promise<Pool> {
@@ -33,6 +34,8 @@ export async function offerCovers(deps: NetworkDeps, covers: readonly Cover[], s
       maxPercent: 50,
     }
   })
+  // The story's gauges are put up after the pool has opened.
+  const gauges = covers.filter(({ feed }) => feed.source.adapter === SIGNED_SOURCE)
   const file = shell.write(`pool-${formatUtcSeconds(startsAt).slice(0, 10)}.json`, {
     version: 1,
     asset: ASSET,
@@ -41,10 +44,11 @@ export async function offerCovers(deps: NetworkDeps, covers: readonly Cover[], s
     seniorPerJunior: 4,
     juniorPremiumPercent: 300,
     complaintBond: amount(COMPLAINT_BOND),
+    sources: Object.fromEntries(gauges.map(({ feed }) => [feed.source.dataset, null])),
     offers,
   })
   await token.mint(underwriter.address, COMPLAINT_BOND)
-  const { effects } = await shell.send<Sent<{ poolId: Hex }>>(underwriter, `pool offer ${file}`)
+  const { effects } = await shell.send<Sent<{ poolId: Hex }>>(underwriter, `pool create ${file}`)
   const poolId = BigInt(effects.poolId)
   return {
     poolId,

@@ -64,7 +64,7 @@ const create = action({
 
 const pool = action({
   description:
-    'Price a design, and write a pool file for `nexus pool offer`, with an offer for each place of one year. Needs no chain.',
+    'Price a design, and write a pool file for `nexus pool create`, with an offer for each place of one year. Needs no chain.',
   example:
     'long-rains.json --year 2027 --asset nxUSD --manager 0x70997970C51812dc3A010C7d01b50e0d17dc79C8 --starts-at 2027-01-15T00:00:00Z',
   args: { design: required('design', 'Design of a cover (JSON), for `nexus cover backtest`') },

@@ -26,7 +26,11 @@ export const placesDocument = (
   files: readonly string[],
   portfolio: Portfolio | null = null,
   risk: PortfolioBasisRisk | null = null,
-) => ({ implausible: implausiblePlacesText(places), places: places.map(describePlace), ...placesSummary(files, portfolio, risk) })
+) => ({
+  implausible: implausiblePlacesText(places),
+  places: places.map(describePlace),
+  ...placesSummary(files, portfolio, risk),
+})
 
 /** What the document of several places says about all of them. */
 export const placesSummary = (

@@ -6,6 +6,7 @@ import { backtestPage, PAGE_MARK } from '@nexus/cover/backtest/documents/page'
 import { PLACES_START, placesTable } from '@nexus/cover/backtest/documents/places'
 import { portfolioPage } from '@nexus/cover/backtest/documents/portfolio-page'
 import { TABLE_START, yearsTable } from '@nexus/cover/backtest/documents/years-table'
+import { implausiblePlacesText } from '@nexus/cover/backtest/implausible'
 import { aggregatePortfolio, type Portfolio } from '@nexus/cover/backtest/portfolio'
 import { parseLoading } from '@nexus/cover/backtest/premium'
 import { requirePremium } from '@nexus/cover/backtest/price'
@@ -91,7 +92,7 @@ async function emitPlaces(
 ): Promise<void> {
   if (!json) return emit(false, null, () => placesText(places, files, portfolio, risk))
   const write = async (text: string) => process.stdout.write(text) || once(process.stdout, 'drain')
-  await write('{"places":[')
+  await write(`{"implausible":${jsonText(implausiblePlacesText(places))},"places":[`)
   for (const [n, place] of places.entries()) await write(`${n === 0 ? '' : ','}${jsonText(describePlace(place))}`)
   await write(`],${jsonText(placesSummary(files, portfolio, risk)).slice(1)}\n`)
 }

@@ -1,5 +1,6 @@
-import { basename, dirname, extname, join } from 'node:path'
+import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path'
 import { moneyText } from '@nexus/cover/backtest/money'
+import { listHistorySources } from '@nexus/cover/design/history-sources'
 import { createPoolFile, offerDesign } from '@nexus/cover/design/offers'
 import { printable } from '@nexus/kit/printable'
 import { parseUtcSeconds } from '@nexus/kit/time'
@@ -19,7 +20,11 @@ export async function writePoolFile(input: PoolInput): Promise<void> {
   const study = await readDesignStudy(design)
   const progress = lineProgress(process.stderr)
   const { implausible, offers, basis, skipped } = await offerDesign(study, input, progress.show).finally(progress.end)
-  await writeJson(file, createPoolFile({ asset, manager, startsAt, complaintBond, offers }))
+  const fromPoolFile = (history: string) =>
+    relative(dirname(file), resolve(dirname(design), history)).replaceAll(sep, '/')
+  const histories = [...listHistorySources(study.catalogue, study.design, offers)]
+  const sources = Object.fromEntries(histories.map(([dataset, history]) => [dataset, fromPoolFile(history)]))
+  await writeJson(file, createPoolFile({ asset, manager, startsAt, complaintBond, sources, offers }))
   const priced = basis.map((one, n) => ({ ...one, premiumPercent: offers[n]?.premiumPercent }))
   const { limit } = study.design
   emit(input.json === true, { implausible, file, offers: priced, skipped }, () =>
@@ -31,7 +36,7 @@ export async function writePoolFile(input: PoolInput): Promise<void> {
       ),
       ...new Set(basis.flatMap(({ place, doubts }) => doubts.map(doubt => `${place}: ${doubt}`))),
       ...skipped.map(({ place, problem }) => `No offer for ${place}: ${problem}`),
-      `Written to ${file}. Next: nexus pool offer ${file}`,
+      `Written to ${file}. Next: nexus pool create ${file}`,
     ]
       .map(printable)
       .join('\n'),

@@ -61,7 +61,7 @@ export async function planDesign(file: string, options: DeployInput): Promise<(d
         ...plans.map(plan => plan.text),
         rows('Files', [
           ['folder', folder],
-          ['sell', 'no pool reads these terms. For a pool, run `nexus cover pool`, then: nexus pool offer FILE'],
+          ['sell', 'no pool reads these terms. For a pool, run `nexus cover pool`, then: nexus pool create FILE'],
           ['or quote', `nexus cover quote --terms ${join(folder, covers[0]?.files.at(-1)?.name ?? '')} …`],
         ]),
       ].join('\n'),

@@ -59,7 +59,7 @@ export const earlierPoolCommands = {
   }),
   open: action({
     description:
-      "Deploy a pool with seasons. Anyone can do this; the pool backs no policy until it is listed. Today's pools open with `nexus pool offer`.",
+      "Deploy a pool with seasons. Anyone can do this; the pool backs no policy until it is listed. Today's pools open with `nexus pool create`.",
     example: `harvest-2027.json --calls calls.json ${sending}`,
     legacy: true,
     args: { file: required('file', 'settings of the pool (JSON, described in docs/released/season-pools.md)') },

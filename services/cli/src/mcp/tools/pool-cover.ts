@@ -1,9 +1,11 @@
 /** Renders the description of a cover for an assistant. */
+
 import { amountText } from '@nexus/cover/onchain/asset'
 import type { Combine } from '@nexus/cover/onchain/pools/basket'
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import type { ProductDescription } from '@nexus/cover/onchain/pools/describe-parts'
 import { isCoverId, tokenIdText } from '@nexus/cover/onchain/pools/read'
+import { rehearsalText } from '@nexus/cover/terms/offer-document'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { getCover } from '@nexus/lib/actions/get-cover'
@@ -56,6 +58,7 @@ function documentAnswer({ untrustedDocument, documentStatus, documentProblem }: 
       coordinates: place.coordinates,
       source: othersWords(source),
       ...(backtest && { statedBacktest: backtestText(backtest) }),
+      statedRehearsal: rehearsalText(untrustedDocument),
     },
   }
 }

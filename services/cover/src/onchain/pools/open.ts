@@ -49,6 +49,12 @@ export async function planOpening(network: Readable, pool: ParsedPool): Promise<
   return { poolId: tokenIdText(id), isOpen, tooLate, calls, offers }
 }
 
+/** @throws NexusError `too-late` */
+export async function requireInTime({ client }: Readable, pool: ParsedPool): Promise<void> {
+  const tooLate = checkTimes(pool, Number((await reading(() => client.getBlock())).timestamp))
+  if (tooLate) throw tooLate
+}
+
 /** The contract also opens a pool that can take no deposit, and offers that are never on sale. */
 function checkTimes({ terms: { startsAt, offers } }: ParsedPool, now: number): NexusError | null {
   const [start, today] = [formatUtcSeconds(startsAt), formatUtcSeconds(now)]

@@ -6,6 +6,7 @@ import { parseUtcSeconds } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address } from 'viem'
 import { z } from 'zod'
+import type { RehearsalSource } from '../../rehearsal/result.ts'
 import type { FeedCatalogue } from '../../terms/written.ts'
 import { type Asset, findAsset } from '../asset.ts'
 import { type Readable, reading } from '../reading.ts'
@@ -57,9 +58,22 @@ export interface PoolDefinition {
   paysDuringDispute?: boolean | undefined
   /** Commissions and other shares of the premium. Default: none. */
   shares?: readonly ShareDefinition[] | undefined
+  /**
+   * For the rehearsal, by the name of a dataset: the URL at which operators read it, or the content of their file; null if it has no
+   * past yet. It is no term of the pool. Default: the address that the catalogue or the feed names.
+   */
+  sources?: Readonly<Record<string, RehearsalSource>> | undefined
 }
 
 const ONE_BPS = 10_000
+
+const url = z.string().refine(text => /^https?:\/\/\S+$/.test(text) && URL.canParse(text))
+/** A single line of text is the name of a file, and not its content. */
+const content = z.union([z.string().includes('\n'), z.instanceof(Uint8Array)])
+const sourceSchema = z.custom<RehearsalSource>(
+  value => z.union([url, z.array(url).min(1).max(31), content, z.null()]).safeParse(value).success,
+  'a URL, a list of URLs, the content of a file, or null',
+)
 
 const schema = z.strictObject({
   version: z.literal(1).optional(),
@@ -90,6 +104,7 @@ const schema = z.strictObject({
     .max(100)
     .default([]),
   offers: z.array(offerSchema).min(1).max(100),
+  sources: z.record(z.string(), sourceSchema).default({}),
 })
 type WrittenPool = z.infer<typeof schema>
 
@@ -100,6 +115,7 @@ export interface ParsedPool {
   asset: Asset
   offers: readonly PlannedOffer[]
   complaintBond: string | undefined
+  sources: Readonly<Record<string, RehearsalSource>>
 }
 
 export interface ParseOptions {
@@ -146,6 +162,7 @@ export async function parsePool(network: Readable, definition: unknown, options:
     asset,
     offers: offers.map(({ planned }) => planned),
     complaintBond: pool.complaintBond,
+    sources: pool.sources,
   }
 }
 

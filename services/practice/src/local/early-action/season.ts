@@ -36,7 +36,7 @@ export async function buySeason(
     manager: donor.address,
   })
   const poolFile = path.join(folder, 'pool.json')
-  const { poolId } = (await shell.send<Sent<{ poolId: Hex }>>(donor, `pool offer ${poolFile}`)).effects
+  const { poolId } = (await shell.send<Sent<{ poolId: Hex }>>(donor, `pool create ${poolFile}`)).effects
   const total = phases.reduce((sum, { assets }) => sum + assets, 0n)
   await testToken(deps).mint(donor.address, total)
   await shell.send(donor, `pool deposit ${poolId}`, { amount: amount(total) })

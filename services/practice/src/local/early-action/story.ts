@@ -179,6 +179,7 @@ export async function runEarlyAction({
         : released.map(one => `${one.phase}: ${one.paid}, because ${one.why.join('; ')}`).join('. ')
 
     progress.chapter(`${YEARS.flood}: the forecast sees a flood`)
+    forecasts.publish(`${YEARS.flood}-06-01`) // the donor rehearses the plan on the latest forecast
     const budget = BUDGETS.readiness + BUDGETS.activation
     const covers = await progress.step(`the donor puts ${budget} nxUSD behind the plan`, () =>
       buySeason(network, planFile, YEARS.flood, phases),

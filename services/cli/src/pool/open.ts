@@ -1,0 +1,123 @@
+/** The two commands that open a pool. `create` refuses one that fails its rehearsal. `offer` was released without that, and only warns. */
+import { implausibleText } from '@nexus/cover/backtest/implausible'
+import { combineModes } from '@nexus/cover/onchain/pools/basket'
+import type { ParsedPool } from '@nexus/cover/onchain/pools/pool-file'
+import { failureLines, type Rehearsal, rehearsalLines } from '@nexus/cover/rehearsal/result'
+import { decodeDocument } from '@nexus/cover/terms/offer-document'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { ExitCode, NexusError } from '@nexus/kit/errors'
+import { printable } from '@nexus/kit/printable'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import { prepareOpening, prepareRehearsedOpening } from '@nexus/lib/opening'
+import { rehearse } from '@nexus/lib/rehearse'
+import { type Row, rows } from '../shared/output.ts'
+import { lineProgress } from '../shared/progress.ts'
+import type { Deps, Plan } from '../shared/write.ts'
+import { withPoolHints } from './hints.ts'
+import { measurementAdvice, measurementText } from './measurement-text.ts'
+import { sending } from './plans.ts'
+import { parseNamed, readPoolFile, readPoolSources } from './pool-file.ts'
+import { combineText, depositorRows, windowsText } from './terms-text.ts'
+import { windowText } from './text.ts'
+
+type Opening = Awaited<ReturnType<typeof prepareOpening>>
+
+export async function planCreatePool(
+  deps: Deps,
+  file: string,
+  { source, login }: Record<'source' | 'login', readonly string[]>,
+): Promise<Plan> {
+  const written = await readPoolFile(file)
+  const pool = { ...written, sources: await readPoolSources(file, written, source) }
+  const loginFiles = Object.fromEntries(login.map(text => parseNamed('--login', text)))
+  const progress = lineProgress(process.stderr)
+  const opening = await withPoolHints(
+    () =>
+      prepareRehearsedOpening(deps.network.client, { ...sending(deps), pool, loginFiles, onProgress: progress.show }),
+    file,
+  ).finally(progress.end)
+  const rehearsals = opening.offers.flatMap(({ rehearsal }) => rehearsal ?? [])
+  const notes = rehearsals.flatMap(({ status }, n) =>
+    status === 'passed' ? [] : `Offer ${n} is sold as "not rehearsed".`,
+  )
+  const isUnstated = rehearsals.length > 0 && opening.parsed.offers.some(({ publicDocument }) => !publicDocument)
+  if (isUnstated) notes.push('Buyers see the rehearsal only of an offer that has a document.')
+  return toPlan(opening, rehearsals, notes)
+}
+
+export async function planOfferPool(deps: Deps, file: string): Promise<Plan> {
+  const written = await readPoolFile(file)
+  const pool = written?.sources ? { ...written, sources: {} } : written
+  const opening = await withPoolHints(() => prepareOpening(deps.network.client, { ...sending(deps), pool }), file)
+  const { calls, parsed, tooLate } = opening
+  const notes = tooLate ? [`Warning: ${file}: ${tooLate.message}`] : []
+  let rehearsals: Rehearsal[] = []
+  if (calls.length === 0) return toPlan(opening, rehearsals, notes)
+  try {
+    const sources = await readPoolSources(file, written, [])
+    rehearsals = await rehearse(deps.network, { ...parsed, sources }, { catalogue: loadCatalogue(), localOnly: true })
+  } catch (error) {
+    if (!(error instanceof NexusError) || error.exitCode === ExitCode.bug) throw error
+    notes.push(`Warning: the rehearsal could not run: ${printable(error.message)}`)
+  }
+  notes.push(
+    ...failureLines(rehearsals).map(line => `Warning: the rehearsal failed: ${line}`),
+    'Warning: buyers will not see this pool as rehearsed. `nexus pool create` rehearses every feed, and tells them.',
+  )
+  return toPlan(opening, rehearsals, notes)
+}
+
+function toPlan(opening: Opening, rehearsals: readonly Rehearsal[], notes: readonly string[]): Plan {
+  const { calls, poolId, startsAt, manager, seller, offers, parsed } = opening
+  const measurements = offers.map(({ measurement }) => measurement)
+  const table = rows(calls.length > 0 ? 'Open a pool with fixed offers' : 'This pool is already open; nothing to do', [
+    ['pool', poolId],
+    ['deposits', `until ${formatUtcSeconds(startsAt)}`],
+    ...depositorRows(parsed.terms),
+    ...offers.flatMap((offer, n): Row[] => {
+      const facts = [windowText(offer), ...offerFacts(parsed, n), measurementText(offer.measurement)]
+      const rehearsed = rehearsals[n] ? rehearsalLines(rehearsals[n]) : []
+      return [[`offer ${n}`, facts.join('; ')], ...rehearsed.map((line): Row => ['rehearsal', line])]
+    }),
+    ...calls.map(({ label }, n): Row => [`call ${n + 1}`, label]),
+  ])
+  const consent =
+    parsed.version === 1
+      ? `The pool has no seller and no bond, because its manager ${manager} does not open it.`
+      : `The pool sells nothing until its manager ${manager} runs: nexus pool accept ${poolId}`
+  const remarks = [...notes, ...(seller ? [] : [consent])]
+  const implausible = implausibleOffers(parsed)
+  const text = [
+    ...implausible,
+    table,
+    ...(remarks.length > 0 ? ['', ...remarks] : []),
+    ...measurementAdvice(measurements, 'sell'),
+  ]
+  return {
+    calls,
+    effects: { implausible, poolId, calls: calls.length, measurements, seller, rehearsals, warnings: notes },
+    text: text.join('\n'),
+    ...(!seller && { after: async () => consent }),
+  }
+}
+
+/** By the back-tests that their documents state. */
+const implausibleOffers = ({ offers }: ParsedPool): string[] =>
+  offers.flatMap(({ publicDocument }, n) => {
+    const past = publicDocument && decodeDocument(publicDocument.bytes)?.backtest
+    return past ? implausibleText({ paid: past.paidYears, counted: past.years }).map(text => `Offer ${n}: ${text}`) : []
+  })
+
+/** What an offer has beyond one product with one reading. */
+function offerFacts({ version, offers, terms }: ParsedPool, index: number): string[] {
+  const [offer, { sponsor = null, subsidyBps = 0 } = {}] = [offers[index], terms.offers[index]]
+  const combine = offer?.basket && combineModes[offer.basket.combine]
+  return [
+    ...(combine ? [combineText(combine, offer.parts.length)] : []),
+    ...new Set(offer?.parts.flatMap(({ windows }) => (windows ? windowsText(windows) : []))),
+    ...(sponsor ? [`${sponsor} pays ${subsidyBps / 100} % of the premium`] : []),
+    ...(version === 1 && offer?.publicDocument
+      ? ['WITHOUT its document, which pools of the first version cannot have']
+      : []),
+  ]
+}

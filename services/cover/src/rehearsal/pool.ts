@@ -1,0 +1,167 @@
+/** Rehearses every feed of a pool before it opens. docs/cover.md has the rules. Node only. */
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+import { fallbackOf } from '@nexus/evidence/packs/feed-sources'
+import type { ReadStations } from '@nexus/evidence/packs/fetch'
+import { parseOnce } from '@nexus/evidence/packs/parse-once'
+import type { Sources } from '@nexus/evidence/packs/sources-config'
+import { stationReader } from '@nexus/evidence/stations/records/reader'
+import { canonicalJson } from '@nexus/kit/canonical'
+import { inputError } from '@nexus/kit/errors'
+import { type FeedSpec, feedIdOf } from '@nexus/kit/feed'
+import { DAY } from '@nexus/kit/time'
+import { httpTransport } from '@nexus/runtime/transport'
+import { publishedFeed } from '../onchain/feed.ts'
+import type { ParsedPool } from '../onchain/pools/pool-file.ts'
+import type { Product } from '../onchain/pools/product.ts'
+import { type Readable, reading } from '../onchain/reading.ts'
+import { defaultAccess, givenAccess, listDatasets, remoteHost } from './access.ts'
+import { expected } from './attempt.ts'
+import type { Sold } from './periods.ts'
+import { failed, notRehearsed, type Outcome, type Rehearsal, type RehearsalSource, summarise } from './result.ts'
+import { rehearseLatest } from './search.ts'
+
+export interface RehearsalOptions {
+  catalogue: Catalogue
+  /** Asks no other machine, unless `sources` names it. Such feeds, and those without a source, are not rehearsed. */
+  localOnly?: boolean | undefined
+  /** The file with the login of a service, by the name of its dataset. */
+  loginFiles?: Readonly<Record<string, string>> | undefined
+  /** Is called before each offer. */
+  onOffer?: ((name: string, n: number, all: number) => void) | undefined
+}
+
+/** A feed, as an offer sells it. */
+export interface SoldFeed extends Sold {
+  feed: FeedSpec
+  product: Pick<Product, 'minEql' | 'acceptsProvisional'>
+}
+
+export interface OffersInput extends RehearsalOptions {
+  /** The parts of each offer. */
+  offers: readonly (readonly SoldFeed[])[]
+  sources: Readonly<Record<string, RehearsalSource>>
+  /** What may be the present for the sources, in unix seconds, the latest first. */
+  times: readonly [number, ...number[]]
+  readStations: ReadStations
+}
+
+const SINGLE_DAYS = { lengthSeconds: DAY, stepSeconds: DAY }
+
+/** @returns one rehearsal for each offer. A failure is a result, and stops no other feed @throws NexusError `bad-pool`, `feed-unknown` */
+export async function rehearsePool(
+  network: Readable,
+  pool: ParsedPool,
+  options: RehearsalOptions,
+): Promise<Rehearsal[]> {
+  const { client, manifest } = network
+  const offers = await Promise.all(
+    pool.offers.map(({ parts }) =>
+      Promise.all(
+        parts.map(async ({ document, product, from, to, windows }): Promise<SoldFeed> => {
+          const feed = document.feed ?? (await publishedFeed(network, product.feedId))?.spec
+          if (!feed)
+            throw inputError('feed-unknown', `nobody has published the feed ${product.feedId}: put it into the terms`)
+          return { feed, product, from, to, windows: windows ?? (product.paysAnyReading ? SINGLE_DAYS : null) }
+        }),
+      ),
+    ),
+  )
+  const clocks = [Number((await reading(() => client.getBlock())).timestamp), Math.floor(Date.now() / 1000)]
+  const [later, earlier] = [Math.max(...clocks), Math.min(...clocks)]
+  const transport = httpTransport()
+  try {
+    const sharing = { transport, relayers: [], onRefused: () => {} }
+    return await rehearseOffers({
+      ...options,
+      offers,
+      sources: pool.sources,
+      times: later - earlier > DAY ? [later, earlier] : [later],
+      readStations: stationReader({ client, fromBlock: manifest.deployedAtBlock, sharing }),
+    })
+  } finally {
+    transport.close()
+  }
+}
+
+/** The same without a chain. @throws NexusError `bad-pool` if `sources` names a dataset that no feed reads */
+export async function rehearseOffers(input: OffersInput): Promise<Rehearsal[]> {
+  const { offers, sources, loginFiles, onOffer } = input
+  const read = new Set(offers.flat().flatMap(({ feed }) => listDatasets(feed).map(({ dataset }) => dataset)))
+  const unread = Object.keys({ ...sources, ...loginFiles }).find(name => !read.has(name))
+  if (unread !== undefined)
+    throw inputError('bad-pool', `no offer reads the source "${unread}"; use one of: ${[...read].join(', ')}`)
+  const run = { ...input, parse: parseOnce(), folder: await mkdtemp(path.join(tmpdir(), 'nexus-rehearsal-')) }
+  // Offers that differ only in their payout or price share a feed.
+  const known = new Map<string, Outcome[]>()
+  const rehearsals: Rehearsal[] = []
+  try {
+    for (const [n, parts] of offers.entries()) {
+      onOffer?.(`rehearsing offer ${n}`, n, offers.length)
+      const feeds: Rehearsal['feeds'] = []
+      for (const [part, sold] of parts.entries()) {
+        const { feed, product, from, to, windows } = sold
+        const feedId = feedIdOf(feed)
+        const key = canonicalJson([feedId, from, to, windows, product.minEql, product.acceptsProvisional])
+        const outcomes = known.get(key) ?? (await rehearseFeed(run, sold))
+        known.set(key, outcomes)
+        const names = [feed.source.dataset, fallbackOf(feed)]
+        feeds.push(...outcomes.map((outcome, at) => ({ part, feedId, dataset: names[at] ?? '', ...outcome })))
+      }
+      rehearsals.push(summarise(feeds))
+    }
+  } finally {
+    await rm(run.folder, { recursive: true, force: true })
+  }
+  return rehearsals
+}
+
+type Run = OffersInput & { parse: ReturnType<typeof parseOnce>; folder: string }
+
+/** A station and its fallback are rehearsed one by one: each would hide that the other is broken. */
+async function rehearseFeed(run: Run, sold: SoldFeed): Promise<Outcome[]> {
+  const { catalogue, parse, readStations, times } = run
+  const { feed, product } = sold
+  const datasets = listDatasets(feed)
+  const found = await Promise.all(datasets.map(dataset => findAccess(run, dataset)))
+  const lacking = found.filter(one => 'status' in one)
+  const hasFallback = fallbackOf(feed) !== null
+  if (!hasFallback && lacking[0]) return [lacking.find(({ status }) => status === 'failed') ?? lacking[0]]
+  const outcomes: Outcome[] = []
+  for (const only of hasFallback ? [0, 1] : [null]) {
+    const own = found[only ?? 0]
+    if (own && 'status' in own) {
+      outcomes.push(own)
+      continue
+    }
+    const sources: Sources = {}
+    for (const [n, one] of datasets.entries()) {
+      const access =
+        only === null || n === only ? found[n] : await givenAccess(one, new Uint8Array(), { ...run, now: times[0] })
+      if (access && 'kind' in access) sources[one.dataset] = access
+    }
+    outcomes.push(await rehearseLatest({ catalogue, parse, readStations, feed, product, sources, only }, sold, times))
+  }
+  return outcomes
+}
+
+async function findAccess(run: Run, one: ReturnType<typeof listDatasets>[number]) {
+  const { catalogue, sources, loginFiles = {}, localOnly, folder, times } = run
+  const given = Object.hasOwn(sources, one.dataset) ? sources[one.dataset] : undefined
+  if (given === null) return notRehearsed(`the seller says that ${one.dataset} has no past yet`)
+  try {
+    const access =
+      given === undefined ? defaultAccess(catalogue, one) : await givenAccess(one, given, { folder, now: times[0] })
+    const reason = `nothing says where operators read ${one.dataset}`
+    if (access === null) return localOnly ? notRehearsed(reason) : failed('no-source', reason)
+    const host = localOnly && given === undefined ? remoteHost(access) : null
+    if (host !== null) return notRehearsed(`${host} was not asked`)
+    const hasLogin = access.kind === 'http' && Object.hasOwn(loginFiles, one.dataset)
+    return hasLogin ? { ...access, loginFile: loginFiles[one.dataset] } : access
+  } catch (caught) {
+    const { code, message } = expected(caught)
+    return failed(code, message)
+  }
+}

@@ -1,0 +1,110 @@
+/** What a rehearsal found, and what follows from it. Browsers can use this file. */
+import { ExitCode, NexusError } from '@nexus/kit/errors'
+import { printable } from '@nexus/kit/printable'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import type { Hex } from 'viem'
+import { periodText, type RehearsalStatement } from '../terms/offer-document.ts'
+
+/**
+ * Where operators read a dataset: its URL, or the content of their file. For field stations, the URLs of their receivers.
+ * Null says that the source has no past yet.
+ */
+export type RehearsalSource = string | Uint8Array | readonly string[] | null
+
+export interface Passed {
+  status: 'passed'
+  /** The period, in unix seconds. Its end is excluded. */
+  windowStartsAt: number
+  windowEndsAt: number
+  /** The index on which operators and back-test agree, as decimal text. */
+  value: string
+  /** `file`: a file stood in for at least one source, so nobody was asked for it. */
+  data: RehearsalStatement['data']
+  /** The source has less than the cover needs. If it forgets, operators must collect its data as time passes. */
+  isShorter: boolean
+}
+
+export interface NotRehearsed {
+  status: 'not-rehearsed'
+  reason: string
+}
+
+export interface Failed {
+  status: 'failed'
+  /** Such as `no-source`, `source-unavailable`, `no-index` or `backtest-differs`. */
+  cause: string
+  reason: string
+}
+
+export type Outcome = Passed | NotRehearsed | Failed
+
+/** A feed with a fallback has one for each of its two datasets. */
+export type FeedRehearsal = Outcome & { part: number; feedId: Hex; dataset: string }
+
+export interface Rehearsal {
+  /** That of its worst feed. */
+  status: Outcome['status']
+  feeds: FeedRehearsal[]
+}
+
+export const failed = (cause: string, reason: string): Failed => ({ status: 'failed', cause, reason })
+export const notRehearsed = (reason: string): NotRehearsed => ({ status: 'not-rehearsed', reason })
+
+export function summarise(feeds: FeedRehearsal[]): Rehearsal {
+  const worst = (['failed', 'not-rehearsed'] as const).find(status => feeds.some(feed => feed.status === status))
+  return { status: worst ?? 'passed', feeds }
+}
+
+/** For the offer's document. Null unless every feed has passed. */
+export function toStatement({ status, feeds }: Rehearsal): RehearsalStatement | null {
+  if (status !== 'passed') return null
+  const passed = feeds.filter(feed => feed.status === 'passed')
+  return {
+    from: formatUtcSeconds(Math.min(...passed.map(feed => feed.windowStartsAt))),
+    to: formatUtcSeconds(Math.max(...passed.map(feed => feed.windowEndsAt))),
+    data: passed.some(({ data }) => data === 'file') ? 'file' : 'service',
+  }
+}
+
+export const windowText = (from: number, to: number): string =>
+  periodText({ from: formatUtcSeconds(from), to: formatUtcSeconds(to) })
+
+/** One line for each feed. */
+export function rehearsalLines({ feeds }: Rehearsal): string[] {
+  const isBasket = feeds.some(({ part }) => part > 0)
+  return feeds.map(feed => printable(`${isBasket ? `part ${feed.part}, ` : ''}${feed.dataset}: ${outcomeText(feed)}`))
+}
+
+function outcomeText(outcome: Outcome): string {
+  if (outcome.status === 'failed') return outcome.reason
+  if (outcome.status === 'not-rehearsed') return `not rehearsed: ${outcome.reason}`
+  const { windowStartsAt, windowEndsAt, data, value, isShorter } = outcome
+  const advice = isShorter ? '. The cover is longer: if the source forgets, operators must collect its data' : ''
+  return `operators and back-test both give ${value} for ${windowText(windowStartsAt, windowEndsAt)}, from the ${data}${advice}`
+}
+
+/** One line for each feed that failed. */
+export const failureLines = (rehearsals: readonly Rehearsal[]): string[] =>
+  rehearsals.flatMap((rehearsal, offer) =>
+    rehearsalLines(rehearsal).flatMap((line, n) =>
+      rehearsal.feeds[n]?.status === 'failed' ? `offer ${offer}, ${line}` : [],
+    ),
+  )
+
+const MAX_NAMED = 5
+
+/** @param rehearsals one for each offer @throws NexusError `rehearsal-failed`; exit 75 if only services were out of reach */
+export function requireNoFailure(rehearsals: readonly Rehearsal[]): void {
+  const lines = failureLines(rehearsals)
+  if (lines.length === 0) return
+  const failures = rehearsals.flatMap(({ feeds }) => feeds.filter(feed => feed.status === 'failed'))
+  const causes = [...new Set(failures.map(({ cause }) => cause))]
+  const mayPass = causes.every(cause => cause === 'source-unavailable' || cause === 'receiver-unreachable')
+  const more = lines.length > MAX_NAMED ? [`and ${lines.length - MAX_NAMED} more`] : []
+  throw new NexusError(
+    mayPass ? ExitCode.tryAgain : ExitCode.verification,
+    'rehearsal-failed',
+    ['the rehearsal failed, so the pool was not opened:', ...lines.slice(0, MAX_NAMED), ...more].join('\n'),
+    { details: { causes, rehearsals } },
+  )
+}

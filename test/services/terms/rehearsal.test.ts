@@ -1,0 +1,278 @@
+import { once } from 'node:events'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer, type Server } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { feedOf } from '@nexus/cover/plan/feed'
+import { readPlan } from '@nexus/cover/plan/read'
+import { type OffersInput, rehearseOffers, type SoldFeed } from '@nexus/cover/rehearsal/pool'
+import { rehearsalLines, requireNoFailure, toStatement } from '@nexus/cover/rehearsal/result'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { type FeedSpecInput, feedSpecFor } from '@nexus/evidence/packs/feed-spec'
+import { bindSource, namedSource } from '@nexus/evidence/packs/named-sources'
+import type { FeedSpec } from '@nexus/kit/feed'
+import { expect } from 'chai'
+import { startPublishers } from '../../support/publishers.ts'
+
+const DAY = 86_400
+const at = (day: string) => Date.parse(day) / 1000
+const TODAY = '2026-11-20'
+const daysOf = (first: string, last: string) =>
+  Array.from({ length: Math.max(0, (at(last) - at(first)) / DAY + 1) }, (_, n) =>
+    new Date((at(first) + n * DAY) * 1000).toISOString().slice(0, 10),
+  )
+/** Each day has `mm`. */
+const rain = (first: string, last: string, mm = 2) =>
+  `date,rain (mm)\n${daysOf(first, last)
+    .map(day => `${day},${mm}\n`)
+    .join('')}`
+
+describe('the rehearsal of a pool', () => {
+  const catalogue = loadCatalogue()
+  let server: Server
+  let origin: string
+  let answer: (url: URL) => string | number
+  let asked: string[]
+  before(async () => {
+    server = createServer((request, response) => {
+      asked.push(request.url ?? '')
+      const isLocked =
+        request.url?.startsWith('/locked') && request.headers.authorization !== 'Bearer sesame-0123456789'
+      const reply = isLocked ? 401 : answer(new URL(request.url ?? '', origin))
+      response.setHeader('connection', 'close') // on a busy machine, an idle connection times out while it is reused
+      response.statusCode = typeof reply === 'number' ? reply : 200
+      response.end(typeof reply === 'number' ? 'no' : reply)
+    })
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}` // it listens on a port
+  })
+  beforeEach(() => {
+    asked = []
+  })
+  after(() => {
+    server.closeAllConnections()
+    server.close()
+  })
+
+  const feed = (more: Partial<FeedSpecInput> = {}) =>
+    feedSpecFor({
+      ...{ catalogue, model: 'rain-sum', params: {}, adapter: 'csv', dataset: 'rain' },
+      ...{ datasetVersion: '2027', uncertainty: null, ...more },
+    })
+  /** The highest level, from a service that is asked for its days. */
+  const levels = (options: object = {}) =>
+    feed({
+      ...{ model: 'series', params: { operation: 'most' }, adapter: 'series', dataset: 'river' },
+      options: { address: `${origin}/levels?from={first}&to={last}`, value: 'level', ...options },
+    })
+  /** The level is the day of the month. The service has the days from `since` until yesterday. */
+  const serveLevels = (since: string) => (url: URL) => {
+    const [from, to] = ['from', 'to'].map(name => url.searchParams.get(name) ?? '')
+    const days = daysOf(from ?? '', to ?? '').filter(day => day >= since && day < TODAY)
+    return `date,level\n${days.map(day => `${day},${Number(day.slice(8))}\n`).join('')}`
+  }
+  const sold = (spec: FeedSpec, more: Partial<SoldFeed> = {}): SoldFeed => ({
+    ...{ feed: spec, product: { minEql: 1, acceptsProvisional: false } },
+    ...{ from: at('2027-03-01'), to: at('2027-04-11'), windows: null, ...more },
+  })
+  async function rehearse(
+    parts: SoldFeed | SoldFeed[],
+    sources: OffersInput['sources'] = {},
+    more: Partial<OffersInput> = {},
+  ) {
+    const readStations = () => expect.fail('there are no field stations')
+    const offers = [[parts].flat()]
+    const [rehearsal] = await rehearseOffers({
+      catalogue,
+      offers,
+      sources,
+      ...more,
+      times: [at(TODAY)],
+      readStations,
+    })
+    if (!rehearsal) return expect.fail('no rehearsal')
+    const causes = rehearsal.feeds.map(one => (one.status === 'failed' ? one.cause : one.status))
+    return { ...rehearsal, causes, text: rehearsalLines(rehearsal).join('\n') }
+  }
+
+  it('takes the latest whole season of a file, for each part of a basket', async () => {
+    const history = rain('2024-01-01', '2026-04-20').replace('2026-03-05,2', '2026-03-05,7.5')
+    const later = sold(feed(), { from: at('2027-04-11'), to: at('2027-05-01') })
+    const rehearsal = await rehearse([sold(feed()), later], { rain: history })
+    expect(rehearsal.text.split('\n')).to.deep.equal([
+      'part 0, rain: operators and back-test both give 87.5 for 2026-03-01 to 2026-04-10, from the file',
+      'part 1, rain: operators and back-test both give 40.0 for 2025-04-11 to 2025-04-30, from the file',
+    ])
+    expect(toStatement(rehearsal)).to.deep.equal({
+      from: '2025-04-11T00:00:00Z',
+      to: '2026-04-11T00:00:00Z',
+      data: 'file',
+    })
+  })
+
+  it('asks a service as the observatory does, and again as a relayer', async () => {
+    answer = serveLevels('2020-01-01')
+    expect((await rehearse(sold(levels()))).text).to.match(
+      /give 31(\.0+)? for 2026-03-01 to 2026-04-10, from the service/,
+    )
+    expect(asked).to.have.length(2)
+  })
+
+  it('takes what is left of a service that forgets, and the latest window of a cover on any reading', async () => {
+    answer = serveLevels('2026-11-01')
+    expect((await rehearse(sold(levels()))).text).to.match(/give 19(\.0+)? for 2026-11-01 to 2026-11-19.*must collect/)
+    const windows = { lengthSeconds: 3 * DAY, stepSeconds: DAY }
+    expect((await rehearse(sold(levels(), { windows }))).text).to.match(/for 2026-11-17 to 2026-11-19/)
+  })
+
+  it('knows from their descriptions how late named sources are, and how soon they forget', async () => {
+    const publishers = await startPublishers(at(TODAY) / DAY)
+    async function onNamed(name: string, params: FeedSpecInput['params'], season: Partial<SoldFeed>) {
+      const source = namedSource(catalogue, name)
+      const examples = Object.entries(source.service.choices).map(([choice, { example }]) => [choice, example])
+      const spec = feed({
+        model: 'series',
+        adapter: 'series',
+        params,
+        ...bindSource(source, Object.fromEntries(examples)),
+      })
+      const before = publishers.asked.length
+      const { text } = await rehearse(sold(spec, season), { [name]: publishers.at(name) })
+      return `${text}; ${publishers.asked.length - before} requests`
+    }
+    try {
+      const justOver = { from: at('2027-11-01'), to: at('2027-11-19') }
+      expect(await onNamed('nasa-power', { operation: 'most' }, justOver)).to.match(
+        /for 2025-11-01 to 2025-11-18.*; 2 requests/,
+      )
+      expect(await onNamed('pegelonline', { operation: 'least' }, {}), 'no young source').to.match(
+        /^pegelonline: for .* each=/,
+      )
+      expect(await onNamed('pegelonline', { operation: 'least', each: 'least' }, {})).to.match(
+        /for 2026-10-2\d to 2026-11-1\d.*must collect.*; 2 requests/,
+      )
+    } finally {
+      await publishers.close()
+    }
+  })
+
+  it("logs in with the seller's file", async () => {
+    answer = () => rain('2026-01-01', '2026-06-01')
+    const sources = { rain: `${origin}/locked/rain.csv` }
+    const folder = mkdtempSync(path.join(tmpdir(), 'nexus-login-'))
+    const loginFiles = { rain: path.join(folder, 'token') }
+    writeFileSync(loginFiles.rain, 'sesame-0123456789', { mode: 0o600 })
+    const [without, withLogin] = [
+      await rehearse(sold(feed()), sources),
+      await rehearse(sold(feed()), sources, { loginFiles }),
+    ]
+    rmSync(folder, { recursive: true })
+    expect([...without.causes, ...withLogin.causes]).to.deep.equal(['source-refused', 'passed'])
+  })
+
+  it('sells a source without a past as not rehearsed', async () => {
+    answer = serveLevels('2027-01-01')
+    const longSpell = feed({ model: 'dry-spell', params: { days: 30 } })
+    for (const rehearsal of [
+      await rehearse(sold(levels())),
+      await rehearse(sold(feed()), { rain: 'date,rain (mm)\n' }),
+      await rehearse(sold(longSpell), { rain: rain('2026-11-10', '2026-11-19') }),
+      await rehearse([sold(feed()), sold(levels())], { rain: rain('2026-01-01', '2026-06-01'), river: null }),
+    ]) {
+      expect(rehearsal.status, rehearsal.text).to.equal('not-rehearsed')
+      expect(toStatement(rehearsal)).to.equal(null)
+      requireNoFailure([rehearsal])
+    }
+  })
+
+  it('does not take a broken source for a young one', async () => {
+    const causeWith = async (reply: typeof answer, options = {}) => {
+      answer = reply
+      return (await rehearse(sold(levels(options)))).causes[0]
+    }
+    expect(await causeWith(() => 404)).to.equal('source-refused')
+    expect(await causeWith(serveLevels('2020-01-01'), { where: 'level=99' })).to.equal('no-rows')
+    expect(await causeWith(() => 'date,level\n2026-03-01,\n2026-03-02,\n')).to.equal('no-index')
+    expect(await causeWith(() => '<html><body>Log in</body></html>')).not.to.be.oneOf(['passed', 'not-rehearsed'])
+    expect((await rehearse(sold(feed()))).causes).to.deep.equal(['no-source'])
+  })
+
+  it('does not pass on other dates if the season itself gives no index', async () => {
+    const gap = rain('2026-01-01', '2026-10-31').replace('2026-03-05,2\n', '')
+    expect((await rehearse(sold(feed()), { rain: gap })).text).to.equal(
+      'rain: for 2026-03-01 to 2026-04-10, operators get no index: too-many-missing-days',
+    )
+  })
+
+  it('fails if operators would get different answers, or too low a level', async () => {
+    answer = () => rain('2026-01-01', '2026-06-01', asked.length)
+    expect((await rehearse(sold(feed()), { rain: `${origin}/rain.csv` })).causes).to.deep.equal(['operators-differ'])
+    const demanding = sold(feed(), { product: { minEql: 2, acceptsProvisional: false } })
+    const { causes } = await rehearse(demanding, { rain: rain('2026-01-01', '2026-06-01') })
+    expect(causes).to.deep.equal(['eql-out-of-reach'])
+  })
+
+  it("fails if the feed's code reads the data otherwise than the back-test", async () => {
+    const newest = feed()
+    const first = catalogue
+      .packs()
+      .flatMap(({ sources }) => sources.filter(({ parse }) => parse === 'sources/csv/parse.ts'))
+    const old = {
+      ...newest,
+      source: { ...newest.source, codeHash: first[0]?.codeHash ?? expect.fail('no first reader') },
+    }
+    // The first reader takes 999.9 for rain, and today's knows it as a code for a missing value.
+    const history = rain('2026-01-01', '2026-06-01')
+      .replace('rain (mm)', 'precipitation')
+      .replace('03-05,2', '03-05,999.9')
+    const { causes, text } = await rehearse(sold(old), { rain: history })
+    expect(causes, text).to.deep.equal(['backtest-differs'])
+    expect(text).to.include('operators get 1079.9')
+  })
+
+  it('rehearses a station and its fallback one by one', async () => {
+    const both = sold(feed({ adapter: 'csv-or-fallback', options: { fallback: 'satellite' } }))
+    const station = rain('2026-01-01', '2026-06-01')
+    const { text } = await rehearse(both, { rain: station, satellite: rain('2026-01-01', '2026-06-01', 3) })
+    expect(text).to.match(/^rain: .* 82\.0 .*\nsatellite: .* 123\.0 /)
+    const broken = await rehearse(both, { rain: station, satellite: 'when,what\n2026-03-01,x\n' })
+    expect(broken.causes).to.deep.equal(['passed', 'unreadable'])
+  })
+
+  it('fails a plan with a broken source, although its rule can be decided', async () => {
+    const gauge = (name: string) => ({
+      ...{ kind: 'gauge', title: name },
+      options: { address: `${origin}/${name}`, value: 'level' },
+    })
+    const written = {
+      ...{ version: 1, name: 'River', place: 'Valley', season: '07-01..07-31' },
+      sources: { upper: gauge('upper'), lower: gauge('lower') },
+      conditions: { up: { source: 'upper', is: '>= 1' }, down: { source: 'lower', is: '>= 1' } },
+      phases: [{ name: 'activation', when: 'up or down', budget: '100 USD', payees: 'people.csv' }],
+    }
+    const plan = readPlan(JSON.stringify(written), 'plan.json')
+    const daily = sold(feedOf(plan, { when: 'up or down' }, catalogue), {
+      windows: { lengthSeconds: DAY, stepSeconds: DAY },
+    })
+    const table = `date,level\n${daysOf('2026-09-01', '2026-11-19').join(',5\n')},5\n`
+    answer = () => table
+    expect((await rehearse(daily)).text).to.match(/both give 1 for 2026-11-18, from the service/)
+    answer = ({ pathname }) => (pathname === '/upper' ? table : 404)
+    const { causes, text } = await rehearse(daily)
+    expect(causes).to.deep.equal(['no-index'])
+    expect(text).to.include('down: unknown')
+  })
+
+  it('says whether to try again, and asks no public host for a released command', async () => {
+    answer = () => 503
+    const down = await rehearse(sold(levels()))
+    expect(() => requireNoFailure([down]))
+      .to.throw(/offer 0, river: .*answered 503/)
+      .that.includes({ code: 'rehearsal-failed', exitCode: 75 })
+    const remote = levels({ address: 'https://levels.invalid/{first}' })
+    expect((await rehearse(sold(remote), {}, { localOnly: true })).text).to.equal(
+      'river: not rehearsed: levels.invalid was not asked',
+    )
+  })
+})
