@@ -1,17 +1,27 @@
-import { mkdirSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { readObservatoryConfig } from '@nexus/evidence/observatory/config'
+import { startObservatory } from '@nexus/evidence/observatory/observatory'
+import { openCollection } from '@nexus/evidence/packs/collection'
 import { readRelayerConfig } from '@nexus/evidence/relayer/config'
 import { startRelayer } from '@nexus/evidence/relayer/relayer'
+import type { Hex } from '@nexus/kit/canonical'
+import { feedIdOf } from '@nexus/kit/feed'
+import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { keeperSchema } from '@nexus/payout/keeper/config'
 import { configurationOf } from '@nexus/payout/keeper/create'
 import { startKeeper } from '@nexus/payout/keeper/keeper'
 import { accounts } from '@nexus/practice/local/accounts'
 import { writeKeystore } from '@nexus/practice/local/keys'
+import { until } from '@nexus/practice/local/poll'
+import { coverPools } from '@nexus/practice/local/pools'
 import { type Answer, passOnTo, startFaultyEndpoint } from '@nexus/practice/sandbox/faulty-endpoint'
-import type { Clock } from '@nexus/runtime/clock'
+import { type Clock, systemClock } from '@nexus/runtime/clock'
 import { silentLog } from '@nexus/runtime/log'
 import { expect } from 'chai'
 import { withMulticall3 } from '../../support/multicall3.ts'
+import { getJson } from '../../support/process.ts'
+import { startForgettingGauge } from '../collecting/gauge.ts'
 import { manualClock } from '../runtime/support.ts'
 import { type Cluster, startCluster } from './support/cluster.ts'
 
@@ -103,7 +113,7 @@ describe('services while nothing happens (long)', () => {
   for (const plan of tested) {
     it(`a relayer costs less than two thirds of the free plan of ${plan}`, async () => {
       const config = readRelayerConfig(cluster.layout.operator(0).config)
-      const cost = await costOf(plan, 8, (rpcUrl, clock) => {
+      const cost = await costOf(plan, 9, (rpcUrl, clock) => {
         const { idleMs: _, ...chain } = { ...config.chain, rpcUrls: [rpcUrl], pollMs: 2_000, confirmations: 3 }
         return startRelayer({ ...config, chain }, { clock, log: silentLog })
       })
@@ -129,4 +139,75 @@ describe('services while nothing happens (long)', () => {
       expect(cost.bytes).to.be.below(16_000_000) // each request for logs names the events of all jobs
     })
   }
+
+  // It is last, because it sells a cover and moves the chain on by months.
+  it('a relayer and an observatory collect from a source that forgets, across a restart, and agree after 90 days', async () => {
+    const { rpc, manifest, layout, actions, clock: chainTime } = cluster
+    const startsAt = (await chainTime.nowSeconds()) + DAY
+    const from = (Math.ceil(startsAt / DAY) + 30) * DAY
+    const gauge = await startForgettingGauge(from)
+    const { feed, window, sources } = gauge
+    const [first, last] = [formatUtcSeconds(from).slice(0, 10), formatUtcSeconds(window.to).slice(0, 10)]
+    const cover = { ...cluster.scenario.covers.dry, feed, feedId: feedIdOf(feed), from: first, to: last }
+    const pool = await coverPools(rpc, manifest, actions).open([cover], startsAt)
+    await pool.deposit('junior', accounts.underwriter, 2n * cover.coverAssets)
+    await chainTime.moveTo(startsAt)
+    await pool.buy(cover, accounts.sponsor.address)
+
+    const own = readRelayerConfig(layout.operator(0).config)
+    const { chain } = own
+    const relayer = { ...own, sources, peers: [], packs: { ...own.packs, pullMs: 100 } }
+    const file = path.join(cluster.folder, 'collecting.json')
+    const { chainId, rpcUrls, registry, confirmations, pollMs } = chain
+    const url = cluster.nodes[0]?.url
+    const stores = { storeDir: 'observed', databaseFile: 'observed.db' }
+    const onChain = { chainId, rpcUrls, registry, confirmations, pollMs, coverPools: chain.coverPools }
+    const settings = { chain: onChain, listen: { port: 0 }, relayers: [url], sources, sourceRetryMs: 100 }
+    writeFileSync(file, JSON.stringify({ ...settings, ...stores }))
+    const observatory = readObservatoryConfig(file)
+
+    let shiftMs = 0
+    const deps = { log: silentLog, clock: { ...systemClock, nowMs: () => Date.now() + shiftMs } }
+    const moveTo = async (day: number) => {
+      gauge.moveTo(day)
+      shiftMs = gauge.nowSeconds() * 1_000 - Date.now()
+      await chainTime.moveTo(gauge.nowSeconds())
+    }
+    const start = () => Promise.all([startRelayer(relayer, deps), startObservatory(observatory, deps)])
+    const patient = { withinMs: 3_600_000, everyMs: 50 }
+    const collected = (count: number) =>
+      until(
+        async () =>
+          [relayer, observatory].every(({ storeDir }) => openCollection(storeDir).list(cover.feedId).length >= count) ||
+          undefined,
+        { what: `${count} collected answers`, ...patient },
+      )
+    let running: Awaited<ReturnType<typeof start>> | [] = []
+    const stop = () => Promise.all(running.map(service => service.stop()))
+    try {
+      await moveTo(20)
+      running = await start()
+      await collected(1)
+      await moveTo(45)
+      await collected(2)
+      await stop()
+      running = []
+      await moveTo(70)
+      running = await start()
+      await collected(3)
+      await moveTo(92)
+      const decided = await until(
+        async () => {
+          const { jobs } = await getJson<{ jobs: { outcome: { aepId?: Hex } }[] }>(`${running[1]?.url}/jobs`)
+          const outcome = jobs[0]?.outcome.aepId && (await cluster.nodes[0]?.outcome(jobs[0].outcome.aepId))
+          return outcome && outcome.outcome !== 'pending' ? outcome : undefined
+        },
+        { what: 'the verdict of the relayer', ...patient },
+      )
+      expect(decided).to.include({ outcome: 'signed', value: `${gauge.expectedSum * 10}` })
+    } finally {
+      await stop()
+      await gauge.stop()
+    }
+  })
 })

@@ -11,7 +11,7 @@ export function downloadProgress(
 ): (progress: Progress) => void {
   let [count, shown] = [0, '']
   function textOf(progress: Progress): string {
-    if (progress.kind === 'done') return ''
+    if (progress.kind === 'done' || progress.kind === 'failed') return ''
     if (progress.kind === 'retrying')
       return `Trying again in ${Math.ceil(progress.waitMs / 1000)} s: ${progress.reason}`
     const total = progress.totalBytes === null ? '' : ` of ${megabytes(progress.totalBytes)}`

@@ -1,6 +1,7 @@
 import { stat } from 'node:fs/promises'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { readSecret } from '@nexus/evidence/packs/login'
 import { inputError } from '@nexus/kit/errors'
 import { type Input, optional, repeated } from './fields.ts'
 
@@ -27,15 +28,26 @@ export const sourceOptions = {
     'File or https URL with the data of a dataset that is not in the catalogue; can be repeated',
   ),
   licence: optional('id', 'Licence of these data, such as CC-BY-4.0. Evidence reaches level 3 only with an open one'),
+  login: optional('file', 'File with your login for the URL of --source: a token, or "Basic user:password"'),
 }
 
-export type SourceOptions = Input<typeof sourceOptions>
+export type SourceOptions = Omit<Input<typeof sourceOptions>, 'login'> & { login?: string | undefined }
 
 /** The datasets of `sourceOptions`, by name. */
-export async function readSources({ source, licence = NO_LICENCE }: SourceOptions): Promise<Record<string, object>> {
+export async function readSources({
+  source,
+  licence = NO_LICENCE,
+  login,
+}: SourceOptions): Promise<Record<string, object>> {
+  if (login !== undefined) {
+    if (source.filter(text => /^[\w-]+=https?:/.test(text)).length !== 1)
+      throw inputError('usage', '--login belongs to one server: give exactly one --source NAME=URL with it')
+    readSecret(login)
+  }
+  const ofLogin = login === undefined ? {} : { loginFile: path.resolve(login) }
   const sources = source.map(async text => {
     const [, name, baseUrl = ''] = /^([\w-]+)=(https?:\/\/.+)$/.exec(text) ?? []
-    if (name && URL.canParse(baseUrl)) return [name, { kind: 'http', baseUrl, licence }] as const
+    if (name && URL.canParse(baseUrl)) return [name, { kind: 'http', baseUrl, licence, ...ofLogin }] as const
     const [dataset, access] = await readSource(text)
     return [dataset, { ...access, licence }] as const
   })

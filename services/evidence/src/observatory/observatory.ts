@@ -13,9 +13,11 @@ import { openStore, type Store } from '@nexus/runtime/sqlite'
 import { httpTransport, type Transport } from '@nexus/runtime/transport'
 import { type UnpaidWatch, watchUnpaid } from '@nexus/runtime/unpaid/watch'
 import { type Catalogue, loadCatalogue } from '../packs/catalogue.ts'
+import { openCollection } from '../packs/collection.ts'
 import { computeIndex } from '../packs/compute.ts'
 import { fallbackOf } from '../packs/feed-sources.ts'
 import { parseOnce } from '../packs/parse-once.ts'
+import { createCollector, type Wanted, wantedBy } from '../scope/collector.ts'
 import { scopeConfigSchema } from '../scope/config.ts'
 import { scopeOf } from '../scope/scope.ts'
 import { stationReader } from '../stations/records/reader.ts'
@@ -51,6 +53,7 @@ export interface ObservatoryDeps {
 export type { JobReport }
 
 const MAX_SCOPE_AGE_MS = 30_000
+const COLLECT_EVERY_MS = 30_000
 
 export interface RunningObservatory {
   url: string
@@ -71,7 +74,7 @@ interface ChainParts {
   jobs: readonly Job[]
   skipped: readonly Skipped[]
   /** Left out where the configuration names no `coverPools`. */
-  covers?: { unpaid: UnpaidWatch; follow(): ReturnType<typeof followCovers> }
+  covers?: { unpaid: UnpaidWatch; follow(): ReturnType<typeof followCovers>; wanted(): Promise<Wanted[]> }
   deps: WorkDeps
   uptime: ReturnType<typeof createUptime>
   looks: Poller
@@ -109,6 +112,7 @@ function assemble(
     },
   })
   const parse = parseOnce()
+  const collection = openCollection(config.storeDir)
   const produce: WorkDeps['produce'] = ({ feed, window, coverId }, sequence, revises) =>
     produceAep({
       catalogue,
@@ -121,6 +125,7 @@ function assemble(
       sources: config.sources,
       clock: { nowSeconds: () => Math.floor(clock.nowMs() / 1000) },
       readStations,
+      collection,
       obtain: deps.obtain,
       compute: deps.compute ?? ((_, __, inputs) => computeIndex({ catalogue, feed, window, inputs, parse })),
     }).catch((error: unknown) => {
@@ -158,7 +163,15 @@ function assemble(
       const refreshMs = Math.min(MAX_SCOPE_AGE_MS, config.sourceRetryMs)
       const scopes = operatorScopes({ transport, clock, relayers, chain: settings, refreshMs })
       const readFeed = publishedFeeds(chain, coverPools)
-      return { unpaid, follow: () => followCovers({ clock, database, registry, unpaid, readFeed, scopes, own }) }
+      return {
+        unpaid,
+        follow: () => followCovers({ clock, database, registry, unpaid, readFeed, scopes, own }),
+        async wanted() {
+          const head = registry.head()
+          // Passes keep the list of covers fresh, and `/ready` says if there is none.
+          return head ? wantedBy(own, await unpaid.sold(head, 0).catch(() => []), readFeed) : []
+        },
+      }
     }
     return {
       ...{ chain, registry, uptime },
@@ -262,6 +275,25 @@ async function withStates({ chain, registry, registryAddress, jobs, deps }: Chai
   return { ...registry, stateOf: async aepId => states.get(aepId) ?? registry.stateOf(aepId) }
 }
 
+/** @returns a step that collects from sources that forget, for the jobs of the configuration and the covers of all chains */
+function collectFor(
+  chains: readonly ChainParts[],
+  { sources, storeDir, jobs, sourceRetryMs }: ObservatoryConfig,
+  { catalogue, clock, log, keep }: Omit<Shared, 'metrics'> & { clock: Clock },
+): (signal?: AbortSignal) => Promise<undefined> {
+  const collection = openCollection(storeDir)
+  const collector = keep(
+    'collector',
+    createCollector({ catalogue, sources, collection, clock, log, retryMs: sourceRetryMs }),
+  )
+  const written = jobs.map(({ feedId, window, feed }): Wanted => ({ feedId, ...window, feed: async () => feed }))
+  return async signal => {
+    const sold = await Promise.all(chains.map(async ({ covers }) => (await covers?.wanted()) ?? []))
+    await collector.collect([...written, ...sold.flat()], signal)
+    return undefined
+  }
+}
+
 /** With several chains, each job is listed once for each. */
 const withChain = ({ alsoOn }: ObservatoryConfig, { chain }: ChainParts, reports: readonly JobReport[]): JobReport[] =>
   alsoOn.length === 0 ? [...reports] : reports.map(report => ({ ...report, chainId: chain.config.chainId }))
@@ -271,14 +303,17 @@ export async function observeOnce(config: ObservatoryConfig, deps: ObservatoryDe
   const log = deps.log ?? createLog('observatory', config.logLevel)
   const catalogue = loadCatalogue(config.packsDir)
   const metrics = createMetrics('nexus_observatory')
-  const { reports, stop } = await startService({ log }, async ({ keep }) => ({
-    reports: await Promise.allSettled(
-      assemble(config, deps, { log, keep, catalogue, metrics }).map(async chain => {
+  const { reports, stop } = await startService({ log }, async ({ keep }) => {
+    const chains = assemble(config, deps, { log, keep, catalogue, metrics })
+    const reports = await Promise.allSettled(
+      chains.map(async chain => {
         await requireChainId(chain.chain)
         return withChain(config, chain, await pass(chain))
       }),
-    ),
-  }))
+    )
+    await collectFor(chains, config, { catalogue, clock: deps.clock ?? systemClock, log, keep })()
+    return { reports }
+  })
   await stop()
   return reports.flatMap(report => {
     if (report.status === 'rejected') throw report.reason
@@ -360,6 +395,8 @@ export async function startObservatory(
         return pauseAfter(done)
       })
     }
+    const collectMs = Math.max(config.chain.pollMs, Math.min(COLLECT_EVERY_MS, config.sourceRetryMs))
+    repeat('collect', collectMs, collectFor(chains, config, { catalogue, clock, log, keep }))
     const [first] = chains
     if (first)
       await tell(config.alerts, {

@@ -6,6 +6,7 @@ import { codeOfFeed } from '../aep/catalogued.ts'
 import { NEWER_CODE } from '../aep/documents.ts'
 import { zipPack } from '../aep/zip.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
+import type { Collection } from '../packs/collection.ts'
 import { computeIndex, type InputReading, type NamedInput } from '../packs/compute.ts'
 import { type ObtainedInput, obtainSource, type ReadStations, type SourceAccess } from '../packs/fetch.ts'
 import { isProvisional } from '../packs/provisional.ts'
@@ -31,6 +32,8 @@ export interface ProduceInput {
   sources?: Sources | undefined
   /** For feeds of signed readings. */
   readStations?: ReadStations | undefined
+  /** For sources that forget. */
+  collection?: Collection | undefined
   /** Above that of the feed's latest anchor. */
   sequence: number
   /** Says when the source was asked; nothing else depends on it. */

@@ -4,14 +4,13 @@ import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, uti
 import { homedir } from 'node:os'
 import path from 'node:path'
 import { DAY_MS } from '@nexus/kit/time'
-import type { Document } from './http.ts'
 
 const MAX_UNUSED_MS = 90 * DAY_MS
 /** Other files in the folder are not ours to remove. */
 const ENTRY = /^[0-9a-f]{64}(\.[0-9a-f-]{36})?$/
 
 interface Entry {
-  document: Document
+  document: { kind: 'document'; url: string; bytes: Uint8Array; retrievedAt: string; contentRange?: string }
   version: string | null
 }
 

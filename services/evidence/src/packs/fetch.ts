@@ -7,17 +7,18 @@ import type { FeedSpec } from '@nexus/kit/feed'
 import type { Window } from '@nexus/kit/observation'
 import { partsOf } from '../../../../oracles/shared/parts.ts'
 import type { Catalogue } from './catalogue.ts'
+import type { Collection } from './collection.ts'
 import type { NamedInput } from './compute.ts'
-import type { DownloaderOptions } from './downloader.ts'
 import { fallbackOf, PLAN } from './feed-sources.ts'
-import type { FetchRules } from './fetch-rules.ts'
 import { readInputFile } from './input-file.ts'
 import { MAX_INPUT_BYTES } from './limits.ts'
 import type { DatasetEntry } from './manifest.ts'
-import { askSource } from './source-documents.ts'
+import { documentsOverTime } from './retention.ts'
+import type { AskOptions, HttpAccess } from './source-documents.ts'
 
 export { fallbackOf, PLAN } from './feed-sources.ts'
 export { retryAfterMs } from './retry-after.ts'
+export type { HttpAccess }
 
 /** Where a dataset is obtained from. */
 export type SourceAccess =
@@ -32,15 +33,6 @@ export type SourceAccess =
     }
   | HttpAccess
   | StationAccess
-
-/** A live service. The rules that are given here replace those of its description. */
-export interface HttpAccess extends Omit<FetchRules, 'paging'> {
-  kind: 'http'
-  baseUrl: string | null
-  licence: string
-  /** Holds the login for the server of `baseUrl`. */
-  loginFile?: string | undefined
-}
 
 /** Signed readings of field stations. Receivers need not be trusted. */
 export interface StationAccess {
@@ -71,8 +63,10 @@ export interface ObtainOptions {
   clock: { nowSeconds(): number }
   /** Needed for access of the kind `stations`. */
   readStations?: ReadStations | undefined
+  /** What the operator has collected from sources that forget. */
+  collection?: Collection | undefined
   /** For commands: waits, tries again and caches, where a service gives up and comes back later. */
-  interactive?: Pick<DownloaderOptions, 'onProgress' | 'cacheFolder'> | undefined
+  interactive?: AskOptions['interactive']
   timeoutMs?: number
   maxBytes?: number
   fetch?: typeof globalThis.fetch
@@ -155,7 +149,7 @@ async function obtainDataset(options: ObtainOptions): Promise<{ inputs: readonly
     const retrievedAt = new Date(options.clock.nowSeconds() * 1000).toISOString()
     return { inputs: [{ name, bytes, url: receivers.join(' '), licence, retrievedAt }] }
   }
-  const documents = await askSource(access, options.window, options)
+  const documents = await documentsOverTime(access, options)
   const inputs = documents.map(({ suffix, url, bytes, retrievedAt }) => ({
     name: `${feed.source.dataset}${suffix}${source.extension}`,
     bytes,

@@ -57,7 +57,8 @@ function spellings(secret: string): string[] {
   return [...new Set([secret, encodeURIComponent(secret), inJson, inJson.replaceAll('/', '\\/'), inMarkup])]
 }
 
-function readSecret(file: string): string {
+/** @throws NexusError `bad-login`, `secret-readable` */
+export function readSecret(file: string): string {
   try {
     requirePrivate(file)
     return readFileSync(file, 'utf8').trim()

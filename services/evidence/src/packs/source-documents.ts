@@ -1,13 +1,14 @@
 /** Asks a live service for the documents of a feed's window. */
 import { inputError } from '@nexus/kit/errors'
+import type { FeedSpec } from '@nexus/kit/feed'
 import type { Params, Window } from '@nexus/kit/observation'
-import { commandOptions } from './downloader.ts'
-import type { HttpAccess, ObtainOptions } from './fetch.ts'
+import type { Catalogue } from './catalogue.ts'
+import { commandOptions, type DownloaderOptions } from './downloader.ts'
 import { type FetchRules, rulesOf } from './fetch-rules.ts'
 import { type Answer, type Document, type DownloadOptions, download } from './http.ts'
 import { MAX_INPUT_BYTES } from './limits.ts'
 import { type Credentials, readLogin } from './login.ts'
-import { atMirror, choicesIn, findNamedSource, type NamedSource, publisherUrl } from './named-sources.ts'
+import { atMirror, choicesIn, findNamedSource, type NamedSource, namedSources, publisherUrl } from './named-sources.ts'
 import { allPages } from './paging.ts'
 import { refusalAsInputError } from './refusal.ts'
 import type { Patience } from './send.ts'
@@ -17,6 +18,25 @@ import { documentsOf, inParts } from './window-parts.ts'
 const OF_LATER_PAGES: Patience = { tries: 3, resumes: 2, maxPauseMs: 15_000, maxQueueMs: Infinity }
 /** The FHIR resources that say nothing about a person. */
 const AGGREGATES: ReadonlySet<string> = new Set(['Bundle', 'Measure', 'MeasureReport', 'OperationOutcome'])
+
+/** A live service. The rules that are given here replace those of its description. */
+export interface HttpAccess extends Omit<FetchRules, 'paging'> {
+  kind: 'http'
+  baseUrl: string | null
+  licence: string
+  /** Holds the login for the server of `baseUrl`. */
+  loginFile?: string | undefined
+}
+
+export interface AskOptions {
+  catalogue: Catalogue
+  feed: FeedSpec
+  clock: { nowSeconds(): number }
+  interactive?: Pick<DownloaderOptions, 'onProgress' | 'cacheFolder'> | undefined
+  timeoutMs?: number
+  maxBytes?: number
+  fetch?: typeof globalThis.fetch
+}
 
 export interface SourceDocument extends Pick<Document, 'url' | 'bytes' | 'retrievedAt'> {
   /** Stands between the dataset and the extension in the name of its input. Empty for the only document. */
@@ -91,19 +111,26 @@ function requireAggregates({ url, bytes }: Document): void {
 
 const numbered = (n: number, digits: number): string => String(n + 1).padStart(digits, '0')
 
-/** One document; or several, where the service gives the window in parts or in pages. Their suffixes are in order. */
+/**
+ * One document; or several, where the service gives the window in parts or in pages. Their suffixes are in order.
+ * @param exact asks for the window as it is, not for all that its index needs
+ */
 export async function askSource(
   access: HttpAccess,
   window: Window,
-  { catalogue, feed, clock, interactive, timeoutMs = 60_000, fetch = globalThis.fetch, ...rest }: ObtainOptions,
+  { catalogue, feed, clock, interactive, timeoutMs = 60_000, fetch = globalThis.fetch, ...rest }: AskOptions,
+  { exact = false } = {},
 ): Promise<readonly SourceDocument[]> {
   const { request, askedSpan, tooMany, readsParts } = await catalogue
     .source(feed.source.adapter, feed.source.codeHash)
     .loadRequest()
   const { baseUrl } = access
-  const named = findNamedSource(catalogue, feed.source)
+  // A login under the name of a source is guarded as that source's, whatever address the feed names.
+  const ofLogin = access.loginFile ? namedSources(catalogue).find(({ id }) => id === feed.source.dataset) : undefined
+  const named = findNamedSource(catalogue, feed.source) ?? ofLogin ?? null
   const rules = rulesFor(named, access)
-  const login = loginFor(named, feed.source, access, rules)
+  // Covers of older parsers were sold before the descriptions, perhaps on a dataset that merely has the name of one.
+  const login = readsParts || access.loginFile ? loginFor(named, feed.source, access, rules) : undefined
   const options = named ? atMirror(named, feed.source.options, baseUrl) : feed.source.options
   const ofCommand = interactive && commandOptions({ ...interactive, fetch })
   const shared = { fetch, timeoutMs, clock, rules, login, maxBytes: rest.maxBytes ?? MAX_INPUT_BYTES }
@@ -125,7 +152,7 @@ export async function askSource(
   const input = { params: feed.params, options, window, baseUrl, nowSeconds: clock.nowSeconds() }
   const maxDays = named?.service.maxDaysPerRequest
   function ask(part: Window): Promise<Answer> {
-    const asked = refusing(() => request({ ...input, window: part, exact: maxDays !== undefined }))
+    const asked = refusing(() => request({ ...input, window: part, exact: exact || maxDays !== undefined }))
     headers = asked.headers
     return get(asked.url)
   }

@@ -22,6 +22,8 @@ const accessSchema = z.discriminatedUnion('kind', [
       })
       .optional(),
     requestsPerSecond: z.number().min(0.001).max(1_000).optional(),
+    /** Null: it keeps all, as an archive does. */
+    retentionDays: z.int().min(1).max(3_650).nullable().optional(),
     redirectsTo: z
       .array(z.string().regex(/^https?:\/\/[^/]+\/?$/, 'an origin such as https://*.example.org'))
       .optional(),

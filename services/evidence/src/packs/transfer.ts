@@ -22,6 +22,7 @@ export const OF_COMMANDS: Patience = { tries: 4, resumes: 100, maxPauseMs: 300_0
 export type Progress = { url: string } & (
   | { kind: 'receiving'; bytes: number; totalBytes: number | null }
   | { kind: 'retrying'; waitMs: number; reason: string }
+  | { kind: 'failed' }
   | { kind: 'done'; bytes: number; isCached: boolean }
 )
 
@@ -74,6 +75,7 @@ export async function transfer(request: SourceRequest, options: TransferOptions,
     if (mayPass && version !== null && size > before && resumes++ < patience.resumes) continue
     const askedMs = retryAfterMs(error)
     if (!mayPass || tries >= patience.tries || (askedMs ?? 0) > patience.maxPauseMs) {
+      options.onProgress?.({ kind: 'failed', url })
       if (outcome instanceof NexusError) throw error
       return { ...outcome, error }
     }

@@ -4,6 +4,7 @@ import type { IndexResult, Window } from '@nexus/kit/observation'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { parseInstant, SECONDS_PER_DAY } from '../../../../oracles/shared/calendar.ts'
 import type { Catalogue } from './catalogue.ts'
+import { isCollected } from './collected-name.ts'
 import { type Computed, type NamedInput, runCode } from './compute.ts'
 import { isProvisional } from './provisional.ts'
 
@@ -72,7 +73,9 @@ function stillGrowing(input: WaitingInput): string[] {
 /** When the source gave these data. Infinite if nobody knows: such evidence has level 0 and is never anchored, so there is nothing to protect. */
 function asOfSeconds({ inputs, computed }: WaitingInput): number {
   const { generatedAt } = computed.dataset.coverage
-  const askedAt = generatedAt === null ? inputs.map(({ retrievedAt }) => retrievedAt) : [generatedAt]
+  // of answers that were collected over time, the last one says how far the source had come
+  const newest = inputs.some(({ name }) => isCollected(name)) ? inputs.slice(-1) : inputs
+  const askedAt = generatedAt === null ? newest.map(({ retrievedAt }) => retrievedAt) : [generatedAt]
   return Math.min(...askedAt.flatMap(time => (time === null ? [] : [seconds(time)])))
 }
 

@@ -5,7 +5,19 @@ const STEPS = [
   ...['pack-received', 'pack-kept', 'pack-accepted', 'pack-refused', 'pack-archived', 'anchor-gathered'],
   ...['call-stored', 'transaction-stored', 'transaction-sent', 'transaction-mined', 'call-confirmed'],
 ]
-const LOOPS = ['chain', 'decide', 'anchor', 'send', 'complete', 'pull', 'repair', 'balance', 'dispute', 'publish']
+const LOOPS = [
+  'chain',
+  'decide',
+  'anchor',
+  'send',
+  'complete',
+  'pull',
+  'repair',
+  'balance',
+  'dispute',
+  'publish',
+  'collect',
+]
 
 /** The metrics of a relayer. @param missed how many packs others anchored without it */
 export function createInstruments(missed: () => number = () => 0) {

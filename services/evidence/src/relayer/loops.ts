@@ -3,6 +3,9 @@ import { readChain, requireChainId } from '@nexus/runtime/chain'
 import { permanentBlock } from '@nexus/runtime/finality'
 import { type LoopOptions, startLoop } from '@nexus/runtime/loop'
 import { formatEther } from 'viem'
+import { publishedFeeds } from '../observatory/published-feeds.ts'
+import { createCollector, wantedBy } from '../scope/collector.ts'
+import { scopeOf } from '../scope/scope.ts'
 import { statementPath } from '../scope/statement.ts'
 import { peersAgree } from './ask-peers.ts'
 import { completePacks } from './complete.ts'
@@ -26,6 +29,9 @@ const REPAIR_EVERY_MS = 3_600_000
 const FIRST_REPAIR_MS = 10_000
 /** Between two passes while peers have more packs that were missed. */
 const CATCH_UP_MS = 1_000
+
+/** After a source that forgets has failed. */
+const COLLECT_AGAIN_MS = 600_000
 
 /** Starts what the relayer does by itself, until the lifecycle ends. */
 export function startLoops(parts: Parts): void {
@@ -70,12 +76,30 @@ export function startLoops(parts: Parts): void {
     return repairedUpTo === 0 ? undefined : 1_000
   })
   if (config.publish) add('publish', config.packs.pullMs, publisherOf(parts, config.publish))
+  if (config.chain.coverPools) add('collect', config.packs.pullMs, collectorOf(parts, config.chain.coverPools))
   const { disputes } = config
   if (disputes) add('dispute', disputes.checkMs, createDisputes(disputeDeps(parts, disputes)))
   add('pull', config.packs.pullMs, async () => {
     const isMore = await pullPacks({ clock, log, state, peers, receive: zip => tryReceivePack(intake, zip) })
     return isMore ? Math.min(config.packs.pullMs, CATCH_UP_MS) : undefined
   })
+}
+
+function collectorOf(parts: Parts, coverPools: Hex): LoopOptions['step'] {
+  const { config, identity, chain, registry, unpaid, collection } = parts
+  const { clock, log, life } = identity
+  const { catalogue } = parts.evaluation
+  const retryMs = COLLECT_AGAIN_MS
+  const collector = createCollector({ catalogue, sources: config.sources, collection, clock, log, retryMs })
+  life.add('collector', async () => collector.close())
+  const [scope, readFeed] = [scopeOf(config, catalogue), publishedFeeds(chain, coverPools)]
+  return async signal => {
+    const head = registry.head()
+    // The chain loop keeps the list of covers fresh, and `/ready` says if there is none. While the chain is down, the last one serves.
+    const sold = head ? await unpaid.sold(head, 0).catch(() => []) : []
+    await collector.collect(wantedBy(scope, sold, readFeed), signal)
+    return undefined
+  }
 }
 
 function publisherOf(parts: Parts, settings: NonNullable<Parts['config']['publish']>) {

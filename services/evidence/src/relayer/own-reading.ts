@@ -3,6 +3,7 @@ import { type FeedSpec, feedIdOf } from '@nexus/kit/feed'
 import type { Dataset, IndexResult, Window } from '@nexus/kit/observation'
 import type { Clock } from '@nexus/runtime/clock'
 import type { Catalogue } from '../packs/catalogue.ts'
+import type { Collection } from '../packs/collection.ts'
 import type { NamedInput } from '../packs/compute.ts'
 import { fallbackOf, PLAN } from '../packs/feed-sources.ts'
 import { accessOf, type ObtainedInput, obtainSource, type ReadStations } from '../packs/fetch.ts'
@@ -32,7 +33,13 @@ export type Compute = (
 
 /** Asks the sources that the operator has configured, else those that the catalogue knows. */
 export const obtainFrom =
-  (catalogue: Catalogue, sources: Sources, clock: Clock, readStations?: ReadStations): Obtain =>
+  (
+    catalogue: Catalogue,
+    sources: Sources,
+    clock: Clock,
+    readStations?: ReadStations,
+    collection?: Collection,
+  ): Obtain =>
   async (feed, window) => {
     const { adapter, dataset } = feed.source
     // the sources of a plan have names of their own
@@ -48,6 +55,7 @@ export const obtainFrom =
       sources,
       clock: now,
       readStations,
+      collection,
     })
     const obtained = access?.kind === 'pinned' ? 'own-copy' : 'own-fetch'
     return inputs.map(input => ({ ...input, obtained }))

@@ -18,6 +18,7 @@ import { httpTransport, type Transport } from '@nexus/runtime/transport'
 import { watchUnpaid } from '@nexus/runtime/unpaid/watch'
 import type { ReceiptSigner } from '../aep/receipt.ts'
 import { loadCatalogue } from '../packs/catalogue.ts'
+import { openCollection } from '../packs/collection.ts'
 import { computeIndex } from '../packs/compute.ts'
 import { parseOnce } from '../packs/parse-once.ts'
 import { stationReader } from '../stations/records/reader.ts'
@@ -78,6 +79,7 @@ export type LoopName =
   | 'complete'
   | 'pull'
   | 'publish'
+  | 'collect'
 export type Parts = ReturnType<typeof openParts>
 
 /** Opens the database, the pack store and the chain, and makes the parts that work on them. Nothing runs yet. */
@@ -149,7 +151,8 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
       },
     },
   })
-  const obtain = deps.obtain ?? obtainFrom(catalogue, config.sources, clock, readStations)
+  const collection = openCollection(config.storeDir)
+  const obtain = deps.obtain ?? obtainFrom(catalogue, config.sources, clock, readStations, collection)
 
   const checked = { transport, signer, log, timeoutMs: config.attestation.peerTimeoutMs }
   const signedElsewhere = new Set(config.signedElsewhere)
@@ -182,6 +185,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
     state,
     store,
     heldRecords,
+    collection,
     proofs,
     registry,
     contradictions: () => contradictions(database),

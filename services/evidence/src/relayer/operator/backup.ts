@@ -1,6 +1,7 @@
 import { chmodSync, copyFileSync, cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { openStore } from '@nexus/runtime/sqlite'
+import { collectionFolder } from '../../packs/collection.ts'
 import { readRelayerConfig } from '../config.ts'
 import { beginRecovery, markFirst } from '../recovery.ts'
 import { migrations } from '../state.ts'
@@ -9,12 +10,12 @@ import { newFolder } from './new-folder.ts'
 import { copyDatabase } from './snapshot.ts'
 
 /**
- * Copies what a relayer needs into a new folder: configuration, keys, certificates, own copies of sources, and the database. Without the
- * passphrase, so that whoever finds the copy can sign nothing, and without the packs, which peers have.
+ * Copies what a relayer needs into a new folder: configuration, keys, certificates, own copies of sources, collected answers, and the
+ * database. Without the passphrase and logins, so that whoever finds the copy can sign nothing, and without the packs, which peers have.
  * @returns the folder
  */
 export async function backUp(configFile: string, out: string): Promise<string> {
-  const { operator, tls, sources, databaseFile } = readRelayerConfig(configFile)
+  const { operator, tls, sources, storeDir, databaseFile } = readRelayerConfig(configFile)
   const [folder] = await newFolder(out, temporary => {
     const config = JSON.parse(readFileSync(configFile, 'utf8')) // parsed by readRelayerConfig above
     /** @returns the name that the configuration of the copy has for the file */
@@ -39,6 +40,11 @@ export async function backUp(configFile: string, out: string): Promise<string> {
       if (access.kind === 'pinned')
         config.sources[dataset].path = copy(access.path, path.join('sources', dataset, path.basename(access.path)))
     config.storeDir = operatorFiles.packs
+    // the source has forgotten these, and a peer's are not this operator's own
+    if (existsSync(collectionFolder(storeDir)))
+      cpSync(collectionFolder(storeDir), collectionFolder(path.join(temporary, operatorFiles.packs)), {
+        recursive: true,
+      })
     config.databaseFile = operatorFiles.database
     const registration = path.join(path.dirname(configFile), operatorFiles.registration)
     if (existsSync(registration)) copy(registration, operatorFiles.registration)

@@ -5,6 +5,7 @@ import { bad, type Finding, good } from '@nexus/runtime/finding'
 import type { Store } from '@nexus/runtime/sqlite'
 import { openPack } from '../../../aep/pack.ts'
 import { unzipPack } from '../../../aep/zip.ts'
+import { readSecret } from '../../../packs/login.ts'
 import type { RelayerConfig } from '../../config.ts'
 
 /**
@@ -19,6 +20,12 @@ export function checkSources(
   for (const [dataset, access] of Object.entries(sources))
     if (access.kind === 'pinned' && !existsSync(access.path))
       findings.push(bad('sources', `${access.path}, your copy of ${dataset}, does not exist`, 'Put the file back.'))
+  for (const access of Object.values(sources))
+    try {
+      if (access.kind === 'http' && access.loginFile) readSecret(access.loginFile)
+    } catch (error) {
+      findings.push(bad('sources', (error as Error).message, 'Put the login there, readable only by its owner.'))
+    }
   const latest = store.all<{ aep_id: string; to_s: number }>(
     `SELECT aep_id, max(to_s) AS to_s FROM packs WHERE state IN ('accepted', 'archived') GROUP BY feed_id`,
   )

@@ -1,0 +1,154 @@
+/** Asks the sources that forget while covers on them run. Relayers and observatories each do so by themselves. */
+import type { Hex } from '@nexus/kit/canonical'
+import { NexusError } from '@nexus/kit/errors'
+import { type FeedSpec, feedIdOf } from '@nexus/kit/feed'
+import { DAY } from '@nexus/kit/time'
+import { createAlarmGroup } from '@nexus/runtime/alarm-group'
+import type { Clock } from '@nexus/runtime/clock'
+import { errorFields, type Log } from '@nexus/runtime/log'
+import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
+import { byImportance } from '@nexus/runtime/unpaid/late-evidence'
+import type { Catalogue } from '../packs/catalogue.ts'
+import type { Collection } from '../packs/collection.ts'
+import { parseInputs } from '../packs/compute.ts'
+import type { HttpAccess } from '../packs/fetch.ts'
+import { askForAll, neededFor, type Retention, retentionOf, stamped } from '../packs/retention.ts'
+import { retryAfterMs } from '../packs/retry-after.ts'
+import type { Sources } from '../packs/sources-config.ts'
+import { feedObjections } from './rules.ts'
+import type { Scope } from './scope.ts'
+import type { FeedWindow } from './windows.ts'
+
+/** Strangers can sell any number of covers. They must not fill the disk. */
+const MAX_FEEDS = 1_000
+const KEEP_SECONDS = 4 * 365 * DAY
+/** A source that fails for so long gets an alarm. */
+const ALARM_MS = 3_600_000
+
+export interface CollectorDeps {
+  catalogue: Catalogue
+  sources: Sources
+  collection: Collection
+  clock: Pick<Clock, 'nowMs'>
+  log: Log
+  /** Between two attempts at a feed. */
+  retryMs: number
+}
+
+/** A period that will be measured. `feed` gives null for one that the operator does not read. */
+export interface Wanted extends FeedWindow {
+  feed(): Promise<FeedSpec | null>
+}
+
+/** The periods that an operator has listed, then those of covers in its tokens. Fallbacks are among them: they can take over afterwards. */
+export function wantedBy(
+  scope: Scope,
+  sold: readonly SoldWindow[],
+  readFeed: (feedId: Hex) => Promise<FeedSpec | null>,
+): Wanted[] {
+  const isListed = ({ pool }: SoldWindow) => pool !== undefined && scope.pools.includes(pool.id)
+  const isInToken = ({ pool }: SoldWindow) => !pool || !scope.assets || scope.assets.includes(pool.asset)
+  const others = scope.maxPacksPerDay === 0 ? [] : sold.filter(isInToken).sort(byImportance)
+  return [...scope.schedules, ...sold.filter(isListed), ...others].map(({ feedId, from, to }) => ({
+    feedId,
+    from,
+    to,
+    async feed() {
+      const feed = await readFeed(feedId)
+      return feed && feedObjections(scope, feedId, feed).length === 0 ? feed : null
+    },
+  }))
+}
+
+interface Forgetting {
+  feed: FeedSpec
+  access: HttpAccess
+  retention: Retention
+}
+
+export interface Collector {
+  /** Collects what is due. It never fails: one feed must not stop the others. @param wanted the most important first */
+  collect(wanted: readonly Wanted[], signal?: AbortSignal): Promise<void>
+  /** Ends its alarms. */
+  close(): void
+}
+
+export function createCollector({ catalogue, sources, collection, clock, log, retryMs }: CollectorDeps): Collector {
+  const setAlarms = createAlarmGroup('source-not-collected', log)
+  const failures = new Map<Hex, { sinceMs: number; nextAtMs: number; message: string | null }>()
+  const now = { nowSeconds: () => Math.floor(clock.nowMs() / 1_000) }
+  let sweptAt = 0
+
+  async function forgetting(periods: readonly Wanted[]): Promise<Forgetting | null> {
+    const feed = await periods[0]?.feed()
+    if (!feed) return null
+    const known = catalogue.datasets().find(({ id }) => id === feed.source.dataset)
+    const access = sources[feed.source.dataset] ?? (known && { ...known.access, licence: known.licence })
+    if (access?.kind !== 'http') return null
+    const retention = await retentionOf(catalogue, feed, access)
+    const isHeld = (period: Wanted) => now.nowSeconds() < neededFor(feed, period).to + (retention?.askedSeconds ?? 0)
+    return retention && periods.some(isHeld) ? { feed, access, retention } : null
+  }
+
+  async function collectOne({ feed, access, retention }: Forgetting): Promise<void> {
+    const feedId = feedIdOf(feed)
+    const stepOf = (time: number) => Math.floor(time / retention.stepSeconds)
+    if (collection.list(feedId).some(({ to }) => stepOf(to) === stepOf(now.nowSeconds()))) return
+    const answer = await askForAll(access, retention, { catalogue, feed, clock: now })
+    // An error page that was kept would spoil every later pack.
+    const { adapter, codeHash, dataset, options } = feed.source
+    const source = catalogue.source(adapter, codeHash)
+    const inputs = stamped(answer).map(({ suffix, bytes }) => ({ name: dataset + suffix + source.extension, bytes }))
+    await parseInputs({ source, options, inputs })
+    await collection.add(feedId, answer)
+    log.info({ feedId, dataset }, 'source collected')
+  }
+
+  function fail(feedId: Hex, found: Forgetting | null, error: unknown): void {
+    const nowMs = clock.nowMs()
+    const reason = error instanceof NexusError ? error.message : errorFields(error).error
+    failures.set(feedId, {
+      sinceMs: failures.get(feedId)?.sinceMs ?? nowMs,
+      nextAtMs: nowMs + Math.max(retryMs, retryAfterMs(error) ?? 0),
+      // A listed feed may never be published, and another alarm tells of a chain that cannot be read.
+      message:
+        found &&
+        `feed ${feedId} is not collected, and its source forgets values after ${found.retention.keptSeconds / DAY} days: ${reason}`,
+    })
+    log[found ? 'warn' : 'debug']({ feedId, ...errorFields(error) }, 'source not collected, will retry')
+  }
+
+  return {
+    async collect(wanted, signal) {
+      const begun = Map.groupBy(
+        wanted.filter(({ from }) => from < now.nowSeconds()),
+        ({ feedId }) => feedId,
+      )
+      for (const feedId of failures.keys()) if (!begun.has(feedId)) failures.delete(feedId)
+      let count = 0
+      for (const [feedId, periods] of begun) {
+        if (signal?.aborted) return
+        if (clock.nowMs() < (failures.get(feedId)?.nextAtMs ?? 0)) continue
+        let found: Forgetting | null = null
+        try {
+          found = await forgetting(periods)
+          if (found && ++count > MAX_FEEDS) throw new Error(`${MAX_FEEDS} feeds with larger sums come first`)
+          if (found) await collectOne(found)
+          failures.delete(feedId)
+          if (found && now.nowSeconds() - sweptAt >= DAY) {
+            sweptAt = now.nowSeconds()
+            collection.removeBefore(sweptAt - KEEP_SECONDS)
+          }
+        } catch (error) {
+          fail(feedId, found, error)
+        }
+      }
+      setAlarms(
+        [...failures].flatMap(([subject, { sinceMs, message }]) =>
+          message !== null && clock.nowMs() - sinceMs >= ALARM_MS ? { subject, message } : [],
+        ),
+      )
+    },
+    close: () => setAlarms([]),
+  }
+}
