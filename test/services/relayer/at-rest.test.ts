@@ -198,8 +198,9 @@ describe('services while nothing happens (long)', () => {
       await moveTo(92)
       const decided = await until(
         async () => {
-          const { jobs } = await getJson<{ jobs: { outcome: { aepId?: Hex } }[] }>(`${running[1]?.url}/jobs`)
-          const outcome = jobs[0]?.outcome.aepId && (await cluster.nodes[0]?.outcome(jobs[0].outcome.aepId))
+          const status = await getJson<{ jobs: { outcome: { aepId?: Hex } }[] }>(`${running[1]?.url}/jobs`)
+          const aepId = status?.jobs[0]?.outcome.aepId
+          const outcome = aepId && (await cluster.nodes[0]?.outcome(aepId))
           return outcome && outcome.outcome !== 'pending' ? outcome : undefined
         },
         { what: 'the verdict of the relayer', ...patient },
