@@ -304,6 +304,8 @@ export async function startPublishers(today: number): Promise<Publishers> {
     const reply = state.alter({ ...usual, body: text(usual) }, url)
     response.writeHead(reply.status ?? 200, reply.headers).end(text(reply))
   })
+  // a test can compute for longer than an idle connection lives, and would then find it reset
+  server.keepAliveTimeout = 0
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
   const usual = () => ({ asked: [], today, isEmpty: false, alter: (reply: Reply) => reply })

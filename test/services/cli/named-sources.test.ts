@@ -1,6 +1,7 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { rehearseOffers } from '@nexus/cover/rehearsal/pool'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { computeIndex } from '@nexus/evidence/packs/compute'
 import { obtainSource } from '@nexus/evidence/packs/fetch'
@@ -36,11 +37,15 @@ describe('nexus with a named source', () => {
     JSON.parse((await nexus([...args, '--json'], { cwd })).stderr).message
   const from = (name: string) => ['--source', name, '--mirror', publishers.at(name), '--from', `${YEAR - 3}-01`]
 
-  /** Sells a design, and measures each feed for March two years ago, as an operator with a mirror does. */
-  async function sellAndMeasure(file: string, name: string, window = march(YEAR - 2)) {
+  async function sell(file: string) {
     const sale = ['--year', `${YEAR + 2}`, '--asset', 'nxUSD', '--starts-at', `${YEAR + 1}-06-01T00:00:00Z`]
     await run('cover', 'pool', file, ...sale, '--manager', `0x${'1'.repeat(40)}`, '--out', `pool-${file}`)
-    const { offers } = JSON.parse(readFileSync(join(cwd, `pool-${file}`), 'utf8'))
+    return JSON.parse(readFileSync(join(cwd, `pool-${file}`), 'utf8'))
+  }
+
+  /** Sells a design, measures each feed for March two years ago as an operator with a mirror does, and rehearses it. */
+  async function sellAndMeasure(file: string, name: string, window = march(YEAR - 2)) {
+    const { offers } = await sell(file)
     const login = name === 'dhis2' && { loginFile: join(cwd, 'token') }
     const access = { kind: 'http', baseUrl: publishers.at(name), licence: 'unknown', ...login } as const
     const measured: { feed: FeedSpec; index: string | null }[] = []
@@ -55,6 +60,18 @@ describe('nexus with a named source', () => {
       })
       measured.push({ feed, index: (await computeIndex({ catalogue, feed, window, inputs })).result.index.value })
     }
+    const month = { ...march(YEAR + 2), windows: null, product: { minEql: 1, acceptsProvisional: false } }
+    const dataset = measured[0]?.feed.source.dataset ?? ''
+    const rehearsals = await rehearseOffers({
+      catalogue,
+      offers: measured.map(({ feed }) => [{ feed, ...month }]),
+      sources: { [dataset]: publishers.at(name) },
+      loginFiles: login ? { [dataset]: login.loginFile } : {},
+      times: [Math.floor(Date.now() / 1000)],
+      readStations: () => Promise.reject(new Error('these feeds have no stations')),
+    })
+    for (const { feeds } of rehearsals)
+      expect(feeds[0], JSON.stringify(feeds)).to.include({ status: 'passed', data: 'service' })
     return { measured, offers }
   }
   const march = (year: number) => ({ from: Date.UTC(year, 2) / 1000, to: Date.UTC(year, 3) / 1000 })
@@ -169,6 +186,13 @@ describe('nexus with a named source', () => {
       'no final values for gauge=99999999',
     )
     expect(['x.json', 'x.csv'].filter(file => existsSync(join(cwd, file)))).to.deep.equal([])
+  })
+
+  it("rehearses a table of one's own on that table, though it has the name of a source", async () => {
+    copyFileSync(join(cwd, 'few-ships.csv'), join(cwd, 'portwatch.csv'))
+    const { feed: _, ...design } = JSON.parse(readFileSync(join(cwd, 'few-ships.json'), 'utf8'))
+    writeFileSync(join(cwd, 'own.json'), JSON.stringify({ ...design, station: 'portwatch.csv' }))
+    expect((await sell('own.json')).sources).to.deep.equal({ portwatch: 'portwatch.csv' })
   })
 
   it('refuses to sell several stations on the feed of one place', async () => {

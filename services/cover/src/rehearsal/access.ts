@@ -34,7 +34,9 @@ const licence = 'none'
 /** The access that follows from the catalogue, or from the feed's address. Null if only the operators know it. */
 export function defaultAccess(catalogue: Catalogue, { adapter, dataset, options }: FeedDataset): SourceAccess | null {
   const listed = catalogue.datasets().find(one => one.id === dataset && one.adapter === adapter)
-  const access = listed && accessOf(listed)
+  // a table can have the name of a publisher; only a feed with its address is fetched there
+  const isOwnTable = listed?.service !== undefined && options['address'] === undefined
+  const access = listed && !isOwnTable ? accessOf(listed) : null
   if (access && (access.kind !== 'http' || access.baseUrl !== null)) return access
   const address = URL.parse(`${options['address'] ?? ''}`)
   return address && isUrl(address.href) ? { kind: 'http', baseUrl: `${address.origin}/`, licence } : null
