@@ -19,16 +19,12 @@ export {
   type Place,
   wrapLongitude as onTurnOf,
 } from '@nexus/cover/grid/grid'
+export { INTEGERS } from '@nexus/cover/grid/known-products'
 export { openNetCdf3 } from '@nexus/cover/grid/netcdf3'
 export { openNetCdf4 } from '@nexus/cover/grid/netcdf4'
 export { openGrid } from '@nexus/cover/grid/open'
 export { type PublishedGrid, published, publishedNamed } from '@nexus/cover/grid/products'
 export { type PublishedOptions, writePublished } from '@nexus/cover/grid/published'
-export {
-  detectQuantity as quantityOf,
-  detectVariable as variableOf,
-  INTEGERS,
-  type Quantity,
-} from '@nexus/cover/grid/quantity'
 export { cutTableText as tableOf, extendCut as extended, readCut } from '@nexus/cover/grid/table'
 export { PlaceValues, parseValue as numberOf } from '@nexus/cover/grid/values'
+export { detectQuantity as quantityOf, detectVariable as variableOf, type Quantity } from './grid-quantity.ts'

@@ -1,7 +1,14 @@
 /** The commands on named sources. */
 import { checkDrift } from '@nexus/evidence/conformance/drift'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
-import { type NamedSource, namedSource, namedSources, needsNoSetup } from '@nexus/evidence/packs/named-sources'
+import {
+  bindSource,
+  exampleChoices,
+  type NamedSource,
+  namedSource,
+  namedSources,
+  needsNoSetup,
+} from '@nexus/evidence/packs/named-sources'
 import { action } from '../shared/define.ts'
 import { jsonOption, optional, optionalList, required } from '../shared/fields.ts'
 import { emitFindings } from '../shared/findings.ts'
@@ -61,9 +68,11 @@ export const check = action({
     const catalogue = loadCatalogue()
     const source = namedSource(catalogue, input.name)
     const choices = await readChoices(source, (input.settings ?? []).map(splitSetting))
-    const { findings, isComplete } = await withFlagNames(checkOptions, () =>
-      checkDrift(source, choices, askingOf(catalogue, input)),
-    )
+    const { findings, isComplete } = await withFlagNames(checkOptions, async () => {
+      if (!source.service.isGrid) return checkDrift(source, choices, askingOf(catalogue, input))
+      const { checkGrid } = await import('../grid/check.ts')
+      return checkGrid(source, bindSource(source, { ...exampleChoices(source.service), ...choices }).choices, input)
+    })
     emitFindings(input.json === true, findings, { isComplete })
   },
 })
@@ -91,7 +100,14 @@ function describe(source: NamedSource): Row[] {
     ['Rate limit', `${rateLimit.requests} in ${rateLimit.seconds} s. ${rateLimit.note}`],
     ['Pages', paging === null ? 'none' : `by ${paging.kind}`],
     ['Login', login === null ? 'none' : `${login.required ? 'needed' : 'optional'}. ${login.note}`],
-    ['Operators', needsNoSetup(source) ? 'need no configuration' : 'list it under "sources"'],
+    [
+      'Operators',
+      service.isGrid
+        ? 'cut a table with nexus grid cut --terms'
+        : needsNoSetup(source)
+          ? 'need no configuration'
+          : 'list it under "sources"',
+    ],
     ['Licence', `${licence}: ${licencePage}`],
     ['Publisher', provenance],
     ['Docs', service.docs],

@@ -1,4 +1,6 @@
+import type { GridOrigin } from '@nexus/evidence/packs/grid-origin'
 import { unscaleDecimal } from '@nexus/kit/decimal'
+import { gridOfReport } from '../design/grid.ts'
 import type { WrittenDesign } from '../design/schema.ts'
 import { formulaId } from '../terms/formula.ts'
 import { type BasisRisk, basisRisk } from './basis-risk.ts'
@@ -23,6 +25,8 @@ interface CertifiedCover {
   name: string
   /** Name and SHA-256 of the file with the measurements. */
   history: { file: string; sha256: string }
+  /** The product and the cells, if the history was cut from a grid. */
+  grid?: GridOrigin
   /** SHA-256 of the history of its fallback. */
   fallback?: string
   /** The code that a policy would be computed with. */
@@ -49,9 +53,11 @@ export const createCertificate = (
     const { years, expectedLoss, premium, code, historyHash, source } = report
     const { name, phases, limit } = report.design
     const money = (assets: bigint) => unscaleDecimal(assets, limit.decimals)
+    const grid = gridOfReport(report)
     return {
       name,
       history: { file: source, sha256: historyHash },
+      ...(grid && { grid }),
       ...(report.fallback === null ? {} : { fallback: report.fallback.historyHash }),
       source: { adapter: code.source.adapter, version: code.source.version, codeHash: code.source.codeHash },
       model: { id: code.model.id, version: code.model.version, codeHash: code.model.codeHash },

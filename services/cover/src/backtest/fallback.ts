@@ -1,3 +1,5 @@
+import { gridOfTable } from '@nexus/evidence/packs/grid-origin'
+import { narrowGrid } from '../design/grid.ts'
 import { type Backtest, type BacktestInput, backtest } from './backtest.ts'
 import { type HistoryData, indexPhases, readHistory } from './history/seasons.ts'
 import type { FallbackResult } from './report.ts'
@@ -46,11 +48,13 @@ export async function withFallback(
   const isInstead = (n: number, at: number) => filled[n]?.seasons[at] === indexed[n]?.[at]
   const used = years.filter((_, at) => filled.some((_, n) => isInstead(n, at)))
   const pairs = pairYears(backtest({ ...cover, losses: null }), backtest(instead))
+  const grid = gridOfTable(history.bytes, fallback.history)
   return {
     cover: { ...cover, phases: filled },
     fallback: {
       source: fallback.source,
       historyHash: history.historyHash,
+      ...(grid && { grid: narrowGrid(grid, data.options['station']) }),
       used,
       compared: pairs.length,
       differs: pairs.filter(pair => pair.station.assets !== pair.fallback.assets),

@@ -1,4 +1,5 @@
 import type { CatalogueModel, CatalogueSource } from '@nexus/evidence/packs/catalogue'
+import type { GridOrigin } from '@nexus/evidence/packs/grid-origin'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import type { Params } from '@nexus/kit/observation'
 import { civilFromDays } from '../../../../oracles/shared/calendar.ts'
@@ -53,6 +54,8 @@ export interface FallbackResult {
   source: string
   /** SHA-256 of its history. */
   historyHash: string
+  /** Its product and cells, if its history was cut from a grid. */
+  grid?: GridOrigin
   /** Years in which it counts for the whole of at least one phase, because the station misses too many days. */
   used: readonly number[]
   /** How many years have a result from both, and those in which the two pay differently. */

@@ -1,6 +1,7 @@
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { isZip } from '@nexus/kit/tables/archive'
 import { plainName } from '@nexus/kit/tables/dialect'
+import { narrowGrid, withGrid } from '../design/grid.ts'
 import { backtestHistory } from './backtest-history.ts'
 import { findSetting, hasSeveralStations, stationTables } from './history/station-tables.ts'
 import { type StationTable, tableBytes } from './history/stations.ts'
@@ -41,7 +42,7 @@ export async function requireSinglePlace(study: Study): Promise<Report> {
 /** Null if there are many: places in the design, or stations in the file of which none was chosen. */
 export async function backtestSinglePlace(study: Study): Promise<Report | null> {
   const losses = lossesOfCover(study)
-  const report = await backtestOneHistory({ ...study, losses })
+  const report = await backtestOneHistory(withGrid({ ...study, losses }))
   if (report === null || losses !== null || study.losses === null) return report
   const name = findSetting(study.design, 'station') ?? study.design.place ?? study.design.name
   throw inputError(
@@ -96,7 +97,8 @@ function requireEffect(report: Report, others: readonly Report[] = []): Report {
 /**
  * Back-tests each place of a design, or each station of a file. A place with bad data gets a `problem`, and does not stop the others.
  */
-export async function backtestPlaces(study: Study, onPlace: OnPlace): Promise<Place[]> {
+export async function backtestPlaces(given: Study, onPlace: OnPlace): Promise<Place[]> {
+  const study = withGrid(given)
   const { design, file } = study
   const stations = design.station === null ? null : await stationTables(study)
   if (study.parts !== undefined && stations?.size === 0)
@@ -149,12 +151,9 @@ export async function backtestPlace(study: Omit<Study, 'bytes'>, { place, table 
       : await study.host.readHistory(station, design.file ?? file)
     const settings = table && design.index.model === SERIES ? withPlace(design.settings, table) : design.settings
     const losses = lossesAt(study.losses, [name, table?.name ?? null])
-    const report = await backtestHistory({
-      ...study,
-      ...own,
-      losses,
-      design: { ...design, name, phases, limit, settings },
-    })
+    const grid = table && design.grid && { grid: narrowGrid(design.grid, table.name) }
+    const ofPlace = { ...study, ...own, losses, design: { ...design, ...grid, name, phases, limit, settings } }
+    const report = await backtestHistory(table ? ofPlace : withGrid(ofPlace))
     return { name, report, problem: '' }
   } catch (error) {
     if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input) throw error

@@ -1,3 +1,4 @@
+import type { GridOrigin } from '@nexus/evidence/packs/grid-origin'
 import { parseChange } from '../backtest/detrend.ts'
 import { inLimit, type Money, parseMoney } from '../backtest/money.ts'
 import { type Loading, parseLoading } from '../backtest/premium.ts'
@@ -37,6 +38,8 @@ export interface Design {
   adapter: string | null
   /** Field stations in the register on chain that measure it for operators; null if these read a table like that of the history. */
   gauges: WrittenGauges | null
+  /** The product and cells of a history that was cut from a grid. The back-test takes them from its table. */
+  grid?: GridOrigin
   index: DesignIndex
   /** `name=value`: parameters of the model, and how to read the history. */
   settings: readonly string[]

@@ -1,8 +1,10 @@
+import { describeProduct } from '@nexus/evidence/packs/grid-origin'
 import { offerWording } from '../backtest/documents/wording.ts'
 import type { Report } from '../backtest/report.ts'
 import { type OfferDraft, renderPart } from '../terms/offer-document.ts'
 import type { TermsDocument } from '../terms/terms.ts'
 import type { Design } from './design.ts'
+import { gridOfReport } from './grid.ts'
 
 const PPM = 1_000_000n
 
@@ -17,11 +19,15 @@ export function draftDocument(
   parts: readonly (TermsDocument & { name: string })[],
 ): OfferDraft {
   const { design } = report
+  const grid = gridOfReport(report)
+  const place = placeOf(whole, report)
+  const { latitude, longitude } = grid?.places[0] ?? {}
+  const ofGrid = latitude === undefined || longitude === undefined ? null : { latitude, longitude }
   return {
     version: 1,
     name: whole.name,
-    place: placeOf(whole, report),
-    source: design.source ?? `the station whose data are in ${report.source}`,
+    place: { ...place, coordinates: place.coordinates ?? ofGrid },
+    source: design.source ?? (grid ? describeProduct(grid) : `the station whose data are in ${report.source}`),
     combine: design.combination,
     limit: `${design.limit.assets}`,
     parts: parts.map(part => renderPart(part.name, part, null)),

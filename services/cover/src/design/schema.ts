@@ -1,3 +1,4 @@
+import { gridOriginSchema } from '@nexus/evidence/packs/grid-origin'
 import { explainIssues } from '@nexus/kit/issues'
 import { z } from 'zod'
 import { MAX_PARTS } from '../terms/covers/terms.ts'
@@ -39,6 +40,7 @@ export const schema = z.strictObject({
   source: words.optional(),
   index: words.default(RAIN),
   station: words.optional(),
+  grid: gridOriginSchema.optional(),
   format: words.optional(),
   gauges: gauges.optional(),
   feed: feed.optional(),
@@ -67,7 +69,14 @@ export type WrittenRule = z.infer<typeof rule>
 /** As a file has it. */
 export type WrittenDesign = z.input<typeof schema>
 
-const PARTS = { phases: phase, places: place, fallback, gauges, coordinates: coordinatesSchema } as const
+const PARTS = {
+  phases: phase,
+  places: place,
+  fallback,
+  gauges,
+  coordinates: coordinatesSchema,
+  grid: gridOriginSchema,
+} as const
 
 /** Checks which fields there are, and of what kind. @throws NexusError `bad-design` */
 export function checkFields(json: JsonText, problems: Problems): Written {

@@ -21,6 +21,7 @@ import {
 } from '../terms/terms.ts'
 import type { Design, DesignPhase } from './design.ts'
 import { feedSource } from './feed-source.ts'
+import { editionOfReport } from './grid.ts'
 import { feedOfDesign } from './named-feed.ts'
 import { slug } from './slug.ts'
 
@@ -87,7 +88,7 @@ export function createPhaseTerms(
       ...feedSource(report, catalogue),
       dataset: slug(source.replace(/\.[^.]*$/, '')),
     }),
-    datasetVersion: sale.edition,
+    datasetVersion: editionOfReport(report, sale),
     decimals: design.index.decimals,
     uncertainty: design.uncertainty,
   })

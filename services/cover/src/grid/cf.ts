@@ -1,5 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
-import { type Block, type Grid, nearestIndex, wrapLongitude } from './grid.ts'
+import { readTimeAxis } from './cf-time.ts'
+import { type Attributes, type Block, degreeAxes, type Grid } from './grid.ts'
 
 /** The description of a variable in NetCDF files of either version, by the Climate and Forecast Conventions. */
 export interface CfVariable {
@@ -7,11 +8,13 @@ export interface CfVariable {
   dimensions: readonly string[]
   shape: readonly number[]
   /** Numbers and texts; lists as their first value. */
-  attributes: Readonly<Record<string, string | number | undefined>>
+  attributes: Attributes
 }
 
 export interface CfFile {
   variables: readonly CfVariable[]
+  /** Of the whole file. */
+  attributes?: Attributes
   /** All values of a variable, such as the latitudes. */
   values(name: string): Promise<readonly number[]>
   /** Values as they are stored, in the order of the file. */
@@ -22,6 +25,8 @@ export interface CfFile {
 const TIME = /^(?:time|valid_time|date|t|day|month)$/i
 const LAT = /^(?:lat|latitude|y|nav_lat)$/i
 const LON = /^(?:lon|long|longitude|x|nav_lon)$/i
+/** Cells that were never written hold 9.97e36. */
+const MAX_STORED = 1e30
 
 /** Finds the variable that is asked for, else the only one on a map, else that of rain. @throws NexusError `bad-grid`, `which-variable` */
 export async function cfGrid(file: CfFile, wanted: string | null): Promise<Grid> {
@@ -38,7 +43,8 @@ export async function cfGrid(file: CfFile, wanted: string | null): Promise<Grid>
   const axis = (n: number) => file.values(dimensions[n] ?? '')
   const [lats, lons] = [await axis(lat), await axis(lon)]
   const timeName = dimensions[time] ?? file.variables.find(one => TIME.test(one.name))?.name
-  const times = timeName === undefined ? null : await timesOf(file, timeName)
+  const timeVariable = file.variables.find(one => one.name === timeName)
+  const timeAxis = timeVariable === undefined ? null : await readTimeAxis(file, timeVariable)
   const numberIn = (key: string): number | null => (attributes[key] === undefined ? null : Number(attributes[key]))
   const [factor, offset] = [numberIn('scale_factor') ?? 1, numberIn('add_offset') ?? 0]
   const missing = [numberIn('_FillValue'), numberIn('missing_value')]
@@ -47,16 +53,18 @@ export async function cfGrid(file: CfFile, wanted: string | null): Promise<Grid>
   return {
     variable: name,
     unit: String(attributes['units'] ?? ''),
-    times,
+    times: timeAxis?.times ?? null,
     steps,
     rows: lats.length,
     columns: lons.length,
-    cellAt(place) {
-      const row = nearestIndex(lats, place.lat, 'above')
-      const column = nearestIndex(lons, wrapLongitude(place.lon, lons), 'below')
-      return row === null || column === null ? null : [row, column]
+    ...degreeAxes(lats, lons),
+    metadata: {
+      file: file.attributes ?? {},
+      variable: attributes,
+      time: timeVariable?.attributes ?? {},
+      bounds: timeAxis?.bounds ?? null,
+      isNoLeap: timeAxis?.isNoLeap ?? false,
     },
-    centreOf: (row, column) => ({ lat: lats[row] ?? 0, lon: lons[column] ?? 0 }),
     async read([first, end], { rows, columns }: Block) {
       const ranges = dimensions.map((_, n): readonly [number, number] =>
         n === time ? [first, end] : n === lat ? rows : n === lon ? columns : [0, 1],
@@ -78,7 +86,7 @@ export async function cfGrid(file: CfFile, wanted: string | null): Promise<Grid>
             const place = step * (strides[time] ?? 0) + row * (strides[lat] ?? 0) + column * (strides[lon] ?? 0)
             const value = Number(stored[place])
             const isMissing = missing.some(code => code !== null && (code === value || Math.fround(code) === value))
-            values[next++] = isMissing ? Number.NaN : value * factor + offset
+            values[next++] = isMissing || Math.abs(value) > MAX_STORED ? Number.NaN : value * factor + offset
           }
       return values
     },
@@ -104,33 +112,4 @@ function chooseVariable(known: readonly CfVariable[], wanted: string | null): Cf
       ? 'the file has no variable with latitude and longitude'
       : `the file has several variables: add \`variable\` with one of: ${names}`,
   )
-}
-
-const SECONDS: Readonly<Record<string, number>> = {
-  second: 1,
-  sec: 1,
-  s: 1,
-  minute: 60,
-  min: 60,
-  hour: 3600,
-  h: 3600,
-  hr: 3600,
-  day: 86_400,
-  d: 86_400,
-}
-
-/** `days since 1980-01-01`, in the calendar that everybody uses. @throws NexusError `bad-grid` */
-async function timesOf(file: CfFile, name: string): Promise<readonly number[] | null> {
-  const attributes = file.variables.find(one => one.name === name)?.attributes ?? {}
-  const [, unit = '', since = ''] = /^(\w+?)s? since (.+)$/i.exec(String(attributes['units'] ?? '')) ?? []
-  const size = SECONDS[unit.toLowerCase()]
-  const calendar = String(attributes['calendar'] ?? 'standard')
-  if (!/^(?:standard|gregorian|proleptic_gregorian)$/i.test(calendar))
-    throw inputError('bad-grid', `its times are in the calendar "${calendar}", which has other days`)
-  const [, date = '', time = ''] = /^(\d{4}-\d{1,2}-\d{1,2})(?:[T ](\d{1,2}:\d{2}(?::\d{2})?))?/.exec(since) ?? []
-  const [y, m, d] = date.split('-').map(Number)
-  const [hours = 0, minutes = 0, seconds = 0] = time === '' ? [] : time.split(':').map(Number)
-  if (size === undefined || !y || !m || !d) return null
-  const start = Date.UTC(y, m - 1, d, hours, minutes, seconds)
-  return (await file.values(name)).map(value => start + Math.round(value * size * 1000))
 }

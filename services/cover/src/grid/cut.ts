@@ -2,17 +2,21 @@ import { createHash } from 'node:crypto'
 import { createReadStream } from 'node:fs'
 import { basename } from 'node:path'
 import { pipeline } from 'node:stream/promises'
+import { type GridOrigin, originConflict } from '@nexus/evidence/packs/grid-origin'
 import { inputError } from '@nexus/kit/errors'
+import { plainName } from '@nexus/kit/tables/dialect'
 import type { Area, Cell } from './areas.ts'
+import { recordPlace } from './cells.ts'
 import type { Block, Grid } from './grid.ts'
 import { openGrid } from './open.ts'
-import { detectQuantity, type Quantity } from './quantity.ts'
+import { type Answers, decideReading, type Reading } from './reading.ts'
+import { PACKING_NOISE, Rows, requireAccumulation } from './rows.ts'
+import { readSteps, timeColumnsOf } from './steps.ts'
 import { PlaceValues } from './values.ts'
 
-export interface CutOptions {
+export interface CutOptions extends Answers {
   files: readonly string[]
   areas: readonly Area[]
-  variable: string | null
   /** Day of the first band, where the name of a GeoTIFF does not say it. */
   from: string | null
   /** How long a band of a GeoTIFF is; null if its name says it. */
@@ -26,6 +30,12 @@ export interface Cut {
   timeColumns: readonly string[]
   values: PlaceValues
   sources: readonly Source[]
+  /** The product and the cells. Tables of earlier releases have none. */
+  origin?: GridOrigin
+  /** Of a table that had no room to list its places: the hash of that list. */
+  placesHash?: string
+  /** What the user should know, a sentence each. */
+  notes?: readonly string[]
 }
 
 /** Where the values are from: a file with its hash, or an address. */
@@ -34,53 +44,88 @@ export interface Source {
   sha256: string
 }
 
-const DAY_MS = 86_400_000
 /** Of the numbers that are read at once. */
 const MAX_VALUES = 4_000_000
+const MAX_DAYS_SHOWN = 5
 
-/** Cuts cells out of grids: one value for each area and day. @throws NexusError */
+/** Cuts cells out of grids: one value for each area and time. @throws NexusError */
 export async function cutGrids(
-  { files, areas, variable, from, stepDays }: CutOptions,
+  options: CutOptions,
   onFile: (file: string, n: number) => void = () => {},
 ): Promise<Cut> {
-  const values = new PlaceValues()
-  for (const { name } of areas) values.addPlace(name)
-  if (values.places.length < areas.length)
-    throw inputError('same-name', 'two places have the same name: give them different ones')
-  const sources: Source[] = []
+  const { files, areas, variable } = options
+  const values = valuesFor(areas)
+  const rows = new Rows(values)
   const cellsIn = cellFinder(areas)
-  let [column, timeColumns]: [string | null, readonly string[] | null] = [null, null]
+  const sources: Source[] = []
+  const notes = new Set<string>()
+  let first: { reading: Reading; origin: GridOrigin; cells: readonly (readonly Cell[])[] } | null = null
   for (const [n, file] of files.entries()) {
     onFile(file, n)
     const grid = await openGrid(file, variable)
     try {
-      if (grid.times !== null && (from ?? stepDays) !== null)
-        throw inputError('usage', `${file} has its own dates: leave out \`from\` and \`stepDays\``)
-      const ownDays = grid.times === null ? (stepDays ?? bandDays(file, from)) : 1
-      const times = grid.times ?? bandTimes(grid, file, from, ownDays)
-      const hours = times.length > 1 ? ((times[1] ?? 0) - (times[0] ?? 0)) / 3_600_000 : 24 * ownDays
-      const quantity = detectQuantity(grid, hours)
-      const period = periodOf(quantity, hours)
-      if (column !== null && column !== quantity.column)
-        throw inputError('mixed-grids', `${file} has ${quantity.column}, the files before it have ${column}`)
-      if (timeColumns !== null && timeColumns.join() !== period.columns.join())
-        throw inputError('mixed-grids', `${file} has values by ${period.columns.at(-1)}, the files before it have not`)
-      column = quantity.column
-      timeColumns = period.columns
+      const steps = readSteps(grid, file, options)
+      const reading = decideReading(grid, file, steps, options)
       const cells = cellsIn(grid)
-      const series = await readSeries(grid, cells)
-      const days = daysOf(times, quantity, hours, period)
-      areas.forEach(({ name }, place) => {
-        const one = series[place] ?? new Float64Array()
-        if (one.every(Number.isNaN)) throw noData(name, cells[place] ?? [], grid, file)
-        for (const [day, value] of byDay(days, one, quantity, hours)) values.set(name, day, value)
-      })
+      const recorded = () => areas.map((area, place) => recordPlace(grid, area, cells[place] ?? []))
+      const origin: GridOrigin = { ...reading.product, places: cells === first?.cells ? [] : recorded() }
+      first ??= { reading, origin, cells }
+      const conflict =
+        originConflict(origin, first.origin) ??
+        (reading.column === first.reading.column ? null : `has ${reading.column}, not ${first.reading.column}`) ??
+        (reading.stepsPerDay === first.reading.stepsPerDay ? null : 'has other steps')
+      if (conflict !== null)
+        throw inputError('mixed-grids', `${file} differs from ${files[0]}: it ${conflict}. Cut them into two tables`)
+      const series = await readSeries(reading.isRain ? withoutCodes(grid, reading, steps.times) : grid, cells)
+      for (const [place, { name }] of areas.entries())
+        if (series[place]?.every(Number.isNaN)) throw noData(name, cells[place] ?? [], grid, file)
+      requireAccumulation(file, reading, steps.times, series)
+      rows.add(reading, steps.times, series)
+      for (const note of reading.notes) notes.add(note)
+      if (grid.metadata?.isNoLeap && reading.period === 'day')
+        notes.add('The calendar has 365 days, so no 29 February has a row.')
     } finally {
       grid.close()
     }
     sources.push({ file: basename(file), sha256: await sha256Of(file) })
   }
-  return { column: column ?? '', timeColumns: timeColumns ?? ['date'], values, sources }
+  if (first === null) return { column: '', timeColumns: ['date'], values, sources }
+  const { reading, origin } = first
+  const incomplete = incompleteText(rows.incompleteDays, reading)
+  if (values.times.length === 0) throw inputError('no-data', `the files have no whole day. ${incomplete.join('')}`)
+  const timeColumns = timeColumnsOf(reading.period)
+  return { column: reading.column, timeColumns, values, sources, origin, notes: [...notes, ...incomplete] }
+}
+
+/** Readers of tables compare names without their case. @throws NexusError `same-name` */
+export function valuesFor(areas: readonly Area[]): PlaceValues {
+  const values = new PlaceValues()
+  const names = new Set<string>()
+  for (const { name } of areas) {
+    if (names.has(plainName(name)))
+      throw inputError('same-name', `two places have the same name, "${name}": give them different ones`)
+    names.add(plainName(name))
+    values.addPlace(name)
+  }
+  return values
+}
+
+/** Rain that is clearly below zero is a code for a missing value, even if the file names another code. */
+function withoutCodes(grid: Grid, { convert }: Reading, [time = 0]: readonly number[]): Grid {
+  const min = -PACKING_NOISE / convert(1, time)
+  return {
+    ...grid,
+    read: async (steps, block) => (await grid.read(steps, block)).map(value => (value < min ? Number.NaN : value)),
+  }
+}
+
+function incompleteText(days: readonly string[], { isEnding }: Pick<Reading, 'isEnding'>): string[] {
+  if (days.length === 0) return []
+  const more = days.length > MAX_DAYS_SHOWN ? ` and ${days.length - MAX_DAYS_SHOWN} more` : ''
+  const advice = isEnding
+    ? ' A day ends with 00:00 of the next: name the files before and after it in one command.'
+    : ''
+  return [`Left out, since hours are missing: ${days.slice(0, MAX_DAYS_SHOWN).join(', ')}${more}.${advice}`]
 }
 
 /** Looks for the cells of each area once, as long as the grids have the same map. */
@@ -143,124 +188,4 @@ export async function readSeries(grid: Grid, areas: readonly (readonly Cell[])[]
       })
   }
   return series
-}
-
-/** Dates that the name of a file has: `2024.01.05`, `20240105`, `2024-01`, or a year and a day of it, such as `2016_129`. */
-function bandTimes({ steps }: Grid, file: string, from: string | null, stepDays: number): readonly number[] {
-  const name = from ?? basename(file)
-  const [, y = '', m = '', d = '01'] =
-    /(?<!\d)((?:19|20)\d\d)[-._]?(0[1-9]|1[0-2])(?:[-._]?(0[1-9]|[12]\d|3[01]))?(?!\d)/.exec(name) ?? []
-  const [, year = '', day = ''] = /(?<!\d)((?:19|20)\d\d)[-._]?([0-3]\d\d)(?!\d)/.exec(name) ?? []
-  const part = partIn(name)
-  const first =
-    y !== ''
-      ? Date.UTC(Number(y), Number(m) - 1, part === null ? Number(d) : 1 + (part - 1) * stepDays)
-      : year !== ''
-        ? Date.UTC(Number(year), 0, Number(day))
-        : null
-  if (first === null)
-    throw inputError(
-      'no-date',
-      `nothing in ${file} says which day it has: add \`from\` with the day of its first band, such as 2024-01-01`,
-    )
-  return Array.from({ length: steps }, (_, n) => first + n * stepDays * DAY_MS)
-}
-
-/** The dekad or pentad that `2024.05.3` names; null for a name without one. */
-function partIn(name: string): number | null {
-  const [, part] = /(?<!\d)(?:19|20)\d\d[-._](?:0[1-9]|1[0-2])[-._]([1-6])(?!\d)/.exec(name) ?? []
-  return part === undefined ? null : Number(part)
-}
-
-/** How long a band is: as somebody says, else as the name of its file does. @throws NexusError `which-period` */
-function bandDays(file: string, from: string | null): number {
-  const name = from ?? basename(file)
-  if (partIn(name) !== null)
-    throw inputError('which-period', `${file} can have a dekad or a pentad: add \`stepDays\` 10, or 5`)
-  return /(?<!\d)(?:19|20)\d\d[-._]?(?:0[1-9]|1[0-2])(?![-._]?\d)/.test(name) ? MONTH_DAYS : 1
-}
-const MONTH_DAYS = 30
-
-/** Rain of several days is a total, and the table says of which days. */
-interface Period {
-  columns: readonly string[]
-  /** As a table has it. */
-  timeOf(ms: number): string
-}
-
-const DAY: Period = { columns: ['date'], timeOf: ms => new Date(ms).toISOString().slice(0, 10) }
-const MONTH: Period = { columns: ['date'], timeOf: ms => new Date(ms).toISOString().slice(0, 7) }
-const partOfMonth = (name: string, days: number, parts: number): Period => ({
-  columns: ['year', 'month', name],
-  timeOf: ms => `${MONTH.timeOf(ms)}-${Math.min(parts, Math.ceil(new Date(ms).getUTCDate() / days))}`,
-})
-
-/** @throws NexusError `which-period` */
-function periodOf({ daily }: Quantity, hours: number): Period {
-  const days = hours / 24
-  if (days <= 1 || daily === 'mean' || daily === 'highest') return DAY
-  const [period] = [
-    ...(days === 5 ? [partOfMonth('pentad', 5, 6)] : []),
-    ...(days === 10 ? [partOfMonth('dekad', 10, 3)] : []),
-    ...(days >= 28 && days <= 31 ? [MONTH] : []),
-  ]
-  if (period !== undefined) return period
-  throw inputError('which-period', `totals of ${days} days are not read: use days, pentads, dekads or months`)
-}
-
-/** Steps of a grid that are of one day. */
-interface Day {
-  day: string
-  steps: readonly number[]
-  /** The last one is at midnight. */
-  isClosed: boolean
-}
-
-function daysOf(times: readonly number[], quantity: Quantity, hours: number, { timeOf }: Period): readonly Day[] {
-  const found = new Map<string, number[]>()
-  times.forEach((ms, n) => {
-    // the rain of an hour is stated at its end
-    const day = timeOf(hours < 24 && quantity.daily !== 'highest' ? ms - 1 : ms)
-    const steps = found.get(day) ?? []
-    steps.push(n)
-    found.set(day, steps)
-  })
-  return [...found].map(([day, steps]) => ({ day, steps, isClosed: (times[steps.at(-1) ?? 0] ?? 0) % DAY_MS === 0 }))
-}
-
-/** One value a day. Days that are not whole are left out. */
-function* byDay(
-  days: readonly Day[],
-  series: Float64Array,
-  quantity: Quantity,
-  hours: number,
-): Generator<readonly [day: string, value: number]> {
-  const valuesOf = ({ steps }: Day) => steps.map(n => series[n] ?? Number.NaN)
-  const isRising = quantity.daily === 'accumulated' && isAccumulated(days.map(valuesOf))
-  for (const one of days) {
-    const isWhole = isRising ? one.isClosed : one.steps.length >= Math.round(24 / hours)
-    if (hours < 24 && !isWhole) continue
-    const values = valuesOf(one)
-    const value = values.some(Number.isNaN)
-      ? Number.NaN
-      : isRising
-        ? (values.at(-1) ?? 0)
-        : together(values, quantity.daily)
-    yield [one.day, quantity.convert(value)]
-  }
-}
-
-/** ERA5-Land adds up from midnight on, and never falls within a day; ERA5 has the rain of each hour, which does. */
-function isAccumulated(days: readonly (readonly number[])[]): boolean {
-  const steps = days.flatMap(values => values.slice(1).map((value, n) => value - (values[n] ?? 0)))
-  return steps.filter(step => step > 0).length >= MIN_RISES && steps.every(step => !(step < -NOISE))
-}
-const MIN_RISES = 3
-/** In m: values are packed into 16 bits. */
-const NOISE = 1e-5
-
-function together(values: readonly number[], how: Quantity['daily']): number {
-  if (how === 'highest') return Math.max(...values)
-  const sum = values.reduce((total, value) => total + value, 0)
-  return how === 'mean' ? sum / values.length : sum
 }

@@ -1,29 +1,15 @@
 import { basename } from 'node:path'
-import { inputError } from '@nexus/kit/errors'
-import { type Grid, nearestIndex, type Place, wrapLongitude } from './grid.ts'
-import { detectVariable, INTEGERS } from './quantity.ts'
+import { createDownloader, type Downloader } from '@nexus/evidence/packs/downloader'
+import { inputError, NexusError } from '@nexus/kit/errors'
+import { degreeAxes, type Grid, nearestIndex } from './grid.ts'
+import { INTEGERS, NAMED_VARIABLES, variableInName } from './known-products.ts'
 
 /** Of the sphere on which NASA draws its sinusoidal maps, in m. */
 const MODIS_RADIUS = 6_371_007.181
 const RADIANS = Math.PI / 180
 
-interface Projection {
-  toMap(place: Place): readonly [x: number, y: number]
-  fromMap(x: number, y: number): Place
-}
-
-const DEGREES: Projection = { toMap: ({ lat, lon }) => [lon, lat], fromMap: (lon, lat) => ({ lat, lon }) }
-const SINUSOIDAL: Projection = {
-  toMap: ({ lat, lon }) => [MODIS_RADIUS * lon * RADIANS * Math.cos(lat * RADIANS), MODIS_RADIUS * lat * RADIANS],
-  fromMap: (x, y) => {
-    const lat = y / MODIS_RADIUS / RADIANS
-    return { lat, lon: x / MODIS_RADIUS / RADIANS / Math.cos(lat * RADIANS) }
-  },
-}
-
-/** The size of one request: a row of a global map in 0.05 degrees has 29 KB. */
-const PARTS = { maxRanges: 0, blockSize: 32_768 }
-const TIMEOUT_MS = 60_000
+/** The size of one request. The head of a global map in 0.05 degrees fits into one, and so does a row. */
+const PARTS = { maxRanges: 0, blockSize: 65_536 }
 /** Of maps that do not name their own code, such as those of CHIRPS. */
 const USUAL_MISSING = -9999
 
@@ -31,9 +17,13 @@ const USUAL_MISSING = -9999
  * Each band is a step. The file is read in place, only the part that is needed. The dates are not in the file.
  * @param path or the address of a server that gives parts of files
  */
-export async function openGeoTiff(path: string, variable: string | null = null): Promise<Grid> {
+export async function openGeoTiff(
+  path: string,
+  variable: string | null = null,
+  downloader?: Pick<Downloader, 'get'>,
+): Promise<Grid> {
   const { fromCustomClient, fromFile } = await import('geotiff')
-  const remote = /^https?:/.test(path) ? new RemoteFile(path) : null
+  const remote = /^https?:/.test(path) ? new RemoteFile(path, downloader ?? createDownloader()) : null
   const open = () => (remote ? fromCustomClient(remote, PARTS) : fromFile(path))
   // the package says only that a request failed
   const explained = async <T>(work: () => Promise<T>): Promise<T> => {
@@ -48,38 +38,49 @@ export async function openGeoTiff(path: string, variable: string | null = null):
   const [rows, columns, steps] = [image.getHeight(), image.getWidth(), image.getSamplesPerPixel()]
   const [left = 0, top = 0] = image.getOrigin()
   const [width = 1, height = -1] = image.getResolution()
-  const projection = projectionOf(image.getGeoKeys())
+  const keys = image.getGeoKeys()
   const missing = image.getGDALNoData() ?? USUAL_MISSING
+  // the origin is the corner of the first cell, or its centre
+  const toCentre = keys?.GTRasterTypeGeoKey === PIXEL_IS_POINT ? 0 : 0.5
   const centres = (count: number, start: number, size: number) =>
-    Array.from({ length: count }, (_, n) => start + (n + 0.5) * size)
-  const [xs, ys] = [centres(columns, left, width), centres(rows, top, height)]
+    Array.from({ length: count }, (_, n) => start + (n + toCentre) * size)
+  const axes = isSinusoidal(keys) ? sinusoidalAxes : degreeAxes
+  const ofFile = (await explained(() => image.getGDALMetadata())) ?? {}
+  const bands = await explained(() =>
+    Promise.all(Array.from({ length: steps }, async (_, n) => bandPacking(ofFile, await image.getGDALMetadata(n)))),
+  )
+  const units = [...new Set(bands.map(({ unit }) => unit))]
+  if (units.length > 1) throw inputError('bad-grid', `its bands have several units: ${units.join(', ')}`)
+  const isUnscaled = image.getSampleFormat() !== FLOATS && bands.every(({ scale }) => scale === 1)
   return {
-    variable: detectVariable(basename(path), variable),
-    unit: image.getSampleFormat() === FLOATS ? '' : INTEGERS,
+    variable: variable ?? variableByName(basename(path)),
+    unit: units[0] || (isUnscaled ? INTEGERS : ''),
     times: null,
     steps,
     rows,
     columns,
-    cellAt(place) {
-      const [x, y] = projection.toMap(place)
-      const column = nearestIndex(xs, projection === DEGREES ? wrapLongitude(x, xs) : x, 'below')
-      const row = nearestIndex(ys, y, 'above')
-      return row === null || column === null ? null : [row, column]
+    ...axes(centres(rows, top, height), centres(columns, left, width)),
+    metadata: {
+      file: { format: 'GeoTIFF' },
+      variable: { scale_factor: bands[0]?.scale },
+      time: {},
+      bounds: null,
+      isNoLeap: false,
     },
-    centreOf: (row, column) => projection.fromMap(xs[column] ?? 0, ys[row] ?? 0),
     async read([first, end], block) {
       const [[top, bottom], [from, to]] = [block.rows, block.columns]
       const samples = Array.from({ length: end - first }, (_, n) => first + n)
       const window = [from, top, to, bottom]
-      const bands = await explained(() => image.readRasters({ window, samples, interleave: false }))
+      const stored = await explained(() => image.readRasters({ window, samples, interleave: false }))
       const size = (bottom - top) * (to - from)
       const values = new Float64Array(samples.length * size)
-      samples.forEach((_, n) => {
-        const band = bands[n] as ArrayLike<number>
+      samples.forEach((sample, n) => {
+        const band = stored[n] as ArrayLike<number>
+        const { scale = 1, offset = 0 } = bands[sample] ?? {}
         for (let cell = 0; cell < size; cell++) {
           const value = Number(band[cell])
           const isMissing = value === missing || value === Math.fround(missing)
-          values[n * size + cell] = isMissing || Math.abs(value) > 1e30 ? Number.NaN : value
+          values[n * size + cell] = isMissing || Math.abs(value) > 1e30 ? Number.NaN : value * scale + offset
         }
       })
       return values
@@ -88,33 +89,53 @@ export async function openGeoTiff(path: string, variable: string | null = null):
   }
 }
 
+function variableByName(name: string): string {
+  const found = variableInName(name)
+  if (found !== null) return found
+  throw inputError(
+    'which-variable',
+    `nothing in ${name} says what it measures: add \`variable\` with ${NAMED_VARIABLES.join(', ')} or another name`,
+  )
+}
+
+type Tags = Readonly<Record<string, unknown>>
+
+/** GDAL writes the scale, offset and unit of a band under its own names, and copies those of NetCDF and HDF. */
+function bandPacking(ofFile: Tags, ofBand: Tags | null): { scale: number; offset: number; unit: string } {
+  const tags = { ...ofFile, ...ofBand }
+  const scale = Number(tags['SCALE'] ?? tags['scale_factor'] ?? 1)
+  const offset = Number(tags['OFFSET'] ?? tags['add_offset'] ?? 0)
+  if (!Number.isFinite(scale + offset) || scale === 0) throw inputError('bad-grid', 'its scale or offset is no number')
+  const unit = `${tags['UNITTYPE'] ?? tags['units'] ?? ''}`.trim()
+  // NASA's vegetation indexes state the number by which they were multiplied
+  const isDivisor = scale === 10_000 && /^(?:ndvi|evi)$/i.test(unit)
+  return { scale: isDivisor ? 1 / scale : scale, offset, unit }
+}
+
 /** A file of which a server gives parts. */
 class RemoteFile {
   readonly url: string
+  readonly #downloader: Pick<Downloader, 'get'>
   problem: unknown = null
 
-  constructor(url: string) {
+  constructor(url: string, downloader: Pick<Downloader, 'get'>) {
     this.url = url
+    this.#downloader = downloader
   }
 
-  async request({ headers }: { headers?: Record<string, string> } = {}) {
+  async request({ headers = {} }: { headers?: Record<string, string> } = {}) {
+    const [, first = 0, last = 0] = /^bytes=(\d+)-(\d+)$/.exec(new Headers(headers).get('range') ?? '') ?? []
     try {
-      const response = await fetch(this.url, {
-        ...(headers ? { headers } : {}),
-        signal: AbortSignal.timeout(TIMEOUT_MS),
-      })
-      const { status } = response
-      if (status !== 206) await response.body?.cancel()
-      if (status !== 206) throw new HttpError(this.url, status)
-      const data = await response.arrayBuffer()
+      const { bytes, contentRange } = await this.#downloader.get(this.url, { range: [Number(first), Number(last)] })
       return {
         ok: true,
-        status,
-        getHeader: (name: string) => response.headers.get(name) ?? undefined,
-        getData: async () => data,
+        status: 206,
+        getHeader: (name: string) => (name.toLowerCase() === 'content-range' ? contentRange : undefined),
+        getData: async () => new Uint8Array(bytes).buffer,
       }
     } catch (error) {
-      this.problem ??= error
+      const status = error instanceof NexusError && error.code === 'source-refused' ? error.details['status'] : null
+      this.problem ??= typeof status === 'number' ? new HttpError(this.url, status) : error
       throw error
     }
   }
@@ -130,15 +151,27 @@ export class HttpError extends Error {
   }
 }
 
-function projectionOf(keys: Readonly<Record<string, unknown>> | null): Projection {
+function isSinusoidal(keys: Tags | null): boolean {
   const { GTModelTypeGeoKey: model, GTCitationGeoKey, PCSCitationGeoKey, ProjCoordTransGeoKey: method } = keys ?? {}
-  if (model !== PROJECTED) return DEGREES
+  if (model !== PROJECTED) return false
   const name = [GTCitationGeoKey, PCSCitationGeoKey].filter(text => typeof text === 'string').join(' ')
-  if (method === CT_SINUSOIDAL || /sinusoidal/i.test(name)) return SINUSOIDAL
+  if (method === CT_SINUSOIDAL || /sinusoidal/i.test(name)) return true
   throw inputError('bad-grid', `its map is drawn as "${name}": only degrees and NASA's sinusoidal maps are read`)
 }
+
+const sinusoidalAxes = (ys: readonly number[], xs: readonly number[]): Pick<Grid, 'cellAt' | 'centreOf'> => ({
+  cellAt({ lat, lon }) {
+    const row = nearestIndex(ys, MODIS_RADIUS * lat * RADIANS, 'above')
+    const column = nearestIndex(xs, MODIS_RADIUS * lon * RADIANS * Math.cos(lat * RADIANS), 'below')
+    return row === null || column === null ? null : [row, column]
+  },
+  centreOf(row, column) {
+    const lat = (ys[row] ?? 0) / MODIS_RADIUS / RADIANS
+    return { lat, lon: (xs[column] ?? 0) / MODIS_RADIUS / RADIANS / Math.cos(lat * RADIANS) }
+  },
+})
 
 /** Of the samples of a pixel, by the TIFF specification. */
 const FLOATS = 3
 /** Codes of the GeoTIFF specification. */
-const [PROJECTED, CT_SINUSOIDAL] = [1, 24]
+const [PROJECTED, PIXEL_IS_POINT, CT_SINUSOIDAL] = [1, 2, 24]

@@ -27,6 +27,22 @@ export interface Grid {
   /** Values of some steps in a block, one row of cells after the other, one step after the other. Missing values are NaN. */
   read(steps: readonly [number, number], block: Block): Promise<Float64Array>
   close(): void
+  /** As `cellAt`, by the unrounded centres. Tables without a record of their cells were cut so. */
+  cellAsStored?(place: Place): readonly [row: number, column: number] | null
+  metadata?: GridMetadata
+}
+
+export type Attributes = Readonly<Record<string, string | number | undefined>>
+
+/** What a file says about itself. */
+export interface GridMetadata {
+  file: Attributes
+  variable: Attributes
+  time: Attributes
+  /** The start and end of each step in Unix milliseconds; null if the file has none. */
+  bounds: readonly (readonly [number, number])[] | null
+  /** Its years have no 29 February. */
+  isNoLeap: boolean
 }
 
 const sizeOf = ([first = 0, second = first + 1]: readonly number[]): number => Math.abs(second - first) || 1
@@ -55,3 +71,57 @@ export function nearestIndex(centres: readonly number[], at: number, edge: 'abov
   })
   return distance <= size * 0.5001 ? best : null
 }
+
+/** Less than any difference between rounded centres, and more than the error of arithmetic. */
+const NUDGE = 1e-9
+const CHIRPS_DEGREES = 0.05
+
+/**
+ * Finds cells on axes in degrees. Formats store the same centre with other errors: CHIRPS has 13.475 as 13.4750004 in NetCDF, and as 13.4749993
+ * in GeoTIFF. So centres are rounded first, or a place on an edge would get another cell in each.
+ *
+ * Such a place gets the cell to its south and east, as GDAL gives it. With cells of 0.05° it gets the one to its north and west, which GDAL
+ * gives on the GeoTIFFs of CHIRPS, and which covers on them have always had.
+ */
+export function degreeAxes(
+  storedLats: readonly number[],
+  storedLons: readonly number[],
+): Required<Pick<Grid, 'cellAt' | 'cellAsStored' | 'centreOf'>> {
+  const rounded = (centres: readonly number[]) => {
+    const decimals = centreDecimals(sizeOf(centres))
+    return centres.map(centre => Number(centre.toFixed(decimals)))
+  }
+  const [lats, lons] = [rounded(storedLats), rounded(storedLons)]
+  const find = (ys: readonly number[], xs: readonly number[], { lat, lon }: Place) => {
+    const row = nearestIndex(ys, lat, 'above')
+    const column = nearestIndex(xs, wrapLongitude(lon, xs), 'below')
+    return row === null || column === null ? null : ([row, column] as const)
+  }
+  const isChirps = Math.abs(sizeOf(lats.length > 1 ? lats : lons) - CHIRPS_DEGREES) < 2e-4
+  const nudge = isChirps ? -NUDGE : NUDGE
+  return {
+    cellAt: ({ lat, lon }) => find(lats, lons, { lat: lat - nudge, lon: lon + nudge }),
+    cellAsStored: place => find(storedLats, storedLons, place),
+    centreOf: (row, column) => ({ lat: lats[row] ?? 0, lon: lons[column] ?? 0 }),
+  }
+}
+
+/** 32-bit numbers hold four decimals of a longitude. Cells under 500 m need more. */
+export const centreDecimals = (size: number): number => Math.min(9, Math.max(4, Math.ceil(-Math.log10(size * 2.1)) + 2))
+
+/** The height of a cell in degrees; null for a grid of one cell. */
+export function cellSize({ rows, columns, centreOf }: Grid): number | null {
+  const first = centreOf(0, 0)
+  if (rows > 1) return Math.abs(centreOf(rows - 1, 0).lat - first.lat) / (rows - 1)
+  return columns > 1 ? Math.abs(centreOf(0, columns - 1).lon - first.lon) / (columns - 1) : null
+}
+
+/** The size of a cell as tables record it. */
+export function sizeField(grid: Grid): { size?: string } {
+  const size = cellSize(grid)
+  return size === null ? {} : { size: `${Number(size.toPrecision(3))}` }
+}
+
+/** From -180 to 180. Grids also count from 0 to 360. */
+export const signedLongitude = (lon: number): number =>
+  Math.abs(lon) > 180 ? Number((lon - Math.sign(lon) * 360).toFixed(9)) : lon

@@ -1,5 +1,11 @@
 import { readFile } from 'node:fs/promises'
 import type { CfFile, CfVariable } from './cf.ts'
+import type { Attributes } from './grid.ts'
+
+const byName = (attributes: readonly { name: string; value: unknown }[]): Attributes =>
+  Object.fromEntries(
+    attributes.map(({ name, value }) => [name, Array.isArray(value) ? Number(value[0]) : (value as string | number)]),
+  )
 
 /** The classic form, which has no compression. It is read as a whole. */
 export async function openNetCdf3(path: string): Promise<CfFile> {
@@ -15,12 +21,7 @@ export async function openNetCdf3(path: string): Promise<CfFile> {
       name,
       dimensions: dimensions.map(id => reader.dimensions[id]?.name ?? ''),
       shape: dimensions.map(sizeOf),
-      attributes: Object.fromEntries(
-        attributes.map(({ name: key, value }) => [
-          key,
-          Array.isArray(value) ? Number(value[0]) : (value as string | number),
-        ]),
-      ),
+      attributes: byName(attributes),
     }),
   )
   const known = new Map<string, readonly number[]>()
@@ -31,6 +32,7 @@ export async function openNetCdf3(path: string): Promise<CfFile> {
   }
   return {
     variables,
+    attributes: byName(reader.globalAttributes),
     values: async name => allOf(name),
     async slice(name, from, to) {
       const { shape = [] } = variables.find(one => one.name === name) ?? {}

@@ -1,6 +1,7 @@
 import { basename, dirname } from 'node:path'
 import { inputError } from '@nexus/kit/errors'
 import type { CfFile, CfVariable } from './cf.ts'
+import type { Attributes } from './grid.ts'
 
 /** NetCDF 4 is HDF5. The file is read in place, only as far as it is needed. */
 export async function openNetCdf4(path: string): Promise<CfFile> {
@@ -13,22 +14,16 @@ export async function openNetCdf4(path: string): Promise<CfFile> {
     const set = file.get(name)
     if (!(set instanceof Dataset) || set.shape === null) continue
     sets.set(name, set)
-    const attributes = Object.fromEntries(
-      Object.entries(set.attrs).flatMap(([key, attribute]) => {
-        if (['DIMENSION_LIST', 'REFERENCE_LIST'].includes(key)) return []
-        const value = scalar(attribute.value)
-        return value === undefined ? [] : [[key, value]]
-      }),
-    )
     const dimensions = set.shape.map((_, n) => {
       const [scale] = set.get_attached_scales(n)
       return scale === undefined ? (set.shape?.length === 1 ? name : `dimension ${n}`) : scale.replace(/^\//, '')
     })
-    variables.push({ name, dimensions, shape: set.shape, attributes })
+    variables.push({ name, dimensions, shape: set.shape, attributes: byName(set.attrs) })
   }
   const setOf = (name: string) => sets.get(name) ?? bad(`it has no values for ${name}`)
   return {
     variables,
+    attributes: byName(file.attrs),
     async values(name) {
       return Array.from(setOf(name).value as ArrayLike<number | bigint>, Number)
     },
@@ -43,6 +38,13 @@ export async function openNetCdf4(path: string): Promise<CfFile> {
 const bad = (what: string): never => {
   throw inputError('bad-grid', what)
 }
+
+const byName = (attributes: Readonly<Record<string, { value: unknown }>>): Attributes =>
+  Object.fromEntries(
+    Object.entries(attributes)
+      .filter(([key]) => !['DIMENSION_LIST', 'REFERENCE_LIST'].includes(key))
+      .map(([key, { value }]) => [key, scalar(value)]),
+  )
 
 function scalar(value: unknown): string | number | undefined {
   if (typeof value === 'string' || typeof value === 'number') return value

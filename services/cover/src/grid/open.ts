@@ -27,7 +27,9 @@ export async function openGrid(path: string, variable: string | null): Promise<G
     ? 'it is GRIB: download the same data as NetCDF'
     : begins(0x1f, 0x8b)
       ? 'it is packed (gzip): unpack it first'
-      : 'grids are NetCDF (.nc) or GeoTIFF (.tif)'
+      : begins(0x50, 0x4b)
+        ? 'it is a ZIP archive, whatever its name: unpack it first'
+        : 'grids are NetCDF (.nc) or GeoTIFF (.tif)'
   throw inputError('bad-grid', `${path} is not a grid that is read here: ${advice}`, { path })
 }
 

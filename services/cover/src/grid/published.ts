@@ -1,12 +1,14 @@
-import { setTimeout as sleep } from 'node:timers/promises'
-import { writeFileDurably } from '@nexus/kit/durable'
+import { createDownloader, type Downloader } from '@nexus/evidence/packs/downloader'
+import { type GridOrigin, UNNAMED_PRODUCT } from '@nexus/evidence/packs/grid-origin'
 import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
 import type { Area, Cell } from './areas.ts'
-import { boundingBox, type Cut, cellFinder, readSeries } from './cut.ts'
+import { recordPlace } from './cells.ts'
+import { boundingBox, type Cut, cellFinder, readSeries, valuesFor } from './cut.ts'
 import { HttpError, openGeoTiff } from './geotiff.ts'
+import { sizeField } from './grid.ts'
+import { GrowingTable, gapError, monthsBetween } from './growing-table.ts'
 import type { PublishedGrid } from './products.ts'
-import { cutTableText, extendCut, readCut } from './table.ts'
-import { PlaceValues } from './values.ts'
+import { DAY_MS } from './steps.ts'
 
 export interface PublishedOptions {
   grid: PublishedGrid
@@ -16,83 +18,66 @@ export interface PublishedOptions {
   to: string | null
   /** Another place with the same files; null for the publisher's. */
   mirror: string | null
+  /** Default: one request a second. */
+  downloader?: Pick<Downloader, 'get'>
+  /** The maps of a month are out at the latest so many days after its end. */
+  delayDays?: number
+  nowMs?: number
 }
 
-type OnFile = (file: string, n: number, all: number) => void
+export type OnFile = (file: string, n: number, all: number) => void
 
-/** Writes or extends a table with the cells of some places. What it has already is not fetched again. @throws NexusError `source-unavailable` */
-export async function writePublished(out: string, options: PublishedOptions, onFile: OnFile = () => {}): Promise<Cut> {
-  const before = await readCut(out)
-  const hasAll = options.areas.every(({ name }) => before?.values.places.includes(name))
-  const { cut, error } = await cutPublished({ ...options, known: new Set(hasAll ? before?.values.times : []) }, onFile)
-  const table = extendCut(out, before, cut)
-  if (cut.values.times.length > 0) await writeFileDurably(out, cutTableText(table))
-  if (error !== null) throw error
-  if (table.values.times.length === 0)
-    throw inputError('no-data', `nothing is published for the months from ${options.from} to ${options.to}`)
-  return table
-}
-
-/** A publisher's server is asked for so many files at once. */
-const AT_ONCE = 8
-const TRIES = 4
-const FIRST_WAIT_MS = 250
+/** So many absent maps in a row are the end of what a server has. */
+const MAX_ABSENT = 7
+const USUAL_DELAY_DAYS = 55
 
 /**
- * Fetches the cells of some places, time by time, until the newest that is published. What was fetched before an error is given with it, so that
- * the next run goes on from there.
+ * Writes or extends a table with the cells of some places, map by map. What it has already is not fetched again. A map may be absent only if
+ * it is not due yet, and no later one is there.
+ * @throws NexusError `source-unavailable`, `source-gap`, `mixed-grids`, `no-data`
  */
-async function cutPublished(
-  { grid, areas, from, to, mirror, known }: PublishedOptions & { known: ReadonlySet<string> },
-  onFile: OnFile,
-): Promise<{ cut: Cut; error: unknown }> {
-  const values = new PlaceValues()
-  for (const { name } of areas) values.addPlace(name)
-  if (values.places.length < areas.length)
-    throw inputError('same-name', 'two places have the same name: give them different ones')
+export async function writePublished(out: string, options: PublishedOptions, onFile: OnFile = () => {}): Promise<Cut> {
+  const { grid, from, to, mirror, delayDays = USUAL_DELAY_DAYS, nowMs = Date.now() } = options
+  const { downloader = createDownloader({ rules: { requestsPerSecond: 1 } }) } = options
   const folder = mirror === null ? grid.url : mirror.replace(/\/?$/, '/')
-  const times = monthsFrom(from ?? `${grid.since}-01`, to ?? new Date().toISOString().slice(0, 7))
-    .flatMap(([year, month]) => grid.timesIn(year, month))
-    .filter(time => !known.has(time))
+  const table = await GrowingTable.open(out, options.areas)
+  const { areas } = table
+  const asked = monthsBetween(`${grid.since}-01`, from, to, nowMs).flatMap(month =>
+    grid.timesIn(month.slice(0, 4), month.slice(5)),
+  )
+  const proof = table.timeToCompare(grid.product)
+  const times = [...(proof === null ? [] : [proof]), ...asked.filter(time => !table.has(time))]
+  const isDue = (time: string) =>
+    Date.UTC(Number(time.slice(0, 4)), Number(time.slice(5, 7))) + delayDays * DAY_MS < nowMs
   const cellsIn = cellFinder(areas)
-  const found: (readonly number[] | undefined)[] = []
-  // null until the first time that is not published, after which no other is
-  let [next, end, error]: [number, number, unknown] = [0, times.length, null]
-  const work = async () => {
-    for (let n = next++; n < end; n = next++) {
-      const file = grid.fileOf(times[n] ?? '')
+  const gaps: string[] = []
+  let absent: string[] = []
+  try {
+    for (const [n, time] of times.entries()) {
+      const file = grid.fileOf(time)
       onFile(file, n, times.length)
-      try {
-        const values = await valuesIn(new URL(file, folder).href, cellsIn)
-        if (values === null) end = Math.min(end, n)
-        else found[n] = values
-      } catch (cause) {
-        if (n < end) [end, error] = [n, cause]
+      const map = await readMap(new URL(file, folder).href, downloader, areas, cellsIn)
+      if (map === null) {
+        if (time === proof) throw gapError(folder, [file], out)
+        absent.push(time)
+        if (absent.length >= (isDue(time) ? MAX_ABSENT : 2)) break
+        continue
       }
+      gaps.push(...absent)
+      absent = []
+      const values = valuesFor(areas)
+      for (const [place, { name }] of areas.entries()) values.set(name, time, map.values[place] ?? Number.NaN)
+      const { column, timeColumns } = grid
+      const product = grid.product ?? { product: UNNAMED_PRODUCT, variable: column, step: timeColumns.at(-1) ?? '' }
+      const origin = { ...product, ...map.record }
+      await table.add({ column, timeColumns, values, origin, sources: [{ file: folder, sha256: '' }] })
     }
+  } finally {
+    await table.save()
   }
-  await Promise.all(Array.from({ length: AT_ONCE }, work))
-  for (const [n, time] of times.slice(0, end).entries())
-    for (const [place, { name }] of areas.entries()) values.set(name, time, found[n]?.[place] ?? Number.NaN)
-  for (const { name } of areas)
-    if (end > 0 && error === null && times.length > 0 && [...values.rowsOf(name)].every(([, value]) => value === ''))
-      throw inputError('no-data', `there is no data for ${name}, such as over the sea. Name a place beside it`)
-  const cut = { column: grid.column, timeColumns: grid.timeColumns, values, sources: [{ file: folder, sha256: '' }] }
-  return { cut, error }
-}
-
-function monthsFrom(from: string, to: string): readonly (readonly [year: string, month: string])[] {
-  const indexOf = (text: string) => {
-    const [, year = '', month = ''] = /^(\d{4})-(0[1-9]|1[0-2])(?:-\d{2})?$/.exec(text) ?? []
-    if (year === '') throw inputError('usage', `invalid month "${text}": expected one such as 1981-01`)
-    return 12 * Number(year) + Number(month) - 1
-  }
-  const [first, last] = [indexOf(from), indexOf(to)]
-  if (last < first) throw inputError('usage', `${from} is after ${to}`)
-  return Array.from({ length: last - first + 1 }, (_, n) => {
-    const month = first + n
-    return [`${Math.floor(month / 12)}`, `${(month % 12) + 1}`.padStart(2, '0')] as const
-  })
+  gaps.push(...absent.filter(time => isDue(time) || table.hasLaterThan(time)))
+  if (gaps.length > 0) throw gapError(folder, gaps.map(grid.fileOf), out)
+  return table.finish(asked)
 }
 
 /** Of a map, a block of so many cells is fetched at once. */
@@ -109,32 +94,42 @@ function near(areas: readonly (readonly Cell[])[], places = areas.map((_, place)
   return [inOrder.slice(0, half), inOrder.slice(half)].flatMap(part => near(areas, part))
 }
 
-/** One value for each area; null if there is no such file. */
-async function valuesIn(url: string, cellsIn: ReturnType<typeof cellFinder>): Promise<readonly number[] | null> {
-  for (let attempt = 1; ; attempt++) {
+/** One value for each area, and its cells. Null if there is no such file. */
+async function readMap(
+  url: string,
+  downloader: Pick<Downloader, 'get'>,
+  areas: readonly Area[],
+  cellsIn: ReturnType<typeof cellFinder>,
+): Promise<{ values: readonly number[]; record: Pick<GridOrigin, 'size' | 'places'> } | null> {
+  try {
+    const grid = await openGeoTiff(url, 'rain', downloader)
     try {
-      const grid = await openGeoTiff(url)
-      try {
-        const cells = cellsIn(grid)
-        const values: number[] = []
-        for (const group of near(cells)) {
-          const series = await readSeries(
-            grid,
-            group.map(place => cells[place] ?? []),
-          )
-          for (const [n, place] of group.entries()) values[place] = series[n]?.[0] ?? Number.NaN
-        }
-        return values
-      } finally {
-        grid.close()
+      const cells = cellsIn(grid)
+      const values: number[] = []
+      for (const group of near(cells)) {
+        const series = await readSeries(
+          grid,
+          group.map(place => cells[place] ?? []),
+        )
+        for (const [n, place] of group.entries()) values[place] = series[n]?.[0] ?? Number.NaN
       }
-    } catch (cause) {
-      if (cause instanceof HttpError && cause.status === 404) return null
-      if (cause instanceof NexusError) throw cause
-      const isFinal = attempt === TRIES || (cause instanceof HttpError && cause.status < 500 && cause.status !== 429)
-      if (isFinal)
-        throw tryAgainError('source-unavailable', `cannot fetch: ${(cause as Error).message}`, { url }, cause)
-      await sleep(FIRST_WAIT_MS * 2 ** attempt)
+      const places = areas.map((area, place) => recordPlace(grid, area, cells[place] ?? []))
+      return { values, record: { ...sizeField(grid), places } }
+    } finally {
+      grid.close()
     }
+  } catch (cause) {
+    if (cause instanceof HttpError && cause.status === 404) return null
+    if (cause instanceof NexusError) throw cause
+    if (cause instanceof HttpError && cause.status === 200) throw inputError('source-refused', cause.message, { url })
+    const isBlocked = cause instanceof HttpError && cause.status === 403
+    const advice = isBlocked ? ' The publisher blocks addresses that ask too often, so wait some hours.' : ''
+    const problem = cause instanceof HttpError ? cause.message : `${url} is damaged: ${(cause as Error).message}`
+    throw tryAgainError(
+      'source-unavailable',
+      `cannot fetch: ${problem}.${advice} The same command continues from there`,
+      { url },
+      cause,
+    )
   }
 }

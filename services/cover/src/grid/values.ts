@@ -23,6 +23,10 @@ export class PlaceValues {
     if (!this.#places.has(name)) this.#places.set(name, new Float64Array())
   }
 
+  has(name: string, time: string): boolean {
+    return (this.#places.get(name)?.[this.#times.get(time) ?? -1] ?? NO_ROW) !== NO_ROW
+  }
+
   /** @param value NaN for a missing one */
   set(name: string, time: string, value: number): void {
     let at = this.#times.get(time)

@@ -10,6 +10,7 @@ import type { Catalogue } from './catalogue.ts'
 import type { Collection } from './collection.ts'
 import type { NamedInput } from './compute.ts'
 import { fallbackOf, PLAN } from './feed-sources.ts'
+import { requireFeedGrid } from './grid-origin.ts'
 import { readInputFile } from './input-file.ts'
 import { MAX_INPUT_BYTES } from './limits.ts'
 import type { DatasetEntry } from './manifest.ts'
@@ -138,6 +139,7 @@ async function obtainDataset(options: ObtainOptions): Promise<{ inputs: readonly
         expected: access.sha256,
         actual,
       })
+    requireFeedGrid(feed, bytes, access.path)
     const retrievedAt = access.retrievedAt ?? (await stat(access.path)).mtime.toISOString()
     return { inputs: [{ name, bytes, url: access.url, licence, retrievedAt }] }
   }
@@ -150,6 +152,7 @@ async function obtainDataset(options: ObtainOptions): Promise<{ inputs: readonly
     return { inputs: [{ name, bytes, url: receivers.join(' '), licence, retrievedAt }] }
   }
   const documents = await documentsOverTime(access, options)
+  for (const { bytes, url } of documents) requireFeedGrid(feed, bytes, url)
   const inputs = documents.map(({ suffix, url, bytes, retrievedAt }) => ({
     name: `${feed.source.dataset}${suffix}${source.extension}`,
     bytes,
@@ -162,7 +165,13 @@ async function obtainDataset(options: ObtainOptions): Promise<{ inputs: readonly
 
 /** How the catalogue says that a dataset is obtained. @throws NexusError `dataset-not-installed` */
 export function accessOf(dataset: DatasetEntry): SourceAccess {
-  const { access, licence } = dataset
+  const { id, access, licence, service } = dataset
+  if (service?.isGrid)
+    throw inputError(
+      'dataset-not-installed',
+      `${id} is a grid: write its table with nexus grid cut --terms FILE, and name that table under "sources"`,
+      { dataset: id },
+    )
   if (access.kind === 'http') return { kind: 'http', baseUrl: access.baseUrl, licence }
   const { url, retrievedAt, sha256 } = access
   return { kind: 'pinned', path: join(packageFolder(access.package), access.path), url, licence, retrievedAt, sha256 }

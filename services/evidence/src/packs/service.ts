@@ -28,6 +28,8 @@ export interface Service {
   redirectsTo?: readonly string[]
   /** The server also holds personal data, so operators ask it for nothing but the described address. */
   aggregatesOnly?: boolean
+  /** It publishes grids. Operators read the table that `nexus grid cut` writes from them. */
+  isGrid?: boolean
   defects: readonly string[]
   /** What the description was compared with, and on which day. */
   checked: { on: string; against: readonly string[]; unverified: readonly string[] }

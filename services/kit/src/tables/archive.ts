@@ -23,3 +23,18 @@ export function zipReader(bytes: Uint8Array): (name: string) => Uint8Array | nul
     }
   }
 }
+
+/** The names of the files in a ZIP archive. @throws Refusal `bad-workbook` */
+export function zipNames(bytes: Uint8Array): readonly string[] {
+  const names: string[] = []
+  const filter = ({ name }: { name: string }) => {
+    names.push(name)
+    return false
+  }
+  try {
+    unzipSync(bytes, { filter })
+  } catch {
+    throw new Refusal('bad-workbook', 'this archive is damaged, or packed in a way that is not read here')
+  }
+  return names
+}

@@ -1,6 +1,7 @@
 import { parsePlace } from '@nexus/cover/grid/areas'
 import { cutGrids } from '@nexus/cover/grid/cut'
-import { cutTableText } from '@nexus/cover/grid/table'
+import type { Meaning } from '@nexus/cover/grid/known-products'
+import { cutTableText, tableNotes } from '@nexus/cover/grid/table'
 import { inputError } from '@nexus/kit/errors'
 import { requireParameters } from '../usage.ts'
 
@@ -15,15 +16,32 @@ export interface CutGridParameters {
   from?: string
   /** Days from one band of a GeoTIFF to the next: 10 for dekads. Default: a day or a month, as its name says. */
   stepDays?: number
+  /** What a value is, where the files do not say it. The error `which-values` lists the choices. */
+  values?: Meaning
+  /** Where the files state none: `mm`, `0.1 mm`, `K`. */
+  unit?: string
+  /** Name and version, where the files do not say them: `TAMSAT 3.1`. */
+  product?: string
 }
 
 export interface CutGridReturnType {
   /** The table that `nexus grid cut` writes: CSV with a row for each place and time. */
   history: string
+  /** What the user should know, such as days that were left out. */
+  notes: readonly string[]
 }
 
 /** The usual codes. */
-export type CutGridErrorCode = 'bad-grid' | 'bad-place' | 'cannot-read' | 'mixed-grids' | 'outside' | 'usage'
+export type CutGridErrorCode =
+  | 'bad-grid'
+  | 'bad-place'
+  | 'cannot-read'
+  | 'mixed-grids'
+  | 'outside'
+  | 'unknown-unit'
+  | 'usage'
+  | 'which-period'
+  | 'which-values'
 
 /**
  * Cuts the history of some places out of gridded data, such as CHIRPS or ERA5. Node only.
@@ -38,6 +56,7 @@ export async function cutGrid(parameters: CutGridParameters): Promise<CutGridRet
     throw inputError('usage', '`files` and `places` need at least one entry each')
   if (stepDays !== null && !(Number.isInteger(stepDays) && stepDays >= 1 && stepDays <= 99))
     throw inputError('usage', `invalid \`stepDays\` ${stepDays}: expected 1 to 99`)
-  const cut = await cutGrids({ files, areas: places.map(parsePlace), variable, from, stepDays })
-  return { history: [...cutTableText(cut)].join('') }
+  const { values = null, unit = null, product = null } = parameters
+  const cut = await cutGrids({ files, areas: places.map(parsePlace), variable, from, stepDays, values, unit, product })
+  return { history: [...cutTableText(cut)].join(''), notes: tableNotes(cut) }
 }

@@ -9,10 +9,7 @@ import { expect } from 'chai'
 import { parsePlace, readAreas } from '../../../../services/cover/src/grid/areas.ts'
 import { cutGrids } from '../../../../services/cover/src/grid/cut.ts'
 import { nexus } from '../../../support/nexus.ts'
-import { type MadeUp, writeGeoTiff, writeNetCdf3, writeNetCdf4 } from './made-up.ts'
-
-const numbers = (count: number, from: number, step: number) =>
-  Array.from({ length: count }, (_, n) => Number((from + n * step).toFixed(4)))
+import { type MadeUp, numbers, writeGeoTiff, writeNetCdf3, writeNetCdf4 } from './made-up.ts'
 
 describe('nexus grid cut', () => {
   let folder: string
@@ -29,13 +26,18 @@ describe('nexus grid cut', () => {
     lons: numbers(5, 1.625, 0.25),
     valueAt: (step, row, column) => (row === 3 && column === 4 ? -9999 : row + column / 10 + step / 100),
   }
-  const cut = async (files: string[], places: string[], more: { from?: string; variable?: string } = {}) => {
+  const cut = async (
+    files: string[],
+    places: string[],
+    more: { from?: string; variable?: string; values?: string } = {},
+  ) => {
     const { values, column } = await cutGrids({
       files: files.map(at),
       areas: places.map(parsePlace),
       variable: more.variable ?? null,
       from: more.from ?? null,
       stepDays: null,
+      values: more.values ?? null,
     })
     return { column, values: values.places.map(place => Object.fromEntries(values.rowsOf(place))) }
   }
@@ -72,12 +74,14 @@ describe('nexus grid cut', () => {
     const hourOf = (step: number) => (step + 23) % 24
     // 1 mm an hour in metres, from 01:00 until midnight
     await writeNetCdf4(at('land.nc'), { ...hours, name: 'tp', unit: 'm', valueAt: step => (hourOf(step) + 1) / 1000 })
-    expect((await cut(['land.nc'], ['0, 0'])).values).to.deep.equal([
+    expect((await cut(['land.nc'], ['0, 0'], { values: 'since-midnight' })).values).to.deep.equal([
       { '2024-02-29': '24', '2024-03-01': '24', '2024-03-02': '24' },
     ])
     const showers = (step: number) => (step % 3 === 0 ? 0.001 : 0)
     await writeNetCdf4(at('era5.nc'), { ...hours, name: 'tp', unit: 'm', valueAt: showers })
-    expect((await cut(['era5.nc'], ['0, 0'])).values).to.deep.equal([{ '2024-03-01': '8', '2024-03-02': '8' }])
+    expect((await cut(['era5.nc'], ['0, 0'], { values: 'ending' })).values).to.deep.equal([
+      { '2024-03-01': '8', '2024-03-02': '8' },
+    ])
     await writeNetCdf4(at('heat.nc'), { ...hours, name: 't2m', unit: 'K', valueAt: step => 290 + (step % 24) })
     const heat = await cut(['heat.nc'], ['0, 0'])
     expect(heat).to.deep.equal({ column: 'tmax (°C)', values: [{ '2024-03-01': '39.85', '2024-03-02': '39.85' }] })
@@ -179,7 +183,7 @@ describe('nexus grid cut', () => {
     before(async () => {
       for (const [month, pentads] of [
         ['05', 6],
-        ['06', 2],
+        ['06', 6],
       ] as const)
         for (let n = 1; n <= pentads; n++) {
           const name = `chirps-v3.0.2024.${month}.${n}.tif`
@@ -207,7 +211,7 @@ describe('nexus grid cut', () => {
     })
     after(() => server.close())
     const fetchCells = (...more: string[]) =>
-      nexus(['grid', 'cut', '--source', 'chirps-v3', '--mirror', url, '--from', '2024-05', '--to', '2024-07', ...more])
+      nexus(['grid', 'cut', '--source', 'chirps-v3', '--mirror', url, '--from', '2024-05', '--to', '2024-06', ...more])
 
     it('fetches the cells of places only, goes on after an error, and asks for nothing twice', async () => {
       const out = ['--place', 'Niamey 13.5, 2.1', '--out', at('fetched.csv')]
@@ -219,32 +223,47 @@ describe('nexus grid cut', () => {
       const { status, stderr } = await fetchCells(...out)
       expect(status, stderr).to.equal(0)
       expect(asked.filter(path => path.includes('2024.05'))).to.deep.equal([])
-      const [, source, header, ...rows] = readFileSync(at('fetched.csv'), 'utf8').trim().split('\n')
-      expect([source, header]).to.deep.equal([`# source=${url}/`, 'place,year,month,pentad,rain (mm)'])
-      // row 2 of the map
-      expect(rows).to.deep.equal([
-        ...[3, 4, 5, 6, 7, 8].map((value, n) => `Niamey,2024,05,${n + 1},${value}`),
-        ...['Niamey,2024,06,1,3', 'Niamey,2024,06,2,4'],
+      const [, ...lines] = readFileSync(at('fetched.csv'), 'utf8').trim().split('\n')
+      expect(lines.slice(0, 4)).to.deep.equal([
+        '# product=CHIRPS version=3.0 variable=rain step=pentad size=0.25',
+        '# place=Niamey lat=13.5 lon=2.1 cells=13.375,2.125',
+        `# source=${url}/`,
+        'place,year,month,pentad,rain (mm)',
       ])
+      // row 2 of the map
+      expect(lines.slice(4)).to.deep.equal(
+        ['05', '06'].flatMap(month => [3, 4, 5, 6, 7, 8].map((value, n) => `Niamey,2024,${month},${n + 1},${value}`)),
+      )
     })
 
     it('fetches nothing of what lies between places', async () => {
       const wide = { lats: numbers(1000, 49.95, -0.1), lons: numbers(1000, -49.95, 0.1) }
       const valueAt = (_: number, row: number, column: number) => (row === 0 || column === 999 ? row + column : 1)
       writeGeoTiff(at('wide.tif'), { ...rain, ...wide, times: [0], valueAt }, null)
-      files.set('/chirps-v3.0.2023.01.1.tif', readFileSync(at('wide.tif')))
+      files.set('/chirps-v3.0.2023.01.tif', readFileSync(at('wide.tif')))
       const places = ['--place', 'A 49.95, -49.95', '--place', 'B -49.95, 49.95', '--place', 'C 49.95, 49.85']
-      const month = ['--from', '2023-01', '--to', '2023-01', '--out', at('wide.csv')]
+      const month = ['--source', 'chirps-v3-monthly', '--from', '2023-01', '--to', '2023-01', '--out', at('wide.csv')]
       sent = 0
       const { status, stderr } = await fetchCells(...places, ...month)
       expect(status, stderr).to.equal(0)
-      const rows = readFileSync(at('wide.csv'), 'utf8').trim().split('\n').slice(3)
-      expect(rows).to.deep.equal(['A,2023,01,1,0', 'B,2023,01,1,1998', 'C,2023,01,1,998'])
+      const rows = readFileSync(at('wide.csv'), 'utf8').trim().split('\n').slice(-3)
+      expect(rows).to.deep.equal(['A,2023-01,0', 'B,2023-01,1998', 'C,2023-01,998'])
       expect(sent).to.be.lessThan(500_000) // of 4 MB
     })
 
     it('writes the design of a cover for a place without a gauge', async () => {
-      const place = ['--place', '13.5, 2.1', '--source', 'chirps-v3', '--mirror', url, '--from', '2024-05']
+      const place = [
+        '--place',
+        '13.5, 2.1',
+        '--source',
+        'chirps-v3',
+        '--mirror',
+        url,
+        '--from',
+        '2024-05',
+        '--to',
+        '2024-06',
+      ]
       const { status, stdout, stderr } = await nexus([
         ...['cover', 'new', at('niamey.json'), '--template', 'drought', ...place],
         ...['--season', '05-01..05-31', '--limit', '200 USD', '--pays', '60 mm: 0 %, 20 mm: 100 %', '--json'],
@@ -303,11 +322,11 @@ describe('real grids', () => {
     place: string,
     day: string,
     variable: string | null = null,
-    from: string | null = null,
+    values: string | null = null,
   ) => {
     const files = [path.join(grids, file)]
-    const { values } = await cutGrids({ files, areas: [parsePlace(place)], variable, from, stepDays: null })
-    return new Map(values.rowsOf(values.places[0] ?? '')).get(day)
+    const cut = await cutGrids({ files, areas: [parsePlace(place)], variable, values, from: null, stepDays: null })
+    return new Map(cut.values.rowsOf(cut.values.places[0] ?? '')).get(day)
   }
 
   it('have the values that other programs read', async () => {
@@ -315,10 +334,10 @@ describe('real grids', () => {
     // 0.00417167 m, which the file states at midnight after that day
     expect(await valueIn(land, '6.917, -11.003', '2025-01-31', 'tp')).to.equal('4.1717')
     const daily = 'era5-daily-2025-07-sierra-leone.nc'
-    expect(await valueIn(daily, '8.5, -12', '2025-07-01', 'tp')).to.equal('5.4577')
-    expect(await valueIn(daily, '8.5, -12', '2025-07-30', 'tp')).to.equal('2.1542')
-    expect(await valueIn(daily, '8.5, -12', '2025-07-01', 't2m')).to.equal('24.457') // 297.607025 K
-    expect(await valueIn('era5-one-time-classic.nc', '80, 0', '2021-03-01', 't2m')).to.equal('-12.9412') // 260.2088 K
+    expect(await valueIn(daily, '8.5, -12', '2025-07-01', 'tp', 'total')).to.equal('5.4577')
+    expect(await valueIn(daily, '8.5, -12', '2025-07-30', 'tp', 'total')).to.equal('2.1542')
+    expect(await valueIn(daily, '8.5, -12', '2025-07-01', 't2m', 'mean')).to.equal('24.457') // 297.607025 K
+    expect(await valueIn('era5-one-time-classic.nc', '80, 0', '2021-03-01', 't2m', 'mean')).to.equal('-12.9412') // 260.2088 K
     expect(await valueIn('trmm-daily-1999-12-31.nc', '-49.875, -84.625', '1999-12-31')).to.match(/^0\.1[45]/)
     const chirps = 'chirps-daily-2016-10-25-zambia.tif'
     expect(await valueIn(chirps, '-12.8, 28.2', '2016-11-01')).to.equal('10.6276')

@@ -10,6 +10,12 @@ export interface MadeUp {
   times: readonly number[]
   since: string
   valueAt(step: number, row: number, column: number): number
+  /** More attributes, in NetCDF 4: of the file, the variable and the time. */
+  attributes?: { [of in 'file' | 'variable' | 'time']?: Readonly<Record<string, string>> }
+  /** In NetCDF 4: the start and the end of each step. */
+  bounds?: readonly (readonly [number, number])[]
+  /** In a GeoTIFF: GDAL's tags of the first band, whole numbers of 32 bits, and an origin at the centre of a cell. */
+  tiff?: { tags?: Readonly<Record<string, string>>; isInteger?: boolean; isPoint?: boolean }
 }
 
 const valuesOf = ({ times, lats, lons, valueAt }: MadeUp): number[] =>
@@ -24,12 +30,19 @@ export async function writeNetCdf4(file: string, grid: MadeUp): Promise<void> {
   for (const [name, values] of Object.entries(axes)) {
     const axis = out.create_dataset({ name, data: new Float64Array(values), shape: [values.length], dtype: '<d' })
     axis.make_scale(name)
-    if (name === 'time') axis.create_attribute('units', grid.since)
+    if (name !== 'time') continue
+    const bounds = grid.bounds && { bounds: 'time_bnds' }
+    for (const [key, value] of Object.entries({ units: grid.since, ...bounds, ...grid.attributes?.time }))
+      axis.create_attribute(key, value)
   }
+  if (grid.bounds)
+    out.create_dataset({ name: 'time_bnds', data: new Float64Array(grid.bounds.flat()), shape: [grid.times.length, 2] })
+  for (const [key, value] of Object.entries(grid.attributes?.file ?? {})) out.create_attribute(key, value)
   const shape = [grid.times.length, grid.lats.length, grid.lons.length]
   const data = out.create_dataset({ name: grid.name, data: new Float32Array(valuesOf(grid)), shape, dtype: '<f' })
   data.create_attribute('units', grid.unit)
   data.create_attribute('_FillValue', -9999)
+  for (const [key, value] of Object.entries(grid.attributes?.variable ?? {})) data.create_attribute(key, value)
   Object.keys(axes).forEach((name, n) => {
     data.attach_scale(n, name)
   })
@@ -120,15 +133,19 @@ export function writeNetCdf3(file: string, grid: MadeUp, scale: number, offset: 
 
 /** A GeoTIFF of 32-bit floats with a band for each step, by the TIFF 6 and GeoTIFF specifications. Rows go from north to south, each in a strip of its own. */
 export function writeGeoTiff(file: string, grid: MadeUp, missing: number | null): void {
-  const { lats, lons, times } = grid
+  const { lats, lons, times, tiff: { tags: ofBand, isInteger, isPoint } = {} } = grid
   const [SHORT, LONG, DOUBLE, ASCII] = [3, 4, 12, 2]
   const size = Math.abs((lons[1] ?? 0) - (lons[0] ?? 0))
-  const [left, top] = [(lons[0] ?? 0) - size / 2, (lats[0] ?? 0) + size / 2]
+  const half = isPoint ? 0 : size / 2
+  const [left, top] = [(lons[0] ?? 0) - half, (lats[0] ?? 0) + half]
+  const items = Object.entries(ofBand ?? {}).map(([name, value]) => `<Item name="${name}" sample="0">${value}</Item>`)
+  const metadata = [...Buffer.from(`<GDALMetadata>${items.join('')}</GDALMetadata>\0`)]
   const pixels = Buffer.alloc(4 * lats.length * lons.length * times.length)
   let at = 0
   for (const row of lats.keys())
     for (const column of lons.keys())
-      for (const step of times.keys()) at = pixels.writeFloatLE(grid.valueAt(step, row, column), at)
+      for (const step of times.keys())
+        at = pixels[isInteger ? 'writeInt32LE' : 'writeFloatLE'](grid.valueAt(step, row, column), at)
   const all = (value: number) => times.map(() => value)
   const rowBytes = pixels.length / lats.length
   const tags: [tag: number, type: number, values: readonly number[]][] = [
@@ -141,10 +158,11 @@ export function writeGeoTiff(file: string, grid: MadeUp, missing: number | null)
     [277, SHORT, [times.length]],
     [278, LONG, [1]],
     [279, LONG, lats.map(() => rowBytes)],
-    [339, SHORT, all(3)],
+    [339, SHORT, all(isInteger ? 2 : 3)],
     [33550, DOUBLE, [size, size, 0]],
     [33922, DOUBLE, [0, 0, 0, left, top, 0]],
-    [34735, SHORT, [1, 1, 0, 2, 1024, 0, 1, 2, 1025, 0, 1, 1]],
+    [34735, SHORT, [1, 1, 0, 2, 1024, 0, 1, 2, 1025, 0, 1, isPoint ? 2 : 1]],
+    ...(ofBand ? [[42112, ASCII, metadata] as [number, number, number[]]] : []),
     ...(missing === null ? [] : [[42113, ASCII, [...Buffer.from(`${missing}\0`)]] as [number, number, number[]]]),
   ]
   const directoryAt = 8 + pixels.length
@@ -175,3 +193,6 @@ export function writeGeoTiff(file: string, grid: MadeUp, missing: number | null)
   head.writeUInt32LE(directoryAt, 4)
   writeFileSync(file, Buffer.concat([head, pixels, directory, ...extra]))
 }
+
+export const numbers = (count: number, from: number, step: number): number[] =>
+  Array.from({ length: count }, (_, n) => Number((from + n * step).toFixed(4)))

@@ -5,7 +5,7 @@ import { bindFeed, takesPoint } from '@nexus/cover/design/named-feed'
 import { fetchHistory } from '@nexus/cover/design/named-history'
 import { RAIN, type WrittenDesign } from '@nexus/cover/design/schema'
 import { type Template, templates } from '@nexus/cover/design/templates'
-import { published } from '@nexus/cover/grid/products'
+import { gridSources } from '@nexus/cover/grid/products'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import {
@@ -45,7 +45,7 @@ export function seriesSource(catalogue: Catalogue, name: string): NamedSource | 
   const known = new Set([
     'table',
     'stations',
-    ...Object.keys(published),
+    ...Object.keys(gridSources),
     ...namedSources(catalogue).map(({ id }) => id),
   ])
   if (known.has(name)) return null
@@ -53,7 +53,7 @@ export function seriesSource(catalogue: Catalogue, name: string): NamedSource | 
 }
 
 /** The options that do not say how the source is asked. */
-export function withoutSource({ place, places, from, mirror, login, ...others }: NewOptions): NewOptions {
+export function withoutSource({ place, places, nameField, from, mirror, login, ...others }: NewOptions): NewOptions {
   return others
 }
 
@@ -189,7 +189,7 @@ async function placesFor(source: NamedSource, { options, catalogue, settings }: 
   )
     throw inputError('usage', `--source ${id} needs a place: add --place "13.5, 2.1", or --places with a file`)
   const { parsePlace, readAreas } = await import('@nexus/cover/grid/areas')
-  const areas = [...place.map(parsePlace), ...(places === undefined ? [] : await readAreas(places))]
+  const areas = [...place.map(parsePlace), ...(places === undefined ? [] : await readAreas(places, options.nameField))]
   if (new Set(areas.map(({ name }) => name.toLowerCase())).size < areas.length)
     throw inputError('same-name', 'two places have the same name: give them different ones')
   return areas.map(({ name, place: point }) => {

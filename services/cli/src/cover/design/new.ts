@@ -13,7 +13,7 @@ import { phasesOfTable } from '@nexus/cover/design/from-table'
 import { RAIN, type WrittenDesign, type WrittenGauges, type WrittenRule } from '@nexus/cover/design/schema'
 import { type Shape, shapes, type Template, templates } from '@nexus/cover/design/templates'
 import { designText } from '@nexus/cover/design/write'
-import { type PublishedGrid, published, publishedNamed } from '@nexus/cover/grid/products'
+import { gridSources } from '@nexus/cover/grid/products'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { readInputFile } from '@nexus/evidence/packs/input-file'
@@ -22,10 +22,10 @@ import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { requireAbsent } from '../../shared/files.ts'
 import { emit } from '../../shared/output.ts'
-import { lineProgress } from '../../shared/progress.ts'
 import { terminalQuestions } from '../../shared/questions.ts'
 import { readCoverFile } from '../../shared/terms-file.ts'
 import { splitSetting } from '../../source/asking.ts'
+import { fetchGridHistory, gridFields, gridOfHistory } from './grid.ts'
 import { type Asked, namedDesign, seriesSource, withoutSource } from './named.ts'
 import type { NewOptions } from './options.ts'
 
@@ -63,18 +63,18 @@ export async function newDesign(file: string, settings: readonly string[], optio
 /** An option that another one makes useless was meant to do something. */
 function requireEffect(options: NewOptions): void {
   const { table, template, season, payout, pays, losses, source, sites, station, place, places, from, mirror } = options
-  const isGrid = Object.hasOwn(published, source)
+  const isGrid = Object.hasOwn(gridSources, source)
   const hasPlace = (place ?? places) !== undefined
   if (isGrid && !hasPlace)
     throw inputError('usage', `--source ${source} needs a place: add --place "13.5, 2.1", or --places with a file`)
   if (hasPlace && !isGrid)
     throw inputError(
       'usage',
-      `a place needs a grid: add --source with one of ${Object.keys(published).join(', ')}, nasa-power, open-meteo, or leave out --place`,
+      `a place needs a grid: add --source with one of ${Object.keys(gridSources).join(', ')}, nasa-power, open-meteo, or leave out --place`,
     )
   const useless = [
     { name: 'station', value: station, beside: isGrid ? `--source ${source}` : null },
-    ...Object.entries({ from, mirror, login: options.login }).map(([name, value]) => ({
+    ...Object.entries({ from, to: options.to, mirror, login: options.login }).map(([name, value]) => ({
       name,
       value,
       beside: isGrid ? null : `--source ${source}`,
@@ -89,6 +89,7 @@ function requireEffect(options: NewOptions): void {
     { name: 'payout', value: payout, beside: pays === undefined ? null : '--pays' },
     { name: 'losses', value: losses, beside: pays === undefined ? null : '--pays' },
     { name: 'payout', value: payout, beside: losses === undefined ? null : '--losses' },
+    { name: 'name-field', value: options.nameField, beside: places === undefined ? 'no --places' : null },
     { name: 'sites', value: sites, beside: source === 'stations' ? null : `--source ${source}` },
   ].find(({ value, beside }) => value !== undefined && beside !== null)
   if (useless)
@@ -105,8 +106,7 @@ async function designFrom(asked: Asked): Promise<WrittenDesign> {
           read: answer => oneOf(templates, answer, 'template'),
         })
       : null
-  const grid = Object.hasOwn(published, options.source) ? publishedNamed(options.source) : null
-  const past = grid && (await pastOf(grid, asked))
+  const past = Object.hasOwn(gridSources, options.source) ? await fetchGridHistory(asked, template) : null
   const station = await questions.ask(past?.table ?? options.station, {
     flag: '--station',
     text: 'Which file has the measurements of past years, such as kisumu.csv?',
@@ -122,8 +122,7 @@ async function designFrom(asked: Asked): Promise<WrittenDesign> {
     name: options.name ?? basename(file, extname(file)).replace(/[-_]+/g, ' '),
     station: relative(dirname(resolve(file)), resolve(station)),
     limit: moneyText(limit.assets, limit).replaceAll(',', ''),
-    ...(grid === null ? {} : { source: grid.title }),
-    ...(past?.coordinates && { coordinates: past.coordinates }),
+    ...(options.source !== 'stations' && gridFields(past?.grid ?? (await gridOfHistory(station)))),
     ...gauges,
   }
   return template === null
@@ -132,26 +131,6 @@ async function designFrom(asked: Asked): Promise<WrittenDesign> {
         phases: phasesOfTable(await tableIn(options.table ?? ''), limit, describeIndex(asked.catalogue)(null)),
       }
     : { ...written, ...(await fromTemplate(asked, template, station)) }
-}
-
-/** Writes the past of some places beside the design, from a published grid. A single point also gives the design's coordinates. */
-async function pastOf(grid: PublishedGrid, { file, options, notes }: Asked) {
-  const [{ parsePlace, readAreas }, { writePublished }] = await Promise.all([
-    import('@nexus/cover/grid/areas'),
-    import('@nexus/cover/grid/published'),
-  ])
-  const { place = [], places, from = null, mirror = null, source } = options
-  const areas = [...place.map(parsePlace), ...(places === undefined ? [] : await readAreas(places))]
-  const table = `${file.slice(0, -extname(file).length)}.csv`
-  const progress = lineProgress(process.stderr)
-  await writePublished(table, { grid, areas, from, to: null, mirror }, progress.show).finally(progress.end)
-  notes.push(
-    `The past is in ${printable(table)}, from ${source}. Operators make the same table: nexus grid cut --source ${source}`,
-  )
-  const point = areas.length === 1 ? areas[0]?.place : undefined
-  // grids also take longitudes up to 360
-  const longitude = point && (Math.abs(point.lon) > 180 ? point.lon - Math.sign(point.lon) * 360 : point.lon)
-  return { table, coordinates: point && { latitude: point.lat, longitude: Number(longitude?.toFixed(6)) } }
 }
 
 const METRIC_OF: Readonly<Record<string, WrittenGauges['metric']>> = { mm: 'rain', m: 'level', hours: 'down' }

@@ -32,10 +32,12 @@ export const newOptions = {
     'file',
     'As --place, for a table with the columns place, lat and lon, or a GeoJSON file with districts',
   ),
+  nameField: optional('name', 'With --places: the column or property that names them'),
   from: optional(
     'month',
     'With a publisher: the first month of the past (default: all of a grid, 40 years of a series)',
   ),
+  to: optional('month', 'With a grid: the last month of the past (default: the newest)'),
   mirror: optional('url', 'With a publisher: another server with the same data'),
   login: optional('file', 'With a publisher that takes a login: a file with your token'),
   sites: optional(

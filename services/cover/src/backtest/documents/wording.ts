@@ -1,7 +1,9 @@
 import { html, Markup } from '@nexus/evidence/aep/html'
 import { STYLE } from '@nexus/evidence/aep/page-style'
+import { describeProduct } from '@nexus/evidence/packs/grid-origin'
 import { civilFromDays, daysFromCivil } from '../../../../../oracles/shared/calendar.ts'
 import type { Design, DesignPhase } from '../../design/design.ts'
+import { describeGrid, gridOfReport } from '../../design/grid.ts'
 import { START_MODEL } from '../../design/starts.ts'
 import { formulaId } from '../../terms/formula.ts'
 import { reachOf } from '../../terms/reach.ts'
@@ -53,7 +55,7 @@ ${new Markup(WORDING_MARK)}
 <main>
 ${reports.map(report => placeSection(report, isOne))}
 <section><h2>Who computes the payout, and when it comes</h2><ul>
-<li>${`The payout depends only on the measurements of ${first?.design.source ?? 'the station'}. It does not depend on what you or the insurer say.`}</li>
+<li>${`The payout depends only on the measurements of ${(first && sourceOf(first)) ?? 'the station'}. It does not depend on what you or the insurer say.`}</li>
 <li>After the last day, independent operators compute the payout from the published measurements, and sign it.</li>
 <li>Then anyone can object for some days. Without an objection, or once it is decided, the money is paid. You need not ask for it.</li>
 <li>Anyone can compute the payout again from the same measurements.</li></ul></section>
@@ -74,7 +76,8 @@ function placeSection(report: Report, isOne: boolean): Markup {
   const together = combinationText(design)
   const rows = [
     ['Place', design.place ?? design.name],
-    ['Measured by', design.source ?? `the station whose data are in ${source}`],
+    ['Measured by', sourceOf(report) ?? `the station whose data are in ${source}`],
+    ...gridRows(report),
     ['Dates', phases.map(phase => (phases.length === 1 ? '' : `${phase.name}: `) + datesOf(design, phase)).join('; ')],
     ...startOf(design),
     ...settingsOf(report),
@@ -114,11 +117,22 @@ export function offerWording(report: Report): string[] {
   return [
     `It pays when ${perilOf(design)}. You do not have to prove a loss.`,
     ...phases.map(phaseText),
-    ...[...startOf(design), ...settingsOf(report)].map(([name, text]) => `${name}: ${text}.`),
+    ...[...gridRows(report), ...startOf(design), ...settingsOf(report)].map(([name, text]) => `${name}: ${text}.`),
     ...(isOne ? [] : [`In all, it pays the ${combination} of the phases' payouts, and at most the sum insured.`]),
     `${missing} ${refundText(design)}`,
     ...notCovered(design).map(text => `Not covered: ${text}`),
   ]
+}
+
+function sourceOf(report: Report): string | null {
+  const grid = gridOfReport(report)
+  return report.design.source ?? (grid && describeProduct(grid))
+}
+
+/** The product and the cells, by which anyone finds the measurements in the publisher's files. */
+function gridRows(report: Report): [name: string, text: string][] {
+  const grids = { Grid: gridOfReport(report), 'Grid of the fallback': report.design.fallback && report.fallback?.grid }
+  return Object.entries(grids).flatMap(([name, grid]) => (grid ? [[name, describeGrid(grid)]] : []))
 }
 
 const isProportional = ({ formula }: DesignPhase): boolean => partsOf(formula).some(({ first, last }) => first !== last)
@@ -167,7 +181,7 @@ function settingsOf({ design, code }: Report): [name: string, text: string][] {
 }
 
 /** Yields of an area fall for any reason; all other indexes know of one peril only. */
-function notCovered({ index }: Design): string[] {
+function notCovered({ index, grid }: Design): string[] {
   if (index.model === 'area-yield')
     return [
       'Losses from anything else, such as fire, theft or prices.',
@@ -175,7 +189,7 @@ function notCovered({ index }: Design): string[] {
     ]
   return [
     'Losses from anything else, such as pests, disease, fire, theft or prices.',
-    index.unit === 'mm'
+    index.unit === 'mm' && grid === undefined
       ? 'A loss on your own field, if the station measures nothing that pays. The station can have more or less rain than your field.'
       : 'A loss of your own, if what is measured does not reach a value that pays. It can be different where you are.',
   ]

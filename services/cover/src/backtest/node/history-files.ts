@@ -9,6 +9,7 @@ import { inputError } from '@nexus/kit/errors'
 import { isZip } from '@nexus/kit/tables/archive'
 import { encodingOf } from '@nexus/kit/tables/text'
 import { tableText } from '../../../../../oracles/shared/intake/table-text.ts'
+import { requireOneGrid } from '../../design/grid.ts'
 import { splitHistory } from '../history/station-tables.ts'
 import type { StationTable } from '../history/stations.ts'
 import { createHistory, type History, type StationsInput } from '../study.ts'
@@ -33,6 +34,7 @@ export const readHistoryFile = async (file: string): Promise<History> => createH
 export async function readHistoryFiles(files: Files): Promise<History> {
   const [file, ...more] = files
   const size = files.reduce((sum, one) => sum + (statSync(one, { throwIfNoEntry: false })?.size ?? 0), 0)
+  if (more.length > 0) requireOneGrid(await Promise.all(files.map(readStart)))
   if (size > MAX_INPUT_BYTES) return largeHistory(files)
   if (more.length === 0) return readHistoryFile(file)
   let text = ''
@@ -41,6 +43,14 @@ export async function readHistoryFiles(files: Files): Promise<History> {
   }))
     text += piece
   return createHistory(file, new TextEncoder().encode(text))
+}
+
+/** A file that cannot be read has no bytes here: reading it as a whole says why. */
+export async function readStart(file: string): Promise<{ file: string; bytes: Uint8Array }> {
+  try {
+    for await (const bytes of streamBytes(file)) return { file, bytes: bytes.subarray(0, PIECE) }
+  } catch {}
+  return { file, bytes: new Uint8Array() }
 }
 
 async function largeHistory(files: Files): Promise<History> {

@@ -21,7 +21,10 @@ export type ThreadStudy = Omit<Study, 'host' | 'catalogue' | 'bytes'>
 /** A place without what all of them have. */
 export interface ThreadPlace extends Omit<Place, 'report'> {
   /** `phases` is null if they are those that were asked. */
-  report: (Omit<Report, 'design' | 'years'> & { phases: Report['design']['phases'] | null; years: PackedYears }) | null
+  report:
+    | (Omit<Report, 'design' | 'years'> &
+        Pick<Report['design'], 'grid'> & { phases: Report['design']['phases'] | null; years: PackedYears })
+    | null
 }
 
 /** The results of `backtestPlace` for all places, in their order, from several threads. */
@@ -81,12 +84,12 @@ export async function packedPlace(study: Omit<Study, 'bytes'>, asked: PlaceInput
   if (report === null) return { ...place, report }
   const { design, years, ...found } = report
   const phases = design.phases === asked.place.phases ? null : design.phases
-  return { ...place, report: { ...found, phases, years: packYears(years) } }
+  return { ...place, report: { ...found, ...(design.grid && { grid: design.grid }), phases, years: packYears(years) } }
 }
 
 function placeFrom(study: Study, { name, limit, phases }: PlaceInput['place'], answer: ThreadPlace): Place {
   if (answer.report === null) return { ...answer, report: null }
-  const { years, phases: changed, ...report } = answer.report
-  const design = { ...study.design, name, limit, phases: changed ?? phases }
+  const { years, phases: changed, grid, ...report } = answer.report
+  const design = { ...study.design, ...(grid && { grid }), name, limit, phases: changed ?? phases }
   return { ...answer, report: withPackedYears({ ...report, design }, years) }
 }

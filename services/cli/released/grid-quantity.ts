@@ -1,5 +1,7 @@
+/** The released `@nexus/cli/grid/quantity`. It goes by names alone; commands use `decideReading` in @nexus/cover. */
+import type { Grid } from '@nexus/cover/grid/grid'
+import { INTEGERS } from '@nexus/cover/grid/known-products'
 import { inputError } from '@nexus/kit/errors'
-import type { Grid } from './grid.ts'
 
 /** The quantity of a variable, and the conversion of its unit to that of the table. */
 export interface Quantity {
@@ -12,9 +14,6 @@ export interface Quantity {
 }
 
 const same = (value: number) => value
-
-/** The unit of a GeoTIFF, which states none, if its values are whole numbers. */
-export const INTEGERS = 'integers'
 
 /** Names of GeoTIFFs, and the quantities that they stand for. */
 const NAMES: readonly (readonly [RegExp, string])[] = [

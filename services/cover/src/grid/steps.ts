@@ -1,0 +1,148 @@
+/** When the steps of a grid are, and how long. */
+import { basename } from 'node:path'
+import { inputError } from '@nexus/kit/errors'
+import type { Grid } from './grid.ts'
+
+export const HOUR_MS = 3_600_000
+export const DAY_MS = 24 * HOUR_MS
+
+/** What a row of a table stands for. */
+export type Period = 'day' | 'pentad' | 'dekad' | 'month'
+
+/** `days` are several days that are no part of a month, such as the 16 of MODIS. */
+export type Step = { kind: Period } | { kind: 'hours'; hours: number } | { kind: 'days'; days: number }
+
+export interface Steps {
+  /** Unix milliseconds. Where the file has bounds, the middle of each step. */
+  times: readonly number[]
+  /** Null for a single time whose length the file does not state. */
+  step: Step | null
+  /** The times are inside of their steps, so they cannot mean their start or their end. */
+  isCentred: boolean
+}
+
+const PARTS = { pentad: { days: 5, count: 6 }, dekad: { days: 10, count: 3 } } as const
+
+export const timeColumnsOf = (period: Period): readonly string[] =>
+  period === 'pentad' || period === 'dekad' ? ['year', 'month', period] : ['date']
+
+/** A time as tables write it: `2024-02-28`, `2024-02`, or `2024-02-6` for the sixth pentad. */
+export function timeText(period: Period, ms: number): string {
+  const day = new Date(ms).toISOString().slice(0, 10)
+  if (period === 'day') return day
+  return period === 'month' ? day.slice(0, 7) : `${day.slice(0, 7)}-${partOf(period, ms)}`
+}
+
+const partOf = (period: keyof typeof PARTS, ms: number): number =>
+  Math.min(PARTS[period].count, Math.ceil(new Date(ms).getUTCDate() / PARTS[period].days))
+
+/** The start of the period that comes `count` periods after the one of a time. */
+export function periodStart(period: Period, ms: number, count = 0): number {
+  const date = new Date(ms)
+  const [year, month] = [date.getUTCFullYear(), date.getUTCMonth()]
+  if (period === 'day') return Date.UTC(year, month, date.getUTCDate() + count)
+  if (period === 'month') return Date.UTC(year, month + count)
+  const { days, count: inMonth } = PARTS[period]
+  const part = partOf(period, ms) - 1 + count
+  return Date.UTC(year, month + Math.floor(part / inMonth), 1 + (part % inMonth) * days)
+}
+
+export const stepOfDays = (days: number): Step =>
+  days === 1
+    ? { kind: 'day' }
+    : days === 5
+      ? { kind: 'pentad' }
+      : days === 10
+        ? { kind: 'dekad' }
+        : days >= 28 && days <= 31
+          ? { kind: 'month' }
+          : { kind: 'days', days }
+
+interface Given {
+  from: string | null
+  stepDays: number | null
+}
+
+/** @throws NexusError `usage`, `no-date`, `which-period` */
+export function readSteps(grid: Grid, file: string, { from, stepDays }: Given): Steps {
+  if (grid.times === null) return stepsByName(grid, file, { from, stepDays })
+  if (from !== null || (stepDays !== null && grid.steps > 1))
+    throw inputError('usage', `${file} has its own dates: leave out \`from\` and \`stepDays\``)
+  const { bounds = null } = grid.metadata ?? {}
+  const [start = 0, end = 0] = bounds?.[0] ?? []
+  const hasBounds = bounds !== null && end > start
+  const times = hasBounds ? bounds.map(([first, last]) => (first + last) / 2) : grid.times
+  if (new Set(times).size < times.length) throw inputError('bad-grid', `${file} has the same time twice`)
+  const stamps = hasBounds ? bounds.map(([first]) => first) : times
+  const step =
+    stepDays !== null
+      ? stepOfDays(stepDays)
+      : hasBounds && (times.length === 1 || end - start >= DAY_MS)
+        ? stepOfLength(end - start, stamps)
+        : stepBetween(stamps)
+  const isHalfway = step?.kind === 'hours' && times.every(ms => (ms / (step.hours * HOUR_MS)) % 1 === 0.5)
+  return { times, step, isCentred: hasBounds || isHalfway }
+}
+
+/** The shortest gap counts, since a download can leave out seasons. */
+function stepBetween(times: readonly number[]): Step | null {
+  const sorted = times.toSorted((a, b) => a - b)
+  const gap = sorted.reduce((least, ms, n) => (n === 0 ? least : Math.min(least, ms - (sorted[n - 1] ?? 0))), Infinity)
+  return gap === Infinity ? null : stepOfLength(gap, times)
+}
+
+function stepOfLength(ms: number, times: readonly number[]): Step {
+  // tools write the bounds of a day as 00:00 to 23:00
+  if (ms < 18 * HOUR_MS) return { kind: 'hours', hours: ms / HOUR_MS }
+  const days = Math.round(ms / DAY_MS)
+  const startsEach = (period: Period) => times.every(time => time - periodStart(period, time) < DAY_MS)
+  if (days >= 3 && days <= 6 && startsEach('pentad')) return { kind: 'pentad' }
+  if (days >= 8 && days <= 11 && startsEach('dekad')) return { kind: 'dekad' }
+  return days === 5 || days === 10 ? { kind: 'days', days } : stepOfDays(days)
+}
+
+const YEAR = String.raw`(?<!\d)((?:19|20)\d\d)`
+const MONTH = '(0[1-9]|1[0-2])'
+const DATE = new RegExp(String.raw`${YEAR}[-._]?${MONTH}(?:[-._]?(0[1-9]|[12]\d|3[01]))?(?!\d)`)
+const DAY_OF_YEAR = new RegExp(String.raw`${YEAR}[-._]?([0-3]\d\d)(?!\d)`)
+/** The dekad or pentad in `2024.05.3`. */
+const PART = new RegExp(String.raw`${YEAR}[-._]${MONTH}[-._]([1-6])(?!\d)`)
+
+/** Names have dates such as `2024.01.05`, `20240105`, `2024-01`, or a year and a day of it, such as `2016_129`. */
+function stepsByName({ steps }: Grid, file: string, { from, stepDays }: Given): Steps {
+  const name = from ?? basename(file)
+  const [, year, month, day] = DATE.exec(name) ?? []
+  const [, ordinalYear, ordinal] = DAY_OF_YEAR.exec(name) ?? []
+  const part = PART.exec(name)?.[3]
+  if (year === undefined && ordinalYear === undefined)
+    throw inputError(
+      'no-date',
+      `nothing in ${file} says which day it has: add \`from\` with the day of its first band, such as 2024-01-01`,
+    )
+  if (part !== undefined && stepDays !== 5 && (stepDays !== 10 || Number(part) > 3))
+    throw inputError(
+      'which-period',
+      Number(part) > 3
+        ? `${file} has a pentad, by its name: add \`stepDays\` 5`
+        : `${file} can have a dekad or a pentad: add \`stepDays\` 10, or 5`,
+    )
+  const dayOfMonth = part === undefined ? Number(day ?? 1) : 1 + (Number(part) - 1) * (stepDays ?? 0)
+  const first =
+    year === undefined
+      ? Date.UTC(Number(ordinalYear), 0, Number(ordinal))
+      : Date.UTC(Number(year), Number(month) - 1, dayOfMonth)
+  if (year !== undefined && new Date(first).getUTCDate() !== dayOfMonth)
+    throw inputError('no-date', `${name} names a day that does not exist`)
+  const days = stepDays ?? (year !== undefined && day === undefined ? 30 : 1)
+  const named = stepOfDays(days)
+  const period = named.kind === 'days' || named.kind === 'hours' ? null : named.kind
+  // pentads, dekads and months follow the calendar, so they are not equally long
+  const isCalendar = period !== null && periodStart(period, first) === first
+  return {
+    times: Array.from({ length: steps }, (_, n) =>
+      isCalendar ? periodStart(period, first, n) : first + n * days * DAY_MS,
+    ),
+    step: isCalendar ? named : { kind: 'days', days },
+    isCentred: false,
+  }
+}
