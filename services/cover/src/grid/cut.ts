@@ -47,6 +47,8 @@ export interface Source {
 /** Of the numbers that are read at once. */
 const MAX_VALUES = 4_000_000
 const MAX_DAYS_SHOWN = 5
+/** As in the document of an offer. */
+const MAX_NAME_LENGTH = 200
 
 /** Cuts cells out of grids: one value for each area and time. @throws NexusError */
 export async function cutGrids(
@@ -104,6 +106,8 @@ export function valuesFor(areas: readonly Area[]): PlaceValues {
   for (const { name } of areas) {
     if (names.has(plainName(name)))
       throw inputError('same-name', `two places have the same name, "${name}": give them different ones`)
+    if (name.length > MAX_NAME_LENGTH)
+      throw inputError('bad-place', `the name "${name.slice(0, 40)}…" has more than ${MAX_NAME_LENGTH} characters`)
     names.add(plainName(name))
     values.addPlace(name)
   }

@@ -59,7 +59,7 @@ function featureNames(features: readonly Feature[], file: string, nameField: str
   const valuesOf = (key: string) =>
     features.map(({ properties }) => {
       const value = properties?.[key]
-      return typeof value === 'string' || typeof value === 'number' ? `${value}`.trim() : ''
+      return typeof value === 'string' || typeof value === 'number' ? `${value}`.replace(/\s+/g, ' ').trim() : ''
     })
   const keys = [...new Set(features.flatMap(({ properties }) => Object.keys(properties ?? {})))]
   const complete = keys.filter(key => !valuesOf(key).includes(''))
@@ -69,12 +69,10 @@ function featureNames(features: readonly Feature[], file: string, nameField: str
     const advice = choices.length > 0 ? `add \`nameField\` with one of: ${choices.join(', ')}` : 'give each area a name'
     return inputError('which-name', `${file}: ${problem}: ${advice}`, { file, choices })
   }
-  if (nameField !== null && !complete.includes(nameField)) throw ask(`not every area has "${nameField}"`)
-  const finestFirst = complete.toSorted((a, b) => levelOf(b) - levelOf(a))
-  const named = (among: readonly string[]) => NAMES.flatMap(pattern => among.filter(key => pattern.test(key)))[0]
-  const key = nameField ?? named(finestFirst)
+  const finestFirst = keys.filter(key => valuesOf(key).some(Boolean)).sort((a, b) => levelOf(b) - levelOf(a))
+  const key = nameField ?? NAMES.flatMap(pattern => finestFirst.filter(one => pattern.test(one)))[0]
+  if (key !== undefined && !complete.includes(key)) throw ask(`not every area has "${key}"`)
   if (key === undefined) {
-    if (named(keys) !== undefined) throw ask(`not every area has "${named(keys)}"`)
     const id = complete.find(one => /^id$/i.test(one))
     if (id !== undefined) return valuesOf(id)
     return features.map((_, n) => (features.length === 1 ? basename(file).replace(/\.[^.]*$/, '') : `area ${n + 1}`))

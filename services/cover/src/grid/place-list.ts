@@ -34,7 +34,8 @@ export function readPlaceList(text: string, file: string, nameField: string | nu
     throw inputError('which-name', `${file} has no column "${nameField}"; use one of: ${others.join(', ')}`, { file })
   if (rows.length === 0) throw inputError('bad-place', `${file} has no place below its header`, { file })
 
-  return rows.map(({ line, fields }) => {
+  const places = rows.filter(({ fields }) => !/^total$/i.test(fields[nameAt] ?? ''))
+  return places.map(({ line, fields }) => {
     const refuse = (problem: string) => inputError('bad-place', `${file}, line ${line}: ${problem}`, { file, line })
     if (fields.slice(header.length).some(field => field !== ''))
       throw refuse(

@@ -182,7 +182,11 @@ describe('what the values of a grid mean', () => {
     const namesOf = async (...given: Parameters<typeof read>) => (await read(...given)).map(({ name }) => name)
 
     it('have decimal commas, and a name rather than an ID', async () => {
-      const [area] = await read('v.csv', 'Villages\n\nid;Name;Latitude (°);lon\n7;Niamey;13,510;2,11 W\n')
+      const [area, total] = await read(
+        'v.csv',
+        'Villages\n\nid;Name;Latitude (°);lon\n7;Niamey;13,510;2,11 W\n;Total;13,51;2\n',
+      )
+      expect(total).to.equal(undefined)
       expect(area).to.deep.include({ name: 'Niamey', place: { lat: 13.51, lon: -2.11 } })
       for (const row of ['Niamey,13,51,2,11', 'Niamey,,2', 'Niamey,93,2', "Niamey,13°30',2"])
         expect(await read('v.csv', `place,lat,lon\n${row}\n`).catch(String), row).to.include('line 2')
@@ -197,7 +201,9 @@ describe('what the values of a grid mean', () => {
       expect(await namesOf('d.geojson', text)).to.deep.equal(['Central (North)', 'Hill', 'Central (South)'])
       expect(await namesOf('d.geojson', text, 'id')).to.deep.equal(['a', 'b', 'c'])
       expect((await thrownBy(() => read('d.geojson', text, 'NAME_1'))).details['choices']).to.deep.equal(['id'])
-      expect(await namesOf('d.geojson', districts({ id: '1', name: 'Kollo' }))).to.deep.equal(['Kollo'])
+      expect(await namesOf('d.geojson', districts({ id: '1', name: 'Kol\nlo' }))).to.deep.equal(['Kol lo'])
+      const unnamed = districts(gadm('North', 'Hill', 'a'), gadm('South', '', 'b'))
+      expect((await thrownBy(() => read('d.geojson', unnamed))).code).to.equal('which-name')
     })
 
     it('have areas across Greenwich on a grid from 0 to 360', async () => {
