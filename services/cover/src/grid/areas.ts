@@ -3,26 +3,11 @@ import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
 import { tableText } from '@nexus/kit/tables/table-text'
 import { readFeatures } from './geojson.ts'
-import type { Grid, Place } from './grid.ts'
+import type { Area, Place } from './grid.ts'
 import { readPlaceList } from './place-list.ts'
 import { cellsInside } from './polygons.ts'
 
-/** A point, or an area with some cells: what becomes one row for each day. */
-export interface Area {
-  name: string
-  /** Only for a point. */
-  place?: Place
-  /** Only for an area that a table or a feed names by its cells. */
-  cells?: string
-  /** Cells with their weights, which add up to 1. @throws NexusError `outside` */
-  cellsIn(grid: Grid): readonly Cell[]
-}
-
-export interface Cell {
-  row: number
-  column: number
-  weight: number
-}
+export type { Area, Cell } from './grid.ts'
 
 export function pointArea(name: string, place: Place): Area {
   return {

@@ -1,8 +1,7 @@
 /** Names cells by their centres, so that anyone finds them in any file of the product. */
 import { describeCells, type GridPlace } from '@nexus/evidence/packs/grid-origin'
 import { inputError } from '@nexus/kit/errors'
-import type { Area, Cell } from './areas.ts'
-import { cellSize, centreDecimals, type Grid, signedLongitude } from './grid.ts'
+import { type Area, type Cell, cellSize, centreDecimals, type Grid, signedLongitude } from './grid.ts'
 
 type Position = Pick<Cell, 'row' | 'column'>
 

@@ -1,6 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import type { CfFile, CfVariable } from './cf.ts'
-import type { GridMetadata } from './grid.ts'
+import type { Attributes, GridMetadata } from './grid.ts'
 import { DAY_MS } from './steps.ts'
 
 const SECONDS: Readonly<Record<string, number>> = {
@@ -27,8 +26,8 @@ const COMMON_YEAR = 2001
  * @throws NexusError `bad-grid`
  */
 export async function readTimeAxis(
-  file: CfFile,
-  { name, attributes }: CfVariable,
+  file: { variables: readonly { name: string }[]; values(name: string): Promise<readonly number[]> },
+  { name, attributes }: { name: string; attributes: Attributes },
 ): Promise<({ times: readonly number[] } & Pick<GridMetadata, 'bounds' | 'isNoLeap'>) | null> {
   const calendar = String(attributes['calendar'] ?? 'standard').toLowerCase()
   const isNoLeap = calendar === 'noleap' || calendar === '365_day'

@@ -32,6 +32,23 @@ export interface Grid {
   metadata?: GridMetadata
 }
 
+/** A point, or an area with some cells: what becomes one row for each day. */
+export interface Area {
+  name: string
+  /** Only for a point. */
+  place?: Place
+  /** Only for an area that a table or a feed names by its cells. */
+  cells?: string
+  /** Cells with their weights, which add up to 1. @throws NexusError `outside` */
+  cellsIn(grid: Grid): readonly Cell[]
+}
+
+export interface Cell {
+  row: number
+  column: number
+  weight: number
+}
+
 export type Attributes = Readonly<Record<string, string | number | undefined>>
 
 /** What a file says about itself. */

@@ -1,7 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
-import type { Cell } from './areas.ts'
 import { weighCells } from './cells.ts'
-import type { Grid } from './grid.ts'
+import type { Cell, Grid } from './grid.ts'
 
 type Ring = readonly (readonly [lon: number, lat: number])[]
 /** Its outline, then its holes. */
