@@ -5,7 +5,6 @@ import type { ParsedPool } from '@nexus/cover/onchain/pools/pool-file'
 import { failureLines, type Rehearsal, rehearsalLines } from '@nexus/cover/rehearsal/result'
 import { decodeDocument } from '@nexus/cover/terms/offer-document'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
-import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { prepareOpening, prepareRehearsedOpening } from '@nexus/lib/opening'
@@ -57,8 +56,8 @@ export async function planOfferPool(deps: Deps, file: string): Promise<Plan> {
     const sources = await readPoolSources(file, written, [])
     rehearsals = await rehearse(deps.network, { ...parsed, sources }, { catalogue: loadCatalogue(), localOnly: true })
   } catch (error) {
-    if (!(error instanceof NexusError) || error.exitCode === ExitCode.bug) throw error
-    notes.push(`Warning: the rehearsal could not run: ${printable(error.message)}`)
+    // Whatever goes wrong here, this command opened the pool before rehearsals existed.
+    notes.push(`Warning: the rehearsal could not run: ${printable(error instanceof Error ? error.message : `${error}`)}`)
   }
   notes.push(
     ...failureLines(rehearsals).map(line => `Warning: the rehearsal failed: ${line}`),
