@@ -136,6 +136,7 @@ const groups: Rolldown.CodeSplittingGroup[] = [
   { name: 'payout', test: /src\/payout\/page\.tsx$/ },
   { name: 'checks', test: /src\/payout\/checks\.tsx$/ },
   { name: 'tables', test: /oracles\/sources\/csv\/v2\/parse\.ts$/ },
+  { name: 'newest-tables', test: /oracles\/sources\/csv\/v5\/parse\.ts$/ },
   { name: 'days', test: /oracles\/models\/daily\/((v2\/)?sums|fallback)\.ts$/ },
 ]
 
