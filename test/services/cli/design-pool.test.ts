@@ -161,6 +161,13 @@ describe('a design or a plan, sold by a pool', () => {
     await world.clock.moveBy(3_601)
     expect(await payOut(coverId), 'one hour after the dispute began').to.equal(assets)
     expect((await describeCover(coverId)).disputedAssets).to.equal(assets)
+
+    const period = ['--from', '2027-01-01', '--to', '2028-01-01', '--pool', poolId]
+    const { stdout, stderr } = await world.nexus(seller, 'report', 'donor', ...period, ...world.on)
+    expect(stdout, stderr).to.include(
+      '20000 nxUSD from River: activation, Valley. Reason: this held on 2027-07-11: high; high: Gauge: 10.8 or more, in the last day',
+    )
+    expect(stdout).to.match(/Paid to people, confirmed.* 0 nxUSD\n *In holders' accounts.* 20000 nxUSD/)
   })
 
   it('pays what the back-test says, for random designs and weather (long)', async () => {

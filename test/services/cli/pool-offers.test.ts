@@ -223,6 +223,8 @@ describe('pools with fixed offers', () => {
       premiums: '-45',
       payouts: '2000',
       paid: '2045',
+      'paid to people': '0',
+      'in accounts': '2045',
       people: '1',
       ...{ 'time to pay': '13', 'time to pay at most': '13', orders: '0' },
       held: '2150.5',

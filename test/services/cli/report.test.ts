@@ -1,7 +1,9 @@
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import type { Report } from '@nexus/payout/report/report'
+import { readManifest } from '@nexus/chain/manifest'
+import { makeReport, type Report } from '@nexus/payout/report/report'
+import { localRpc } from '@nexus/practice/local/rpc'
 import { spawnLocalChain } from '@nexus/runtime/localchain/spawn'
 import { expect } from 'chai'
 import { releaseNamed } from '../../releases/releases.ts'
@@ -35,6 +37,22 @@ describe('nexus report', () => {
       const { deposits = 0, premiums = 0, paid = 0, returned = 0 } = donor
       expect(donor['held'], 'what came in, less what went out').to.equal(deposits + premiums - paid - returned)
       expect(donor['people'], '3 holders, 6 households of a list, and 41 people who were paid by bank').to.equal(50)
+      expect(donor['paid to people'], 'a household with 450, and 40 members with 300').to.equal(12_450)
+
+      // A report of the first format, as earlier releases wrote it, still verifies.
+      const network = { client: localRpc(chain.url).client, manifest: readManifest(path.join(folder, 'manifest.json')) }
+      const first = await makeReport(network, {
+        audience: 'donor',
+        period: report.period,
+        pools: null,
+        pages: null,
+        version: 1,
+      })
+      expect(first.figures.find(({ id }) => id === 'paid')).to.include({ title: 'Paid to people', value: `${paid}` })
+      expect(JSON.stringify(first)).not.to.match(/reason|in accounts/)
+      await writeFile(path.join(folder, 'report.json'), JSON.stringify(first))
+      const verified = await nexus(['report', 'verify', folder, ...on])
+      expect(verified.status, verified.stderr).to.equal(0)
 
       const supervisor = await figures('supervisor')
       expect(supervisor).to.include({ disputes: 2, 'false evidence': 2, complaints: 2, 'complaints upheld': 1 })

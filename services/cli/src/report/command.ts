@@ -3,8 +3,10 @@ import path from 'node:path'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
+import { printable } from '@nexus/kit/printable'
 import type { Audience } from '@nexus/payout/report/figures'
 import { reportFiles } from '@nexus/payout/report/page'
+import { reasonLines } from '@nexus/payout/report/reasons'
 import { differences, makeReport, type Report, reportSchema } from '@nexus/payout/report/report'
 import type { Command } from 'commander'
 import { action, build, group } from '../shared/define.ts'
@@ -55,11 +57,16 @@ export function command(): Command {
   )
 }
 
-const textOf = ({ figures, period, lastBlock }: Report) =>
-  rows(
-    `From ${period.from} until before ${period.to}, as of ${lastBlock.time}`,
-    figures.map(({ title, value, unit }) => [title, `${value} ${unit}`.trim()]),
-  )
+function textOf({ figures, tables, period, lastBlock }: Report): string {
+  const reasons = reasonLines(tables).map(line => `  ${printable(line)}`)
+  return [
+    rows(
+      `From ${period.from} until before ${period.to}, as of ${lastBlock.time}`,
+      figures.map(({ title, value, unit }) => [title, `${value} ${unit}`.trim()]),
+    ),
+    ...(reasons.length === 0 ? [] : ['', 'Why money was released', ...reasons]),
+  ].join('\n')
+}
 
 async function make(audience: Audience, options: Input<typeof makeOptions>): Promise<void> {
   const { from, to, pool, pages, out } = options
@@ -88,10 +95,10 @@ async function verify(folder: string, options: LookOptions): Promise<void> {
     throw inputError('bad-report', `${file} is not a report that this version can read: ${problem}`, { file })
   }
   const stated = parsed.data
-  const { audience, period, pools, pages, lastBlock } = stated
+  const { audience, period, pools, pages, lastBlock, version } = stated
   const computed = await look(options, network => {
     if (network.manifest.genesis === stated.genesis)
-      return makeReport(network, { audience, period, pools, pages, lastBlock: BigInt(lastBlock.number) })
+      return makeReport(network, { audience, period, pools, pages, version, lastBlock: BigInt(lastBlock.number) })
     throw inputError(
       'wrong-chain',
       `the report is about chain ${stated.chainId}, another one: check --rpc and --manifest`,

@@ -15,6 +15,8 @@ export interface Subject {
   place: string
   /** Such as `drought`; `unknown` if nobody can read its feed. */
   peril: string
+  /** Of an early-action plan. */
+  rule?: string
 }
 
 /** Tells what the parts of a cover insure against, and where. Each feed is looked up once. */
@@ -33,10 +35,15 @@ export function subjects(network: Readable): (parts: readonly Part[]) => Promise
     const found = await Promise.all(
       parts.map(async ({ terms: { feedId }, formula }): Promise<Subject> => {
         const spec = await specOf(feedId)
-        return { place: spec?.source.dataset ?? feedId, peril: spec ? perilOf(spec.model, formula) : 'unknown' }
+        return {
+          place: spec?.source.dataset ?? feedId,
+          peril: spec ? perilOf(spec.model, formula) : 'unknown',
+          ...(spec?.model === 'plan' && { rule: `${spec.params['rule']}` }),
+        }
       }),
     )
     const all = (name: keyof Subject) => [...new Set(found.map(one => one[name]))].join(', ')
-    return { place: all('place'), peril: all('peril') }
+    const rule = found.length === 1 ? found[0]?.rule : undefined
+    return { place: all('place'), peril: all('peril'), ...(rule !== undefined && { rule }) }
   }
 }

@@ -14,6 +14,9 @@ export interface CoverFact extends Subject {
   id: Hex
   /** From the offer's document, if that agrees with its terms. A stranger wrote it. */
   name?: string | undefined
+  /** From the same document. */
+  placeName?: string | undefined
+  wording?: readonly string[] | undefined
   pool: string
   asset: Asset
   /** Unix seconds, half-open. */
@@ -84,5 +87,8 @@ export interface Blocks {
   first: bigint
   last: { number: bigint; hash: Hex; timestamp: bigint }
 }
+
+/** Of the format of a report. Version 2 is the donor's: it has reasons, and what reached people. */
+export type ReportVersion = 1 | 2
 
 export type Chain = Readable

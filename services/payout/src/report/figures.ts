@@ -1,4 +1,5 @@
 import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import type { ReportVersion } from './facts.ts'
 import type { Row, TableName, Tables } from './tables.ts'
 
 export const audiences = ['supervisor', 'donor', 'climate'] as const
@@ -74,10 +75,34 @@ const timeToPay = ({ payouts: rows }: Tables) =>
   waits('time to pay', 'From the end of the measured time to the payout', 'payouts', rows)
 const peopleIn = (rows: readonly Row[]) => new Set(rows.flatMap(row => row['account'] ?? [])).size
 
-/** Computed from the rows of a report alone: who has the report can add them up. */
-export const figuresOf = (audience: Audience, tables: Tables): Figure[] => figures[audience](tables)
+/** The chain shows that a person has the money only if a payment to a bank account or phone is confirmed. The rest is in some account. */
+function reached({ payments, orders }: Tables): Figure[] {
+  const none = [...sums([...payments, ...orders]).keys()].map(unit => [unit, 0n] as const)
+  const byAccount = Map.groupBy([...payments, ...orders], row => row['account'])
+  const fromLists = sums(having(payments, 'what', 'to a household'))
+  const inAccounts = new Map<string, bigint>(none)
+  // the account of a list is null
+  for (const [account, rows] of byAccount)
+    for (const [unit, total] of sums(rows, row => ('order' in row ? -1n : 1n))) {
+      const left = total - (account === null ? (fromLists.get(unit) ?? 0n) : 0n)
+      if (left > 0n) inAccounts.set(unit, (inAccounts.get(unit) ?? 0n) + left)
+    }
+  return [
+    ...money(
+      'paid to people',
+      'Paid to people, confirmed at their bank or phone',
+      'orders',
+      new Map([...none, ...sums(orders)]),
+    ),
+    ...money('in accounts', "In holders' accounts, with no payment to a person on record", 'payments', inAccounts),
+  ]
+}
 
-const figures: Record<Audience, (tables: Tables) => Figure[]> = {
+/** Computed from the rows of a report alone: who has the report can add them up. */
+export const figuresOf = (audience: Audience, tables: Tables, version: ReportVersion = 1): Figure[] =>
+  figures[audience](tables, version)
+
+const figures: Record<Audience, (tables: Tables, version: ReportVersion) => Figure[]> = {
   supervisor: tables => {
     const { disputes, complaints, wrong } = tables
     const open = inForce(tables)
@@ -129,7 +154,7 @@ const figures: Record<Audience, (tables: Tables) => Figure[]> = {
       count('wrong payments', 'Wrong payments', 'wrong', wrong.length),
     ]
   },
-  donor: tables => {
+  donor: (tables, version) => {
     const { pools, capital, payments, orders } = tables
     const one = (what: string) => sums(having(capital, 'what', what))
     const toPeople = payments.filter(row => row['account'] !== null)
@@ -138,7 +163,13 @@ const figures: Record<Audience, (tables: Tables) => Figure[]> = {
       ...money('deposits', 'Put into pools', 'capital', one('deposit')),
       ...premiums(tables),
       ...payouts(tables),
-      ...money('paid', 'Paid to people', 'payments', sums(toPeople)),
+      ...money(
+        'paid',
+        version > 1 ? 'Paid out to holders and households' : 'Paid to people',
+        'payments',
+        sums(toPeople),
+      ),
+      ...(version > 1 ? reached(tables) : []),
       count('people', 'People or groups who were paid', 'payments', peopleIn([...toPeople, ...orders])),
       ...timeToPay(tables),
       count('orders', 'Payments to bank accounts and phones', 'orders', orders.length),

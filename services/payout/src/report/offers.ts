@@ -81,11 +81,13 @@ export async function factsOfOffers(chain: Chain, { first, last }: Blocks): Prom
           const holders = holdings.filter(({ units }) => units > 0n).length
           const reads = [
             coverOf(chain, subjectOf, cover, partsOf),
-            readName(chain, last.number, manager, cover.offer, partsOf),
+            readDocument(chain, last.number, manager, cover.offer, partsOf),
           ] as const
-          return Promise.all(reads).then(([found, name]) => ({
+          return Promise.all(reads).then(([found, document]) => ({
             id: tokenIdText(id),
-            name,
+            name: document?.name,
+            placeName: document?.place.name,
+            wording: document?.wording,
             pool,
             asset,
             holders,
@@ -183,12 +185,12 @@ async function follow(logs: readonly PoolLog[], tokens: ReadonlyMap<bigint, Asse
 }
 
 /** A document that was published after the report's last block does not count, so that the report can be made again. */
-async function readName(chain: Chain, toBlock: bigint, manager: Address, offer: OfferTerms, partsOf: ReadParts) {
+async function readDocument(chain: Chain, toBlock: bigint, manager: Address, offer: OfferTerms, partsOf: ReadParts) {
   if (!offer.documentHash) return undefined
   const offered = await partsOf(offer)
   const bytes = await readPublishedDocument(chain, offered.products, offer.documentHash, { toBlock })
   const check = checkOfferDocument(offer.documentHash, bytes, toOfferFacts(manager, offered))
-  return check.status === 'checked' ? check.document.name : undefined
+  return check.status === 'checked' ? check.document : undefined
 }
 
 async function coverOf(
@@ -196,7 +198,7 @@ async function coverOf(
   subjectOf: ReturnType<typeof subjects>,
   cover: Cover,
   partsOf: ReadParts,
-): Promise<Pick<CoverFact, 'place' | 'peril' | 'from' | 'to' | 'atRiskAssets'>> {
+): Promise<Pick<CoverFact, 'place' | 'peril' | 'rule' | 'from' | 'to' | 'atRiskAssets'>> {
   const { soldAssets, payoutWad, isOpen, from, to } = cover
   const basket = await partsOf(cover)
   const parts = await Promise.all(

@@ -2,6 +2,7 @@ import { html, Markup, nothing } from '@nexus/evidence/aep/html'
 import { STYLE } from '@nexus/evidence/aep/page-style'
 import { csvText } from '@nexus/kit/csv'
 import type { Audience } from './figures.ts'
+import { reasonLines } from './reasons.ts'
 import type { Report } from './report.ts'
 import { type Row, type TableName, tableNames } from './tables.ts'
 
@@ -62,7 +63,7 @@ ${figures.map(
 )}</tbody>
 </table>
 </section>
-${used.map(name => tableSection(report, name, tables[name] ?? []))}<section>
+${reasonsSection(reasonLines(tables))}${used.map(name => tableSection(report, name, tables[name] ?? []))}<section>
 <h2>Check this report</h2>
 <p>Every number is computed from the events of chain ${chainId}, until block ${lastBlock.number}. Whoever has this folder computes it again:</p>
 <pre>nexus report verify FOLDER --rpc URL --manifest FILE</pre>
@@ -72,6 +73,19 @@ ${used.map(name => tableSection(report, name, tables[name] ?? []))}<section>
 `
   return page.text
 }
+
+const reasonsSection = (lines: readonly string[]): Markup =>
+  lines.length === 0
+    ? nothing
+    : html`<section>
+<h2>Why money was released</h2>
+<ul>
+${lines.map(
+  line => html`<li>${line}</li>
+`,
+)}</ul>
+</section>
+`
 
 function tableSection(report: Report, name: TableName, rows: readonly Row[]): Markup {
   const columns = columnsOf(rows)

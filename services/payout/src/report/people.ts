@@ -110,6 +110,17 @@ export interface Order extends Place {
   openedAt: bigint
   /** The account of who was paid. */
   account: Address
+  token: Address
+  assets: bigint
+}
+
+/** Orders whose money came back by the end of the period, also after they were confirmed. */
+export async function returnedOrders(chain: Chain, blocks: Blocks): Promise<ReadonlySet<Hex>> {
+  const { client, manifest } = chain
+  if (!manifest.fiatOrders) return new Set()
+  const contract = { address: manifest.fiatOrders, abi: fiatOrdersAbi } as const
+  const returned = await readEvents(client, { ...contract, ...inPeriod(blocks), eventName: 'OrderReturned' })
+  return new Set(returned.map(({ args }) => args.orderId))
 }
 
 /** Those that were paid in the period. */
@@ -130,6 +141,8 @@ export async function ordersIn(chain: Chain, blocks: Blocks): Promise<Order[]> {
       return {
         ...{ order: orderId, openedAt: order.blockNumber, block: blockNumber, tx: transactionHash },
         account: await client.readContract({ ...contract, functionName: 'accountOf', args }),
+        token: order.args.order.asset,
+        assets: order.args.order.assets,
       }
     }),
   )

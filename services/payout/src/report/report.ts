@@ -4,17 +4,17 @@ import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { z } from 'zod'
 import { factsOfEarlier } from '../legacy/report.ts'
 import { blocksOf } from './blocks.ts'
-import type { Chain, Facts } from './facts.ts'
+import type { Chain, Facts, ReportVersion } from './facts.ts'
 import { type Audience, audiences, type Figure, figuresOf } from './figures.ts'
 import { factsOfOffers } from './offers.ts'
 import { tableNames, tablesOf } from './tables.ts'
 
 const row = z.record(z.string(), z.union([z.string(), z.number(), z.null()]))
 
-/** A report as a file: format version 1. */
+/** A report as a file. */
 export const reportSchema = z.strictObject({
   format: z.literal('nexus-report'),
-  version: z.literal(1),
+  version: z.literal([1, 2]),
   audience: z.enum(audiences),
   chainId: z.int(),
   /** Hash of block 0. */
@@ -49,12 +49,14 @@ export interface ReportRequest {
   pages: string | null
   /** Of a report that is made again. */
   lastBlock?: bigint
+  /** Of a report that is made again. Default: the newest for its audience. */
+  version?: ReportVersion
 }
 
 /** Computes a report from the events of the chain: whoever repeats it gets the same. */
 export const makeReport = (
   chain: Chain,
-  { audience, period, pools, pages, lastBlock }: ReportRequest,
+  { audience, period, pools, pages, lastBlock, version = audience === 'donor' ? 2 : 1 }: ReportRequest,
 ): Promise<Report> =>
   reading(async () => {
     const [from, to] = [parseUtcSeconds(period.from), parseUtcSeconds(period.to)]
@@ -62,15 +64,15 @@ export const makeReport = (
     const blocks = await blocksOf(chain, from, to, lastBlock)
     const { number, hash, timestamp } = blocks.last
     const found = await Promise.all([factsOfOffers(chain, blocks), factsOfEarlier(chain, blocks)])
-    const tables = await tablesOf(chain, blocks, choose(found, pools))
+    const tables = await tablesOf(chain, blocks, choose(found, pools), { version, isOfAllPools: pools === null })
     return {
-      ...{ format: 'nexus-report', version: 1, audience },
+      ...{ format: 'nexus-report', version, audience },
       ...{ chainId: chain.manifest.chainId, genesis: chain.manifest.genesis },
       period: { from: formatUtcSeconds(from), to: formatUtcSeconds(to) },
       lastBlock: { number: String(number), hash, time: formatUtcSeconds(Number(timestamp)) },
       pools: pools && [...pools],
       pages,
-      figures: figuresOf(audience, tables),
+      figures: figuresOf(audience, tables, version),
       tables,
     }
   })

@@ -1,11 +1,12 @@
-import type { Asset } from '@nexus/cover/onchain/asset'
+import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { blockTimes } from '@nexus/runtime/chain-reader'
 import type { Address } from 'viem'
 import { complaintsIn, disputesIn, measuredUntil } from './cases.ts'
-import type { Blocks, Chain, Facts, MoneyKind, Place } from './facts.ts'
-import { ordersIn, paymentsIn } from './people.ts'
+import type { Blocks, Chain, Facts, MoneyKind, Place, ReportVersion } from './facts.ts'
+import { type Order, ordersIn, paymentsIn, returnedOrders } from './people.ts'
+import { describeReason } from './reasons.ts'
 
 /** Amounts are decimals in the token that `unit` names. Times are RFC 3339, in UTC. */
 export type Row = Record<string, string | number | null>
@@ -25,8 +26,18 @@ export const tableNames = [
 export type TableName = (typeof tableNames)[number]
 export type Tables = Record<TableName, Row[]>
 
+interface Form {
+  version: ReportVersion
+  isOfAllPools: boolean
+}
+
 /** Every fact of a period, in rows that people can read and spreadsheets can add up. They name no account. */
-export async function tablesOf(chain: Chain, blocks: Blocks, facts: Facts): Promise<Tables> {
+export async function tablesOf(
+  chain: Chain,
+  blocks: Blocks,
+  facts: Facts,
+  form: Form = { version: 1, isOfAllPools: true },
+): Promise<Tables> {
   const timeOf = blockTimes(chain)
   const amount = (assets: bigint, asset: Asset) => ({ amount: decimalOf(assets, asset), unit: asset.symbol })
   const rowsOf = <T extends Place>(places: readonly T[], cells: (place: T, time: number) => Row): Promise<Row[]> =>
@@ -38,24 +49,33 @@ export async function tablesOf(chain: Chain, blocks: Blocks, facts: Facts): Prom
     )
 
   const until = await measuredUntil(chain, blocks)
-  const perils = new Map(facts.covers.map(({ id, peril }) => [id, peril]))
+  const covers = new Map(facts.covers.map(cover => [cover.id, cover]))
   const money = facts.money.filter(({ block }) => block >= blocks.first)
   const moneyRows = (...kinds: MoneyKind[]) =>
     rowsOf(
       money.filter(({ kind }) => kinds.includes(kind)),
       ({ kind, asset, assets, pool, cover, aepId }, time) => {
         const measured = aepId && until.get(aepId)
+        const paying = form.version > 1 && kind === 'payout due' && cover ? covers.get(cover) : undefined
         return {
           ...{ what: kind, ...amount(assets, asset), pool, cover: cover ?? null },
           ...(kind === 'payout due'
             ? { evidence: aepId ?? null, days: measured ? daysOf(time - measured) : null }
             : {}),
-          ...(cover ? { peril: perils.get(cover) ?? null } : {}),
+          ...(cover ? { peril: covers.get(cover)?.peril ?? null } : {}),
+          ...(paying && describeReason(paying, measured)),
         }
       },
     )
   const payments = await paymentsIn(chain, blocks, money)
-  const orders = await ordersIn(chain, blocks)
+  const confirmed = await ordersIn(chain, blocks)
+  const orders =
+    form.version > 1
+      ? await ordersThatCount(chain, blocks, confirmed, form.isOfAllPools ? null : facts.money)
+      : confirmed
+  const tokens = new Map<Address, Asset>()
+  if (form.version > 1)
+    for (const { token } of orders) tokens.set(token, tokens.get(token) ?? (await assetAt(chain, token)))
   const numberOf = numbers([...payments, ...orders].map(({ account }) => account))
   const openedAt = new Map(
     await Promise.all(orders.map(async ({ order, openedAt: at }) => [order, await timeOf(at)] as const)),
@@ -84,9 +104,11 @@ export async function tablesOf(chain: Chain, blocks: Blocks, facts: Facts): Prom
       account: what === 'to a list of households' ? null : numberOf(account),
     })),
     capital: await moneyRows('deposit', 'repayment', 'capital returned', 'subsidy budget', 'budget returned'),
-    orders: await rowsOf(orders, ({ order, account }, time) => ({
-      ...{ order, account: numberOf(account), days: daysOf(time - (openedAt.get(order) ?? time)) },
-    })),
+    orders: await rowsOf(orders, ({ order, account, token, assets }, time) => {
+      const asset = tokens.get(token)
+      const days = daysOf(time - (openedAt.get(order) ?? time))
+      return { order, account: numberOf(account), days, ...(asset && amount(assets, asset)) }
+    }),
     disputes: await rowsOf(await disputesIn(chain, blocks), ({ aepId, outcome }) => ({ evidence: aepId, outcome })),
     complaints: await rowsOf(await complaintsIn(chain, blocks), ({ caseId, outcome }) => ({
       ...{ complaint: String(caseId), outcome },
@@ -95,6 +117,22 @@ export async function tablesOf(chain: Chain, blocks: Blocks, facts: Facts): Prom
       ...{ pool, ...amount(statedAssets, asset), computed: decimalOf(computedAssets, asset) },
     })),
   }
+}
+
+/**
+ * Orders in a token of the manifest whose money has not come back.
+ * @param money of the chosen pools: only accounts that they ever paid count. Null: all pools
+ */
+async function ordersThatCount(chain: Chain, blocks: Blocks, orders: readonly Order[], money: Facts['money'] | null) {
+  if (orders.length === 0) return []
+  const returned = await returnedOrders(chain, blocks)
+  const ever = { ...blocks, first: BigInt(chain.manifest.deployedAtBlock) }
+  const paid = money && new Set((await paymentsIn(chain, ever, money)).map(({ account }) => account.toLowerCase()))
+  const tokens = new Set(Object.values(chain.manifest.assets).map(token => token.toLowerCase()))
+  return orders.filter(
+    ({ order, account, token }) =>
+      !returned.has(order) && tokens.has(token.toLowerCase()) && (paid?.has(account.toLowerCase()) ?? true),
+  )
 }
 
 /** Accounts as numbers: 1 is who was paid first. */
