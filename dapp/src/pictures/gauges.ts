@@ -32,11 +32,13 @@ function limitOf({ source: _, days: __, is, operation, by, ...more }: Params): G
 export function gaugesOf(feed: FeedSpec, { observations }: Dataset, window: Window): Gauge[] {
   const conditions = [...partsOf(feed.params).values()]
   const sources = [...partsOf(feed.source.options)].filter(([, { kind }]) => kind === 'gauge')
+  // the reading that decided can lie in the day after the window
+  const to = window.to + (feed.params['everyMinutes'] === undefined ? 0 : 86_400)
   const ofPlan = sources.map(([name]) => ({
     name,
     ...gaugeOf(
       observations.filter(({ attributes }) => attributes['source'] === name),
-      { from: window.to - BEFORE_SECONDS, to: window.to },
+      { from: window.to - BEFORE_SECONDS, to },
     ),
     limit: limitOf(conditions.find(({ source }) => source === name) ?? {}),
   }))

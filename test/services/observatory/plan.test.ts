@@ -1,12 +1,14 @@
+import { feedOf } from '@nexus/cover/plan/feed'
+import { readPlan } from '@nexus/cover/plan/read'
 import { verifyAndRecompute } from '@nexus/evidence/aep/recompute'
 import { produceAep } from '@nexus/evidence/observatory/produce'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { computeIndex } from '@nexus/evidence/packs/compute'
 import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
-import { obtainSource } from '@nexus/evidence/packs/fetch'
+import { obtainSource, retryAfterMs } from '@nexus/evidence/packs/fetch'
 import { evaluate } from '@nexus/evidence/relayer/evaluate'
 import { createOwnReadings } from '@nexus/evidence/relayer/own-reading'
-import { ExitCode } from '@nexus/kit/errors'
+import { ExitCode, type NexusError } from '@nexus/kit/errors'
 import { expect } from 'chai'
 import { windowOf } from '../../oracles/support/data.ts'
 import { fakeRegistry } from '../relayer/support/parts.ts'
@@ -85,21 +87,99 @@ describe('evidence of a plan', () => {
     )
   })
 
+  it('pays on the gauge whatever the forecast service answers', async () => {
+    for (const status of [400, 403, 429, 500]) {
+      const high = await seal(new Response('no', { status }), new Response(levels(11)))
+      if (high.kind !== 'aep') throw new Error(`no pack at ${status}`)
+      expect(high.pack.claims.index.scaled).to.equal('1')
+      if (status === 500) expect((await verifyAndRecompute(high.zip)).ok).to.equal(true)
+    }
+    const busy = new Response('busy', { status: 503, headers: { 'retry-after': '86400' } })
+    const failure = await seal(busy).catch((error: NexusError) => error)
+    expect(retryAfterMs(failure as NexusError), 'one service cannot keep the gauge from being asked').to.equal(null)
+  })
+
+  /** What an operator says of a pack, with its own answers of the two services. */
+  const judge = async (sealed: Awaited<ReturnType<typeof seal>>, answers: () => Parameters<typeof inputsOf>) => {
+    if (sealed.kind !== 'aep') throw new Error('no pack')
+    const compute = async (_: unknown, __: unknown, inputs: Parameters<typeof computeIndex>[0]['inputs']) =>
+      computeIndex({ catalogue, feed, window, inputs })
+    const readings = createOwnReadings({
+      ...{ catalogue, compute, clock: manualClock().clock },
+      obtain: async () => (await inputsOf(...answers())).map(input => ({ ...input, obtained: 'own-fetch' as const })),
+    })
+    const { registry } = fakeRegistry()
+    return (await evaluate({ catalogue, registry, readings, compute, freshMs: 0 }, sealed.pack, sealed.pack.files)).kind
+  }
+
   it('is not signed by an operator to whom the service gave another forecast', async () => {
     const sealed = await seal(new Response(flows(3000)))
-    if (sealed.kind !== 'aep') throw new Error('no pack')
-    const judged = async (first: number) => {
-      const compute = async (_: unknown, __: unknown, inputs: Parameters<typeof computeIndex>[0]['inputs']) =>
-        computeIndex({ catalogue, feed, window, inputs })
-      const readings = createOwnReadings({
-        ...{ catalogue, compute, clock: manualClock().clock },
-        obtain: async () =>
-          (await inputsOf(new Response(flows(first)))).map(input => ({ ...input, obtained: 'own-fetch' as const })),
-      })
-      const { registry } = fakeRegistry()
-      return evaluate({ catalogue, registry, readings, compute, freshMs: 0 }, sealed.pack, sealed.pack.files)
+    expect(await judge(sealed, () => [new Response(flows(3000))])).to.equal('agrees')
+    expect(await judge(sealed, () => [new Response(flows(2400))])).to.equal('in-doubt')
+  })
+
+  it('is signed by operators that reach other sources, if they have the readings that decide it', async () => {
+    const down = () => new Response('down', { status: 500 })
+    const sealed = await seal(down(), new Response(levels(11)))
+    for (const river of [down, () => new Response(flows(3000)), () => new Response(flows(9))])
+      expect(await judge(sealed, () => [river(), new Response(levels(11))])).to.equal('agrees')
+    expect(await judge(sealed, () => [new Response(flows(3000)), new Response(levels(12))])).to.equal('in-doubt')
+    expect(await judge(sealed, () => [down(), new Response(levels(2))])).to.equal('not-now')
+  })
+
+  it('is sealed within the hour after a gauge rises, and a 0 only when its day has passed', async () => {
+    const written = {
+      ...{ version: 1, name: 'Karnali', place: 'Bardiya', season: '08-01..08-31' },
+      sources: {
+        gauge: {
+          kind: 'gauge',
+          title: 'G',
+          options: { value: 'level', address: 'https://gauge.example/?{first}/{last}' },
+        },
+        alerts: { kind: 'warning', title: 'A', options: { rows: 'warnings', time: 'sent' } },
+      },
+      conditions: { high: { source: 'gauge', is: '>= 10.8', days: '-2..0' }, warned: { source: 'alerts' } },
+      phases: [{ name: 'activation', when: 'high', budget: '5 USD', payees: 'people.csv' }],
     }
-    expect((await judged(3000)).kind).to.equal('agrees')
-    expect((await judged(2400)).kind).to.equal('in-doubt')
+    const plan = readPlan(JSON.stringify(written), 'plan')
+    const at = async (when: string, time: string) => {
+      const now = { nowSeconds: () => Date.parse(`2027-08-03T${time}Z`) / 1000 }
+      const fetch = async (url: string | URL | Request) => {
+        if (`${url}`.includes('alerts')) return new Response('{"warnings":[]}')
+        expect(`${url}`).to.equal('https://gauge.example/?2027-08-01/2027-08-03')
+        return new Response('time,level\n2027-08-02T09:00Z,9\n2027-08-03T09:00Z,11\n')
+      }
+      const reading = { catalogue, feed: feedOf(plan, { when }, catalogue), window, clock: now }
+      const all = { gauge: access('gauge'), alerts: access('alerts') }
+      const obtain = async () => (await obtainSource({ ...reading, sources: all, fetch })).inputs
+      const made = await produceAep({ ...reading, sequence: 1, obtain })
+      if (made.kind !== 'aep') return made.waitingFor?.join()
+      if (when === 'high') expect((await verifyAndRecompute(made.zip)).ok).to.equal(true)
+      return made.result.index.value
+    }
+    expect(await at('high', '09:29')).to.equal('the rule will hold at 2027-08-03T09:30:00Z')
+    expect(await at('high', '09:30')).to.equal('1')
+    expect(await at('warned', '12:00')).to.include('is evaluated until 2027-08-03T23:30:00Z')
+    expect(await at('warned', '23:30')).to.equal('0')
+  })
+
+  it('keeps the code of a plan that was sold, which newer code does not hold back', async () => {
+    const [model, source] = [
+      catalogue.model('plan', '1.0.0'),
+      catalogue.sources().find(one => one.entry === 'sources/plan/parse.ts'),
+    ]
+    const options = { 'alerts.kind': 'warning', 'alerts.rows': 'warnings', 'alerts.time': 'sent' }
+    const sold = {
+      ...feed,
+      modelVersion: model.version,
+      modelCodeHash: model.codeHash,
+      params: { rule: 'not warned', 'warned.source': 'alerts' },
+      source: { ...feed.source, codeHash: source?.codeHash ?? '0x', dataset: 'alerts', options },
+    }
+    const fetch = async () => new Response('<list><office>Met</office></list>')
+    const reading = { catalogue, feed: sold, window, clock }
+    const obtain = async () => (await obtainSource({ ...reading, sources: { alerts: access('alerts') }, fetch })).inputs
+    const made = await produceAep({ ...reading, sequence: 1, obtain })
+    expect([made.kind, made.result.index.value]).to.deep.equal(['aep', '1'])
   })
 })

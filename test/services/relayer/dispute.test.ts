@@ -2,7 +2,10 @@ import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
-import { createDisputes } from '@nexus/evidence/relayer/dispute'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { computeIndex } from '@nexus/evidence/packs/compute'
+import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
+import { createDisputes, type DisputeDeps } from '@nexus/evidence/relayer/dispute'
 import { createOwnReadings } from '@nexus/evidence/relayer/own-reading'
 import { migrations, openState } from '@nexus/evidence/relayer/state'
 import { roles } from '@nexus/governance/powers/roles'
@@ -38,6 +41,8 @@ describe('a relayer that disputes false evidence', () => {
   let pass: () => Promise<void>
   let token: { address: Hex; abi: typeof testStablecoinAbi }
   let nowMs = 0
+  let deps: DisputeDeps
+  let disputes: ReturnType<typeof createDisputes>
   const said = async () => (await sealed()).pack.report
   const named = (name: string): Hex => keccak256(stringToHex(name))
   const stateOf = (aepId: Hex) =>
@@ -82,7 +87,7 @@ describe('a relayer that disputes false evidence', () => {
       errors: [...evidenceRegistryAbi, ...disputeBondAbi],
     })
     const { pack } = await sealed()
-    const disputes = createDisputes({
+    deps = {
       clock,
       log: silentLog,
       chain,
@@ -96,7 +101,8 @@ describe('a relayer that disputes false evidence', () => {
       maxOpen: 1,
       confirmMs: 0,
       isOurs: () => true,
-    })
+    }
+    disputes = createDisputes(deps)
     openState(database).addReceived(pack.report, 0)
     pass = async () => {
       nowMs += 60_000
@@ -171,5 +177,47 @@ describe('a relayer that disputes false evidence', () => {
     for (let n = 0; n < 3; n++) await pass()
     const disputer = await w.rpc.client.readContract({ ...bond, functionName: 'disputerOf', args: [named('second')] })
     expect([disputer, await stateOf(fourth)]).to.deep.equal([honest.address, 2])
+  })
+
+  it("disputes a plan's 1 before its day is over, once the gauge shows that the rule had not held", async () => {
+    const catalogue = loadCatalogue()
+    const feed = feedSpecFor({
+      ...{ catalogue, model: 'plan', adapter: 'plan', dataset: 'gauge', datasetVersion: '1', uncertainty: null },
+      params: {
+        rule: 'high',
+        everyMinutes: 30,
+        'high.source': 'gauge',
+        'high.operation': 'most',
+        'high.by': 'value',
+        'high.is': '>= 10',
+      },
+      options: { 'gauge.kind': 'gauge', 'gauge.value': 'level', 'gauge.step': 'irregular' },
+    })
+    const to = WINDOW.to + 20 * DAY
+    await w.clock.moveTo(to + 9 * 3_600 + 600)
+    const lie = named('early')
+    await anchorReport(
+      w,
+      { ...(await said()), from: to - DAY, to, value: 1n, aepRoot: lie, sequence: 6 },
+      { signing: 5 },
+    )
+    await w.rpc.send(honest, { ...token, functionName: 'mint', args: [honest.address, BOND] })
+    let hours = [-12, 8]
+    const gauge = async () => {
+      const text = `time,level\n${hours.map(hour => `${new Date((to + hour * 3_600) * 1000).toISOString()},2\n`).join('')}`
+      const about = { url: 'https://gauge.example/', licence: 'CC0-1.0', retrievedAt: '2018-03-01T00:00:00Z' }
+      return [{ ...about, name: 'gauge.txt', bytes: new TextEncoder().encode(text), obtained: 'own-fetch' as const }]
+    }
+    const readings = createOwnReadings({
+      clock: deps.clock,
+      obtain: gauge,
+      compute: (_, window, inputs) => computeIndex({ catalogue, feed, window, inputs }),
+    })
+    disputes = createDisputes({ ...deps, readings, maxOpen: 9 })
+    for (let n = 0; n < 2; n++) await pass()
+    expect(await stateOf(lie), 'the level at nine is not known yet').to.equal(1)
+    hours = [-12, 8, 9]
+    for (let n = 0; n < 3; n++) await pass()
+    expect(await stateOf(lie)).to.equal(2)
   })
 })

@@ -6,6 +6,9 @@ import type { Plan, PlanCondition, PlanPhase, PlanSource } from './schema.ts'
 
 type Settings = Readonly<Record<string, string>>
 
+/** With the ten minutes at which observatories poll, a change of a source is evaluated within the hour. */
+export const EVERY_MINUTES = 30
+
 /** The rule of a phase, and when nothing is paid. */
 export const ruleOf = ({ stop }: Pick<Plan, 'stop'>, { when }: Pick<PlanPhase, 'when'>): string =>
   stop === undefined ? when : `(${when}) and not (${stop})`
@@ -51,6 +54,8 @@ export function feedOf(plan: Plan, phase: Pick<PlanPhase, 'when'>, catalogue: Ca
     uncertainty: plan.uncertainty ?? null,
     params: Object.fromEntries([
       ['rule', rule],
+      // A forecast is issued once a day. Other sources change at any time.
+      ...(sources.every(([, { kind }]) => kind === 'forecast') ? [] : [['everyMinutes', EVERY_MINUTES]]),
       ...conditions.flatMap(([name, one]) => prefixed(name, conditionSettings(one, plan.sources[one.source]))),
     ]),
     options: Object.fromEntries(sources.flatMap(([name, source]) => prefixed(name, sourceOptions(plan, name, source)))),

@@ -3,6 +3,7 @@ import type { NamedParse } from '@nexus/evidence/packs/compute'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import type { Dataset } from '@nexus/kit/observation'
 import { formatDay, parseDay, SECONDS_PER_DAY } from '../../../../oracles/shared/calendar.ts'
+import type { PlanDataset } from '../../../../oracles/sources/plan/v2/dataset.ts'
 import { parseSeason, seasonName, seasonsWithin } from '../backtest/season.ts'
 import { feedOf } from './feed.ts'
 import type { Season } from './floods.ts'
@@ -58,12 +59,13 @@ async function phasePast(plan: Plan, phase: PlanPhase, { catalogue, history, sea
   const { run } = await catalogue.model(feed.model).load()
   const named: NamedParse = parse
   const sources = feed.source.dataset.split(',')
-  const whole = new Map<string, Dataset>()
+  const whole = new Map<string, PlanDataset>()
   const reach = reachOf(plan)
-  const readingOf = async (source: string, day: string): Promise<Dataset> => {
+  const readingOf = async (source: string, day: string): Promise<PlanDataset> => {
     const known = whole.get(source)
     if (known !== undefined) return known
-    const read = named((await history.documentOf(source, day)) ?? new Uint8Array(), feed.source.options, source)
+    const bytes = (await history.documentOf(source, day)) ?? new Uint8Array()
+    const read = merge([named(bytes, feed.source.options, source)]) as PlanDataset // the feed's adapter is `plan`
     if (history.isWhole(source)) whole.set(source, read)
     return read
   }
@@ -77,8 +79,12 @@ async function phasePast(plan: Plan, phase: PlanPhase, { catalogue, history, sea
       ) {
         const day = formatDay(at)
         const datasets = await Promise.all(sources.map(source => readingOf(source, day)))
-        const near = datasets.map(dataset => ({ ...dataset, observations: around(dataset, at, reach) }))
-        const result = run(merge(near), feed.params, { from: (at - 1) * SECONDS_PER_DAY, to: at * SECONDS_PER_DAY })
+        const near: PlanDataset = {
+          observations: datasets.flatMap(dataset => around(dataset, at, reach)),
+          coverage: { from: null, to: null, generatedAt: null, truncated: false },
+          readings: Object.fromEntries(datasets.flatMap(({ readings }) => Object.entries(readings))),
+        }
+        const result = run(near, feed.params, { from: (at - 1) * SECONDS_PER_DAY, to: at * SECONDS_PER_DAY })
         const { value } = result.index
         if (value === null) {
           unknown.set(day, result.quality.flags.find(flag => flag.includes('unknown')) ?? 'unknown')
@@ -95,14 +101,25 @@ async function phasePast(plan: Plan, phase: PlanPhase, { catalogue, history, sea
   return { phase, paidOn, judged, unknown }
 }
 
-/** Conditions look no further than this: the rest of a long history would only take time. */
-const reachOf = ({ conditions }: Plan): number =>
-  2 +
-  Math.max(
-    ...Object.values(conditions).flatMap(({ days = '-1..0' }) => days.split('..').map(day => Math.abs(Number(day)))),
-  )
+/** Conditions look no further than so many days: the rest of a long history would only take time. Null if one compares with other years. */
+function reachOf({ conditions }: Plan): number | null {
+  const all = Object.values(conditions)
+  if (all.some(condition => condition['normal'] !== undefined)) return null
+  return 2 + Math.max(...all.flatMap(({ days = '-1..0' }) => days.split('..').map(day => Math.abs(Number(day)))))
+}
 
-function around({ observations }: Dataset, day: number, reach: number): Dataset['observations'] {
-  const [from, to] = [formatDay(day - reach), formatDay(day + reach)]
-  return observations.filter(({ time }) => time >= from && time <= to)
+/** The readings of a gauge near a day. A warning can be in force long after it began, so other sources stay whole. */
+function around({ observations, readings }: PlanDataset, day: number, reach: number | null): Dataset['observations'] {
+  if (reach === null || Object.values(readings).some(({ kind }) => kind !== 'gauge')) return observations
+  /** They are in the order of time. */
+  const firstFrom = (time: string): number => {
+    let [low, high] = [0, observations.length]
+    while (low < high) {
+      const middle = (low + high) >> 1
+      if ((observations[middle]?.time ?? '') < time) low = middle + 1
+      else high = middle
+    }
+    return low
+  }
+  return observations.slice(firstFrom(formatDay(day - reach)), firstFrom(formatDay(day + reach)))
 }

@@ -1,4 +1,4 @@
-import { ruleOf } from './feed.ts'
+import { EVERY_MINUTES, ruleOf } from './feed.ts'
 import type { Plan, PlanCondition, PlanPhase } from './schema.ts'
 
 const COMPARED: Readonly<Record<string, string>> = { '>=': 'or more', '<=': 'or less', '>': 'above', '<': 'below' }
@@ -24,7 +24,7 @@ function conditionText(plan: Plan, condition: PlanCondition): string {
   const [title, when] = [source?.title ?? condition.source, daysText(condition.days)]
   if (source?.kind === 'decision')
     return `${source.people.map(person => person.name).join(' and ')} signed "${condition.source}" ${when}`
-  if (source?.kind === 'warning') return `${title} warned ${when}`
+  if (source?.kind === 'warning') return `${title} had a warning in force ${when}, and has not cancelled it`
   const unit = source?.options['unit']
   const is = condition.is ?? ''
   return condition.members === undefined
@@ -39,6 +39,14 @@ function conditionsIn(plan: Plan, phases: readonly PlanPhase[]): [name: string, 
   const used = new Set(phases.flatMap(phase => ruleOf(plan, phase).match(/[a-z][a-z0-9-]*/g) ?? []))
   return Object.entries(plan.conditions).filter(([name]) => used.has(name))
 }
+
+/** When the rules of some phases are evaluated, if that is more often than once a day. */
+const timing = (plan: Plan, phases: readonly PlanPhase[]): string[] =>
+  conditionsIn(plan, phases).every(([, { source }]) => plan.sources[source]?.kind === 'forecast')
+    ? []
+    : [
+        `A rule that needs more than forecasts is evaluated every ${EVERY_MINUTES} minutes, from the end of the season's first day (UTC) until a day after its last.`,
+      ]
 
 /** The titles of the sources that decide a phase. */
 export const phaseSources = (plan: Plan, phase: PlanPhase): string[] => [
@@ -55,6 +63,7 @@ export function phaseWording(plan: Plan, phase: PlanPhase): string[] {
     `It pays the whole sum insured once, on the first day on which this holds: ${phase.when}`,
     ...(plan.stop === undefined ? [] : [`Nothing is paid while this holds: ${plan.stop}`]),
     ...conditionsIn(plan, [phase]).map(([name, condition]) => `${name}: ${publicText(condition)}`),
+    ...timing(plan, [phase]),
     UNREADABLE,
   ]
 }
@@ -69,6 +78,7 @@ export function planText(plan: Plan): readonly string[] {
     ),
     ...(plan.stop === undefined ? [] : [`Nothing is paid while this holds: ${plan.stop}`]),
     ...conditionsIn(plan, plan.phases).map(([name, condition]) => `  ${name}: ${conditionText(plan, condition)}`),
+    ...timing(plan, plan.phases),
     UNREADABLE,
   ]
 }

@@ -32,8 +32,9 @@ export function watchJobs(catalogue: Catalogue, log: Log): (chains: readonly Pas
   const setCorrected = createAlarmGroup('source-corrected', log)
   const sources = catalogue.packs().flatMap(pack => pack.sources)
 
-  function lateAfterSeconds({ feed: { source } }: Job): number {
-    if (source.adapter === PLAN) return PLAN_LATE_SECONDS
+  function lateAfterSeconds({ feed: { source, params } }: Job): number {
+    // a plan that is evaluated through the next day has its 0 only then
+    if (source.adapter === PLAN) return PLAN_LATE_SECONDS + (params['everyMinutes'] === undefined ? 0 : 86_400)
     const hours = sources.filter(({ adapter }) => adapter === source.adapter).map(one => one.settlesAfterHours ?? 0)
     const ofDataset = catalogue.datasets().find(({ id }) => id === source.dataset)?.settlesAfterHours
     return LATE_SECONDS + 3_600 * (ofDataset ?? Math.max(0, ...hours))

@@ -9,6 +9,7 @@ import type { Catalogue } from '../packs/catalogue.ts'
 import type { Collection } from '../packs/collection.ts'
 import { computeIndex, type InputReading, type NamedInput } from '../packs/compute.ts'
 import { type ObtainedInput, obtainSource, type ReadStations, type SourceAccess } from '../packs/fetch.ts'
+import { failureIn } from '../packs/plan-inputs.ts'
 import { isProvisional } from '../packs/provisional.ts'
 import type { Sources } from '../packs/sources-config.ts'
 import { review } from '../packs/waiting.ts'
@@ -66,6 +67,8 @@ export async function produceAep(input: ProduceInput): Promise<Produced> {
   const { dataset, result, read = [] } = await compute(feed, window, inputs)
   const computed = { dataset, result }
   const { waitingFor, objections, isWrong } = await review({ catalogue, feed, window, inputs, computed })
+  const failure = result.index.scaled === null ? failureIn(inputs) : null
+  if (failure) throw failure
   if (waitingFor.length > 0) return { kind: 'no-index', result, waitingFor }
   if (result.index.scaled === null) return { kind: 'no-index', result }
   const pack = buildPack({

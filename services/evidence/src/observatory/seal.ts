@@ -9,6 +9,7 @@ import { writeFileDurably } from '../aep/durable.ts'
 import { SIGNED_SOURCE } from '../aep/eql.ts'
 import { readDocument } from '../aep/pack.ts'
 import { unzipPack } from '../aep/zip.ts'
+import { PLAN } from '../packs/feed-sources.ts'
 import { retryAfterMs } from '../packs/fetch.ts'
 import { isInReach, slotOf } from '../relayer/sequences.ts'
 import { commonSequence, type SealedPack } from './chains.ts'
@@ -49,9 +50,12 @@ export async function isStillGood(deps: WorkDeps, job: Job, record: JobRecord, r
   return why === null
 }
 
-/** Operators also compare the signed readings that decide an index, and which stations are left out. */
+/**
+ * Operators also compare the signed readings that decide an index, and which stations are left out. A plan's pack may rest on a source
+ * that has failed since, while another one now decides.
+ */
 const readingsOf = ({ feed, observations }: Claims): string =>
-  feed.source.adapter === SIGNED_SOURCE
+  feed.source.adapter === SIGNED_SOURCE || feed.source.adapter === PLAN
     ? canonicalJson(observations.map(({ id, value, attributes }) => [id, value, attributes['leftOut'] ?? '']))
     : ''
 
@@ -80,7 +84,10 @@ async function newsOfSource(
   const [claims, newClaims] = [readDocument(files, 'claims.json'), produced.pack.claims]
   const [before, now] = [statementOf(claims), statementOf(newClaims)]
   if (before !== now) return `the source now says ${now}, the pack ${before}`
-  return readingsOf(claims) === readingsOf(newClaims) ? null : 'operators know other signed readings than the pack has'
+  if (readingsOf(claims) === readingsOf(newClaims)) return null
+  return job.feed.source.adapter === PLAN
+    ? 'other readings than those of the pack now decide the plan'
+    : 'operators know other signed readings than the pack has'
 }
 
 /**

@@ -17,6 +17,8 @@ export const bundledModels: Readonly<Record<string, () => Promise<ModelModule>>>
     import('../../../../oracles/models/hot-days/index.ts'),
   '0x36e155784de10855d52ace73a55343eaef62ad533b34166b5949be42dad1e2f1': () =>
     import('../../../../oracles/models/plan/index.ts'),
+  '0x17bf193163cfdd72e1c05b97b1f1befcee74c48342a9990dd52f47a2cf2f03ad': () =>
+    import('../../../../oracles/models/plan/v2/index.ts'),
   '0xb5bee4cd520dabfb57e1504e691856f039a5aff9d83ff9b3b80199800cd5ac6d': () =>
     import('../../../../oracles/models/quake-max-magnitude/index.ts'),
   '0x6d99476db50a45c94b437fb4787fbcfa46d2d6e1e13f043419f7c5c037cc1946': () =>
@@ -84,6 +86,8 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/ghcn-daily/v2/parse.ts'),
   '0x6cd49e633551dbf675650d4ad2626da29ed7a59df1cc5fd7d2a06c1baa141e9b': () =>
     import('../../../../oracles/sources/plan/parse.ts'),
+  '0x2c01a230c36732b9312c5c94698ff5d1a078cf2380ecc45c4d0ee0e95713d96f': () =>
+    import('../../../../oracles/sources/plan/v2/parse.ts'),
   '0xd4a207838649f81587b1ab43984b249cc7522103c0ccad39968e31393f700aeb': () =>
     import('../../../../oracles/sources/river-csv/parse.ts'),
   '0xdb1c89c303946b5e0ec9772b1893aed9357e94de3d6dcfb7a04da6b59d13f336': () =>

@@ -5,7 +5,6 @@ import { type Hex, sha256Hex } from '@nexus/kit/canonical'
 import { inputError, NexusError, verificationError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Window } from '@nexus/kit/observation'
-import { partsOf } from '../../../../oracles/shared/parts.ts'
 import type { Catalogue } from './catalogue.ts'
 import type { Collection } from './collection.ts'
 import type { NamedInput } from './compute.ts'
@@ -14,6 +13,7 @@ import { requireFeedGrid } from './grid-origin.ts'
 import { readInputFile } from './input-file.ts'
 import { MAX_INPUT_BYTES } from './limits.ts'
 import type { DatasetEntry } from './manifest.ts'
+import { obtainPlan } from './plan-inputs.ts'
 import { documentsOverTime } from './retention.ts'
 import type { AskOptions, HttpAccess } from './source-documents.ts'
 
@@ -76,7 +76,10 @@ export interface ObtainOptions {
 /** Both datasets of a feed with a fallback, the station's first; all sources of a plan; else the only one. @throws NexusError as `obtainDataset` */
 export async function obtainSource(options: ObtainOptions): Promise<{ inputs: readonly ObtainedInput[] }> {
   const { feed, fallbackAccess } = options
-  if (feed.source.adapter === PLAN) return obtainPlan(options)
+  if (feed.source.adapter === PLAN)
+    return obtainPlan(options, asked =>
+      obtainOrGone({ ...options, ...asked, access: options.sources?.[asked.feed.source.dataset] }),
+    )
   const fallback = fallbackOf(feed)
   if (fallback === null) return obtainDataset(options)
   const source = { ...feed.source, dataset: fallback }
@@ -85,19 +88,6 @@ export async function obtainSource(options: ObtainOptions): Promise<{ inputs: re
   const inputs = [...ofStation.inputs, ...ofFallback.inputs]
   // a pack has its inputs in the order of their names
   return { inputs: inputs.map((input, n) => ({ ...input, name: `${n + 1}-${input.name}` })) }
-}
-
-/** Each source of a plan is an input with its name. */
-async function obtainPlan(options: ObtainOptions): Promise<{ inputs: readonly ObtainedInput[] }> {
-  const { feed, sources = {} } = options
-  const parts = [...partsOf(feed.source.options)]
-  const obtained = await Promise.all(
-    parts.map(([dataset, { kind: _, ...own }]) => {
-      const source = { ...feed.source, dataset, options: own }
-      return obtainOrGone({ ...options, feed: { ...feed, source }, access: sources[dataset] })
-    }),
-  )
-  return { inputs: obtained.flatMap(({ inputs }) => inputs) }
 }
 
 /** As `obtainDataset`; a document that is gone has no bytes. */

@@ -6,6 +6,7 @@ import { parseInstant, SECONDS_PER_DAY } from '../../../../oracles/shared/calend
 import type { Catalogue } from './catalogue.ts'
 import { isCollected } from './collected-name.ts'
 import { type Computed, type NamedInput, runCode } from './compute.ts'
+import { PLAN } from './feed-sources.ts'
 import { isProvisional } from './provisional.ts'
 
 export interface WaitingInput {
@@ -37,7 +38,7 @@ export const waitingFor = async (input: WaitingInput): Promise<readonly string[]
  */
 export async function review(input: WaitingInput): Promise<Review> {
   const { result } = input.computed
-  const own = [...stillGrowing(input), ...reasonsOf(result)]
+  const own = [...stillGrowing(input), ...stillAhead(input), ...reasonsOf(result)]
   if (own.length > 0 || result.index.scaled === null) return { waitingFor: own, objections: [], isWrong: false }
   return askNewerCode(input)
 }
@@ -68,6 +69,16 @@ function stillGrowing(input: WaitingInput): string[] {
   if (earliest >= settledAt) return []
   const asOf = formatUtcSeconds(Math.floor(earliest))
   return [`${dataset} can still add to this window until ${formatUtcSeconds(settledAt)}; the answer is as of ${asOf}`]
+}
+
+/** A plan is also evaluated at moments after its window. Its model has no clock, so an index counts only once its moment has come. */
+function stillAhead(input: WaitingInput): string[] {
+  const { feed, window, computed } = input
+  const { time, scaled } = computed.result.index
+  if (feed.model !== PLAN || time === null || seconds(time) <= window.to || asOfSeconds(input) >= seconds(time))
+    return []
+  const at = formatUtcSeconds(seconds(time))
+  return [scaled === '0' ? `the rule has not held so far, and is evaluated until ${at}` : `the rule will hold at ${at}`]
 }
 
 /** When the source gave these data. Infinite if nobody knows: such evidence has level 0 and is never anchored, so there is nothing to protect. */
@@ -101,7 +112,8 @@ async function askNewerCode(input: WaitingInput): Promise<Review> {
     ...reasonsOf(newer.result),
     ...(isEarly ? ['the source will still replace readings that decide the index'] : []),
   ]
-  if (awaited.length > 0 && asOfSeconds(input) < window.to + MAX_HOLD_SECONDS)
+  // A plan that waits pays after the flood. What newer code does not know of it is an objection.
+  if (feed.model !== PLAN && awaited.length > 0 && asOfSeconds(input) < window.to + MAX_HOLD_SECONDS)
     return { ...nothing, waitingFor: awaited }
   if (index.scaled === null)
     return objects(`gives no index: ${[...reasonsOf(newer.result), ...quality.flags].join('; ')}`)

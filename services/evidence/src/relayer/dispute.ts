@@ -2,6 +2,7 @@ import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import type { Hex } from '@nexus/kit/canonical'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
+import type { IndexResult } from '@nexus/kit/observation'
 import { type Chain, readChain, revertDataOf } from '@nexus/runtime/chain'
 import type { Clock } from '@nexus/runtime/clock'
 import type { Log } from '@nexus/runtime/log'
@@ -38,6 +39,8 @@ export interface DisputeDeps {
 type Finding = { kind: 'agrees' } | { kind: 'differs'; mine: string; isLive: boolean } | { kind: 'later'; why: string }
 
 const MAX_ANCHORS = 1_000
+/** Between the clocks of a block and of the operators. */
+const MAX_SKEW_SECONDS = 60
 
 /**
  * Disputes anchored evidence whose value differs from what this operator computes from its own source, and takes the bond back after the
@@ -99,13 +102,16 @@ function hasSigned({ registry, operator }: DisputeDeps, { configVersion, signers
   return configuration !== undefined && signersOf(configuration, signers).includes(operator)
 }
 
-async function find(deps: DisputeDeps, { aepId, feedId, from, to, value }: AnchorRecord): Promise<Finding> {
+async function find(deps: DisputeDeps, anchor: AnchorRecord): Promise<Finding> {
+  const { aepId, feedId, from, to, value } = anchor
   const feed = feedOf(deps, aepId, feedId)
   if (!feed) return { kind: 'later', why: 'no pack of this feed is here, so its specification is unknown' }
   try {
     const { result, inputs, waitingFor } = await deps.readings.of(feed, { from, to }, 0)
     const mine = result.index.scaled
     if (mine !== null && BigInt(mine) === value) return { kind: 'agrees' }
+    if (waitingFor?.length && (await isPremature(deps, anchor, result)))
+      return { kind: 'differs', mine: '0 so far', isLive: true }
     if (waitingFor?.length) return { kind: 'later', why: waitingFor.join('; ') }
     return {
       kind: 'differs',
@@ -117,6 +123,14 @@ async function find(deps: DisputeDeps, { aepId, feedId, from, to, value }: Ancho
     if (!(error instanceof NexusError) || error.exitCode === ExitCode.bug) throw error
     return { kind: 'later', why: error.message }
   }
+}
+
+/** A plan's 1 says that its rule held before the anchor. That can be refuted long before the day has a value of its own. */
+async function isPremature({ chain }: DisputeDeps, anchor: AnchorRecord, result: IndexResult): Promise<boolean> {
+  if (anchor.value !== 1n || !('quietUntil' in result)) return false
+  if (result.quietUntil === null) return true
+  const { timestamp } = await readChain(() => chain.client.getBlock({ blockNumber: BigInt(anchor.blockNumber) }))
+  return Number(result.quietUntil) > Number(timestamp) + MAX_SKEW_SECONDS
 }
 
 /** From the pack itself, or from any other pack of the feed: liars may keep theirs to themselves. */

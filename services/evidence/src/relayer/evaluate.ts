@@ -8,6 +8,7 @@ import type { Claims, InputsDocument } from '../aep/documents.ts'
 import { eqlOf } from '../aep/eql.ts'
 import { readDocument } from '../aep/pack.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
+import { PLAN } from '../packs/feed-sources.ts'
 import { isProvisional } from '../packs/provisional.ts'
 import type { Compute, OwnReading, OwnReadings } from './own-reading.ts'
 import { isInReach, MOST_SEQUENCES_AHEAD } from './sequences.ts'
@@ -129,7 +130,10 @@ function sourceDifferences(
 ): Difference[] {
   const { dataset, result, inputs, isWrong = false } = own
   const byId = new Map(dataset.observations.map(observation => [observation.id, observation]))
-  const used = result.used.flatMap(id => byId.get(id) ?? [])
+  // A rule can hold for several reasons, and operators need not reach the same sources. The value must be our own, and the
+  // readings that the pack gives for it must be in our copy.
+  const ids = feed.source.adapter === PLAN ? claims.observations.map(({ id }) => id) : result.used
+  const used = ids.flatMap(id => byId.get(id) ?? [])
   const ofPack = (name: string) => claims.inputs.find(one => one.name === name) ?? claims.inputs[0]
   const eql = eqlOf({
     inputs: inputs.map(({ name, url, licence, retrievedAt, sha256, bytes }) => ({
@@ -152,7 +156,11 @@ function sourceDifferences(
     ...differ('value', result.index.scaled ?? 'missing', claims.index.scaled),
     ...observationDifferences(used, claims.observations),
     ...differ('eql', String(eql), String(claims.eql)),
-    ...differ('provisional', String(isWrong || isProvisional(dataset, result)), String(claims.provisional)),
+    ...differ(
+      'provisional',
+      String(isWrong || isProvisional(dataset, { ...result, used: ids })),
+      String(claims.provisional),
+    ),
   ]
 }
 
