@@ -90,6 +90,8 @@ describe('nexus plan', () => {
     await mkdir(file('issues'))
     // the flood of 2025 is forecast, that of 2026 is not, and in 2027 the forecast is wrong
     const above: Record<string, number> = { '2025-07-10': 1, '2025-07-11': 3, '2026-08-01': 0, '2027-07-20': 4 }
+    // 2026 has forecasts for most of its season, 2023 for one day, and 2024 for none
+    for (const day of ['2023-07-10', ...Array.from({ length: 61 }, (_, n) => dayAfter('2026-06-01', n))]) above[day] = 0
     for (const [day, members] of Object.entries(above))
       await writeFile(file(`issues/${day.replaceAll('-', '')}.json`), forecast(day, members))
     const plan = await changed('past.json', {}, { history: 'issues/{issue-compact}.json' })
@@ -102,6 +104,7 @@ describe('nexus plan', () => {
     expect(stdout).to.include('2025-07-11 activation: 3 days before the flood of 2025-07-14')
     expect(stdout).to.include('2027-07-20 activation: false alarm, which cost 20,000 USD')
     expect(stdout).to.include('Missed: 2026-08-04')
+    expect(stdout).to.include('3 seasons, 2025 to 2027').and.include('have no answer: 2023, 2024')
     const page = await readFile(file('past.html'), 'utf8')
     expect(page).to.include('Karnali &lt;floods&gt;').and.not.include('<floods>')
   })

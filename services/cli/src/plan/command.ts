@@ -11,7 +11,8 @@ import { signDecision, signOptions } from './sign.ts'
 const planFile = required('file', 'the plan (JSON, described in docs/early-action.md)')
 
 const create = action({
-  description: 'Write a plan for floods of a river, from what you answer, and read it back in plain words',
+  description:
+    'Write a plan for floods of a river. From coordinates, it finds the river and compares thresholds on past forecasts',
   example: 'karnali.json',
   args: { file: required('file', 'where to write the plan') },
   options: newOptions,

@@ -1,10 +1,21 @@
 import { readPlan } from '@nexus/cover/plan/read'
 import type { Plan } from '@nexus/cover/plan/schema'
 import { inputError } from '@nexus/kit/errors'
+import type { DateOrder } from '@nexus/kit/tables/dates'
 import { parseDay } from '../../../../oracles/shared/calendar.ts'
+import { optional } from '../shared/fields.ts'
 import { readDocument } from '../shared/files.ts'
 
 export const planIn = async (file: string): Promise<Plan> => readPlan(await readDocument(file), file)
+
+export const datesOption = optional(
+  'order',
+  'how the floods are dated, if 01/08/2024 can be both: dmy or mdy',
+  (text): DateOrder => {
+    if (text === 'dmy' || text === 'mdy') return text
+    throw inputError('usage', `--dates: "${text}" is neither dmy (day first) nor mdy (month first)`)
+  },
+)
 
 /** The number of a day. @throws NexusError `usage` */
 export function dayOf(flag: string, text: string): number {

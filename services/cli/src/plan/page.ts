@@ -3,7 +3,7 @@ import type { PastRecord } from '@nexus/cover/plan/backtest'
 import { planText } from '@nexus/cover/plan/words'
 import { html, Markup } from '@nexus/evidence/aep/html'
 import { STYLE } from '@nexus/evidence/aep/page-style'
-import { pastText } from './record.ts'
+import { hasSeasons, pastText } from './record.ts'
 
 const OUTCOMES = {
   before: 'people were paid before it',
@@ -31,7 +31,7 @@ export function pastPage(record: PastRecord, hasFloods: boolean): string {
 <header>
 <p class="kind">What this plan would have done</p>
 <h1>${plan.name}</h1>
-<p class="reading"><strong>${last === undefined ? '' : `${amountText(last.yearlyAssets, last.budget)} ${last.budget.currency}`}</strong> <b>${`a year for ${last?.name ?? ''}, paid ${last?.often ?? ''}`}</b></p>
+${last === undefined || !hasSeasons(record, last) ? html`<p>No season has enough data to say how often it pays.</p>` : html`<p class="reading"><strong>${`${amountText(last.yearlyAssets, last.budget)} ${last.budget.currency}`}</strong> <b>${`a year for ${last.name}, paid ${last.often}`}</b></p>`}
 </header>
 <main>
 <section><h2>Plan</h2><ul>${planText(plan).map(line => html`<li>${line}</li>`)}</ul></section>
@@ -39,7 +39,7 @@ export function pastPage(record: PastRecord, hasFloods: boolean): string {
 <section><h2>Payments</h2><table><thead><tr><th scope="col">day</th><th scope="col">phase</th><th scope="col">flood</th><th scope="col">days ahead</th></tr></thead>
 <tbody>${payments.map(({ day, name, flood, leadDays, isFalseAlarm }) => html`<tr><th scope="row">${day}</th><td>${name}</td><td>${flood ?? (isFalseAlarm ? 'false alarm' : '')}</td><td class="number">${leadDays ?? ''}</td></tr>`)}</tbody></table></section>
 <section><h2>Floods</h2><table><tbody>${floods.map(({ day, outcome }) => html`<tr><th scope="row">${day}</th><td>${OUTCOMES[outcome]}</td></tr>`)}</tbody></table></section>
-<section><h2>Method</h2><p>For each day of each season, the evidence code of the plan was run on what its sources had published by then. A phase pays once a season. A false alarm is no false evidence: the forecast said so, and the flood did not come. Its cost is part of the cost of a year.</p></section>
+<section><h2>Method</h2><p>For each day of each season, the evidence code of the plan was run on what its sources had published by then. A phase pays once a season. A season without a payment counts only if at least half of its days have an answer. A false alarm is no false evidence: the forecast said so, and the flood did not come. Its cost is part of the cost of a year.</p></section>
 </main>
 </body>
 </html>

@@ -7,22 +7,26 @@ import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { type Input, jsonOption, optional, withDefault } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
-import { planIn } from './file.ts'
+import { datesOption, planIn } from './file.ts'
 import { pastPage } from './page.ts'
 import { pastText } from './record.ts'
 
 export const pastOptions = {
   floods: optional('file', 'table of known floods, with a column date'),
+  dates: datesOption,
   within: withDefault(optional('days', 'a payment is in time if the flood begins so many days later at most'), '15'),
   page: optional('file', 'also write a page for donors'),
   ...jsonOption,
 }
 
-export async function showPast(file: string, { floods, within, page, json }: Input<typeof pastOptions>): Promise<void> {
+export async function showPast(
+  file: string,
+  { floods, dates, within, page, json }: Input<typeof pastOptions>,
+): Promise<void> {
   if (!/^\d{1,3}$/.test(within)) throw inputError('usage', `--within: "${within}" is not a number of days`)
   const plan = await planIn(file)
   const record = await backtestPlan(plan, loadCatalogue(), {
-    floods: floods === undefined ? [] : await readFloodDays(floods),
+    floods: floods === undefined ? [] : await readFloodDays(floods, dates),
     history: openPlanHistory(plan, path.dirname(file)),
     withinDays: Number(within),
   })

@@ -1,9 +1,32 @@
 import { amountText, type Money } from '@nexus/cover/backtest/money'
-import type { PastRecord } from '@nexus/cover/plan/backtest'
+import type { PastRecord, PhaseRecord } from '@nexus/cover/plan/backtest'
 import type { PastFlood } from '@nexus/cover/plan/floods'
 
 const daysText = (n: number): string => (n === 1 ? '1 day' : `${n} days`)
 const money = (assets: bigint, of: Money): string => `${amountText(assets, of)} ${of.currency}`
+
+const seasonsText = (seasons: readonly string[]): string =>
+  seasons.length === 0
+    ? 'no season has enough data'
+    : `${seasons.length === 1 ? 'season' : `${seasons.length} seasons,`} ${[...new Set([seasons[0], seasons.at(-1)])].join(' to ')}`
+
+/** Whether any season counts for a phase. */
+export const hasSeasons = ({ seasons, phases }: PastRecord, { unknownSeasons = [] }: PhaseRecord): boolean =>
+  seasons.length + (phases.at(-1)?.unknownSeasons?.length ?? 0) > unknownSeasons.length
+
+const costText = ({ often, yearlyAssets, budget }: PhaseRecord, isKnown: boolean): string =>
+  isKnown
+    ? `paid ${often}; ${money(yearlyAssets, budget)} a year, of ${money(budget.assets, budget)}`
+    : 'how often it pays is unknown'
+
+/** Phases with the same seasons share a line. */
+const leftOut = ({ phases }: PastRecord): string[] =>
+  [...Map.groupBy(phases, ({ unknownSeasons = [] }) => unknownSeasons.join(', '))]
+    .filter(([seasons]) => seasons !== '')
+    .map(
+      ([seasons, own]) =>
+        `Not counted for ${own.map(({ name }) => name).join(' and ')}, since most of their days have no answer: ${seasons}`,
+    )
 
 /** The record, line by line. */
 export function pastText(record: PastRecord, hasFloods: boolean): readonly string[] {
@@ -13,11 +36,9 @@ export function pastText(record: PastRecord, hasFloods: boolean): readonly strin
   const listed = (name: string, all: readonly string[]) => (all.length === 0 ? [] : [`${name}: ${all.join(', ')}`])
   const unknownDays = Object.values(unknown).reduce((sum, n) => sum + n, 0)
   return [
-    `${record.plan.name}: ${seasons.length === 1 ? 'season' : `${seasons.length} seasons,`} ${[...new Set([seasons[0], seasons.at(-1)])].join(' to ')}`,
-    ...phases.map(
-      ({ name, often, yearlyAssets, budget }) =>
-        `${name}: paid ${often}; ${money(yearlyAssets, budget)} a year, of ${money(budget.assets, budget)}`,
-    ),
+    `${record.plan.name}: ${seasonsText(seasons)}`,
+    ...phases.map(phase => `${phase.name}: ${costText(phase, hasSeasons(record, phase))}`),
+    ...leftOut(record),
     ...phases.flatMap(({ name, payments, budget }) =>
       payments.map(({ day, flood, leadDays, isFalseAlarm }) => {
         if (flood !== null) return `  ${day} ${name}: ${daysText(leadDays ?? 0)} before the flood of ${flood}`

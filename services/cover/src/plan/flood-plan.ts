@@ -1,10 +1,11 @@
+import type { Coordinates } from '../terms/offer-document.ts'
+import { forecastOptions } from './geoglows.ts'
 import type { WrittenPlan } from './schema.ts'
-
-const GEOGLOWS = 'https://geoglows.ecmwf.int/api/v2/forecastensembles'
 
 export interface FloodPlanInput {
   name: string
   place: string
+  coordinates?: Coordinates | undefined
   season: string
   /** The ID of the river at GEOGLOWS. */
   river: string
@@ -15,15 +16,18 @@ export interface FloodPlanInput {
   activation: string
   /** The day on which the threshold was chosen. */
   today: string
+  /** The files of past forecasts, with `{issue}`. */
+  history?: string | undefined
 }
 
 /** A plan for floods of one river, on the forecasts of GEOGLOWS. */
 export function createFloodPlan(input: FloodPlanInput): WrittenPlan {
-  const { name, place, season, river, flow, readiness, activation, today } = input
+  const { name, place, coordinates, season, river, flow, readiness, activation, today, history } = input
   return {
     version: 1,
     name,
     place,
+    ...(coordinates && { coordinates }),
     season,
     sources: {
       geoglows: {
@@ -32,12 +36,8 @@ export function createFloodPlan(input: FloodPlanInput): WrittenPlan {
         service: 'geoglows',
         model: 'GEOGLOWS 2',
         thresholdsFrom: today,
-        options: {
-          address: `${GEOGLOWS}/${river}?format=json&date={issue-compact}`,
-          value: 'ensemble_{01..51}',
-          expects: `metadata.river_id=${river}; metadata.units.short=cms`,
-          unit: 'm3/s',
-        },
+        ...(history !== undefined && { history }),
+        options: forecastOptions(river),
       },
     },
     conditions: {

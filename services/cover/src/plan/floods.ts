@@ -21,7 +21,8 @@ export interface Season {
   end: string
 }
 
-const daysBetween = (from: string, to: string): number => Math.round((Date.parse(to) - Date.parse(from)) / 86_400_000)
+export const daysBetween = (from: string, to: string): number =>
+  Math.round((Date.parse(to) - Date.parse(from)) / 86_400_000)
 
 /**
  * Compares payments with floods. A payment belongs to the first flood that begins on its day or within so many days after it.

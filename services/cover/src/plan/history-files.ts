@@ -2,19 +2,24 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import { readInputFile } from '@nexus/evidence/packs/input-file'
-import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
+import type { DateOrder } from '@nexus/kit/tables/dates'
+import { Refusal } from '@nexus/kit/tables/refusal'
 import { parseDay } from '../../../../oracles/shared/calendar.ts'
-import { parse as parseSeries } from '../../../../oracles/sources/series/v2/parse.ts'
+import { parseFloodDays } from './flood-list.ts'
 import type { History } from './past.ts'
+import { readValues } from './read-values.ts'
 import type { Plan } from './schema.ts'
 
 /** Days of floods, from any table with a column of dates. */
-export async function readFloodDays(file: string): Promise<readonly string[]> {
-  const text = new TextDecoder().decode(await readInputFile(file))
-  const found = text.split(/\r?\n/).flatMap(line => /\b\d{4}-\d{2}-\d{2}\b/.exec(line)?.[0] ?? [])
-  if (found.length === 0) throw inputError('no-floods', `${file} has no dates such as 2024-10-14`)
-  return found.filter(day => parseDay(day) !== null).sort()
+export async function readFloodDays(file: string, order?: DateOrder): Promise<readonly string[]> {
+  const bytes = await readInputFile(file)
+  try {
+    return parseFloodDays(bytes, order)
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error
+    throw inputError(error.code, `${file}: ${error.message.replaceAll('dates=', '--dates ')}`, { file }, error)
+  }
 }
 
 /** The files that the plan names as `history`. With `{issue}` in a name, there is one for each day. */
@@ -65,10 +70,6 @@ function issueDays(pattern: string): readonly number[] {
 function firstAndLastDay(plan: Plan, name: string, file: string): readonly number[] {
   const source = plan.sources[name]
   if (source?.kind !== 'gauge') return []
-  try {
-    const { observations } = parseSeries(new Uint8Array(readFileSync(file)), source.options)
-    return [observations[0], observations.at(-1)].flatMap(one => parseDay(one?.time.slice(0, 10) ?? '') ?? [])
-  } catch (error) {
-    throw refusalAsInputError(error)
-  }
+  const observations = readValues(new Uint8Array(readFileSync(file)), source.options, file)
+  return [observations[0], observations.at(-1)].flatMap(one => parseDay(one?.time.slice(0, 10) ?? '') ?? [])
 }
