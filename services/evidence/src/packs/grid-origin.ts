@@ -171,7 +171,8 @@ export function originConflict(first: GridOrigin, second: GridOrigin): string | 
 /** An operator's table must be of the product and cells that the feed names. @throws NexusError `other-grid` */
 export function requireFeedGrid(feed: FeedSpec, bytes: Uint8Array, file: string): void {
   const wanted = gridOfFeed(feed)
-  if (wanted === null) return
+  // an empty table has no values of any cell: it stands for a dataset that is gone
+  if (wanted === null || bytes.length === 0) return
   const found = gridOfTable(bytes, file)
   const absent = found && wanted.places.find(({ name }) => findPlace(found, name) === undefined)
   const problem =

@@ -3,6 +3,7 @@ import { createServer, type RequestListener, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { rehearseOffers } from '@nexus/cover/rehearsal/pool'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { createDownloader } from '@nexus/evidence/packs/downloader'
 import { obtainSource } from '@nexus/evidence/packs/fetch'
@@ -148,6 +149,31 @@ describe('covers on grids', () => {
         'Say%2C%20south lat=13.42 lon=2.22 cells=13.425,2.225',
         'Date%20rain lat=13.57 lon=2.07 cells=13.575,2.075',
       ])
+    })
+
+    it('names the cell of a fallback, and is rehearsed with it', async () => {
+      await done(...cut('Niamey 13.5, 2.1', 'satellite.csv', '--source', 'chirps-v3-daily', '--to', '2024-07'))
+      const days = numbers(31, 1, 1).map(day => `2024-05-${`${day}`.padStart(2, '0')},1\n`)
+      writeFileSync(at('gauge.csv'), `date,rain (mm)\n${days.join('')}`)
+      const fallback = { source: 'chirps-v3', when: 'more than 3 days missing', history: 'satellite.csv' }
+      const design = { name: 'g', station: 'gauge.csv', limit: '200 USD', season: '05-01..05-31', fallback }
+      writeFileSync(at('g.json'), JSON.stringify({ ...design, pays: '200 mm: 0 %, 20 mm: 100 %' }))
+      await done('cover', 'pool', 'g.json', ...sale, '--starts-at', '2027-01-15T00:00:00Z', '--out', 'g-pool.json')
+      const { feed } = JSON.parse(read('g-pool.json')).offers[0].terms
+      expect(feed.datasetVersion).to.match(/^2027; fallback product=CHIRPS version=3.0-rnl .* cells=13.525,2.075$/)
+      const [from = 0, to = 0, now = 0] = ['2027-05-01', '2027-06-01', '2026-11-20'].map(day => Date.parse(day) / 1000)
+      const rehearse = async (table: string) => {
+        const [rehearsal] = await rehearseOffers({
+          catalogue: loadCatalogue(),
+          offers: [[{ feed, product: { minEql: 1, acceptsProvisional: false }, from, to, windows: null }]],
+          sources: { gauge: read('gauge.csv'), 'chirps-v3': table },
+          times: [now],
+          readStations: () => expect.fail('there are no field stations'),
+        })
+        return rehearsal?.feeds.map(({ status }) => status === 'failed')
+      }
+      expect(await rehearse(read('satellite.csv'))).to.deep.equal([false, false])
+      expect(await rehearse(read('satellite.csv').replace('cells=13.525', 'cells=13.475'))).to.deep.equal([false, true])
     })
 
     it('never makes one history of two places or products', async () => {
