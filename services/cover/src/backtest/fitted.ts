@@ -34,19 +34,19 @@ export function fittedLoss(cover: BacktestInput): number | null {
   const shareOf = (xs: readonly bigint[]): number => {
     if (xs.some((x, i) => x !== last.xs[i])) {
       const payouts = phases.map((phase, i) => payoutOf(phase, xs[i] ?? 0n))
-      last = { xs, share: Number(payoutTogether(cover, payouts).wad) / Number(WAD) }
+      last = { xs: [...xs], share: Number(payoutTogether(cover, payouts).wad) / Number(WAD) }
     }
     return last.share
   }
+  const xs = phases.map(() => 0n)
   let sum = 0
   for (let year = 0; year < years.length; year++)
     for (let point = 0; point < POINTS; point++) {
-      const xs: bigint[] = []
       for (let i = 0; i < phases.length; i++) {
         const within = (((point * (STRIDES[i] ?? 1)) % POINTS) + 0.5) / POINTS
         const x = quantiles[i]?.(((ranks[i]?.[year] ?? 0) + within) / years.length)
         if (x === undefined) return null
-        xs.push(x)
+        xs[i] = x
       }
       sum += shareOf(xs)
     }
@@ -80,16 +80,26 @@ function quantilesOf({ q, shape, scale }: MixedGamma, { knots, xDecimals }: Form
   }
   const [belowAll, aboveAll] = [knots[0].x - 1n, (knots.at(-1) ?? knots[0]).x + 1n]
   const [min, max] = [Number(belowAll), Number(aboveAll)]
+  // a larger share never ends its search further left
+  let [maxBelow, minAbove] = [-1, 2]
   return share => {
     if (share <= q) return 0n
+    if (share <= maxBelow) return belowAll
+    if (share >= minAbove) return aboveAll
     let low = 0
     let high = TABLE
     while (high - low > 1) {
       const middle = (low + high) >> 1
       if (shareAt(middle) < share) low = middle
       else high = middle
-      if (low * step * units > max) return aboveAll
-      if (high < TABLE && high * step * units < min) return belowAll
+      if (low * step * units > max) {
+        minAbove = share
+        return aboveAll
+      }
+      if (high < TABLE && high * step * units < min) {
+        maxBelow = share
+        return belowAll
+      }
     }
     const [below, above] = [shareAt(low), shareAt(high)]
     const x = (low + (above > below ? (share - below) / (above - below) : 0)) * step

@@ -30,6 +30,7 @@ export function meanInterval(values: readonly number[]): Interval {
 const intervalsKept = new Map<string, Interval>()
 const MAX_INTERVALS = 10_000
 const lows = new Float64Array(DRAWS)
+/** Negated, so that both ends are among the smallest. */
 const highs = new Float64Array(DRAWS)
 const totals = new Float64Array(DRAWS)
 
@@ -48,10 +49,10 @@ function drawInterval(groups: ReadonlyMap<number, number>, observations: number)
     const sum = lows[draw] ?? 0
     const total = totals[draw] ?? 1
     lows[draw] = sum / total
-    highs[draw] = (sum + (extras[draw] ?? 0)) / total
+    highs[draw] = -(sum + (extras[draw] ?? 0)) / total
   }
   const tail = Math.round(DRAWS * TAIL)
-  return { low: smallest(lows, tail), high: smallest(highs, DRAWS - 1 - tail) }
+  return { low: amongSmallest(lows, tail), high: -amongSmallest(highs, tail) }
 }
 
 interface Group {
@@ -110,6 +111,21 @@ function sumOfWeights(from: number, count: number): number {
     product = 1
   }
   return weight - Math.log(product)
+}
+
+const SAMPLE = 400
+
+/** As `smallest`, for a position within the first twentieth. The first values give a limit that leaves about a tenth of all to search. */
+function amongSmallest(values: Float64Array, at: number): number {
+  const limit = smallest(values.subarray(0, SAMPLE), SAMPLE / 10)
+  let count = 0
+  for (let n = 0; n < values.length; n++) {
+    const value = values[n] ?? 0
+    if (value > limit) continue
+    values[n] = values[count] ?? 0
+    values[count++] = value
+  }
+  return smallest(count > at ? values.subarray(0, count) : values, at)
 }
 
 /** The value that sorted values would have there, in a fifth of the time (Hoare 1961). Changes their order. */

@@ -26,7 +26,13 @@ export function loadCatalogue(packsDir = join(root, 'packs'), codeDir = join(roo
   const pinnedCode = <Module>(what: string, entry: string, codeHash: Hex) => {
     const files = codeClosure(codeDir, entry)
     requireHash(what, codeHash, codeHashOf(files))
-    return { files: () => files, load: () => importCode<Module>(codeDir, entry) }
+    // `import` resolves the path again each time, and a portfolio asks for each of its places
+    let loaded: Module | undefined
+    const load = async () => {
+      loaded ??= await importCode<Module>(codeDir, entry)
+      return loaded
+    }
+    return { files: () => files, load }
   }
   return createCatalogue(packs, {
     model: ({ id, version, entry, codeHash }) => pinnedCode(`model ${id} ${version}`, entry, codeHash),

@@ -11,8 +11,10 @@ import { joinBytes } from './stations.ts'
 type Asked = Parameters<typeof parseInputs>[0]
 type Reading = Omit<Computed, 'result'>
 
-/** So many rows from the top show how the adapter reads a table. It tells a logger's table by its first 20 lines. */
-const FIRST_ROWS = 24
+/** So many rows from the top are in each sample. The adapter needs three to see their order. */
+const FIRST_ROWS = 3
+/** A shorter table is hardly longer than its sample. */
+const MIN_ROWS = 25
 /** How the adapter describes a sample. The unit of a column `prcp` depends on all rows. */
 const UNDERSTOOD = /^(table, (?!.*prcp).* in mm(?: \(not stated[^)]*\))?), [\d,]+ (days|months), [\d,]+ missing$/i
 /** With these options, a plain amount is still itself. */
@@ -37,7 +39,7 @@ export async function readPlainTable(asked: Asked): Promise<{ reading: Reading; 
   if (`${options['missing'] ?? ''}`.split(',').some(code => LIKE_AN_AMOUNT.test(code))) return null
   for (const layout of layoutsOf(input.bytes)) {
     const rows = scanRows(input.bytes, layout)
-    if (rows === null || rows.days.length <= FIRST_ROWS) continue
+    if (rows === null || rows.days.length < MIN_ROWS) continue
     const { starts } = rows
     const sampled = sampledRows(rows)
     const lines = sampled.map(row => input.bytes.subarray(starts[row], starts[row + 1]))

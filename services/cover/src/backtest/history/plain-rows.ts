@@ -7,6 +7,7 @@ const COMMA = 0x2c
 const DASH = 0x2d
 const POINT = 0x2e
 const ZERO = 0x30
+const NINE = 0x39
 /** The first row stands within so many bytes. */
 const HEAD = 4_096
 const DATE = /(?<![\w.-])\d{4}-\d\d(-\d\d)?(?![\d-])/
@@ -15,7 +16,7 @@ const ODD_CELL = /^[\w.#/*+-]{0,24}$/
 const MAX_ODD_CELLS = 200
 /** From here on, a number of mm may be a code for a missing value. */
 const MIN_CODE = 999
-const SCALES = Array.from({ length: COLUMN_DECIMALS + 1 }, (_, decimals) => 10 ** (COLUMN_DECIMALS - decimals))
+const SCALES = Float64Array.from({ length: COLUMN_DECIMALS + 1 }, (_, decimals) => 10 ** (COLUMN_DECIMALS - decimals))
 
 /** The bytes that all rows have around their date and their amount. */
 export interface Layout {
@@ -69,6 +70,10 @@ export function scanRows(bytes: Uint8Array, { from, isMonthly, before, between, 
   const telling: number[] = []
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   const toMonth = before.length + 'YYYY-MM'.length
+  // one byte each in most tables, which spares a loop for each row
+  const separator = between.length === 1 ? between[0] : -1
+  const lineEnd = after.length === 1 ? after[0] : -1
+  const canHaveComma = after[0] !== COMMA
   let row = 0
   let lastDay = -0x4000_0000
   let monthStart = 0
@@ -96,22 +101,26 @@ export function scanRows(bytes: Uint8Array, { from, isMonthly, before, between, 
     days[row] = day
     lastDay = day
     at += dateLength
-    if (!isAt(between, bytes, at)) return null
+    if (bytes[at] !== separator && !isAt(between, bytes, at)) return null
     at += between.length
 
     const cell = at
     let digits = 0
-    for (; at - cell < 3 && isDigit(bytes[at]); at++) digits = 10 * digits + (bytes[at] ?? 0) - ZERO
-    let isPlain = at > cell && digits < MIN_CODE && (bytes[cell] !== ZERO || at === cell + 1)
+    let byte = bytes[at] ?? 0
+    for (; byte >= ZERO && byte <= NINE && at - cell < 3; byte = bytes[++at] ?? 0) digits = 10 * digits + byte - ZERO
+    let isPlain = at > cell && digits < MIN_CODE && (at === cell + 1 || bytes[cell] !== ZERO)
     let places = 0
-    const ownMark = bytes[at] ?? 0
-    if ((ownMark === POINT || (ownMark === COMMA && after[0] !== COMMA)) && isDigit(bytes[at + 1])) {
+    const ownMark = byte
+    if (ownMark === POINT || (ownMark === COMMA && canHaveComma)) {
       // 1,234 can be a thousand and more
       const mostPlaces = ownMark === POINT ? COLUMN_DECIMALS : 2
-      for (at++; places < mostPlaces && isDigit(bytes[at]); at++, places++)
-        digits = 10 * digits + (bytes[at] ?? 0) - ZERO
+      for (byte = bytes[++at] ?? 0; byte >= ZERO && byte <= NINE && places < mostPlaces; byte = bytes[++at] ?? 0) {
+        digits = 10 * digits + byte - ZERO
+        places += 1
+      }
+      isPlain &&= places > 0
     }
-    isPlain &&= isAt(after, bytes, at)
+    isPlain &&= byte === lineEnd || isAt(after, bytes, at)
     if (isPlain) {
       const amount = digits * (SCALES[places] ?? 0)
       amounts[row] = amount
@@ -151,13 +160,11 @@ export function scanRows(bytes: Uint8Array, { from, isMonthly, before, between, 
   }
 }
 
-const isDigit = (byte = 0): boolean => byte >= ZERO && byte <= ZERO + 9
-
 /** So far below 0 for anything else that each date with it is. */
 function twoDigits(bytes: Uint8Array, at: number): number {
-  const tens = bytes[at] ?? 0
-  const ones = bytes[at + 1] ?? 0
-  return isDigit(tens) && isDigit(ones) ? 10 * (tens - ZERO) + ones - ZERO : -10_000
+  const tens = (bytes[at] ?? 0) - ZERO
+  const ones = (bytes[at + 1] ?? 0) - ZERO
+  return tens >>> 0 < 10 && ones >>> 0 < 10 ? 10 * tens + ones : -10_000
 }
 
 /** Compares four bytes at a time. @param length at least 4 */

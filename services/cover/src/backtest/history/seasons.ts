@@ -46,9 +46,6 @@ export interface HistoryData {
 /** Of the parameters of `rain-sum`, the one that a design does not say in another place. */
 const LOST_DAY = { properties: { lostDayMm: {} } }
 
-/** The table of one station begins with its header, so its format shows in so many bytes. */
-const STATION_START = 16_384
-
 /** Without a model, any file of rain will do. */
 export const RAIN_MODEL = 'rain-sum'
 
@@ -56,8 +53,7 @@ export async function readHistory(input: HistoryInput): Promise<HistoryData> {
   const { catalogue, file, bytes } = input
   const inputs = [{ name: fileName(file), bytes }]
   const model = catalogue.model(input.model ?? RAIN_MODEL)
-  const start = { name: fileName(file), bytes: input.isOneOfMany ? bytes.subarray(0, STATION_START) : bytes }
-  const source = catalogue.source(input.adapter ?? (await adapterFor(catalogue, model, start)))
+  const source = catalogue.source(input.adapter ?? (await detectAdapter(input, model)))
   const settings = readSettings(
     input.settings,
     input.model === null ? { id: 'the rain of a season', paramSchema: LOST_DAY } : model,
@@ -96,6 +92,24 @@ export async function readHistory(input: HistoryInput): Promise<HistoryData> {
     isMissingUnused: await isUnused('missing'),
   }
 }
+
+/** The stations of a file have the same header, so the first one that is a table tells the format of all. */
+let lastTable = ''
+
+async function detectAdapter(
+  { catalogue, file, bytes, isOneOfMany }: HistoryInput,
+  model: CatalogueModel,
+): Promise<string> {
+  const input = { name: fileName(file), bytes }
+  if (!isOneOfMany) return adapterFor(catalogue, model, input)
+  const table = [model.id, file, new TextDecoder().decode(bytes.subarray(0, bytes.indexOf(LF)))].join('\n')
+  if (table === lastTable) return 'csv'
+  const adapter = await adapterFor(catalogue, model, input)
+  if (adapter === 'csv') lastTable = table
+  return adapter
+}
+
+const LF = 0x0a
 
 /** A list of events does not always say from when until when it has all of them. */
 function spanOptions(
