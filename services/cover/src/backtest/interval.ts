@@ -84,7 +84,7 @@ function randomAt(at: number): number {
 
 /** Drawing weights takes most of the time, and places with as many years have the same. Those used last are kept: 80 kB each. */
 const weightsKept = new Map<string, Float64Array>()
-const MAX_KEPT = 200
+const MAX_KEPT = 300
 
 /** The exponential weight in each draw of `count` observations together, from a position on. Position 0 is the unseen one. */
 function weightsOf(observations: number, position: number, count: number): Float64Array {

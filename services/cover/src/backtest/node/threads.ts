@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os'
 import { setImmediate } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
+import { isDeepStrictEqual } from 'node:util'
 import { Worker } from 'node:worker_threads'
 import { type PackedYears, packYears, withPackedYears } from '../packed-years.ts'
 import type { Place, Report } from '../report.ts'
@@ -87,9 +88,13 @@ export async function packedPlace(study: Omit<Study, 'bytes'>, asked: PlaceInput
   return { ...place, report: { ...found, ...(design.grid && { grid: design.grid }), phases, years: packYears(years) } }
 }
 
+/** Nearly all places have the same code, of which each answer of a thread brings a copy. */
+let lastCode: Report['code'] | undefined
+
 function placeFrom(study: Study, { name, limit, phases }: PlaceInput['place'], answer: ThreadPlace): Place {
   if (answer.report === null) return { ...answer, report: null }
   const { years, phases: changed, grid, ...report } = answer.report
   const design = { ...study.design, ...(grid && { grid }), name, limit, phases: changed ?? phases }
-  return { ...answer, report: withPackedYears({ ...report, design }, years) }
+  if (lastCode === undefined || !isDeepStrictEqual(lastCode, report.code)) lastCode = report.code
+  return { ...answer, report: withPackedYears({ ...report, design, code: lastCode }, years) }
 }
