@@ -214,21 +214,24 @@ describe('the rehearsal of a pool', () => {
   })
 
   it("fails if the feed's code reads the data otherwise than the back-test", async () => {
-    const newest = feed()
-    const first = catalogue
-      .packs()
-      .flatMap(({ sources }) => sources.filter(({ parse }) => parse === 'sources/csv/parse.ts'))
-    const old = {
-      ...newest,
-      source: { ...newest.source, codeHash: first[0]?.codeHash ?? expect.fail('no first reader') },
+    const readBy = (file: string, spec: FeedSpec): SoldFeed => {
+      const reader = catalogue.packs().flatMap(({ sources }) => sources.filter(({ parse }) => parse === file))[0]
+      return sold({ ...spec, source: { ...spec.source, codeHash: reader?.codeHash ?? expect.fail(file) } })
     }
-    // The first reader takes 999.9 for rain, and today's knows it as a code for a missing value.
-    const history = rain('2026-01-01', '2026-06-01')
+    // The second reader of series calls 36 km/h 36 m/s.
+    const options = { value: 'wind (km/h)', unit: 'm/s' }
+    const wind = feed({ model: 'series', params: { operation: 'most' }, adapter: 'series', dataset: 'wind', options })
+    const windy = rain('2026-01-01', '2026-06-01', 36).replace('rain (mm)', options.value)
+    const relabelled = await rehearse(readBy('sources/series/v2/parse.ts', wind), { wind: windy })
+    expect(relabelled.text).to.match(/operators get 36\.0, and the back-test of the same data gets 10\.0$/)
+
+    // The first reader of tables takes 999.9 for rain.
+    const coded = rain('2026-01-01', '2026-06-01')
       .replace('rain (mm)', 'precipitation')
       .replace('03-05,2', '03-05,999.9')
-    const { causes, text } = await rehearse(sold(old), { rain: history })
-    expect(causes, text).to.deep.equal(['backtest-differs'])
-    expect(text).to.include('operators get 1079.9')
+    const refused = await rehearse(readBy('sources/csv/parse.ts', feed()), { rain: coded })
+    expect(refused.text).to.include('operators get 1079.9, and the back-test of the same data refuses them')
+    expect([...relabelled.causes, ...refused.causes]).to.deep.equal(['backtest-differs', 'backtest-differs'])
   })
 
   it('rehearses a station and its fallback one by one', async () => {
@@ -258,7 +261,9 @@ describe('the rehearsal of a pool', () => {
     const table = `date,level\n${daysOf('2026-09-01', '2026-11-19').join(',5\n')},5\n`
     answer = () => table
     expect((await rehearse(daily)).text).to.match(/both give 1 for 2026-11-18, from the service/)
-    answer = ({ pathname }) => (pathname === '/upper' ? table : 404)
+    answer = ({ pathname }) => (pathname === '/upper' ? table : 400)
+    expect((await rehearse(daily)).text).to.match(/\/lower answered 400/)
+    answer = ({ pathname }) => (pathname === '/upper' ? table : table.replace('level', 'stage'))
     const { causes, text } = await rehearse(daily)
     expect(causes).to.deep.equal(['no-index'])
     expect(text).to.include('down: unknown')

@@ -5,6 +5,7 @@ import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { type Computed, computeIndex, type NamedInput, type ParseInputs } from '@nexus/evidence/packs/compute'
 import { PLAN } from '@nexus/evidence/packs/feed-sources'
 import type { ReadStations } from '@nexus/evidence/packs/fetch'
+import { failureIn } from '@nexus/evidence/packs/plan-inputs'
 import type { Sources } from '@nexus/evidence/packs/sources-config'
 import { type EvaluateDeps, evaluate } from '@nexus/evidence/relayer/evaluate'
 import { type Compute, createOwnReadings, type Obtain, obtainFrom } from '@nexus/evidence/relayer/own-reading'
@@ -45,6 +46,8 @@ export async function readPeriod(stage: Stage, window: Window, now: number) {
   let inputs: Awaited<ReturnType<Obtain>> = []
   try {
     inputs = await obtainAt(stage, now)(feed, window)
+    const ofPlanSource = failureIn(inputs) // operators go on without it, but a sale must not
+    if (ofPlanSource) throw ofPlanSource
     const source = catalogue.source(feed.source.adapter, feed.source.codeHash)
     const { dataset, read } = await parse({ source, options: feed.source.options, inputs })
     // The parser of a station with a fallback refuses nothing: it says why it has read nothing.
