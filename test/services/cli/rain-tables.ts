@@ -38,11 +38,13 @@ export const rainTables = (maxRows: number) =>
       seed: fc.integer({ min: 1, max: 2 ** 31 - 2 }),
       /** Of each day, in per cent. */
       lost: fc.constantFrom(0, 0, 1, 10),
-      repeats: fc.array(fc.tuple(fc.nat(), fc.integer({ min: 5, max: 70 }), fc.constantFrom('0', '0', '3')), {
+      repeats: fc.array(fc.tuple(fc.nat(), fc.constantFrom(6, 7, 7, 33, 38, 70), fc.constantFrom('0', '3')), {
         maxLength: 3,
       }),
       odd: cells(ODD_CELLS),
       bad: rarely(cells(BAD_CELLS), []),
+      /** A code for a missing value, written like the amounts. */
+      hasCode: rarely(fc.boolean(), false),
       /** A character of the rows that another one replaces. */
       typo: rarely<[number, string] | null>(fc.tuple(fc.nat(), fc.constantFrom(...'01239-.,;" #\n', '')), null),
       options: rarely<Record<string, string>>(fc.constantFrom(...OPTIONS), {}),
@@ -58,6 +60,7 @@ export const rainTables = (maxRows: number) =>
         (random() < 0.5 ? 0 : most * random()).toFixed(decimals).replace('.', table.mark),
       )
       for (const [at, count, text] of table.repeats) amounts.fill(text, at % length, (at % length) + count)
+      if (table.hasCode) amounts[length >> 1] = (999).toFixed(decimals).replace('.', table.mark)
       for (const [at, text] of [...table.odd, ...table.bad]) amounts[at % length] = text
       const dateOf = (n: number) =>
         isMonthly
