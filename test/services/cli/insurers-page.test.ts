@@ -60,7 +60,7 @@ describe('the page for insurers (long)', () => {
       ).to.have.length.above(0)
   })
 
-  it('opens a pool from the file that it wrote, with an offer for each phase', async () => {
+  it('opens a pool from the file that it wrote, with one offer that has a part for each phase', async () => {
     const world = await startRecords({ start: '2026-12-01T00:00:00Z' })
     try {
       const { underwriter } = accounts
@@ -85,8 +85,10 @@ describe('the page for insurers (long)', () => {
       const { manifest, rpc } = world
       const poolId = (await getPools(rpc.client, { manifest })).pools[0]?.poolId ?? expect.fail('no pool')
       const { offers } = await getPool(rpc.client, { manifest, poolId })
-      const starts = offers.map(({ windowStartsAt }) => new Date(windowStartsAt * 1000).toISOString().slice(0, 10))
-      expect(starts).to.deep.equal(['2027-03-01', '2027-04-16'])
+      const starts = offers.map(({ parts }) =>
+        parts.map(part => new Date(part.windowStartsAt * 1000).toISOString().slice(0, 10)),
+      )
+      expect(starts).to.deep.equal([['2027-03-01', '2027-04-16']])
     } finally {
       await world.stop()
     }
