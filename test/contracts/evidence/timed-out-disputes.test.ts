@@ -69,6 +69,11 @@ describe('The bonds of a dispute on which nobody ruled (INV-EV-20)', () => {
     await expectPaid(w, w.beneficiary, w.beneficiary)
   })
 
+  it('have no outcome for a pack that nobody disputed with a bond', async () => {
+    const { disputes } = await networkHelpers.loadFixture(disputed)
+    await expect(disputes.outcomeOf(WHY)).to.be.revertedWithCustomError(disputes, 'Disputes_NotBonded')
+  })
+
   it('are not kept once a ruling upholds the evidence', async () => {
     const w = await networkHelpers.loadFixture(disputed)
     await w.registry.connect((await roles()).adjudicator).rule(w.aepId, true, WHY)

@@ -44,11 +44,20 @@ async function deploy() {
     }
   }
   const balances = () => Promise.all(entries.map(({ account }) => w.token.balanceOf(account)))
-  return { w, cover, commons, claimsEndAt, open, balances, ...(await open(claimsEndAt)) }
+  return { w, cover, commons, factory, claimsEndAt, open, balances, ...(await open(claimsEndAt)) }
 }
 
 // INV-DIST-4, INV-DIST-5
 describe('A late payment to a list', () => {
+  it('is the only kind that moves the end of claims, in steps of 90 days', async () => {
+    const { factory, claimsEndAt, list, receive } = await loadFixture(deploy)
+    expect(await factory.lateClaimSeconds()).to.equal(90 * DAY)
+    expect([...(await list.claimWindow())]).to.deep.equal([0n, 0n, BigInt(claimsEndAt)])
+    await goTo(claimsEndAt + DAY)
+    await receive(700n)
+    expect([...(await list.claimWindow())]).to.deep.equal([700n, 0n, BigInt(claimsEndAt + 180 * DAY)])
+  })
+
   it('reaches the households if compensation comes after claims have ended, whatever a stranger sends', async () => {
     const { w, cover, commons, claimsEndAt, list, holder, claim, balances } = await loadFixture(deploy)
     const { buyer } = await people()
