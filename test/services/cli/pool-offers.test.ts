@@ -74,8 +74,8 @@ describe('pools with fixed offers', () => {
       .to.match(/seller +none/)
       .and.match(/sale +suspended: the manager has not accepted/)
     await world.act(governor, 'pool', 'accept', poolId)
-    // Another account opened the pool, so the bond needs only its notice of 167 days.
-    expect(await preview()).to.match(/seller's bond +300 nxUSD, but the seller can withdraw it from 2018-06-17/)
+    // The reporting deadline of 1 September, 180 days to close, and 90 to complain.
+    expect(await preview()).to.match(/seller's bond +300 nxUSD for complaints, committed until 2019-05-29/)
     await world.act(governor, 'grievance', 'bonds', 'commit', '2021-01-01T00:00:00Z')
     expect(await preview()).to.match(/seller's bond +300 nxUSD for complaints, committed until 2021-01-01/)
     await world.act(sponsor, ...purchase)
