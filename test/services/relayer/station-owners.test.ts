@@ -10,6 +10,7 @@ import { expect } from 'chai'
 import { eventually } from '../../support/process.ts'
 import { DAY, FIRST, gauge, levels, signedBy } from '../stations/records/river.ts'
 import { catalogue } from './support/parts.ts'
+import { servePlanSources } from './support/plan-sources.ts'
 import { type Show, type ShownGauge, startRiverCommittee } from './support/river-committee.ts'
 
 const DAYS = 4
@@ -51,6 +52,7 @@ describe('The owner of one station among three', () => {
   }
   const gauges = Object.values(rivers).flat()
   let committee: Awaited<ReturnType<typeof startRiverCommittee>>
+  let plan: Awaited<ReturnType<typeof servePlanSources>>
   const feeds = new Map<string, { feed: FeedSpec; third: Hex }>()
 
   before(async () => {
@@ -66,12 +68,13 @@ describe('The owner of one station among three', () => {
       })
       feeds.set(name, { feed, third: ofRiver[2] ?? '0x' })
     }
-    await committee.start(
-      [...feeds.values()].map(({ feed }) => feed),
-      DAYS,
-    )
+    plan = await servePlanSources(FIRST + DAYS * DAY)
+    await committee.start([...[...feeds.values()].map(({ feed }) => feed), plan.feed], DAYS, plan.sources)
   })
-  after(() => committee?.stop())
+  after(async () => {
+    await committee?.stop()
+    await plan?.stop()
+  })
 
   /** The first anchor of the river, and its pack as an operator serves it. */
   async function anchored(name: keyof typeof rivers) {
@@ -112,5 +115,13 @@ describe('The owner of one station among three', () => {
     expect(documents['inputs.json'].inputs[0]?.understood).to.contain(`signed two histories: ${third}`)
     expect((await verifyAndRecompute(unzipPack(zip))).checks.filter(({ ok }) => !ok)).to.deep.equal([])
     if (process.env['KEEP_PACK']) writeFileSync(process.env['KEEP_PACK'], zip)
+  })
+
+  describe('and, before the same committee, a plan of three sources', () => {
+    it('is anchored on its gauge while its forecast is down', async () => {
+      const aepId = await eventually('the anchor of the plan', () => committee.anchorOf(plan.feed))
+      const outcome = await (await fetch(`${committee.urls[0]}/packs/${aepId}/outcome`)).json()
+      expect(outcome).to.deep.include({ value: '1', differences: [] })
+    })
   })
 })

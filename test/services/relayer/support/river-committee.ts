@@ -109,7 +109,7 @@ export async function startRiverCommittee(gauges: readonly ShownGauge[]) {
       return site
     },
     /** Starts everybody when the time for late readings is over. */
-    async start(feeds: readonly FeedSpec[], days: number): Promise<void> {
+    async start(feeds: readonly FeedSpec[], days: number, otherSources: object = {}): Promise<void> {
       const pqKeys = await Promise.all(
         operators.map(async (operator, index) => {
           await writeKeystore(operator, fileIn(`key-${index}`), fileIn(`passphrase-${index}`))
@@ -129,7 +129,7 @@ export async function startRiverCommittee(gauges: readonly ShownGauge[]) {
             passphraseFile: `passphrase-${viewer}`,
             pqKeyFile: `pq-${viewer}`,
           },
-          ...{ chain: onChain, listen: { port: ports[viewer] }, sources: sourcesFor(viewer) },
+          ...{ chain: onChain, listen: { port: ports[viewer] }, sources: { ...sourcesFor(viewer), ...otherSources } },
           peers: operators.flatMap(({ address }, n) => (n === viewer ? [] : [{ operator: address, url: urls[n] }])),
           ...{ storeDir: `packs-${viewer}`, databaseFile: `relayer-${viewer}.db`, transactions: localTransactions },
           attestation: { takeOverMs: 1_500, roundMs: 250, peerTimeoutMs: 3_000, graceMs: 100 },
@@ -139,7 +139,12 @@ export async function startRiverCommittee(gauges: readonly ShownGauge[]) {
       }
       const window = { from: formatUtcSeconds(FIRST), to: formatUtcSeconds(FIRST + days * DAY) }
       const config = write('observatory.json', {
-        ...{ chain: onChain, listen: { port: 0 }, sources: sourcesFor('observatory'), relayers: urls.slice(0, 3) },
+        ...{
+          chain: onChain,
+          listen: { port: 0 },
+          sources: { ...sourcesFor('observatory'), ...otherSources },
+          relayers: urls.slice(0, 3),
+        },
         jobs: feeds.map(feed => ({ name: feedIdOf(feed), feed, window })),
         ...{ storeDir: 'packs', databaseFile: 'observatory.db', sourceRetryMs: 500, delivery: { retryMs: 200 } },
       })
