@@ -1,6 +1,11 @@
 import { writeFileSync } from 'node:fs'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
+import { parsePool } from '@nexus/cover/onchain/pools/pool-file'
+import { createPlanPool } from '@nexus/cover/plan/pool'
+import { readPlan } from '@nexus/cover/plan/read'
+import { createFeedCatalogue } from '@nexus/cover/terms/complete-feed'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { accounts } from '@nexus/practice/local/accounts'
 import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
@@ -28,16 +33,32 @@ describe('a plan on chain', () => {
   })
   after(() => world?.stop())
 
+  const plan = {
+    ...{ version: 1, name: 'Karnali', place: 'Bardiya', season: '06-01..06-30' },
+    sources: { gauge: { kind: 'gauge', title: 'Gauge', options: { value: 'level' } } },
+    conditions: { high: { source: 'gauge', is: '>= 10.8' } },
+    phases: [
+      { name: 'readiness', when: 'high', budget: '1,000 USD', payees: 'helpers.csv' },
+      { name: 'activation', when: 'high', budget: '59,000 USD', payees: 'people.csv' },
+    ],
+  }
+
+  it('is refused where the bond is zero, since its pool could never sell', async () => {
+    const catalogue = loadCatalogue()
+    const about = { year: 2027, asset: 'nxUSD', manager: donor.address }
+    const { terms, pool } = createPlanPool(readPlan(JSON.stringify(plan), 'plan'), catalogue, about)
+    const file = { ...pool, offers: pool.offers.map((offer, n) => ({ ...offer, terms: terms[n]?.json })) }
+    const { client: real } = world.rpc
+    // as on the preset `testnet`
+    const readContract = (call: Parameters<typeof real.readContract>[0]) =>
+      call.functionName === 'bondAssets' ? Promise.resolve(0n) : real.readContract(call)
+    const network = { manifest: world.manifest, client: { ...real, readContract } as typeof real }
+    const parse = (written: object) => parsePool(network, written, { catalogue: createFeedCatalogue(catalogue) })
+    expect(await parse(file).catch((error: unknown) => error)).to.include({ code: 'no-bonds' })
+    expect((await parse({ ...file, maxBondPercent: undefined })).offers).to.have.length(2)
+  })
+
   it('pays all people once a season, whatever goes wrong, and stays below the bonds', async () => {
-    const plan = {
-      ...{ version: 1, name: 'Karnali', place: 'Bardiya', season: '06-01..06-30' },
-      sources: { gauge: { kind: 'gauge', title: 'Gauge', options: { value: 'level' } } },
-      conditions: { high: { source: 'gauge', is: '>= 10.8' } },
-      phases: [
-        { name: 'readiness', when: 'high', budget: '1,000 USD', payees: 'helpers.csv' },
-        { name: 'activation', when: 'high', budget: '59,000 USD', payees: 'people.csv' },
-      ],
-    }
     /** Writes a plan, opens its pool and pays money in. @returns the pool's ID */
     const fund = async (name: string, written: object, assets: number): Promise<string> => {
       writeFileSync(world.file(`${name}.json`), JSON.stringify(written))

@@ -9,6 +9,7 @@ import { z } from 'zod'
 import type { RehearsalSource } from '../../rehearsal/result.ts'
 import type { FeedCatalogue } from '../../terms/written.ts'
 import { type Asset, findAsset } from '../asset.ts'
+import { quorumOfBonds } from '../bonds.ts'
 import { type Readable, reading } from '../reading.ts'
 import {
   addressSchema,
@@ -142,8 +143,12 @@ export async function parsePool(network: Readable, definition: unknown, options:
   const context = { asset: asset.address, manager, catalogue: options.catalogue, version }
   const offers = pool.offers.map((offer, index) => withPlace('offer', index, () => parseOffer(offer, context)))
   const bonds = maxBondPercent > 0 ? network.manifest.operatorBonds : null
-  if (bonds === undefined)
-    throw inputError('no-bonds', 'operators of this chain have no bonds: leave out maxBondPercent')
+  // A test network has the contract for bonds, with a bond of zero.
+  if (bonds === undefined || (bonds !== null && (await quorumOfBonds(network)) === null))
+    throw inputError(
+      'no-bonds',
+      'operators of this chain have no bonds, so a pool with maxBondPercent could never sell: use a chain with bonds, or leave out maxBondPercent',
+    )
   return {
     version,
     terms: {
