@@ -142,8 +142,8 @@ describe('evidence of a plan', () => {
       phases: [{ name: 'activation', when: 'high', budget: '5 USD', payees: 'people.csv' }],
     }
     const plan = readPlan(JSON.stringify(written), 'plan')
-    const at = async (when: string, time: string) => {
-      const now = { nowSeconds: () => Date.parse(`2027-08-03T${time}Z`) / 1000 }
+    const at = async (when: string, time: string, day = '2027-08-03') => {
+      const now = { nowSeconds: () => Date.parse(`${day}T${time}Z`) / 1000 }
       const fetch = async (url: string | URL | Request) => {
         if (`${url}`.includes('alerts')) return new Response('{"warnings":[]}')
         expect(`${url}`).to.equal('https://gauge.example/?2027-08-01/2027-08-03')
@@ -158,6 +158,9 @@ describe('evidence of a plan', () => {
       return made.result.index.value
     }
     expect(await at('high', '09:29')).to.equal('the rule will hold at 2027-08-03T09:30:00Z')
+    expect(await at('high', '10:00', '2027-08-02'), 'a test chain is ahead').to.include(
+      "read at 2027-08-02T10:00:00Z, before the window ended: a plan goes by this machine's clock",
+    )
     expect(await at('high', '09:30')).to.equal('1')
     expect(await at('warned', '12:00')).to.include('is evaluated until 2027-08-03T23:30:00Z')
     expect(await at('warned', '23:30')).to.equal('0')

@@ -78,7 +78,16 @@ function stillAhead(input: WaitingInput): string[] {
   if (feed.model !== PLAN || time === null || seconds(time) <= window.to || asOfSeconds(input) >= seconds(time))
     return []
   const at = formatUtcSeconds(seconds(time))
-  return [scaled === '0' ? `the rule has not held so far, and is evaluated until ${at}` : `the rule will hold at ${at}`]
+  const asOf = Math.floor(asOfSeconds(input))
+  return [
+    scaled === '0' ? `the rule has not held so far, and is evaluated until ${at}` : `the rule will hold at ${at}`,
+    // Services measure a window only once it is over on the chain.
+    ...(asOf < window.to
+      ? [
+          `the sources were read at ${formatUtcSeconds(asOf)}, before the window ended: a plan goes by this machine's clock, not the chain's`,
+        ]
+      : []),
+  ]
 }
 
 /** When the source gave these data. Infinite if nobody knows: such evidence has level 0 and is never anchored, so there is nothing to protect. */
