@@ -65,7 +65,8 @@ describe('nexus plan new, from coordinates', () => {
   const file = (name: string) => path.join(folder, name)
   const create = (name: string, ...more: string[]) =>
     nexus([
-      ...['plan', 'new', file(name), '--name', 'Karnali <floods>', '--place', '28.4, 81.2', '--season', '07-01..07-10'],
+      ...['plan', 'new', file(name), '--name', 'Karnali <floods>', '--season', '07-01..07-10'],
+      ...(more.includes('--place') ? [] : ['--place', '28.4, 81.2']),
       ...['--readiness', '5000 USD', '--activation', '20000 USD', ...more],
       ...['--mirror', `http://127.0.0.1:${(server.address() as AddressInfo).port}/api/v2/`],
     ])
@@ -115,6 +116,23 @@ describe('nexus plan new, from coordinates', () => {
     expect(stdout, stderr).to.match(/^ {2}2100 m3\/s +2 +1\/0\/1 +1\/0\/1 +1\/0\/1 +1\/0\/0 /m)
     expect(stdout).to.include('too few floods to choose a threshold by')
     expect(asked.filter(url => url.includes('forecastensembles'))).to.have.length(1)
+  })
+
+  it('counts no false alarm during a reported flood, and names the floods that it cannot judge', async () => {
+    await writeFile(file('spans.csv'), 'Start date;End date\n03.07.2026;09.07.2026\n15.08.2022;\n')
+    const kept = ['--forecasts', file('karnali-forecasts')]
+    const { stdout, stderr } = await create('spans.json', '--flow', '2100', '--floods', file('spans.csv'), ...kept)
+    expect(stdout, stderr).to.match(/^ {2}2100 m3\/s +2 +0\/1\/0 +0\/1\/0 +0\/0\/0 /m)
+    expect(stdout).to.include('no forecast reaches them: 2022-08-15\n').and.include('as one day: 2022-08-15\n')
+  })
+
+  it('asks nobody for a given river and flow, and keeps coordinates out of messages', async () => {
+    asked.length = 0
+    const given = ['--river', `${RIVER}`, '--flow', '2500', '--place', 'Bardiya (28.4, 81.2)', '--json']
+    const { stdout, stderr } = await create('given.json', ...given)
+    expect(asked).to.deep.equal([])
+    expect(stdout, stderr).to.include('"Flood likely: Bardiya"')
+    expect(JSON.parse(stdout).plan.coordinates).to.deep.equal({ latitude: 28.4, longitude: 81.2 })
   })
 
   it('writes no plan if the service does not know the river or the return period', async () => {

@@ -86,6 +86,82 @@ describe('nexus plan', () => {
     }
   })
 
+  /** A plan on a gauge and a list of alerts, which stop it. */
+  const gaugePlan = async (name: string, base: string, more: object) => {
+    const plan = {
+      ...{ version: 1, name: 'Karnali', place: 'Bardiya', season: '07-01..07-06', stop: 'warned' },
+      sources: {
+        gauge: {
+          kind: 'gauge',
+          title: 'G',
+          history: 'gauge.csv',
+          options: { address: `${base}/gauge`, value: 'level' },
+        },
+        alerts: {
+          ...{ kind: 'warning', title: 'A', history: 'alerts.json' },
+          options: { address: `${base}/alerts`, rows: 'alerts', time: 'sent' },
+        },
+      },
+      conditions: { high: { source: 'gauge', is: '>= 10.8' }, warned: { source: 'alerts' } },
+      phases: [{ name: 'activation', when: 'high', budget: '900 USD', payees: 'people.csv' }],
+      ...more,
+    }
+    await writeFile(file(name), JSON.stringify(plan))
+    return file(name)
+  }
+  const levels = `date,level\n${[-1, 0, 1, 2, 3, 4, 5, 6].map(n => `${dayAfter('2025-07-01', n)},${n === 3 ? 11 : 7}\n`).join('')}`
+  const alerts = (...more: object[]) =>
+    JSON.stringify({ alerts: [{ sent: '2025-06-01T08:00Z', expires: '2025-06-02T08:00Z' }, ...more] })
+
+  it('check shows the conditions and a stop in force, and passes no plan whose source is down', async () => {
+    let gaugeStatus = 200
+    const list = alerts({ sent: '2025-07-03T08:00Z', expires: '2026-01-01T00:00Z' })
+    const server = createServer(({ url }, response) =>
+      url === '/gauge' ? response.writeHead(gaugeStatus).end(levels) : response.end(list),
+    )
+    await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
+    try {
+      const plan = await gaugePlan('stop.json', `http://127.0.0.1:${(server.address() as AddressInfo).port}`, {})
+      const stopped = await nexus(['plan', 'check', plan, '--on', '2025-07-03'])
+      expect(stopped.stdout, stopped.stderr).to.include('on 2025-07-02, high: 7.0, does not hold')
+      expect(stopped.stdout).to.include('warned: 1, holds').and.include('The stop rule holds today')
+      expect(stopped.stdout).not.to.match(/Nothing is known against|warnings count/)
+      gaugeStatus = 500
+      const down = await nexus(['plan', 'check', plan, '--on', '2025-07-02'])
+      expect([down.status, down.stdout.trim().split('\n').at(-1)]).to.deep.equal([
+        75,
+        'Not checked, for lack of an answer: gauge. Try again later',
+      ])
+      expect(down.stdout).to.include('warned: none, does not hold').and.not.include('stop rule holds')
+    } finally {
+      await new Promise(resolve => server.close(resolve))
+    }
+  })
+
+  it('past counts no season in which a source that the rule needs is unreadable, and says why', async () => {
+    await writeFile(file('gauge.csv'), levels)
+    await writeFile(file('alerts.json'), '{"renamed":[{"sent":"2025-06-01T08:00Z"}]}')
+    const { stdout, stderr } = await nexus(['plan', 'past', await gaugePlan('blind.json', 'https://met.example', {})])
+    expect(stdout, stderr).to.include('activation: how often it pays is unknown').and.not.include('0 USD a year')
+    expect(stdout).to.include('In activation, warned is unknown on 6 days, first on 2025-07-01, since alerts: ')
+  })
+
+  it('past judges warnings alone, a flood just after the season, and a payment during a flood', async () => {
+    await writeFile(file('alerts.json'), alerts({ sent: '2025-07-05T08:00Z' }, { sent: '2026-07-04T08:00Z' }))
+    await writeFile(file('spans.csv'), 'start,end\n2025-07-08,2025-07-09\n2026-07-02,2026-07-05\n')
+    const plan = await gaugePlan('warned.json', 'https://met.example', {
+      sources: {
+        alerts: { kind: 'warning', title: 'A', history: 'alerts.json', options: { rows: 'alerts', time: 'sent' } },
+      },
+      ...{ stop: undefined, conditions: { warned: { source: 'alerts' } } },
+      phases: [{ name: 'activation', when: 'warned', budget: '900 USD', payees: 'people.csv' }],
+    })
+    const { stdout, stderr } = await nexus(['plan', 'past', plan, '--floods', file('spans.csv')])
+    expect(stdout, stderr).to.include('2025-07-05 activation: 3 days before the flood of 2025-07-08')
+    expect(stdout).to.include('2026-07-04 activation: late, during the flood of 2026-07-02')
+    expect(stdout).to.include('Floods: 2; people were paid before 1\nMissed: 2026-07-02')
+  })
+
   it('past runs the evidence code on old forecasts, and writes a page whose texts stay text', async () => {
     await mkdir(file('issues'))
     // the flood of 2025 is forecast, that of 2026 is not, and in 2027 the forecast is wrong

@@ -1,7 +1,8 @@
-import { parseFloodDays } from '@nexus/cover/plan/flood-list'
+import { parseFloods } from '@nexus/cover/plan/flood-list'
 import { expect } from 'chai'
 
-const days = (text: string, order?: 'dmy') => parseFloodDays(new TextEncoder().encode(text), order)
+const floods = (text: string, order?: 'dmy') => parseFloods(new TextEncoder().encode(text), order)
+const days = (text: string, order?: 'dmy') => floods(text, order).map(({ first }) => first)
 
 describe('a list of floods', () => {
   it('is read in the forms that people keep', () => {
@@ -14,6 +15,18 @@ describe('a list of floods', () => {
       'when,where\n14 Oct 2024,Bardiya\n12 Aug 2017,Banke\n',
     ])
       expect(days(text), text).to.deep.equal(['2017-08-12', '2024-10-14'])
+  })
+
+  it('has the last day of a flood where it gives one', () => {
+    for (const text of [
+      'Event;Start date;End date\nA;20/07/2024;23/07/2024\nB;20/07/2024;21/07/2024\nC;01/08/2025;ongoing\n',
+      'Start Year,Start Month,Start Day,End Year,End Month,End Day\n2024,7,20,2024,7,23\n2025,8,1,2025,8,\n',
+      'from,to\n2025-08-01,2024-08-03\n2024-07-20,2024-07-23\n',
+    ])
+      expect(floods(text), text).to.deep.equal([
+        { first: '2024-07-20', last: '2024-07-23' },
+        { first: '2025-08-01', last: null },
+      ])
   })
 
   it('is refused where a flood would be lost or misdated', () => {

@@ -17,21 +17,26 @@ export const checkOptions = {
 export async function checkPlan(file: string, { on, offline, json }: Input<typeof checkOptions>): Promise<void> {
   const plan = await planIn(file)
   const today = on === undefined ? Math.floor(Date.now() / 1000 / SECONDS_PER_DAY) : dayOf('--on', on)
-  const { seasonEnds, ok, findings } = await plans.checkPlan(plan, loadCatalogue(), {
-    today,
-    offline: offline === true,
-  })
-  emit(json === true, { plan: plan.name, seasonEnds, ok, findings }, () =>
+  const check = await plans.checkPlan(plan, loadCatalogue(), { today, offline: offline === true })
+  const { seasonEnds, ok, findings, unavailable, conditions, isStopped } = check
+  const isRefused = findings.some(({ kind }) => kind === 'refused')
+  const verdicts = [
+    isStopped && `The stop rule holds today, and nothing is paid while it does: ${plan.stop}`,
+    unavailable.length > 0 && `Not checked, for lack of an answer: ${unavailable.join(', ')}. Try again later`,
+    isRefused &&
+      `Do not use this plan in the season that ends on ${seasonEnds}: it would pay by mistake, or not at all`,
+    ok && !isStopped && `Nothing is known against this plan in the season that ends on ${seasonEnds}`,
+  ]
+  emit(json === true, { plan: plan.name, ...check }, () =>
     [
       ...planText(plan),
       '',
       ...findings.map(({ source, kind, text }) => `${kind}: ${source}: ${text}`),
-      !ok
-        ? `Do not use this plan in the season that ends on ${seasonEnds}: it would pay by mistake, or not at all`
-        : `Nothing is known against this plan in the season that ends on ${seasonEnds}`,
+      ...conditions.flatMap(({ day, holds, text }) => (holds === null ? [] : [`on ${day}, ${text}`])),
+      ...verdicts.filter(line => line !== false),
     ]
       .map(printable)
       .join('\n'),
   )
-  if (!ok) process.exitCode = ExitCode.verification
+  if (!ok) process.exitCode = isRefused ? ExitCode.verification : ExitCode.tryAgain
 }

@@ -21,7 +21,7 @@ const create = action({
 
 const check = action({
   description:
-    'Read a plan back in plain words, ask its sources, and say whether its thresholds still hold in the next season (exit 3 if not)',
+    'Read a plan back in plain words, ask its sources, and say whether its thresholds still hold in the next season (exit 3 if not, 75 if a source is unavailable)',
   example: 'karnali.json',
   args: { file: planFile },
   options: checkOptions,

@@ -4,7 +4,7 @@ import { parseSeason, seasonText } from '@nexus/cover/backtest/season'
 import { designText } from '@nexus/cover/design/write'
 import { createFloodPlan } from '@nexus/cover/plan/flood-plan'
 import { findRiver, GEOGLOWS, type Geoglows } from '@nexus/cover/plan/geoglows'
-import { readFloodDays } from '@nexus/cover/plan/history-files'
+import { readFloods } from '@nexus/cover/plan/history-files'
 import { readPlan } from '@nexus/cover/plan/read'
 import { studyRiver } from '@nexus/cover/plan/river-study'
 import { planText } from '@nexus/cover/plan/words'
@@ -49,8 +49,17 @@ export const newOptions = {
 const DEFAULT_RETURN_YEARS = '5'
 
 /** Degrees need a decimal point: "Wards 4, 12" is a name. */
+const COORDINATES = /(?:^|[\s(:,])(-?\d+\.\d+)(?: *[,;] *| +)(-?\d+\.\d+)\)?$/
+
+/** People read the name of the place in their messages. */
+const withoutCoordinates = (place: string): string =>
+  place
+    .trim()
+    .replace(COORDINATES, '')
+    .replace(/[\s(:,]+$/, '') || place
+
 function coordinatesIn(place: string): Coordinates | undefined {
-  const [, north, east] = /(?:^|[\s(:,])(-?\d+\.\d+)(?: *[,;] *| +)(-?\d+\.\d+)\)?$/.exec(place.trim()) ?? []
+  const [, north, east] = COORDINATES.exec(place.trim()) ?? []
   if (north === undefined) return undefined
   const [latitude, longitude] = [Number(north), Number(east)]
   if (Math.abs(latitude) <= 90 && Math.abs(longitude) <= 180) return { latitude, longitude }
@@ -101,8 +110,8 @@ export async function newPlan(file: string, given: Input<typeof newOptions>): Pr
       throw inputError('usage', 'give --flow or --return-period, not both')
     // With a river and a flow, no service is asked unless an option needs it.
     const isStudied =
-      (coordinates !== undefined && (given.river === undefined || given.flow === undefined)) ||
-      [returnPeriod, floods, forecasts, mirror].some(option => option !== undefined)
+      ((coordinates ?? mirror) !== undefined && (given.river === undefined || given.flow === undefined)) ||
+      [returnPeriod, floods, forecasts].some(option => option !== undefined)
     const reach =
       coordinates !== undefined && given.river === undefined
         ? coordinates
@@ -133,7 +142,7 @@ export async function newPlan(file: string, given: Input<typeof newOptions>): Pr
     })
     const stem = file.slice(0, -extname(file).length)
     const [folder, page] = [forecasts ?? `${stem}-forecasts`, `${stem}-thresholds.html`]
-    const reported = floods === undefined ? undefined : await readFloodDays(floods, given.dates)
+    const reported = floods === undefined ? undefined : await readFloods(floods, given.dates)
     const service = connect(mirror)
     const river = typeof reach === 'string' ? reach : await findRiver(service, reach)
     const study = isStudied
@@ -141,7 +150,7 @@ export async function newPlan(file: string, given: Input<typeof newOptions>): Pr
       : undefined
     const plan = createFloodPlan({
       name,
-      place,
+      place: withoutCoordinates(place),
       coordinates,
       season,
       river,

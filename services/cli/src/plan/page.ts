@@ -37,9 +37,9 @@ ${last === undefined || !hasSeasons(record, last) ? html`<p>No season has enough
 <section><h2>Plan</h2><ul>${planText(plan).map(line => html`<li>${line}</li>`)}</ul></section>
 <section><h2>Result</h2><ul>${pastText(record, hasFloods).map(line => html`<li>${line}</li>`)}</ul></section>
 <section><h2>Payments</h2><table><thead><tr><th scope="col">day</th><th scope="col">phase</th><th scope="col">flood</th><th scope="col">days ahead</th></tr></thead>
-<tbody>${payments.map(({ day, name, flood, leadDays, isFalseAlarm }) => html`<tr><th scope="row">${day}</th><td>${name}</td><td>${flood ?? (isFalseAlarm ? 'false alarm' : '')}</td><td class="number">${leadDays ?? ''}</td></tr>`)}</tbody></table></section>
+<tbody>${payments.map(({ day, name, flood, leadDays, isFalseAlarm, duringFlood }) => html`<tr><th scope="row">${day}</th><td>${name}</td><td>${flood ?? (duringFlood ? `during that of ${duringFlood}` : isFalseAlarm ? 'false alarm' : '')}</td><td class="number">${leadDays ?? ''}</td></tr>`)}</tbody></table></section>
 <section><h2>Floods</h2><table><tbody>${floods.map(({ day, outcome }) => html`<tr><th scope="row">${day}</th><td>${OUTCOMES[outcome]}</td></tr>`)}</tbody></table></section>
-<section><h2>Method</h2><p>For each day of each season, the evidence code of the plan was run on what its sources had published by then. A phase pays once a season. A season without a payment counts only if at least half of its days have an answer. A false alarm is no false evidence: the forecast said so, and the flood did not come. Its cost is part of the cost of a year.</p></section>
+<section><h2>Method</h2><p>For each day of each season, the evidence code of the plan was run on what its sources had published by then. A phase pays once a season. A season without a payment counts only if at least half of its days have an answer to every condition. A false alarm is no false evidence: the forecast said so, and the flood did not come. Its cost is part of the cost of a year.</p></section>
 </main>
 </body>
 </html>

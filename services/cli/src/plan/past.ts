@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { backtestPlan } from '@nexus/cover/plan/backtest'
-import { openPlanHistory, readFloodDays } from '@nexus/cover/plan/history-files'
+import { openPlanHistory, readFloods } from '@nexus/cover/plan/history-files'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { inputError } from '@nexus/kit/errors'
@@ -26,7 +26,7 @@ export async function showPast(
   if (!/^\d{1,3}$/.test(within)) throw inputError('usage', `--within: "${within}" is not a number of days`)
   const plan = await planIn(file)
   const record = await backtestPlan(plan, loadCatalogue(), {
-    floods: floods === undefined ? [] : await readFloodDays(floods, dates),
+    floods: floods === undefined ? [] : await readFloods(floods, dates),
     history: openPlanHistory(plan, path.dirname(file)),
     withinDays: Number(within),
   })

@@ -25,8 +25,21 @@ const leftOut = ({ phases }: PastRecord): string[] =>
     .filter(([seasons]) => seasons !== '')
     .map(
       ([seasons, own]) =>
-        `Not counted for ${own.map(({ name }) => name).join(' and ')}, since most of their days have no answer: ${seasons}`,
+        `Not counted for ${own.map(({ name }) => name).join(' and ')}, since on most of their days some conditions have no answer: ${seasons}`,
     )
+
+/** Phases share conditions, and so their lines. */
+const causes = ({ phases }: PastRecord): string[] => {
+  const all = phases.flatMap(({ name, unknownConditions = [] }) =>
+    unknownConditions.map(({ condition, days, firstDay, reason }) => ({
+      name,
+      text: `${condition} is unknown on ${daysText(days)}, first on ${firstDay}, since ${reason}`,
+    })),
+  )
+  return [...Map.groupBy(all, ({ text }) => text)].map(
+    ([text, own]) => `In ${own.map(({ name }) => name).join(' and ')}, ${text}`,
+  )
+}
 
 /** The record, line by line. */
 export function pastText(record: PastRecord, hasFloods: boolean): readonly string[] {
@@ -39,8 +52,10 @@ export function pastText(record: PastRecord, hasFloods: boolean): readonly strin
     `${record.plan.name}: ${seasonsText(seasons)}`,
     ...phases.map(phase => `${phase.name}: ${costText(phase, hasSeasons(record, phase))}`),
     ...leftOut(record),
+    ...causes(record),
     ...phases.flatMap(({ name, payments, budget }) =>
-      payments.map(({ day, flood, leadDays, isFalseAlarm }) => {
+      payments.map(({ day, flood, leadDays, isFalseAlarm, duringFlood }) => {
+        if (duringFlood !== undefined) return `  ${day} ${name}: late, during the flood of ${duringFlood}`
         if (flood !== null) return `  ${day} ${name}: ${daysText(leadDays ?? 0)} before the flood of ${flood}`
         return `  ${day} ${name}${isFalseAlarm ? `: false alarm, which cost ${money(budget.assets, budget)}` : ''}`
       }),

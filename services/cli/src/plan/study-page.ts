@@ -58,7 +58,7 @@ export function studyPage(name: string, study: RiverStudy): string {
 <p>Bars, from the left: ${KINDS.map(({ label, colour }) => html`<span style="color:${colour}">■ ${label}</span> `)}</p>
 <div class="columns">${charts}</div></section>
 ${tables}
-<section><h2>Method</h2><p>A hit is a flood whose first day was forecast so many days ahead, give or take a day. A miss is a flood whose day had a forecast that did not see it. A false alarm is a run of days that were forecast to flood, with no flood within a day of them. Days without a forecast count as none of these. Data: GEOGLOWS and ECMWF, CC BY-NC-SA 4.0.</p></section>
+<section><h2>Method</h2><p>A hit is a flood whose first day was forecast so many days ahead, give or take a day. A miss is a flood whose day had a forecast that did not see it. A false alarm is a run of days that were forecast to flood, with no flood within a day of them. A flood lasts from its first day to its last. Days without a forecast count as none of these. Data: GEOGLOWS and ECMWF, CC BY-NC-SA 4.0.</p></section>
 </main>
 </body>
 </html>

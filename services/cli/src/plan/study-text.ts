@@ -13,6 +13,7 @@ export const thresholdText = ({ flow, years }: Threshold): string =>
 /** The river, and what the comparison can say. */
 export function studyNotes(study: RiverStudy): string[] {
   const { river, flow, thresholds, simulatedSeasons, forecasts, leftOut, floodsFrom, skill } = study
+  const listed = (what: string, days: readonly string[]) => (days.length === 0 ? [] : [`${what}: ${days.join(', ')}`])
   const lowest = thresholds.find(({ years }) => years !== null)
   const chosen = thresholds.find(one => Number(one.flow) === Number(flow))
   const judged = Math.max(0, ...skill.map(({ hits, misses }) => hits + misses))
@@ -27,6 +28,8 @@ export function studyNotes(study: RiverStudy): string[] {
     `The plan's threshold is ${thresholdText(chosen ?? { flow, years: null })}. The simulated flow passed it in ${chosen?.seasons} of ${simulatedSeasons} seasons`,
     `Past forecasts: ${forecasts.length}${span}. Floods that they could have seen: ${judged}, ${floodsFrom === 'list' ? 'from your list' : 'from the simulation of the same model, which flatters it. Give reported ones with --floods'}`,
     ...leftOut.map(({ day, reason }) => `Left out: the forecast of ${day}: ${reason}`),
+    ...listed('Floods left out, since no forecast reaches them', study.unjudgedFloods),
+    ...listed('Floods without an end date, which count as one day', study.floodsWithoutEnd),
     ...(judged < FEW_FLOODS
       ? [
           'Warning: these are too few floods to choose a threshold by. The service keeps 30 days of forecasts: add older ones with --forecasts',

@@ -2,6 +2,7 @@ import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { computeIndex } from '@nexus/evidence/packs/compute'
 import { obtainSource, type SourceAccess } from '@nexus/evidence/packs/fetch'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
+import { decide, readRule } from '../../../../oracles/models/plan/rule.ts'
 import { formatDay, SECONDS_PER_DAY } from '../../../../oracles/shared/calendar.ts'
 import { parseSeason, seasonsWithin } from '../backtest/season.ts'
 import { feedOf } from './feed.ts'
@@ -15,12 +16,26 @@ export interface Finding {
   text: string
 }
 
+export interface ConditionValue {
+  name: string
+  day: string
+  /** At any moment of that day. Null: unknown. */
+  holds: boolean | null
+  /** Such as `high: 11.2, holds`. */
+  text: string
+}
+
 export interface PlanCheck {
   /** The last day of the current or next season. */
   seasonEnds: string
-  /** False if a finding refuses the plan. */
+  /** False if a finding refuses the plan, or a source is unavailable. */
   ok: boolean
   findings: readonly Finding[]
+  /** Sources that did not answer, and may later. */
+  unavailable: readonly string[]
+  conditions: readonly ConditionValue[]
+  /** Whether these values make the plan's `stop` hold. */
+  isStopped: boolean
 }
 
 /**
@@ -35,6 +50,9 @@ export async function checkPlan(
   const { today, offline } = options
   const season = seasonsWithin(parseSeason(plan.season), today, today + 366)[0]
   const seasonEnds = formatDay((season?.end ?? today) - 1)
+  const answers: Answer[] = []
+  for (const source of new Set(offline ? [] : Object.values(plan.conditions).map(({ source }) => source)))
+    answers.push(await askSource(plan, catalogue, source, today))
   const findings = [
     ...Object.entries(plan.sources).flatMap(([source, one]): Finding[] => {
       if (one.kind !== 'forecast') return []
@@ -44,39 +62,60 @@ export async function checkPlan(
         ...warnings.map((text): Finding => ({ source, kind: 'warning', text })),
       ]
     }),
-    ...(offline ? [] : await askSources(plan, catalogue, today)),
+    ...answers.map(({ finding }) => finding),
   ]
-  return { seasonEnds, ok: findings.every(({ kind }) => kind !== 'refused'), findings }
+  const unavailable = answers.filter(({ isUnavailable }) => isUnavailable).map(({ finding }) => finding.source)
+  const conditions = answers.flatMap(answer => answer.conditions)
+  const outcome = (name: string) => ({ holds: conditions.find(one => one.name === name)?.holds ?? null, ids: [] })
+  const isStopped = plan.stop !== undefined && decide(readRule(plan.stop), outcome).holds === true
+  const ok = unavailable.length === 0 && findings.every(({ kind }) => kind !== 'refused')
+  return { seasonEnds, ok, findings, unavailable, conditions, isStopped }
 }
 
-/** Reads each source as operators do, for the day before: the forecast of today may come later. */
-async function askSources(plan: Plan, catalogue: Catalogue, today: number): Promise<readonly Finding[]> {
-  const findings = new Map<string, Finding>()
-  const window = { from: (today - 2) * SECONDS_PER_DAY, to: (today - 1) * SECONDS_PER_DAY }
+interface Answer {
+  finding: Finding
+  conditions: readonly ConditionValue[]
+  isUnavailable?: boolean
+}
+
+/** Reads a source as operators do. Warnings and decisions are judged for today; values for the day before, since today's may come later. */
+async function askSource(plan: Plan, catalogue: Catalogue, source: string, today: number): Promise<Answer> {
+  const kind = plan.sources[source]?.kind
+  const day = kind === 'warning' || kind === 'decision' ? today : today - 1
+  const window = { from: (day - 1) * SECONDS_PER_DAY, to: day * SECONDS_PER_DAY }
   const clock = { nowSeconds: () => Math.floor(Date.now() / 1000) }
-  for (const name of new Set(Object.values(plan.conditions).map(({ source }) => source))) {
-    const condition = Object.keys(plan.conditions).find(one => plan.conditions[one]?.source === name) ?? ''
-    const feed = feedOf({ ...plan, stop: undefined }, { when: condition }, catalogue)
-    try {
-      const { inputs } = await obtainSource({
-        catalogue,
-        feed,
-        window,
-        clock,
-        sources: { [name]: accessTo(plan, name) },
-      })
-      const { read, result } = await computeIndex({ catalogue, feed, window, inputs })
-      const isRead = result.index.value !== null
-      const text = isRead ? (read[0]?.understood ?? '') : result.quality.flags.join('; ')
-      findings.set(name, { source: name, kind: isRead ? 'fine' : 'refused', text })
-    } catch (error) {
-      if (!(error instanceof NexusError) || error.exitCode === ExitCode.bug) throw error
-      const kind = error.exitCode === ExitCode.tryAgain ? 'warning' : 'refused'
-      findings.set(name, { source: name, kind, text: error.message })
+  const names = Object.keys(plan.conditions).filter(name => plan.conditions[name]?.source === source)
+  const feedFor = (when: string) => feedOf({ ...plan, stop: undefined }, { when }, catalogue)
+  try {
+    const sources = { [source]: accessTo(plan, source) }
+    const { inputs } = await obtainSource({ catalogue, feed: feedFor(names.join(' or ')), window, clock, sources })
+    const conditions: ConditionValue[] = []
+    let understood = ''
+    for (const name of names) {
+      const { read, result } = await computeIndex({ catalogue, feed: feedFor(name), window, inputs })
+      const { value } = result.index
+      const text = result.quality.flags.join('; ')
+      conditions.push({ name, day: formatDay(day), holds: value === null ? null : value === '1', text })
+      understood = read[0]?.understood ?? ''
+    }
+    const unknown = conditions.find(({ holds }) => holds === null)
+    const finding: Finding = unknown
+      ? { source, kind: 'refused', text: `${unknown.text} (${inputs[0]?.url})` }
+      : { source, kind: 'fine', text: understood.replace(/ warnings count$/, MATCHED) }
+    return { finding, conditions }
+  } catch (error) {
+    if (!(error instanceof NexusError) || error.exitCode === ExitCode.bug) throw error
+    const isUnavailable = error.exitCode === ExitCode.tryAgain
+    return {
+      finding: { source, kind: isUnavailable ? 'warning' : 'refused', text: error.message },
+      conditions: [],
+      isUnavailable,
     }
   }
-  return [...findings.values()]
 }
+
+/** The reader of a list knows no time: only a condition says whether a warning is in force. */
+const MATCHED = ' entries match the plan, including any that have expired or were cancelled'
 
 /** Operators list these addresses themselves. */
 function accessTo(plan: Plan, name: string): SourceAccess {

@@ -10,36 +10,52 @@ const START =
 const DATE = /^(?:(?:flood|event|peak)[ _]?)?(?:date|day|datetime|time|fecha|datum|data)(?: of [^,;|]*| ?\([^,;|]*\))?$/
 /** As EM-DAT has them: Start Year, Start Month, Start Day. */
 const PARTS = ['year', 'month', 'day'].map(part => new RegExp(`^(?:start[ _])?${part}$`))
+const END = /^(?:end|ended|to|until|last|fin|ende)(?:[ _](?:date|day))?$|^date[ _](?:ended|end)$/
+const END_PARTS = ['year', 'month', 'day'].map(part => new RegExp(`^end[ _]${part}$`))
 const NOTE = /^(?:#|(?:total|sum|source|note)s?\b)/i
 
 interface Cell {
   date: string
+  end?: string
   line: number
 }
 
+export interface ReportedFlood {
+  first: string
+  /** Null if the list gives no such day on or after the first, as for a flood that is "ongoing". */
+  last: string | null
+}
+
 /**
- * The days on which floods began, in order, from a table or a workbook. Without a header, the first date of each row counts.
+ * Reported floods, in order, from a table or a workbook. Without a header, the first date of each row counts.
  * @param order of day and month in 01/08/2024, where the table does not show it
  * @throws Refusal
  */
-export function parseFloodDays(bytes: Uint8Array, order?: DateOrder): readonly string[] {
+export function parseFloods(bytes: Uint8Array, order?: DateOrder): readonly ReportedFlood[] {
   const text = tableText(bytes)
   const cells = namedCells(text) ?? firstDates(text)
   if (cells.length === 0) throw new Refusal('no-floods', 'it has no dates such as 2024-10-14')
   const known = order ?? dateOrderOf(cells)
-  const days = cells.map(({ date, line }) => {
-    const read = readDate(date, known)
-    if (read?.kind === 'day') return formatDay(read.position)
-    throw new Refusal('bad-date', `line ${line}: "${excerpt(date)}" is not a day such as 2024-10-14`, { line })
-  })
-  return [...new Set(days)].sort()
+  const dayIn = (text: string) => {
+    const read = readDate(text, known)
+    return read?.kind === 'day' ? formatDay(read.position) : null
+  }
+  const lasts = new Map<string, string | null>()
+  for (const { date, end = '', line } of cells) {
+    const first = dayIn(date)
+    if (first === null)
+      throw new Refusal('bad-date', `line ${line}: "${excerpt(date)}" is not a day such as 2024-10-14`, { line })
+    const [last, other = null] = [dayIn(end), lasts.get(first)]
+    lasts.set(first, last !== null && last >= (other ?? first) ? last : other)
+  }
+  return [...lasts.keys()].sort().map(first => ({ first, last: lasts.get(first) ?? null }))
 }
 
 /** The column of the date, or those of year, month and day. */
-function dateColumns(names: readonly string[]): readonly number[] | null {
-  const parts = PARTS.map(part => names.findIndex(name => part.test(name)))
+function dateColumns(names: readonly string[], ofParts = PARTS, ofDate = [START, DATE]): readonly number[] | null {
+  const parts = ofParts.map(part => names.findIndex(name => part.test(name)))
   if (parts.every(at => at >= 0)) return parts
-  const at = [START, DATE].map(pattern => names.findIndex(name => pattern.test(name))).find(found => found >= 0)
+  const at = ofDate.map(pattern => names.findIndex(name => pattern.test(name))).find(found => found >= 0)
   return at === undefined ? null : [at]
 }
 
@@ -51,10 +67,11 @@ function namedCells(text: string): readonly Cell[] | null {
   const dialect = dialectOf(text.replaceAll(' ', '\u00a0'), isHeader) ?? dialectOf(text, isHeader)
   if (dialect === null) return null
   const [header, ...rows] = readRows(text, dialect)
-  const columns = dateColumns(header?.fields.map(plainName) ?? []) ?? []
+  const names = header?.fields.map(plainName) ?? []
+  const [columns, ends] = [dateColumns(names) ?? [], dateColumns(names, END_PARTS, [END]) ?? []]
   const cells = rows
     .filter(({ fields }) => !NOTE.test(fields[0] ?? '') || isDate(dateIn(fields, columns)))
-    .map(({ fields, line }) => ({ date: dateIn(fields, columns), line }))
+    .map(({ fields, line }) => ({ date: dateIn(fields, columns), end: dateIn(fields, ends), line }))
   return dialect.delimiter === ' ' && !cells.some(({ date }) => isDate(date)) ? null : cells
 }
 

@@ -63,7 +63,7 @@ export function createFloodPlan(input: FloodPlanInput): WrittenPlan {
     messages: {
       'flood-likely': {
         en: {
-          headline: `Flood likely: ${place}`,
+          headline: /\p{L}/u.test(place) ? `Flood likely: ${place}` : 'Flood likely',
           text: `A flood is likely within five days. You get money now, so that you can prepare.`,
           instruction: 'Bring people, animals and papers to a safe place.',
         },

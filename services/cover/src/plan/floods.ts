@@ -6,6 +6,8 @@ export interface PastPayment {
   leadDays: number | null
   /** No flood followed, in a year for which floods are known. */
   isFalseAlarm: boolean
+  /** The first day of a flood that had begun, and had not ended. The payment was late, but no false alarm. */
+  duringFlood?: string
 }
 
 export interface PastFlood {

@@ -2,20 +2,22 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import { readInputFile } from '@nexus/evidence/packs/input-file'
+import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
 import type { DateOrder } from '@nexus/kit/tables/dates'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { parseDay } from '../../../../oracles/shared/calendar.ts'
-import { parseFloodDays } from './flood-list.ts'
+import { parseWarnings } from '../../../../oracles/sources/plan/v2/warnings.ts'
+import { parseFloods, type ReportedFlood } from './flood-list.ts'
 import type { History } from './past.ts'
 import { readValues } from './read-values.ts'
 import type { Plan } from './schema.ts'
 
-/** Days of floods, from any table with a column of dates. */
-export async function readFloodDays(file: string, order?: DateOrder): Promise<readonly string[]> {
+/** Floods, from any table with a column of dates. */
+export async function readFloods(file: string, order?: DateOrder): Promise<readonly ReportedFlood[]> {
   const bytes = await readInputFile(file)
   try {
-    return parseFloodDays(bytes, order)
+    return parseFloods(bytes, order)
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
     throw inputError(error.code, `${file}: ${error.message.replaceAll('dates=', '--dates ')}`, { file }, error)
@@ -37,8 +39,15 @@ export function openPlanHistory(plan: Plan, folder: string): History {
     )
   const isWhole = (source: string) => !/\{issue/.test(patterns.get(source) ?? '')
   const days = [...patterns].flatMap(([name, pattern]) => (isWhole(name) ? [] : issueDays(pattern)))
-  const known = days.length > 0 ? days : [...patterns].flatMap(([name, file]) => firstAndLastDay(plan, name, file))
-  if (known.length === 0) throw inputError('no-history', 'the files with the past have no days')
+  const daysBy = (read: typeof firstAndLastDay) =>
+    [...patterns].flatMap(([name, file]) => (isWhole(name) ? read(plan, name, file) : []))
+  const measured = days.length > 0 ? days : daysBy(firstAndLastDay)
+  const known = measured.length > 0 ? measured : daysBy(warningDays)
+  if (known.length === 0)
+    throw inputError(
+      'no-history',
+      'the files with the past have no days: name past forecasts, readings of a gauge, or a list with dated warnings as "history"',
+    )
   return {
     first: Math.min(...known),
     end: Math.max(...known) + 1,
@@ -72,4 +81,17 @@ function firstAndLastDay(plan: Plan, name: string, file: string): readonly numbe
   if (source?.kind !== 'gauge') return []
   const observations = readValues(new Uint8Array(readFileSync(file)), source.options, file)
   return [observations[0], observations.at(-1)].flatMap(one => parseDay(one?.time.slice(0, 10) ?? '') ?? [])
+}
+
+/** A list of warnings does not say which time it covers: that is from its first message to the day after its last. */
+function warningDays(plan: Plan, name: string, file: string): readonly number[] {
+  const source = plan.sources[name]
+  if (source?.kind !== 'warning') return []
+  try {
+    const { observations } = parseWarnings(new Uint8Array(readFileSync(file)), source.options)
+    const days = observations.flatMap(({ time }) => parseDay(time.slice(0, 10)) ?? []).sort((a, b) => a - b)
+    return [...days.slice(0, 1), ...days.slice(-1).map(day => day + 1)]
+  } catch (error) {
+    throw refusalAsInputError(error, { input: file })
+  }
 }

@@ -28,6 +28,8 @@ export interface PhasePast {
   judged: ReadonlySet<string>
   /** Days without one, and why. */
   unknown: ReadonlyMap<string, string>
+  /** Each day on which a condition is unknown, whether or not the others decide the rule. */
+  gaps?: readonly { day: string; condition: string; reason: string }[]
 }
 
 /** Runs the evidence code of a plan for each day of past seasons. @throws NexusError */
@@ -70,6 +72,7 @@ async function phasePast(plan: Plan, phase: PlanPhase, { catalogue, history, sea
     return read
   }
   const [paidOn, judged, unknown] = [new Map<string, string>(), new Set<string>(), new Map<string, string>()]
+  const gaps: { day: string; condition: string; reason: string }[] = []
   try {
     for (const { name, first, end } of seasons)
       for (
@@ -86,6 +89,10 @@ async function phasePast(plan: Plan, phase: PlanPhase, { catalogue, history, sea
         }
         const result = run(near, feed.params, { from: (at - 1) * SECONDS_PER_DAY, to: at * SECONDS_PER_DAY })
         const { value } = result.index
+        for (const flag of result.quality.flags) {
+          const [, condition, reason = ''] = /^(\S+): unknown, since (.*)$/s.exec(flag) ?? []
+          if (condition !== undefined) gaps.push({ day, condition, reason })
+        }
         if (value === null) {
           unknown.set(day, result.quality.flags.find(flag => flag.includes('unknown')) ?? 'unknown')
           continue
@@ -98,7 +105,7 @@ async function phasePast(plan: Plan, phase: PlanPhase, { catalogue, history, sea
   } catch (error) {
     throw refusalAsInputError(error)
   }
-  return { phase, paidOn, judged, unknown }
+  return { phase, paidOn, judged, unknown, gaps }
 }
 
 /** Conditions look no further than so many days: the rest of a long history would only take time. Null if one compares with other years. */

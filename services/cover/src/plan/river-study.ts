@@ -5,6 +5,7 @@ import { readInputFile } from '@nexus/evidence/packs/input-file'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { formatDay, parseDay } from '../../../../oracles/shared/calendar.ts'
 import { parseSeason, seasonsWithin } from '../backtest/season.ts'
+import type { ReportedFlood } from './flood-list.ts'
 import {
   forecastOptions,
   type Geoglows,
@@ -17,6 +18,8 @@ import { readValues } from './read-values.ts'
 import {
   compareThresholds,
   dailyPeaks,
+  isJudged,
+  joinSpans,
   type KnownFloods,
   type Peaks,
   type Skill,
@@ -31,8 +34,8 @@ export interface StudyRequest {
   threshold: { flow: string } | { years: number }
   /** Past forecasts are kept here as `YYYY-MM-DD.json`. Those that it has already are used too. */
   folder: string
-  /** First days of reported floods. Left out, the river floods when its simulated flow is above the plan's threshold. */
-  floods?: readonly string[] | undefined
+  /** In order. Left out, the river floods when its simulated flow is above the plan's threshold. */
+  floods?: readonly ReportedFlood[] | undefined
 }
 
 export interface RiverStudy {
@@ -49,6 +52,10 @@ export interface RiverStudy {
   floodsFrom: 'list' | 'simulation'
   /** First days. */
   floods: readonly string[]
+  /** Reported floods that no forecast reaches, so that they are neither hits nor misses. */
+  unjudgedFloods: readonly string[]
+  /** Reported floods without a last day. They count as one day. */
+  floodsWithoutEnd: readonly string[]
   skill: readonly Skill[]
 }
 
@@ -91,16 +98,22 @@ export async function studyRiver(service: Geoglows, request: StudyRequest): Prom
     leftOut,
     floodsFrom: request.floods ? 'list' : 'simulation',
     floods: floods.floods.map(({ first }) => formatDay(first)),
+    unjudgedFloods: (request.floods ? floods.floods : [])
+      .filter(flood => !isJudged(peaks, thresholds, flood))
+      .map(({ first }) => formatDay(first)),
+    floodsWithoutEnd: (request.floods ?? []).flatMap(({ first, last }) => (last === null ? [first] : [])),
     skill: compareThresholds(peaks, thresholds, floods),
   }
 }
 
 /** A list says nothing of the years before its first flood and after its last. */
-const listedFloods = (days: readonly string[]): KnownFloods => ({
-  floods: spansOf(days.map(day => parseDay(day) ?? 0)),
+const listedFloods = (floods: readonly ReportedFlood[]): KnownFloods => ({
+  floods: joinSpans(
+    floods.map(({ first, last }) => ({ first: parseDay(first) ?? 0, last: parseDay(last ?? first) ?? 0 })),
+  ),
   known: {
-    first: parseDay(`${days[0]?.slice(0, 4)}-01-01`) ?? 0,
-    last: parseDay(`${days.at(-1)?.slice(0, 4)}-12-31`) ?? 0,
+    first: parseDay(`${floods[0]?.first.slice(0, 4)}-01-01`) ?? 0,
+    last: parseDay(`${floods.at(-1)?.first.slice(0, 4)}-12-31`) ?? 0,
   },
 })
 

@@ -55,14 +55,28 @@ export function dailyPeaks(observations: readonly Observation[]): Peaks {
 }
 
 /** Days in a row, as spans. */
-export function spansOf(days: readonly number[]): Span[] {
-  const spans: Span[] = []
-  for (const day of days.toSorted((a, b) => a - b)) {
-    const last = spans.at(-1)
-    if (last && day <= last.last + 1) last.last = day
-    else spans.push({ first: day, last: day })
+export const spansOf = (days: readonly number[]): Span[] => joinSpans(days.map(day => ({ first: day, last: day })))
+
+/** Spans that overlap or follow each other become one. */
+export function joinSpans(spans: readonly Span[]): Span[] {
+  const joined: Span[] = []
+  for (const span of spans.toSorted((a, b) => a.first - b.first)) {
+    const before = joined.at(-1)
+    if (before && span.first <= before.last + 1) before.last = Math.max(before.last, span.last)
+    else joined.push({ ...span })
   }
-  return spans
+  return joined
+}
+
+/** Whether a flood is a hit or a miss at any threshold and lead time. */
+export function isJudged(
+  forecasts: ReadonlyMap<number, Peaks>,
+  thresholds: readonly Threshold[],
+  flood: Span,
+): boolean {
+  const reach = Math.max(...LEAD_DAYS) + MARGIN_DAYS
+  const near = new Map([...forecasts].filter(([issue]) => issue <= flood.first && issue >= flood.first - reach))
+  return compareThresholds(near, thresholds, { floods: [flood], known: flood }).some(one => one.hits + one.misses > 0)
 }
 
 /**
