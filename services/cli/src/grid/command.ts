@@ -59,7 +59,7 @@ const cutOptions = {
   login: optional('file', 'With --source era5, a file with your token for the Climate Data Store'),
   stepDays: optional(
     'n',
-    'Days from one band of a GeoTIFF to the next, 10 for dekads (default: a day or a month, as its name says)',
+    'Days from one band of a GeoTIFF to the next, 10 for dekads, 30 for months (default: as its name says)',
   ),
   out: required('file', 'Table to write, such as niamey.csv. One that this command wrote gets the new days'),
   ...jsonOption,
@@ -106,11 +106,21 @@ async function writeCut(files: readonly string[], options: CutCommandOptions): P
       ...(origin ? [`Product: ${describeProduct(origin)}`] : []),
       ...cells.map(place => `${place.name}: ${describeCells(place)}`),
       ...notes,
-      `Written to ${out}. Try it: nexus cover backtest ${out} --season 03-01..05-31 --pays "260 mm: 0 %, 120 mm: 100 %" --limit "200 USD"`,
+      `Written to ${out}. Try it: ${nextCommand(out, column)}`,
     ]
       .map(printable)
       .join('\n'),
   )
+}
+
+const TEMPLATES: Readonly<Record<string, string>> = { tmax: 'heat', ndvi: 'little-green', soil_moisture: 'dry-soil' }
+
+function nextCommand(table: string, column: string): string {
+  const [variable = ''] = column.split(' ')
+  if (variable === 'rain')
+    return `nexus cover backtest ${table} --season 03-01..05-31 --pays "260 mm: 0 %, 120 mm: 100 %" --limit "200 USD"`
+  const template = Object.hasOwn(TEMPLATES, variable) ? ` --template ${TEMPLATES[variable]}` : ''
+  return `nexus cover new cover.json${template} --station ${table}`
 }
 
 async function readPlaces({ place, places, nameField }: CutCommandOptions): Promise<readonly Area[]> {
@@ -138,7 +148,7 @@ async function cutFiles(
     values: options.values ?? named?.values ?? null,
     unit: options.unit ?? named?.unit ?? null,
     product: options.product ?? null,
-    stepDays: stepDays === undefined ? null : Number(stepDays),
+    stepDays: stepDays === undefined ? null : parseStepDays(stepDays),
   }
   for (;;) {
     const progress = lineProgress(process.stderr)
@@ -150,12 +160,16 @@ async function cutFiles(
       if (!(error instanceof NexusError) || !process.stdin.isTTY || options.json) throw error
       const key = ANSWERED_BY[error.code]
       if (key === undefined || answers[key] !== null) throw error
-      answers[key] = await ask(key, nameFlags(cutOptions, error.message))
+      if (key === 'stepDays' && !error.message.includes('`stepDays`')) throw error
+      const answer = await ask(key, nameFlags(cutOptions, error.message))
+      if (key === 'stepDays') answers.stepDays = parseStepDays(answer)
+      else answers[key] = answer
     }
   }
 }
 
-const ANSWERED_BY: Readonly<Record<string, 'values' | 'unit' | 'variable'>> = {
+const ANSWERED_BY: Readonly<Record<string, 'values' | 'unit' | 'variable' | 'stepDays'>> = {
+  'which-period': 'stepDays',
   'which-values': 'values',
   'unknown-unit': 'unit',
   'which-variable': 'variable',
@@ -173,7 +187,7 @@ async function ask(key: string, problem: string): Promise<string> {
 
 /** @throws NexusError `usage` */
 function requireEffect(files: readonly string[], options: CutCommandOptions): void {
-  const { source, terms, stepDays } = options
+  const { source, terms } = options
   const refuse = (text: string) => inputError('usage', text)
   if (files.length === 0 && source === undefined)
     throw refuse(`no grid given: name its files, or add --source with one of: ${Object.keys(gridSources).join(', ')}`)
@@ -187,6 +201,9 @@ function requireEffect(files: readonly string[], options: CutCommandOptions): vo
   if (source !== undefined && (source !== ERA5 || terms !== undefined)) requireNone('with --source', 'variable')
   if (terms !== undefined) requireNone('with --terms', 'place', 'places')
   if (options.places === undefined) requireNone('without --places', 'nameField')
-  if (stepDays !== undefined && !/^[1-9]\d?$/.test(stepDays))
-    throw refuse(`invalid --step-days "${stepDays}": expected 1 to 99`)
+}
+
+function parseStepDays(text: string): number {
+  if (/^[1-9]\d?$/.test(text)) return Number(text)
+  throw inputError('usage', `invalid --step-days "${text}": expected 1 to 99`)
 }

@@ -6,12 +6,14 @@ import { type GridOrigin, originConflict } from '@nexus/evidence/packs/grid-orig
 import { inputError } from '@nexus/kit/errors'
 import { plainName } from '@nexus/kit/tables/dialect'
 import type { Area, Cell } from './areas.ts'
+import { AssumedUnit } from './assumed-unit.ts'
 import { recordPlace } from './cells.ts'
 import type { Block, Grid } from './grid.ts'
 import { openGrid } from './open.ts'
+import { MIN_AREA_SHARE, PartialMeans } from './partial-means.ts'
 import { type Answers, decideReading, type Reading } from './reading.ts'
 import { PACKING_NOISE, Rows, requireAccumulation } from './rows.ts'
-import { readSteps, timeColumnsOf } from './steps.ts'
+import { readSteps, requireDays, timeColumnsOf, timeText } from './steps.ts'
 import { PlaceValues } from './values.ts'
 
 export interface CutOptions extends Answers {
@@ -61,12 +63,15 @@ export async function cutGrids(
   const cellsIn = cellFinder(areas)
   const sources: Source[] = []
   const notes = new Set<string>()
+  const [partial, assumed] = [new PartialMeans(), new AssumedUnit()]
+  const assumedDays: number[] = []
+  const isContinued = options.earlier !== undefined
   let first: { reading: Reading; origin: GridOrigin; cells: readonly (readonly Cell[])[] } | null = null
   for (const [n, file] of files.entries()) {
     onFile(file, n)
     const grid = await openGrid(file, variable)
     try {
-      const steps = readSteps(grid, file, options)
+      const steps = readSteps(grid, file, { ...options, isContinued })
       const reading = decideReading(grid, file, steps, options)
       const cells = cellsIn(grid)
       const recorded = () => areas.map((area, place) => recordPlace(grid, area, cells[place] ?? []))
@@ -78,7 +83,14 @@ export async function cutGrids(
         (reading.stepsPerDay === first.reading.stepsPerDay ? null : 'has other steps')
       if (conflict !== null)
         throw inputError('mixed-grids', `${file} differs from ${files[0]}: it ${conflict}. Cut them into two tables`)
-      const series = await readSeries(reading.isRain ? withoutCodes(grid, reading, steps.times) : grid, cells)
+      const series = await readSeries(
+        reading.isRain ? withoutCodes(grid, reading, steps.times) : grid,
+        cells,
+        (place, step, share) =>
+          partial.add(areas[place]?.name ?? '', timeText(reading.period, steps.times[step] ?? 0), share),
+      )
+      if (reading.isUnitAssumed && !isContinued) await assumed.add(grid, file, reading.period, series)
+      if (reading.isRain && steps.isDayAssumed && !isContinued) assumedDays.push(...steps.times)
       for (const [place, { name }] of areas.entries())
         if (series[place]?.every(Number.isNaN)) throw noData(name, cells[place] ?? [], grid, file)
       requireAccumulation(file, reading, steps.times, series)
@@ -93,10 +105,20 @@ export async function cutGrids(
   }
   if (first === null) return { column: '', timeColumns: ['date'], values, sources }
   const { reading, origin } = first
+  requireDays(files[0] ?? '', assumedDays)
+  assumed.requireMm()
+  const tooWet = rows.checkRecords(files[0] ?? '')
   const incomplete = incompleteText(rows.incompleteDays, reading)
   if (values.times.length === 0) throw inputError('no-data', `the files have no whole day. ${incomplete.join('')}`)
   const timeColumns = timeColumnsOf(reading.period)
-  return { column: reading.column, timeColumns, values, sources, origin, notes: [...notes, ...incomplete] }
+  return {
+    column: reading.column,
+    timeColumns,
+    values,
+    sources,
+    origin,
+    notes: [...notes, ...incomplete, ...tooWet, ...partial.notes],
+  }
 }
 
 /** Readers of tables compare names without their case. @throws NexusError `same-name` */
@@ -168,8 +190,15 @@ export function boundingBox(cells: readonly Cell[]): Block {
   return { rows: span(cells.map(({ row }) => row)), columns: span(cells.map(({ column }) => column)) }
 }
 
-/** The weighted mean of each area's cells, step by step. All cells are read in one pass, a few steps at a time. */
-export async function readSeries(grid: Grid, areas: readonly (readonly Cell[])[]): Promise<readonly Float64Array[]> {
+/**
+ * The weighted mean of each area's cells, step by step. All cells are read in one pass, a few steps at a time.
+ * @param onPartial is told of each mean that lacks many cells, with the share of the area that it is of
+ */
+export async function readSeries(
+  grid: Grid,
+  areas: readonly (readonly Cell[])[],
+  onPartial: (area: number, step: number, share: number) => void = () => {},
+): Promise<readonly Float64Array[]> {
   const { rows, columns } = boundingBox(areas.flat())
   const width = columns[1] - columns[0]
   const size = (rows[1] - rows[0]) * width
@@ -187,6 +216,7 @@ export async function readSeries(grid: Grid, areas: readonly (readonly Cell[])[]
           sum += value * weight
           weights += weight
         }
+        if (weights > 0 && weights < MIN_AREA_SHARE) onPartial(n, step, weights)
         const target = series[n]
         if (target) target[step] = weights === 0 ? Number.NaN : sum / weights
       })

@@ -136,4 +136,4 @@ export const NAMED_VARIABLES = NAMES.map(([, name]) => name)
 
 /** Maps of these products are exported in metres, in tenths of a millimetre, or as a rate. */
 export const hasOtherRainUnits = (name: string): boolean =>
-  /era5|ecmwf|imerg|gpm|trmm|gsmap|cmorph|merra|[gf]ldas|cmip|rate/i.test(name)
+  /era5|ecmwf|imerg|gpm|trmm|gsmap|cmorph|merra|[gf]ldas|cmip|rate|3b-?(?:mo|day|hhr|4[23])/i.test(name)

@@ -7,6 +7,7 @@ import { boundingBox, type Cut, cellFinder, readSeries, valuesFor } from './cut.
 import { HttpError, openGeoTiff } from './geotiff.ts'
 import { sizeField } from './grid.ts'
 import { GrowingTable, gapError, monthsBetween } from './growing-table.ts'
+import { PartialMeans } from './partial-means.ts'
 import type { PublishedGrid } from './products.ts'
 import { DAY_MS } from './steps.ts'
 
@@ -50,13 +51,16 @@ export async function writePublished(out: string, options: PublishedOptions, onF
   const isDue = (time: string) =>
     Date.UTC(Number(time.slice(0, 4)), Number(time.slice(5, 7))) + delayDays * DAY_MS < nowMs
   const cellsIn = cellFinder(areas)
+  const partial = new PartialMeans()
   const gaps: string[] = []
   let absent: string[] = []
   try {
     for (const [n, time] of times.entries()) {
       const file = grid.fileOf(time)
       onFile(file, n, times.length)
-      const map = await readMap(new URL(file, folder).href, downloader, areas, cellsIn)
+      const map = await readMap(new URL(file, folder).href, downloader, areas, cellsIn, (name, share) =>
+        partial.add(name, time, share),
+      )
       if (map === null) {
         if (time === proof) throw gapError(folder, [file], out)
         absent.push(time)
@@ -77,7 +81,8 @@ export async function writePublished(out: string, options: PublishedOptions, onF
   }
   gaps.push(...absent.filter(time => isDue(time) || table.hasLaterThan(time)))
   if (gaps.length > 0) throw gapError(folder, gaps.map(grid.fileOf), out)
-  return table.finish(asked)
+  const cut = table.finish(asked)
+  return { ...cut, notes: [...(cut.notes ?? []), ...partial.notes] }
 }
 
 /** Of a map, a block of so many cells is fetched at once. */
@@ -100,6 +105,7 @@ async function readMap(
   downloader: Pick<Downloader, 'get'>,
   areas: readonly Area[],
   cellsIn: ReturnType<typeof cellFinder>,
+  onPartial: (name: string, share: number) => void,
 ): Promise<{ values: readonly number[]; record: Pick<GridOrigin, 'size' | 'places'> } | null> {
   try {
     const grid = await openGeoTiff(url, 'rain', downloader)
@@ -110,6 +116,7 @@ async function readMap(
         const series = await readSeries(
           grid,
           group.map(place => cells[place] ?? []),
+          (n, _, share) => onPartial(areas[group[n] ?? 0]?.name ?? '', share),
         )
         for (const [n, place] of group.entries()) values[place] = series[n]?.[0] ?? Number.NaN
       }

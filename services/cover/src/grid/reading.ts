@@ -2,6 +2,7 @@
 import { basename } from 'node:path'
 import { type GridProduct, UNNAMED_PRODUCT } from '@nexus/evidence/packs/grid-origin'
 import { inputError, type NexusError } from '@nexus/kit/errors'
+import { namesPlainRain } from './assumed-unit.ts'
 import { type Grid, sizeField } from './grid.ts'
 import {
   findProduct,
@@ -12,7 +13,7 @@ import {
   MEANINGS,
   type Meaning,
 } from './known-products.ts'
-import { DAY_MS, HOUR_MS, type Period, periodStart, type Step, type Steps } from './steps.ts'
+import { askPeriod, DAY_MS, HOUR_MS, type Period, periodStart, type Step, type Steps } from './steps.ts'
 import { parseRainUnit, type RainUnit, splitFactor, toCelsius } from './units.ts'
 
 /** What the user says where the files do not. */
@@ -24,6 +25,8 @@ export interface Answers {
   unit?: string | null
   /** A name and a version, such as `TAMSAT 3.1`. */
   product?: string | null
+  /** Of the table that is extended, if it was cut from maps: the unit that was answered then. */
+  earlier?: { unit: string | null }
 }
 
 /** How the steps of a grid become the rows of a table. */
@@ -37,6 +40,8 @@ export interface Reading {
   /** A time is the end of its step. */
   isEnding: boolean
   isRain: boolean
+  /** Nobody says that the values are mm, so they must show it. */
+  isUnitAssumed: boolean
   /** To the unit of the table. @param ms a time within the step */
   convert(value: number, ms: number): number
   notes: readonly string[]
@@ -51,9 +56,13 @@ interface Subject {
   answer: Meaning | null
   /** Without its factor; empty if nobody states one. */
   unit: string
+  earlier: Answers['earlier']
 }
 
-type Measured = Pick<Reading, 'column' | 'meaning' | 'period' | 'convert'> & { variable: string; notes?: string[] }
+type Measured = Pick<Reading, 'column' | 'meaning' | 'period' | 'convert'> & {
+  variable: string
+  isUnitAssumed?: boolean
+}
 
 const TEMPERATURE = /^(?:t2m|2t|mx2t|mn2t|tas(?:max|min)?|t(?:max|min|mean|avg)|temp\w*|2m_temperature|air)$/i
 const RAIN = /^(?:precip\w*|tp|pr|prcp|prate|rain\w*|rfe|total_precipitation\w*|value)$/i
@@ -76,15 +85,17 @@ export function decideReading(grid: Grid, file: string, steps: Steps, answers: A
   const stepsPerDay = step.kind === 'hours' ? 24 / step.hours : null
   if (stepsPerDay !== null && !Number.isInteger(stepsPerDay))
     throw inputError('which-period', `the steps of ${file} do not add up to days`)
-  const subject = { grid, file, known, step, isCentred: steps.isCentred, answer, unit }
+  const subject = { grid, file, known, step, isCentred: steps.isCentred, answer, unit, earlier: answers.earlier }
   const isRain = RAIN.test(grid.variable) || /^precipitation_(?:amount|flux)$/.test(attribute(grid, 'standard_name'))
   const isScaled = (answers.unit ?? known?.unit) !== undefined
+  if (steps.doubt !== undefined && (isRain || grid.steps > 1 || (answer !== null && AMOUNTS.includes(answer))))
+    throw askPeriod(file, steps.doubt)
   const measured = isRain
     ? rain(subject)
     : TEMPERATURE.test(grid.variable)
       ? temperature(subject)
       : other(subject, isScaled)
-  const { variable, column, period, meaning, convert, notes = [] } = measured
+  const { variable, column, period, meaning, convert, isUnitAssumed = false } = measured
   const isExtremeOfHour = stepsPerDay !== null && /^m[xn]2t$/.test(grid.variable)
   return {
     product: {
@@ -103,7 +114,8 @@ export function decideReading(grid: Grid, file: string, steps: Steps, answers: A
     isEnding: !steps.isCentred && (meaning === 'ending' || meaning === 'since-midnight' || isExtremeOfHour),
     isRain,
     convert: (value, ms) => convert(value * factor, ms),
-    notes,
+    isUnitAssumed,
+    notes: isUnitAssumed ? ['The maps state no unit, and are read as mm. If they have another, add `unit`.'] : [],
   }
 }
 
@@ -156,14 +168,14 @@ function singleStep(grid: Grid, file: string, unit: string, answer: Meaning | nu
 }
 
 function rain(subject: Subject): Measured {
-  const { grid, file, unit } = subject
+  const { grid, file, unit, earlier } = subject
   // a map of fractions with a name such as rain.2024.01.05.tif
   const isPlainMap = unit === '' && grid.unit === '' && grid.metadata?.file['format'] === 'GeoTIFF'
-  const isAssumed = isPlainMap && !hasOtherRainUnits(basename(file))
+  const name = basename(file)
+  const isAssumed = isPlainMap && !hasOtherRainUnits(name) && (earlier ? earlier.unit === null : namesPlainRain(name))
   const parsed = parseRainUnit(isAssumed ? 'mm' : unit)
   if (parsed === null) throw unknownUnit(subject, 'mm, "0.1 mm", m or mm/h')
-  const notes = isAssumed ? ['The maps state no unit, and are read as mm. If they have another, add `unit`.'] : []
-  return { variable: 'rain', column: 'rain (mm)', ...amount(subject, parsed), notes }
+  return { variable: 'rain', column: 'rain (mm)', ...amount(subject, parsed), isUnitAssumed: isAssumed }
 }
 
 const unknownUnit = ({ grid, file, unit }: Subject, examples: string): NexusError =>

@@ -1,16 +1,24 @@
 /** Makes the rows of a table from the steps of grids. The hours of a day can be in several files. */
+import { inputError } from '@nexus/kit/errors'
 import { askMeaning, type Reading } from './reading.ts'
-import { DAY_MS, timeText } from './steps.ts'
+import { DAY_MS, type Period, timeText } from './steps.ts'
 import type { PlaceValues } from './values.ts'
 
 /** In mm. Packing into 16 bits moves a value of rain by less, also below zero. */
 export const PACKING_NOISE = 0.1
+
+/** In mm, a little above the world records. */
+const MAX_RAIN: Readonly<Record<Period, number>> = { day: 2_000, pentad: 5_500, dekad: 6_500, month: 10_000 }
+/** A few such values are a code for a missing one. More are a wrong unit or period. */
+const MAX_TOO_WET_SHARE = 0.1
 
 export class Rows {
   readonly #values: PlaceValues
   readonly #names: readonly string[]
   /** The steps of days that are not whole yet: by day and time, a value for each place. */
   readonly #open = new Map<string, Map<number, Float64Array>>()
+  #wet = 0
+  #tooWet: { count: number; first: string } | null = null
 
   constructor(values: PlaceValues) {
     this.#values = values
@@ -21,6 +29,19 @@ export class Rows {
   get incompleteDays(): readonly string[] {
     const whole = new Set(this.#values.times)
     return [...this.#open.keys()].filter(day => !whole.has(day)).sort()
+  }
+
+  /** A note on rain that was never measured, and is written as missing. @throws NexusError `unknown-unit` if there is much of it */
+  checkRecords(file: string): string[] {
+    if (this.#tooWet === null) return []
+    const { count, first } = this.#tooWet
+    const problem = `${first}, more than was ever measured`
+    if (count <= MAX_TOO_WET_SHARE * this.#wet)
+      return [`${problem}. Such values are written as missing: ${count} in all.`]
+    throw inputError(
+      'unknown-unit',
+      `${file}: ${problem}. Check the unit and the period, and say them with \`unit\` and \`stepDays\``,
+    )
   }
 
   /** @param series for each place, a value for each time */
@@ -46,7 +67,7 @@ export class Rows {
     }
   }
 
-  #write(time: string, steps: readonly Float64Array[], { meaning, isRain }: Reading): void {
+  #write(time: string, steps: readonly Float64Array[], { meaning, isRain, period }: Reading): void {
     for (const [place, name] of this.#names.entries()) {
       const values = steps.map(one => one[place] ?? Number.NaN)
       const sum = values.reduce((total, value) => total + value, 0)
@@ -58,7 +79,13 @@ export class Rows {
             : meaning === 'mean'
               ? sum / values.length
               : sum
-      this.#values.set(name, time, isRain ? Math.max(0, value) : value)
+      const isTooWet = isRain && value > MAX_RAIN[period]
+      if (value > 0) this.#wet++
+      if (isTooWet) {
+        this.#tooWet ??= { count: 0, first: `${name} has ${Math.round(value)} mm in the ${period} ${time}` }
+        this.#tooWet.count++
+      }
+      this.#values.set(name, time, isTooWet ? Number.NaN : isRain ? Math.max(0, value) : value)
     }
   }
 }

@@ -2,6 +2,7 @@
 import { basename } from 'node:path'
 import { inputError } from '@nexus/kit/errors'
 import type { Grid } from './grid.ts'
+import { daysInName } from './named-period.ts'
 
 export const HOUR_MS = 3_600_000
 export const DAY_MS = 24 * HOUR_MS
@@ -19,6 +20,10 @@ export interface Steps {
   step: Step | null
   /** The times are inside of their steps, so they cannot mean their start or their end. */
   isCentred: boolean
+  /** Why the step is a guess. That does no harm to a single state, such as a map of vegetation. */
+  doubt?: string
+  /** Only a date in the name says that a step is a day. */
+  isDayAssumed?: boolean
 }
 
 const PARTS = { pentad: { days: 5, count: 6 }, dekad: { days: 10, count: 3 } } as const
@@ -61,11 +66,14 @@ export const stepOfDays = (days: number): Step =>
 interface Given {
   from: string | null
   stepDays: number | null
+  /** Such maps are in the table already. */
+  isContinued?: boolean
 }
 
 /** @throws NexusError `usage`, `no-date`, `which-period` */
-export function readSteps(grid: Grid, file: string, { from, stepDays }: Given): Steps {
-  if (grid.times === null) return stepsByName(grid, file, { from, stepDays })
+export function readSteps(grid: Grid, file: string, given: Given): Steps {
+  if (grid.times === null) return stepsByName(grid, file, given)
+  const { from, stepDays } = given
   if (from !== null || (stepDays !== null && grid.steps > 1))
     throw inputError('usage', `${file} has its own dates: leave out \`from\` and \`stepDays\``)
   const { bounds = null } = grid.metadata ?? {}
@@ -101,6 +109,23 @@ function stepOfLength(ms: number, times: readonly number[]): Step {
   return days === 5 || days === 10 ? { kind: 'days', days } : stepOfDays(days)
 }
 
+/** The error that asks how long a step is. */
+export const askPeriod = (file: string, doubt: string) =>
+  inputError('which-period', `${file} ${doubt}: add \`stepDays\` with 1, 5, 10 or 30 (a month)`)
+
+/** So many days that all begin a pentad are no chance. */
+const MIN_STARTS = 3
+
+/**
+ * Maps of pentads, dekads and months are often named by their first day.
+ * @param times of maps that were taken for days, only because their names have one
+ * @throws NexusError `which-period`
+ */
+export function requireDays(file: string, times: readonly number[]): void {
+  if (new Set(times).size >= MIN_STARTS && times.every(ms => periodStart('pentad', ms) === ms))
+    throw askPeriod(file, 'and the other maps all begin a pentad, dekad or month, and do not say how long they are')
+}
+
 const YEAR = String.raw`(?<!\d)((?:19|20)\d\d)`
 const MONTH = '(0[1-9]|1[0-2])'
 const DATE = new RegExp(String.raw`${YEAR}[-._]?${MONTH}(?:[-._]?(0[1-9]|[12]\d|3[01]))?(?!\d)`)
@@ -109,8 +134,11 @@ const DAY_OF_YEAR = new RegExp(String.raw`${YEAR}[-._]?([0-3]\d\d)(?!\d)`)
 const PART = new RegExp(String.raw`${YEAR}[-._]${MONTH}[-._]([1-6])(?!\d)`)
 
 /** Names have dates such as `2024.01.05`, `20240105`, `2024-01`, or a year and a day of it, such as `2016_129`. */
-function stepsByName({ steps }: Grid, file: string, { from, stepDays }: Given): Steps {
-  const name = from ?? basename(file)
+function stepsByName({ steps }: Grid, file: string, { from, stepDays: answer, isContinued = false }: Given): Steps {
+  const own = basename(file)
+  const name = from ?? own
+  const inWords = daysInName(own.replace(PART, ' ').replace(DATE, ' ').replace(DAY_OF_YEAR, ' '))
+  const stepDays = answer ?? (inWords === 'unclear' ? null : inWords)
   const [, year, month, day] = DATE.exec(name) ?? []
   const [, ordinalYear, ordinal] = DAY_OF_YEAR.exec(name) ?? []
   const part = PART.exec(name)?.[3]
@@ -138,7 +166,19 @@ function stepsByName({ steps }: Grid, file: string, { from, stepDays }: Given): 
   const period = named.kind === 'days' || named.kind === 'hours' ? null : named.kind
   // pentads, dekads and months follow the calendar, so they are not equally long
   const isCalendar = period !== null && periodStart(period, first) === first
+  const hasDay = year === undefined || day !== undefined || part !== undefined
+  const isDatedByDay = DATE.exec(own)?.[3] !== undefined || (!DATE.test(own) && DAY_OF_YEAR.test(own))
+  const doubt =
+    inWords === 'unclear'
+      ? 'is named after another period than a day, pentad, dekad or month, or after several'
+      : inWords !== null && inWords !== 30 && !hasDay && steps === 1
+        ? 'has one map, and is named after both a month and a shorter period'
+        : inWords === null && hasDay && !isDatedByDay && !isContinued
+          ? 'does not say how long its period is'
+          : null
   return {
+    isDayAssumed: stepDays === null && hasDay,
+    ...(answer === null && doubt !== null && { doubt }),
     times: Array.from({ length: steps }, (_, n) =>
       isCalendar ? periodStart(period, first, n) : first + n * days * DAY_MS,
     ),

@@ -22,7 +22,10 @@ export async function writeFromFiles(
 ): Promise<Cut> {
   const before = await readCut(out)
   const areas = before !== null && before.origin === undefined ? options.areas.map(asCutBefore) : options.areas
-  const found = await cutGrids({ ...options, areas }, onFile)
+  // a daily run for a cover in force must not stop at a dry map
+  const isOfMaps = before !== null && !before.sources.some(({ file }) => /\.nc4?$|^https?:/i.test(file))
+  const earlier = isOfMaps && { earlier: { unit: before.origin?.unit ?? null } }
+  const found = await cutGrids({ ...options, areas, ...earlier }, onFile)
   const conflict = options.expected && found.origin ? originConflict(found.origin, options.expected) : null
   if (conflict !== null)
     throw inputError(

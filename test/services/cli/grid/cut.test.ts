@@ -26,6 +26,7 @@ describe('nexus grid cut', () => {
     lons: numbers(5, 1.625, 0.25),
     valueAt: (step, row, column) => (row === 3 && column === 4 ? -9999 : row + column / 10 + step / 100),
   }
+  const inMm: MadeUp = { ...rain, tiff: { tags: { UNITTYPE: 'mm' } } }
   const cut = async (
     files: string[],
     places: string[],
@@ -45,7 +46,7 @@ describe('nexus grid cut', () => {
   it('gives the same cells of NetCDF 4, NetCDF 3 and GeoTIFF', async () => {
     await writeNetCdf4(at('rain.nc'), rain)
     writeNetCdf3(at('classic.nc'), { ...rain, valueAt: (...cell) => Math.max(0, rain.valueAt(...cell)) }, 0.01, 100)
-    writeGeoTiff(at('rain-2024-02-28.tif'), rain, -9999)
+    writeGeoTiff(at('rain-2024-02-28.tif'), inMm, -9999)
     const expected = { '2024-02-28': '2.2', '2024-02-29': '2.21', '2024-03-01': '2.22' }
     for (const file of ['rain.nc', 'classic.nc', 'rain-2024-02-28.tif'])
       expect((await cut([file], ['13.5, 2.1'])).values, file).to.deep.equal([expected])
@@ -85,6 +86,8 @@ describe('nexus grid cut', () => {
     await writeNetCdf4(at('heat.nc'), { ...hours, name: 't2m', unit: 'K', valueAt: step => 290 + (step % 24) })
     const heat = await cut(['heat.nc'], ['0, 0'])
     expect(heat).to.deep.equal({ column: 'tmax (°C)', values: [{ '2024-03-01': '39.85', '2024-03-02': '39.85' }] })
+    const { stdout } = await nexus(['grid', 'cut', at('heat.nc'), '--place', '0, 0', '--out', at('heat.csv')])
+    expect(stdout).to.include('Try it: nexus cover new cover.json --template heat --station')
   })
 
   it('writes totals of several days as what they are', async () => {
@@ -107,7 +110,7 @@ describe('nexus grid cut', () => {
   })
 
   it('gives a program the table that the command writes', async () => {
-    writeGeoTiff(at('sdk-rain-2024-02-28.tif'), rain, -9999)
+    writeGeoTiff(at('sdk-rain-2024-02-28.tif'), inMm, -9999)
     const [file, place] = [at('sdk-rain-2024-02-28.tif'), 'Niamey 13.5, 2.1']
     const { history } = await cutGrid({ files: [file], places: [place] })
     expect(history).to.include('Niamey,2024-02-29,2.21\n')

@@ -138,7 +138,9 @@ export function writeGeoTiff(file: string, grid: MadeUp, missing: number | null)
   const size = Math.abs((lons[1] ?? 0) - (lons[0] ?? 0))
   const half = isPoint ? 0 : size / 2
   const [left, top] = [(lons[0] ?? 0) - half, (lats[0] ?? 0) + half]
-  const items = Object.entries(ofBand ?? {}).map(([name, value]) => `<Item name="${name}" sample="0">${value}</Item>`)
+  const items = Object.entries(ofBand ?? {}).flatMap(([name, value]) =>
+    times.map((_, band) => `<Item name="${name}" sample="${band}">${value}</Item>`),
+  )
   const metadata = [...Buffer.from(`<GDALMetadata>${items.join('')}</GDALMetadata>\0`)]
   const pixels = Buffer.alloc(4 * lats.length * lons.length * times.length)
   let at = 0

@@ -4,6 +4,7 @@ import path from 'node:path'
 import { expect } from 'chai'
 import { parsePlace, readAreas } from '../../../../services/cover/src/grid/areas.ts'
 import { type CutOptions, cutGrids } from '../../../../services/cover/src/grid/cut.ts'
+import { writeFromFiles } from '../../../../services/cover/src/grid/write-table.ts'
 import { thrownBy } from '../../packs/support.ts'
 import { type MadeUp, numbers, writeGeoTiff, writeNetCdf4 } from './made-up.ts'
 
@@ -119,13 +120,88 @@ describe('what the values of a grid mean', () => {
     expect(await codeOf({ 'ndvi_2023_152.tif': map })).to.equal('unknown-unit')
   })
 
+  const oneMap = (valueAt: MadeUp['valueAt']): MadeUp => ({ ...plain, times: [0], valueAt })
+
+  it("takes a map's period from its name, and asks where that leaves a doubt", async () => {
+    const [map, mm] = [oneMap(() => 2), { unit: 'mm' }]
+    const first = { ...mm, from: '2020-07-01' }
+    expect(await rows({ 'chirps-dekad-myanmar.tif': map }, first)).to.deep.equal({ '2020-07-1': '2' })
+    expect(await rows({ 'rain_pentad_2020.07.3.tif': map }, mm)).to.deep.equal({ '2020-07-3': '2' })
+    const imerg = { '3B-MO-L.GIS.IMERG.20240701.V07B.tif': map }
+    expect(await rows(imerg, { unit: 'mm/h' })).to.deep.equal({ '2024-07': `${2 * 744}` })
+    expect(await rows({ 'rain_daily_2020-07.tif': { ...map, times: [0, 1] } }, mm)).to.have.keys(
+      '2020-07-01',
+      '2020-07-02',
+    )
+    expect(await codeOf({ 'rain.tif': map }, first)).to.equal('which-period')
+    expect(await rows({ 'rain.tif': map }, { ...first, stepDays: 1 })).to.have.keys('2020-07-01')
+    for (const name of ['3B-HHR.IMERG.20240701', 'rain_7day_20240701', 'rain_3-month_2024.07', 'rain_daily_2024.07'])
+      expect(await codeOf({ [`${name}.tif`]: map }, mm), name).to.equal('which-period')
+    const named = (...days: string[]) => Object.fromEntries(days.map(day => [`rain_202407${day}.tif`, map]))
+    expect(await codeOf(named('01', '11', '21'), mm)).to.equal('which-period')
+    expect(await rows(named('01', '02', '11'), mm)).to.have.keys('2024-07-01', '2024-07-02', '2024-07-11')
+  })
+
+  it('reads a map without a unit as mm only if its name and its values say so', async () => {
+    const day = 'rain-world.2023.01.01.tif'
+    const wetElsewhere = oneMap((_, row) => (row === 0 ? 113.5 : 0))
+    const found = await cut({ [day]: wetElsewhere })
+    expect([found.rows['2023-01-01'], found.notes?.join()].join()).to.match(/^0,.*read as mm/)
+    for (const highest of [0.031, 4.5, 1135.5])
+      expect(await codeOf({ [day]: oneMap(() => highest) }), `${highest}`).to.equal('unknown-unit')
+    expect(await codeOf({ [day]: { ...plain, times: [0, 1, 2], valueAt: () => 254 } })).to.equal('unknown-unit')
+    for (const name of ['rain_anomaly', 'precip_cm', 'apr'])
+      expect(await codeOf({ [`${name}.2023.01.01.tif`]: wetElsewhere }), name).to.equal('unknown-unit')
+
+    const append = (out: string, name: string, unit: string | null = null) => {
+      const [files, areas] = [[path.join(folder, name)], [parsePlace('A 13.5, 2')]]
+      return writeFromFiles(path.join(folder, out), { files, areas, unit, variable: null, from: null, stepDays: null })
+    }
+    const dry = 'rain-world.2023.01.02.tif'
+    writeGeoTiff(path.join(folder, day), wetElsewhere, null)
+    writeGeoTiff(
+      path.join(folder, dry),
+      oneMap(() => 0),
+      null,
+    )
+    await append('assumed.csv', day)
+    expect((await append('assumed.csv', dry)).values.times).to.have.length(2)
+    await append('tenths.csv', dry, '0.1 mm')
+    expect((await thrownBy(() => append('tenths.csv', day))).code).to.equal('unknown-unit')
+  })
+
+  it('writes no rain beyond the world records', async () => {
+    expect(await cut({ 'r.nc': { ...plain, valueAt: () => 29_616 } }).catch(String)).to.include('29616 mm in the day')
+    const coded = await cut({ 'r.nc': { ...plain, times: numbers(20, 0, 1), valueAt: step => (step ? 2 : 9999) } })
+    expect([coded.rows['2023-06-01'], coded.notes?.join()].join()).to.match(/^,A has 9999 mm .* missing: 1 in all/)
+  })
+
+  it('says when the mean of a district lacks many cells', async () => {
+    const coordinates = [
+      [
+        [1.8, 13.3],
+        [2.7, 13.3],
+        [2.7, 14.2],
+        [1.8, 14.2],
+        [1.8, 13.3],
+      ],
+    ]
+    const features = [{ properties: { name: 'Téra' }, geometry: { type: 'Polygon', coordinates } }]
+    writeFileSync(path.join(folder, 'tera.geojson'), JSON.stringify({ features }))
+    const areas = await readAreas(path.join(folder, 'tera.geojson'))
+    const halfLost: MadeUp = { ...plain, valueAt: (step, _, column) => (step === 1 && column === 0 ? -9999 : 2) }
+    expect((await cut({ 'd.nc': halfLost }, { areas })).notes).to.deep.equal([
+      'The mean of Téra for 2023-06-02 is of only 50 % of its area: the other cells have no value.',
+    ])
+  })
+
   it('gives pentads, dekads and months their own lengths', async () => {
     const starts = { ...plain, since: 'days since 2023-02-21', times: [0, 5, 8] }
     const pentads = { '2023-02-5': '2', '2023-02-6': '2', '2023-03-1': '2' }
     expect(await rows({ 'p.nc': { ...starts, unit: 'mm/pentad' } })).to.deep.equal(pentads)
     expect(await rows({ 'p.nc': starts })).to.deep.equal({ '2023-02-5': '10', '2023-02-6': '6', '2023-03-1': '10' })
-    expect(await rows({ 'rain.2023.02.21.tif': starts }, { stepDays: 5 })).to.deep.equal(pentads)
-    expect(await rows({ 'rain.2023.01.tif': starts })).to.have.keys('2023-01', '2023-02', '2023-03')
+    expect(await rows({ 'rain.2023.02.21.tif': starts }, { stepDays: 5, unit: 'mm' })).to.deep.equal(pentads)
+    expect(await rows({ 'rain.2023.01.tif': starts }, { unit: 'mm' })).to.have.keys('2023-01', '2023-02', '2023-03')
     expect(await codeOf({ 'p.nc': { ...starts, times: [1, 6, 11] } })).to.equal('which-period')
     // the time of this month is its end
     const bounded = { ...plain, since: 'days since 2023-02-01', times: [28], bounds: [[0, 28]] as const }
@@ -158,7 +234,7 @@ describe('what the values of a grid mean', () => {
       'up.nc': { ...netCdf, valueAt: (_: number, row: number, column: number) => 10 * (1 - row) + column },
     }
     for (const [name, grid] of Object.entries(forms)) {
-      const found = await cut({ [name]: grid }, { areas: [parsePlace('13.5, 2.1')] })
+      const found = await cut({ [name]: grid }, { unit: 'mm/day', areas: [parsePlace('13.5, 2.1')] })
       expect([found.rows['2023-06-01'], found.origin?.places[0]?.cells], name).to.deep.equal(['0', '13.525,2.075'])
     }
   })
