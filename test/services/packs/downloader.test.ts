@@ -59,6 +59,16 @@ describe('the rate limit', () => {
     expect(urls.map(url => net.asked.find(one => one.url === url)?.atMs)).to.deep.equal([0, 500, 1000, 0])
   })
 
+  it('holds at the host, though the first request takes time to connect', async () => {
+    const net = internet(() => new Response('ok'))
+    const fetch: typeof net.fetch = async (url, init) => {
+      if (net.asked.length === 0) await net.timer.sleep(300)
+      return net.fetch(url, init)
+    }
+    for (const n of [1, 2, 3]) await createDownloader({ ...net, fetch, rules }).get(`https://a.example/${n}`)
+    expect(net.asked.map(({ atMs }) => atMs)).to.deep.equal([300, 800, 1300])
+  })
+
   it('is one request a second where nothing is stated', async () => {
     const { fetch, timer, asked } = internet(() => new Response('ok'))
     const real = globalThis.fetch

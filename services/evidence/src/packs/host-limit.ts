@@ -11,6 +11,8 @@ export const steadyClock: Clock = { nowMs: () => performance.now(), sleep: syste
 export interface HostLimit {
   /** Resolves when the next request may start. @throws NexusError `source-unavailable` if that takes longer than allowed */
   takeTurn(limits: { maxQueueMs: number; maxPauseMs: number }): Promise<void>
+  /** The first request may have reached the host long after its start, for the time of connecting. So the next counts from its answer. */
+  answered(): void
   /** No request starts for so long. */
   pause(ms: number): void
 }
@@ -19,6 +21,7 @@ interface Host {
   /** The slowest rate that anyone has stated for it. */
   statedMs: number | null
   startedAtMs: number
+  hasAnswered: boolean
   pausedUntilMs: number
   waiting: number
   queue: Promise<unknown>
@@ -76,6 +79,10 @@ export function limitFor(
       host.queue = turn.catch(() => {}) // its own caller gets the error
       await turn
     },
+    answered() {
+      if (!host.hasAnswered) host.startedAtMs = timer.nowMs()
+      host.hasAnswered = true
+    },
     pause(ms) {
       host.pausedUntilMs = Math.max(host.pausedUntilMs, timer.nowMs() + ms)
     },
@@ -85,6 +92,7 @@ export function limitFor(
 const newHost = (): Host => ({
   statedMs: null,
   startedAtMs: Number.NEGATIVE_INFINITY,
+  hasAnswered: false,
   pausedUntilMs: Number.NEGATIVE_INFINITY,
   waiting: 0,
   queue: Promise.resolve(),

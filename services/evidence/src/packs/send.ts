@@ -57,6 +57,7 @@ export async function send(
     const plain = { url: redirects === 0 ? url : at.href, headers: isHome ? headers : harmless }
     const sent = isHome && login ? login.apply(at, headers) : plain
     const response = await fetch(sent.url, { ...post, headers: sent.headers, redirect: 'manual', signal: start() })
+    limit?.answered()
     const { status } = response
     if (status === 429 || status === 503) {
       const asked = parseRetryAfter(response.headers.get('retry-after'), clock.nowSeconds())
