@@ -137,6 +137,14 @@ describe('nexus with a named source', () => {
       expect(readFileSync(join(cwd, file), 'utf8')).not.to.include(TOKEN)
   })
 
+  it('warns of a history that ends long ago, and keeps its last days', async () => {
+    publishers.today = Date.UTC(YEAR - 2, 11, 31) / 86_400_000
+    const asked = ['--template', 'little-sun', ...from('nasa-power'), '--place', 'N 13.5, 2.1', ...MARCH]
+    const { notes } = await run('cover', 'new', 'short.json', ...asked, '--pays', '5 kWh/m²: 0 %, 3 kWh/m²: 100 %')
+    expect(notes[0]).to.include(`Warning: nasa-power has nothing for N after ${YEAR - 2}-12-28`)
+    expect(notes[1]).to.include(`to ${YEAR - 2}-12-28`)
+  })
+
   it('takes the past from a file where the source forgets, and the payout from the source', async () => {
     const args = [
       'cover',

@@ -34,6 +34,12 @@ describe('nexus source new', () => {
     expect(JSON.parse(ran.stdout).index.value).to.equal('8.4') // 8.35
   })
 
+  it('offers a field with decimal commas and gaps', async () => {
+    const file = path.join(folder, 'prix.csv')
+    writeFileSync(file, 'Date;Marché;Prix\n15/01/2008;Niamey;315,1\n15/02/2008;Niamey;NA\n15/03/2008;Niamey;1 311,3\n')
+    expect((await describeSource(file)).stderr).to.include('Which field has the number? Prix (such as 315,1)')
+  })
+
   it('asks which field has the time, if it has none of the usual names', async () => {
     const file = path.join(folder, 'kaub.csv')
     writeFileSync(file, 'read_at,level\n2026-07-17T09:43:30Z,55\n')

@@ -305,6 +305,13 @@ describe('named sources', () => {
       ])
     })
 
+    it('finds a reply for another place, and one in a unit that has to be converted', async () => {
+      replace(/latitude +13.5 +longitude 2.1/g, 'latitude 2.1 longitude 13.5')
+      expect((await drift('nasa-power', { variable: 'rain' })).join()).to.match(/^bad rain: .*answered for 2.1, 13.5/)
+      replace('kW-hr/m^2/day', 'MJ/m^2/day')
+      expect((await drift('nasa-power', { variable: 'sun' })).join()).to.match(/^warn\w* sun: the reply is in MJ\/m²/)
+    })
+
     it('finds a service that forgets sooner than it should', async () => {
       publishers.alter = reply => ({
         body: JSON.parse(reply.body).filter((one: { timestamp: string }) => one.timestamp > '2026-09-20'),

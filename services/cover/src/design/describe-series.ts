@@ -4,6 +4,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Observation, Params } from '@nexus/kit/observation'
 import { isDecimal } from '../../../../oracles/shared/decimal.ts'
 import { unitNamed } from '../../../../oracles/shared/guards/units.ts'
+import { plainNumber } from '../../../../oracles/shared/intake/numbers.ts'
 import { Refusal } from '../../../../oracles/shared/refusal.ts'
 import type { Row } from '../../../../oracles/sources/series/rows.ts'
 import { type Document, readDocument } from '../../../../oracles/sources/series/v3/document.ts'
@@ -26,6 +27,8 @@ type Options = Readonly<Record<string, string>>
 
 /** So many rows show which fields have numbers. */
 const SAMPLE = 200
+/** As the parser knows them. */
+const NO_VALUE = /^(?:|na|n\/a|#n\/a|nan|null|none|missing|-+)$/i
 /** Fields that say what a number means. */
 const MEANING = /unit|einheit|unidad|unité|currency|devise|moneda/i
 /** Fields that say that there is more than this answer has, and whose pages operators cannot follow. */
@@ -200,8 +203,9 @@ function numbersIn({ rows, names }: Document, time: string | undefined): string[
   const sample = rows.slice(0, SAMPLE)
   const times = time?.split(',') ?? timeFields(names) ?? []
   return names.flatMap(name => {
-    const values = sample.map(row => row.cell(name) ?? '').filter(text => text !== '')
-    const isNumber = values.length > 0 && values.every(text => isDecimal(text))
+    const values = sample.map(row => row.cell(name) ?? '').filter(text => !NO_VALUE.test(text))
+    const isWrittenWith = (mark: '.' | ',') => values.every(text => plainNumber(text, mark) !== null)
+    const isNumber = values.length > 0 && (isWrittenWith('.') || isWrittenWith(','))
     return isNumber && !times.includes(name) ? [`${name} (such as ${values[0]})`] : []
   })
 }

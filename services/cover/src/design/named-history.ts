@@ -1,5 +1,5 @@
 /** The past of some places from a named source, as a table for the back-test. */
-import type { Choices, NamedSource } from '@nexus/evidence/packs/named-sources'
+import { bindSource, type Choices, type NamedSource } from '@nexus/evidence/packs/named-sources'
 import { type Asking, readNamed, secondsAt } from '@nexus/evidence/packs/read-named'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import type { Dataset, Observation } from '@nexus/kit/observation'
@@ -9,11 +9,15 @@ import { SECONDS_PER_DAY } from '../../../../oracles/shared/calendar.ts'
 const DEFAULT_YEARS = 40
 /** For a service that gives a year at a time. */
 const DEFAULT_YEARS_IN_PARTS = 15
+/** Beyond its usual delay, a source is late after so many days. Those of months need two. */
+const MAX_LATE_DAYS = 93
 
 export interface NamedHistory {
   table: string
   first: string
   last: string
+  /** The places whose values end long ago, with the time of the newest. */
+  stopped: { name: string; last: string }[]
 }
 
 /**
@@ -31,19 +35,26 @@ export async function fetchHistory(
   const isSeveral = places.length > 1
   const lines = [`${isSeveral ? 'station,' : ''}date,${column}`]
   const times: string[] = []
+  const stopped: NamedHistory['stopped'] = []
+  const due = to - source.service.delayDays * SECONDS_PER_DAY
   for (const { name, choices } of places) {
     const dataset = await readNamed(source, choices, window, asking).catch(error => {
       if (!(error instanceof NexusError) || error.code !== 'no-rows') throw error
       throw noData(source, name, error)
     })
-    const rows = finalRows(dataset, window.from)
+    const newest = dataset.observations.findLast(({ value }) => value !== null)?.time
+    const hasStopped = newest !== undefined && secondsAt(newest) < due - MAX_LATE_DAYS * SECONDS_PER_DAY
+    if (hasStopped) stopped.push({ name, last: newest })
+    // The parser counts the days for revisions from the newest value. Here they have passed by the calendar.
+    const openDays = Number(bindSource(source, choices).options['finalAfterDays'] ?? 0)
+    const rows = finalRows(dataset, window.from, hasStopped ? due - openDays * SECONDS_PER_DAY : -Infinity)
     if (rows.length === 0) throw noData(source, name)
     const station = isSeveral ? `${quoted(name)},` : ''
     for (const { time, value } of rows) lines.push(`${station}${time},${value ?? ''}`)
     times.push(rows[0]?.time ?? '', rows.at(-1)?.time ?? '')
   }
   times.sort()
-  return { table: `${lines.join('\n')}\n`, first: times[0] ?? '', last: times.at(-1) ?? '' }
+  return { table: `${lines.join('\n')}\n`, first: times[0] ?? '', last: times.at(-1) ?? '', stopped }
 }
 
 function startOf({ id, service }: NamedSource, from: string | undefined, now: number): number {
@@ -57,8 +68,8 @@ function startOf({ id, service }: NamedSource, from: string | undefined, now: nu
 }
 
 /** From the first value to the last one that the source will not change. */
-function finalRows({ observations, coverage }: Dataset, from: number): readonly Observation[] {
-  const end = coverage.to === null ? -Infinity : secondsAt(coverage.to)
+function finalRows({ observations, coverage }: Dataset, from: number, finalUntil: number): readonly Observation[] {
+  const end = Math.max(finalUntil, coverage.to === null ? -Infinity : secondsAt(coverage.to))
   const rows = observations.filter(({ time }) => secondsAt(time) >= from && secondsAt(time) < end)
   const hasValue = ({ value }: Observation) => value !== null
   return rows.slice(Math.max(rows.findIndex(hasValue), 0), rows.findLastIndex(hasValue) + 1)

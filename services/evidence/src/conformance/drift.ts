@@ -3,6 +3,7 @@ import { ExitCode, NexusError } from '@nexus/kit/errors'
 import type { Observation } from '@nexus/kit/observation'
 import { bad, type Finding, good, unknown, warning } from '@nexus/runtime/finding'
 import { SECONDS_PER_DAY as DAY, formatDay } from '../../../../oracles/shared/calendar.ts'
+import { unitNamed } from '../../../../oracles/shared/guards/units.ts'
 import { bindSource, type Choices, exampleChoices, hasOwnServer, type NamedSource } from '../packs/named-sources.ts'
 import { type Asking, readNamed, secondsAt } from '../packs/read-named.ts'
 import type { Step } from '../packs/service.ts'
@@ -39,13 +40,16 @@ export async function checkDrift(source: NamedSource, given: Choices, asking: As
   const first = bindSource(source, choices).choices['variable'] ?? ''
   const today = Math.floor(asking.clock.nowSeconds() / DAY)
   const findings: Finding[] = []
+  const units = new Map<string, readonly string[]>()
   let isComplete = true
 
   /** Null if it could not be read, which is then a finding. */
   async function read(check: string, variable: string, from: number, to: number) {
     try {
       const window = { from: from * DAY, to: to * DAY }
-      return (await readNamed(source, { ...choices, variable }, window, asking)).observations
+      const reply = await readNamed(source, { ...choices, variable }, window, asking)
+      units.set(variable, await reply.statedUnits())
+      return reply.observations
     } catch (error) {
       if (!(error instanceof NexusError) || ['usage', 'login-needed'].includes(error.code)) throw error
       if (error.code === 'no-rows' && !error.message.includes('rows=')) return []
@@ -70,7 +74,26 @@ export async function checkDrift(source: NamedSource, given: Choices, asking: As
       const report = name === first ? bad : warning
       findings.push(report(name, `no value in the last ${days} days`, 'Check that this place has it, or name another.'))
     } else if (variable.forecast) findings.push(forecastFinding(name, values, today))
-    else findings.push(...recentFindings(name, recent, { step, delayDays: service.delayDays, today }))
+    else {
+      const unit = variable.publishedUnit ?? variable.unit ?? ''
+      const other = units.get(name)?.find(stated => isOtherUnit(stated, unit))
+      findings.push(
+        ...recentFindings(name, recent, {
+          step,
+          delayDays: service.delayDays,
+          today,
+          hasOtherUnit: other !== undefined,
+        }),
+      )
+      if (other !== undefined)
+        findings.push(
+          warning(
+            name,
+            `the reply is in ${other}, and the description says ${unit}`,
+            'The values are converted. Check that they are still of the same measurement.',
+          ),
+        )
+    }
   }
 
   if (isComplete && !service.variables[first]?.forecast && findings.some(({ state }) => state === 'good')) {
@@ -91,6 +114,12 @@ export async function checkDrift(source: NamedSource, given: Choices, asking: As
   return { findings, isComplete }
 }
 
+/** `mm/day` and `mm` are the same for a day. */
+function isOtherUnit(stated: string, described: string): boolean {
+  const [a, b] = [unitNamed(stated), unitNamed(described)]
+  return a !== null && b !== null && (a.n * b.d !== b.n * a.d || a.offset !== b.offset)
+}
+
 /** So many days hold enough values to tell their step. */
 const stretchOf = (step: Step): number => Math.max(14, 4 * STEP_DAYS[step][1])
 const withValues = (all: readonly Observation[]) => all.filter(({ value }) => value !== null)
@@ -100,7 +129,7 @@ const dayAt = ({ time }: Observation): number => secondsAt(time) / DAY
 function recentFindings(
   name: string,
   recent: readonly Observation[],
-  { step, delayDays, today }: { step: Step; delayDays: number; today: number },
+  { step, delayDays, today, hasOtherUnit }: { step: Step; delayDays: number; today: number; hasOtherUnit: boolean },
 ): Finding[] {
   const [shortest, longest] = STEP_DAYS[step]
   const days = recent.map(dayAt)
@@ -112,7 +141,7 @@ function recentFindings(
   const findings = [
     isLate
       ? bad(name, `the newest value is ${found}, and the delay should be at most ${delayDays} days`, REMEDY)
-      : good(name, `fields, unit, range and delay are as described; newest: ${found}`),
+      : good(name, `fields, ${hasOtherUnit ? '' : 'unit, '}range and delay are as described; newest: ${found}`),
   ]
   const gap = Math.min(...days.slice(1).map((day, n) => day - (days[n] ?? 0)))
   const tolerance = 1 / DAY

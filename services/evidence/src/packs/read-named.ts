@@ -1,6 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
 import type { Dataset, Window } from '@nexus/kit/observation'
-import { parseInputs } from './compute.ts'
+import { type NamedInput, parseInputs } from './compute.ts'
 import { feedSpecFor } from './feed-spec.ts'
 import { type ObtainOptions, obtainSource } from './fetch.ts'
 import { bindSource, type Choices, hasOwnServer, type NamedSource, publisherUrl } from './named-sources.ts'
@@ -13,13 +13,18 @@ export interface Asking extends Pick<ObtainOptions, 'catalogue' | 'clock' | 'int
   login?: string | undefined
 }
 
-/** Fetches and reads a window with the code that operators use. @throws NexusError as `bindSource`, `obtainSource` and the parser */
+export interface NamedReply extends Dataset {
+  /** The units that the reply has, before they are converted. This reads it again. */
+  statedUnits(): Promise<readonly string[]>
+}
+
+/** Fetches and reads a window with the code that operators use. @throws NexusError `other-place`, and as `bindSource`, `obtainSource` and the parser */
 export async function readNamed(
   source: NamedSource,
   choices: Choices,
   window: Window,
   { mirror, login: loginFile, ...asking }: Asking,
-): Promise<Dataset> {
+): Promise<NamedReply> {
   const { id, adapter, datasetVersion, licence, uncertainty, service } = source
   const { catalogue } = asking
   const { dataset, options, choices: all } = bindSource(source, choices)
@@ -45,7 +50,35 @@ export async function readNamed(
   })
   const access = { kind: 'http', baseUrl, licence, ...(loginFile !== undefined && { loginFile }) } as const
   const { inputs } = await obtainSource({ ...asking, feed, window, access })
-  return (await parseInputs({ source: catalogue.source(adapter), options: feed.source.options, inputs })).dataset
+  for (const input of inputs) requirePlace(id, input, all)
+  const asked = { source: catalogue.source(adapter), options: feed.source.options, inputs }
+  return {
+    ...(await parseInputs(asked)).dataset,
+    async statedUnits() {
+      const { parse } = await asked.source.load()
+      const parts: readonly (Dataset & { part?: { units: readonly string[] } })[] = inputs.map(({ bytes }) =>
+        parse(bytes, asked.options),
+      )
+      return [...new Set(parts.flatMap(({ part }) => part?.units ?? []))]
+    },
+  }
+}
+
+/** As the head of NASA POWER and the first fields of Open-Meteo have it. */
+const STATED_PLACE = /latitude[":\s]+(-?\d+(?:\.\d+)?)[,"\s]+longitude[":\s]+(-?\d+(?:\.\d+)?)/i
+const HEAD_BYTES = 2_000
+/** A service can name the centre of its cell. */
+const MAX_DEGREES = 1
+
+function requirePlace(id: string, { bytes }: NamedInput, { latitude, longitude }: Choices): void {
+  const [, lat, lon] = STATED_PLACE.exec(new TextDecoder().decode(bytes.subarray(0, HEAD_BYTES))) ?? []
+  if (latitude === undefined || lat === undefined) return
+  const east = Math.abs(Number(lon) - Number(longitude)) % 360
+  if (Math.max(Math.abs(Number(lat) - Number(latitude)), Math.min(east, 360 - east)) <= MAX_DEGREES) return
+  throw inputError(
+    'other-place',
+    `${id} was asked for ${latitude}, ${longitude}, and answered for ${lat}, ${lon}: check the server`,
+  )
 }
 
 /** Whether `readNamed` can ask it. A grid is cut into a table first. */

@@ -132,6 +132,10 @@ export async function namedDesign(
     fetchHistory(source, bound, { ...asking, from: options.from, column }),
   )
   await writeFileDurably(table, new TextEncoder().encode(history.table))
+  for (const { name, last } of history.stopped)
+    notes.push(
+      `Warning: ${id} has nothing for ${printable(name)} after ${last}. The price lacks the years since, and if the source has stopped, no cover on it can be settled`,
+    )
   notes.push(`The past is in ${printable(table)}: ${history.first} to ${history.last}, from ${id}`)
   const isUsual = feed.variable === (template?.variable ?? 'rain')
   const howToRead = isSeries ? { value: column, ...(step !== undefined && { step }) } : isUsual ? {} : { value: column }
