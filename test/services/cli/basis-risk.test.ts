@@ -54,6 +54,7 @@ describe('basis risk and the map of a portfolio', () => {
       .and.include('without a result or a report of losses: 1 place\n')
       .and.include('places that this cover does not have: "Kolo"')
       .and.match(/^Kollo .* losses unpaid 1 of 2 +payouts without loss 1 of 2$/m)
+    expect(answer.replace(/^This can hardly.*\n/gm, '')).to.match(/^Basis risk: /)
     expect(read('all/rain-places.csv'))
       .to.match(/^Gaya,.*,1,1,0,0\r$/m)
       .and.match(/^Zinder,.*,,,,\r$/m)

@@ -7,10 +7,13 @@ import { fittedLoss } from './fitted.ts'
 import { fileName } from './history/file-name.ts'
 import { inspectData } from './history/inspect.ts'
 import { withMissingDayRain } from './history/missing-days.ts'
+import { measureRain } from './history/rain-scale.ts'
 import { countsMissingDays, type HistoryData, indexPhases, RAIN_MODEL, readHistory } from './history/seasons.ts'
 import { premiumOf } from './premium.ts'
 import type { Report } from './report.ts'
 import type { Study } from './study.ts'
+
+const SERIES = 'series'
 
 /** Back-tests a cover on the history of one place: index and payout of each year, burn cost, premium. */
 export async function backtestHistory(study: Study): Promise<Report> {
@@ -23,10 +26,13 @@ export async function backtestHistory(study: Study): Promise<Report> {
     model: index.model,
     isOneOfMany: study.station !== undefined && study.sealedReaderOnly !== true,
   })
+  const option = study.design.file === null ? '`maxMissingDays`' : 'maxMissingDays in the design'
   if (study.design.maxMissingDays > 0 && history.model && !countsMissingDays(history.model))
     throw inputError(
       'no-effect',
-      `${history.model.id} has no missing days: leave out ${study.design.file === null ? '`maxMissingDays`' : 'maxMissingDays in the design'}`,
+      history.model.id === SERIES
+        ? `a series accepts missing values with the setting maxMissing: use it in place of ${option}`
+        : `${history.model.id} has no missing days: leave out ${option}`,
     )
   const design = withMissingDayRain(study.design, history)
   const { phases, fallback: other } = design
@@ -53,6 +59,8 @@ export async function backtestHistory(study: Study): Promise<Report> {
     understood: history.understood,
     historyHash,
     ...inspectData(history.dataset),
+    // a series in mm can be a level, or the water in the soil
+    rain: index.model === SERIES ? null : measureRain(history.dataset),
     unadjusted: isAdjusted ? asItWas.expectedLoss.assets : null,
     unused: [
       ...(history.isMissingUnused ? [`missing=${history.options['missing']} has no effect: no value is that`] : []),

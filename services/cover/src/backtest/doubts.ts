@@ -22,12 +22,14 @@ export function findStuckSpans({ observations }: Dataset): readonly StuckSpan[] 
   return stuckSpans(values, first.unit === 'mm')
 }
 
+export const isStuckIn = (stuck: readonly StuckSpan[], { first, end }: YearResult): boolean =>
+  stuck.some(span => Math.min(end, span.end) - Math.max(first, span.first) >= MIN_DAYS)
+
 /** Signs of a broken or moved instrument in the history, and their effect on the price: a sentence each. */
 export function doubtsText(report: Report): string[] {
   const { stuck, years, design, trends } = report
   const unit = design.index.unit === 'mm' ? 'mm' : report.unitOfData
-  const isDoubtful = ({ first, end }: Pick<YearResult, 'first' | 'end'>) =>
-    stuck.some(span => Math.min(end, span.end) - Math.max(first, span.first) >= MIN_DAYS)
+  const isDoubtful = (year: YearResult) => isStuckIn(stuck, year)
   const longest = [...stuck].sort((a, b) => b.days - a.days).slice(0, MAX_NAMED)
   const named = longest.map(
     ({ first, end, value, days }) =>

@@ -7,6 +7,11 @@ import { tailAt } from './tail.ts'
 export interface Portfolio {
   /** Those in which most places have a result, by what they insure; oldest first. */
   years: readonly PortfolioYear[]
+  /** The names of the other years. */
+  yearsLeftOut: readonly string[]
+  /** How many places the figures are of, and how many others have data that cannot be used. */
+  places: number
+  placesLeftOut: number
   /** The most that all places can cost in a year. */
   limit: Money
   expectedLoss: bigint
@@ -48,9 +53,10 @@ export function aggregatePortfolio(
       so.missing -= 1
       if (payout.assets > 0n) so.places += 1
     }
-  const years = [...byYear.values()]
-    .filter(({ known }) => 2n * known > all)
-    .sort((a, b) => a.year - b.year)
+  const inOrder = [...byYear.values()].sort((a, b) => a.year - b.year)
+  const isCounted = ({ known }: { known: bigint }) => 2n * known > all
+  const years = inOrder
+    .filter(isCounted)
     .map(({ known, ...year }): PortfolioYear => ({ ...year, assets: (year.assets * all) / known }))
   const mean = (amounts: readonly bigint[]) =>
     amounts.length === 0 ? 0n : amounts.reduce((sum, assets) => sum + assets, 0n) / BigInt(amounts.length)
@@ -59,6 +65,9 @@ export function aggregatePortfolio(
   const ceded = years.map(({ assets }) => (retained && assets > retained.assets ? assets - retained.assets : 0n))
   return {
     years,
+    yearsLeftOut: inOrder.filter(year => !isCounted(year)).map(({ name }) => name),
+    places: reports.length,
+    placesLeftOut: places.length - reports.length,
     limit,
     expectedLoss: mean(years.map(({ assets }) => assets)),
     above: retained && {
@@ -70,7 +79,8 @@ export function aggregatePortfolio(
 }
 
 /** A sentence each. */
-export function portfolioText({ years, limit, expectedLoss, above }: Portfolio): string[] {
+export function portfolioText(portfolio: Portfolio): string[] {
+  const { years, yearsLeftOut, places, placesLeftOut, limit, expectedLoss, above } = portfolio
   if (years.length === 0) return ['No year has a result for most places, so nothing can be said of them together']
   const money = (assets: bigint) => moneyText(assets, limit)
   const worst = years.reduce((most, year) => (year.assets > most.assets ? year : most))
@@ -84,8 +94,12 @@ export function portfolioText({ years, limit, expectedLoss, above }: Portfolio):
     incomplete.length === 0
       ? 'that all of them have'
       : `that most of them have (in ${incomplete.length} of these, up to ${most} ${most === 1 ? 'has' : 'have'} no result and ${most === 1 ? 'counts' : 'count'} as the others)`
+  const who = placesLeftOut === 0 ? 'All places' : `Only ${places} of ${places + placesLeftOut} places`
   return [
-    `All places together, in the ${yearsText(years.length)} ${have}: expected loss ${money(expectedLoss)} a year, at most ${money(limit.assets)}`,
+    `${who} together, in the ${yearsText(years.length)} ${have}: expected loss ${money(expectedLoss)} a year, at most ${money(limit.assets)}`,
+    ...(yearsLeftOut.length === 0
+      ? []
+      : [`Left out, because too few places have a result: ${yearsLeftOut.join(', ')}`]),
     worst.assets === 0n
       ? 'No year would have cost anything'
       : `Worst year ${worst.name}: ${money(worst.assets)}, paid in ${worst.places} ${worst.places === 1 ? 'place' : 'places'}${rare === null ? '' : `; 1 in 20 years costs ${money(rare)} or more`}`,

@@ -9,6 +9,7 @@ import type { Coordinates } from '../terms/offer-document.ts'
 import { triggerOf } from '../terms/trigger.ts'
 import type { StuckSpan } from './anomalies.ts'
 import type { Backtest, PhaseYear } from './backtest.ts'
+import type { RainScale } from './history/rain-scale.ts'
 import { amountText, moneyText } from './money.ts'
 import type { Premium } from './premium.ts'
 import type { Payout } from './year-result.ts'
@@ -33,6 +34,8 @@ export interface Report extends Backtest {
   }
   /** Times at which the instrument seems to have been stuck. */
   stuck: readonly StuckSpan[]
+  /** Null unless the measurements are of rain. */
+  rain?: RainScale | null
   /** Of the measurements. */
   unitOfData: string
   /** Options that were given and change nothing here, in words. */

@@ -12,11 +12,19 @@ import {
 import { describeBacktest, describePlace } from '@nexus/cover/backtest/documents/json'
 import { attachmentAndExhaustion } from '@nexus/cover/backtest/documents/places'
 import { doubtsText } from '@nexus/cover/backtest/doubts'
-import { implausiblePlacesText, implausibleText } from '@nexus/cover/backtest/implausible'
+import { implausiblePlacesText, implausibleText, listText } from '@nexus/cover/backtest/implausible'
 import { exactText, moneyText } from '@nexus/cover/backtest/money'
 import { type Portfolio, portfolioText } from '@nexus/cover/backtest/portfolio'
 import type { Premium } from '@nexus/cover/backtest/premium'
-import { type Place, percent, premiumParts, type Report, shareAmountText, spanText } from '@nexus/cover/backtest/report'
+import {
+  hasDailyIndex,
+  type Place,
+  percent,
+  premiumParts,
+  type Report,
+  shareAmountText,
+  spanText,
+} from '@nexus/cover/backtest/report'
 import { printable } from '@nexus/kit/printable'
 
 export const backtestDocument = (report: Report, files: readonly string[]) => ({ ...describeBacktest(report), files })
@@ -81,13 +89,26 @@ function adviceText(report: Report): string[] {
     return [`To see what ${fallback.source} pays where the station misses too many days, add "history" to the fallback`]
   if (report.understood.includes('time covered not stated') && report.counted === 0)
     return ['The list does not say what time it covers: add it, such as from=2003-01-01 to=2013-01-01']
+  const isSeries = report.code.model.id === 'series'
+  const params = { ...report.code.params, ...report.design.phases[0]?.params }
+  const accepted = isSeries ? Number(params['maxMissing'] ?? 0) : report.design.maxMissingDays
   const acceptable = withoutResult(report)
     .map(({ missingDays }) => missingDays)
-    .filter(days => days > report.design.maxMissingDays && days <= MAX_ADVISED_DAYS)
+    .filter(days => days > accepted && days <= MAX_ADVISED_DAYS)
   if (acceptable.length === 0 || fallback !== null) return []
   const most = Math.max(...acceptable)
+  if (isSeries) return [seriesAdvice(most, params, report.design.file !== null)]
+  if (!hasDailyIndex(report)) return []
   const how = report.design.file === null ? `--max-missing-days ${most}` : `"maxMissingDays": ${most} to the design`
   return [`To accept seasons with up to ${most} missing ${most === 1 ? 'day' : 'days'}, add ${how}`]
+}
+
+/** A series counts its own parts, such as weeks, and only some operations can leave one out. */
+function seriesAdvice(most: number, params: Readonly<Record<string, unknown>>, isDesign: boolean): string {
+  const needsValue = !['mean', 'least', 'most'].includes(`${params['operation']}`) && (params['missingAs'] ?? '') === ''
+  const how = isDesign ? `"maxMissing": ${most} in the design's "settings"` : `maxMissing=${most}`
+  const value = needsValue ? `, and ${isDesign ? '"missingAs"' : 'missingAs='} to the number that each counts as` : ''
+  return `To accept seasons with up to ${most} missing ${most === 1 ? 'value' : 'values'}, set ${how}${value}`
 }
 
 /** One part in each line. */
@@ -147,9 +168,11 @@ export function placesText(
   })
   const width = (column: number) =>
     rows.reduce((most, row) => (column < row.length - 1 ? Math.max(most, row[column]?.length ?? 0) : most), 0)
+  const doubted = places.flatMap(({ name, report }) => (report && doubtsText(report).length > 0 ? [name] : []))
   const widths = [0, 1, 2, 3, 4, 5, 6].map(width)
   return [
     ...implausiblePlacesText(places).map(printable),
+    ...portfolioBasisRiskText(risk).map(printable),
     `${places.length} places`,
     ...rows.map(row =>
       row
@@ -158,8 +181,14 @@ export function placesText(
         .trimEnd(),
     ),
     ...adjustedText(places.flatMap(({ report }) => report ?? [])),
+    ...(doubted.length === 0
+      ? []
+      : [
+          printable(
+            `Broken or moved instrument? See the notes on ${listText(doubted)} in the back-test's page and table`,
+          ),
+        ]),
     ...(portfolio === null ? [] : portfolioText(portfolio)),
-    ...portfolioBasisRiskText(risk).map(printable),
     ...filesText(files).map(printable),
   ].join('\n')
 }

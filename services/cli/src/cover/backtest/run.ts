@@ -102,5 +102,10 @@ async function runWithProgress(study: Study): Promise<BacktestResult> {
   const result = await runBacktest(study, progress.show).finally(progress.end)
   if (result.kind === 'single') return result
   const places = result.places.map(place => ({ ...place, problem: nameFlags(coverOptions, place.problem) }))
+  const [first] = places
+  if (first !== undefined && places.every(({ report }) => report === null))
+    throw inputError('no-result', `no place has a result. ${first.name}: ${first.problem}`, {
+      skipped: places.map(({ name, problem }) => ({ place: name, problem })),
+    })
   return { ...result, places }
 }

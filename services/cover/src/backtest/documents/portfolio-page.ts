@@ -73,13 +73,16 @@ ${mapFigure(places, outlines)}
 <section><h2>Method</h2><ul>${methodText(reports.find(({ losses }) => losses !== null) ?? first, true).map(line => html`<li>${line}</li>`)}</ul></section>`
 }
 </main>`
-  const insured = `${places.length} places`
+  const insured = `${reports.length < places.length ? `${reports.length} of ` : ''}${places.length} places`
   return renderPage(
     {
       title: `${name}: what this cover would have paid at ${insured}`,
       kind: `What this cover would have paid at ${insured}`,
       heading: name,
-      loss: sumOf(({ expectedLoss }) => expectedLoss.assets),
+      loss:
+        portfolio && years.length > 0
+          ? moneyText(portfolio.expectedLoss, portfolio.limit)
+          : sumOf(({ expectedLoss }) => expectedLoss.assets),
       most: sumOf(({ design }) => design.limit.assets),
       basisRisk: risk,
       style: `${MAP_STYLE}figure+.plot{margin-top:1.2rem}.years tbody th{min-width:8rem}.years thead th{white-space:normal;overflow-wrap:normal}.years td:last-child:not(:empty){min-width:10rem}`,

@@ -13,6 +13,7 @@ import { observationDay } from './day-of.ts'
 import { fileName } from './file-name.ts'
 import { readPlainTable } from './plain-days.ts'
 import { columnsOf, PER_MM } from './rain-columns.ts'
+import { completeUnderstood } from './understood.ts'
 
 export interface HistoryInput {
   catalogue: Catalogue
@@ -64,7 +65,8 @@ export async function readHistory(input: HistoryInput): Promise<HistoryData> {
   const asked = { source, options, inputs }
   const plain = input.isOneOfMany ? await readPlainTable(asked) : null
   const { dataset, read } = plain?.reading ?? (await parseInputs(asked))
-  const understood = read.map(one => one.understood).join('; ') || source.title
+  const line = read.map(one => one.understood).join('; ') || source.title
+  const understood = source.adapter === 'series' ? completeUnderstood(line, dataset) : line
   if (!columnsOf(dataset)?.amounts.some(amount => amount >= MIN_WETTEST * PER_MM))
     checkUnit(dataset, understood, options)
   const isUnused = async (name: string): Promise<boolean> => {
