@@ -3,7 +3,8 @@ import { inputError } from '@nexus/kit/errors'
 import type { Grid } from './grid.ts'
 import type { Period } from './steps.ts'
 
-const RAIN_WORD = /rain|precip|prcp|rfe|tamsat|arc2|chirp|pluie|lluvia|chuva/i
+/** At the start of a word: Ukraine and terrain are no rain. */
+const RAIN_WORD = /(?<![a-z])(?:rain|precip|prcp|rfe|tamsat|arc2|chirp|pluie|lluvia|chuva)/i
 /** Other units, and what is derived from rain. */
 const OTHER_WORD =
   /(?<![a-z])(?:m|cm|in|inch(?:es)?|met(?:re|er)s?|tenths?|x10+|scaled|flux|mean|avg|pct|percent\w*|spi|index|prob\w*|z-?score|normal|diff|count)(?![a-z])|anom|mm[-_ ]?(?:per|h|d|s)/i

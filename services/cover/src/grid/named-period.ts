@@ -13,7 +13,8 @@ const LENGTHS: readonly (readonly [pattern: string, days: number])[] = [
   ['hhr|(?<=\\d)(?:min|h)|hr|hour(?:s|ly)?|season(?:s|al)?|annual|year(?:s|ly)?', OTHER],
 ]
 const word = (pattern: string) => new RegExp(`(?<![a-z])(?:${pattern})(?![a-z])`, 'gi')
-const COUNTED = /(?<!\d)([1-9]\d?)[-_ ]?(day|month)(?:s|ly)?(?![a-z])/gi
+/** Such as `7day`, but not the version in `v3_monthly`. */
+const COUNTED = /(?<![\dv]|v\d\.)([1-9]\d?)[-_ ]?(day|month)(?:s|ly)?(?![a-z])/gi
 /** The unit `mm_day` says nothing of the step. */
 const RATE = /mm[-_ ]?(?:per[-_ ]?)?(?:day|hr|hour|month)/gi
 

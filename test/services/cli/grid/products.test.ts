@@ -127,6 +127,7 @@ describe('what the values of a grid mean', () => {
     const first = { ...mm, from: '2020-07-01' }
     expect(await rows({ 'chirps-dekad-myanmar.tif': map }, first)).to.deep.equal({ '2020-07-1': '2' })
     expect(await rows({ 'rain_pentad_2020.07.3.tif': map }, mm)).to.deep.equal({ '2020-07-3': '2' })
+    expect(await rows({ 'rain_v3_monthly_20200701.tif': map }, mm)).to.have.keys('2020-07')
     const imerg = { '3B-MO-L.GIS.IMERG.20240701.V07B.tif': map }
     expect(await rows(imerg, { unit: 'mm/h' })).to.deep.equal({ '2024-07': `${2 * 744}` })
     expect(await rows({ 'rain_daily_2020-07.tif': { ...map, times: [0, 1] } }, mm)).to.have.keys(
@@ -150,7 +151,7 @@ describe('what the values of a grid mean', () => {
     for (const highest of [0.031, 4.5, 1135.5])
       expect(await codeOf({ [day]: oneMap(() => highest) }), `${highest}`).to.equal('unknown-unit')
     expect(await codeOf({ [day]: { ...plain, times: [0, 1, 2], valueAt: () => 254 } })).to.equal('unknown-unit')
-    for (const name of ['rain_anomaly', 'precip_cm', 'apr'])
+    for (const name of ['rain_anomaly', 'precip_cm', 'ukraine'])
       expect(await codeOf({ [`${name}.2023.01.01.tif`]: wetElsewhere }), name).to.equal('unknown-unit')
 
     const append = (out: string, name: string, unit: string | null = null) => {
