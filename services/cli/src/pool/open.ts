@@ -57,7 +57,9 @@ export async function planOfferPool(deps: Deps, file: string): Promise<Plan> {
     rehearsals = await rehearse(deps.network, { ...parsed, sources }, { catalogue: loadCatalogue(), localOnly: true })
   } catch (error) {
     // Whatever goes wrong here, this command opened the pool before rehearsals existed.
-    notes.push(`Warning: the rehearsal could not run: ${printable(error instanceof Error ? error.message : `${error}`)}`)
+    notes.push(
+      `Warning: the rehearsal could not run: ${printable(error instanceof Error ? error.message : `${error}`)}`,
+    )
   }
   notes.push(
     ...failureLines(rehearsals).map(line => `Warning: the rehearsal failed: ${line}`),
