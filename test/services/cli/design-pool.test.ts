@@ -111,6 +111,13 @@ describe('a design or a plan, sold by a pool', () => {
     expect(young.status).to.equal('not-rehearsed')
 
     writeFileSync(world.file('kisumu.csv'), history)
+    writeFileSync(world.file('inches.csv'), history.replaceAll(',5\n', ',0.2\n'))
+    const { histories: _, ...ofEarlierVersion } = JSON.parse(readFileSync(file, 'utf8'))
+    for (const priced of [file, write('earlier.json', ofEarlierVersion)]) {
+      const other = ['--source', `kisumu=${world.file('inches.csv')}`, '--key-env', 'THE_KEY', '--yes', '--json']
+      const { message } = (await world.nexus(seller, 'pool', 'create', priced, ...world.on, ...other)).error()
+      expect(message).to.include('differs from the history that was priced in 730 of 1095 shared values')
+    }
     const { poolId } = (await open('create', '--yes')).json().effects
     writeFileSync(world.file('kisumu.csv'), history.replaceAll('2001-', '2005-'))
     for (const command of ['create', 'offer'])
@@ -138,14 +145,31 @@ describe('a design or a plan, sold by a pool', () => {
   it('pays a plan before the flood, although every reading is disputed', async () => {
     const plan = write('plan.json', {
       ...{ version: 1, name: 'River', place: 'Valley', season: '07-01..07-31' },
-      sources: { gauge: { kind: 'gauge', title: 'Gauge', options: { value: 'level' } } },
+      sources: { gauge: { kind: 'gauge', title: 'Gauge', history: 'gauge.csv', options: { value: 'level' } } },
       conditions: { high: { source: 'gauge', is: '>= 10.8' } },
       phases: [{ name: 'activation', when: 'high', budget: '20,000 USD', payees: 'people.csv' }],
     })
+    const levels = (name: string, level: number) => {
+      writeFileSync(world.file(name), `date,level\n${[1, 2, 3, 4].map(day => `2026-10-0${day},${level}\n`).join('')}`)
+      return `gauge=${world.file(name)}`
+    }
+    levels('gauge.csv', 7.5)
     await world.nexus(seller, 'plan', 'pool', plan, '--year', '2027', '--asset', 'nxUSD', '--manager', seller.address)
     const file = world.file('plan-2027/pool.json')
     expect(readFileSync(file, 'utf8'), 'payees are not public').not.to.include('people.csv')
     const { poolId } = (await world.act(seller, 'pool', 'offer', file)).json().effects
+    const again = (source: string) =>
+      world.nexus(seller, 'pool', 'create', file, '--source', source, ...world.on, '--key-env', 'THE_KEY', '--yes')
+    const inCm = await again(levels('cm.csv', 750))
+    expect([inCm.status, inCm.stderr]).to.satisfy(
+      ([status, text]: [number, string]) =>
+        status === 3 && /is already open.*it gives 750.*the history 7\.5/s.test(text),
+      inCm.stderr,
+    )
+    const sound = await again(levels('m.csv', 7.52))
+    expect(sound.stdout, sound.stdout + sound.stderr).to.match(
+      /already open.*4 values agree.*Offer 0 stays "not rehearsed"/s,
+    )
     const [wallet, on] = sdk()
     const assets = 20_000n * USD
     await deposit(wallet, { ...on, poolId, assets })

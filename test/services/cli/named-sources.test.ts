@@ -1,6 +1,7 @@
 import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { readPoolHistories } from '@nexus/cli/pool/pool-file'
 import { rehearseOffers } from '@nexus/cover/rehearsal/pool'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { computeIndex } from '@nexus/evidence/packs/compute'
@@ -45,7 +46,8 @@ describe('nexus with a named source', () => {
 
   /** Sells a design, measures each feed for March two years ago as an operator with a mirror does, and rehearses it. */
   async function sellAndMeasure(file: string, name: string, window = march(YEAR - 2)) {
-    const { offers } = await sell(file)
+    const pool = await sell(file)
+    const { offers } = pool
     const login = name === 'dhis2' && { loginFile: join(cwd, 'token') }
     const access = { kind: 'http', baseUrl: publishers.at(name), licence: 'unknown', ...login } as const
     const measured: { feed: FeedSpec; index: string | null }[] = []
@@ -66,12 +68,17 @@ describe('nexus with a named source', () => {
       catalogue,
       offers: measured.map(({ feed }) => [{ feed, ...month }]),
       sources: { [dataset]: publishers.at(name) },
+      histories: await readPoolHistories(join(cwd, `pool-${file}`), pool),
       loginFiles: login ? { [dataset]: login.loginFile } : {},
       times: [Math.floor(Date.now() / 1000)],
       readStations: () => Promise.reject(new Error('these feeds have no stations')),
     })
     for (const { feeds } of rehearsals)
       expect(feeds[0], JSON.stringify(feeds)).to.include({ status: 'passed', data: 'service' })
+    const shared = rehearsals.map(({ feeds: [one] }) => (one?.status === 'passed' ? one.sharedValues : undefined))
+    // Only PEGELONLINE has forgotten the days that were priced.
+    if (name === 'pegelonline') expect(shared).to.deep.equal([0])
+    else for (const count of shared) expect(count, name).to.be.at.least(31)
     return { measured, offers }
   }
   const march = (year: number) => ({ from: Date.UTC(year, 2) / 1000, to: Date.UTC(year, 3) / 1000 })

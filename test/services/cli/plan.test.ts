@@ -65,6 +65,7 @@ describe('nexus plan', () => {
     let river = 441156692
     const server = createServer((request, response) => {
       asked.push(request.url ?? '')
+      response.statusCode = river === 0 ? 404 : 200
       response.end(forecast('2027-05-02', 1, river))
     })
     await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
@@ -81,6 +82,8 @@ describe('nexus plan', () => {
       const refused = await check()
       expect(refused.status).to.equal(3)
       expect(refused.stdout).to.include('metadata.river_id is \\"520002271\\"')
+      river = 0
+      expect((await check()).stdout).to.include('?date=20270502 answered 404')
     } finally {
       await new Promise(resolve => server.close(resolve))
     }

@@ -247,6 +247,7 @@ describe('pricing with the SDK', () => {
         manager,
         startsAt: '2027-01-15T00:00:00Z',
         sources: { kisumu: 'kisumu.csv' },
+        histories: [{ dataset: 'kisumu', data: 'kisumu.csv' }],
         offers: (await createOffers({ design: text, history, year: 2027 })).offers.map(offer => ({
           ...offer,
           document: { ...offer.document, seller: manager.toLowerCase() },

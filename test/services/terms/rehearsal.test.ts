@@ -7,7 +7,7 @@ import path from 'node:path'
 import { feedOf } from '@nexus/cover/plan/feed'
 import { readPlan } from '@nexus/cover/plan/read'
 import { type OffersInput, rehearseOffers, type SoldFeed } from '@nexus/cover/rehearsal/pool'
-import { rehearsalLines, requireNoFailure, toStatement } from '@nexus/cover/rehearsal/result'
+import { rehearsalLines, requireNoFailure, toStatement, wouldHavePaidLines } from '@nexus/cover/rehearsal/result'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { type FeedSpecInput, feedSpecFor } from '@nexus/evidence/packs/feed-spec'
 import { bindSource, namedSource } from '@nexus/evidence/packs/named-sources'
@@ -40,7 +40,6 @@ describe('the rehearsal of a pool', () => {
       const isLocked =
         request.url?.startsWith('/locked') && request.headers.authorization !== 'Bearer sesame-0123456789'
       const reply = isLocked ? 401 : answer(new URL(request.url ?? '', origin))
-      response.setHeader('connection', 'close') // on a busy machine, an idle connection times out while it is reused
       response.statusCode = typeof reply === 'number' ? reply : 200
       response.end(typeof reply === 'number' ? 'no' : reply)
     })
@@ -234,6 +233,28 @@ describe('the rehearsal of a pool', () => {
     expect([...relabelled.causes, ...refused.causes]).to.deep.equal(['backtest-differs', 'backtest-differs'])
   })
 
+  it('fails if the source differs from the history that was priced', async () => {
+    const onService = (data: string) =>
+      rehearse(sold(feed()), { rain: `${origin}/rain.csv` }, { histories: [{ dataset: 'rain', data }] })
+    const history = rain('2026-01-01', '2026-01-10', 6.1)
+    answer = () => rain('2026-01-01', '2026-06-01', 0.24)
+    const inInches = await onService(history)
+    expect(inInches.causes).to.deep.equal(['history-differs'])
+    expect(inInches.text).to.match(/10 of 10 shared values: for 2026-01-10 it gives 0.24 mm, and the history 6.1 mm/)
+    answer = () => rain('2026-01-01', '2026-06-01', 0.24).replace('(mm)', '(in)')
+    expect((await onService(history)).text).to.include('10 values agree with the priced history')
+    expect((await onService(history.replace('01-04,6.1', '01-04,6.2'))).text).to.include('1 of 10 shared values')
+    expect((await onService(rain('2020-01-01', '2020-01-10'))).text).to.include('not compared')
+    expect((await onService('when,what\n2026-03-01,x\n')).causes).to.deep.equal(['history-unreadable'])
+  })
+
+  it('asks a service for the days of a history that ends before the rehearsed season', async () => {
+    answer = serveLevels('2020-01-01')
+    const data = `date,level\n${daysOf('2022-01-01', '2022-12-31').join(',1\n')},1\n`
+    const { text } = await rehearse(sold(levels()), {}, { histories: [{ dataset: 'river', data }] })
+    expect(text).to.match(/^river: river differs from the history .* for 2022-04-/)
+  })
+
   it('rehearses a station and its fallback one by one', async () => {
     const both = sold(feed({ adapter: 'csv-or-fallback', options: { fallback: 'satellite' } }))
     const station = rain('2026-01-01', '2026-06-01')
@@ -261,6 +282,22 @@ describe('the rehearsal of a pool', () => {
     const table = `date,level\n${daysOf('2026-09-01', '2026-11-19').join(',5\n')},5\n`
     answer = () => table
     expect((await rehearse(daily)).text).to.match(/both give 1 for 2026-11-18, from the service/)
+    expect(wouldHavePaidLines([await rehearse(daily)]).join()).to.match(
+      /^Offer 0 would have paid for 2026-11-18: up: 5(\.0)?, holds; down: 5(\.0)?, holds/,
+    )
+    answer = () => table.replaceAll(',5', ',0')
+    expect(wouldHavePaidLines([await rehearse(daily)])).to.deep.equal([])
+    answer = ({ pathname }) => (pathname === '/upper' ? table : 404)
+    const gone = await rehearse(daily)
+    expect(gone.causes).to.deep.equal(['source-refused'])
+    expect(gone.text).to.include(`${origin}/lower answered 404`)
+    asked = []
+    answer = ({ pathname }) => (pathname === '/lower' && asked.length > 2 ? 503 : table.replaceAll(',5', ',0'))
+    expect((await rehearse(daily)).causes, 'only when a relayer asks').to.deep.equal(['source-unavailable'])
+    answer = ({ pathname }) => (pathname === '/upper' ? table : 'date,level\n')
+    expect((await rehearse(daily)).text).to.match(/: not rehearsed: lower has no values yet$/)
+    answer = ({ pathname }) => (pathname === '/upper' ? table.replace('level', 'stage') : 'date,level\n')
+    expect((await rehearse(daily)).causes, 'beside a broken one').to.deep.equal(['no-index'])
     answer = ({ pathname }) => (pathname === '/upper' ? table : 400)
     expect((await rehearse(daily)).text).to.match(/\/lower answered 400/)
     answer = ({ pathname }) => (pathname === '/upper' ? table : table.replace('level', 'stage'))

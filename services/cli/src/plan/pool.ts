@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { mkdir } from 'node:fs/promises'
 import path from 'node:path'
 import { createPlanPool } from '@nexus/cover/plan/pool'
@@ -22,7 +23,8 @@ export async function writePool(
   { year, asset, manager, out, json }: Input<typeof poolOptions>,
 ): Promise<void> {
   if (!/^\d{4}$/.test(year)) throw inputError('usage', `--year: "${year}" is not a year`)
-  const { terms, pool, jobs } = createPlanPool(await planIn(file), loadCatalogue(), {
+  const plan = await planIn(file)
+  const { terms, pool, jobs } = createPlanPool(plan, loadCatalogue(), {
     year: Number(year),
     asset,
     manager: parseAddress(manager),
@@ -30,7 +32,12 @@ export async function writePool(
   const folder = out ?? path.join(path.dirname(file), `${path.basename(file, path.extname(file))}-${year}`)
   await mkdir(folder, { recursive: true })
   for (const one of terms) await writeJson(path.join(folder, `${one.name}.json`), one.json)
-  await writeJson(path.join(folder, 'pool.json'), pool)
+  // The rehearsal compares each gauge with the past on which its threshold was chosen.
+  const histories = Object.entries(plan.sources).flatMap(([dataset, { kind, history }]) => {
+    const past = kind === 'gauge' && history !== undefined ? path.resolve(path.dirname(file), history) : null
+    return past && existsSync(past) ? { dataset, data: path.relative(folder, past).replaceAll(path.sep, '/') } : []
+  })
+  await writeJson(path.join(folder, 'pool.json'), { ...pool, ...(histories.length > 0 && { histories }) })
   await writeJson(path.join(folder, 'jobs.json'), jobs)
   emit(json === true, { folder, phases: terms.map(({ name }) => name), readings: jobs.length }, () =>
     [

@@ -10,7 +10,9 @@ const HINTS: Readonly<Record<string, (details: Record<string, unknown>) => strin
   'rehearsal-failed': ({ causes }) =>
     `${causes}`.includes('login-needed')
       ? '\nName the file with your login: --login NAME=FILE'
-      : '\nCorrect the terms or the source. --source NAME=FILE or NAME=URL says where operators read a dataset, and NAME=none that it has no past yet',
+      : `${causes}`.includes('history-')
+        ? '\nThe price holds only for the data that were priced. Correct the source or its unit, or price the cover again on its data. "histories" in the pool file names the priced files'
+        : '\nCorrect the terms or the source. --source NAME=FILE or NAME=URL says where operators read a dataset, and NAME=none that it has no past yet',
   'no-seller': () => ' with --seller',
   'cover-closed': () => ' with `nexus pool withdraw`',
 }

@@ -2,7 +2,13 @@
 import { implausibleText } from '@nexus/cover/backtest/implausible'
 import { combineModes } from '@nexus/cover/onchain/pools/basket'
 import type { ParsedPool } from '@nexus/cover/onchain/pools/pool-file'
-import { failureLines, type Rehearsal, rehearsalLines } from '@nexus/cover/rehearsal/result'
+import {
+  failureLines,
+  type Rehearsal,
+  rehearsalLines,
+  requireNoFailure,
+  wouldHavePaidLines,
+} from '@nexus/cover/rehearsal/result'
 import { decodeDocument } from '@nexus/cover/terms/offer-document'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { printable } from '@nexus/kit/printable'
@@ -15,7 +21,7 @@ import type { Deps, Plan } from '../shared/write.ts'
 import { withPoolHints } from './hints.ts'
 import { measurementAdvice, measurementText } from './measurement-text.ts'
 import { sending } from './plans.ts'
-import { parseNamed, readPoolFile, readPoolSources } from './pool-file.ts'
+import { parseNamed, readPoolFile, readPoolHistories, readPoolSources } from './pool-file.ts'
 import { combineText, depositorRows, windowsText } from './terms-text.ts'
 import { windowText } from './text.ts'
 
@@ -27,7 +33,8 @@ export async function planCreatePool(
   { source, login }: Record<'source' | 'login', readonly string[]>,
 ): Promise<Plan> {
   const written = await readPoolFile(file)
-  const pool = { ...written, sources: await readPoolSources(file, written, source) }
+  const sources = await readPoolSources(file, written, source)
+  const pool = { ...written, sources, histories: await readPoolHistories(file, written) }
   const loginFiles = Object.fromEntries(login.map(text => parseNamed('--login', text)))
   const progress = lineProgress(process.stderr)
   const opening = await withPoolHints(
@@ -35,6 +42,7 @@ export async function planCreatePool(
       prepareRehearsedOpening(deps.network.client, { ...sending(deps), pool, loginFiles, onProgress: progress.show }),
     file,
   ).finally(progress.end)
+  if (opening.calls.length === 0) return withPoolHints(() => planOpenPool(deps, opening, loginFiles), file)
   const rehearsals = opening.offers.flatMap(({ rehearsal }) => rehearsal ?? [])
   const notes = rehearsals.flatMap(({ status }, n) =>
     status === 'passed' ? [] : `Offer ${n} is sold as "not rehearsed".`,
@@ -44,9 +52,24 @@ export async function planCreatePool(
   return toPlan(opening, rehearsals, notes)
 }
 
+/** A pool that was opened without a rehearsal is rehearsed now: its seller must learn whether it can pay. */
+async function planOpenPool(deps: Deps, opening: Opening, loginFiles: Record<string, string>): Promise<Plan> {
+  const { parsed, poolId } = opening
+  const unstated = parsed.offers.flatMap(({ publicDocument }, n) =>
+    publicDocument && decodeDocument(publicDocument.bytes)?.rehearsal ? [] : n,
+  )
+  if (unstated.length === 0) return toPlan(opening, [], [])
+  const rehearsals = await rehearse(deps.network, parsed, { catalogue: loadCatalogue(), loginFiles })
+  requireNoFailure(rehearsals, `the pool ${poolId} is already open, and its rehearsal fails, so it may never pay:`)
+  return toPlan(opening, rehearsals, [
+    ...unstated.map(n => `Offer ${n} stays "not rehearsed" for buyers: an open pool cannot change.`),
+    'To sell it as rehearsed, open another pool with a document: change `startsAt`, and run this command again.',
+  ])
+}
+
 export async function planOfferPool(deps: Deps, file: string): Promise<Plan> {
   const written = await readPoolFile(file)
-  const pool = written?.sources ? { ...written, sources: {} } : written
+  const pool = written?.sources || written?.histories ? { ...written, sources: {}, histories: [] } : written
   const opening = await withPoolHints(() => prepareOpening(deps.network.client, { ...sending(deps), pool }), file)
   const { calls, parsed, tooLate } = opening
   const notes = tooLate ? [`Warning: ${file}: ${tooLate.message}`] : []
@@ -54,7 +77,12 @@ export async function planOfferPool(deps: Deps, file: string): Promise<Plan> {
   if (calls.length === 0) return toPlan(opening, rehearsals, notes)
   try {
     const sources = await readPoolSources(file, written, [])
-    rehearsals = await rehearse(deps.network, { ...parsed, sources }, { catalogue: loadCatalogue(), localOnly: true })
+    const histories = await readPoolHistories(file, written)
+    rehearsals = await rehearse(
+      deps.network,
+      { ...parsed, sources, histories },
+      { catalogue: loadCatalogue(), localOnly: true },
+    )
   } catch (error) {
     // Whatever goes wrong here, this command opened the pool before rehearsals existed.
     notes.push(
@@ -63,7 +91,7 @@ export async function planOfferPool(deps: Deps, file: string): Promise<Plan> {
   }
   notes.push(
     ...failureLines(rehearsals).map(line => `Warning: the rehearsal failed: ${line}`),
-    'Warning: buyers will not see this pool as rehearsed. `nexus pool create` rehearses every feed, and tells them.',
+    'Warning: buyers will never see this pool as rehearsed. For that, open it with `nexus pool create` instead.',
   )
   return toPlan(opening, rehearsals, notes)
 }
@@ -87,7 +115,7 @@ function toPlan(opening: Opening, rehearsals: readonly Rehearsal[], notes: reado
       ? `The pool has no seller and no bond, because its manager ${manager} does not open it.`
       : `The pool sells nothing until its manager ${manager} runs: nexus pool accept ${poolId}`
   const remarks = [...notes, ...(seller ? [] : [consent])]
-  const implausible = implausibleOffers(parsed)
+  const implausible = [...wouldHavePaidLines(rehearsals), ...implausibleOffers(parsed)]
   const text = [
     ...implausible,
     table,

@@ -1,7 +1,8 @@
 import path from 'node:path'
 import type { OfferDefinition, PartDefinition, PoolDefinition } from '@nexus/cover/onchain/pools/pool-file'
-import type { RehearsalSource } from '@nexus/cover/rehearsal/result'
+import type { PricedHistory, RehearsalSource } from '@nexus/cover/rehearsal/result'
 import { MAX_INPUT_BYTES } from '@nexus/evidence/packs/limits'
+import { sha256Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { readBytes, readJson } from '../shared/files.ts'
 
@@ -52,6 +53,34 @@ export async function readPoolSources(
   }
   for (const [name, one] of sources) if (isPath(one)) sources.set(name, await readBytes(one, MAX_INPUT_BYTES))
   return Object.fromEntries(sources)
+}
+
+/**
+ * The `histories` of a pool file, with the content of each file. Without that field, they are those files of `sources` whose hash the
+ * back-test of an offer states.
+ */
+export async function readPoolHistories(file: string, pool: PoolDefinition): Promise<readonly PricedHistory[]> {
+  const read = (name: string) => readBytes(path.resolve(path.dirname(file), name), MAX_INPUT_BYTES)
+  if (pool?.histories === undefined) {
+    const documents = JSON.stringify(pool?.offers ?? [])
+    const found = Object.entries(pool?.sources ?? {}).map(async ([dataset, name]) => {
+      // `--source` may stand in for a file that is not here
+      const data = typeof name === 'string' && !IS_URL.test(name) ? await read(name).catch(() => null) : null
+      return data && documents.includes(`"historyHash":"${sha256Hex(data)}"`) ? [{ dataset, data }] : []
+    })
+    return (await Promise.all(found)).flat()
+  }
+  const written: readonly PricedHistory[] = pool.histories
+  if (!Array.isArray(pool.histories) || written.some(one => typeof one?.data !== 'string'))
+    throw inputError(
+      'bad-pool',
+      `${file}: histories must be a list, such as [{ "dataset": "rain", "data": "rain.csv" }]`,
+      { file },
+    )
+  // All places of a design can share one large file.
+  const contents = new Map<string, Uint8Array>()
+  for (const name of new Set(written.map(({ data }) => `${data}`))) contents.set(name, await read(name))
+  return written.map(one => ({ ...one, data: contents.get(`${one.data}`) ?? one.data }))
 }
 
 export function parseNamed(flag: string, text: string): [name: string, place: string] {

@@ -1,10 +1,11 @@
 import { SIGNED_SOURCE } from '@nexus/evidence/aep/eql'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { fileName } from '../backtest/history/file-name.ts'
-import { defaultAccess, listDatasets } from '../rehearsal/access.ts'
+import { defaultAccess, type FeedDataset, listDatasets } from '../rehearsal/access.ts'
+import type { PricedHistory } from '../rehearsal/result.ts'
 import { parseTerms } from '../terms/terms.ts'
 import type { Design } from './design.ts'
-import type { Offer } from './offers.ts'
+import type { DesignOffers, Offer } from './offers.ts'
 import { slug } from './slug.ts'
 
 /**
@@ -16,14 +17,35 @@ export function listHistorySources(
   design: Design,
   offers: readonly Offer[],
 ): Map<string, string> {
-  const { station, places, fallback } = design
-  const histories = station === null ? places.map(place => place.station) : [station]
-  const files = new Map(histories.map(file => [slug(fileName(file).replace(/\.[^.]*$/, '')), file]))
-  if (fallback?.history) files.set(slug(fallback.source), fallback.history)
-  const datasets = offers
+  const datasets = listTables(offers).filter(one => defaultAccess(catalogue, one)?.kind !== 'http')
+  return filesFor(design, datasets)
+}
+
+/** The files that were priced, with their paths as `data`. Field stations have none: their price rests on another station's past. */
+export function listPricedHistories(
+  design: Design,
+  { offers, basis, readers }: DesignOffers,
+): (PricedHistory & { data: string })[] {
+  if (readers.length === 0)
+    return [...filesFor(design, listTables(offers))].map(([dataset, data]) => ({ dataset, data }))
+  return basis.flatMap(({ place, phases }, n) => {
+    const data = design.station ?? design.places.find(({ name }) => name === place)?.station
+    const dataset = listTables(offers.slice(n, n + 1))[0]?.dataset
+    const feedIds = [...new Set(phases.map(({ feedId }) => feedId))]
+    return data === undefined || dataset === undefined ? [] : { dataset, data, feedIds, reader: readers[n] }
+  })
+}
+
+const listTables = (offers: readonly Offer[]): FeedDataset[] =>
+  offers
     .flatMap<{ terms: unknown }>(offer => offer.parts ?? [offer])
     .flatMap(({ terms }) => parseTerms(terms).feed ?? [])
     .flatMap(listDatasets)
-    .filter(one => one.adapter !== SIGNED_SOURCE && defaultAccess(catalogue, one)?.kind !== 'http')
+    .filter(({ adapter }) => adapter !== SIGNED_SOURCE)
+
+function filesFor({ station, places, fallback }: Design, datasets: readonly FeedDataset[]): Map<string, string> {
+  const histories = station === null ? places.map(place => place.station) : [station]
+  const files = new Map(histories.map(file => [slug(fileName(file).replace(/\.[^.]*$/, '')), file]))
+  if (fallback?.history) files.set(slug(fallback.source), fallback.history)
   return new Map([...files].filter(([name]) => datasets.some(({ dataset }) => dataset === name)))
 }

@@ -9,9 +9,11 @@ import type { Report } from '../backtest/report.ts'
 import { backtestEveryPlace } from '../backtest/run.ts'
 import type { OnPlace, Study } from '../backtest/study.ts'
 import { type Combine, combineBasket } from '../onchain/pools/basket.ts'
+import type { PricedHistory } from '../rehearsal/result.ts'
 import type { OfferDraft } from '../terms/offer-document.ts'
 import type { TermsDocument, TermsJson } from '../terms/terms.ts'
 import type { Design } from './design.ts'
+import { feedSource } from './feed-source.ts'
 import { draftDocument } from './offer-document.ts'
 import { checkSale, reportForSale, type SaleOptions } from './sale.ts'
 import { createPhaseTerms, renderPhaseTerms } from './to-terms.ts'
@@ -56,6 +58,8 @@ export interface DesignOffers {
   basis: OfferBasis[]
   /** Places without an offer, because their history gives no price. */
   skipped: { place: string; problem: string }[]
+  /** For a design on a named source: how the history of each offer was read. Its feed reads the publisher's format instead. */
+  readers: NonNullable<PricedHistory['reader']>[]
 }
 
 /**
@@ -68,7 +72,7 @@ export async function offerDesign(study: Study, options: SaleOptions, onPlace?: 
   const places = await backtestEveryPlace({ ...study, sealedReaderOnly: true }, onPlace)
   const single = places.length === 1 ? places[0]?.report : null
   const implausible = single ? implausibleText(single) : implausiblePlacesText(places)
-  const result: DesignOffers = { implausible, offers: [], basis: [], skipped: [] }
+  const result: DesignOffers = { implausible, offers: [], basis: [], skipped: [], readers: [] }
   for (const { name: place, report, problem } of places) {
     if (report === null || report.premium === null) {
       result.skipped.push({ place, problem: report === null ? problem : missingText(report).join('') })
@@ -92,6 +96,7 @@ export async function offerDesign(study: Study, options: SaleOptions, onPlace?: 
       premiumPercent: premiumPercent(price.premiumAssets, price.sumInsuredAssets),
       document: draftDocument(study.design, sold, parts),
     })
+    if (design.written.feed !== undefined) result.readers.push(feedSource(sold, study.catalogue))
     result.basis.push({
       place,
       feedId: first.terms.feedId,
@@ -155,9 +160,11 @@ export function createPoolFile(pool: {
   complaintBond?: string | undefined
   /** Paths of files, relative to the pool file, by the name of their dataset. */
   sources: Readonly<Record<string, string>>
+  /** With the paths of their files, relative to the pool file. */
+  histories: readonly PricedHistory[]
   offers: readonly Offer[]
 }) {
-  const { asset, manager, startsAt, complaintBond, sources, offers } = pool
+  const { asset, manager, startsAt, complaintBond, sources, histories, offers } = pool
   if (offers.length > MAX_OFFERS)
     throw inputError(
       'too-many-offers',
@@ -177,6 +184,7 @@ export function createPoolFile(pool: {
     startsAt: formatUtcSeconds(startsAt),
     ...(complaintBond !== undefined && { complaintBond }),
     ...(Object.keys(sources).length > 0 && { sources }),
+    ...(histories.length > 0 && { histories }),
     offers: offers.map(offer => ({ ...offer, document: { ...offer.document, seller: manager.toLowerCase() } })),
   }
 }

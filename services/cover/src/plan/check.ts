@@ -1,6 +1,7 @@
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { computeIndex } from '@nexus/evidence/packs/compute'
 import { obtainSource, type SourceAccess } from '@nexus/evidence/packs/fetch'
+import { goneIn } from '@nexus/evidence/packs/plan-inputs'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { decide, readRule } from '../../../../oracles/models/plan/rule.ts'
 import { formatDay, SECONDS_PER_DAY } from '../../../../oracles/shared/calendar.ts'
@@ -89,6 +90,8 @@ async function askSource(plan: Plan, catalogue: Catalogue, source: string, today
   try {
     const sources = { [source]: accessTo(plan, source) }
     const { inputs } = await obtainSource({ catalogue, feed: feedFor(names.join(' or ')), window, clock, sources })
+    const gone = goneIn(inputs)
+    if (gone) throw gone
     const conditions: ConditionValue[] = []
     let understood = ''
     for (const name of names) {

@@ -5,7 +5,7 @@ import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { type Computed, computeIndex, type NamedInput, type ParseInputs } from '@nexus/evidence/packs/compute'
 import { PLAN } from '@nexus/evidence/packs/feed-sources'
 import type { ReadStations } from '@nexus/evidence/packs/fetch'
-import { failureIn } from '@nexus/evidence/packs/plan-inputs'
+import { failureIn, goneIn } from '@nexus/evidence/packs/plan-inputs'
 import type { Sources } from '@nexus/evidence/packs/sources-config'
 import { type EvaluateDeps, evaluate } from '@nexus/evidence/relayer/evaluate'
 import { type Compute, createOwnReadings, type Obtain, obtainFrom } from '@nexus/evidence/relayer/own-reading'
@@ -14,6 +14,7 @@ import type { FeedSpec } from '@nexus/kit/feed'
 import type { Dataset, IndexResult, Window } from '@nexus/kit/observation'
 import { systemClock } from '@nexus/runtime/clock'
 import type { Product } from '../onchain/pools/product.ts'
+import { listDatasets } from './access.ts'
 import { backtestIndex } from './backtest-index.ts'
 import { type Failed, failed } from './result.ts'
 
@@ -29,11 +30,13 @@ export interface Stage {
 }
 
 export type Attempt =
-  | { kind: 'passed'; value: string }
+  | { kind: 'passed'; value: string; conditions: readonly string[] | null }
   /** No other period can make up for it. */
   | { kind: 'failed'; failure: Failed }
   /** The source answers, and has nothing for this period. */
   | { kind: 'empty' }
+  /** The same for a gauge of a plan, whose other sources are sound. */
+  | { kind: 'empty-gauge'; gauges: readonly string[] }
   /** This period gives no evidence, and an earlier one may. `dataset` is null if the source refused to give it. */
   | { kind: 'no-evidence'; failure: Failed; dataset: Dataset | null; isWaiting: boolean }
 
@@ -46,8 +49,6 @@ export async function readPeriod(stage: Stage, window: Window, now: number) {
   let inputs: Awaited<ReturnType<Obtain>> = []
   try {
     inputs = await obtainAt(stage, now)(feed, window)
-    const ofPlanSource = failureIn(inputs) // operators go on without it, but a sale must not
-    if (ofPlanSource) throw ofPlanSource
     const source = catalogue.source(feed.source.adapter, feed.source.codeHash)
     const { dataset, read } = await parse({ source, options: feed.source.options, inputs })
     // The parser of a station with a fallback refuses nothing: it says why it has read nothing.
@@ -89,7 +90,12 @@ export async function attemptPeriod(stage: Stage, window: Window, now: number): 
     return /\bwindow\b/.test(message) ? noEvidence(code, message) : { kind: 'failed', failure: failed(code, message) }
   }
   const unknown = unknownConditions(feed, produced.result)
-  if (unknown.length > 0) return noEvidence('no-index', unknown.join('; '))
+  if (unknown.length > 0) {
+    const gauges = unknown.flatMap(flag => emptyGauge(feed, inputs, flag) ?? [])
+    return gauges.length === unknown.length
+      ? { kind: 'empty-gauge', gauges }
+      : noEvidence('no-index', unknown.join('; '))
+  }
   if (produced.kind === 'no-index') {
     const { waitingFor = [], result } = produced
     const reasons = waitingFor.length > 0 ? waitingFor : result.quality.flags
@@ -107,12 +113,21 @@ export async function attemptPeriod(stage: Stage, window: Window, now: number): 
       'eql-out-of-reach',
       `the evidence has level ${eql}, and the terms pay from level ${product.minEql}`,
     )
-  return { kind: 'passed', value: `${produced.result.index.value}` }
+  const { index, quality } = produced.result
+  return { kind: 'passed', value: `${index.value}`, conditions: feed.model === PLAN ? quality.flags : null }
 }
 
 /** A rule can be decided while one of its sources is broken. */
 const unknownConditions = ({ model }: FeedSpec, { quality }: IndexResult): string[] =>
   model === PLAN ? quality.flags.filter(flag => /^[^:]+: unknown/.test(flag)) : []
+
+/** The gauge, if a condition is unknown only because that has no rows yet. */
+function emptyGauge(feed: FeedSpec, inputs: readonly NamedInput[], flag: string): string | null {
+  const name = /: unknown, since ([^:]+): the data have no rows$/.exec(flag)?.[1]
+  const isGauge = listDatasets(feed).some(({ dataset, options }) => dataset === name && options['kind'] === 'gauge')
+  const own = inputs.filter(input => input.name.split('.')[0] === name)
+  return name !== undefined && isGauge && !own.some(hasDates) ? name : null
+}
 
 async function compareWithBacktest(
   stage: Stage,
@@ -161,8 +176,15 @@ const computeWith =
   (...[feed, window, inputs]: Parameters<Compute>): Promise<Computed> =>
     computeIndex({ catalogue, feed, window, inputs, parse })
 
-const obtainAt = ({ catalogue, sources, readStations }: Stage, now: number): Obtain =>
-  obtainFrom(catalogue, sources, clockAt(now), readStations)
+/** Operators go on without a plan's source that fails or is gone. A sale must not. */
+const obtainAt =
+  ({ catalogue, feed, sources, readStations }: Stage, now: number): Obtain =>
+  async (...asked) => {
+    const inputs = await obtainFrom(catalogue, sources, clockAt(now), readStations)(...asked)
+    const failure = feed.source.adapter === PLAN ? (failureIn(inputs) ?? goneIn(inputs)) : null
+    if (failure) throw failure
+    return inputs
+  }
 
 /** Bugs are thrown on. */
 export function expected(error: unknown): NexusError {

@@ -18,9 +18,18 @@ import type { ParsedPool } from '../onchain/pools/pool-file.ts'
 import type { Product } from '../onchain/pools/product.ts'
 import { type Readable, reading } from '../onchain/reading.ts'
 import { defaultAccess, givenAccess, listDatasets, remoteHost } from './access.ts'
-import { expected } from './attempt.ts'
+import { expected, type Stage } from './attempt.ts'
+import { compareWithHistory } from './history.ts'
 import type { Sold } from './periods.ts'
-import { failed, notRehearsed, type Outcome, type Rehearsal, type RehearsalSource, summarise } from './result.ts'
+import {
+  failed,
+  notRehearsed,
+  type Outcome,
+  type PricedHistory,
+  type Rehearsal,
+  type RehearsalSource,
+  summarise,
+} from './result.ts'
 import { rehearseLatest } from './search.ts'
 
 export interface RehearsalOptions {
@@ -43,6 +52,7 @@ export interface OffersInput extends RehearsalOptions {
   /** The parts of each offer. */
   offers: readonly (readonly SoldFeed[])[]
   sources: Readonly<Record<string, RehearsalSource>>
+  histories?: readonly PricedHistory[] | undefined
   /** What may be the present for the sources, in unix seconds, the latest first. */
   times: readonly [number, ...number[]]
   readStations: ReadStations
@@ -78,6 +88,7 @@ export async function rehearsePool(
       ...options,
       offers,
       sources: pool.sources,
+      histories: pool.histories,
       times: later - earlier > DAY ? [later, earlier] : [later],
       readStations: stationReader({ client, fromBlock: manifest.deployedAtBlock, sharing }),
     })
@@ -142,10 +153,36 @@ async function rehearseFeed(run: Run, sold: SoldFeed): Promise<Outcome[]> {
         only === null || n === only ? found[n] : await givenAccess(one, new Uint8Array(), { ...run, now: times[0] })
       if (access && 'kind' in access) sources[one.dataset] = access
     }
-    outcomes.push(await rehearseLatest({ catalogue, parse, readStations, feed, product, sources, only }, sold, times))
+    const stage = { catalogue, parse, readStations, feed, product, sources, only }
+    outcomes.push(await withHistories(run, stage, sold, await rehearseLatest(stage, sold, times)))
   }
   return outcomes
 }
+
+/** Fails a feed whose source differs from the history that was priced. */
+async function withHistories(run: Run, stage: Stage, sold: SoldFeed, outcome: Outcome): Promise<Outcome> {
+  if (outcome.status === 'failed') return outcome
+  const { histories = [], sources, folder, times } = run
+  const feedId = feedIdOf(stage.feed)
+  const read = listDatasets(stage.feed).filter((_, n) => stage.only === null || n === stage.only)
+  const own = histories.filter(
+    ({ dataset, feedIds, data }) =>
+      read.some(one => one.dataset === dataset) &&
+      (feedIds?.includes(feedId) ?? true) &&
+      !isSame(data, sources[dataset]),
+  )
+  const rehearsed = outcome.status === 'passed' ? { from: outcome.windowStartsAt, to: outcome.windowEndsAt } : null
+  let sharedValues = 0
+  for (const history of own) {
+    const compared = await compareWithHistory(stage, history, { sold, rehearsed, folder, now: times[0] })
+    if (typeof compared !== 'number') return compared
+    sharedValues += compared
+  }
+  return outcome.status === 'passed' && own.length > 0 ? { ...outcome, sharedValues } : outcome
+}
+
+const isSame = (data: PricedHistory['data'], source: RehearsalSource | undefined): boolean =>
+  data instanceof Uint8Array && source instanceof Uint8Array ? Buffer.compare(data, source) === 0 : data === source
 
 async function findAccess(run: Run, one: ReturnType<typeof listDatasets>[number]) {
   const { catalogue, sources, loginFiles = {}, localOnly, folder, times } = run

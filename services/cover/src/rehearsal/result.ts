@@ -1,5 +1,6 @@
 /** What a rehearsal found, and what follows from it. Browsers can use this file. */
 import { ExitCode, NexusError } from '@nexus/kit/errors'
+import type { Params } from '@nexus/kit/observation'
 import { printable } from '@nexus/kit/printable'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'
@@ -10,6 +11,17 @@ import { periodText, type RehearsalStatement } from '../terms/offer-document.ts'
  * Null says that the source has no past yet.
  */
 export type RehearsalSource = string | Uint8Array | readonly string[] | null
+
+/** The measurements on which a price or a plan's thresholds rest. */
+export interface PricedHistory {
+  dataset: string
+  /** The content of the file. */
+  data: string | Uint8Array
+  /** Only for these feeds, as when each place asks one service for other coordinates. Default: all that read the dataset. */
+  feedIds?: readonly string[] | undefined
+  /** How the file is read. Default: as the feed reads its source. */
+  reader?: { adapter: string; options: Params } | undefined
+}
 
 export interface Passed {
   status: 'passed'
@@ -22,6 +34,10 @@ export interface Passed {
   data: RehearsalStatement['data']
   /** The source has less than the cover needs. If it forgets, operators must collect its data as time passes. */
   isShorter: boolean
+  /** How many values the source shares with the priced history. All of them agree. Absent if there is no other history than the source. */
+  sharedValues?: number
+  /** For a plan: what each condition gave, such as `high: 7.5, does not hold`. */
+  conditions?: readonly string[]
 }
 
 export interface NotRehearsed {
@@ -78,10 +94,29 @@ export function rehearsalLines({ feeds }: Rehearsal): string[] {
 function outcomeText(outcome: Outcome): string {
   if (outcome.status === 'failed') return outcome.reason
   if (outcome.status === 'not-rehearsed') return `not rehearsed: ${outcome.reason}`
-  const { windowStartsAt, windowEndsAt, data, value, isShorter } = outcome
+  const { windowStartsAt, windowEndsAt, data, value, isShorter, sharedValues, conditions } = outcome
+  const history = sharedValues
+    ? `; ${sharedValues} values agree with the priced history`
+    : sharedValues === 0 || data === 'service'
+      ? '; not compared with a priced history'
+      : ''
+  const why = conditions ? ` (${conditions.join('; ')})` : ''
   const advice = isShorter ? '. The cover is longer: if the source forgets, operators must collect its data' : ''
-  return `operators and back-test both give ${value} for ${windowText(windowStartsAt, windowEndsAt)}, from the ${data}${advice}`
+  return `operators and back-test both give ${value} for ${windowText(windowStartsAt, windowEndsAt)}, from the ${data}${why}${history}${advice}`
 }
+
+/** One line for each plan whose rule held in its rehearsal. A source in another unit does that, and so does a real flood. */
+export const wouldHavePaidLines = (rehearsals: readonly Rehearsal[]): string[] =>
+  rehearsals.flatMap(({ feeds }, offer) =>
+    feeds.flatMap(feed =>
+      feed.status === 'passed' && feed.conditions && feed.value === '1'
+        ? printable(
+            `Offer ${offer} would have paid for ${windowText(feed.windowStartsAt, feed.windowEndsAt)}: ${feed.conditions.join('; ')}. ` +
+              'Unless that was a real event, it will pay on its first day: check the units and thresholds',
+          )
+        : [],
+    ),
+  )
 
 /** One line for each feed that failed. */
 export const failureLines = (rehearsals: readonly Rehearsal[]): string[] =>
@@ -94,7 +129,10 @@ export const failureLines = (rehearsals: readonly Rehearsal[]): string[] =>
 const MAX_NAMED = 5
 
 /** @param rehearsals one for each offer @throws NexusError `rehearsal-failed`; exit 75 if only services were out of reach */
-export function requireNoFailure(rehearsals: readonly Rehearsal[]): void {
+export function requireNoFailure(
+  rehearsals: readonly Rehearsal[],
+  heading = 'the rehearsal failed, so the pool was not opened:',
+): void {
   const lines = failureLines(rehearsals)
   if (lines.length === 0) return
   const failures = rehearsals.flatMap(({ feeds }) => feeds.filter(feed => feed.status === 'failed'))
@@ -104,7 +142,7 @@ export function requireNoFailure(rehearsals: readonly Rehearsal[]): void {
   throw new NexusError(
     mayPass ? ExitCode.tryAgain : ExitCode.verification,
     'rehearsal-failed',
-    ['the rehearsal failed, so the pool was not opened:', ...lines.slice(0, MAX_NAMED), ...more].join('\n'),
+    [heading, ...lines.slice(0, MAX_NAMED), ...more].join('\n'),
     { details: { causes, rehearsals } },
   )
 }

@@ -28,9 +28,13 @@ interface Seen {
   values: Window | null
   hasRows: boolean
   isRefused: boolean
+  /** A period was read, and gave no evidence. */
+  isUnknown: boolean
   /** Of the latest period that the source has whole, or else of the latest at all. */
   failure: Failed | null
   hasWholePeriod: boolean
+  /** The gauges of a plan that have no rows in the latest period. */
+  emptyGauges: readonly string[] | null
   /** The earliest period for which operators still wait. */
   waiting: { to: number; failure: Failed } | null
 }
@@ -51,8 +55,10 @@ export async function rehearseLatest(
     values: null,
     hasRows: false,
     isRefused: false,
+    isUnknown: false,
     failure: null,
     hasWholePeriod: false,
+    emptyGauges: null,
     waiting: null,
   }
   const see = (dataset: Dataset) => {
@@ -70,14 +76,22 @@ export async function rehearseLatest(
       if (attempt.kind === 'passed') {
         const { from, to } = window
         const isShorter = to - from < readingSeconds(sold) - DAY // a season may lack a leap day
-        return { status: 'passed', windowStartsAt: from, windowEndsAt: to, value: attempt.value, data, isShorter }
+        const { value, conditions } = attempt
+        const period = { windowStartsAt: from, windowEndsAt: to }
+        return { status: 'passed', ...period, value, data, isShorter, ...(conditions && { conditions }) }
       }
       if (attempt.kind === 'empty') continue
+      if (attempt.kind === 'empty-gauge') {
+        // Earlier periods may show that the gauge is only late.
+        if (seen.failure === null) seen.emptyGauges ??= attempt.gauges
+        continue
+      }
       const failure = failed(attempt.failure.cause, `for ${period}, ${attempt.failure.reason}`)
       if (attempt.kind === 'failed') return failure
       const { dataset, isWaiting } = attempt
       if (dataset) see(dataset)
       else seen.isRefused = true
+      seen.isUnknown ||= dataset !== null
       const span = dataset && coveredSpan(dataset)
       const isWhole = span !== null && contains(span, window) && !isWaiting
       if (seen.failure === null || (isWhole && !seen.hasWholePeriod)) seen.failure = failure
@@ -124,10 +138,11 @@ function hasValueIn(dataset: Dataset, { from, to }: Window): boolean {
 function conclude(
   { catalogue, feed }: Stage,
   sold: Sold,
-  { values, hasRows, isRefused, failure, waiting }: Seen,
+  { values, hasRows, isRefused, failure, waiting, emptyGauges, isUnknown }: Seen,
 ): Outcome {
   const { adapter } = feed.source
-  // The parser of a plan hides whether a source is empty or broken.
+  // A forecast that is gone for earlier days says nothing against the gauge.
+  if (emptyGauges && !isUnknown) return notRehearsed(`${[...new Set(emptyGauges)].join(', ')} has no values yet`)
   if (isRefused || adapter === PLAN) return failure ?? failed('no-index', 'a source of the plan has no values')
   // Field stations have a row for each day, also before their first reading.
   if (values === null)

@@ -49,6 +49,8 @@ export interface ObtainedInput extends NamedInput {
   url: string
   licence: string
   retrievedAt: string
+  /** The answer that says that the document is gone. It then has no bytes. */
+  gone?: NexusError
 }
 
 export interface ObtainOptions {
@@ -97,11 +99,11 @@ async function obtainOrGone(options: ObtainOptions): Promise<{ inputs: readonly 
     return await obtainDataset(options)
   } catch (error) {
     const { url, status } = error instanceof NexusError ? error.details : {}
-    if (typeof url !== 'string' || !ENDED.has(Number(status))) throw error
+    if (!(error instanceof NexusError) || typeof url !== 'string' || !ENDED.has(Number(status))) throw error
     const { licence } = options.access ?? accessOf(catalogue.dataset(feed.source.dataset))
     const retrievedAt = new Date(clock.nowSeconds() * 1000).toISOString()
     const name = `${feed.source.dataset}${catalogue.source(feed.source.adapter).extension}`
-    return { inputs: [{ name, bytes: new Uint8Array(), url, licence, retrievedAt }] }
+    return { inputs: [{ name, bytes: new Uint8Array(), url, licence, retrievedAt, gone: error }] }
   }
 }
 

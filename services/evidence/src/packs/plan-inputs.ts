@@ -92,6 +92,10 @@ export function failureIn(inputs: readonly PlanInput[]): NexusError | null {
   return failures.length === 1 && refused ? refused : tryAgainError('source-unavailable', message)
 }
 
+/** The answer for the first document that is gone, with its address and status. Operators take it as a source that says nothing. */
+export const goneIn = (inputs: readonly (NamedInput & { gone?: NexusError })[]): NexusError | null =>
+  inputs.find(({ gone }) => gone)?.gone ?? null
+
 /** The time that the conditions on a source look at, with the reading of the last moment itself. */
 function neededWindow({ feed, window, clock }: PlanOptions, source: string, options: Params): Window {
   const conditions = [...partsOf(feed.params).values()].filter(condition => condition['source'] === source)

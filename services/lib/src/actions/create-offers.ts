@@ -8,7 +8,7 @@ import type { PriceCoverErrorCode } from './price-cover.ts'
 
 export interface CreateOffersParameters extends CoverData, SaleOptions {}
 
-export interface CreateOffersReturnType extends Omit<DesignOffers, 'basis'> {
+export interface CreateOffersReturnType extends Omit<DesignOffers, 'basis' | 'readers'> {
   /** What each offer was made from, in the same order. */
   basis: (Pick<OfferBasis, 'place' | 'feedId' | 'phases' | 'years' | 'doubts'> & {
     sumInsured: PriceAmount

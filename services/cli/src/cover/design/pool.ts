@@ -1,6 +1,6 @@
 import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path'
 import { moneyText } from '@nexus/cover/backtest/money'
-import { listHistorySources } from '@nexus/cover/design/history-sources'
+import { listHistorySources, listPricedHistories } from '@nexus/cover/design/history-sources'
 import { createPoolFile, offerDesign } from '@nexus/cover/design/offers'
 import { printable } from '@nexus/kit/printable'
 import { parseUtcSeconds } from '@nexus/kit/time'
@@ -19,12 +19,14 @@ export async function writePoolFile(input: PoolInput): Promise<void> {
   await requireAbsent(file) // people add to a pool file by hand
   const study = await readDesignStudy(design)
   const progress = lineProgress(process.stderr)
-  const { implausible, offers, basis, skipped } = await offerDesign(study, input, progress.show).finally(progress.end)
+  const offered = await offerDesign(study, input, progress.show).finally(progress.end)
+  const { implausible, offers, basis, skipped } = offered
   const fromPoolFile = (history: string) =>
     relative(dirname(file), resolve(dirname(design), history)).replaceAll(sep, '/')
-  const histories = [...listHistorySources(study.catalogue, study.design, offers)]
-  const sources = Object.fromEntries(histories.map(([dataset, history]) => [dataset, fromPoolFile(history)]))
-  await writeJson(file, createPoolFile({ asset, manager, startsAt, complaintBond, sources, offers }))
+  const standIns = [...listHistorySources(study.catalogue, study.design, offers)]
+  const sources = Object.fromEntries(standIns.map(([dataset, history]) => [dataset, fromPoolFile(history)]))
+  const histories = listPricedHistories(study.design, offered).map(one => ({ ...one, data: fromPoolFile(one.data) }))
+  await writeJson(file, createPoolFile({ asset, manager, startsAt, complaintBond, sources, histories, offers }))
   const priced = basis.map((one, n) => ({ ...one, premiumPercent: offers[n]?.premiumPercent }))
   const { limit } = study.design
   emit(input.json === true, { implausible, file, offers: priced, skipped }, () =>

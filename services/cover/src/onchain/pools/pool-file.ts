@@ -6,7 +6,7 @@ import { parseUtcSeconds } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address } from 'viem'
 import { z } from 'zod'
-import type { RehearsalSource } from '../../rehearsal/result.ts'
+import type { PricedHistory, RehearsalSource } from '../../rehearsal/result.ts'
 import type { FeedCatalogue } from '../../terms/written.ts'
 import { type Asset, findAsset } from '../asset.ts'
 import { quorumOfBonds } from '../bonds.ts'
@@ -64,6 +64,8 @@ export interface PoolDefinition {
    * past yet. It is no term of the pool. Default: the address that the catalogue or the feed names.
    */
   sources?: Readonly<Record<string, RehearsalSource>> | undefined
+  /** For the rehearsal: the measurements that were priced. A source must agree with them where the two overlap. It is no term of the pool. */
+  histories?: readonly PricedHistory[] | undefined
 }
 
 const ONE_BPS = 10_000
@@ -75,6 +77,17 @@ const sourceSchema = z.custom<RehearsalSource>(
   value => z.union([url, z.array(url).min(1).max(31), content, z.null()]).safeParse(value).success,
   'a URL, a list of URLs, the content of a file, or null',
 )
+const historySchema = z.strictObject({
+  dataset: z.string(),
+  data: z.custom<PricedHistory['data']>(value => content.safeParse(value).success, 'the content of a file'),
+  feedIds: z.array(z.string()).optional(),
+  reader: z
+    .strictObject({
+      adapter: z.string(),
+      options: z.record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.null()])),
+    })
+    .optional(),
+})
 
 const schema = z.strictObject({
   version: z.literal(1).optional(),
@@ -106,6 +119,7 @@ const schema = z.strictObject({
     .default([]),
   offers: z.array(offerSchema).min(1).max(100),
   sources: z.record(z.string(), sourceSchema).default({}),
+  histories: z.array(historySchema).default([]),
 })
 type WrittenPool = z.infer<typeof schema>
 
@@ -117,6 +131,7 @@ export interface ParsedPool {
   offers: readonly PlannedOffer[]
   complaintBond: string | undefined
   sources: Readonly<Record<string, RehearsalSource>>
+  histories: readonly PricedHistory[]
 }
 
 export interface ParseOptions {
@@ -168,6 +183,7 @@ export async function parsePool(network: Readable, definition: unknown, options:
     offers: offers.map(({ planned }) => planned),
     complaintBond: pool.complaintBond,
     sources: pool.sources,
+    histories: pool.histories,
   }
 }
 
