@@ -381,6 +381,30 @@ describe('a login', () => {
   })
 })
 
+describe('a connection that the server closes without an answer', () => {
+  const asOperator = (url: string) =>
+    download(
+      { url, headers: {} },
+      { fetch, timeoutMs: 60_000, maxBytes: 100, bytesBefore: 0, clock: { nowSeconds: () => 0 } },
+    )
+  let asked: number
+  const closing = (times: number): RequestListener => {
+    asked = 0
+    return (request, response) => (++asked <= times ? request.socket.destroy() : response.end('7.5'))
+  }
+
+  it('is made again at once, also by an operator, but not for ever', async () => {
+    expect(await serving(closing(2), asOperator)).to.include({ kind: 'document' })
+    expect(await failure(serving(closing(99), asOperator))).to.include({ code: 'source-unavailable' })
+    expect(asked).to.equal(4)
+  })
+
+  it('is not made again for a POST', async () => {
+    await failure(serving(closing(1), url => createDownloader().post(url, {})))
+    expect(asked).to.equal(1)
+  })
+})
+
 describe('a POST', () => {
   it('is sent again after a 429, but not where it may have had its effect', async () => {
     const net = internet((_, count) => new Response('{}', { status: [429, 201, 502][count - 1] ?? 200 }))

@@ -14,6 +14,11 @@ const HARMLESS = /^(accept|accept-encoding|user-agent|range|if-range|if-none-mat
 /** After a 429 that does not say how long. */
 const DEFAULT_PAUSE_SECONDS = 10
 
+/** What `fetch` gives as the cause, if the server had closed the connection. */
+const CLOSED: ReadonlySet<unknown> = new Set(['UND_ERR_SOCKET', 'ECONNRESET', 'EPIPE'])
+/** Several idle connections to one host may have been closed together. */
+const MAX_RECONNECTS = 3
+
 /** How long a download may hold up its caller. */
 export interface Patience {
   tries: number
@@ -51,12 +56,19 @@ export async function send(
   const post = body === undefined ? {} : { method: 'POST', body }
   let at = new URL(url)
   let isHome = true
-  for (let redirects = 0; ; redirects++) {
+  for (let [redirects, reconnects] = [0, 0]; ; ) {
     const limit = limitFor(at, isHome ? rules?.requestsPerSecond : undefined, { fetch, timer })
     await limit?.takeTurn(patience)
     const plain = { url: redirects === 0 ? url : at.href, headers: isHome ? headers : harmless }
     const sent = isHome && login ? login.apply(at, headers) : plain
-    const response = await fetch(sent.url, { ...post, headers: sent.headers, redirect: 'manual', signal: start() })
+    let response: Response
+    try {
+      response = await fetch(sent.url, { ...post, headers: sent.headers, redirect: 'manual', signal: start() })
+    } catch (error) {
+      // A server may close an idle connection just as it is used again. That is no failure of the source.
+      if (body === undefined && isClosed(error) && reconnects++ < MAX_RECONNECTS) continue
+      throw error
+    }
     limit?.answered()
     const { status } = response
     if (status === 429 || status === 503) {
@@ -83,5 +95,9 @@ export async function send(
       isHome = false
     }
     at = next
+    redirects++
   }
 }
+
+const isClosed = (error: unknown): boolean =>
+  error instanceof Error && error.cause instanceof Error && 'code' in error.cause && CLOSED.has(error.cause.code)
