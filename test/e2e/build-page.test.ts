@@ -16,7 +16,7 @@ const blocks = (language: string) =>
   [...page.matchAll(/^```(\w+)\n([\s\S]*?)^```$/gm)].flatMap(([, name, text = '']) => (name === language ? [text] : []))
 const words = (line: string) => [...line.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, word]) => quoted ?? word ?? '')
 /** These send transactions, and ask first. */
-const SENDS = /^nexus pool (offer|deposit|buy)/
+const SENDS = /^nexus pool (create|deposit|buy)/
 
 describe('the walkthrough of docs/cover.md', () => {
   let folder: string
