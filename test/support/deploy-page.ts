@@ -86,6 +86,7 @@ export function readerOf(node: PlainNode, folder: string) {
     },
     async stop() {
       for (const one of running.splice(0)) {
+        if (one.exitCode !== null || one.signalCode !== null) continue
         const exited = once(one, 'exit')
         one.kill()
         await exited
