@@ -11,6 +11,7 @@ import { readDocument } from '../aep/pack.ts'
 import { verifyPack } from '../aep/verify.ts'
 import { unzipPack } from '../aep/zip.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
+import { datasetsOf } from '../packs/feed-sources.ts'
 import type { PackRecord, State } from './state.ts'
 import type { PackStore } from './store.ts'
 
@@ -124,9 +125,9 @@ function requireOurs(
   ] as const)
     if (mine !== theirs)
       throw inputError('code-differs', `the feed was made for other ${what} code`, { what, mine, theirs })
-  const { dataset } = feed.source
-  if (!datasets.has(dataset) && !catalogue.datasets().some(({ id }) => id === dataset))
-    throw inputError('no-access', `this operator has no access to dataset ${dataset}`, { dataset })
+  for (const { name: dataset } of datasetsOf(feed))
+    if (!datasets.has(dataset) && !catalogue.datasets().some(({ id }) => id === dataset))
+      throw inputError('no-access', `this operator has no access to dataset ${dataset}`, { dataset })
 }
 
 /** By the chain's clock, which is the one that anchoring goes by. */

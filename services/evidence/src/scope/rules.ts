@@ -3,9 +3,8 @@ import type { FeedSpec } from '@nexus/kit/feed'
 import { DAY, durationText, formatUtcSeconds } from '@nexus/kit/time'
 import { countWindows, hasWindow } from '@nexus/runtime/pools/windows'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
-import { partsOf } from '../../../../oracles/shared/parts.ts'
 import { PUBLIC_LICENCES, SIGNED_SOURCE } from '../aep/eql.ts'
-import { fallbackOf, PLAN } from '../packs/feed-sources.ts'
+import { datasetsOf } from '../packs/feed-sources.ts'
 import type { Scope } from './scope.ts'
 import { contains, type FeedWindow, isScheduled, scheduleFor, statedWindows } from './windows.ts'
 
@@ -42,14 +41,6 @@ const OWN_FEED = 'A cover on other windows needs a feed of its own: give it anot
 
 const allowSchedule = ({ feedId, from, to }: FeedWindow) =>
   `${allow(`--feed ${feedId} --from ${formatUtcSeconds(from)} --to ${formatUtcSeconds(to)} --window-hours HOURS`)}, with the length of one reading as the cover was priced`
-
-/** The datasets that a feed reads, each with the address that the feed names for it. */
-function datasetsOf(feed: FeedSpec): { name: string; address: unknown }[] {
-  const { adapter, dataset, options } = feed.source
-  if (adapter === PLAN) return [...partsOf(options)].map(([name, own]) => ({ name, address: own['address'] }))
-  const fallback = fallbackOf(feed)
-  return [{ name: dataset, address: options['address'] }, ...(fallback ? [{ name: fallback, address: null }] : [])]
-}
 
 /** Objections to computing a feed at all: its code, its datasets and their hosts. */
 export function feedObjections(scope: Scope, feedId: Hex, feed: FeedSpec): Objection[] {

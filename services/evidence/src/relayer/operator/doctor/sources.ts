@@ -5,6 +5,7 @@ import { bad, type Finding, good } from '@nexus/runtime/finding'
 import type { Store } from '@nexus/runtime/sqlite'
 import { openPack } from '../../../aep/pack.ts'
 import { unzipPack } from '../../../aep/zip.ts'
+import { datasetsOf } from '../../../packs/feed-sources.ts'
 import type { RelayerConfig } from '../../config.ts'
 
 /**
@@ -22,9 +23,11 @@ export function checkSources(
   const latest = store.all<{ aep_id: string; to_s: number }>(
     `SELECT aep_id, max(to_s) AS to_s FROM packs WHERE state IN ('accepted', 'archived') GROUP BY feed_id`,
   )
-  for (const { aep_id, to_s } of latest) {
-    const dataset = datasetOf(path.join(storeDir, `${aep_id}.zip`))
-    const access = dataset === undefined ? undefined : sources[dataset]
+  const used = latest.flatMap(({ aep_id, to_s }) =>
+    datasetsIn(path.join(storeDir, `${aep_id}.zip`)).map(dataset => ({ dataset, to_s })),
+  )
+  for (const { dataset, to_s } of used) {
+    const access = sources[dataset]
     const retrievedAt =
       access?.kind === 'pinned'
         ? (access.retrievedAt ?? statSync(access.path, { throwIfNoEntry: false })?.mtime.toISOString())
@@ -47,7 +50,8 @@ export function checkSources(
   return findings.length > 0 ? findings : [good('sources', 'as new as the evidence')]
 }
 
-function datasetOf(zip: string): string | undefined {
-  if (!existsSync(zip)) return undefined
-  return openPack(unzipPack(new Uint8Array(readFileSync(zip)))).documents['claims.json'].feed.source.dataset
+function datasetsIn(zip: string): readonly string[] {
+  if (!existsSync(zip)) return []
+  const { feed } = openPack(unzipPack(new Uint8Array(readFileSync(zip)))).documents['claims.json']
+  return datasetsOf(feed).map(({ name }) => name)
 }
