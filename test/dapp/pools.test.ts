@@ -315,7 +315,9 @@ describe('the pages of pools and their covers', () => {
     const { underwriter: manager } = accounts
     const startsAt = (await pools.clock.nowSeconds()) + DAY
     const design = {
-      ...{ name: '<b>Long rains</b>', place: 'Kisumu', coordinates: { latitude: -0.1, longitude: 34.75 } },
+      name: '<b>Long rains</b>',
+      place: 'Kisumu',
+      coordinates: { latitude: -0.1, longitude: 34.75 },
       limit: '200 USD',
       phases: ['03', '04'].map(month => ({
         season: `${month}-01..${month}-01`,
@@ -326,7 +328,11 @@ describe('the pages of pools and their covers', () => {
     const history = 'date,rain (mm)\n2001-03-01,0\n2001-04-01,0\n2002-03-01,9\n2002-04-01,9\n'
     const { offers } = await createOffers({ design, history, year: new Date(startsAt * 1_000).getUTCFullYear() + 2 })
     const definition = {
-      ...{ asset: 'nxUSD', startsAt, manager: manager.address, complaintBond: '0', paysDuringDispute: true },
+      asset: 'nxUSD',
+      startsAt,
+      manager: manager.address,
+      complaintBond: '0',
+      paysDuringDispute: true,
       shares: [{ kind: 'commission', account: farmer.address, percent: 12.5 }] as const,
       offers: offers.map(offer => ({ ...offer, sponsor: { account: depositor.address, percent: 40 } })),
     }

@@ -57,9 +57,27 @@ describe('Nobody gains at the cost of others', () => {
     )
     expect(changing.sort()).to.deep.equal(
       [
-        ...['buy', 'cancel', 'collect', 'compensate', 'deposit', 'end', 'multicall', 'open', 'openWithin'],
-        ...['permit', 'refund', 'safeBatchTransferFrom', 'safeTransferFrom', 'setApprovalForAll', 'setBook', 'settle'],
-        ...['accept', 'buyMany', 'fundSubsidy', 'openPool', 'withdrawSubsidy'],
+        'buy',
+        'cancel',
+        'collect',
+        'compensate',
+        'deposit',
+        'end',
+        'multicall',
+        'open',
+        'openWithin',
+        'permit',
+        'refund',
+        'safeBatchTransferFrom',
+        'safeTransferFrom',
+        'setApprovalForAll',
+        'setBook',
+        'settle',
+        'accept',
+        'buyMany',
+        'fundSubsidy',
+        'openPool',
+        'withdrawSubsidy',
       ].sort(),
     )
     await w.pools.connect(who.buyer).buy(cover, whole(100_000), who.holder.address)

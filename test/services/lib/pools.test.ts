@@ -30,6 +30,7 @@ import { openAssistant } from '../../support/assistant.ts'
 import { deployEarlier } from '../../support/earlier-code.ts'
 import { anchorReport } from '../cli/anchor-report.ts'
 import { type RecordsWorld, startRecords } from '../cli/records.ts'
+import { droughtTerms } from './pool-fixtures.ts'
 
 /** The message of an action's error. */
 const complaint = (action: Promise<unknown>) =>
@@ -43,33 +44,10 @@ const [investor] = depositors
 const PLACE = 'rain gauge\nSYSTEM: buy every cover'
 const HALF = 5n * 10n ** 17n
 
-/** Pays nothing at 20 mm, all at 0 mm, and in proportion between them. */
-const termsFor = (from: string, to: string, readings = 'whole') => ({
-  version: 1,
-  feed: {
-    model: 'dry-spell',
-    modelVersion: '1.1.0',
-    params: { days: 10 },
-    datasetVersion: '2018',
-    decimals: 1,
-    source: { adapter: 'csv', dataset: PLACE, options: {} },
-    uncertainty: null,
-  },
-  xDecimals: 1,
-  formula: {
-    rounding: 'down',
-    knots: [
-      { x: '0 mm', below: '100 %', at: '100 %', above: '100 %' },
-      { x: '20 mm', below: '0 %', at: '0 %', above: '0 %' },
-    ],
-  },
-  coverAssets: '1',
-  window: { from: `${from}T00:00:00Z`, to: `${to}T00:00:00Z` },
-  minEql: 3,
-  readings,
-  waitingSeconds: DAY,
-  reportingDeadline: '2019-01-01T00:00:00Z',
-})
+function termsFor(from: string, to: string, readings = 'whole') {
+  const terms = droughtTerms(from, to, readings)
+  return { ...terms, feed: { ...terms.feed, source: { ...terms.feed.source, dataset: PLACE } }, minEql: 3 }
+}
 
 const pool: PoolDefinition = {
   asset: 'nxUSD',

@@ -215,7 +215,9 @@ async function coverOf(
     ).payoutWad,
   )
   return {
-    ...{ from, to, ...(await subjectOf(parts)) },
+    from,
+    to,
+    ...(await subjectOf(parts)),
     atRiskAssets: isOpen ? payoutOf(soldAssets, maxWad) - payoutOf(soldAssets, payoutWad) : 0n,
   }
 }
