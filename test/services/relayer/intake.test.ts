@@ -17,8 +17,15 @@ describe('a relayer that gets a pack', () => {
   after(() => rmSync(folder, { recursive: true }))
   const window = { from: Date.UTC(2012, 0, 1) / 1_000, to: Date.UTC(2012, 0, 3) / 1_000 }
   const intake = (datasets: readonly string[]): IntakeDeps => ({
-    ...{ clock: systemClock, log: silentLog, catalogue, store: openPackStore(folder), datasets: new Set(datasets) },
-    ...{ feeds: undefined, signedElsewhere: new Set(), mostPending: 8, arriving: new Map() },
+    clock: systemClock,
+    log: silentLog,
+    catalogue,
+    store: openPackStore(folder),
+    datasets: new Set(datasets),
+    feeds: undefined,
+    signedElsewhere: new Set(),
+    mostPending: 8,
+    arriving: new Map(),
     state: openState(openStore(':memory:', migrations)),
     registry: {
       head: () => ({ number: 1n, hash: '0x', timestamp: OVER, baseFeePerGas: 0n }),
@@ -45,7 +52,12 @@ describe('a relayer that gets a pack', () => {
 
   it('takes that of a plan if it has each source, and names the one that it lacks', async () => {
     const feed = feedSpecFor({
-      ...{ catalogue, model: 'plan', adapter: 'plan', dataset: 'alerts,halt', datasetVersion: '1', uncertainty: null },
+      catalogue,
+      model: 'plan',
+      adapter: 'plan',
+      dataset: 'alerts,halt',
+      datasetVersion: '1',
+      uncertainty: null,
       params: { rule: 'warned or halted', 'warned.source': 'alerts', 'halted.source': 'halt' },
       options: { 'alerts.kind': 'warning', 'alerts.time': 'sent', 'halt.kind': 'warning', 'halt.time': 'sent' },
     })
