@@ -38,6 +38,7 @@ const DATA = [
   'oracles/{models,shared,sources}/**/*.ts',
   'oracles/types.ts',
   'packs/*/**/*.*',
+  'packs/metrics.json',
   'services/chain/generated/artifacts/*.json',
   'services/chain/generated/compiler.json',
   'services/chain/generated/delegation.json',
@@ -79,7 +80,7 @@ const sources = new Set([ENTRY, LIBRARY])
 for (const file of sources) {
   const rewrite = (all: string, before: string, specifier: string) => {
     const source = sourceOf(file, specifier)
-    if (!source) return all
+    if (!source || source.endsWith('.json')) return all // DATA has copied it
     sources.add(source) // the loop comes to it
     return `${before}'./${relative(dirname(file), toJs(source))}'`
   }

@@ -654,7 +654,18 @@ function levelOf(files) {
 // —— signed records of stations ——————————————————————————————————————————————————————————————————————————————————————————————————————
 
 /** Unit and code of each metric; the unit has the same code. */
-const METRICS = { rain: ['mm', 1], temperature: ['Cel', 2], battery: ['V', 3], level: ['m', 4], down: ['min', 5] }
+const METRICS = {
+  rain: ['mm', 1],
+  temperature: ['Cel', 2],
+  battery: ['V', 3],
+  level: ['m', 4],
+  down: ['min', 5],
+  energy: ['kWh', 6],
+  power: ['kW', 7],
+  volume: ['m3', 8],
+  flow: ['m3/h', 9],
+  running: ['1', 10],
+}
 const SIGNERS = ['device', 'gateway', 'importer']
 
 function readingBytes(device, previous, { sequence, at, metric, value, unit }) {

@@ -18,6 +18,7 @@ import { folderSchema } from './files/config.ts'
 import { lorawanDeviceSchema, lorawanSchema } from './lorawan/config.ts'
 import { modbusSchema } from './modbus/config.ts'
 import { outputSchema } from './outputs/config.ts'
+import { rangesSchema } from './plausible.ts'
 import { probeSchema } from './probes/config.ts'
 
 export const publicKeySchema = z
@@ -35,6 +36,8 @@ export const deviceSchema = z.strictObject({
   signedBy: z.enum(SIGNERS).default('device'),
   /** Latitude and longitude, for maps. Evidence takes the place from the register. */
   place: z.tuple([z.number().min(-90).max(90), z.number().min(-180).max(180)]).optional(),
+  /** The values that this site can have, in signed units: `{ "power": [0, 50] }`. */
+  ranges: rangesSchema.optional(),
   /** It sends by LoRaWAN. */
   lorawan: lorawanDeviceSchema.optional(),
 })

@@ -1,7 +1,10 @@
 import { possibleRain } from '@nexus/evidence/stations/possible'
-import type { Reading } from '@nexus/evidence/stations/signed/reading'
+import { METRICS, type Metric, type Reading } from '@nexus/evidence/stations/signed/reading'
+import { type Range, rangeOf, rateOf, stateOf } from '@nexus/evidence/stations/units'
 import type { Hex } from '@nexus/kit/canonical'
 import { DAY } from '@nexus/kit/time'
+import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
+import { z } from 'zod'
 import type { Spool } from './spool.ts'
 
 /** So many amounts in a row that never fall are the running total of the day: no rain grows for hours. */
@@ -26,4 +29,72 @@ export function doubtIn(
   const neverFalls = amounts.every((amount, i) => amount > 0 && amount <= (amounts[i - 1] ?? amount))
   if (known.length < MANY_AMOUNTS || !neverFalls || new Set(amounts).size < MIN_STEPS) return undefined
   return 'the amounts only grow: if the logger sends its total, add "isTotal": true'
+}
+
+export const rangesSchema = z.partialRecord(
+  z.enum(Object.keys(METRICS) as [Metric, ...Metric[]]), // it has keys
+  z
+    .tuple([z.number(), z.number()])
+    .refine(([min, max]) => min < max, 'a minimum and a higher maximum, such as [0, 50]'),
+)
+
+interface Site {
+  name: string
+  id: Hex
+  ranges?: z.infer<typeof rangesSchema> | undefined
+}
+
+/** A site can narrow the range of the packs, and not widen it. */
+function rangeAt({ ranges }: Site, metric: Metric): Range {
+  const open = [-Infinity, Infinity] as const
+  const [general, own] = [rangeOf(metric) ?? open, ranges?.[metric] ?? open]
+  return [Math.max(general[0], own[0]), Math.min(general[1], own[1])]
+}
+
+/** The value to sign. An impossible one is null, with an alarm until the next possible one. */
+export function valueInRange(site: Site, { metric, value }: Pick<Reading, 'metric' | 'value'>): string | null {
+  if (value === null) return null
+  const subject = `${site.name} ${metric}`
+  const [min, max] = rangeAt(site, metric)
+  const signed = metric === 'running' ? stateOf(value) : value
+  // a text that is no number passes: the signed format refuses it
+  if (signed !== undefined && !(Number(signed) < min || Number(signed) > max)) {
+    clearAlarm('impossible', subject)
+    return signed
+  }
+  const why = metric === 'running' ? 'is neither 0 nor 1' : `${METRICS[metric].unit} is outside ${min} to ${max}`
+  const message = `${site.name}: ${metric} ${value} ${why}, and counts as missing: check the unit, the scale and the sensor`
+  raiseAlarm({ code: 'impossible', subject, message })
+  return null
+}
+
+/** An alarm about a register lasts so long, so that the next reading does not end it before anybody has seen it. */
+const ALARM_SECONDS = DAY
+const lastJumps = new Map<string, number>()
+
+/** Raises an alarm if a register falls, or rises faster than the site can deliver. It is signed as it is: the meter may be a new one. */
+export function watchRegister(spool: Spool, site: Site, { at, metric, value, unit }: Omit<Reading, 'sequence'>): void {
+  const rate = rateOf(metric)
+  if (rate === undefined || value === null) return
+  const newest = (top: number) =>
+    spool
+      .readingsOf(site.id, metric, { from: 0, to: at, top, skip: 0, newestFirst: true })
+      .find(one => one.value !== null)
+  const before = newest(1) ?? newest(MAX_LOOKED_AT)
+  if (!before) return
+  const subject = `${site.name} ${metric}`
+  const rise = Number(value) - Number(before.value)
+  // a register shows whole steps, so its last digit can rise at any moment
+  const step = 10 ** -(value.split('.')[1]?.length ?? 0)
+  if (rise >= 0 && rise <= (rangeAt(site, rate)[1] * (at - before.at)) / 3_600 + step) {
+    if (at - (lastJumps.get(subject) ?? 0) >= ALARM_SECONDS) clearAlarm('register-jumped', subject)
+    return
+  }
+  lastJumps.set(subject, at)
+  const cause =
+    rise < 0
+      ? 'Was the meter reset or exchanged, or does it send amounts instead of its register?'
+      : `That needs more ${rate} than the site can have: check the meter and its unit.`
+  const message = `${site.name}: ${metric} went from ${before.value} to ${value} ${unit} in ${at - before.at} s. ${cause}`
+  raiseAlarm({ code: 'register-jumped', subject, message })
 }

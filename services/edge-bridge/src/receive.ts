@@ -1,8 +1,9 @@
 import type { KeyObject } from 'node:crypto'
 import { type Acknowledgement, signAcknowledgement } from '@nexus/evidence/stations/signed/acknowledgement'
 import { type Batch, type Head, MAX_AHEAD_SECONDS, signBatch, verifyBatch } from '@nexus/evidence/stations/signed/batch'
-import { encodeBody, METRICS, type Metric, type Reading } from '@nexus/evidence/stations/signed/reading'
+import { encodeBody, isRegister, METRICS, type Metric, type Reading } from '@nexus/evidence/stations/signed/reading'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
+import { rangeOf, requireUnit } from '@nexus/evidence/stations/units'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
@@ -11,8 +12,10 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { z } from 'zod'
 import { conversionFields } from './amounts.ts'
 import type { DeviceConfig } from './config.ts'
+import { checkTotal } from './meter-fields.ts'
+import { inUnitOfMetric } from './meter-values.ts'
 import type { OwnClock } from './own-clock.ts'
-import { doubtIn } from './plausible.ts'
+import { doubtIn, valueInRange, watchRegister } from './plausible.ts'
 import type { Spool } from './spool.ts'
 import type { Draft, Tail } from './tail.ts'
 import type { Totals } from './totals.ts'
@@ -42,14 +45,15 @@ const batchSchema = z.object({
   /** The sender's clock, in unix milliseconds. */
   sentAt: z.number().optional(),
 })
-const plainSchema = z.object({
+const plainFields = z.object({
   at: z.union([z.int(), z.iso.datetime({ offset: true }).transform(text => Math.floor(Date.parse(text) / 1_000))]),
   metric,
-  value: z.union([z.string(), z.number().transform(String), z.null()]),
+  value: z.union([z.string(), z.number().transform(String), z.boolean().transform(String), z.null()]),
   unit: z.string(),
   /** The value is that of a counter. */
   isTotal: conversionFields.isTotal.optional(),
 })
+const plainSchema = plainFields.superRefine(checkTotal)
 
 /** Takes signed readings, or readings of a device for which this bridge signs. What is answered is on the disk. */
 export interface Receiver {
@@ -117,12 +121,15 @@ export function createReceiver({ spool, clock, key, devices, own, requireRoom }:
     return answer
   }
 
-  /** Impossible amounts of rain are never signed as rain: the day is missing, and its owner hears of it. */
+  /** Impossible values are never signed: they are missing, and their owner hears of it. */
   const withoutDoubt = <T extends Omit<Reading, 'sequence'>>(name: string, device: Hex, reading: T): T => {
     const doubt = doubtIn(spool, device, reading)
     if (doubt === undefined) {
       if (reading.metric === 'rain') clearAlarm('impossible', name)
-      return reading
+      const site = byName.get(name) ?? { name, id: device }
+      const checked = { ...reading, value: valueInRange(site, reading) }
+      watchRegister(spool, site, checked)
+      return checked
     }
     raiseAlarm({ code: 'impossible', subject: name, message: `${name}: ${doubt}. It was not counted as rain` })
     return { ...reading, value: null }
@@ -160,7 +167,9 @@ export function createReceiver({ spool, clock, key, devices, own, requireRoom }:
     takePlain: (name, json) =>
       atomically(() => {
         const device = ownDevice(name)
-        const { isTotal = false, ...plain } = parse(plainSchema, json, 'bad-reading')
+        const { isTotal: counts = false, ...sent } = parse(plainSchema, json, 'bad-reading')
+        const isTotal = isRegister(sent.metric) ? false : counts
+        const plain = inSignedUnit(sent)
         const known = spool.readingsAt(device, plain.at).find(one => one.metric === plain.metric)
         if (known && isTotal) return acknowledge(device)
         const value =
@@ -193,6 +202,15 @@ export function createReceiver({ spool, clock, key, devices, own, requireRoom }:
       add(device, drafts, isOurs ? Number.MAX_SAFE_INTEGER : nowSeconds())
     },
   }
+}
+
+/** Meters may use any unit that the packs know. Gauges send the signed one. @throws NexusError `unknown-unit`, `bad-decimal` */
+function inSignedUnit(reading: Omit<Reading, 'sequence'>): Omit<Reading, 'sequence'> {
+  const { metric, value } = reading
+  if (!rangeOf(metric)) return reading
+  requireUnit(metric, reading.unit)
+  const converted = value === null || metric === 'running' ? value : inUnitOfMetric(value, reading)
+  return { ...reading, value: converted, unit: METRICS[metric].unit }
 }
 
 /** @throws NexusError `bad-batch` */

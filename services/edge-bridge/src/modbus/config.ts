@@ -1,6 +1,7 @@
 import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
 import { z } from 'zod'
 import { conversionFields } from '../amounts.ts'
+import { checkTotal, checkUnit } from '../meter-fields.ts'
 
 export const modbusAddressSchema = z.strictObject({
   host: z.string().min(1),
@@ -11,19 +12,34 @@ export const modbusAddressSchema = z.strictObject({
 })
 export type ModbusAddress = z.infer<typeof modbusAddressSchema>
 
-const registerSchema = z.strictObject({
+const registerFields = z.strictObject({
   /** The device whose reading it is. */
   device: z.string(),
   metric: z.enum(Object.keys(METRICS) as [Metric, ...Metric[]]),
   /** Counted from 0: what some manuals call 40001 or 30001. */
   register: z.int().min(0).max(65_535),
-  table: z.enum(['holding', 'input']).default('holding'),
-  type: z.enum(['int16', 'uint16', 'int32', 'uint32', 'float32']).default('int16'),
-  /** Which half of a value of 32 bits comes first. */
+  table: z.enum(['holding', 'input', 'coil', 'discrete']).default('holding'),
+  type: z.enum(['int16', 'uint16', 'int32', 'uint32', 'float32', 'int64', 'uint64', 'float64']).default('int16'),
+  /** Of a state: the bit of the number that says it, counted from 0. */
+  bit: z.int().min(0).max(15).optional(),
+  /** Which word of a value of 32 or 64 bits comes first. */
   firstWord: z.enum(['high', 'low']).default('high'),
   ...conversionFields,
+  /** Of the number after scale and offset. Left out, that of the metric. */
+  unit: z.string().optional(),
   everySeconds: z.int().min(1).max(86_400).default(600),
 })
+const registerSchema = registerFields
+  .superRefine(checkTotal)
+  .superRefine(checkUnit)
+  .superRefine(({ metric, table, type, bit }, context) => {
+    const refuse = (field: string, message: string) => context.addIssue({ code: 'custom', path: [field], message })
+    const isOneBit = table === 'coil' || table === 'discrete'
+    if (isOneBit && metric !== 'running') refuse('table', `a single bit cannot hold ${metric}: use holding or input`)
+    if (isOneBit && !type.endsWith('16')) refuse('type', 'a single bit has no type: leave this out')
+    if (bit !== undefined && (isOneBit || metric !== 'running' || !type.endsWith('16')))
+      refuse('bit', 'only for running, in a holding or input register of 16 bits')
+  })
 export type ModbusRegister = z.infer<typeof registerSchema>
 
 export const modbusSchema = modbusAddressSchema.extend({ registers: z.array(registerSchema).min(1).max(1_000) })

@@ -1,6 +1,8 @@
+import { isRegister } from '@nexus/evidence/stations/signed/reading'
 import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { ModbusTCPClient } from 'jsmodbus'
+import { inUnitOfMetric } from '../meter-values.ts'
 import type { OwnClock } from '../own-clock.ts'
 import type { Measured, Receiver } from '../receive.ts'
 import type { Totals } from '../totals.ts'
@@ -61,8 +63,8 @@ function store(
   store.atomically(() => {
     const measured = registers.flatMap((register): Measured[] => {
       const { metric, isTotal } = register
-      const read = values.get(register) ?? null
-      const value = isTotal ? totals.since(device, metric, read, now.at, isTotal) : read
+      const read = inUnitOfMetric(values.get(register) ?? null, register)
+      const value = isTotal && !isRegister(metric) ? totals.since(device, metric, read, now.at, isTotal) : read
       if (value === undefined) return []
       return [{ metric, value: metric === 'rain' && value?.startsWith('-') ? null : value }]
     })
@@ -99,6 +101,11 @@ async function readAll(
 
 async function readOne(client: ModbusTCPClient, { table, register, type }: ModbusRegister): Promise<Buffer> {
   const count = registersOf(type)
+  if (table === 'coil' || table === 'discrete') {
+    const { response } =
+      table === 'coil' ? await client.readCoils(register, 1) : await client.readDiscreteInputs(register, 1)
+    return Buffer.of(0, response.body.valuesAsBuffer.readUInt8(0) & 1)
+  }
   const { response } =
     table === 'holding'
       ? await client.readHoldingRegisters(register, count)

@@ -1,15 +1,19 @@
 import { type Conversion, convert } from '../amounts.ts'
+import { convertLarge, shortestFloat } from '../meter-values.ts'
 import type { ModbusRegister } from './config.ts'
 
-type Form = Conversion & Pick<ModbusRegister, 'type' | 'firstWord'>
+type Form = Conversion & Pick<ModbusRegister, 'type' | 'firstWord' | 'bit'>
 
-export const registersOf = (type: ModbusRegister['type']): number => (type.endsWith('16') ? 1 : 2)
+export const registersOf = (type: ModbusRegister['type']): number => Number(type.slice(-2)) / 16
 
 /** The value in these registers, or null if the sensor has none. */
-export function decodeRegisters(bytes: Buffer, { type, firstWord, ...conversion }: Form): string | null {
+export function decodeRegisters(bytes: Buffer, { type, firstWord, bit, ...conversion }: Form): string | null {
   if (bytes.length !== 2 * registersOf(type)) return null
-  const ordered = firstWord === 'low' && bytes.length === 4 ? Buffer.from(bytes).swap32().swap16() : bytes
-  return convert(numberOf(ordered, type), conversion)
+  const ordered = firstWord === 'low' ? Buffer.from(bytes).reverse().swap16() : bytes
+  const number = numberOf(ordered, type)
+  if (type.endsWith('64')) return convertLarge(number, conversion)
+  if (bit === undefined) return convert(number, conversion)
+  return conversion.missing.includes(number) ? null : convert((number >> bit) & 1, { ...conversion, missing: [] })
 }
 
 function numberOf(bytes: Buffer, type: ModbusRegister['type']): number {
@@ -23,13 +27,12 @@ function numberOf(bytes: Buffer, type: ModbusRegister['type']): number {
     case 'uint32':
       return bytes.readUInt32BE()
     case 'float32':
-      return shortest(bytes.readFloatBE())
+      return shortestFloat(bytes.readFloatBE())
+    case 'int64':
+      return Number(bytes.readBigInt64BE())
+    case 'uint64':
+      return Number(bytes.readBigUInt64BE())
+    case 'float64':
+      return bytes.readDoubleBE()
   }
-}
-
-/** The number with the fewest digits that is the same in 32 bits: 12.3, where JavaScript has 12.300000190734863. */
-function shortest(value: number): number {
-  let digits = 1
-  while (digits < 9 && Math.fround(Number(value.toPrecision(digits))) !== value) digits++
-  return Number(value.toPrecision(digits))
 }

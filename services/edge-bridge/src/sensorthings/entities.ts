@@ -4,6 +4,7 @@ import type { DeviceConfig } from '../config.ts'
 import type { StoredReading } from '../spool.ts'
 
 const cf = (name: string) => `http://vocab.nerc.ac.uk/standard_name/${name}/`
+const qudt = (kind: string) => `http://qudt.org/vocab/quantitykind/${kind}`
 
 /** Names and units of OGC 15-078r6, for what devices measure. */
 const PROPERTIES: Record<Metric, { title: string; unit: string; symbol: string; definition: string }> = {
@@ -32,6 +33,11 @@ const PROPERTIES: Record<Metric, { title: string; unit: string; symbol: string; 
     symbol: 'min',
     definition: 'http://qudt.org/vocab/quantitykind/Time',
   },
+  energy: { title: 'Register of an energy meter', unit: 'kilowatt hour', symbol: 'kWh', definition: qudt('Energy') },
+  power: { title: 'Power', unit: 'kilowatt', symbol: 'kW', definition: qudt('Power') },
+  volume: { title: 'Register of a water meter', unit: 'cubic metre', symbol: 'm³', definition: qudt('Volume') },
+  flow: { title: 'Flow', unit: 'cubic metre per hour', symbol: 'm³/h', definition: qudt('VolumeFlowRate') },
+  running: { title: 'Running (1) or stopped (0)', unit: 'one', symbol: '1', definition: qudt('Dimensionless') },
 }
 
 export const isMetric = (text: string): text is Metric => Object.hasOwn(METRICS, text)

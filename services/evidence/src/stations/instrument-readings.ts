@@ -33,7 +33,7 @@ export interface InstrumentReading {
   value: string | null
 }
 
-const NAMES: Readonly<Record<Metric, RegExp>> = {
+const NAMES: Readonly<Partial<Record<Metric, RegExp>>> = {
   rain: /rain(?! ?rate)|precip|niederschlag|pluvio|pluie|lluvia|chuva|regen|^pr\d*m\b/,
   temperature: /^(?:air ?te?mp|temp(?:erature)? out|taavg|temp\b)/,
   battery: /^(?:batt|vbatt)/,
@@ -54,7 +54,7 @@ export const onlyValueIn = ({ columns }: InstrumentTable): string | undefined =>
 /** Finds the columns by their names. @throws NexusError `which-column`, with the columns to choose from */
 export function columnsOf({ columns }: InstrumentTable, wanted: readonly Metric[] = ['rain']): ColumnMap['values'] {
   const values = (Object.keys(NAMES) as Metric[]).flatMap((metric): ColumnOfValue[] => {
-    const some = columns.filter(name => NAMES[metric].test(plainName(name)))
+    const some = columns.filter(name => NAMES[metric]?.test(plainName(name)))
     const [column = ''] = some
     if (some.length === 1) return [{ metric, column, ...(SINCE_MIDNIGHT.test(column) ? { isTotal: 'daily' } : {}) }]
     if (!wanted.includes(metric) || (some.length === 0 && wanted.length > 1)) return []

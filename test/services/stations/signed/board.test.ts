@@ -11,10 +11,12 @@ const TRIALS = `#include <stdio.h>
 #include "nexus_reading.h"
 int main(void) {
   const struct { uint64_t at; uint8_t metric; int64_t value; uint8_t decimals; } trials[] = {
-    {1, NEXUS_RAIN, -1, 1}, {1, 9, 0, 0}, {1, NEXUS_LEVEL, 1, 10}, {UINT64_C(1) << 40, NEXUS_RAIN, 0, 0}, {1, NEXUS_LEVEL, -1, 1}};
+    {1, NEXUS_RAIN, -1, 1}, {1, 11, 0, 0}, {1, NEXUS_LEVEL, 1, 10}, {UINT64_C(1) << 40, NEXUS_RAIN, 0, 0}, {1, NEXUS_LEVEL, -1, 1},
+    {1, NEXUS_ENERGY, -1, 0}, {1, NEXUS_VOLUME, -1, 0}, {1, NEXUS_RUNNING, 2, 0}, {1, NEXUS_RUNNING, 1, 1},
+    {1, NEXUS_POWER, -1, 0}, {1, NEXUS_RUNNING, 1, 0}, {1, NEXUS_RUNNING, NEXUS_NO_VALUE, 0}};
   nexus_chain chain = {0};
   uint8_t body[NEXUS_BODY_BYTES];
-  for (int i = 0; i < 5; i++) printf("%d ", nexus_add(&chain, trials[i].at, trials[i].metric, trials[i].value, trials[i].decimals, body));
+  for (int i = 0; i < 12; i++) printf("%d ", nexus_add(&chain, trials[i].at, trials[i].metric, trials[i].value, trials[i].decimals, body));
   printf("%u", (unsigned)chain.sequence);
 }`
 
@@ -60,6 +62,6 @@ describe('Signed readings: the code for boards', () => {
   it('never signs what a receiver would refuse', () => {
     const source = path.join(built, 'trials.c')
     writeFileSync(source, TRIALS)
-    expect(run(source)).to.equal('1 1 1 1 0 1')
+    expect(run(source)).to.equal('1 1 1 1 0 1 1 1 1 0 0 0 4')
   })
 })

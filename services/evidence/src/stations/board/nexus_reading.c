@@ -21,9 +21,10 @@ int nexus_add(nexus_chain *chain, uint64_t at, uint8_t metric, int64_t value, ui
   size_t length;
   uint64_t never_back = at < chain->at ? chain->at : at; /* the clock may have been set back */
   /* what a receiver refuses must never get into the chain: all later readings would be refused with it */
-  int is_amount = metric == NEXUS_RAIN || metric == NEXUS_DOWN; /* never negative */
-  if (metric < NEXUS_RAIN || metric > NEXUS_DOWN || never_back > MAX_AT || chain->sequence == UINT32_MAX ||
-      (value != NEXUS_NO_VALUE && (decimals > MAX_DECIMALS || (is_amount && value < 0))))
+  int never_negative = metric == NEXUS_RAIN || metric == NEXUS_DOWN || metric == NEXUS_ENERGY || metric == NEXUS_VOLUME;
+  int bad_state = metric == NEXUS_RUNNING && (decimals != 0 || (value != 0 && value != 1));
+  if (metric < NEXUS_RAIN || metric > NEXUS_RUNNING || never_back > MAX_AT || chain->sequence == UINT32_MAX ||
+      (value != NEXUS_NO_VALUE && (decimals > MAX_DECIMALS || (never_negative && value < 0) || bad_state)))
     return NEXUS_BAD_READING;
   put(body, chain->sequence + 1, 4);
   put(body + 4, never_back, 5);

@@ -7,8 +7,10 @@
 
 enum { NEXUS_BODY_BYTES = 20, NEXUS_SIGNATURE_BYTES = 64 };
 enum { NEXUS_RAIN = 1, NEXUS_TEMPERATURE = 2, NEXUS_BATTERY = 3, NEXUS_LEVEL = 4, NEXUS_DOWN = 5 };
+/* Of meters. Energy (kWh) and volume (m3) are the meter's register; power is in kW, flow in m3/h; running is 0 or 1, without decimals. */
+enum { NEXUS_ENERGY = 6, NEXUS_POWER = 7, NEXUS_VOLUME = 8, NEXUS_FLOW = 9, NEXUS_RUNNING = 10 };
 
-/* For a reading that no receiver would accept: an unknown metric, negative rain, or more than 9 decimals. */
+/* For a reading that no receiver would accept: an unknown metric, a negative amount or register, another state than 0 or 1, or more than 9 decimals. */
 enum { NEXUS_BAD_READING = 1 };
 
 /* For a sensor that gave no value. It is not the same as 0. */

@@ -9,9 +9,17 @@ export const METRICS = {
   battery: { code: 3, unit: 'V' },
   level: { code: 4, unit: 'm' },
   down: { code: 5, unit: 'min' },
+  energy: { code: 6, unit: 'kWh' },
+  power: { code: 7, unit: 'kW' },
+  volume: { code: 8, unit: 'm3' },
+  flow: { code: 9, unit: 'm3/h' },
+  running: { code: 10, unit: '1' },
 } as const
 export type Metric = keyof typeof METRICS
-export const UNITS = { mm: 1, Cel: 2, V: 3, m: 4, min: 5 } as const
+export const UNITS = { mm: 1, Cel: 2, V: 3, m: 4, min: 5, kWh: 6, kW: 7, m3: 8, 'm3/h': 9, '1': 10 } as const
+
+/** The value is what the register of a meter shows, never an amount since the reading before. */
+export const isRegister = (metric: string): boolean => metric === 'energy' || metric === 'volume'
 
 export interface Reading {
   /** Counted from 1 for each device. */
@@ -66,9 +74,14 @@ export function encodeBody({ sequence, at, metric, value, unit }: Reading): Buff
       `the value of reading ${sequence} is too long: expected at most ${MAX_DECIMALS} decimals and 18 digits`,
       { sequence, value },
     )
-  if ((metric === 'rain' || metric === 'down') && value !== null && scaled < 0n)
+  if ((metric === 'rain' || metric === 'down' || isRegister(metric)) && value !== null && scaled < 0n)
     throw inputError('bad-reading', `reading ${sequence} has a negative amount of ${metric}: ${value}`, {
       ...{ sequence, value },
+    })
+  if (metric === 'running' && value !== null && value !== '0' && value !== '1')
+    throw inputError('bad-reading', `reading ${sequence} gives running as ${value}: expected 0 or 1`, {
+      sequence,
+      value,
     })
   const bytes = Buffer.alloc(BODY_BYTES)
   bytes.writeUInt32BE(sequence, 0)

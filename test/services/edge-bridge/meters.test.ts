@@ -1,0 +1,140 @@
+import { once } from 'node:events'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { type RunningBridge, startBridge } from '@nexus/edge-bridge/bridge'
+import { bridgeSchema, readBridgeConfig } from '@nexus/edge-bridge/config'
+import { bridgeFiles, writeBridge } from '@nexus/edge-bridge/setup'
+import type { Batch } from '@nexus/evidence/stations/signed/batch'
+import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
+import { parseConfig } from '@nexus/runtime/config'
+import { silentLog } from '@nexus/runtime/log'
+import { freePorts } from '@nexus/runtime/ports'
+import { expect } from 'chai'
+import { ServerTCP } from 'modbus-serial'
+import { connectAsync } from 'mqtt'
+import { eventually, getJson } from '../../support/process.ts'
+
+const AT = 1_766_278_800
+const listen = { host: '127.0.0.1', port: 0 }
+
+describe('A bridge that reads meters', () => {
+  let folder: string
+  let bridge: RunningBridge
+  let device: string | undefined
+  const stops: (() => unknown)[] = []
+  beforeEach(() => {
+    folder = mkdtempSync(path.join(tmpdir(), 'nexus-meters-'))
+    writeBridge(folder, { devices: [{ name: 'pump' }], listen })
+  })
+  afterEach(async () => {
+    for (const stop of stops.splice(0).reverse()) await stop()
+    for (const { code, subject } of listAlarms()) clearAlarm(code, subject)
+    rmSync(folder, { recursive: true, force: true })
+  })
+
+  const configWith = (more: object) => {
+    const file = readBridgeConfig(path.join(folder, bridgeFiles.config))
+    const devices = file.devices.map(one => ({ ...one, ranges: { power: [0, 50] } }))
+    return parseConfig({ ...file, devices, ...more }, bridgeSchema)
+  }
+  const start = async (more: object = {}) => {
+    const config = configWith(more)
+    device = config.devices[0]?.id
+    bridge = await startBridge(config, { log: silentLog })
+    stops.push(() => bridge.stop())
+  }
+  const post = (at: number, metric: string, value: unknown, unit: string, more = {}) =>
+    fetch(`${bridge.url}/readings/pump`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify({ at: AT + at, metric, value, unit, ...more }),
+    })
+  const signed = async (count: number) => {
+    await eventually('the readings', async () => {
+      const [first] = (await getJson<{ sequence?: number }[]>(`${bridge.url}/devices`)) ?? []
+      return (first?.sequence ?? 0) >= count || undefined
+    })
+    const batch = await getJson<Batch>(`${bridge.url}/batches/${device}`)
+    return batch?.readings.map(({ metric, value, unit }) => `${metric} ${value} ${unit}`)
+  }
+  const alarms = (code: string) => listAlarms().flatMap(one => (one.code === code ? one.message : []))
+
+  it('signs registers as they are, in the signed unit, and a repeated message once', async () => {
+    await start({ mqtt: { listen } })
+    const client = await connectAsync(bridge.mqttUrl ?? '')
+    stops.push(() => client.endAsync())
+    const messages = [
+      { at: AT, metric: 'energy', value: 18_234_560, unit: 'Wh', isTotal: true },
+      { at: AT, metric: 'energy', value: 18_234_560, unit: 'Wh' },
+      { at: AT, metric: 'running', value: true, unit: '1' },
+      { at: AT + 600, metric: 'energy', value: 18_235_000, unit: 'Wh', isTotal: true },
+      { at: AT + 600, metric: 'flow', value: '1.5', unit: 'l/s' },
+    ]
+    for (const message of messages) await client.publishAsync('readings/pump', JSON.stringify(message), { qos: 1 })
+    expect(await signed(4)).to.deep.equal(['energy 18234.56 kWh', 'running 1 1', 'energy 18235 kWh', 'flow 5.4 m3/h'])
+    expect(listAlarms()).to.deep.equal([])
+  })
+
+  it('refuses an unknown unit, and the total of a day', async () => {
+    await start()
+    expect(await (await post(0, 'volume', 5, 'gal')).text()).to.contain('use one of: m3, l')
+    expect(await (await post(0, 'energy', 5, 'kWh', { isTotal: 'daily' })).text()).to.contain('counts up for ever')
+    expect(await (await post(0, 'power', 5, 'kW', { isTotal: true })).text()).to.contain('power is no total')
+  })
+
+  it('signs what cannot be as missing, with an alarm', async () => {
+    await start()
+    await post(0, 'power', 51, 'kW')
+    await post(0, 'volume', -1, 'm3')
+    await post(0, 'running', 2, '1')
+    expect(alarms('impossible').join()).to.match(/51 kW is outside 0 to 50.*-1 m3 is outside.*neither 0 nor 1/)
+    await post(1, 'power', 50, 'kW')
+    expect(alarms('impossible')).to.have.length(2)
+    expect(await signed(4)).to.deep.equal(['power null kW', 'volume null m3', 'running null 1', 'power 50 kW'])
+  })
+
+  it('tells of a register that falls or rises too fast, and signs it as shown', async () => {
+    await start()
+    await post(0, 'energy', '100.0', 'kWh')
+    await post(3_600, 'energy', '150.0', 'kWh')
+    expect(alarms('register-jumped')).to.deep.equal([])
+    await post(7_200, 'energy', '201.0', 'kWh')
+    expect(alarms('register-jumped').join()).to.contain('more power than the site can have')
+    await post(10_800, 'energy', '0.0', 'kWh')
+    await post(14_400, 'energy', '1.0', 'kWh')
+    expect(alarms('register-jumped').join()).to.contain('from 201.0 to 0.0 kWh')
+    await post(100_000, 'energy', '2.0', 'kWh')
+    expect(alarms('register-jumped')).to.deep.equal([])
+    expect((await signed(6))?.slice(2, 4)).to.deep.equal(['energy 201.0 kWh', 'energy 0.0 kWh'])
+  })
+
+  it('reads registers of 64 bits, coils and single bits by Modbus', async () => {
+    const [port = 0] = await freePorts(1)
+    // 5,000,000,123 is 0x12a05f27b, and the double 907.125 is 0x408c590000000000
+    const words = [0, 0x1, 0x2a05, 0xf27b, 0, 0, 0x5900, 0x408c, 0b1011]
+    const vector = { getHoldingRegister: (at: number) => words[at] ?? 0, getCoil: (at: number) => at === 3 }
+    const server = new ServerTCP(vector, { host: '127.0.0.1', port, unitID: 1 })
+    await once(server, 'initialized')
+    stops.push(() => new Promise(resolve => server.close(resolve)))
+    const registers = [
+      { metric: 'energy', register: 0, type: 'uint64', unit: 'Wh', isTotal: true },
+      { metric: 'volume', register: 4, type: 'float64', firstWord: 'low', unit: 'm3' },
+      { metric: 'running', register: 8, bit: 2 },
+      { metric: 'running', register: 3, table: 'coil' },
+    ].map(one => ({ device: 'pump', ...one }))
+    await start({ modbus: [{ host: '127.0.0.1', port, registers }] })
+    const readings = await signed(4)
+    expect(readings?.slice(0, 4)).to.deep.equal([
+      'energy 5000000.123 kWh',
+      'volume 907.125 m3',
+      'running 0 1',
+      'running 1 1',
+    ])
+  })
+
+  it('wants the unit of a Modbus meter', () => {
+    const modbus = [{ host: '127.0.0.1', registers: [{ device: 'pump', metric: 'energy', register: 0 }] }]
+    expect(() => configWith({ modbus })).to.throw('energy needs the unit in which the meter gives it')
+  })
+})
