@@ -4,7 +4,7 @@ import type { DecodedCall } from './decode.ts'
 /** Decoded addresses and bytes are strings too. */
 const HEX = /^0x[0-9a-fA-F]*$/
 
-function replaceInValue(value: unknown, replace: (text: string) => string): unknown {
+export function replaceInValue(value: unknown, replace: (text: string) => string): unknown {
   if (typeof value === 'string') return value === '' || HEX.test(value) ? value : replace(value)
   if (Array.isArray(value)) return value.map(item => replaceInValue(item, replace))
   if (typeof value !== 'object' || value === null) return value

@@ -1,5 +1,6 @@
-import { type AbiParameter, type Address, getAddress, type Hex, maxUint256, toHex } from 'viem'
+import { type AbiParameter, type Address, getAddress, type Hex, maxUint256, stringToHex, toHex } from 'viem'
 import { functionCalled, plainText } from './call-data.ts'
+import { replaceInValue } from './call-texts.ts'
 import type { Named } from './contracts.ts'
 import { roles } from './powers/roles.ts'
 import { guardSlots } from './safe-abi.ts'
@@ -33,7 +34,7 @@ function argumentText(names: Names, { name, type }: AbiParameter, value: unknown
       ? nameOf(names, value as Address)
       : typeof value === 'bigint'
         ? ((name === 'roleId' ? roleNames : slotNames).get(value) ?? plainText(value))
-        : plainText(value)
+        : plainText(replaceInValue(value, stringToHex)) // a proposer's text must not read as part of our sentence
   return name ? `${name}: ${text}` : text
 }
 

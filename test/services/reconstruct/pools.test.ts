@@ -217,7 +217,7 @@ function testCover(version: 1 | 2) {
 
     it('for a settlement, which moves no money', async () => {
       const file = path.join(empty, 'manifest.json')
-      writeManifest(file, manifest())
+      writeManifest(file, { ...manifest(), assets: { nxUSD: world.asset } })
       const assistant = openWorld({ rpc: world.url, manifest: file, store: empty })
       const said = async (transaction: string) => {
         const answer = await explainPayout.answer({ transaction }, assistant)
@@ -232,7 +232,7 @@ function testCover(version: 1 | 2) {
 
     it('and the command and the MCP tool render it, for a transaction that paid two holders', async () => {
       const file = path.join(empty, 'manifest.json')
-      writeManifest(file, manifest())
+      writeManifest(file, { ...manifest(), assets: { nxUSD: world.asset } })
       // Three quarters of 389,999,993 units, rounded down, and of 10,000,000.
       const { covers } = await checkPayout(client(), { manifest: manifest(), hash: collectedByTwo })
       expect(covers.map(({ paidAssets }) => paidAssets)).to.deep.equal([299_999_994n])

@@ -12,12 +12,15 @@ import { buyCover, draftDecision, draftPayments, draftWarning, myRequests } from
 import { backtestCover } from './tools/backtest.ts'
 import { openComplaints } from './tools/complaints.ts'
 import { listCovers, showCover } from './tools/covers.ts'
+import { lostBonds, showDisputes } from './tools/disputes.ts'
 import { showEvidence } from './tools/evidence.ts'
 import { gaugesToVisit } from './tools/gauges.ts'
 import { paymentsToDo, unpaidPeople } from './tools/payments.ts'
 import { explainPayout } from './tools/payout.ts'
+import { peoplePaid } from './tools/people.ts'
 import { showPools } from './tools/pools.ts'
 import { listProposals, showProposal } from './tools/proposals.ts'
+import { showRounds } from './tools/rounds.ts'
 import { openWorld, type WorldOptions } from './world.ts'
 
 const tools: readonly Tool[] = [
@@ -33,6 +36,10 @@ const tools: readonly Tool[] = [
   unpaidPeople,
   gaugesToVisit,
   openComplaints,
+  peoplePaid,
+  showRounds,
+  showDisputes,
+  lostBonds,
 ]
 
 /** Only with a mandate. */

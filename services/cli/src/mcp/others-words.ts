@@ -21,3 +21,6 @@ export function othersWords(text: string): OthersWords {
   const cut = line.length > MAX_CHARACTERS ? `${line.slice(0, MAX_CHARACTERS)}…` : line
   return { writtenByOthers: printable(cut) }
 }
+
+/** An address on the web, or the name of a data set. It keeps its digits, which `othersWords` would take for a phone number. */
+export const othersName = (text: string): OthersWords => ({ writtenByOthers: printable(text).slice(0, MAX_CHARACTERS) })

@@ -4,6 +4,7 @@ import type { z } from 'zod'
 import type { LedgerOptions } from '../pay/shared.ts'
 import type { Network } from '../shared/network.ts'
 import type { SignerOptions } from '../shared/signer.ts'
+import type { Unmarked } from './own-words.ts'
 
 /** The sources that tools read. Each part is opened when a tool first needs it. */
 export interface World {
@@ -43,5 +44,7 @@ export interface Tool<S extends z.ZodObject = z.ZodObject> {
   answer(args: z.infer<S>, world: World): Promise<object>
 }
 
-/** Infers the arguments of `answer` from `input`. */
-export const tool = <S extends z.ZodObject>(definition: Tool<S>): Tool => definition as unknown as Tool
+/** Infers the arguments of `answer` from `input`. If the answer could hold unmarked text, the result is no `Tool`, and names the fields. */
+export const tool = <S extends z.ZodObject, Answer extends object>(
+  definition: Omit<Tool<S>, 'answer'> & { answer(args: z.infer<S>, world: World): Promise<Answer> },
+) => definition as unknown as [Unmarked<Answer>] extends [never] ? Tool : { unmarkedText: Unmarked<Answer> }

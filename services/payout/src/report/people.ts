@@ -46,13 +46,13 @@ export async function paymentsIn(chain: Chain, blocks: Blocks, money: readonly M
   return [...toHolders, ...toHouseholds.flat()]
 }
 
-interface List {
+export interface List {
   address: Address
   holder: Address
   asset: Address
 }
 
-async function listsOf(chain: Chain, blocks: Blocks): Promise<List[]> {
+export async function listsOf(chain: Chain, blocks: Blocks): Promise<List[]> {
   const { client, manifest } = chain
   if (!manifest.distributions) return []
   const factory = { address: manifest.distributions, abi: distributionFactoryAbi } as const
@@ -70,7 +70,7 @@ async function listsOf(chain: Chain, blocks: Blocks): Promise<List[]> {
 }
 
 /** Money that nobody claims goes to the commons, which is nobody's household. */
-async function householdsOf(chain: Chain, blocks: Blocks, lists: readonly List[]): Promise<Payment[]> {
+export async function householdsOf(chain: Chain, blocks: Blocks, lists: readonly List[]): Promise<Payment[]> {
   const addresses = lists.map(({ address }) => address)
   const [transfers, rest] = await Promise.all([
     readEvents(chain.client, {

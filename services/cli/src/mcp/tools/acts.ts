@@ -5,6 +5,7 @@ import { signOrder } from '@nexus/edge-bridge/outputs/order'
 import { bridgeFiles } from '@nexus/edge-bridge/setup'
 import { addEpisode, type Episode, readEpisodes } from '@nexus/governance/agents/episodes'
 import type { SignedMandate } from '@nexus/governance/agents/mandate'
+import { listTexts } from '@nexus/governance/call-texts'
 import { parseCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
 import { asNvmReads, callLines, decodeCalls } from '@nexus/governance/decode'
@@ -12,7 +13,7 @@ import { type Hex, sha256Hex } from '@nexus/kit/canonical'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { agentName } from '@nexus/payments/agent-drafts'
 import { checkApproval } from '@nexus/payments/approval'
-import { moneyText, parseMoney } from '@nexus/payments/currency'
+import { parseMoney } from '@nexus/payments/currency'
 import { findingText } from '@nexus/payments/finding'
 import { importPeople } from '@nexus/payments/import'
 import { attempt } from '@nexus/payments/ledger'
@@ -30,7 +31,9 @@ import { signerOf } from '../../shared/signer.ts'
 import { send } from '../../shared/write.ts'
 import { ask } from '../../station/ask.ts'
 import { othersWords } from '../others-words.ts'
+import { own } from '../own-words.ts'
 import { tool, type World } from '../tool.ts'
+import { changeLines, markAll, markUnlessWordless, moneyText } from '../wording.ts'
 
 /** For the log that the owner reads. */
 const why = {
@@ -86,11 +89,11 @@ export const buyCover = tool({
     acting(world, async (network, mandate, file) => {
       const deps = { network, account: await signerOf(world.acting().signer), abi: purseAbi }
       const plan = await planPurchase(deps, file, mandate, { cover: cover as Hex, ...wish, seen: world.seen }) // `insuredBy` checks it
-      if (plan.calls.length === 0) return { bought: false, ...plan.effects }
+      if (plan.calls.length === 0) return { bought: false, ...markAll(plan.effects ?? {}) }
       await plan.before?.()
       const sent = await send(deps, plan.calls)
       await plan.after?.(sent)
-      return { bought: true, ...plan.effects, transaction: sent[0]?.tx }
+      return { bought: true, ...markAll(plan.effects ?? {}), transaction: sent[0]?.tx }
     }),
 })
 
@@ -181,7 +184,7 @@ export const draftWarning = tool({
         readKey(path.join(warningKey, bridgeFiles.key)),
       )
       await ask(gateway, '/orders', signed)
-      const because = 'the person on duty gets a text message and decides'
+      const because = own`the person on duty gets a text message and decides`
       await addEpisode(episodesOf(log), draftOf(world, mandate, why, { prepared: `the warning ${warning}`, because }))
       return { prepared: true, because }
     }),
@@ -205,16 +208,21 @@ export const draftDecision = tool({
     acting(world, async (network, mandate, log) => {
       allowed(mandate.drafts?.decisions, 'prepare decisions')
       const calls = parseCalls(wanted, contractsOf(network.manifest))
-      const changes = callLines(await decodeCalls(asNvmReads(network), calls))
+      const decoded = await decodeCalls(asNvmReads(network), calls)
       const draft = await addEpisode(
         episodesOf(log),
         draftOf(world, mandate, why, {
-          prepared: `a decision: ${changes.join('; ')}`,
+          prepared: `a decision: ${callLines(decoded).join('; ')}`,
           because: 'a person who holds a seat proposes it',
           calls: calls.map(({ to, value, data }) => ({ to, value: `${value}`, data })),
         }),
       )
-      return { prepared: true, draft, changes }
+      return {
+        prepared: true,
+        draft,
+        changes: await changeLines(network, decoded),
+        texts: listTexts(decoded).map(othersWords),
+      }
     }),
 })
 
@@ -230,11 +238,15 @@ export const myRequests = tool({
       const answers = await answersOf(network, mandate)
       const kept = await readEpisodes(episodesOf(file))
       return {
-        until: mandate.until,
-        requests: kept.slice(-MAX_EPISODES).map(({ hash, episode: { calls: _, agent: __, seen: ___, ...one } }) => ({
-          ...{ id: hash, ...one },
-          ...(answers.has(hash) ? { owner: answers.get(hash)?.isYes ? 'agreed' : 'refused' } : {}),
-        })),
+        until: markUnlessWordless(mandate.until),
+        requests: kept
+          .slice(-MAX_EPISODES)
+          .map(({ hash, episode: { calls: _, agent: __, seen: ___, kind, ...one } }) => ({
+            id: hash,
+            kind,
+            ...markAll(one),
+            ...(answers.has(hash) ? { owner: answers.get(hash)?.isYes ? own`agreed` : own`refused` } : {}),
+          })),
       }
     }),
 })

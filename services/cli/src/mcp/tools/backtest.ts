@@ -1,10 +1,12 @@
 import { describeBacktest } from '@nexus/cover/backtest/documents/json'
-import { moneyText } from '@nexus/cover/backtest/money'
 import type { Report } from '@nexus/cover/backtest/report'
 import { runBacktest } from '@nexus/cover/backtest/run'
 import { z } from 'zod'
 import { readStudy } from '../../cover/backtest/study.ts'
+import { othersName } from '../others-words.ts'
+import { own } from '../own-words.ts'
 import { tool } from '../tool.ts'
+import { backtestMoneyText, backtestWords, localName, markAll, markUnlessWordless } from '../wording.ts'
 
 const MAX_YEARS = 80
 const MAX_PLACES = 100
@@ -33,33 +35,33 @@ export const backtestCover = tool({
       places: places.slice(0, MAX_PLACES).map(({ name, report, problem }) =>
         report
           ? {
-              station: name,
-              paidIn: `${report.paid} of ${report.counted} years`,
-              expectedLoss: moneyText(report.expectedLoss.assets, report.design.limit),
+              station: localName(name),
+              paidIn: own`${report.paid} of ${report.counted} years`,
+              expectedLoss: backtestMoneyText(report.expectedLoss.assets, report.design.limit),
             }
-          : { station: name, problem },
+          : { station: localName(name), problem: problem && othersName(problem) },
       ),
       total: places.length,
-      next: 'for the years of one place, call again with its station',
+      next: own`for the years of one place, call again with its station`,
     }
   },
 })
 
 function oneReport(report: Report) {
-  const { phases, years, expectedLoss, premium, ...found } = describeBacktest(report)
+  const found = describeBacktest(report)
+  const { reasons, ...words } = backtestWords(found)
+  const { amount, low, high } = found.expectedLoss
+  const years = found.years.map(({ year, phases, payout }, n) => ({
+    year,
+    index: markUnlessWordless(phases.map(phase => phase.index).join(', ')),
+    paid: payout ? markUnlessWordless(payout.amount) : null,
+    ...(reasons[n] ? { reason: reasons[n] } : {}),
+  }))
   return {
-    index: found.index.title,
-    pays: phases.map(({ name, season, pays, limit }) => ({ name, season, pays, limit })),
-    currency: found.limit.currency,
-    years: years.slice(-MAX_YEARS).map(({ year, phases, payout, reason }) => ({
-      year,
-      index: phases.map(phase => phase.index).join(', '),
-      paid: payout?.amount ?? null,
-      ...(reason ? { reason } : {}),
-    })),
-    paidIn: `${found.paid} of ${found.counted} years`,
-    expectedLoss: { amount: expectedLoss.amount, low: expectedLoss.low, high: expectedLoss.high },
-    premium: premium?.amount ?? null,
-    doubts: found.doubts,
+    ...words,
+    years: years.slice(-MAX_YEARS),
+    paidIn: own`${found.paid} of ${found.counted} years`,
+    expectedLoss: markAll({ amount, low, high }),
+    premium: found.premium ? markUnlessWordless(found.premium.amount) : null,
   }
 }

@@ -1,44 +1,45 @@
 import { viewCover } from '@nexus/cover/legacy/cover/read'
 import { payoutTransactions } from '@nexus/cover/legacy/payouts'
 import { viewPolicy } from '@nexus/cover/legacy/policy/read'
-import { readSold } from '@nexus/cover/legacy/sales'
+import { readSold, type Sold } from '@nexus/cover/legacy/sales'
 import { findSold } from '@nexus/cover/legacy/sold'
-import { amountText } from '@nexus/cover/onchain/asset'
+import { readingsWithin, stateOf } from '@nexus/cover/onchain/evidence'
 import { describeOffer } from '@nexus/cover/onchain/pools/describe-offer'
 import { tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { readPayingCovers, soldCovers } from '@nexus/cover/onchain/pools/sold'
-import { formatUtcSeconds } from '@nexus/kit/time'
+import { payoutAt } from '@nexus/cover/terms/formula'
+import type { Hex } from 'viem'
 import { z } from 'zod'
-import { evidenceText } from '../../legacy/cover/text.ts'
 import type { Network } from '../../shared/network.ts'
 import { parsePolicyId } from '../../shared/suite.ts'
+import { own } from '../own-words.ts'
+import { nextPage, readPage, skipInput } from '../page.ts'
 import { tool } from '../tool.ts'
+import { amountText, formatUtcSeconds, legacyEvidenceText, ownAsset, percentOf, unscaleDecimal } from '../wording.ts'
+import { readFeedAnswer } from './feed.ts'
 import { paysAt } from './pays-at.ts'
-import { offerAnswer, poolCover, untrustedName } from './pool-cover.ts'
+import { offerAnswer, poolCover } from './pool-cover.ts'
 
 const MAX_LISTED = 25
-const idText = (id: bigint) => `0x${id.toString(16)}`
+const MAX_READINGS = 5
+const idText = (id: bigint): Hex => `0x${id.toString(16)}`
+const periodText = ({ from, to }: { from: number; to: number }) =>
+  own`${formatUtcSeconds(from)} to ${formatUtcSeconds(to)}`
 
 export const listCovers = tool({
   name: 'list_covers',
   title: 'List covers',
   description:
-    'Lists covers and policies that were sold, the newest first: what each insures against, where, when, its limit, and what it paid in which transaction. Use it to find the ID of a cover or a payout. What is on sale now is in show_pools.',
+    'Lists covers and policies that were sold, the newest first: what each insures against, where (with coordinates and radius), when, its limit, and what it paid in which transaction. Use it to find the ID of a cover or a payout. What is on sale now is in show_pools.',
   input: z.object({
     paid: z.boolean().optional().describe('true: only those that paid; false: only those that did not'),
-    skip: z.int().min(0).default(0).describe('Skip this many of the newest'),
+    skip: skipInput('of the newest'),
   }),
   answer: ({ paid, skip }, world) =>
     world.onChain(async network => {
       const paying = await readPayingCovers(network)
       const ofPools = [...(await soldCovers(network))].filter(([id]) => paid === undefined || paying.has(id) === paid)
       const shown = ofPools.slice(skip, skip + MAX_LISTED)
-      const newest = await Promise.all(
-        shown.map(async ([id, payments]) => ({
-          ...offerAnswer(await describeOffer(network, tokenIdText(id))),
-          payoutTransactions: payments,
-        })),
-      )
       const payouts = await payoutTransactions(network)
       let total = ofPools.length
       const found = await readSold(network, undefined, sales => {
@@ -49,21 +50,16 @@ export const listCovers = tool({
         const from = Math.max(0, skip - ofPools.length)
         return all.slice(from, from + MAX_LISTED - shown.length)
       })
-      const earlier = found.map(({ id, kind, peril, place, status, from, to, asset, ...money }) => ({
-        id: idText(id),
-        kind,
-        peril,
-        place: untrustedName(place),
-        status,
-        period: `${formatUtcSeconds(from)} to ${formatUtcSeconds(to)}`,
-        limit: amountText(money.limit, asset),
-        paid: amountText(money.paid, asset),
-        ...(money.pending > 0n ? { dueNow: amountText(money.pending, asset) } : {}),
-        payoutTransactions: payouts.get(id) ?? [],
-      }))
-      const covers = [...newest, ...earlier]
-      const next = skip + covers.length
-      return { total, covers, ...(next < total ? { next: `call again with skip ${next}` } : {}) }
+      const items = [...shown.map(([id, payments]) => ({ id, payments })), ...found]
+      const covers = await readPage(
+        items,
+        item => ({ id: 'kind' in item ? idText(item.id) : tokenIdText(item.id) }),
+        async item =>
+          'kind' in item
+            ? soldAnswer(network, item, payouts.get(item.id) ?? [])
+            : { ...offerAnswer(await describeOffer(network, tokenIdText(item.id))), payoutTransactions: item.payments },
+      )
+      return { total, covers, ...nextPage(skip + covers.length, total) }
     }),
 })
 
@@ -85,13 +81,44 @@ export const showCover = tool({
     }),
 })
 
+async function soldAnswer(network: Network, sold: Sold, payoutTransactions: readonly Hex[]) {
+  const { id, kind } = sold
+  const view = kind === 'policy' ? await viewPolicy(network, id) : await viewCover(network, id)
+  const parts = 'parts' in view ? view.parts : [view]
+  const [first, ...others] = await Promise.all(parts.map(part => readFeedAnswer(network, part)))
+  const asset = ownAsset(network.manifest, sold.asset)
+  return {
+    id: idText(id),
+    kind,
+    ...first,
+    ...(others.length > 0 && { otherParts: others.length }),
+    status: view.status,
+    period: periodText(sold),
+    limit: amountText(sold.limit, asset),
+    paid: amountText(sold.paid, asset),
+    ...(sold.pending > 0n && { dueNow: amountText(sold.pending, asset) }),
+    payoutTransactions,
+  }
+}
+
 async function policyAnswer(network: Network, id: bigint, index: string | undefined) {
-  const { terms, formula, asset, ...policy } = await viewPolicy(network, id)
+  const policy = await viewPolicy(network, id)
+  const { terms, formula } = policy
+  const asset = ownAsset(network.manifest, policy.asset)
+  const whole = (await readingsWithin(network, terms)).filter(({ isWhole }) => isWhole)
+  const readings = whole.slice(0, MAX_READINGS).map(async ({ aepId, value }) => ({
+    index: unscaleDecimal(value, formula.xDecimals),
+    pays: percentOf(payoutAt(formula, value).payoutWad),
+    aepId,
+    state: await stateOf(network, aepId),
+  }))
   return {
     id: idText(id),
     status: policy.status,
     pool: policy.pool,
-    period: `${formatUtcSeconds(terms.from)} to ${formatUtcSeconds(terms.to)}`,
+    ...(await readFeedAnswer(network, policy)),
+    period: periodText(terms),
+    readings: await Promise.all(readings),
     limit: amountText(terms.coverAssets, asset),
     premium: amountText(policy.premiumAssets, asset),
     paid: amountText(policy.paidAssets, asset),
@@ -101,7 +128,9 @@ async function policyAnswer(network: Network, id: bigint, index: string | undefi
 }
 
 async function coverAnswer(network: Network, id: bigint, index: string | undefined) {
-  const { asset, ...cover } = await viewCover(network, id)
+  const cover = await viewCover(network, id)
+  const asset = ownAsset(network.manifest, cover.asset)
+  const feeds = await Promise.all(cover.parts.map(part => readFeedAnswer(network, part)))
   return {
     id: idText(id),
     status: cover.status,
@@ -110,10 +139,11 @@ async function coverAnswer(network: Network, id: bigint, index: string | undefin
     paid: amountText(cover.paidAssets, asset),
     dueNow: amountText(cover.dueAssets, asset),
     canStillPay: amountText(cover.leftAssets, asset),
-    parts: cover.parts.map(part => ({
-      period: `${formatUtcSeconds(part.terms.from)} to ${formatUtcSeconds(part.terms.to)}`,
+    parts: cover.parts.map((part, n) => ({
+      ...feeds[n],
+      period: periodText(part.terms),
       limit: amountText(part.terms.coverAssets, asset),
-      evidence: evidenceText(part, asset, cover.now),
+      evidence: legacyEvidenceText(part, asset, cover.now),
       packs: part.packs.map(({ aepId, state }) => ({ aepId, state })),
       ...paysAt(part.formula, index),
     })),

@@ -1,9 +1,9 @@
 import { survey } from '@nexus/evidence/stations/survey'
-import { formatUtcSeconds } from '@nexus/kit/time'
 import { z } from 'zod'
 import { statusDocument } from '../../station/document.ts'
 import { othersWords } from '../others-words.ts'
 import { tool } from '../tool.ts'
+import { findingRuleText, formatUtcSeconds, localName, markAll, markUnlessWordless } from '../wording.ts'
 
 const MAX_GAUGES = 30
 const MAX_NOTES = 5
@@ -23,13 +23,21 @@ export const gaugesToVisit = tool({
     return {
       at: formatUtcSeconds(now),
       gauges: urgent.slice(0, MAX_GAUGES).map(({ station, name, state, lastRecordAt, lastVisit, findings }) => ({
-        station,
+        station: localName(station),
         ...(name === station ? {} : { name: othersWords(name) }),
         state,
-        lastRecordAt,
-        findings: findings.filter(({ visited }) => !visited).map(({ visited: _, ...finding }) => finding),
+        lastRecordAt: lastRecordAt && markUnlessWordless(lastRecordAt),
+        findings: findings
+          .filter(({ visited }) => !visited)
+          .map(({ visited: _, rule: __, ...finding }) => ({
+            ...markAll(finding, localName),
+            rule: findingRuleText(finding.kind),
+          })),
         ...(lastVisit && {
-          lastVisit: { at: lastVisit.at, ...(lastVisit.note && { note: othersWords(lastVisit.note) }) },
+          lastVisit: {
+            at: markUnlessWordless(lastVisit.at),
+            ...(lastVisit.note && { note: othersWords(lastVisit.note) }),
+          },
         }),
       })),
       needVisit: urgent.length,

@@ -1,24 +1,34 @@
-import { unscaleDecimal } from '@nexus/kit/decimal'
-import { currencyDecimals } from '@nexus/payments/currency'
-import { listedReason } from '@nexus/payments/iso20022/reasons'
+import { inputError, NexusError } from '@nexus/kit/errors'
 import { countStates, type ImportRow, importOf, paymentsOf, totalOf } from '@nexus/payments/ledger'
 import type { Store } from '@nexus/runtime/sqlite'
 import { z } from 'zod'
 import { withLedgerOf } from '../../pay/shared.ts'
 import { othersWords } from '../others-words.ts'
-import { tool } from '../tool.ts'
+import { own } from '../own-words.ts'
+import { tool, type World } from '../tool.ts'
+import { ledgerAmountText, refusalText } from '../wording.ts'
 
 const MAX_IMPORTS = 20
 const MAX_PAYMENTS = 100
+
+/** Payouts of covers are in no ledger, so the error names the tool that knows them. */
+function withLedger<T>({ ledger }: World, work: (store: Store) => T): T {
+  try {
+    return withLedgerOf(ledger, work)
+  } catch (error) {
+    if (!(error instanceof NexusError) || error.code !== 'no-ledger') throw error
+    throw inputError(error.code, `${error.message}. For payouts of covers, call people_paid`, {}, error)
+  }
+}
 
 export const paymentsToDo = tool({
   name: 'payments_to_do',
   title: 'Payments that need a person',
   description:
-    'Says which payments to people by phone or bank need a person now: imports that wait for a second person, that are approved and not sent, refused payments, and payments without a clear answer. Names the command for each. Only people can approve and send.',
+    'Says which payments to people by phone or bank need a person now: imports that wait for a second person, that are approved and not sent, refused payments, and payments without a clear answer. Names the command for each. Only people can approve and send. For payouts of covers, use people_paid.',
   input: z.object({}),
   answer: async (_, world) =>
-    withLedgerOf(world.ledger, store => {
+    withLedger(world, store => {
       const open = store
         .all<ImportRow>('SELECT * FROM imports WHERE isReplaced = 0 ORDER BY number DESC')
         .map(one => ({ one, tasks: tasksOf(store, one) }))
@@ -35,15 +45,19 @@ export const paymentsToDo = tool({
 function tasksOf(store: Store, { number, approvedAt, sentAt }: ImportRow) {
   const { refused = 0, unknown = 0, imported = 0, approved = 0 } = countStates(store, number)
   if (!approvedAt)
-    return [{ payments: imported, task: 'a second person checks and approves', command: `nexus pay approve ${number}` }]
+    return [
+      { payments: imported, task: own`a second person checks and approves`, command: own`nexus pay approve ${number}` },
+    ]
   return [
-    ...(sentAt ? [] : [{ payments: approved, task: 'send to the provider', command: `nexus pay send ${number}` }]),
+    ...(sentAt
+      ? []
+      : [{ payments: approved, task: own`send to the provider`, command: own`nexus pay send ${number}` }]),
     ...(unknown > 0
       ? [
           {
             payments: unknown,
-            task: 'ask the provider what became of them; do not pay again',
-            command: `nexus pay results ${number}`,
+            task: own`ask the provider what became of them; do not pay again`,
+            command: own`nexus pay results ${number}`,
           },
         ]
       : []),
@@ -51,8 +65,8 @@ function tasksOf(store: Store, { number, approvedAt, sentAt }: ImportRow) {
       ? [
           {
             payments: refused,
-            task: 'correct the accounts and import again',
-            command: `nexus pay show ${number} --out payments.csv`,
+            task: own`correct the accounts and import again`,
+            command: own`nexus pay show ${number} --out payments.csv`,
           },
         ]
       : []),
@@ -69,9 +83,9 @@ export const unpaidPeople = tool({
     afterRow: z.int().min(0).default(0).describe('Only rows after this one'),
   }),
   answer: async ({ import: number, afterRow }, world) =>
-    withLedgerOf(world.ledger, store => {
+    withLedger(world, store => {
       const { currency, purpose } = importOf(store, number)
-      const amountOf = (units: bigint) => `${unscaleDecimal(units, currencyDecimals(currency))} ${currency}`
+      const amountOf = (units: bigint) => ledgerAmountText(units, currency)
       const all = paymentsOf(store, number)
       const unpaid = all.filter(({ state }) => state !== 'paid')
       const left = unpaid.filter(({ row }) => row > afterRow)
@@ -83,10 +97,10 @@ export const unpaidPeople = tool({
         stillOwed: amountOf(totalOf(unpaid)),
         payments: shown.map(({ row, state, amount, reason }) => ({
           ...{ row, state, amount: amountOf(BigInt(amount)) },
-          ...(reason ? { reason: listedReason(reason) ?? 'see the table of names' } : {}),
+          ...(reason ? { reason: refusalText(reason) } : {}),
         })),
-        ...(left.length > shown.length ? { next: `call again with afterRow ${shown.at(-1)?.row}` } : {}),
-        names: `nexus pay show ${number} --out payments.csv`,
+        ...(left.length > shown.length ? { next: own`call again with afterRow ${shown.at(-1)?.row ?? afterRow}` } : {}),
+        names: own`nexus pay show ${number} --out payments.csv`,
       }
     }),
 })

@@ -1,11 +1,12 @@
-import { amountText } from '@nexus/cover/onchain/asset'
-import { printable } from '@nexus/kit/printable'
+import type { Manifest } from '@nexus/chain/manifest'
 import { type CheckPayoutReturnType, checkPayout } from '@nexus/lib/actions/check-payout'
 import type { PaidCover } from '@nexus/payout/reconstruct/describe'
-import { reasonsFor, settlementText } from '@nexus/payout/reconstruct/text'
-import type { Hex } from 'viem'
+import { type Hex, toHex } from 'viem'
 import { z } from 'zod'
+import { othersName } from '../others-words.ts'
+import { own } from '../own-words.ts'
 import { tool, type World } from '../tool.ts'
+import { amountText, ownAsset, reasonsFor, settlementText } from '../wording.ts'
 import { contentOf } from './evidence.ts'
 
 /** Its note can say who was paid. */
@@ -25,25 +26,29 @@ export const explainPayout = tool({
         transaction: payout.hash,
         isCorrect: payout.ok,
         verdict: payout.verdict,
-        covers: await Promise.all(payout.covers.map(cover => renderCover(world, payout, cover))),
+        covers: await Promise.all(payout.covers.map(cover => renderCover(world, manifest, payout, cover))),
       }
     }),
 })
 
-async function renderCover(world: World, payout: CheckPayoutReturnType, cover: PaidCover) {
-  const { coverId, asset, paidAssets, settlement, readings, verdict } = cover
+async function renderCover(world: World, manifest: Manifest, payout: CheckPayoutReturnType, cover: PaidCover) {
+  const { coverId, paidAssets, settlement, readings, verdict } = cover
+  const asset = cover.asset && ownAsset(manifest, cover.asset)
   const steps = payout.steps.filter(step => step.coverId === coverId)
   return {
-    id: `0x${BigInt(coverId).toString(16)}`,
+    id: toHex(BigInt(coverId)),
     verdict,
     paid: asset ? amountText(paidAssets ?? 0n, asset) : null,
     ...(asset &&
-      settlement && { outcome: settlement.outcome, settled: `This transaction ${settlementText(settlement, asset)}` }),
-    because: reasonsFor(cover),
+      settlement && {
+        outcome: settlement.outcome,
+        settled: own`This transaction ${settlementText(settlement, asset)}`,
+      }),
+    because: reasonsFor(manifest, cover),
     evidence: await Promise.all(readings.map(({ aepId }) => contentOf(world, aepId))),
     checked: steps.length,
     wrong: steps
       .filter(({ ok }) => !ok)
-      .map(({ step, verdict, note }) => ({ step, verdict, note: step === PRIVATE_STEP ? '' : printable(note) })),
+      .map(({ step, verdict, note }) => ({ step, verdict, note: step === PRIVATE_STEP ? own`` : othersName(note) })),
   }
 }

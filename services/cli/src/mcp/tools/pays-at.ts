@@ -1,6 +1,6 @@
 import { type Formula, payoutAt } from '@nexus/cover/terms/formula'
-import { percentOf } from '@nexus/cover/terms/percent'
-import { scaleDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import { scaleDecimal } from '@nexus/kit/decimal'
+import { markUnlessWordless, percentOf, unscaleDecimal } from '../wording.ts'
 
 /** The payout of a formula, as a part of the limit: from point to point, linear between them, and at one value of the index. */
 export const paysAt = (formula: Formula, index: string | undefined) => ({
@@ -12,7 +12,7 @@ export const paysAt = (formula: Formula, index: string | undefined) => ({
   ...(index === undefined
     ? {}
     : {
-        atIndex: index,
+        atIndex: markUnlessWordless(index),
         wouldPay: percentOf(payoutAt(formula, scaleDecimal(index, formula.xDecimals)).payoutWad),
       }),
 })

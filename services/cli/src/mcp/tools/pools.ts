@@ -1,17 +1,27 @@
 import { viewPool } from '@nexus/cover/legacy/pool/read'
-import { amountText } from '@nexus/cover/onchain/asset'
-import { describeOffers } from '@nexus/cover/onchain/pools/describe-offer'
-import { describePool } from '@nexus/cover/onchain/pools/describe-pool'
+import { describeOffer } from '@nexus/cover/onchain/pools/describe-offer'
+import { describePool, type PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
 import { isPoolId, openedPools } from '@nexus/cover/onchain/pools/read'
-import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import { z } from 'zod'
-import { poolRows } from '../../legacy/pool/text.ts'
-import { BOND_LIMIT_ZERO, PAYS_DURING_DISPUTE, sellerText, sharesText } from '../../pool/terms-text.ts'
-import { poolStateText, unlistedAssetText } from '../../pool/text.ts'
+import { BOND_LIMIT_ZERO, PAYS_DURING_DISPUTE } from '../../pool/terms-text.ts'
 import type { Network } from '../../shared/network.ts'
 import { poolOf } from '../../shared/suite.ts'
+import { own } from '../own-words.ts'
+import { nextPage, readPage, skipInput } from '../page.ts'
 import { tool } from '../tool.ts'
+import {
+  amountText,
+  assetOfPool,
+  formatUtcSeconds,
+  legacyPoolRows,
+  localName,
+  ownAsset,
+  poolStateText,
+  sellerText,
+  sharesText,
+  unlistedAssetText,
+} from '../wording.ts'
 import { offerAnswer } from './pool-cover.ts'
 
 const MAX_POOLS = 25
@@ -21,51 +31,92 @@ export const showPools = tool({
   name: 'show_pools',
   title: 'Show pools',
   description:
-    'Without an ID, lists the pools of capital that back covers. With an ID or name, says what one pool holds, what it can still insure and until when; for a pool with fixed offers, also each cover that it sells, with price and ID.',
+    'Without an ID, lists the pools that back covers, each with its capital, the part that no open cover can take ("free"), and what it can still insure ("capacity"). With an ID or name, also says until when; for a pool with fixed offers, also each cover that it sells, with price and ID.',
   input: z.object({
     pool: z.string().optional().describe('Name, address or ID of a pool, as this tool lists them'),
     firstOffer: z.int().min(0).default(0).describe('For pools with many offers: begin with this one'),
+    skip: skipInput('of the newest pools with fixed offers'),
   }),
-  answer: ({ pool, firstOffer }, world) =>
-    world.onChain<object>(network => {
-      if (pool === undefined) return listPools(network)
+  answer: ({ pool, firstOffer, skip }, world) =>
+    world.onChain(async network => {
+      if (pool === undefined) return listPools(network, skip)
       return isPoolId(pool) ? offersOf(network, pool, firstOffer) : onePool(network, pool)
     }),
 })
 
-async function onePool(network: Network, name: string) {
-  const found = await viewPool(network, poolOf(network.manifest, name))
-  return { pool: found.address, name: found.name, ...Object.fromEntries(poolRows(found)) }
+async function onePool({ client, manifest }: Network, name: string) {
+  const found = await viewPool({ client, manifest }, poolOf(manifest, name))
+  const asset = ownAsset(manifest, found.asset)
+  const capital = found.kind === 'queue' ? found.totalAssets : found.layers.senior.assets + found.layers.junior.assets
+  return {
+    pool: found.address,
+    name: found.name && localName(found.name),
+    capital: amountText(capital, asset),
+    capacity: amountText(found.capacityAssets, asset),
+    ...legacyPoolRows(manifest, found),
+  }
 }
 
-async function listPools(network: Network) {
+async function listPools(network: Network, skip: number) {
   const opened = await openedPools(network)
+  const shown = opened.slice(skip, skip + MAX_POOLS)
+  const names = Object.keys(network.manifest.pools)
+  const ofNamed = await readPage(
+    names,
+    name => ({ pool: localName(name) }),
+    async name => {
+      const { capital, capacity } = await onePool(network, name)
+      return { pool: localName(name), capital, capacity }
+    },
+  )
+  const ofOpened = await readPage(
+    shown,
+    poolId => ({ pool: poolId }),
+    async poolId => {
+      const pool = await describePool(network, poolId)
+      return { pool: poolId, state: pool.state, ...moneyAnswer(pool) }
+    },
+  )
   return {
-    pools: Object.keys(network.manifest.pools),
-    poolsWithFixedOffers: opened.slice(0, MAX_POOLS),
-    ...(opened.length > MAX_POOLS ? { note: `the newest ${MAX_POOLS} of ${opened.length} with fixed offers` } : {}),
+    pools: names.map(localName),
+    poolsWithFixedOffers: shown,
+    money: [...ofNamed, ...ofOpened],
+    ...(opened.length > shown.length && { note: own`${shown.length} of ${opened.length} with fixed offers` }),
+    ...nextPage(skip + ofOpened.length, opened.length),
+  }
+}
+
+function moneyAnswer(pool: PoolDescription) {
+  const asset = assetOfPool(pool)
+  return {
+    capital: amountText(pool.capitalAssets, asset),
+    free: amountText(pool.freeAssets, asset),
+    capacity: amountText(pool.capacityAssets, asset),
   }
 }
 
 async function offersOf(network: Network, poolId: Hex, first: number) {
   // `getPool` would read every offer, and a stranger's pool can have thousands.
   const pool = await describePool(network, poolId)
-  const next = first + MAX_OFFERS
-  const offers = await describeOffers(network, pool, pool.coverIds.slice(first, next))
+  const covers = await readPage(
+    pool.coverIds.slice(first, first + MAX_OFFERS),
+    id => ({ id }),
+    async id => offerAnswer(await describeOffer(network, id, { pool })),
+  )
+  const next = first + covers.length
   return {
     pool: pool.poolId,
     ...(!pool.isAssetListed && { warning: unlistedAssetText(pool) }),
-    asset: pool.asset.symbol,
+    asset: assetOfPool(pool).symbol,
     now: poolStateText(pool),
     seller: sellerText(pool),
-    ...(pool.isBondLimitZero && { sales: BOND_LIMIT_ZERO }),
-    ...(pool.paysDuringDispute && { disputes: PAYS_DURING_DISPUTE }),
+    ...(pool.isBondLimitZero && { sales: own`${BOND_LIMIT_ZERO}` }),
+    ...(pool.paysDuringDispute && { disputes: own`${PAYS_DURING_DISPUTE}` }),
     ...(pool.shares.length > 0 && { premiumShares: sharesText(pool.shares) }),
-    capital: amountText(pool.capitalAssets, pool.asset),
-    capacity: amountText(pool.capacityAssets, pool.asset),
-    deposits: `until ${formatUtcSeconds(pool.startsAt)}`,
+    ...moneyAnswer(pool),
+    deposits: own`until ${formatUtcSeconds(pool.startsAt)}`,
     soldUntil: formatUtcSeconds(pool.endsAt),
-    covers: offers.map(offer => offerAnswer(offer)),
-    ...(next < pool.coverIds.length && { next: `call again with firstOffer ${next}` }),
+    covers,
+    ...(next < pool.coverIds.length && { next: own`call again with firstOffer ${next}` }),
   }
 }

@@ -1,24 +1,37 @@
-import { MISSING_ASSESSMENT } from '@nexus/governance/assessment'
-import { replaceTexts } from '@nexus/governance/call-texts'
-import { callLines } from '@nexus/governance/decode'
-import { powerText, transferText } from '@nexus/governance/effects-text'
 import type { DecisionDescription } from '@nexus/governance/nvm/describe'
-import { ruleText } from '@nexus/governance/nvm/rule-text'
 import type { RailProposalDescription } from '@nexus/governance/rail/describe'
 import { inputError } from '@nexus/kit/errors'
-import { formatUtcSeconds } from '@nexus/kit/time'
 import { getDecision } from '@nexus/lib/actions/get-decision'
 import { getDecisions } from '@nexus/lib/actions/get-decisions'
 import { getRailProposal } from '@nexus/lib/actions/get-rail-proposal'
 import { getRailProposals } from '@nexus/lib/actions/get-rail-proposals'
 import { toHex } from 'viem'
 import { z } from 'zod'
+import type { Network } from '../../shared/network.ts'
 import { othersWords } from '../others-words.ts'
+import { type Own, own } from '../own-words.ts'
 import { tool } from '../tool.ts'
+import {
+  changeLines,
+  cut,
+  decisionWaitsFor,
+  formatUtcSeconds,
+  markAll,
+  missingAssessmentText,
+  powerText,
+  proposalWaitsFor,
+  ruleText,
+  transferText,
+} from '../wording.ts'
 
 const MAX_LISTED = 20
 const MAX_LINES = 60
 const MAX_TEXTS = 20
+const MIN_LINE = 500
+const SHOWN_CHARACTERS = 8_000
+const MAX_LISTED_LINES = 12
+const MAX_LISTED_LINE = 400
+const LISTED_CHARACTERS = 12_000
 
 const railOption = z.string().optional().describe('Number of a rail (a local DAO); without it, decisions of the NVM')
 
@@ -26,31 +39,46 @@ export const listProposals = tool({
   name: 'list_proposals',
   title: 'List proposals',
   description:
-    'Lists proposals, the newest first, with their state and what each waits for: decisions of the six governing institutions (the NVM), or proposals of a rail, a local DAO.',
+    'Lists proposals, the newest first, with their calls, their state and what each waits for: decisions of the six governing institutions (the NVM), or proposals of a rail, a local DAO.',
   input: z.object({ rail: railOption }),
   answer: ({ rail }, world) =>
-    world.onChain(async ({ client, manifest }) => {
+    world.onChain(async network => {
+      const { client, manifest } = network
       if (rail === undefined) {
         const { decisions: all } = await getDecisions(client, { manifest })
-        const proposals = all.slice(-MAX_LISTED).map(one => ({
+        const newest = all.slice(-MAX_LISTED)
+        const calls = await listedCalls(network, newest)
+        const proposals = newest.map((one, n) => ({
           id: one.decisionId,
           state: one.state,
           class: one.class,
-          waitsFor: one.nextText,
-          changes: changeLines(one)[0],
+          waitsFor: decisionWaitsFor(one),
+          ...calls[n],
         }))
         return { total: all.length, proposals: proposals.toReversed() }
       }
       const { total, proposals: newest } = await getRailProposals(client, { manifest, rail, limit: MAX_LISTED })
-      const proposals = newest.map(one => ({
+      const calls = await listedCalls(network, newest)
+      const proposals = newest.map((one, n) => ({
         id: toHex(one.proposalId),
         state: one.state,
-        waitsFor: one.waits,
-        changes: changeLines(one)[0],
+        waitsFor: proposalWaitsFor(one),
+        ...calls[n],
       }))
       return { total, proposals: proposals.toReversed() }
     }),
 })
+
+/** `changes` is the first of `calls`. The lines share a budget, so that long calls cannot make the list too long to answer. */
+async function listedCalls(network: Network, proposals: readonly Described[]) {
+  const all = await Promise.all(proposals.map(({ calls }) => changeLines(network, calls)))
+  const count = all.reduce((sum, lines) => sum + Math.min(lines.length, MAX_LISTED_LINES), 0)
+  const length = Math.min(MAX_LISTED_LINE, Math.floor(LISTED_CHARACTERS / (count + all.length)))
+  return all.map(lines => {
+    const calls = limited(lines, MAX_LISTED_LINES, length)
+    return { changes: calls[0], calls }
+  })
+}
 
 export const showProposal = tool({
   name: 'show_proposal',
@@ -59,44 +87,48 @@ export const showProposal = tool({
     'Says what one proposal changes if it passes, in words made from its calls and not from what its author says; who still has to agree; and the evidence that it cites.',
   input: z.object({ id: z.string().describe('ID of the proposal, from list_proposals'), rail: railOption }),
   answer: ({ id, rail }, world) =>
-    world.onChain(async ({ client, manifest }) => {
+    world.onChain(async network => {
+      const { client, manifest } = network
       if (!/^0x[0-9a-fA-F]{1,64}$/.test(id))
         throw inputError(
           'bad-proposal-id',
           `invalid proposal ID "${id}": expected 0x and hex digits, see list_proposals`,
         )
       if (rail !== undefined)
-        return railAnswer(await getRailProposal(client, { manifest, rail, proposalId: BigInt(id) }))
-      return decisionAnswer(await getDecision(client, { manifest, decisionId: toHex(BigInt(id), { size: 32 }) }))
+        return railAnswer(network, await getRailProposal(client, { manifest, rail, proposalId: BigInt(id) }))
+      return decisionAnswer(
+        network,
+        await getDecision(client, { manifest, decisionId: toHex(BigInt(id), { size: 32 }) }),
+      )
     }),
 })
 
-function decisionAnswer(decision: DecisionDescription) {
+async function decisionAnswer(network: Network, decision: DecisionDescription) {
   const { rationale, rationaleUrl, assessment } = decision.untrusted
   return {
     id: decision.decisionId,
     state: decision.state,
     class: decision.class,
-    ...effects(decision),
+    ...(await effects(network, decision)),
     requires: ruleText(decision.rule),
-    votes: Object.fromEntries(Object.entries(decision.tally).map(([choice, seats]) => [choice, seats.length])),
-    waitsFor: decision.nextText,
+    votes: markAll(Object.fromEntries(Object.entries(decision.tally).map(([choice, seats]) => [choice, seats.length]))),
+    waitsFor: decisionWaitsFor(decision),
     ends: formatUtcSeconds(decision.expiresAt),
     cites: decision.cited,
     ...(assessment && { assessment: { url: othersWords(assessment.url), hash: assessment.hash } }),
-    ...(decision.isAssessmentMissing && { warning: MISSING_ASSESSMENT }),
+    ...(decision.isAssessmentMissing && { warning: missingAssessmentText }),
     ...(rationale && { reason: othersWords(rationale) }),
     ...(rationaleUrl && { reasonAt: othersWords(rationaleUrl) }),
   }
 }
 
-const railAnswer = (proposal: RailProposalDescription) => ({
+const railAnswer = async (network: Network, proposal: RailProposalDescription) => ({
   id: toHex(proposal.proposalId),
   state: proposal.state,
   decidedBy: proposal.track,
-  ...effects(proposal),
+  ...(await effects(network, proposal)),
   votes: proposal.votes,
-  waitsFor: proposal.waits,
+  waitsFor: proposalWaitsFor(proposal),
   ends: formatUtcSeconds(proposal.votingEndsAt),
   cites: proposal.cited,
   description: othersWords(proposal.untrusted.rationale),
@@ -104,19 +136,21 @@ const railAnswer = (proposal: RailProposalDescription) => ({
 
 type Described = DecisionDescription | RailProposalDescription
 
-const effects = (described: Described) => ({
-  changes: changeLines(described),
-  pays: limited(described.money.map(transfer => transferText(transfer))),
+const effects = async (network: Network, described: Described) => ({
+  changes: limited(await changeLines(network, described.calls)),
+  pays: limited(described.money.map(transferText)),
   gives: limited(described.powers.map(powerText)),
   texts: described.untrusted.callTexts.slice(0, MAX_TEXTS).map(othersWords),
 })
 
-/** The proposer wrote the texts in the calls. A line has `<text 1>` for the first of `texts`, so that a model reads them only as marked. */
-function changeLines({ calls, untrusted: { callTexts } }: Described): string[] {
-  return limited(callLines(replaceTexts(calls, text => `<text ${callTexts.indexOf(text) + 1}>`)))
-}
-
-function limited(lines: readonly string[]): string[] {
-  const more = lines.length - MAX_LINES
-  return [...lines.slice(0, MAX_LINES).map(line => line.slice(0, 500)), ...(more > 0 ? [`and ${more} more lines`] : [])]
+function limited(
+  lines: readonly Own[],
+  maxLines = MAX_LINES,
+  length = Math.max(MIN_LINE, SHOWN_CHARACTERS / lines.length),
+): Own[] {
+  const more = lines.length - maxLines
+  return [
+    ...lines.slice(0, maxLines).map(line => cut(line, length)),
+    ...(more > 0 ? [own`and ${more} more lines`] : []),
+  ]
 }

@@ -1,0 +1,81 @@
+import { inputError } from '@nexus/kit/errors'
+import {
+  type ListDelivery,
+  type Recipient,
+  readListDelivery,
+  readLists,
+  readRecipients,
+  recipientsOfList,
+} from '@nexus/payout/report/delivery'
+import type { List } from '@nexus/payout/report/people'
+import { isAddressEqual } from 'viem'
+import { z } from 'zod'
+import type { Network } from '../../shared/network.ts'
+import { parseAddress } from '../../shared/suite.ts'
+import { own } from '../own-words.ts'
+import { nextPage, readPage, skipInput } from '../page.ts'
+import { tool } from '../tool.ts'
+import { amountText, ownAsset } from '../wording.ts'
+
+const MAX_LISTS = 20
+const MAX_UNPAID = 25
+
+export const peoplePaid = tool({
+  name: 'people_paid',
+  title: 'People who were paid',
+  description:
+    'Says from the chain whether people got their money: how many payments by phone or bank are confirmed, which are not, and what each list of households has shared out and still holds. With a list, counts only its people. It needs no ledger.',
+  input: z.object({
+    list: z.string().optional().describe('Address of a list of households or of its holder, as this tool lists them'),
+    skip: skipInput('of the newest lists'),
+  }),
+  answer: ({ list, skip }, world) =>
+    world.onChain(async network => {
+      const [lists, recipients] = await Promise.all([readLists(network), readRecipients(network)])
+      if (list !== undefined) return oneList(network, findList(lists, list), recipients)
+      const shown = await readPage(
+        lists.toReversed().slice(skip, skip + MAX_LISTS),
+        ({ address }) => ({ list: address }),
+        async one => listAnswer(network, await readListDelivery(network, one)),
+      )
+      return { byPhoneOrBank: ordersAnswer(recipients), lists: shown, ...nextPage(skip + shown.length, lists.length) }
+    }),
+})
+
+function findList(lists: readonly List[], text: string): List {
+  const wanted = parseAddress(text)
+  const found = lists.find(({ address, holder }) => isAddressEqual(address, wanted) || isAddressEqual(holder, wanted))
+  if (found) return found
+  throw inputError('no-such-list', `no list ${wanted} has been opened: call people_paid without a list to see all`)
+}
+
+async function oneList(network: Network, list: List, all: readonly Recipient[]) {
+  const delivery = await readListDelivery(network, list)
+  const recipients = await recipientsOfList(network, delivery, all)
+  const others = delivery.accounts.size - recipients.length
+  return {
+    ...listAnswer(network, delivery),
+    byPhoneOrBank: ordersAnswer(recipients),
+    ...(others > 0 && { note: own`${others} got tokens, and no payment by phone or bank is ordered for them` }),
+  }
+}
+
+function listAnswer({ manifest }: Network, delivery: ListDelivery) {
+  const asset = ownAsset(manifest, delivery.asset)
+  return {
+    list: delivery.list,
+    holder: delivery.holder,
+    householdsWithShare: delivery.accounts.size,
+    shared: amountText(delivery.sharedAssets, asset),
+    unclaimed: amountText(delivery.unclaimedAssets, asset),
+  }
+}
+
+function ordersAnswer(recipients: readonly Recipient[]) {
+  const unpaid = recipients.filter(({ state }) => state !== 'paid')
+  return {
+    paid: own`${recipients.length - unpaid.length} of ${recipients.length}`,
+    notPaid: unpaid.slice(0, MAX_UNPAID).map(({ orderId, state, tx }) => ({ order: orderId, state, transaction: tx })),
+    ...(unpaid.length > MAX_UNPAID && { moreNotPaid: unpaid.length - MAX_UNPAID }),
+  }
+}

@@ -1,0 +1,72 @@
+/** Puts the numbers in the arguments of calls into words: roles and contracts by name, amounts with their token, times as dates. */
+import { amountText, type Unit } from '@nexus/cover/onchain/asset'
+import { durationText, formatUtcSeconds } from '@nexus/kit/time'
+import { type Address, isAddress } from 'viem'
+import { contractsOf, type Network } from './contracts.ts'
+import type { DecodedCall } from './decode.ts'
+import { readUnit } from './money.ts'
+import { roleName } from './powers/roles.ts'
+
+/** In the order of `Setting` in ICommonsFund. */
+const COMMONS_SETTINGS = ['limit of grants in any 30 days', 'limit of compensation in any 30 days', 'floor']
+const TIME = /(At|Until|From|By)$|^(until|deadline)$/
+const DURATION = /(Seconds|Delay|Period|Extension)$|^delay$/
+const AMOUNT = /^assets$|Assets$/
+/** The end of the year 9999. A proposer can write any number. */
+const MAX_SECONDS = 253_402_300_799n
+
+type Fields = Readonly<Record<string, unknown>>
+
+interface Context {
+  network: Network
+  names: ReadonlyMap<string, string>
+  call: DecodedCall
+  /** Null if the call names no token. */
+  unit: Unit | null
+}
+
+/** The same calls, for `callLines`. Each value that has words is replaced by them. */
+export function nameArguments(network: Network, calls: readonly DecodedCall[]): Promise<DecodedCall[]> {
+  const names = new Map(contractsOf(network.manifest).map(({ address, name }) => [address.toLowerCase(), name]))
+  async function nameCall(call: DecodedCall): Promise<DecodedCall> {
+    const unit = isOfToken(call) ? await readUnit(network, call.to) : null
+    const given = Object.fromEntries(call.args.map(({ value }, n) => [call.args[n]?.name || `${n}`, value]))
+    const named = await nameFields({ network, names, call, unit }, given)
+    return {
+      ...call,
+      args: call.args.map((arg, n) => ({ ...arg, value: named[arg.name || `${n}`] })),
+      ...(call.carries && { carries: await Promise.all(call.carries.map(nameCall)) }),
+    }
+  }
+  return Promise.all(calls.map(nameCall))
+}
+
+const isOfToken = ({ contract }: DecodedCall): boolean => contract?.startsWith('Asset:') === true
+
+async function nameFields(outer: Context, fields: Fields): Promise<Fields> {
+  const token = fields['asset'] ?? fields['token']
+  const hasAmount = Object.keys(fields).some(name => AMOUNT.test(name))
+  const isToken = typeof token === 'string' && isAddress(token)
+  const context = isToken && hasAmount ? { ...outer, unit: await readUnit(outer.network, token as Address) } : outer
+  const entries = Object.entries(fields).map(async ([name, value]) => [name, await nameValue(context, name, value)])
+  return Object.fromEntries(await Promise.all(entries))
+}
+
+async function nameValue(context: Context, name: string, value: unknown): Promise<unknown> {
+  if (Array.isArray(value)) return Promise.all(value.map(item => nameValue(context, name, item)))
+  if (typeof value === 'object' && value !== null) return nameFields(context, value as Fields)
+  if (typeof value === 'number' || typeof value === 'bigint') return numberText(context, name, BigInt(value)) ?? value
+  const contract = typeof value === 'string' && context.names.get(value.toLowerCase())
+  return contract ? `${contract} ${value}` : value
+}
+
+function numberText({ call, unit }: Context, name: string, value: bigint): string | undefined {
+  if (name === 'roleId') return roleName(value)
+  if (name === 'setting' && call.contract === 'CommonsFund') return COMMONS_SETTINGS[Number(value)]
+  if (AMOUNT.test(name) || (isOfToken(call) && (name === 'value' || name === 'amount')))
+    return unit ? amountText(value, unit) : `${value} base units`
+  if (name.endsWith('Bps')) return `${Number(value) / 100} %`
+  if (value <= 0n || value > MAX_SECONDS) return undefined
+  if (TIME.test(name)) return formatUtcSeconds(Number(value))
+  return DURATION.test(name) ? durationText(Number(value)) : undefined
+}
