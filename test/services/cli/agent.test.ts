@@ -365,6 +365,7 @@ describe('an agent with a purse (long)', () => {
       expect(await insured(farm.address)).to.equal(before + 500n * USD)
       const { requests } = await ask('my_requests')
       expect(requests.at(-1)).to.include({ kind: 'bought', holder: farm.address })
+      expect(requests.findLast((one: object) => 'import' in one).prepared).to.match(/^payments to 1 person, 100 KES/)
       const asked = (await logged()).episodes.at(-2)
       const lastAnswers = said.slice(0, -2).filter(one => !one.startsWith('{"error"'))
       expect(asked).to.include({ kind: 'asked', model: 'test-2' })

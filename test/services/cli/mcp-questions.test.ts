@@ -167,7 +167,9 @@ describe('questions to nexus mcp (long)', () => {
       reading: '0.00, which pays 0 %; final',
       aepId: tokyo.aepId,
     })
-    expect(await ask('show_evidence', { pack: cover.aepId })).to.include({ index: '0.00', state: 'final' })
+    const evidence = await ask('show_evidence', { pack: cover.aepId })
+    expect(evidence).to.include({ index: '0.00', state: 'final' })
+    expect(evidence.model).to.match(/^quake-max-magnitude \d/)
   })
 
   it('What can this pool still insure?', async () => {

@@ -160,7 +160,13 @@ describe('nexus mcp', () => {
       const pause = { contract: 'EvidenceRegistry', function: 'pause', args: [3600] }
       const { changes, draft } = await askToo('draft_decision', { calls: [pause], reason: 'A feed is wrong' })
       expect(changes[0]).to.match(/^EvidenceRegistry\.pause/)
-      expect((await askToo('my_requests')).requests).to.have.length(1)
+      const { requests } = await askToo('my_requests')
+      expect(requests).to.have.length(1)
+      expect(requests[0]).to.deep.include({
+        prepared: `a decision: ${changes.join('; ')}`,
+        because: 'a person who holds a seat proposes it',
+        reason: { writtenByOthers: 'A feed is wrong' },
+      })
       expect((await askToo('list_proposals')).proposals.map(({ id }: { id: string }) => id)).not.to.include(draft)
       await save({ ...mandate, drafts: { ...mandate.drafts, payments: { provider: 'bank', max: '1000000' } } })
       const wish = { calls: [pause], reason: 'x' }

@@ -70,7 +70,7 @@ export async function planPurchase(
             buyCall(signed.pools, { cover, coverAssets, holder }),
           ]),
         }
-  const because = planned ? await refusalOf(deps, planned) : 'the mandate does not list this cover for this holder'
+  const because = planned ? await refusalOf(deps, planned) : NOT_LISTED
   const title = `Insure ${amountText(coverAssets, asset)} for ${holder}`
   if (because !== null) {
     const draft: Episode = { ...asked, kind: 'draft', because }
@@ -99,6 +99,8 @@ export async function planPurchase(
   }
 }
 
+const NOT_LISTED = 'the mandate does not list this cover for this holder'
+
 const WORDS: Readonly<Record<string, string>> = {
   'NonceEnforcer:invalid-nonce': 'the owner has ended this mandate, or signed a newer one',
   'TimestampEnforcer:expired-delegation': 'the time of this mandate is over',
@@ -109,6 +111,9 @@ const WORDS: Readonly<Record<string, string>> = {
   // of the balance, the condition subtracts the highest premium and not the one that is paid
   Panic: 'the purse has less than the highest premium that the mandate allows for this cover: put more money into it',
 }
+
+/** False for the message of a revert, which a stranger's contract can write. */
+export const isKnownRefusal = (text: string): boolean => text === NOT_LISTED || Object.values(WORDS).includes(text)
 
 /** Null if the chain would let the agent do it. @throws what is not the contracts' refusal */
 async function refusalOf(deps: Deps, call: PlannedCall): Promise<string | null> {

@@ -13,8 +13,9 @@ import type { PartDescription } from '@nexus/cover/onchain/pools/describe-parts'
 import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
 import * as offerDocument from '@nexus/cover/terms/offer-document'
 import * as percent from '@nexus/cover/terms/percent'
-import { perilOf } from '@nexus/cover/terms/peril'
+import { isKnownModel, perilOf } from '@nexus/cover/terms/peril'
 import { RULES } from '@nexus/evidence/stations/rules'
+import type { SignedMandate } from '@nexus/governance/agents/mandate'
 import { MISSING_ASSESSMENT } from '@nexus/governance/assessment'
 import { listTexts, replaceTexts } from '@nexus/governance/call-texts'
 import type { Network } from '@nexus/governance/contracts'
@@ -33,6 +34,7 @@ import * as reasons from '@nexus/payments/iso20022/reasons'
 import type { PaidCover } from '@nexus/payout/reconstruct/describe'
 import * as payouts from '@nexus/payout/reconstruct/text'
 import type { Address, Hex } from 'viem'
+import { isKnownRefusal } from '../agent/buy.ts'
 import * as legacyCover from '../legacy/cover/text.ts'
 import { poolRows } from '../legacy/pool/text.ts'
 import * as terms from '../pool/terms-text.ts'
@@ -74,6 +76,23 @@ function markValue(value: unknown, mark: typeof markUnlessWordless): unknown {
 /** A name from the manifest, or from a file in a folder that the user gave. Never use it for text from a chain or a pack. */
 export const localName = (text: string): Own | OthersWords =>
   pools.isPlainName(text) ? vouch(text) : markUnlessWordless(text)
+
+/** Who decides about each kind of draft. */
+export const WAITS_FOR = {
+  payments: vouch('two people approve payments on the page of `nexus pay serve`'),
+  warning: vouch('the person on duty gets a text message and decides'),
+  decision: vouch('a person who holds a seat proposes it'),
+}
+const PREPARED_PAYMENTS =
+  /^payments to [\d,]+ (person|people), [\d,.]+ [A-Z]{3}: import \d+, from a file with the hash 0x[0-9a-f]{64}$/
+
+/** An agent can write anything into its log. Only our sentences and the names in the signed mandate stay unmarked. */
+export function markInLog(text: string, { agent, drafts }: SignedMandate): Own | OthersWords {
+  const warnings = drafts?.warnings?.names.map(name => `the warning ${name}`) ?? []
+  const known = [agent.name, ...warnings, ...Object.values(WAITS_FOR)]
+  const isOwn = known.includes(text) || isKnownRefusal(text) || PREPARED_PAYMENTS.test(text)
+  return isOwn ? vouch(text) : markUnlessWordless(text)
+}
 
 export const packLink = async (world: World, aepId: Hex) => vouch(await world.packLink(aepId))
 
@@ -126,6 +145,18 @@ export function perilText(model: string, formula: Parameters<typeof perilOf>[1])
   return peril === model ? othersName(model) : vouch(peril)
 }
 
+/** Anyone can publish a feed with a model of any name. */
+export function modelText({
+  model,
+  modelVersion,
+}: {
+  model: string
+  modelVersion: string | number
+}): Own | OthersWords {
+  const text = `${model} ${modelVersion}`
+  return isKnownModel(model) && /^[\d.]+$/.test(`${modelVersion}`) ? vouch(text) : othersName(text)
+}
+
 export const legacyEvidenceText = (
   part: Parameters<typeof legacyCover.evidenceText>[0],
   asset: OwnAsset,
@@ -167,6 +198,8 @@ export const ledgerAmountText = (units: bigint, code: string): Own =>
 export const refusalText = (reason: string): Own => vouch(reasons.listedReason(reason) ?? 'see the table of names')
 
 export const backtestMoneyText = vouched(backtestMoney.moneyText)
+/** It is about the user's own table. */
+export const backtestProblemText = ({ problem }: { problem?: string | null | undefined }) => problem && vouch(problem)
 /** What a back-test says about the user's own design and table. */
 export const backtestWords = ({ index, limit, phases, years, doubts }: ReturnType<typeof describeBacktest>) => ({
   index: vouch(index.title),

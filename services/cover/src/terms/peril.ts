@@ -16,9 +16,11 @@ const OTHERS: Readonly<Record<string, string>> = {
   'river-level': 'flood',
 }
 
+export const isKnownModel = (model: string): boolean => RAIN.has(model) || Object.hasOwn(OTHERS, model)
+
 /** The peril of a policy, by the model of its index; the model's own name if it is none of ours. */
 export function perilOf(model: string, { knots }: Pick<Formula, 'knots'>): string {
-  if (!RAIN.has(model)) return OTHERS[model] ?? model
+  if (!RAIN.has(model)) return (isKnownModel(model) && OTHERS[model]) || model
   const [first, last] = [knots[0], knots.at(-1)]
   return first && last && first.below > last.above ? 'drought' : 'excess rain'
 }

@@ -33,7 +33,7 @@ import { ask } from '../../station/ask.ts'
 import { othersWords } from '../others-words.ts'
 import { own } from '../own-words.ts'
 import { tool, type World } from '../tool.ts'
-import { changeLines, markAll, markUnlessWordless, moneyText } from '../wording.ts'
+import { changeLines, markAll, markInLog, markUnlessWordless, moneyText, WAITS_FOR } from '../wording.ts'
 
 /** For the log that the owner reads. */
 const why = {
@@ -89,11 +89,12 @@ export const buyCover = tool({
     acting(world, async (network, mandate, file) => {
       const deps = { network, account: await signerOf(world.acting().signer), abi: purseAbi }
       const plan = await planPurchase(deps, file, mandate, { cover: cover as Hex, ...wish, seen: world.seen }) // `insuredBy` checks it
-      if (plan.calls.length === 0) return { bought: false, ...markAll(plan.effects ?? {}) }
+      const effects = markAll(plan.effects ?? {}, text => markInLog(text, mandate))
+      if (plan.calls.length === 0) return { bought: false, ...effects }
       await plan.before?.()
       const sent = await send(deps, plan.calls)
       await plan.after?.(sent)
-      return { bought: true, ...markAll(plan.effects ?? {}), transaction: sent[0]?.tx }
+      return { bought: true, ...effects, transaction: sent[0]?.tx }
     }),
 })
 
@@ -139,7 +140,7 @@ export const draftPayments = tool({
           episodesOf(log),
           draftOf(world, mandate, why, {
             prepared: `payments to ${people(found.people)}, ${total}: import ${found.number}, from a file with the hash ${sha256Hex(bytes)}`,
-            because: 'two people approve payments on the page of `nexus pay serve`',
+            because: WAITS_FOR.payments,
             import: found.number,
           }),
         )
@@ -184,7 +185,7 @@ export const draftWarning = tool({
         readKey(path.join(warningKey, bridgeFiles.key)),
       )
       await ask(gateway, '/orders', signed)
-      const because = own`the person on duty gets a text message and decides`
+      const because = WAITS_FOR.warning
       await addEpisode(episodesOf(log), draftOf(world, mandate, why, { prepared: `the warning ${warning}`, because }))
       return { prepared: true, because }
     }),
@@ -213,7 +214,7 @@ export const draftDecision = tool({
         episodesOf(log),
         draftOf(world, mandate, why, {
           prepared: `a decision: ${callLines(decoded).join('; ')}`,
-          because: 'a person who holds a seat proposes it',
+          because: WAITS_FOR.decision,
           calls: calls.map(({ to, value, data }) => ({ to, value: `${value}`, data })),
         }),
       )
@@ -237,16 +238,23 @@ export const myRequests = tool({
       const mandate = await readSigned(file)
       const answers = await answersOf(network, mandate)
       const kept = await readEpisodes(episodesOf(file))
-      return {
-        until: markUnlessWordless(mandate.until),
-        requests: kept
-          .slice(-MAX_EPISODES)
-          .map(({ hash, episode: { calls: _, agent: __, seen: ___, kind, ...one } }) => ({
-            id: hash,
-            kind,
-            ...markAll(one),
-            ...(answers.has(hash) ? { owner: answers.get(hash)?.isYes ? own`agreed` : own`refused` } : {}),
-          })),
-      }
+      const requests = kept.slice(-MAX_EPISODES).map(async ({ hash, episode }) => {
+        const { calls, agent: _, seen: __, kind, ...one } = episode
+        return {
+          id: hash,
+          kind,
+          ...markAll(one, text => markInLog(text, mandate)),
+          ...(calls && { prepared: await preparedDecision(network, calls) }),
+          ...(answers.has(hash) ? { owner: answers.get(hash)?.isYes ? own`agreed` : own`refused` } : {}),
+        }
+      })
+      return { until: markUnlessWordless(mandate.until), requests: await Promise.all(requests) }
     }),
 })
+
+/** The log's own sentence has the texts of the calls, unmarked. */
+async function preparedDecision(network: Network, logged: NonNullable<Episode['calls']>) {
+  const calls = parseCalls(logged, contractsOf(network.manifest))
+  const lines = await changeLines(network, await decodeCalls(asNvmReads(network), calls))
+  return lines.reduce((all, line, n) => (n === 0 ? own`${all}${line}` : own`${all}; ${line}`), own`a decision: `)
+}

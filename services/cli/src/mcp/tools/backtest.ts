@@ -3,10 +3,16 @@ import type { Report } from '@nexus/cover/backtest/report'
 import { runBacktest } from '@nexus/cover/backtest/run'
 import { z } from 'zod'
 import { readStudy } from '../../cover/backtest/study.ts'
-import { othersName } from '../others-words.ts'
 import { own } from '../own-words.ts'
 import { tool } from '../tool.ts'
-import { backtestMoneyText, backtestWords, localName, markAll, markUnlessWordless } from '../wording.ts'
+import {
+  backtestMoneyText,
+  backtestProblemText,
+  backtestWords,
+  localName,
+  markAll,
+  markUnlessWordless,
+} from '../wording.ts'
 
 const MAX_YEARS = 80
 const MAX_PLACES = 100
@@ -39,7 +45,7 @@ export const backtestCover = tool({
               paidIn: own`${report.paid} of ${report.counted} years`,
               expectedLoss: backtestMoneyText(report.expectedLoss.assets, report.design.limit),
             }
-          : { station: localName(name), problem: problem && othersName(problem) },
+          : { station: localName(name), problem: backtestProblemText({ problem }) },
       ),
       total: places.length,
       next: own`for the years of one place, call again with its station`,

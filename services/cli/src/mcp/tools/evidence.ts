@@ -6,7 +6,7 @@ import { parseAepId } from '../../shared/suite.ts'
 import { othersName } from '../others-words.ts'
 import { own } from '../own-words.ts'
 import { tool, type World } from '../tool.ts'
-import { formatUtcSeconds, markUnlessWordless, packLink } from '../wording.ts'
+import { formatUtcSeconds, markUnlessWordless, modelText, packLink } from '../wording.ts'
 
 const MAX_SOURCES = 10
 const MAX_URL = 300
@@ -44,7 +44,7 @@ export async function contentOf(world: World, id: string) {
     aepId,
     index: markUnlessWordless(index.value),
     window: own`${timeText(window.from)} to ${timeText(window.to)}`,
-    model: othersName(`${feed.model} ${feed.modelVersion}`),
+    model: modelText(feed),
     sources: inputs.slice(0, MAX_SOURCES).map(({ url, licence, retrievedAt, sha256 }) => ({
       url: url && othersName(url.slice(0, MAX_URL)),
       licence: licence && othersName(licence.slice(0, MAX_URL)),

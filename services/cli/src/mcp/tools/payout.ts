@@ -49,6 +49,10 @@ async function renderCover(world: World, manifest: Manifest, payout: CheckPayout
     checked: steps.length,
     wrong: steps
       .filter(({ ok }) => !ok)
-      .map(({ step, verdict, note }) => ({ step, verdict, note: step === PRIVATE_STEP ? own`` : othersName(note) })),
+      .map(({ step, verdict, note }) =>
+        step === PRIVATE_STEP
+          ? { step, verdict, note: own`` }
+          : { step, verdict, note: own`see "finding", which can quote the evidence pack`, finding: othersName(note) },
+      ),
   }
 }
