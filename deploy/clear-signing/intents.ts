@@ -136,6 +136,7 @@ export const intents: Readonly<Record<string, Readonly<Record<string, string>>>>
     register: 'Register as a person',
     release: 'Release the next part for a project',
     renewAttestation: 'Confirm a person again',
+    returnPlainTransfer: 'Send back tokens that were sent to a round',
     review: 'Accept or reject a project',
     sendLeftover: 'Send what is left to the shared fund',
     strike: 'Remove an account whose confirmation was taken back',

@@ -137,6 +137,14 @@ for (const release of releases)
         expect(verified.status, verified.stdout + verified.stderr).to.equal(0)
         expect(verified.stdout).to.match(/0x\w{40} is (Evidence|Window)Registry\b/)
         if (release.name === 'second') expect(verified.stdout).to.contain('is CoverBook of the second release')
+        const on = ['--rpc', chain.url, '--manifest', at('manifest.json'), '--json']
+        const { rounds = [] } = JSON.parse((await nexus(['round', 'list', ...on])).stdout || '{}')
+        if (release.name === 'third') expect(rounds).not.to.have.length(0)
+        for (const { round } of rounds) {
+          expect(JSON.parse((await nexus(['round', 'show', round, ...on])).stdout).plainTransfers).to.deep.equal([])
+          const refused = await nexus(['round', 'return', round, round, '1', '--dry-run', ...on])
+          expect(refused.stderr).to.contain('cannot-return')
+        }
         for (const { tx, paidAssets } of payouts) {
           const args = ['reconstruct', tx, '--rpc', chain.url, '--store', at('operators/0/packs'), '--json']
           const { status, stdout, stderr } = await nexus(args)

@@ -98,13 +98,14 @@ struct Permit {
 /// the project in the token they were given in; the match is paid by milestones. What is not matched of the pool goes
 /// back to its funders, and what a project forfeits goes to the commons.
 ///
-/// Nobody decides where money goes. The reviewer accepts and disqualifies projects, releases or forfeits milestones,
+/// Nobody decides where donations and the pool go. The reviewer accepts and disqualifies projects, releases or forfeits milestones,
 /// and can propose another address for a project that lost its key, to which the old address can object. Compliance can hold a project's payouts for a limited time. A round can be cancelled until its result
 /// stands; everything then returns to where it came from. Every state ends by itself: a milestone that nobody forfeited
 /// is released at `payoutUntil`, a hold ends, and a posted result that failed lapses. Where a transaction is needed,
 /// anyone can send it.
 /// @dev Terms are in the clone's code; `IRoundFactory.termsOf` reads them. The round counts its assets itself, so
-/// tokens sent here without a call belong to nobody. It refuses a token that delivers less than it should. If a token
+/// tokens sent here without a call change nothing until `fundPool(0)` or `returnPlainTransfer` moves them.
+/// It refuses a token that delivers less than it should. If a token
 /// changes balances by itself, only rounds that accept it are harmed: they pay what is owed first come, first served.
 /// If a transfer is refused, the amount becomes owed and nobody else is affected.
 ///
@@ -135,6 +136,7 @@ interface IQuadraticRound is IPostedRound, IERC5267 {
     event BallotsVoided(address indexed contributor, uint256 nextNonce);
     event PoolFunded(address indexed funder, uint256 assets);
     event PoolRefunded(address indexed funder, uint256 assets);
+    event TransferReturned(IERC20 indexed token, address indexed to, uint256 assets);
     event RoundCancelled(bytes32 reasonHash);
     event ProjectCapped(uint32 indexed projectId, uint256 capAssets);
     /// @param leftoverAssets what is not matched of the pool, for its funders
@@ -176,6 +178,8 @@ interface IQuadraticRound is IPostedRound, IERC5267 {
     /// @notice Somebody else paid for this donation. Take it back first, then give your own.
     error Rounds_PaidByOther(uint32 projectId, address payer);
     error Rounds_TransferMismatch(uint256 assets, uint256 received);
+    /// @notice The round would hold less of a token than it has to pay.
+    error Rounds_Shortfall(IERC20 token, uint256 missingAssets);
     error Rounds_WrongNonce(uint256 nonce, uint256 expected);
     error Rounds_BallotExpired(uint256 deadline, uint256 timestamp);
     error Rounds_WrongSignature(address contributor);
@@ -274,14 +278,19 @@ interface IQuadraticRound is IPostedRound, IERC5267 {
     // —— the pool ——
 
     /// @notice Pays into the matching pool, until `reviewUntil`. Anyone can call.
-    /// @param assets 0 adds what was sent to the round by a plain transfer. What is not matched of that goes to the
-    /// commons, because nobody knows who sent it. From `reviewUntil` on, all of it goes there at once.
+    /// @param assets 0 adds what was sent to the round by a plain transfer. The round itself is then the funder, so what is
+    /// not matched of it can be returned by `returnPlainTransfer`. From `payoutUntil` on, 0 sends it to the commons instead.
     function fundPool(uint256 assets) external;
 
     /// @notice Returns a funder's part of the pool: all of it if the round is cancelled; once the result stands, the part
     /// of what is not matched that the funder paid of the pool. Anyone can call. Each refund is rounded down, and the last
     /// funder to be refunded gets the units that remain.
     function refundPool(address funder) external;
+
+    /// @notice Returns tokens that came by a plain transfer: any token, at any time. Only the reviewer can call, because a
+    /// contract cannot see who sent them. It reverts if the round could then not pay all that it has to. (Rounds of the
+    /// first three releases do not have this function.)
+    function returnPlainTransfer(IERC20 token, address to, uint256 assets) external;
 
     // —— matching ——
 

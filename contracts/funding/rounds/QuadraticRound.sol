@@ -93,7 +93,7 @@ contract QuadraticRound is IQuadraticRound, ReentrancyGuardTransient {
     }
 
     modifier onlyReviewer() {
-        if (msg.sender != RoundArgs.reviewer()) revert Rounds_NotReviewer(msg.sender);
+        _requireReviewer();
         _;
     }
 
@@ -266,9 +266,11 @@ contract QuadraticRound is IQuadraticRound, ReentrancyGuardTransient {
     function fundPool(uint256 assets) external nonReentrant {
         bool isHere = assets == 0;
         address funder = msg.sender;
-        if (isHere) (funder, assets) = (address(RoundArgs.commons()), _uncounted());
+        if (isHere) (funder, assets) = (address(this), _uncounted(0));
         if (assets == 0) revert Rounds_NothingToPay();
-        if (isHere && isFrozen()) return _send(RoundArgs.asset(), funder, assets);
+        if (isHere && block.timestamp >= RoundArgs.payoutUntil()) {
+            return _send(RoundArgs.asset(), address(RoundArgs.commons()), assets);
+        }
         _requireStatus(RoundStatus.Open);
         _requireBefore(RoundArgs.reviewUntil());
         uint256 pool = _pool + assets;
@@ -289,7 +291,16 @@ contract QuadraticRound is IQuadraticRound, ReentrancyGuardTransient {
         if (_status == RoundStatus.Cancelled) _pool -= funded;
         else (_unmatched, _unrefunded) = (_unmatched - uint96(assets), _unrefunded - funded);
         emit PoolRefunded(funder, assets);
-        _send(RoundArgs.asset(), funder, assets);
+        // the round's own part stays, and is a plain transfer again
+        if (funder != address(this)) _send(RoundArgs.asset(), funder, assets);
+    }
+
+    /// @dev INV-ROUND-11. All tokens of the round are checked afterwards, because a token can have a second address.
+    /// @inheritdoc IQuadraticRound
+    function returnPlainTransfer(IERC20 token, address to, uint256 assets) external onlyReviewer nonReentrant {
+        emit TransferReturned(token, to, assets);
+        token.safeTransfer(to, assets);
+        for (uint8 i = 0; i < RoundArgs.tokenCount(); ++i) _uncounted(i);
     }
 
     // —— matching ————————————————————————————————————————————————————————————————————————————————————————————
@@ -755,13 +766,19 @@ contract QuadraticRound is IQuadraticRound, ReentrancyGuardTransient {
         _unpaidMatch -= uint96(assets);
     }
 
-    /// @dev Assets that came by a plain transfer: the round's balance less all that it still has to pay.
-    function _uncounted() internal view returns (uint256) {
-        IERC20 asset_ = RoundArgs.asset();
-        uint256 counted = _owedIn[asset_];
-        counted += _status == RoundStatus.Matched ? uint256(_unpaidMatch) + _unmatched + _forfeited : _pool;
-        for (uint32 i = 0; i < _projectCount; ++i) if (_payouts[i].sent & 1 == 0) counted += _book.totalIn(i, 0);
-        return asset_.balanceOf(address(this)) - counted;
+    /// @dev What came by a plain transfer: the round's balance less all that it still has to pay. Reverts if that is negative.
+    function _uncounted(uint8 token) internal view returns (uint256) {
+        IERC20 erc20 = RoundArgs.tokenAt(token);
+        uint256 counted = _owedIn[erc20];
+        if (token == 0) {
+            counted += _status == RoundStatus.Matched ? uint256(_unpaidMatch) + _unmatched + _forfeited : _pool;
+        }
+        for (uint32 i = 0; i < _projectCount; ++i) {
+            if (_payouts[i].sent & (1 << token) == 0) counted += _book.totalIn(i, token);
+        }
+        uint256 balance = erc20.balanceOf(address(this));
+        if (balance < counted) revert Rounds_Shortfall(erc20, counted - balance);
+        return balance - counted;
     }
 
     /// @dev A token that delivers less than it was told stops here.
@@ -808,6 +825,10 @@ contract QuadraticRound is IQuadraticRound, ReentrancyGuardTransient {
             return uint8(RoundArgs.milestones());
         }
         return project.released + 1;
+    }
+
+    function _requireReviewer() internal view {
+        if (msg.sender != RoundArgs.reviewer()) revert Rounds_NotReviewer(msg.sender);
     }
 
     function _requireSender(address recipient) internal view {

@@ -65,6 +65,7 @@ const commandsByFunction: Record<string, Record<string, string[]>> = {
     refund: ['round refund'],
     fundPool: ['round fund'],
     refundPool: ['round refund-pool'],
+    returnPlainTransfer: ['round return'],
     refundablePool: ['round refund-pool'],
     tally: ['round push'],
     freeze: ['round push'],

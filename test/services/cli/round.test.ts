@@ -7,7 +7,7 @@ import { parseCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
-import { decodeFunctionData, type Hex } from 'viem'
+import { decodeFunctionData, erc20Abi, type Hex } from 'viem'
 import { posterOn } from '../funding/watch/liar.ts'
 import { closedPostedRound, type RoundsWorld, startRounds, UNIT } from './rounds-world.ts'
 
@@ -348,5 +348,35 @@ describe('nexus round', () => {
     const { status, stdout } = await world.nexus(stranger, 'round', 'show', round, ...world.on)
     expect(status).to.equal(3)
     expect(stdout).to.include('Check FAILED: the round has adopted a result that its donations do not give')
+  })
+
+  it('shows a plain transfer, adds it to the pool, and lets the reviewer return what is not matched', async () => {
+    const round = await opened({ capBps: 2_500 }, [first])
+    for (const person of [ana, ben]) await give(round, person, '0=9 nxUSD')
+    expect((await show(round)).plainTransfers).to.deep.equal([])
+    const transfer = (assets: bigint) =>
+      world.rpc.send(governor, { address: world.asset, abi: erc20Abi, functionName: 'transfer', args: [round, assets] })
+    await transfer(100n * UNIT)
+    expect(await world.read('round', 'show', round)).to.match(
+      /plain transfers +100 nxUSD; the reviewer can .* to the pool/,
+    )
+    await world.act(stranger, 'round', 'fund', round, '0')
+    expect(await show(round)).to.deep.include({ poolAssets: `${1_000n * UNIT}`, plainTransfers: [] })
+    await world.clock.moveBy(4 * DAY)
+    await world.act(stranger, 'round', 'push', round)
+    await world.act(stranger, 'round', 'collect', round, '0')
+    await world.act(stranger, 'round', 'refund-pool', round, round)
+    await transfer(5n * UNIT)
+    // three quarters of the 100, and the 5
+    const [found] = (await show(round)).plainTransfers
+    expect(found).to.include({ assets: `${80n * UNIT}`, goesTo: null, isReturnable: true })
+    const late = await world.nexus(stranger, 'round', 'fund', round, '0', ...world.on, '--key-env', 'THE_KEY', '--yes')
+    expect(late.stderr).to.include('nexus round return')
+    const back = ['round', 'return', round, governor.address]
+    expect(await world.refused(stranger, ...back, '80 nxUSD')).to.equal('Rounds_NotReviewer')
+    expect(await world.refused(reviewer, ...back, '81 nxUSD')).to.equal('Rounds_Shortfall')
+    const before = await world.balance(governor.address)
+    await world.act(reviewer, ...back, '80 nxUSD', '--token', world.asset)
+    expect(await world.balance(governor.address)).to.equal(before + 80n * UNIT)
   })
 })

@@ -24,6 +24,7 @@ import {
   Variant,
   WAD,
 } from '../../contracts/funding/rounds/world.ts'
+import { eventually } from '../../support/process.ts'
 import { receives, useKeeper } from './running.ts'
 
 async function suite() {
@@ -117,6 +118,22 @@ describe('a keeper of funding rounds (long)', () => {
     expect(message)
       .to.include(`1 ${personOf(r, 0).address} --token 1`)
       .and.to.include('budget "removals"')
+  })
+
+  it('adds a plain transfer to the pool on the last day of the review, and frees what is not matched of it', async () => {
+    const r = await started(s.w, { capBps: 2_500 }, 0n)
+    for (const person of [0, 1]) await give(r, person, gift(0, 100n * UNIT))
+    await r.usd.connect(r.funder).transfer(r.round, 1_000n * UNIT)
+    await to(r.terms.contributeUntil)
+    await keeper.start(s.chain)
+    await keeper.settled()
+    expect(await r.round.poolAssets()).to.equal(0n)
+    await to(r.terms.reviewUntil - 86_400)
+    await eventually('the pool', async () => (await r.round.poolAssets()) === 1_000n * UNIT || undefined)
+    await to(r.terms.reviewUntil)
+    await receives(r.usd, projectOf(r, 0).address, 450n * UNIT)
+    await eventually('the rest', async () => (await r.round.unmatched()) === 0n || undefined)
+    await r.round.connect(r.reviewer).returnPlainTransfer(r.usd, r.funder, 750n * UNIT)
   })
 
   it('refunds everybody in a round that is cancelled', async () => {

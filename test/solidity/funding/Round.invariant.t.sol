@@ -178,12 +178,25 @@ contract RoundHandler is CommonBase, StdUtils {
         _fund(assets % FUNDERS, bound(assets, 1, 1e12));
     }
 
-    /// @dev Tokens that come without a call. Once the review has ended, exactly these go to the commons.
+    /// @dev INV-ROUND-11: tokens that come without a call. Exactly these can be returned, or in the end go to the commons.
     function donate(uint256 assets) external {
         assets = bound(assets, 1, 1e9);
         asset.mint(address(round), assets);
         donated += assets;
-        if (block.timestamp < _terms.reviewUntil) return;
+        other.mint(address(round), assets);
+        try round.returnPlainTransfer(other, address(1), assets + 1) {
+            broken = "returned donations";
+        } catch {}
+        round.returnPlainTransfer(other, address(1), assets);
+        try round.returnPlainTransfer(asset, address(1), donated + 1) {
+            broken = "returned more than came";
+        } catch {}
+        if (assets % 2 == 1) {
+            round.returnPlainTransfer(asset, address(1), donated);
+            donated = 0;
+            return;
+        }
+        if (block.timestamp < _terms.payoutUntil) return;
         uint256 before = asset.balanceOf(address(commons));
         round.fundPool(0);
         if (asset.balanceOf(address(commons)) != before + donated) broken = "found something else";

@@ -6,6 +6,7 @@ import { cancel, endHold, hold, open } from './factory.ts'
 import { attest, gate, register, revoke, strike } from './identity.ts'
 import { fund, leftover, push, refundPool } from './matching.ts'
 import { collect, forfeit, owed } from './payouts.ts'
+import { returnTransfer } from './plain-transfers.ts'
 import {
   accept,
   acceptRecipient,
@@ -53,6 +54,7 @@ export function command(): Command {
       forfeit,
       leftover,
       owed,
+      return: returnTransfer,
       cancel,
       'refund-pool': refundPool,
       hold,

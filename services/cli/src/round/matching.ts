@@ -4,13 +4,16 @@ import { roundCall } from '@nexus/funding/chain/contribution'
 import { type Forecast, forecast } from '@nexus/funding/chain/forecast'
 import { overTheCap } from '@nexus/funding/chain/heaviest'
 import { matchingCalls } from '@nexus/funding/chain/matching'
+import { roundsOn } from '@nexus/funding/chain/network'
 import { isLeftoverForFunders, readPoolRefund } from '@nexus/funding/chain/payouts'
+import { readPlainTransfers } from '@nexus/funding/chain/plain-transfers'
 import { isPosted } from '@nexus/funding/chain/terms'
 import { getToken } from '@nexus/funding/chain/tokens'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
 import { countFlag } from '../fund/options.ts'
 import { optional, required, withDefault } from '../shared/fields.ts'
+import type { NamedPlan } from '../shared/named-calls.ts'
 import type { Network } from '../shared/network.ts'
 import { reading } from '../shared/network.ts'
 import { rows } from '../shared/output.ts'
@@ -20,6 +23,8 @@ import { transaction } from '../shared/transaction.ts'
 import { type SentCall, send, simulate } from '../shared/write.ts'
 import { onRound, planStep, roundAt } from './chain.ts'
 import { EXAMPLE_ACCOUNT, EXAMPLE_ROUND, roundArgument } from './fields.ts'
+import { CANNOT_RETURN } from './plain-transfers.ts'
+import type { RoundView } from './text.ts'
 
 const MAX_BATCH = 1_000
 const say = (line: string) => process.stderr.write(`${line}\n`)
@@ -27,7 +32,7 @@ const parseBatch = (text: string, name: string) => countFlag(name, text, MAX_BAT
 
 export const fund = transaction({
   description:
-    'Pay into the matching pool of a round. Anyone can do this. With the amount 0, add money that was sent to the address of the round by a plain transfer; after the review, send it to the commons.',
+    'Pay into the matching pool of a round. Anyone can do this. With the amount 0, add money that was sent to the address of the round by a plain transfer; once the payouts have ended, send it to the commons.',
   example: `${EXAMPLE_ROUND} "500 nxUSD"`,
   args: {
     round: roundArgument,
@@ -35,20 +40,10 @@ export const fund = transaction({
   },
   plan: ({ round, amount }, { network }) =>
     planStep(network, round, view => {
-      const { poolAssets, timestamp, terms } = view.round
+      const { poolAssets } = view.round
       const asset = getToken(view, 0)
       const assets = parseAmount(amount, asset)
-      if (assets === 0n)
-        return {
-          title: 'Recover money that was sent to the round by a plain transfer',
-          calls: [onRound(round, 'fundPool', [0n])],
-          effects: { assets, poolAssets },
-          rows: [
-            timestamp < terms.reviewUntil
-              ? ['goes to', 'the matching pool; what is not matched of it goes to the commons']
-              : ['goes to', 'the commons'],
-          ],
-        }
+      if (assets === 0n) return planAdding(network, view)
       return {
         title: 'Pay into the matching pool',
         calls: [
@@ -63,6 +58,29 @@ export const fund = transaction({
       }
     }),
 })
+
+/** Plans `fundPool(0)`. Without a plain transfer, the contract refuses it. @throws NexusError `cannot-add` */
+async function planAdding(network: Network, view: RoundView): Promise<NamedPlan> {
+  const { address, poolAssets } = view.round
+  const asset = getToken(view, 0)
+  const found = (await readPlainTransfers(roundsOn(network), view.round)).find(
+    ({ token }) => token === view.terms.asset,
+  )
+  if (found?.goesTo === null) {
+    const why = found.isReturnable ? 'the reviewer can return it with `nexus round return`' : CANNOT_RETURN
+    throw inputError('cannot-add', `this plain transfer cannot be added to the pool; ${why}`, { round: address })
+  }
+  const rest = found?.isReturnable ? 'can be returned by the reviewer' : 'goes to the commons'
+  return {
+    title: 'Recover money that was sent to the round by a plain transfer',
+    calls: [onRound(address, 'fundPool', [0n])],
+    effects: { assets: 0n, poolAssets },
+    rows: [
+      ['amount', amountText(found?.assets ?? 0n, asset)],
+      ['goes to', found?.goesTo === 'commons' ? 'the commons' : `the matching pool; what is not matched of it ${rest}`],
+    ],
+  }
+}
 
 export const push = transaction({
   description:

@@ -1,6 +1,8 @@
 import { amountText } from '@nexus/cover/onchain/asset'
 import type { RoundDescription } from '@nexus/funding/chain/describe'
 import { unitsOf } from '@nexus/funding/chain/ledger'
+import { roundsOn } from '@nexus/funding/chain/network'
+import { readPlainTransfers } from '@nexus/funding/chain/plain-transfers'
 import { getToken } from '@nexus/funding/chain/tokens'
 import { verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -13,6 +15,7 @@ import { query } from '../shared/query.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { readingRound, tokensAt } from './chain.ts'
 import { EXAMPLE_ACCOUNT, EXAMPLE_ROUND, roundArgument } from './fields.ts'
+import { plainTransferRows } from './plain-transfers.ts'
 import { LAPSED, phaseOf, roundText, WRONG_RESULT } from './text.ts'
 
 const timeOrNull = (seconds: number | null) => (seconds === null ? null : formatUtcSeconds(seconds))
@@ -50,10 +53,16 @@ export const show = query({
     'Show a round: its phase, terms and projects, and the match each project would get now. Exit status 3 if the contract has other totals than its events add up to.',
   example: `${EXAMPLE_ROUND}`,
   args: { round: roundArgument },
-  read: ({ round }, { client, manifest }) => readingRound(() => getRound(client, { manifest, round })),
-  json: roundDocument,
-  text: ({ address, tokens, state, forecast, differences }) =>
-    roundText({ address, tokens, terms: state.terms, round: state }, forecast, differences),
+  read: ({ round }, network) =>
+    readingRound(async () => {
+      const described = await getRound(network.client, { manifest: network.manifest, round })
+      return { ...described, plainTransfers: await readPlainTransfers(roundsOn(network), described.state) }
+    }),
+  json: round => ({ ...roundDocument(round), plainTransfers: round.plainTransfers }),
+  text({ address, tokens, state, forecast, differences, plainTransfers }) {
+    const view = { address, tokens, terms: state.terms, round: state }
+    return roundText(view, forecast, differences, plainTransferRows(view, plainTransfers))
+  },
   verify({ differences, isPostRight }) {
     if (differences.length > 0)
       throw verificationError('differs', 'totals in the contract differ from what its events add up to', {

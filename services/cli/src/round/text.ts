@@ -100,7 +100,12 @@ function checkText(round: RoundOnChain, said: Forecast, differences: readonly Di
 }
 
 /** A round for people: where it stands, and the match as bars, as large as they would be now. */
-export function roundText(view: RoundView, said: Forecast, differences: readonly Difference[]): string {
+export function roundText(
+  view: RoundView,
+  said: Forecast,
+  differences: readonly Difference[],
+  plainTransfers: readonly Row[] = [],
+): string {
   const { round, tokens } = view
   const asset = getToken(view, 0)
   const text = (assets: bigint) => amountText(assets, asset)
@@ -118,6 +123,7 @@ export function roundText(view: RoundView, said: Forecast, differences: readonly
         `${round.hasLapsed ? 'lapsed' : phase}: ${what}${until === null ? '' : ` until ${formatUtcSeconds(until)}`}`,
       ],
       ['matching pool', text(round.poolAssets)],
+      ...plainTransfers,
       [
         'donated',
         `${people === 1 ? '1 person' : `${people} people`}, ${text(round.given.reduce((sum, one) => sum + one.units, 0n))}`,

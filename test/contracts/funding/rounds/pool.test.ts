@@ -1,17 +1,5 @@
 import { expect } from 'chai'
-import {
-  collectContributed,
-  collectMatch,
-  deploy,
-  ethers,
-  gift,
-  give,
-  personOf,
-  type Started,
-  started,
-  tallyAll,
-  UNIT,
-} from './world.ts'
+import { deploy, ethers, gift, give, personOf, type Started, started, tallyAll, UNIT } from './world.ts'
 
 /** A pool of these payments, of which one project gets the capped part, and the rest is not matched. */
 async function cappedPool(payments: bigint[], capBps: number): Promise<Started> {
@@ -49,34 +37,6 @@ describe('What is not matched of the pool', () => {
       expect(await r.round.unmatched()).to.equal(0n)
       expect(await r.round.poolAssets(), 'what the matches are computed from stays').to.equal(pool)
     }
-  })
-
-  it('goes to the commons as far as it came by a plain transfer, all of it once the review has ended', async () => {
-    const r = await started(await deploy(), { capBps: 3_333 })
-    const address = await r.round.getAddress()
-    const held = async () => r.usd.balanceOf(address)
-    const counting = () => r.round.connect(r.stranger).fundPool(0)
-    await expect(counting()).to.be.revertedWithCustomError(r.round, 'Rounds_NothingToPay')
-    // gifts in both tokens, and one that was paid by another and is owed: none of it is found again
-    await give(r, 0, gift(0, 9n * UNIT), gift(1, 4n * UNIT), gift(2, 5n * 10n ** 18n, 1))
-    await give(r, 1, gift(0, 9n * UNIT))
-    await expect(counting()).to.be.revertedWithCustomError(r.round, 'Rounds_NothingToPay')
-    await r.usd.connect(r.funder).transfer(address, 500n * UNIT)
-    await counting()
-    expect(await r.round.poolAssets()).to.equal(10_500n * UNIT)
-    const commons = await r.factory.commons()
-    expect(await r.round.fundedBy(commons)).to.equal(500n * UNIT)
-    expect(await r.round.fundedBy(r.stranger)).to.equal(0n)
-    await tallyAll(r)
-    const [before, left] = [await held(), await r.round.unmatched()]
-    await r.round.refundPool(commons)
-    await r.round.refundPool(r.funder)
-    expect(before - (await held())).to.equal(left)
-    await collectContributed(r, 0)
-    await collectMatch(r, 0)
-    await expect(counting()).to.be.revertedWithCustomError(r.round, 'Rounds_NothingToPay')
-    await r.usd.connect(r.funder).transfer(address, 7n)
-    await expect(counting()).to.changeTokenBalances(ethers, r.usd, [r.round, r.commons], [-7n, 7n])
   })
 
   it('is one unit for the last funder where it cannot be shared', async () => {

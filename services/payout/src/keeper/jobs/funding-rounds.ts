@@ -3,6 +3,7 @@ import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import type { Hex } from '@nexus/kit/canonical'
 import { type ContractFunctionReturnType, parseAbi, zeroHash } from 'viem'
 import { DAY, HOUR, type Job, type Plan, type Step, type View } from '../tasks/job.ts'
+import { planPlainTransfers } from './plain-transfers.ts'
 import { possible } from './possible.ts'
 import { planRemovals, refundCommand } from './removed-donors.ts'
 import { ROUND, type RoundHistory, readRoundHistory, roundSources } from './round-events.ts'
@@ -134,7 +135,15 @@ export function createRoundsJob({ factory, known, postedResultOf }: RoundsDeps):
       return first ? [{ code: 'payout-late', message, afterSeconds: HOUR }] : []
     }
     if (status !== MATCHED && status !== CANCELLED) {
-      if (now < terms.reviewUntil) return planRemovals(round, view, history, terms.reviewUntil)
+      if (now < terms.reviewUntil) {
+        const removals = await planRemovals(round, view, history, terms.reviewUntil)
+        const { steps, lookAt } = await planPlainTransfers(round, view, terms)
+        return {
+          ...removals,
+          steps: [...(removals.steps ?? []), ...steps],
+          lookAt: Math.min(removals.lookAt ?? lookAt, lookAt),
+        }
+      }
       const matching = await planMatching(round, view, terms)
       return { ...matching, overdue: late(matching.steps?.[0]) }
     }
