@@ -35,6 +35,10 @@ interface IRoundFactory is IPostedRounds {
     /// @notice Emitted after that for each token besides the asset.
     event RoundTokenSet(address indexed round, uint8 token, address erc20, uint128 unitsWad);
 
+    /// @notice Emitted after the others for a round that a rail opened.
+    event RailRoundOpened(address indexed round, address indexed treasury);
+
+    error Rounds_NotARail(address caller);
     error Rounds_Unknown(address round);
     error Rounds_NoReviewer();
     /// @notice An asset, token, gate or result contract has no code.
@@ -60,6 +64,10 @@ interface IRoundFactory is IPostedRounds {
     /// @notice Opens a round. Restricted. Applications begin now. Its match is `Linear`, `CapitalConstrained` or
     /// `Pairwise`.
     function openRound(RoundTerms calldata terms) external returns (address round);
+
+    /// @notice As `openRound`, for the treasury of a rail.
+    /// @param rails the factory that opened the rail. This contract's AccessManager must have given a role the power to open its rails
+    function openRailRound(address rails, uint256 railId, RoundTerms calldata terms) external returns (address round);
 
     /// @notice Cancels a round, until the result stands. Restricted. Everybody gets back what they gave.
     function cancelRound(address round, bytes32 reasonHash) external;

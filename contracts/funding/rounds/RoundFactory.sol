@@ -2,8 +2,10 @@
 pragma solidity ^0.8.35;
 
 import {AccessManaged} from "@openzeppelin/contracts/access/manager/AccessManaged.sol";
+import {IAccessManager} from "@openzeppelin/contracts/access/manager/IAccessManager.sol";
 import {Clones} from "@openzeppelin/contracts/proxy/Clones.sol";
 
+import {IRailFactory, RailId} from "../../governance/rail/IRailFactory.sol";
 import {ICommonsInflow} from "../commons/ICommonsInflow.sol";
 import {IQuadraticRound, RoundTerms} from "./IQuadraticRound.sol";
 import {IRoundFactory} from "./IRoundFactory.sol";
@@ -38,26 +40,14 @@ contract RoundFactory is IRoundFactory, AccessManaged {
 
     /// @inheritdoc IRoundFactory
     function openRound(RoundTerms calldata terms) external restricted returns (address round) {
-        _requireOffered(terms.variant);
-        _requireTimes(terms);
-        _requireParties(terms);
-        _requireTokens(terms);
-        _requireMilestones(terms.milestoneBps);
-        if (terms.capBps == 0 || terms.capBps > 1e4) revert Rounds_CapOutOfRange(terms.capBps);
+        return _open(terms);
+    }
 
-        round = Clones.cloneWithImmutableArgs(implementation, RoundArgs.pack(terms, commons, address(this)));
-        isRound[round] = true;
-        ++roundCount;
-        emit RoundOpened(
-            round,
-            terms.reviewer,
-            address(terms.asset),
-            terms.variant,
-            address(terms.gate),
-            address(terms.results),
-            terms.metadataURI
-        );
-        _announce(round, terms);
+    /// @inheritdoc IRoundFactory
+    function openRailRound(address rails, uint256 railId, RoundTerms calldata terms) external returns (address round) {
+        if (!_isTreasury(_msgSender(), rails, railId)) revert Rounds_NotARail(_msgSender());
+        round = _open(terms);
+        emit RailRoundOpened(round, _msgSender());
     }
 
     /// @inheritdoc IRoundFactory
@@ -83,6 +73,38 @@ contract RoundFactory is IRoundFactory, AccessManaged {
     /// @inheritdoc IRoundFactory
     function termsOf(address round) external view known(round) returns (RoundTerms memory) {
         return RoundArgs.unpack(Clones.fetchCloneArgs(round));
+    }
+
+    function _open(RoundTerms calldata terms) private returns (address round) {
+        _requireOffered(terms.variant);
+        _requireTimes(terms);
+        _requireParties(terms);
+        _requireTokens(terms);
+        _requireMilestones(terms.milestoneBps);
+        if (terms.capBps == 0 || terms.capBps > 1e4) revert Rounds_CapOutOfRange(terms.capBps);
+
+        round = Clones.cloneWithImmutableArgs(implementation, RoundArgs.pack(terms, commons, address(this)));
+        isRound[round] = true;
+        ++roundCount;
+        emit RoundOpened(
+            round,
+            terms.reviewer,
+            address(terms.asset),
+            terms.variant,
+            address(terms.gate),
+            address(terms.results),
+            terms.metadataURI
+        );
+        _announce(round, terms);
+    }
+
+    /// @dev Anybody can deploy a factory of rails, but only the manager's admin can give its function a role.
+    function _isTreasury(address account, address rails, uint256 railId) private view returns (bool) {
+        IAccessManager manager = IAccessManager(authority());
+        if (manager.isTargetClosed(address(this))) return false;
+        if (manager.getTargetFunctionRole(rails, IRailFactory.openRail.selector) == 0) return false;
+        (, , , address treasury, ) = IRailFactory(rails).railOf(RailId.wrap(railId));
+        return account == treasury;
     }
 
     function _announce(address round, RoundTerms calldata terms) private {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.35;
 
+import {ICoverPools} from "../../cover/ICoverPools.sol";
 import {ICompetence, FieldId} from "./ICompetence.sol";
 import {IComponentStanding} from "./IComponentStanding.sol";
 
@@ -26,8 +27,8 @@ struct PageTerms {
 }
 
 /// @title Stores the settings of all rails
-/// @notice Each timelock has one page: charter, fees, enabled packs, weights of competence, and the calls that the rail
-/// can decide alone. An address can write only its own page. Only the NVM can record its consents.
+/// @notice Each timelock has one page: charter, fees, enabled packs, endorsed pools, weights of competence, and the calls that
+/// the rail can decide alone. An address can write only its own page. Only the NVM can record its consents.
 /// @dev Before you rely on a page, check that the factory knows its rail. Weights are read at a past time, so a change
 /// never affects a vote that has begun. A page has at most 8 fields.
 interface IRailBook {
@@ -40,6 +41,9 @@ interface IRailBook {
     /// @dev The whole table. `bpsByLevel` has five entries for each field, level 1 first.
     event WeightsSet(address indexed timelock, FieldId[] fields, uint16[] bpsByLevel);
     event TrackSet(address indexed timelock, address indexed target, bytes4 indexed selector, bool alone);
+    /// @param models the enabled components on which its offers rest
+    event PoolEndorsed(address indexed timelock, address indexed pools, uint256 indexed poolId, bytes32[] models);
+    event EndorsementWithdrawn(address indexed timelock, address indexed pools, uint256 indexed poolId);
     event ConsentGiven(address indexed timelock, bytes32 indexed operationId, bytes32 rationaleHash);
     event ConsentWithdrawn(address indexed timelock, bytes32 indexed operationId, bytes32 rationaleHash);
 
@@ -56,6 +60,10 @@ interface IRailBook {
     error Rails_FieldTwice(FieldId field);
     error Rails_WeightTooHigh(uint256 bps, uint256 most);
     error Rails_NeverAlone(address target, bytes4 selector);
+    error Rails_FeeNotPaid(uint256 poolId, uint256 shareBps, uint256 feeBps);
+    /// @param model 0 if the feed is linked to none
+    error Rails_ModelNotEnabled(uint256 poolId, bytes32 model);
+    error Rails_NotEndorsed(uint256 poolId);
     error Rails_NotPending(address timelock, bytes32 operationId);
     error Rails_NoConsent(address timelock, bytes32 operationId);
 
@@ -75,6 +83,15 @@ interface IRailBook {
     function enablePack(bytes32 componentId) external;
 
     function disablePack(bytes32 componentId) external;
+
+    /// @notice Endorses a pool. The rail's treasury must hold a share of its premium of at least the fee `premium`, and each feed of
+    /// its offers must be linked to a model that the rail has in force. Parts of baskets and fallbacks count too.
+    function endorse(ICoverPools pools, uint256 poolId) external;
+
+    function withdrawEndorsement(ICoverPools pools, uint256 poolId) external;
+
+    /// @notice Whether a rail endorses a pool, and still has all its models in force. A later fee changes nothing.
+    function isEndorsed(address timelock, ICoverPools pools, uint256 poolId) external view returns (bool);
 
     /// @notice Replaces the weights for votes that begin later. Fields must be ascending.
     function setWeights(FieldWeights[] calldata weights) external;

@@ -3,6 +3,7 @@ pragma solidity ^0.8.35;
 
 import {IRailBook, PageTerms} from "./IRailBook.sol";
 import {VotingTerms} from "./IRailGovernor.sol";
+import {Budget} from "./IRailTreasury.sol";
 
 /// @notice Number of a rail, counted from 1 in the order of opening.
 type RailId is uint256;
@@ -43,7 +44,13 @@ interface IRailFactory {
     error Rails_WrongClock(address votes);
     error Rails_Unknown(RailId railId);
 
+    /// @notice Opens a rail that can spend nothing without the NVM's consent.
     function openRail(RailTerms calldata terms) external returns (RailId railId, address governor);
+
+    function openRailWithBudget(
+        RailTerms calldata terms,
+        Budget calldata budget
+    ) external returns (RailId railId, address governor);
 
     /// @dev Reverts with Rails_Unknown.
     function railOf(

@@ -3,12 +3,17 @@ pragma solidity ^0.8.35;
 
 import {TimelockControllerUpgradeable} from "@openzeppelin/contracts-upgradeable/governance/TimelockControllerUpgradeable.sol";
 import {AccessManaged} from "@openzeppelin/contracts/access/manager/AccessManaged.sol";
+import {IERC1155} from "@openzeppelin/contracts/token/ERC1155/IERC1155.sol";
 import {Checkpoints} from "@openzeppelin/contracts/utils/structs/Checkpoints.sol";
 
+import {ICoverPools} from "../../cover/ICoverPools.sol";
 import {Extsload} from "./Extsload.sol";
 import {FieldId, ICompetence} from "./ICompetence.sol";
 import {IComponentStanding} from "./IComponentStanding.sol";
 import {FieldWeights, IRailBook, PageTerms} from "./IRailBook.sol";
+import {IRailGovernor} from "./IRailGovernor.sol";
+import {IRailTimelock} from "./IRailTimelock.sol";
+import {OfferedModels} from "./OfferedModels.sol";
 
 /// @title The settings that each rail has decided for itself
 contract RailBook is IRailBook, AccessManaged, Extsload {
@@ -18,6 +23,9 @@ contract RailBook is IRailBook, AccessManaged, Extsload {
     uint16 private constant MOST_WEIGHT_BPS = 10_000;
     uint256 private constant MOST_FIELDS = 8;
     uint8 private constant CERTIFIED = 2;
+    bytes32 private constant PREMIUM_FEE = keccak256("premium");
+    /// @dev Added to the ID of a pool, it is the token of its premium shares.
+    uint256 private constant PREMIUM_SHARES = 0xffff;
 
     struct Page {
         // slot 0
@@ -41,6 +49,8 @@ contract RailBook is IRailBook, AccessManaged, Extsload {
     /// @dev Which table was in force when; tables are numbered from 1 and never change.
     mapping(address timelock => Checkpoints.Trace208) private _tableOf;
     mapping(address timelock => mapping(uint256 table => FieldWeights[])) private _tables;
+    /// @dev Empty unless the pool is endorsed.
+    mapping(address timelock => mapping(ICoverPools pools => mapping(uint256 poolId => bytes32[]))) private _models;
 
     modifier onlyWithPage() {
         _requirePage(_msgSender());
@@ -96,6 +106,30 @@ contract RailBook is IRailBook, AccessManaged, Extsload {
         if (!_packs[timelock][componentId]) revert Rails_PackNotEnabled(componentId);
         _packs[timelock][componentId] = false;
         emit PackDisabled(timelock, componentId);
+    }
+
+    /// @inheritdoc IRailBook
+    /// @dev INV-RAIL-13. A treasury cannot transfer its shares, and a pool's offers never change.
+    function endorse(ICoverPools pools, uint256 poolId) external onlyWithPage {
+        address timelock = _msgSender();
+        bytes32[] memory models = OfferedModels.ofPool(pools, poolId, address(components));
+        for (uint256 i = 0; i < models.length; ++i) {
+            if (!isPackInForce(timelock, models[i])) revert Rails_ModelNotEnabled(poolId, models[i]);
+        }
+        address treasury = IRailGovernor(IRailTimelock(timelock).governor()).treasury();
+        uint256 shareBps = IERC1155(address(pools)).balanceOf(treasury, poolId + PREMIUM_SHARES);
+        uint256 feeBps = _fees[timelock][PREMIUM_FEE];
+        if (shareBps < feeBps) revert Rails_FeeNotPaid(poolId, shareBps, feeBps);
+        _models[timelock][pools][poolId] = models;
+        emit PoolEndorsed(timelock, address(pools), poolId, models);
+    }
+
+    /// @inheritdoc IRailBook
+    function withdrawEndorsement(ICoverPools pools, uint256 poolId) external onlyWithPage {
+        address timelock = _msgSender();
+        if (_models[timelock][pools][poolId].length == 0) revert Rails_NotEndorsed(poolId);
+        delete _models[timelock][pools][poolId];
+        emit EndorsementWithdrawn(timelock, address(pools), poolId);
     }
 
     /// @inheritdoc IRailBook
@@ -158,7 +192,16 @@ contract RailBook is IRailBook, AccessManaged, Extsload {
     }
 
     /// @inheritdoc IRailBook
-    function isPackInForce(address timelock, bytes32 componentId) external view returns (bool) {
+    function isEndorsed(address timelock, ICoverPools pools, uint256 poolId) external view returns (bool) {
+        bytes32[] memory models = _models[timelock][pools][poolId];
+        for (uint256 i = 0; i < models.length; ++i) {
+            if (!isPackInForce(timelock, models[i])) return false;
+        }
+        return models.length != 0;
+    }
+
+    /// @inheritdoc IRailBook
+    function isPackInForce(address timelock, bytes32 componentId) public view returns (bool) {
         if (!_packs[timelock][componentId]) return false;
         (uint8 level, uint8 status, uint40 expiresAt) = components.standingOf(componentId);
         return status == CERTIFIED && block.timestamp < expiresAt && level >= _pages[timelock].leastLevel;

@@ -12,6 +12,7 @@ import {IRailFactory, RailId, RailTerms} from "./IRailFactory.sol";
 import {IRailGovernor} from "./IRailGovernor.sol";
 import {IRailMembership} from "./IRailMembership.sol";
 import {IRailTimelock} from "./IRailTimelock.sol";
+import {Budget, IRailTreasury} from "./IRailTreasury.sol";
 import {RailArgs} from "./RailArgs.sol";
 
 /// @title Opens rails
@@ -51,20 +52,16 @@ contract RailFactory is IRailFactory, AccessManaged {
 
     /// @inheritdoc IRailFactory
     function openRail(RailTerms calldata terms) external restricted returns (RailId railId, address governor) {
-        uint256 nameLength = bytes(terms.name).length;
-        if (nameLength == 0 || nameLength > 31) revert Rails_NameOutOfRange(nameLength);
-        if (terms.founders.length == 0) revert Rails_NoFounders();
+        Budget memory none;
+        return _open(terms, none);
+    }
 
-        Rail memory rail = _clone(terms);
-        governor = rail.governor;
-        railId = RailId.wrap(++railCount);
-        governorOf[railId] = governor;
-        isGovernor[governor] = true;
-        _announce(railId, rail, terms);
-
-        IRailMembership(rail.membership).initialize(terms.founders, terms.reasonHash);
-        IRailTimelock(rail.timelock).initialize(governor, terms.timelockDelay, terms.page);
-        IRailGovernor(governor).initialize(rail.votes, rail.timelock, terms.voting);
+    /// @inheritdoc IRailFactory
+    function openRailWithBudget(
+        RailTerms calldata terms,
+        Budget calldata budget
+    ) external restricted returns (RailId railId, address governor) {
+        return _open(terms, budget);
     }
 
     /// @inheritdoc IRailFactory
@@ -86,6 +83,24 @@ contract RailFactory is IRailFactory, AccessManaged {
         returns (address governor, address timelock, address membership, address treasury)
     {
         return (GOVERNOR, TIMELOCK, MEMBERSHIP, TREASURY);
+    }
+
+    function _open(RailTerms calldata terms, Budget memory budget) private returns (RailId railId, address governor) {
+        uint256 nameLength = bytes(terms.name).length;
+        if (nameLength == 0 || nameLength > 31) revert Rails_NameOutOfRange(nameLength);
+        if (terms.founders.length == 0) revert Rails_NoFounders();
+
+        Rail memory rail = _clone(terms);
+        governor = rail.governor;
+        railId = RailId.wrap(++railCount);
+        governorOf[railId] = governor;
+        isGovernor[governor] = true;
+        _announce(railId, rail, terms);
+
+        IRailMembership(rail.membership).initialize(terms.founders, terms.reasonHash);
+        IRailTimelock(rail.timelock).initialize(governor, terms.timelockDelay, terms.page);
+        IRailGovernor(governor).initialize(rail.votes, rail.timelock, terms.voting);
+        IRailTreasury(rail.treasury).initialize(budget);
     }
 
     function _clone(RailTerms calldata terms) private returns (Rail memory rail) {

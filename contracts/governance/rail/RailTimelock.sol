@@ -10,7 +10,10 @@ import {IAccessControl} from "@openzeppelin/contracts/access/IAccessControl.sol"
 import {Clones} from "@openzeppelin/contracts/proxy/Clones.sol";
 import {IERC165} from "@openzeppelin/contracts/utils/introspection/IERC165.sol";
 
+import {ICoverPools} from "../../cover/ICoverPools.sol";
+import {IQuadraticRound} from "../../funding/rounds/IQuadraticRound.sol";
 import {IERC4824} from "../../interfaces/IERC4824.sol";
+import {IComponentRegistry} from "../../registry/IComponentRegistry.sol";
 import {Extsload} from "./Extsload.sol";
 import {IEffectsGuard} from "./IEffectsGuard.sol";
 import {IEvidenceGuard} from "./IEvidenceGuard.sol";
@@ -19,6 +22,7 @@ import {IRailBook, PageTerms} from "./IRailBook.sol";
 import {IRailGovernor} from "./IRailGovernor.sol";
 import {IRailMembership} from "./IRailMembership.sol";
 import {IRailTimelock} from "./IRailTimelock.sol";
+import {IRailTreasury} from "./IRailTreasury.sol";
 
 /// @title A rail's timelock
 /// @dev To be cloned with its DAO URI as immutable argument. Roles are answered from the governor's address rather than from storage: there is nothing to grant.
@@ -169,13 +173,16 @@ contract RailTimelock is IRailTimelock, IGuardianObjection, TimelockControllerUp
         return !BOOK.isAlone(address(this), target, selector);
     }
 
-    /// @dev Small parameters, all of which the contracts that hold them keep within bounds, and who is a member.
+    /// @dev Small parameters, all of which the contracts that hold them keep within bounds; who is a member; the budget; and the
+    /// rail's own pools and rounds.
     function _isAloneByNature(address target, bytes4 selector) private view returns (bool) {
         if (target == address(BOOK)) {
             return
                 selector == IRailBook.setFee.selector ||
                 selector == IRailBook.enablePack.selector ||
-                selector == IRailBook.disablePack.selector;
+                selector == IRailBook.disablePack.selector ||
+                selector == IRailBook.endorse.selector ||
+                selector == IRailBook.withdrawEndorsement.selector;
         }
         if (target == address(this)) return selector == IRailTimelock.setDaoURI.selector;
         if (target == governor) {
@@ -187,7 +194,33 @@ contract RailTimelock is IRailTimelock, IGuardianObjection, TimelockControllerUp
         if (selector == IRailMembership.admit.selector || selector == IRailMembership.remove.selector) {
             return target == IRailGovernor(governor).membership();
         }
-        return false;
+        if (_isWithinBudget(selector)) return target == IRailGovernor(governor).treasury();
+        if (selector == IComponentRegistry.linkFeed.selector) return target == address(BOOK.components());
+        return _isOfAnOffice(selector);
+    }
+
+    function _isWithinBudget(bytes4 selector) private pure returns (bool) {
+        return
+            selector == IRailTreasury.spend.selector ||
+            selector == IRailTreasury.subsidise.selector ||
+            selector == IRailTreasury.endSubsidy.selector ||
+            selector == IRailTreasury.deposit.selector ||
+            selector == IRailTreasury.openRound.selector ||
+            selector == IRailTreasury.fundRound.selector;
+    }
+
+    /// @dev What a round's reviewer and a pool's manager do. Their terms gave the rail that office, and it moves no money of the rail.
+    function _isOfAnOffice(bytes4 selector) private pure returns (bool) {
+        return
+            selector == IQuadraticRound.review.selector ||
+            selector == IQuadraticRound.disqualify.selector ||
+            selector == IQuadraticRound.release.selector ||
+            selector == IQuadraticRound.forfeit.selector ||
+            selector == IQuadraticRound.proposeRecipient.selector ||
+            selector == IQuadraticRound.endRecipientProposal.selector ||
+            selector == IQuadraticRound.returnPlainTransfer.selector ||
+            selector == ICoverPools.accept.selector ||
+            selector == ICoverPools.end.selector;
     }
 
     function _replacesGuardian(address target, bytes calldata data) private view returns (bool) {

@@ -25,6 +25,7 @@ const acts: Readonly<Record<string, MessageKey>> = {
   'ComponentRegistry.suspend': 'act.suspend',
   'ComponentRegistry.delist': 'act.suspend',
   'RailFactory.openRail': 'act.rail',
+  'RailFactory.openRailWithBudget': 'act.rail',
   'RailBook.setFee': 'act.fee',
   'RailMembership.admit': 'act.members',
   'RailMembership.remove': 'act.members',

@@ -17,6 +17,7 @@ export const replaceTexts = (calls: readonly DecodedCall[], replace: (text: stri
     ...call,
     args: call.args.map(arg => ({ ...arg, value: replaceInValue(arg.value, replace) })),
     ...(call.carries && { carries: replaceTexts(call.carries, replace) }),
+    ...(call.consentsTo && { consentsTo: replaceTexts(call.consentsTo, replace) }),
   }))
 
 /** Lists each text once, in the order of the calls. */

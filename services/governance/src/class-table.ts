@@ -9,6 +9,7 @@ import {
   DRAW,
   GRANT,
   OPEN_RAIL,
+  OPEN_RAIL_WITH_BUDGET,
   OPEN_ROUND,
   PLEDGE,
   REMOVE_UNDERWRITER,
@@ -141,7 +142,7 @@ export const classTable: readonly ClassEntry[] = [
       ratification: ['open(string,address)', 'changeKeeper(bytes32,address,bytes32)', AMEND],
     },
   },
-  { contract: 'RailFactory', functions: { ratification: [OPEN_RAIL] } },
+  { contract: 'RailFactory', functions: { ratification: [OPEN_RAIL, OPEN_RAIL_WITH_BUDGET] } },
   {
     contract: 'RailBook',
     functions: {

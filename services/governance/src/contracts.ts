@@ -35,6 +35,12 @@ export interface RailAddresses {
   treasury: Address
 }
 
+export interface Rail extends RailAddresses {
+  id: bigint
+  name: string
+  votes: Address
+}
+
 type SeasonPoolParts = NonNullable<Manifest['seasonPools']>[string]
 
 /** A contract as people call it. */

@@ -11,6 +11,7 @@ import { type Call, type ClassName, classByTable, classNames } from './class-tab
 import { contractsOf, governanceOf, type Network } from './contracts.ts'
 import { type ChoiceName, choiceNames, type Proposal, type StateName, stateNames } from './decision.ts'
 import { asNvmReads, type DecodedCall, decodeCalls } from './decode.ts'
+import { addRailWords } from './rail/consent.ts'
 import { MOST_SEATS } from './seats.ts'
 
 export { type EmergencyView, readEmergencies } from './emergencies.ts'
@@ -196,7 +197,7 @@ async function viewOf(network: Network, opened: Opened, cast: readonly Cast[]): 
   }
   return {
     ...view,
-    calls: await decodeCalls(asNvmReads(network), proposal.calls),
+    calls: await addRailWords(network, await decodeCalls(asNvmReads(network), proposal.calls)),
     cited: await citedStates(network, proposal.citedAeps),
     // what a seat said before it changed its vote or its holder is in the log and not in the bitmaps
     ballots: cast.map(({ seatId, choice: n, rationaleHash, tx }, i) => {

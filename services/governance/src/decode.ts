@@ -41,6 +41,12 @@ export interface DecodedCall {
   conditions?: string[]
   /** A warning for those who vote. */
   warning?: string
+  /** What it does, in English. */
+  words?: string
+  /** The same, for pages to translate. */
+  sentence?: { key: string; values: Readonly<Record<string, string>> }
+  /** The calls of the rail's proposal to which it consents. */
+  consentsTo?: DecodedCall[]
 }
 
 const timelockAbi = parseAbi([
@@ -182,7 +188,7 @@ const argumentText = ({ name, value }: DecodedArgument): string => {
 /** A line for each call, and below it, indented, what it carries or makes a condition. */
 export function callLines(calls: readonly DecodedCall[], depth = 0): string[] {
   return calls.flatMap(call => {
-    const { carries = [], conditions = [], warning } = call
+    const { carries = [], conditions = [], consentsTo = [], warning, words } = call
     const name = call.function?.split('(')[0]
     const what = name
       ? `${call.contract}.${name}(${(carries.length || conditions.length ? [] : call.args).map(argumentText).join(', ')})`
@@ -191,6 +197,11 @@ export function callLines(calls: readonly DecodedCall[], depth = 0): string[] {
     const below = [...conditions, ...(warning ? [`warning: ${warning}`] : [])].map(
       one => `${'  '.repeat(depth + 1)}${one}`,
     )
-    return [`${'  '.repeat(depth)}${what}${value}`, ...below, ...callLines(carries, depth + 1)]
+    const head = words ? [words, `  ${what}${value}`] : [`${what}${value}`]
+    return [
+      ...head.map(line => `${'  '.repeat(depth)}${line}`),
+      ...below,
+      ...callLines([...carries, ...consentsTo], depth + 1),
+    ]
   })
 }

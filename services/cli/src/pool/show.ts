@@ -1,5 +1,6 @@
 import { parseCoverId } from '@nexus/cover/onchain/pools/ids'
 import { isPoolId } from '@nexus/cover/onchain/pools/read'
+import { readEndorsers } from '@nexus/governance/rail/dealings'
 import { printable } from '@nexus/kit/printable'
 import { getCover } from '@nexus/lib/actions/get-cover'
 import { getCovers } from '@nexus/lib/actions/get-covers'
@@ -7,7 +8,7 @@ import { getPool } from '@nexus/lib/actions/get-pool'
 import { getPools } from '@nexus/lib/actions/get-pools'
 import type { Address, Hex } from 'viem'
 import { showEarlierPool } from '../legacy/pool/show.ts'
-import type { Network } from '../shared/network.ts'
+import { type Network, reading } from '../shared/network.ts'
 import { coverText, poolLine, poolText } from './text.ts'
 
 /** A result in both its forms. */
@@ -24,7 +25,9 @@ export async function show(network: Network, name: string | undefined, account: 
     return showEarlierPool(network, name, account)
   if (!isPoolId(name)) return showCover(network, parseCoverId(name), account)
   const pool = await getPool(client, { manifest, poolId: name, depositor: account })
-  return { document: pool, text: poolText(pool) }
+  const endorsedBy = await reading(() => readEndorsers(network, pool.poolId))
+  const endorsements = endorsedBy.map(({ id, name }) => printable(`Rail ${id}, "${name}", endorses this pool.`))
+  return { document: { ...pool, endorsedBy }, text: [poolText(pool), ...endorsements].join('\n') }
 }
 
 export async function showCover({ client, manifest }: Network, coverId: Hex, holder?: Address): Promise<Shown> {

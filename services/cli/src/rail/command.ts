@@ -14,6 +14,8 @@ import { look, lookOptions } from '../shared/look.ts'
 import { emit, rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { transaction } from '../shared/transaction.ts'
+import { actions } from './actions.ts'
+import { consent } from './consent.ts'
 import { objectCommand } from './object.ts'
 import { open } from './open.ts'
 import {
@@ -131,6 +133,7 @@ export function command(): Command {
     group('Govern a rail (a Nexus instance for one place or field, run by its members): propose, vote and execute', {
       show,
       propose,
+      ...actions,
       join,
       vote,
       queue: step(
@@ -146,6 +149,7 @@ export function command(): Command {
       simulate,
       documents,
       open,
+      consent,
     }),
   )
 }

@@ -1,24 +1,35 @@
 import { writeFile } from 'node:fs/promises'
+import path from 'node:path'
 import { classByTable } from '@nexus/governance/class-table'
 import { contractsOf, railsOf } from '@nexus/governance/contracts'
 import { asRailReads, callLines, decodeCalls } from '@nexus/governance/decode'
+import { hasBudgets } from '@nexus/governance/rail/budget'
+import { addRailWords } from '@nexus/governance/rail/consent'
+import { isSecondVersion, planRailOpening } from '@nexus/governance/rail/rail-file'
 import { openRailCall } from '@nexus/governance/rail/terms'
 import { tryOpenRail } from '@nexus/governance/rail/try-open'
 import { action } from '../shared/define.ts'
 import { flag, optional, required } from '../shared/fields.ts'
-import { readJson } from '../shared/files.ts'
-import { manifestOf, openNetwork } from '../shared/network.ts'
+import { readJson, readText } from '../shared/files.ts'
+import { manifestOf, openNetwork, reading } from '../shared/network.ts'
 import { networkOptions } from '../shared/network-options.ts'
 import { emit, listed, rows } from '../shared/output.ts'
 import { asVerdict } from '../shared/refusal.ts'
+import { findModels } from './models.ts'
 import { rawCalls } from './text.ts'
+
+const NO_BUDGET =
+  'a file of version 1 gives the rail no budget, and of its fees only "premium" has an effect. See version 2 in docs/rails.md'
 
 export const open = action({
   description:
-    'Prepare the calls that open a new rail, for `nexus nvm open --calls`. Only the NVM can open a rail. With --rpc, the calls are simulated first.',
+    'Prepare the calls that open a new rail, for `nexus nvm open --calls`. Only the NVM can open a rail. With a network, the calls are simulated first.',
   example: '--terms river-rail.json --out calls.json',
   options: {
-    terms: required('file', 'Name, founders, voting rules and other settings of the rail (JSON)'),
+    terms: required(
+      'file',
+      'Name, founders, voting rules, budget, fee and packs of the rail (JSON, described in docs/rails.md)',
+    ),
     asCalls: flag('Print only the calls'),
     out: optional('file', 'Write the calls to this file'),
     ...networkOptions,
@@ -28,21 +39,33 @@ export const open = action({
     const { out, rpc } = input
     const terms = await readJson(input.terms)
     const manifest = manifestOf(input)
-    const call = openRailCall(railsOf(manifest).factory, terms)
-    const className = rpc
-      ? await asVerdict(async () => tryOpenRail(await openNetwork(input), call))
+    const network = rpc || isSecondVersion(terms) ? await openNetwork(input) : undefined
+    const call =
+      network && isSecondVersion(terms)
+        ? await reading(() =>
+            planRailOpening(network, terms, {
+              readText: name => readText(path.resolve(path.dirname(input.terms), name)),
+              findModels: name => findModels(network, name),
+            }),
+          )
+        : openRailCall(railsOf(manifest).factory, terms)
+    const className = network
+      ? await asVerdict(() => tryOpenRail(network, call))
       : classByTable([call], contractsOf(manifest))
-    const decoded = await decodeCalls(asRailReads(manifest), [call])
+    const plain = await decodeCalls(asRailReads(manifest), [call])
+    const decoded = network ? await reading(() => addRailWords(network, plain)) : plain
+    const lacksBudget = network && !isSecondVersion(terms) && (await reading(() => hasBudgets(network)))
     const calls = rawCalls([call])
     const callsJson = JSON.stringify(calls, null, 2)
     if (out) await writeFile(out, `${callsJson}\n`)
     const about = rows('Open a rail by a decision of the NVM', [
       ...listed('calls', callLines(decoded)),
       ['class', className],
+      ...listed('note', lacksBudget ? [NO_BUDGET] : []),
     ])
     process.stderr.write(`${about}\n`)
     if (input.asCalls) return emit(false, null, () => callsJson)
-    emit(input.json === true, { calls, decoded: decoded[0], class: className, tried: rpc !== undefined }, () =>
+    emit(input.json === true, { calls, decoded: decoded[0], class: className, tried: network !== undefined }, () =>
       out ? `Wrote ${out}. Use it with \`nexus nvm open --calls ${out}\`.` : callsJson,
     )
   },

@@ -29,7 +29,7 @@ import { rawCalls } from './text.ts'
 const PACK = '0x9a40c7d1b3e85f62a7c90e14d8b36f25c1e7a04bd92f8365e0b1c4a7f6d83e59'
 
 /** Saves the proposal before it is sent, so that the same one can be sent again if the transaction is lost. */
-async function planAndSave(
+export async function planAndSave(
   { network: { client, manifest }, account }: Deps,
   draft: Omit<ProposeToRailParameters, 'manifest'>,
   out: string | undefined,
@@ -44,6 +44,16 @@ async function planAndSave(
   }
 }
 
+export const draftOptions = {
+  description: required('text|file', 'Reason for the proposal, as text or as a .md or .txt file'),
+  cite: optionalList(
+    'aep',
+    'IDs of the evidence packs that the proposal is based on. It cannot be executed if one of them is void',
+    parseAepId,
+  ),
+  out: optional('file', 'Where to save the proposal before it is sent (default: proposal-ID.json)'),
+}
+
 export const propose = transaction({
   description:
     'Propose calls for the members of a rail to vote on. Needs as many votes as the rail requires of proposers.',
@@ -51,17 +61,11 @@ export const propose = transaction({
   options: {
     ...railOptions,
     calls: required('file', `Calls to execute: ${CALLS}`),
-    description: required('text|file', 'Reason for the proposal, as text or as a .md or .txt file'),
-    cite: optionalList(
-      'aep',
-      'IDs of the evidence packs that the proposal is based on. It cannot be executed if one of them is void',
-      parseAepId,
-    ),
+    ...draftOptions,
     effects: optional(
       'file',
       'Output of `nexus rail simulate --json`. Execution fails if the calls then change anything else',
     ),
-    out: optional('file', 'Where to save the proposal before it is sent (default: proposal-ID.json)'),
   },
   ...byAnyone,
   async plan(input, deps) {

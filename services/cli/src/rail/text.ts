@@ -1,3 +1,4 @@
+import { amountText } from '@nexus/cover/onchain/asset'
 import type { Call } from '@nexus/governance/class-table'
 import type { Named } from '@nexus/governance/contracts'
 import { callLines, type DecodedCall } from '@nexus/governance/decode'
@@ -85,15 +86,31 @@ export function proposalText(view: RailProposalDescription): string {
   ])
 }
 
+function budgetRows(budget: RailView['budget']): Row[] {
+  if (!budget) return [['budget', 'none: each payment needs the consent of the NVM']]
+  const { asset, assets, periodSeconds, leftAssets, renewsAt, heldAssets } = budget
+  const period = periodSeconds === 0 ? 'in all' : `every ${span(periodSeconds)}`
+  const until = renewsAt === null ? '' : ` until ${formatUtcSeconds(renewsAt)}`
+  return [
+    ['holds', amountText(heldAssets, asset)],
+    ['budget', `${amountText(assets, asset)} ${period}; ${amountText(leftAssets, asset)} left${until}`],
+  ]
+}
+
 export function railText(
-  { settings, page, members, ...rail }: RailView,
+  { settings, page, members, budget, endorsements, rounds, isEarlierRelease, ...rail }: RailView,
   proposals: readonly RailProposalDescription[],
 ): string {
+  function feeNote(kind: string, bps: number): string {
+    if (isEarlierRelease || kind !== 'premium') return ', without effect'
+    return `, from endorsed pools, whose "shares" have ${JSON.stringify({ kind: 'rail', account: rail.treasury, percent: bps / 100 })}`
+  }
   const head = rows(`Rail ${rail.id}: ${rail.name}`, [
     ['governor', rail.governor],
     ['timelock', `${rail.timelock}, delay ${span(settings.timelockDelaySeconds)}`],
     ['membership', rail.membership],
     ['treasury', rail.treasury],
+    ...budgetRows(budget),
     ['votes', rail.votes === rail.membership ? 'one member, one vote' : rail.votes],
     ['metadata', settings.metadataURI],
     [
@@ -107,12 +124,19 @@ export function railText(
     ['pack level', `at least CL${page.leastLevel}`],
     ...listed(
       'fees',
-      page.fees.map(({ kind, bps }) => `${kind}: ${bps / 100} %`),
+      page.fees.map(({ kind, bps }) => `${kind}: ${bps / 100} %${feeNote(kind, bps)}`),
     ),
     ...listed(
       'packs',
-      page.packs.map(({ componentId, inForce }) => `${componentId}${inForce ? '' : ', not in force'}`),
+      page.packs.map(({ title, inForce }) => `${title}${inForce ? '' : ', not in force'}`),
     ),
+    ...listed(
+      'endorses',
+      endorsements.map(
+        ({ poolId, inForce }) => `${poolId}${inForce ? '' : ', suspended: a model of it is not in force'}`,
+      ),
+    ),
+    ...listed('rounds', rounds),
     ...listed(
       'extra votes',
       page.weights.map(

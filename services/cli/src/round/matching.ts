@@ -4,7 +4,6 @@ import { roundCall } from '@nexus/funding/chain/contribution'
 import { type Forecast, forecast } from '@nexus/funding/chain/forecast'
 import { overTheCap } from '@nexus/funding/chain/heaviest'
 import { matchingCalls } from '@nexus/funding/chain/matching'
-import { roundsOn } from '@nexus/funding/chain/network'
 import { isLeftoverForFunders, readPoolRefund } from '@nexus/funding/chain/payouts'
 import { readPlainTransfers } from '@nexus/funding/chain/plain-transfers'
 import { isPosted } from '@nexus/funding/chain/terms'
@@ -63,9 +62,7 @@ export const fund = transaction({
 async function planAdding(network: Network, view: RoundView): Promise<NamedPlan> {
   const { address, poolAssets } = view.round
   const asset = getToken(view, 0)
-  const found = (await readPlainTransfers(roundsOn(network), view.round)).find(
-    ({ token }) => token === view.terms.asset,
-  )
+  const found = (await readPlainTransfers(network, view.round)).find(({ token }) => token === view.terms.asset)
   if (found?.goesTo === null) {
     const why = found.isReturnable ? 'the reviewer can return it with `nexus round return`' : CANNOT_RETURN
     throw inputError('cannot-add', `this plain transfer cannot be added to the pool; ${why}`, { round: address })

@@ -1,5 +1,4 @@
 import { amountText, findAsset, parseAmount } from '@nexus/cover/onchain/asset'
-import { roundsOn } from '@nexus/funding/chain/network'
 import { canReturnTransfers, type PlainTransfer } from '@nexus/funding/chain/plain-transfers'
 import { getToken, type RoundTokens } from '@nexus/funding/chain/tokens'
 import { inputError } from '@nexus/kit/errors'
@@ -28,7 +27,7 @@ export const returnTransfer = transaction({
   },
   plan: ({ round, to, amount, token: named }, { network }) =>
     planStep(network, round, async view => {
-      if (!(await canReturnTransfers(roundsOn(network), view.round)))
+      if (!(await canReturnTransfers(network, view.round)))
         throw inputError('cannot-return', `${CANNOT_RETURN}: \`nexus round show ${round}\` says what is possible`, {
           round,
         })

@@ -1,7 +1,6 @@
 import { amountText } from '@nexus/cover/onchain/asset'
 import type { RoundDescription } from '@nexus/funding/chain/describe'
 import { unitsOf } from '@nexus/funding/chain/ledger'
-import { roundsOn } from '@nexus/funding/chain/network'
 import { readPlainTransfers } from '@nexus/funding/chain/plain-transfers'
 import { getToken } from '@nexus/funding/chain/tokens'
 import { verificationError } from '@nexus/kit/errors'
@@ -56,7 +55,7 @@ export const show = query({
   read: ({ round }, network) =>
     readingRound(async () => {
       const described = await getRound(network.client, { manifest: network.manifest, round })
-      return { ...described, plainTransfers: await readPlainTransfers(roundsOn(network), described.state) }
+      return { ...described, plainTransfers: await readPlainTransfers(network, described.state) }
     }),
   json: round => ({ ...roundDocument(round), plainTransfers: round.plainTransfers }),
   text({ address, tokens, state, forecast, differences, plainTransfers }) {

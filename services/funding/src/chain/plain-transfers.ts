@@ -1,11 +1,15 @@
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import type { Readable } from '@nexus/cover/onchain/reading'
 import { readEvents } from '@nexus/runtime/events'
 import { revertDataOf } from '@nexus/runtime/failures'
-import { type Address, encodeFunctionData, erc20Abi, isAddressEqual, zeroAddress } from 'viem'
+import { type Address, encodeFunctionData, erc20Abi, isAddressEqual, type PublicClient, zeroAddress } from 'viem'
+import { roundsOn } from './network.ts'
 import type { RoundOnChain } from './round.ts'
-import { type RoundsOnChain, tokensOf } from './terms.ts'
+import { tokensOf } from './terms.ts'
 
-type Chain = Pick<RoundsOnChain, 'client' | 'fromBlock'>
+interface Chain extends Readable {
+  client: Readable['client'] & Pick<PublicClient, 'call'>
+}
 
 /** Tokens that a round holds beyond all that it has to pay. */
 export interface PlainTransfer {
@@ -38,7 +42,8 @@ export async function canReturnTransfers(chain: Chain, round: RoundOnChain): Pro
 }
 
 /** What the round still has to pay, by number of the token. */
-async function readDue({ client, fromBlock }: Chain, round: RoundOnChain): Promise<bigint[]> {
+async function readDue(chain: Chain, round: RoundOnChain): Promise<bigint[]> {
+  const { client, fromBlock } = roundsOn(chain)
   const contract = { address: round.address, abi: quadraticRoundAbi } as const
   const range = { ...contract, fromBlock, toBlock: round.atBlock, strict: true } as const
   const [[, unpaidMatch], collected, failed, repaid] = await Promise.all([

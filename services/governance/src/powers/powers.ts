@@ -52,6 +52,7 @@ const gates: Record<string, string> = {
   Membership_NotTimelock: 'the rail’s timelock',
   Treasury_NotTimelock: 'the rail’s timelock',
   TimelockUnauthorizedCaller: 'the rail’s timelock',
+  Rounds_NotARail: 'the treasury of a rail',
   Rails_NotGuardian: 'the rail’s guardian',
   AccessControlUnauthorizedAccount: 'the rail’s governor',
 }

@@ -5,6 +5,7 @@ import {
   DRAW,
   GRANT,
   OPEN_RAIL,
+  OPEN_RAIL_WITH_BUDGET,
   OPEN_ROUND,
   PLEDGE,
   REMOVE_UNDERWRITER,
@@ -244,9 +245,9 @@ export const roles = [
   {
     id: 31n,
     name: 'RAIL_OPENING',
-    may: 'open a rail',
+    may: 'open a rail, and set what it can spend by its own votes',
     mayNever: 'touch one that is open',
-    functions: { RailFactory: [OPEN_RAIL] },
+    functions: { RailFactory: [OPEN_RAIL, OPEN_RAIL_WITH_BUDGET] },
   },
   {
     id: 32n,

@@ -8,6 +8,7 @@ const AWARD_TERMS = '(bytes32,uint32,address,address,uint128)'
 
 export const OPEN_RAIL =
   'openRail((string,string,address,uint40,bytes32,address[],(uint48,uint32,uint48,uint8,uint8,uint256,address),(bytes32,uint8,uint128,bytes32[],(bytes32,uint16)[],(bytes32,uint16[5])[])))'
+export const OPEN_RAIL_WITH_BUDGET = `openRailWithBudget${OPEN_RAIL.slice('openRail'.length, -1)},(address,uint96,uint32))`
 export const AMEND = 'amend(bytes32,uint32,(string,string,(uint8,address,bytes4,bytes32)[])[],bytes32)'
 export const OPEN_ROUND =
   'openRound((address,uint8,uint16,uint40,uint40,uint40,uint40,uint40,address,address,address,uint128,uint16[],(address,uint128)[],string))'

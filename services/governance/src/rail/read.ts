@@ -1,4 +1,5 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
@@ -11,8 +12,12 @@ import { revertDataOf } from '@nexus/runtime/failures'
 import { type Address, getAddress, type Hex, isAddress, keccak256, stringToHex, zeroAddress } from 'viem'
 import { toFunctionSelector } from 'viem/utils'
 import type { Call } from '../class-table.ts'
-import { type Network, type RailAddresses, railsOf } from '../contracts.ts'
+import { type Network, type Rail, railsOf } from '../contracts.ts'
 import { asRailReads, type DecodedCall, decodeCalls } from '../decode.ts'
+import { isRound } from './actions/rounds.ts'
+import { addWords, componentText } from './actions/words.ts'
+import { hasBudgets, readBudget } from './budget.ts'
+import { readEndorsements, readRailRounds } from './dealings.ts'
 import { declaredBy } from './effects.ts'
 import {
   type Content,
@@ -24,11 +29,7 @@ import {
   proposalStates,
 } from './proposal.ts'
 
-export interface Rail extends RailAddresses {
-  id: bigint
-  name: string
-  votes: Address
-}
+export type { Rail } from '../contracts.ts'
 
 /** By its number, or by its governor's address. @throws NexusError `bad-rail`, `no-such-rail` */
 export async function findRail({ client, manifest }: Network, text: string): Promise<Rail> {
@@ -118,7 +119,8 @@ export async function readRail({ client, manifest }: Network, rail: Rail) {
   for (const componentId of new Set(packEvents.map(({ args }) => args.componentId))) {
     const args = [timelock, componentId] as const
     if (!(await client.readContract({ ...onBook, functionName: 'isPackEnabled', args }))) continue
-    packs.push({ componentId, inForce: await client.readContract({ ...onBook, functionName: 'isPackInForce', args }) })
+    const inForce = await client.readContract({ ...onBook, functionName: 'isPackInForce', args })
+    packs.push({ componentId, title: await componentText({ client, manifest }, componentId), inForce })
   }
   const trackEvents = await readEvents(client, { ...about, eventName: 'TrackSet' })
   const tracks = [...new Map(trackEvents.map(({ args }) => [`${args.target}${args.selector}`, args])).values()]
@@ -129,9 +131,27 @@ export async function readRail({ client, manifest }: Network, rail: Rail) {
     ...{ charterHash, leastLevel, voteUnit, openedAt: formatUtcSeconds(openedAt) },
     ...{ fees, packs, weights, alone: tracks },
   }
-  return { ...rail, members, settings, page }
+  const network = { client, manifest }
+  const [isEarlierRelease, budget, endorsements, rounds] = await Promise.all([
+    hasBudgets(network).then(has => !has),
+    readBudget(network, rail),
+    readEndorsements(network, rail),
+    readRailRounds(network, rail),
+  ])
+  return { ...rail, members, settings, page, isEarlierRelease, budget, endorsements, rounds }
 }
 export type RailView = Awaited<ReturnType<typeof readRail>>
+
+/** Rounds are not in the manifest: their factory knows them. */
+async function decodeRailCalls(network: Network, rail: Rail, calls: readonly Call[]): Promise<DecodedCall[]> {
+  const reading = asRailReads(network.manifest, rail)
+  const contracts = [...reading.contracts]
+  for (const address of new Set(calls.map(({ to }) => getAddress(to)))) {
+    if (contracts.some(one => one.address === address) || !(await isRound(network, address))) continue
+    contracts.push({ name: 'QuadraticRound', address, abi: quadraticRoundAbi })
+  }
+  return decodeCalls({ ...reading, contracts }, calls)
+}
 
 /** The effects of a set of calls on a rail before or after it is proposed. */
 export async function readContent({ client, manifest }: Network, rail: Rail, content: Content) {
@@ -143,7 +163,7 @@ export async function readContent({ client, manifest }: Network, rail: Rail, con
       client.readContract({ ...timelock, functionName: 'isHighImpact', args: [to, value, data] }),
     ),
   )
-  const decoded = await decodeCalls(asRailReads(manifest, rail), calls)
+  const decoded = await addWords({ client, manifest }, rail, await decodeRailCalls({ client, manifest }, rail, calls))
   return {
     calls: decoded.map((call, n): DecodedCall & { highImpact: boolean } => ({
       ...call,

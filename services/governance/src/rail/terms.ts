@@ -23,7 +23,7 @@ const votes = z.string().regex(/^(0|[1-9]\d{0,77})$/, 'a decimal string')
 const between = (least: number, most: number) => z.int().min(least).max(most)
 
 /** The limits are those of the contracts: what they would refuse in seven days is refused here at once. */
-const schema = z.strictObject({
+export const firstVersionSchema = z.strictObject({
   version: z.literal(1),
   name: z.string().refine(text => text !== '' && Buffer.byteLength(text) <= 31, 'a name of 1 to 31 bytes'),
   metadataURI: z.string().min(1),
@@ -57,9 +57,15 @@ const schema = z.strictObject({
 const bad = (what: string) => inputError('bad-terms', `terms: ${what}`)
 const hashOf = (text: string): Hex => keccak256(stringToHex(text))
 
-/** The call by which the NVM opens a rail. @throws NexusError `bad-terms` with the place of what is wrong */
+/** The call by which the NVM opens a rail without a budget. @throws NexusError `bad-terms` with the place of what is wrong */
 export function openRailCall(factory: Address, json: unknown): Call {
-  const parsed = schema.safeParse(json)
+  const data = encodeFunctionData({ abi: railFactoryAbi, functionName: 'openRail', args: [parseRailTerms(json)] })
+  return { to: factory, value: 0n, data }
+}
+
+/** A file of the first version, as the factory takes it. @throws NexusError `bad-terms` */
+export function parseRailTerms(json: unknown) {
+  const parsed = firstVersionSchema.safeParse(json)
   if (!parsed.success) throw bad(explainIssues(parsed.error, json)[0])
   const { voting, page, ...terms } = parsed.data
   if (voting.lateQuorumSeconds > voting.periodSeconds)
@@ -72,7 +78,7 @@ export function openRailCall(factory: Address, json: unknown): Call {
     .map(([field, bps]) => ({ field: hashOf(field), bpsByLevel: bps as [number, number, number, number, number] }))
     .sort((a, b) => (a.field < b.field ? -1 : 1))
   if (weights.length > 8) throw bad('page.weights: at most 8 fields')
-  const args = {
+  return {
     ...{ name: terms.name, metadataURI: terms.metadataURI, founders, reasonHash: hashOf(terms.reason) },
     votes: terms.votes ? getAddress(terms.votes) : zeroAddress,
     timelockDelay: terms.timelockDelaySeconds,
@@ -88,9 +94,5 @@ export function openRailCall(factory: Address, json: unknown): Call {
       fees: Object.entries(page.fees).map(([kind, bps]) => ({ kind: hashOf(kind), bps })),
       weights,
     },
-  }
-  return {
-    ...{ to: factory, value: 0n },
-    data: encodeFunctionData({ abi: railFactoryAbi, functionName: 'openRail', args: [args] }),
   }
 }

@@ -15,10 +15,10 @@ import { classOf } from '../decisions.ts'
  */
 export async function tryOpenRail(network: Sender['network'], call: Call): Promise<ClassName> {
   const { safe } = governanceOf(network.manifest)
-  const { args = [] } = decodeFunctionData({ abi: railFactoryAbi, data: call.data })
+  const { functionName, args = [] } = decodeFunctionData({ abi: railFactoryAbi, data: call.data })
   await simulateCall(
     { network, account: toAccount(safe), abi: eventsAndErrorsAbi },
-    { label: 'openRail', address: call.to, abi: railFactoryAbi, functionName: 'openRail', args },
+    { label: 'openRail', address: call.to, abi: railFactoryAbi, functionName, args },
   )
   return reading(() => classOf(network, [call]))
 }

@@ -4,6 +4,7 @@ import { inputError } from '@nexus/kit/errors'
 import { blockTimes, type ChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, encodeAbiParameters, type Hex, isHash, keccak256, stringToBytes } from 'viem'
+import type { Network } from '../contracts.ts'
 import { registryAt } from './contracts.ts'
 import { versionText } from './version.ts'
 
@@ -72,7 +73,7 @@ export interface Listed extends Proposed {
 }
 
 /** Everything that was ever proposed, oldest first, as it was proposed. */
-export async function proposedComponents({ client, manifest }: ChainReader): Promise<Proposed[]> {
+export async function proposedComponents({ client, manifest }: Network): Promise<Proposed[]> {
   const logs = await readEvents(client, {
     ...{ address: registryAt(manifest, 'component'), abi: componentRegistryAbi, eventName: 'ComponentProposed' },
     ...{ fromBlock: BigInt(manifest.deployedAtBlock), strict: true },

@@ -6,7 +6,7 @@ import { governanceOf } from '../contracts.ts'
 import { findComplaintNotices } from './complaints.ts'
 import type { WatchConfig } from './config.ts'
 import { noticesOf } from './notices.ts'
-import { findRailNotices } from './rail.ts'
+import { findConsentNotices, findRailNotices } from './rail.ts'
 import { readWatched } from './read.ts'
 
 type Chain = Parameters<typeof readWatched>[0]
@@ -21,9 +21,10 @@ export function openWatch(chain: Chain, config: WatchConfig) {
     : `watch-${keccak256(toBytes(`${chain.manifest.registry} ${account} ${rail}`)).slice(2, 18)}`
   return openWatcher({ databaseFile, channels, sender, heartbeatHours }, async readItem => {
     const ofInstitutions = isForInstitutions ? noticesOf(await readWatched(chain, readItem), { seat, page }) : []
+    const consents = isForInstitutions ? await findConsentNotices(chain, readItem) : []
     const ofAccount = account ? await findComplaintNotices(chain, account, readItem) : []
     const ofRail = rail ? await readItem(`rail ${rail}`, () => findRailNotices(chain, rail, readItem)) : []
-    return [...ofInstitutions, ...ofAccount, ...(ofRail ?? [])]
+    return [...ofInstitutions, ...consents, ...ofAccount, ...(ofRail ?? [])]
   })
 }
 

@@ -3,9 +3,12 @@ import { type SentCall, simulateCall } from '@nexus/cover/onchain/send-calls'
 import { type CallInput, encodeCalls } from '@nexus/governance/calls-file'
 import { parseCitations } from '@nexus/governance/citations'
 import { contractsOf } from '@nexus/governance/contracts'
+import type { RailAction } from '@nexus/governance/rail/actions/action'
+import { planAction, type RailActionErrorCode } from '@nexus/governance/rail/actions/plan'
 import { type ProposalPlan, planProposal } from '@nexus/governance/rail/calls'
 import type { Effects } from '@nexus/governance/rail/effects'
 import { resolveRail } from '@nexus/governance/rail/read'
+import { inputError } from '@nexus/kit/errors'
 import type { Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import type { RailErrorCode } from '../governance-errors.ts'
@@ -14,8 +17,10 @@ import { connectSender, sendPrepared, type WriteParameters } from '../write.ts'
 import type { RailParameters } from './get-rail-proposal.ts'
 
 export interface ProposeToRailParameters extends WriteParameters, RailParameters {
-  /** The calls that the rail's timelock will make. */
-  calls: readonly CallInput[]
+  /** The calls that the rail's timelock will make. Give either these or `action`. */
+  calls?: readonly CallInput[] | undefined
+  /** A ready-made proposal, such as `{ kind: 'spend', to, assets }`. */
+  action?: RailAction | undefined
   /** The reason for the proposal. It goes on chain. */
   description: string
   /** The evidence packs that it is based on. It can be executed only when they are final. */
@@ -34,6 +39,7 @@ export interface ProposeToRailReturnType {
 export type ProposeToRailErrorCode =
   | RailErrorCode
   | SendErrorCode
+  | RailActionErrorCode
   | 'bad-calls'
   | 'no-such-contract'
   | 'bad-aep-id'
@@ -55,7 +61,11 @@ export async function prepareProposeToRail(
   const sender = await connectSender(client, parameters)
   const { network, account } = sender
   const rail = await reading(() => resolveRail(network, parameters.rail))
-  const calls = encodeCalls(parameters.calls, contractsOf(manifest, rail))
+  const { action } = parameters
+  if (action && parameters.calls) throw inputError('usage', 'give either `calls` or `action`')
+  const calls = action
+    ? await reading(() => planAction(network, rail, action, description))
+    : encodeCalls(parameters.calls ?? [], contractsOf(manifest, rail))
   const plan = await reading(() =>
     planProposal(network, rail, account.address, { calls, description, aepIds, effects }),
   )

@@ -1,0 +1,234 @@
+/** The ready-made proposals. Each command turns its options into one `RailAction`. */
+import { parseAmount } from '@nexus/cover/onchain/asset'
+import { parseCoverId, parsePoolId } from '@nexus/cover/onchain/pools/ids'
+import type { RailAction } from '@nexus/governance/rail/actions/action'
+import { readBudget } from '@nexus/governance/rail/budget'
+import { feeSchema, MAX_PERIOD_DAYS, parseBudget } from '@nexus/governance/rail/rail-file'
+import { type Rail, readRail } from '@nexus/governance/rail/read'
+import { inputError } from '@nexus/kit/errors'
+import type { Hex } from 'viem'
+import { parseProject } from '../round/chain.ts'
+import { EXAMPLE_ACCOUNT, EXAMPLE_ROUND, projectArgument, roundArgument } from '../round/fields.ts'
+import { readTermsFile, termsArgument } from '../round/terms-file.ts'
+import { type Fields, flag, type Input, optional, optionalList, required, requiredList } from '../shared/fields.ts'
+import { type Network, reading } from '../shared/network.ts'
+import { parseAddress } from '../shared/suite.ts'
+import { transaction } from '../shared/transaction.ts'
+import { findModels } from './models.ts'
+import { byAnyone, railIn, railOptions, textOf } from './options.ts'
+import { draftOptions, planAndSave } from './propose.ts'
+
+const POOL = '0x5d1e8c07b94a2f63e0d7c5b81a3f96e24c0b7d58f1a9e3c62b04d7f85a1c0000'
+const COVER = `${POOL.slice(0, -1)}2`
+
+interface Spec<A extends Fields, O extends Fields> {
+  description: string
+  example: string
+  args: A
+  options: O
+  action(input: Input<A> & Input<O>, network: Network, rail: Rail): Promise<RailAction>
+}
+
+const common = { ...railOptions, ...draftOptions }
+
+const proposal = <A extends Fields, O extends Fields>(spec: Spec<A, O>) =>
+  transaction<Fields, Fields>({
+    description: spec.description,
+    example: spec.example,
+    args: spec.args,
+    options: { ...spec.options, ...common },
+    ...byAnyone,
+    async plan(parsed, deps) {
+      const input = parsed as Input<A> & Input<O> & Input<typeof common> // the fields given above
+      const rail = await railIn(deps.network, input.rail)
+      const action = await spec.action(input, deps.network, rail)
+      const draft = { rail: rail.id, action, description: await textOf(input.description), citedAeps: input.cite }
+      return planAndSave(deps, draft, input.out)
+    },
+  })
+
+const AMOUNT = 'Amount from the budget, such as "500 nxUSD"'
+
+/** Without a budget, the proposal is refused for that. */
+async function budgetAmount(network: Network, rail: Rail, text: string | undefined): Promise<bigint> {
+  if (text === undefined) return 0n
+  const budget = await reading(() => readBudget(network, rail))
+  return budget ? parseAmount(text, budget.asset) : 1n
+}
+
+const spend = proposal({
+  description: 'Propose a payment from the budget of a rail',
+  example: `--to ${EXAMPLE_ACCOUNT} --amount "500 nxUSD" --description "Repair the river gauge"`,
+  args: {},
+  options: { to: required('address', 'Who is paid', parseAddress), amount: required('amount', AMOUNT) },
+  action: async ({ to, amount }, network, rail) => ({
+    kind: 'spend',
+    to,
+    assets: await budgetAmount(network, rail, amount),
+  }),
+})
+
+function parseDays(text: string): number {
+  if (/^[1-9]\d{0,3}$/.test(text) && Number(text) <= MAX_PERIOD_DAYS) return Number(text)
+  throw inputError('usage', `invalid --period-days "${text}": expected a whole number from 1 to ${MAX_PERIOD_DAYS}`)
+}
+
+const budget = proposal({
+  description: 'Propose another budget for a rail. It needs the consent of the NVM: see `nexus rail consent`.',
+  example: '--amount "80000 nxUSD" --period-days 365 --description "Two more wards have joined"',
+  args: {},
+  options: {
+    amount: required('amount', 'What the members can spend by their votes alone, with its token'),
+    periodDays: optional('days', 'The amount can be spent again in each such period (default: only once)', parseDays),
+  },
+  action: async ({ amount, periodDays }, network) => ({
+    kind: 'setBudget',
+    budget: await parseBudget(network, amount, periodDays),
+  }),
+})
+
+function parseFee(text: string): number {
+  const parsed = feeSchema.safeParse(/^\d+(\.\d+)?$/.test(text) ? Number(text) : undefined)
+  if (parsed.success) return parsed.data
+  throw inputError('usage', `invalid fee "${text}": expected a percentage from 0 to 10, such as 2.5`)
+}
+
+const fee = proposal({
+  description: 'Propose the share of their premiums that pools must give a rail to be endorsed',
+  example: '2.5 --description "The treasury has enough"',
+  args: { percent: required('percent', 'From 0 to 10', parseFee) },
+  options: {},
+  action: async ({ percent: bps }) => ({ kind: 'setFee', bps }),
+})
+
+const packsOption = {
+  packs: requiredList(
+    'name',
+    'Installed packs, which stand for their certified models; or single models, by name or ID',
+  ),
+}
+const modelsOf = async (network: Network, names: readonly string[]): Promise<Hex[]> =>
+  (await Promise.all(names.map(name => findModels(network, name)))).flat()
+
+const enable = proposal({
+  description: 'Propose to enable packs, so that a rail can endorse pools that sell from them',
+  example: '--packs flood --description "Members asked for flood covers"',
+  args: {},
+  options: packsOption,
+  action: async ({ packs }, network) => ({ kind: 'enable', componentIds: await modelsOf(network, packs) }),
+})
+
+const disable = proposal({
+  description: 'Propose to disable packs. Pools that sell from them are no longer endorsed.',
+  example: '--packs flood --description "The gauge was moved"',
+  args: {},
+  options: packsOption,
+  async action({ packs }, network, rail) {
+    const [models, { page }] = await Promise.all([modelsOf(network, packs), reading(() => readRail(network, rail))])
+    const componentIds = models.filter(id => page.packs.some(({ componentId }) => componentId === id))
+    if (componentIds.length > 0) return { kind: 'disable', componentIds }
+    throw inputError('not-enabled', `rail ${rail.id} has not enabled ${packs.join(', ')}`)
+  },
+})
+
+const poolArgument = required('pool', 'ID of the pool', parsePoolId)
+
+const endorse = proposal({
+  description: "Propose to endorse a pool. It must sell only from the rail's enabled packs, and pay the rail's fee.",
+  example: `${POOL} --description "The cheapest of three flood covers"`,
+  args: { pool: poolArgument },
+  options: { withdraw: flag('Propose to withdraw the endorsement') },
+  action: async ({ pool: poolId, withdraw }) => ({ kind: withdraw ? 'withdrawEndorsement' : 'endorse', poolId }),
+})
+
+const subsidise = proposal({
+  description: "Propose to subsidise the premiums of an offer whose sponsor is the rail's treasury",
+  example: `${COVER} --amount "2000 nxUSD" --seller ${EXAMPLE_ACCOUNT} --description "For the low wards"`,
+  args: { cover: required('cover', "ID of the offer's cover, from `nexus pool show`", parseCoverId) },
+  options: {
+    amount: optional('amount', AMOUNT),
+    seller: optional('address', 'The only account that can buy the offer; it chooses who is insured', parseAddress),
+    withdraw: flag('Propose to take back what is not spent'),
+  },
+  async action({ cover: coverId, amount, seller, withdraw }, network, rail) {
+    if ((amount !== undefined || seller !== undefined) === (withdraw === true))
+      throw inputError('usage', 'give --amount and --seller, or only --withdraw')
+    if (withdraw) return { kind: 'endSubsidy', coverId }
+    return { kind: 'subsidise', coverId, seller, assets: await budgetAmount(network, rail, amount) }
+  },
+})
+
+const fundPlan = proposal({
+  description: 'Propose to fund the pool of an early-action plan. What the plan does not pay comes back.',
+  example: `${POOL} --amount "25000 nxUSD" --description "Cash before the monsoon flood"`,
+  args: { pool: poolArgument },
+  options: { amount: required('amount', AMOUNT) },
+  action: async ({ pool: poolId, amount }, network, rail) => ({
+    kind: 'fundPlan',
+    poolId,
+    assets: await budgetAmount(network, rail, amount),
+  }),
+})
+
+const openRound = proposal({
+  description: 'Propose to open a funding round of a rail, and to fill its matching pool',
+  example: 'terms.json --amount "10000 nxUSD" --description "Flood defences of 2027"',
+  args: {
+    terms: required(
+      'terms',
+      'Terms of the round (JSON), described in docs/rounds.md. Without "reviewer", the members review',
+    ),
+  },
+  options: { amount: optional('amount', AMOUNT) },
+  action: async ({ terms, amount }, network, rail) => ({
+    kind: 'openRound',
+    terms: termsArgument(await readTermsFile(network, terms, rail.timelock)),
+    assets: await budgetAmount(network, rail, amount),
+  }),
+})
+
+const fundRound = proposal({
+  description: 'Propose to add to the matching pool of a round',
+  example: `${EXAMPLE_ROUND} --amount "2000 nxUSD" --description "The fee brought more than planned"`,
+  args: { round: roundArgument },
+  options: { amount: required('amount', AMOUNT) },
+  action: async ({ round, amount }, network, rail) => ({
+    kind: 'fundRound',
+    round,
+    assets: await budgetAmount(network, rail, amount),
+  }),
+})
+
+const review = proposal({
+  description: 'Propose to accept and reject applications to a round whose reviewer is the rail',
+  example: `${EXAMPLE_ROUND} --accept ${EXAMPLE_ACCOUNT} --description "The dyke protects three wards"`,
+  args: { round: roundArgument },
+  options: {
+    accept: optionalList('applicant', 'Addresses of the applicants to accept', parseAddress),
+    reject: optionalList('applicant', 'Addresses of the applicants to reject', parseAddress),
+  },
+  action: async ({ round, accept = [], reject = [] }) => ({ kind: 'review', round, accept, reject }),
+})
+
+const release = proposal({
+  description: "Propose to release a project's next milestone, in a round whose reviewer is the rail",
+  example: `${EXAMPLE_ROUND} 0 --description "The dyke is built"`,
+  args: { round: roundArgument, project: projectArgument },
+  options: {},
+  action: async ({ round, project }) => ({ kind: 'release', round, projectId: parseProject(project) }),
+})
+
+export const actions = {
+  spend,
+  budget,
+  fee,
+  enable,
+  disable,
+  endorse,
+  subsidise,
+  'fund-plan': fundPlan,
+  'open-round': openRound,
+  'fund-round': fundRound,
+  review,
+  release,
+}

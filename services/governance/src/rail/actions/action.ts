@@ -1,0 +1,34 @@
+/** The ready-made proposals of a rail. Amounts are base units. */
+import type { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
+import type { Address, ContractFunctionArgs, Hex } from 'viem'
+
+/** As `IQuadraticRound.RoundTerms`. */
+export type RailRoundTerms = ContractFunctionArgs<typeof railTreasuryAbi, 'nonpayable', 'openRound'>[3]
+
+/** What a rail can spend by its members' votes alone. */
+export interface Budget {
+  asset: Address
+  /** In each period. */
+  assets: bigint
+  /** 0: there is one period, without an end. */
+  periodSeconds: number
+}
+
+/** The members decide each of these alone, except `setBudget`. */
+export type RailAction =
+  | { kind: 'spend'; to: Address; assets: bigint }
+  | { kind: 'setBudget'; budget: Budget }
+  | { kind: 'setFee'; bps: number }
+  | { kind: 'enable' | 'disable'; componentIds: readonly Hex[] }
+  | { kind: 'endorse' | 'withdrawEndorsement'; poolId: Hex }
+  /** Without a seller, the present one stays. */
+  | { kind: 'subsidise'; coverId: Hex; assets: bigint; seller?: Address | undefined }
+  | { kind: 'endSubsidy'; coverId: Hex }
+  /** Deposits junior capital. */
+  | { kind: 'fundPlan'; poolId: Hex; assets: bigint }
+  | { kind: 'openRound'; terms: RailRoundTerms; assets: bigint }
+  | { kind: 'fundRound'; round: Address; assets: bigint }
+  | { kind: 'review'; round: Address; accept: readonly Address[]; reject: readonly Address[] }
+  | { kind: 'release'; round: Address; projectId: number }
+
+export type ActionOf<Kind extends RailAction['kind']> = RailAction & { kind: Kind }

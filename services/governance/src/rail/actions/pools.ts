@@ -1,0 +1,178 @@
+/** The calls by which a rail endorses a pool, subsidises an offer, and funds a plan. */
+import { componentRegistryAbi } from '@nexus/chain/abi/ComponentRegistry'
+import { railBookAbi } from '@nexus/chain/abi/RailBook'
+import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
+import { acceptCall } from '@nexus/cover/onchain/pools/calls'
+import { readCoverParts } from '@nexus/cover/onchain/pools/parts'
+import {
+  coverAt,
+  coverPoolsOf,
+  type OfferPool,
+  poolIdOf,
+  premiumSharesId,
+  viewOfferPool,
+} from '@nexus/cover/onchain/pools/read'
+import { readSubsidy } from '@nexus/cover/onchain/pools/subsidy'
+import { inputError } from '@nexus/kit/errors'
+import { encodeFunctionData, type Hex, isAddressEqual, zeroHash } from 'viem'
+import { type Call, encodeCall } from '../../call.ts'
+import type { Rail } from '../../contracts.ts'
+import { type Network, railsOf } from '../../contracts.ts'
+import { componentKinds } from '../../registry/component.ts'
+import { registryAt } from '../../registry/contracts.ts'
+import { publishedFeed } from '../../registry/feed.ts'
+import { PREMIUM_FEE } from '../budget.ts'
+import { readEndorsements } from '../dealings.ts'
+import type { ActionOf } from './action.ts'
+import { requireBudget, requireTime } from './limits.ts'
+
+const onBook = ({ manifest }: Network, functionName: 'endorse' | 'withdrawEndorsement', poolId: Hex): Call => ({
+  to: railsOf(manifest).book,
+  value: 0n,
+  data: encodeFunctionData({ abi: railBookAbi, functionName, args: [coverPoolsOf(manifest).address, BigInt(poolId)] }),
+})
+
+/** @throws NexusError `no-such-pool`, `fee-not-paid`, `model-not-enabled` */
+export async function planEndorsement(network: Network, rail: Rail, poolId: Hex): Promise<Call[]> {
+  const pool = await viewOfferPool(network, poolId)
+  await requireFee(network, rail, poolId)
+  const links: Call[] = []
+  for (const [feedId, minEql] of await readFeeds(network, pool))
+    links.push(...(await planLink(network, rail, feedId, minEql)))
+  const accept = isAddressEqual(pool.manager, rail.timelock) ? [encodeCall(acceptCall(network.manifest, poolId))] : []
+  return [...links, onBook(network, 'endorse', poolId), ...accept]
+}
+
+async function requireFee({ client, manifest }: Network, rail: Rail, poolId: Hex): Promise<void> {
+  const book = { address: railsOf(manifest).book, abi: railBookAbi } as const
+  const [feeBps, shareBps] = await Promise.all([
+    client.readContract({ ...book, functionName: 'feeOf', args: [rail.timelock, PREMIUM_FEE] }),
+    client.readContract({
+      ...coverPoolsOf(manifest),
+      functionName: 'balanceOf',
+      args: [rail.treasury, BigInt(premiumSharesId(poolId))],
+    }),
+  ])
+  if (shareBps >= feeBps) return
+  const share = JSON.stringify({ kind: 'rail', account: rail.treasury, percent: feeBps / 100 })
+  throw inputError(
+    'fee-not-paid',
+    `the pool gives the rail's treasury ${Number(shareBps) / 100} % of its premiums, but the rail's fee is ${feeBps / 100} %. Its insurer must open a pool whose "shares" have ${share}`,
+    { feeBps, shareBps },
+  )
+}
+
+/** Each feed on which the pool can pay, with the highest evidence level that an offer asks of it. */
+async function readFeeds(network: Network, { terms }: OfferPool): Promise<Map<Hex, number>> {
+  const feeds = new Map<Hex, number>()
+  for (const offer of terms.offers) {
+    const { parts } = await readCoverParts(network, offer)
+    for (const { product } of parts.flatMap(part => [part, ...part.fallbacks]))
+      feeds.set(product.feedId, Math.max(product.minEql, feeds.get(product.feedId) ?? 0))
+  }
+  return feeds
+}
+
+/** The book finds a feed's model by its link in the registry. @returns the call that links it, unless it is linked */
+async function planLink(network: Network, rail: Rail, feedId: Hex, minEql: number): Promise<Call[]> {
+  const { client, manifest } = network
+  const registry = { address: registryAt(manifest, 'component'), abi: componentRegistryAbi } as const
+  const book = { address: railsOf(manifest).book, abi: railBookAbi } as const
+  const specification = await publishedFeed(network, feedId)
+  const codeHash = await client.readContract({ ...registry, functionName: 'codeHashIn', args: [specification] })
+  const model = await client.readContract({
+    ...registry,
+    functionName: 'holderOf',
+    args: [componentKinds.indexOf('model'), codeHash],
+  })
+  const refuse = (why: string) =>
+    inputError('model-not-enabled', `the pool pays on feed ${feedId}, ${why}`, { feedId, model })
+  if (model === zeroHash)
+    throw refuse(`whose model (code ${codeHash}) is not certified: it must be certified, and then enabled for the rail`)
+  const [inForce, mostEql, linked] = await Promise.all([
+    client.readContract({ ...book, functionName: 'isPackInForce', args: [rail.timelock, model] }),
+    client.readContract({ ...registry, functionName: 'mostEqlOf', args: [model] }),
+    client.readContract({ ...registry, functionName: 'modelOf', args: [feedId] }),
+  ])
+  if (!inForce)
+    throw refuse(`whose model ${model} the rail has not enabled, or is no longer certified at the rail's level`)
+  // The link limits the feed's reports to this level.
+  if (mostEql < minEql)
+    throw refuse(
+      `whose model is certified for evidence of level ${mostEql}. An offer needs level ${minEql}, so it could never pay`,
+    )
+  if (linked !== zeroHash) return []
+  const data = encodeFunctionData({ ...registry, functionName: 'linkFeed', args: [specification] })
+  return [{ to: registry.address, value: 0n, data }]
+}
+
+/** @throws NexusError `not-endorsed` */
+export async function planEndorsementWithdrawal(network: Network, rail: Rail, poolId: Hex): Promise<Call[]> {
+  const endorsements = await readEndorsements(network, rail)
+  if (endorsements.some(one => one.poolId === poolId)) return [onBook(network, 'withdrawEndorsement', poolId)]
+  throw inputError('not-endorsed', `rail ${rail.id} does not endorse pool ${poolId}`, { poolId })
+}
+
+async function readOwnSubsidy(network: Network, rail: Rail, coverId: Hex) {
+  const subsidy = await readSubsidy(network, coverId)
+  if (subsidy && isAddressEqual(subsidy.sponsor, rail.treasury)) return subsidy
+  throw inputError(
+    'no-sponsor',
+    `the rail is not the sponsor of cover ${coverId}. The pool's file must give the offer "sponsor": { "account": "${rail.treasury}", "percent": … }`,
+    { coverId },
+  )
+}
+
+/** @throws NexusError `no-such-cover`, `no-sponsor`, `no-seller`, `bad-seller`, and those of `requireBudget` and `requireTime` */
+export async function planSubsidy(network: Network, rail: Rail, action: ActionOf<'subsidise'>): Promise<Call[]> {
+  const { coverId, assets } = action
+  const [subsidy, pool, { offer }] = await Promise.all([
+    readOwnSubsidy(network, rail, coverId),
+    viewOfferPool(network, poolIdOf(coverId)),
+    coverAt(network, coverId),
+  ])
+  const seller = action.seller ?? subsidy.seller
+  if (!seller) throw inputError('no-seller', 'no seller is named yet: name the account that buys for the residents')
+  if (pool.isManagerSeller && !isAddressEqual(seller, pool.manager))
+    throw inputError('bad-seller', `only its manager can buy from this pool: name ${pool.manager} as the seller`)
+  const onlyNamesSeller = assets === 0n && action.seller !== undefined
+  if (!onlyNamesSeller) await requireBudget(network, rail, assets, pool.asset.address)
+  await requireTime(network, rail, Math.min(offer.from - offer.waitingSeconds, pool.endsAt), 'the sale ends')
+  const args = [coverPoolsOf(network.manifest).address, BigInt(coverId), seller, assets] as const
+  return [
+    {
+      to: rail.treasury,
+      value: 0n,
+      data: encodeFunctionData({ abi: railTreasuryAbi, functionName: 'subsidise', args }),
+    },
+  ]
+}
+
+/** @throws NexusError `no-such-cover`, `no-sponsor`, `nothing-left` */
+export async function planSubsidyEnd(network: Network, rail: Rail, coverId: Hex): Promise<Call[]> {
+  const { budgetAssets } = await readOwnSubsidy(network, rail, coverId)
+  if (budgetAssets === 0n) throw inputError('nothing-left', `nothing is left of the subsidy of cover ${coverId}`)
+  const args = [coverPoolsOf(network.manifest).address, BigInt(coverId)] as const
+  return [
+    {
+      to: rail.treasury,
+      value: 0n,
+      data: encodeFunctionData({ abi: railTreasuryAbi, functionName: 'endSubsidy', args }),
+    },
+  ]
+}
+
+/** @throws NexusError `no-such-pool`, and those of `requireBudget` and `requireTime` */
+export async function planDeposit(
+  network: Network,
+  rail: Rail,
+  { poolId, assets }: ActionOf<'fundPlan'>,
+): Promise<Call[]> {
+  const pool = await viewOfferPool(network, poolId)
+  await requireBudget(network, rail, assets, pool.asset.address)
+  await requireTime(network, rail, pool.startsAt, 'deposits end')
+  const args = [coverPoolsOf(network.manifest).address, BigInt(poolId), assets] as const
+  return [
+    { to: rail.treasury, value: 0n, data: encodeFunctionData({ abi: railTreasuryAbi, functionName: 'deposit', args }) },
+  ]
+}

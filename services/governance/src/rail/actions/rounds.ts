@@ -1,0 +1,119 @@
+/** The calls by which a rail opens, funds and reviews a round. */
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
+import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import type { Manifest } from '@nexus/chain/manifest'
+import { inputError } from '@nexus/kit/errors'
+import { durationText } from '@nexus/kit/time'
+import { type Address, encodeFunctionData, getAddress, type Hex, isAddressEqual, zeroHash } from 'viem'
+import type { Call } from '../../call.ts'
+import type { Rail } from '../../contracts.ts'
+import { type Network, railsOf } from '../../contracts.ts'
+import type { ActionOf } from './action.ts'
+import { readDecisionSeconds, requireBudget, requireTime } from './limits.ts'
+
+/** @throws NexusError `no-rounds` */
+function roundFactoryOf({ funding }: Manifest) {
+  if (funding) return { address: funding.factory, abi: roundFactoryAbi } as const
+  throw inputError('no-rounds', 'this chain has no funding rounds: the manifest does not list their factory')
+}
+
+export const isRound = async ({ client, manifest }: Network, address: Address): Promise<boolean> =>
+  manifest.funding !== undefined &&
+  client.readContract({ ...roundFactoryOf(manifest), functionName: 'isRound', args: [address] })
+
+/** @throws NexusError `no-such-round` */
+export async function readRoundTerms(network: Network, round: Address) {
+  if (!(await isRound(network, round))) throw inputError('no-such-round', `there is no round at ${round}`, { round })
+  return network.client.readContract({ ...roundFactoryOf(network.manifest), functionName: 'termsOf', args: [round] })
+}
+
+/** @throws NexusError `bad-terms`, and those of `requireBudget` and `requireTime` */
+export async function planRound(
+  network: Network,
+  rail: Rail,
+  { terms, assets }: ActionOf<'openRound'>,
+): Promise<Call[]> {
+  const { manifest } = network
+  if (assets !== 0n) await requireBudget(network, rail, assets, terms.asset)
+  await requireTime(network, rail, terms.applyUntil, 'applications end (applyUntil)')
+  if ([rail.treasury, rail.governor, rail.membership].some(one => isAddressEqual(one, terms.reviewer)))
+    throw inputError('bad-terms', `reviewer: that contract could never review. For the members, name ${rail.timelock}`)
+  const { usual } = await readDecisionSeconds(network, rail)
+  if (isAddressEqual(terms.reviewer, rail.timelock) && terms.contributeFrom - terms.applyUntil <= usual)
+    throw inputError(
+      'bad-terms',
+      `the members review the projects, and a vote takes ${durationText(usual)}: put contributeFrom more than that after applyUntil`,
+    )
+  const args = [roundFactoryOf(manifest).address, railsOf(manifest).factory, rail.id, terms, assets] as const
+  return [
+    {
+      to: rail.treasury,
+      value: 0n,
+      data: encodeFunctionData({ abi: railTreasuryAbi, functionName: 'openRound', args }),
+    },
+  ]
+}
+
+/** @throws NexusError `no-such-round`, and those of `requireBudget` and `requireTime` */
+export async function planRoundFunding(
+  network: Network,
+  rail: Rail,
+  { round, assets }: ActionOf<'fundRound'>,
+): Promise<Call[]> {
+  const terms = await readRoundTerms(network, round)
+  await requireBudget(network, rail, assets, terms.asset)
+  await requireTime(network, rail, terms.reviewUntil, 'the matching pool closes')
+  const data = encodeFunctionData({ abi: railTreasuryAbi, functionName: 'fundRound', args: [round, assets] })
+  return [{ to: rail.treasury, value: 0n, data }]
+}
+
+async function readReviewedTerms(network: Network, rail: Rail, round: Address) {
+  const terms = await readRoundTerms(network, round)
+  if (isAddressEqual(terms.reviewer, rail.timelock)) return terms
+  throw inputError('not-reviewer', `the reviewer of round ${round} is ${terms.reviewer}, not the rail`, { round })
+}
+
+/** The proposal names each dossier by its hash, so that none can be swapped. @throws NexusError `usage`, `not-reviewer`, `not-applied`, `too-late` */
+export async function planReview(
+  network: Network,
+  rail: Rail,
+  action: ActionOf<'review'>,
+  reasonHash: Hex,
+): Promise<Call[]> {
+  const { round, accept, reject } = action
+  const applicants = [...accept, ...reject].map(one => getAddress(one))
+  if (applicants.length === 0) throw inputError('usage', 'name at least one applicant to accept or reject')
+  const twice = applicants.find((one, n) => applicants.indexOf(one) < n)
+  if (twice) throw inputError('usage', `the applicant ${twice} is named twice`)
+  const { contributeFrom } = await readReviewedTerms(network, rail, round)
+  await requireTime(network, rail, contributeFrom, 'the review of applications ends')
+  const contract = { address: round, abi: quadraticRoundAbi } as const
+  return Promise.all(
+    applicants.map(async (applicant, n) => {
+      const dossierHash = await network.client.readContract({
+        ...contract,
+        functionName: 'dossierOf',
+        args: [applicant],
+      })
+      if (dossierHash === zeroHash)
+        throw inputError('not-applied', `${applicant} has no open application in round ${round}`, { applicant })
+      const args = [applicant, dossierHash, n < accept.length, reasonHash] as const
+      return { to: round, value: 0n, data: encodeFunctionData({ ...contract, functionName: 'review', args }) }
+    }),
+  )
+}
+
+/** @throws NexusError `not-reviewer`, `too-late` */
+export async function planRelease(
+  network: Network,
+  rail: Rail,
+  action: ActionOf<'release'>,
+  reasonHash: Hex,
+): Promise<Call[]> {
+  const { round, projectId } = action
+  const { payoutUntil } = await readReviewedTerms(network, rail, round)
+  await requireTime(network, rail, payoutUntil, 'all milestones are released anyway')
+  const data = encodeFunctionData({ abi: quadraticRoundAbi, functionName: 'release', args: [projectId, reasonHash] })
+  return [{ to: round, value: 0n, data }]
+}

@@ -1,0 +1,202 @@
+/** Says in words what the calls of a rail do. The sentences hold no text of a proposer. */
+import { amountText, type Unit } from '@nexus/cover/onchain/asset'
+import { coverIdOf, coverPoolsOf, poolIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
+import { durationText, formatUtcSeconds } from '@nexus/kit/time'
+import { type Address, type Hex, isAddressEqual } from 'viem'
+import type { Network, RailAddresses } from '../../contracts.ts'
+import type { DecodedCall } from '../../decode.ts'
+import { readUnit } from '../../money.ts'
+import { proposedComponents } from '../../registry/component.ts'
+import { hasBudgets, PREMIUM_FEE, readBudget } from '../budget.ts'
+import type { Budget, RailRoundTerms } from './action.ts'
+import { isRound } from './rounds.ts'
+
+/** Pages translate these by their keys, with the same placeholders. */
+export const sentences = {
+  spend: 'pay {amount} from the budget to {to}',
+  pay: 'pay {amount} to {to}, outside the budget',
+  setBudget: 'let the rail spend {amount} in all by its own votes',
+  setPeriodBudget: 'let the rail spend {amount} every {period} by its own votes',
+  setFee: 'ask {percent} % of their premiums from pools that are endorsed from now on',
+  enable: 'enable {component}',
+  disable: 'disable {component}, which suspends the endorsement of pools that use it',
+  linkFeed: 'link a feed to its certified model',
+  endorse: 'endorse the pool {pool}, whose manager is {manager}',
+  withdrawEndorsement: 'withdraw the endorsement of the pool {pool}',
+  acceptPool: 'become the manager of the pool {pool}, who answers its complaints',
+  endPool: 'end the sales of the pool {pool}',
+  subsidise:
+    'give {amount} from the budget to pay {percent} % of each premium of the cover {cover}; {seller} chooses who is insured',
+  endSubsidy: 'take back what is left of the subsidy of the cover {cover}',
+  fundPlan:
+    'deposit {amount} from the budget in the pool {pool}, whose manager is {manager}; what its covers do not pay comes back',
+  openRound:
+    'open a funding round with {amount} from the budget to match donations; projects apply until {applyUntil}, residents donate from {contributeFrom} to {contributeUntil}; the reviewer is {reviewer}, and the gate {gate}',
+  fundRound: 'add {amount} from the budget to the match of the round {round}',
+  accept: 'accept the project {applicant} in the round {round}',
+  reject: 'reject the project {applicant} in the round {round}',
+  disqualify: 'remove project {project} from the round {round}, and refund its donations',
+  release: 'release the next milestone of project {project} in the round {round}',
+  forfeit: 'give the unreleased match of project {project} in the round {round} to the commons',
+  admit: 'admit {account} as a member',
+  remove: 'remove the member {account}',
+} as const
+
+export interface Sentence {
+  key: keyof typeof sentences
+  values: Readonly<Record<string, string>>
+}
+
+export const sentenceText = ({ key, values }: Sentence): string =>
+  sentences[key].replace(/\{(\w+)\}/g, (_, name: string) => values[name] ?? '')
+
+/** Adds `sentence` and `words` to each call that has them. A call that names a false contract, or a pool that is not open yet, gets a warning instead. */
+export const addWords = (
+  network: Network,
+  rail: RailAddresses,
+  calls: readonly DecodedCall[],
+): Promise<DecodedCall[]> =>
+  Promise.all(
+    calls.map(async call => {
+      const stranger = await strangerIn(network, call)
+      if (stranger) return { ...call, warning: `${stranger} is no contract of this network, and could keep the money` }
+      const missing = await missingIn(network, call)
+      if (missing) return { ...call, warning: `${missing} does not exist, so nobody can check its terms` }
+      const sentence = call.value === 0n ? await sentenceOf(network, rail, call) : undefined
+      return sentence ? { ...call, sentence, words: sentenceText(sentence) } : call
+    }),
+  )
+
+/** The types of the values follow from the call's function. */
+const argumentOf = <T>({ args }: DecodedCall, name: string) => args.find(one => one.name === name)?.value as T
+
+async function strangerIn(network: Network, call: DecodedCall): Promise<Address | undefined> {
+  if (call.contract !== 'RailTreasury' && call.contract !== 'RailBook') return undefined
+  const { contracts, funding } = network.manifest
+  const known = { pools: contracts?.['CoverPools'], rounds: funding?.factory }
+  for (const [name, address] of Object.entries(known)) {
+    const named = argumentOf<Address | undefined>(call, name)
+    if (named && !(address && isAddressEqual(named, address))) return named
+  }
+  const round = argumentOf<Address | undefined>(call, 'round')
+  return round && !(await isRound(network, round)) ? round : undefined
+}
+
+/** The proposer could open it after the vote, with terms that only the proposer knew. */
+async function missingIn({ client, manifest }: Network, call: DecodedCall): Promise<string | undefined> {
+  if (call.contract !== 'RailTreasury' && call.contract !== 'RailBook') return undefined
+  const cover = argumentOf<bigint | undefined>(call, 'coverId')
+  const id = cover ?? argumentOf<bigint | undefined>(call, 'poolId') ?? argumentOf<bigint | undefined>(call, 'id')
+  if (id === undefined || !argumentOf(call, 'pools')) return undefined
+  const poolId = poolIdOf(tokenIdText(id))
+  const args = [cover ?? BigInt(coverIdOf(poolId, 0))] as const
+  const { offer } = await client.readContract({ ...coverPoolsOf(manifest), functionName: 'coverOf', args })
+  if (offer.to > 0) return undefined
+  return cover === undefined ? `the pool ${poolId}` : `the cover ${tokenIdText(cover)}`
+}
+
+const BASE_UNITS: Unit = { symbol: 'base units', decimals: 0 }
+
+async function sentenceOf(network: Network, rail: RailAddresses, call: DecodedCall): Promise<Sentence | undefined> {
+  const { client, manifest } = network
+  const arg = <T = string>(name: string) => argumentOf<T>(call, name)
+  const id = (name: string) => tokenIdText(arg<bigint>(name))
+  const amount = async () => amountText(arg('assets'), (await readBudget(network, rail))?.asset ?? BASE_UNITS)
+  const party = (account: Address) => (isAddressEqual(account, rail.timelock) ? 'the rail' : account)
+  const managerOf = async (pool: Hex) =>
+    party(
+      (await client.readContract({ ...coverPoolsOf(manifest), functionName: 'poolOf', args: [BigInt(pool)] })).manager,
+    )
+  const ofProject = () => ({ project: `${arg('projectId')}`, round: call.to })
+
+  switch (`${call.contract}.${call.function?.split('(')[0]}`) {
+    case 'RailTreasury.spend':
+      return { key: 'spend', values: { amount: await amount(), to: arg('to') } }
+    case 'RailTreasury.pay': {
+      if (BigInt(arg('token')) === 0n) return undefined
+      const unit = await readUnit(network, arg('token'))
+      return { key: 'pay', values: { amount: amountText(arg('assets'), unit), to: arg('to') } }
+    }
+    case 'RailTreasury.setBudget':
+      return budgetSentence(network, arg('budget'))
+    case 'RailTreasury.subsidise': {
+      const args = [arg<bigint>('coverId')] as const
+      const { subsidy } = await client.readContract({ ...coverPoolsOf(manifest), functionName: 'coverLedgerOf', args })
+      const percent = `${subsidy.bps / 100}`
+      return {
+        key: 'subsidise',
+        values: { amount: await amount(), percent, cover: id('coverId'), seller: arg('seller') },
+      }
+    }
+    case 'RailTreasury.endSubsidy':
+      return { key: 'endSubsidy', values: { cover: id('coverId') } }
+    case 'RailTreasury.deposit': {
+      const pool = poolIdOf(id('id'))
+      return { key: 'fundPlan', values: { amount: await amount(), pool, manager: await managerOf(pool) } }
+    }
+    case 'RailTreasury.openRound': {
+      const { applyUntil, contributeFrom, contributeUntil, reviewer, gate } = arg<RailRoundTerms>('terms')
+      const values = {
+        amount: await amount(),
+        applyUntil: formatUtcSeconds(applyUntil),
+        contributeFrom: formatUtcSeconds(contributeFrom),
+        contributeUntil: formatUtcSeconds(contributeUntil),
+        reviewer: party(reviewer),
+        gate,
+      }
+      return { key: 'openRound', values }
+    }
+    case 'RailTreasury.fundRound':
+      return { key: 'fundRound', values: { amount: await amount(), round: arg('round') } }
+    case 'RailBook.setFee':
+      if (arg('kind') !== PREMIUM_FEE || !(await hasBudgets(network))) return undefined
+      return { key: 'setFee', values: { percent: `${arg<number>('bps') / 100}` } }
+    case 'RailBook.enablePack':
+      return { key: 'enable', values: { component: await componentText(network, arg('componentId')) } }
+    case 'RailBook.disablePack':
+      return { key: 'disable', values: { component: await componentText(network, arg('componentId')) } }
+    case 'RailBook.endorse':
+      return { key: 'endorse', values: { pool: id('poolId'), manager: await managerOf(id('poolId')) } }
+    case 'RailBook.withdrawEndorsement':
+      return { key: 'withdrawEndorsement', values: { pool: id('poolId') } }
+    case 'ComponentRegistry.linkFeed':
+      return { key: 'linkFeed', values: {} }
+    case 'CoverPools.accept':
+      return { key: 'acceptPool', values: { pool: id('poolId') } }
+    case 'CoverPools.end':
+      return { key: 'endPool', values: { pool: id('poolId') } }
+    case 'QuadraticRound.review':
+      return {
+        key: arg<boolean>('accepted') ? 'accept' : 'reject',
+        values: { applicant: arg('applicant'), round: call.to },
+      }
+    case 'QuadraticRound.disqualify':
+      return { key: 'disqualify', values: ofProject() }
+    case 'QuadraticRound.release':
+      return { key: 'release', values: ofProject() }
+    case 'QuadraticRound.forfeit':
+      return { key: 'forfeit', values: ofProject() }
+    case 'RailMembership.admit':
+      return { key: 'admit', values: { account: arg('account') } }
+    case 'RailMembership.remove':
+      return { key: 'remove', values: { account: arg('account') } }
+    default:
+      return undefined
+  }
+}
+
+export async function budgetSentence(network: Network, { asset, assets, periodSeconds }: Budget): Promise<Sentence> {
+  const amount = amountText(assets, await readUnit(network, asset))
+  if (periodSeconds === 0) return { key: 'setBudget', values: { amount } }
+  return { key: 'setPeriodBudget', values: { amount, period: durationText(periodSeconds) } }
+}
+
+/** Anybody can publish a component under any name, so the ID stays, and only a plain name is shown. */
+export async function componentText(network: Network, componentId: Hex): Promise<string> {
+  const found = (network.manifest.registries ? await proposedComponents(network) : []).find(
+    one => one.componentId === componentId,
+  )
+  return found && /^[\w.-]{1,32}$/.test(found.name)
+    ? `${found.kind} ${found.name}@${found.version} (${componentId})`
+    : componentId
+}

@@ -1,0 +1,44 @@
+/** A rail's budget, and what its treasury holds. */
+import { railTreasuryAbi } from '@nexus/chain/abi/RailTreasury'
+import { type Asset, assetAt, readBalance } from '@nexus/cover/onchain/asset'
+import { hasFunction } from '@nexus/cover/onchain/has-function'
+import { keccak256, stringToHex } from 'viem'
+import { type Network, type RailAddresses, railsOf } from '../contracts.ts'
+import { OPEN_RAIL_WITH_BUDGET } from '../powers/signatures.ts'
+
+/** The one fee that has an effect: endorsed pools pay it. */
+export const PREMIUM_FEE = /* @__PURE__ */ keccak256(stringToHex('premium'))
+
+/** The rails of a network that an earlier release deployed have no budget, endorse no pool and open no round. */
+export const hasBudgets = (network: Network): Promise<boolean> =>
+  hasFunction(network, railsOf(network.manifest).factory, OPEN_RAIL_WITH_BUDGET)
+
+export interface BudgetView {
+  asset: Asset
+  /** In each period. */
+  assets: bigint
+  /** 0: there is one period, without an end. */
+  periodSeconds: number
+  /** What can still be spent in this period. */
+  leftAssets: bigint
+  /** Unix seconds; null if there is no next period. */
+  renewsAt: number | null
+  /** What the treasury holds of the asset. */
+  heldAssets: bigint
+}
+
+/** Null if the rail has none. */
+export async function readBudget(network: Network, { treasury }: RailAddresses): Promise<BudgetView | null> {
+  if (!(await hasBudgets(network))) return null
+  const [budget, leftAssets, renewsAt] = await network.client.readContract({
+    address: treasury,
+    abi: railTreasuryAbi,
+    functionName: 'budgetOf',
+  })
+  if (BigInt(budget.asset) === 0n) return null
+  const [asset, heldAssets] = await Promise.all([
+    assetAt(network, budget.asset),
+    readBalance(network, budget.asset, treasury),
+  ])
+  return { ...budget, asset, leftAssets, renewsAt: Number(renewsAt) || null, heldAssets }
+}

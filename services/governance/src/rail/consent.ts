@@ -1,0 +1,79 @@
+/** The NVM's consent to a rail's proposal. */
+import { railBookAbi } from '@nexus/chain/abi/RailBook'
+import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
+import { inputError } from '@nexus/kit/errors'
+import { readEvents } from '@nexus/runtime/events'
+import { type Address, encodeFunctionData, type Hex } from 'viem'
+import type { Call } from '../call.ts'
+import { type Network, railsOf } from '../contracts.ts'
+import type { DecodedCall } from '../decode.ts'
+import type { Budget } from './actions/action.ts'
+import { budgetSentence, sentenceText } from './actions/words.ts'
+import type { RailProposalDescription } from './describe.ts'
+import { operationIdOf } from './proposal.ts'
+import { createdProposals, readContent } from './read.ts'
+
+/** The call by which the NVM consents, or takes that back. @throws NexusError `no-consent-needed`, `not-queued`, `no-consent` */
+export function planConsent(
+  { manifest }: Network,
+  { proposalId, rail, state, track, consented, operationId }: RailProposalDescription,
+  { reasonHash, withdraw }: { reasonHash: Hex; withdraw: boolean },
+): Call {
+  const name = `proposal ${proposalId} of rail ${rail.id}`
+  if (track === 'rail alone')
+    throw inputError('no-consent-needed', `${name} needs no consent: its members decide it alone`)
+  if (state !== 'queued')
+    throw inputError(
+      'not-queued',
+      `${name} is ${state}: the NVM can consent only after it is queued, until it is executed`,
+    )
+  if (consented !== withdraw)
+    throw inputError(
+      withdraw ? 'no-consent' : 'no-consent-needed',
+      `the NVM has ${withdraw ? 'not' : 'already'} consented to ${name}`,
+    )
+  const functionName = withdraw ? 'withdrawConsent' : 'consent'
+  const data = encodeFunctionData({ abi: railBookAbi, functionName, args: [rail.timelock, operationId, reasonHash] })
+  return { to: railsOf(manifest).book, value: 0n, data }
+}
+
+/** Says in words what the calls of a decision do to rails. A consent names its proposal only by a hash, so that proposal's calls are added. */
+export const addRailWords = (network: Network, calls: readonly DecodedCall[]): Promise<DecodedCall[]> =>
+  Promise.all(
+    calls.map(async call => {
+      const [first, second] = call.args.map(({ value }) => value)
+      switch (`${call.contract}.${call.function?.split('(')[0]}`) {
+        case 'RailFactory.openRailWithBudget':
+          return { ...call, words: `open a rail, and ${sentenceText(await budgetSentence(network, second as Budget))}` }
+        case 'RailBook.consent':
+          return withProposal(network, call, 'consent to', first as Address, second as Hex)
+        case 'RailBook.withdrawConsent':
+          return withProposal(network, call, 'withdraw the consent to', first as Address, second as Hex)
+        default:
+          return call.carries ? { ...call, carries: await addRailWords(network, call.carries) } : call
+      }
+    }),
+  )
+
+async function withProposal(
+  network: Network,
+  call: DecodedCall,
+  verb: string,
+  timelock: Address,
+  operationId: Hex,
+): Promise<DecodedCall> {
+  const [opened] = await readEvents(network.client, {
+    address: railsOf(network.manifest).factory,
+    abi: railFactoryAbi,
+    eventName: 'RailOpened',
+    args: { timelock },
+    fromBlock: BigInt(network.manifest.deployedAtBlock),
+    strict: true,
+  })
+  const rail = opened && { ...opened.args, id: opened.args.railId }
+  const proposals = rail ? await createdProposals(network, rail) : []
+  const created = rail && proposals.find(one => operationIdOf(one, rail.governor) === operationId)
+  if (!rail || !created) return { ...call, warning: 'no rail has made a proposal with this operation' }
+  const { calls } = await readContent(network, rail, created)
+  return { ...call, words: `${verb} proposal ${created.proposalId} of rail ${rail.id}`, consentsTo: calls }
+}

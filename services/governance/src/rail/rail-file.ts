@@ -1,0 +1,88 @@
+/** The file from which a rail is opened, in its second version. It has no setting without an effect. */
+import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
+import { findAsset, parseAmount } from '@nexus/cover/onchain/asset'
+import { inputError } from '@nexus/kit/errors'
+import { explainIssues } from '@nexus/kit/issues'
+import { encodeFunctionData, type Hex, keccak256, stringToHex } from 'viem'
+import { z } from 'zod'
+import type { Call } from '../call.ts'
+import { type Network, railsOf } from '../contracts.ts'
+import type { Budget } from './actions/action.ts'
+import { hasBudgets } from './budget.ts'
+import { firstVersionSchema, parseRailTerms } from './terms.ts'
+
+const DAY = 86_400
+export const MAX_PERIOD_DAYS = 3_660
+const MAX_BUDGET_ASSETS = 2n ** 96n - 1n
+/** Of one member, unless the rail has a vote token. */
+const VOTE_UNIT = '10000'
+
+/** A percentage with at most two decimals, as basis points. */
+export const feeSchema = z
+  .number()
+  .min(0)
+  .max(10)
+  .refine(percent => Math.abs(percent * 100 - Math.round(percent * 100)) < 1e-6, 'at most two decimals')
+  .transform(percent => Math.round(percent * 100))
+
+const { leastLevel, voteUnit, weights } = firstVersionSchema.shape.page.shape
+const schema = firstVersionSchema.omit({ version: true, page: true }).extend({
+  version: z.literal(2),
+  /** The name of a text file. */
+  charter: z.string().min(1),
+  budget: z.strictObject({ amount: z.string().min(1), periodDays: z.int().min(1).max(MAX_PERIOD_DAYS).optional() }),
+  premiumFeePercent: feeSchema.default(0),
+  packs: z.array(z.string().min(1)).default([]),
+  leastLevel: leastLevel.default(1),
+  voteUnit: voteUnit.default(VOTE_UNIT),
+  weights,
+})
+
+export const isSecondVersion = (json: unknown): boolean => (json as { version?: unknown } | null)?.version === 2
+
+/** @param amount with its token, such as "50000 nxUSD" @throws NexusError `bad-amount`, `no-such-asset` */
+export async function parseBudget(network: Network, amount: string, periodDays = 0): Promise<Budget> {
+  const symbol = /[A-Za-z]\S*$/.exec(amount.trim())?.[0]
+  if (!symbol)
+    throw inputError(
+      'bad-amount',
+      `invalid budget "${amount}": expected an amount with its token, such as "50000 nxUSD"`,
+    )
+  const asset = await findAsset(network, symbol)
+  const assets = parseAmount(amount, asset)
+  if (assets > MAX_BUDGET_ASSETS) throw inputError('bad-amount', `the budget "${amount}" is too large`)
+  return { asset: asset.address, assets, periodSeconds: periodDays * DAY }
+}
+
+export interface RailFileDeps {
+  readText(name: string): Promise<string>
+  /** The components that a pack's or a model's name stands for. */
+  findModels(name: string): Promise<Hex[]>
+}
+
+/** The call by which the NVM opens a rail with a budget. @throws NexusError `bad-terms`, `earlier-rail`, and those of `parseBudget` */
+export async function planRailOpening(network: Network, json: unknown, deps: RailFileDeps): Promise<Call> {
+  const parsed = schema.safeParse(json)
+  if (!parsed.success) throw inputError('bad-terms', `terms: ${explainIssues(parsed.error, json)[0]}`)
+  if (!(await hasBudgets(network)))
+    throw inputError(
+      'earlier-rail',
+      'this network has the rails of an earlier release, which have no budget: use a file of version 1',
+    )
+  const { charter, budget, premiumFeePercent: feeBps, packs, leastLevel, voteUnit, weights, ...common } = parsed.data
+  const charterText = await deps.readText(charter)
+  if (charterText.trim() === '') throw inputError('bad-terms', `terms: the charter ${charter} is empty`)
+  const models = await Promise.all(packs.map(deps.findModels))
+  const page = {
+    charterHash: keccak256(stringToHex(charterText)),
+    leastLevel,
+    voteUnit,
+    packs: [...new Set(models.flat())],
+    fees: feeBps === 0 ? {} : { premium: feeBps },
+    weights,
+  }
+  const terms = parseRailTerms({ ...common, version: 1, page })
+  const args = [terms, await parseBudget(network, budget.amount, budget.periodDays)] as const
+  const data = encodeFunctionData({ abi: railFactoryAbi, functionName: 'openRailWithBudget', args })
+  return { to: railsOf(network.manifest).factory, value: 0n, data }
+}
