@@ -26,7 +26,7 @@ interface Spec<A extends Fields, O extends Fields> {
   example: string
   args: A
   options: O
-  action(input: Input<A> & Input<O>, network: Network, rail: Rail): Promise<RailAction>
+  toAction(input: Input<A> & Input<O>, network: Network, rail: Rail): Promise<RailAction>
 }
 
 const common = { ...railOptions, ...draftOptions }
@@ -41,7 +41,7 @@ const proposal = <A extends Fields, O extends Fields>(spec: Spec<A, O>) =>
     async plan(parsed, deps) {
       const input = parsed as Input<A> & Input<O> & Input<typeof common> // the fields given above
       const rail = await railIn(deps.network, input.rail)
-      const action = await spec.action(input, deps.network, rail)
+      const action = await spec.toAction(input, deps.network, rail)
       const draft = { rail: rail.id, action, description: await textOf(input.description), citedAeps: input.cite }
       return planAndSave(deps, draft, input.out)
     },
@@ -61,7 +61,7 @@ const spend = proposal({
   example: `--to ${EXAMPLE_ACCOUNT} --amount "500 nxUSD" --description "Repair the river gauge"`,
   args: {},
   options: { to: required('address', 'Who is paid', parseAddress), amount: required('amount', AMOUNT) },
-  action: async ({ to, amount }, network, rail) => ({
+  toAction: async ({ to, amount }, network, rail) => ({
     kind: 'spend',
     to,
     assets: await budgetAmount(network, rail, amount),
@@ -81,7 +81,7 @@ const budget = proposal({
     amount: required('amount', 'What the members can spend by their votes alone, with its token'),
     periodDays: optional('days', 'The amount can be spent again in each such period (default: only once)', parseDays),
   },
-  action: async ({ amount, periodDays }, network) => ({
+  toAction: async ({ amount, periodDays }, network) => ({
     kind: 'setBudget',
     budget: await parseBudget(network, amount, periodDays),
   }),
@@ -98,7 +98,7 @@ const fee = proposal({
   example: '2.5 --description "The treasury has enough"',
   args: { percent: required('percent', 'From 0 to 10', parseFee) },
   options: {},
-  action: async ({ percent: bps }) => ({ kind: 'setFee', bps }),
+  toAction: async ({ percent: bps }) => ({ kind: 'setFee', bps }),
 })
 
 const packsOption = {
@@ -115,7 +115,7 @@ const enable = proposal({
   example: '--packs flood --description "Members asked for flood covers"',
   args: {},
   options: packsOption,
-  action: async ({ packs }, network) => ({ kind: 'enable', componentIds: await modelsOf(network, packs) }),
+  toAction: async ({ packs }, network) => ({ kind: 'enable', componentIds: await modelsOf(network, packs) }),
 })
 
 const disable = proposal({
@@ -123,7 +123,7 @@ const disable = proposal({
   example: '--packs flood --description "The gauge was moved"',
   args: {},
   options: packsOption,
-  async action({ packs }, network, rail) {
+  async toAction({ packs }, network, rail) {
     const [models, { page }] = await Promise.all([modelsOf(network, packs), reading(() => readRail(network, rail))])
     const componentIds = models.filter(id => page.packs.some(({ componentId }) => componentId === id))
     if (componentIds.length > 0) return { kind: 'disable', componentIds }
@@ -138,7 +138,7 @@ const endorse = proposal({
   example: `${POOL} --description "The cheapest of three flood covers"`,
   args: { pool: poolArgument },
   options: { withdraw: flag('Propose to withdraw the endorsement') },
-  action: async ({ pool: poolId, withdraw }) => ({ kind: withdraw ? 'withdrawEndorsement' : 'endorse', poolId }),
+  toAction: async ({ pool: poolId, withdraw }) => ({ kind: withdraw ? 'withdrawEndorsement' : 'endorse', poolId }),
 })
 
 const subsidise = proposal({
@@ -150,7 +150,7 @@ const subsidise = proposal({
     seller: optional('address', 'The only account that can buy the offer; it chooses who is insured', parseAddress),
     withdraw: flag('Propose to take back what is not spent'),
   },
-  async action({ cover: coverId, amount, seller, withdraw }, network, rail) {
+  async toAction({ cover: coverId, amount, seller, withdraw }, network, rail) {
     if ((amount !== undefined || seller !== undefined) === (withdraw === true))
       throw inputError('usage', 'give --amount and --seller, or only --withdraw')
     if (withdraw) return { kind: 'endSubsidy', coverId }
@@ -163,7 +163,7 @@ const fundPlan = proposal({
   example: `${POOL} --amount "25000 nxUSD" --description "Cash before the monsoon flood"`,
   args: { pool: poolArgument },
   options: { amount: required('amount', AMOUNT) },
-  action: async ({ pool: poolId, amount }, network, rail) => ({
+  toAction: async ({ pool: poolId, amount }, network, rail) => ({
     kind: 'fundPlan',
     poolId,
     assets: await budgetAmount(network, rail, amount),
@@ -180,7 +180,7 @@ const openRound = proposal({
     ),
   },
   options: { amount: optional('amount', AMOUNT) },
-  action: async ({ terms, amount }, network, rail) => ({
+  toAction: async ({ terms, amount }, network, rail) => ({
     kind: 'openRound',
     terms: termsArgument(await readTermsFile(network, terms, rail.timelock)),
     assets: await budgetAmount(network, rail, amount),
@@ -192,7 +192,7 @@ const fundRound = proposal({
   example: `${EXAMPLE_ROUND} --amount "2000 nxUSD" --description "The fee brought more than planned"`,
   args: { round: roundArgument },
   options: { amount: required('amount', AMOUNT) },
-  action: async ({ round, amount }, network, rail) => ({
+  toAction: async ({ round, amount }, network, rail) => ({
     kind: 'fundRound',
     round,
     assets: await budgetAmount(network, rail, amount),
@@ -207,7 +207,7 @@ const review = proposal({
     accept: optionalList('applicant', 'Addresses of the applicants to accept', parseAddress),
     reject: optionalList('applicant', 'Addresses of the applicants to reject', parseAddress),
   },
-  action: async ({ round, accept = [], reject = [] }) => ({ kind: 'review', round, accept, reject }),
+  toAction: async ({ round, accept = [], reject = [] }) => ({ kind: 'review', round, accept, reject }),
 })
 
 const release = proposal({
@@ -215,7 +215,7 @@ const release = proposal({
   example: `${EXAMPLE_ROUND} 0 --description "The dyke is built"`,
   args: { round: roundArgument, project: projectArgument },
   options: {},
-  action: async ({ round, project }) => ({ kind: 'release', round, projectId: parseProject(project) }),
+  toAction: async ({ round, project }) => ({ kind: 'release', round, projectId: parseProject(project) }),
 })
 
 export const actions = {

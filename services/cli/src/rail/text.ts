@@ -2,9 +2,10 @@ import { amountText } from '@nexus/cover/onchain/asset'
 import type { Call } from '@nexus/governance/class-table'
 import type { Named } from '@nexus/governance/contracts'
 import { callLines, type DecodedCall } from '@nexus/governance/decode'
-import type { RailProposalDescription } from '@nexus/governance/rail/describe'
+import { isOpenState, type RailProposalDescription } from '@nexus/governance/rail/describe'
 import type { RailView, readContent } from '@nexus/governance/rail/read'
 import type { Simulation } from '@nexus/governance/rail/simulate'
+import { printable } from '@nexus/kit/printable'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { zeroAddress } from 'viem'
 import { effectRows } from '../nvm/rows.ts'
@@ -29,8 +30,8 @@ export const contentRows = ({
   ...listed(
     'calls',
     calls.flatMap(call => {
-      const [first = '', ...carried] = callLines([call])
-      return [`${first}${call.highImpact ? '   [needs the NVM]' : ''}`, ...carried]
+      const marked = call.highImpact ? (call.words ? 1 : 0) : undefined // the line that names the function
+      return callLines([call]).map((line, n) => (n === marked ? `${line}   [needs the NVM]` : line))
     }),
   ),
   ['decided by', track],
@@ -115,7 +116,7 @@ export function railText(
     ['metadata', settings.metadataURI],
     [
       'voting',
-      `starts ${span(settings.votingDelaySeconds)} after the proposal and lasts ${span(settings.votingPeriodSeconds)}; at least ${span(settings.lateQuorumSeconds)} remain once the quorum is reached`,
+      `starts ${span(settings.votingDelaySeconds)} after the proposal and lasts ${span(settings.votingPeriodSeconds)}; once the quorum is reached, it goes on for at least ${span(settings.lateQuorumSeconds)}`,
     ],
     ['quorum', `${settings.quorumPercent} %; a proposal passes early with ${settings.superQuorumPercent} %`],
     ['to propose', `votes needed: ${settings.proposalThreshold}`],
@@ -156,8 +157,16 @@ export function railText(
       ),
     ),
   ])
-  return [head, ...proposals.map(proposalText)].join('\n\n')
+  const older = proposals.filter(({ state }) => !isOpenState(state)).slice(0, -ENDED_IN_FULL)
+  const past =
+    older.length > 0 ? [['Older proposals (--proposal ID shows one)', ...older.map(endedLine)].join('\n')] : []
+  return [head, ...past, ...proposals.filter(one => !older.includes(one)).map(proposalText)].join('\n\n')
 }
+
+const ENDED_IN_FULL = 2
+
+const endedLine = ({ proposalId, state, untrusted }: RailProposalDescription): string =>
+  printable(`  ${proposalId}: ${state}, "${untrusted.rationale.split('\n')[0]?.slice(0, 60)}"`)
 
 export const argsText = (args: unknown): string =>
   JSON.stringify(args, (_, v) => (typeof v === 'bigint' ? v.toString() : v)) ?? ''

@@ -5,7 +5,7 @@ import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
 import { tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
-import { type Network, type RailAddresses, railsOf } from '../contracts.ts'
+import type { Network, RailAddresses } from '../contracts.ts'
 
 export interface Endorsement {
   poolId: Hex
@@ -19,8 +19,8 @@ export async function readEndorsements(
   { timelock }: Pick<RailAddresses, 'timelock'>,
 ): Promise<Endorsement[]> {
   const pools = manifest.contracts?.['CoverPools']
-  if (!pools) return []
-  const book = { address: railsOf(manifest).book, abi: railBookAbi } as const
+  if (!pools || !manifest.rails) return []
+  const book = { address: manifest.rails.book, abi: railBookAbi } as const
   const filter = {
     ...book,
     args: { timelock, pools },
