@@ -20,7 +20,11 @@ const up = action({
   options: {
     once: flag('Stop when the example is done, instead of keeping the services running'),
     resume: flag('Serve the chain and evidence packs of the last run again, without a new run'),
-    story: optional('name', 'Tell another story, and stop: people are paid before a flood', oneOf(['early-action'])),
+    story: optional(
+      'name',
+      'Tell another story, and stop. early-action: people are paid before a flood. city: a city runs its own rail',
+      oneOf(['early-action', 'city']),
+    ),
     source: repeated(
       'name=file',
       'Have the operators also read this file with measurements, such as village-rain=rain.csv; can be repeated',
@@ -39,6 +43,14 @@ const up = action({
     const folder = path.resolve(dir)
     const sources = Object.fromEntries(await Promise.all(source.map(readSource)))
     const progress = quiet ? silentProgress : terminalProgress(process.stderr)
+    if (story === 'city') {
+      const { runCity } = await import('@nexus/practice/local/city/story')
+      const { cityText } = await import('@nexus/practice/local/city/report')
+      const outcome = await runCity({ folder, progress })
+      emit(json === true, outcome, () => cityText(outcome, dirOption(folder)))
+      if (!outcome.ok) process.exitCode = ExitCode.verification
+      return
+    }
     if (story) {
       const { earlyActionText, runEarlyAction } = await import('@nexus/practice/local/early-action/story')
       const outcome = await runEarlyAction({ folder, progress, legacy })
@@ -86,6 +98,9 @@ const program = import.meta.url.includes('/node_modules/')
     ? checkout
     : `./${checkout}`
 
+const dirOption = (folder: string): string =>
+  folder === path.resolve(lastRun.root) ? '' : ` --dir ${path.relative(process.cwd(), folder)}`
+
 /** Commands to try next, ready to paste. The first five show the five results of the summary. */
 function nextCommands(
   folder: string,
@@ -95,7 +110,7 @@ function nextCommands(
   const relative = (...parts: string[]) => path.relative(process.cwd(), path.join(...parts))
   const paid = policies.find(({ status }) => status === 'paid')
   const pack = aeps.find(({ feed }) => feed === paid?.feed)
-  const dir = folder === path.resolve(lastRun.root) ? '' : ` --dir ${relative(folder)}`
+  const dir = dirOption(folder)
   return [
     `${program} nvm show --decision ${governance.decision.id}${dir}`,
     `${program} rail show${dir}`,

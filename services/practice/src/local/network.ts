@@ -4,7 +4,7 @@ import { type Manifest, readManifest } from '@nexus/chain/manifest'
 import { operatorFiles } from '@nexus/evidence/relayer/operator/files'
 import type { Hex } from '@nexus/kit/canonical'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { accounts } from './accounts.ts'
+import { type Account, accounts } from './accounts.ts'
 import { chainClock } from './clock.ts'
 import { editConfig } from './edit-config.ts'
 import { sendEther, testToken } from './faucet.ts'
@@ -33,14 +33,21 @@ export async function deployNetwork(deps: Omit<NetworkDeps, 'manifest'>, paramet
   return readManifest(deps.layout.manifest)
 }
 
+/** A run has one operator for each port of a relayer. */
+const operatorsOf = ({ relayers }: RunPorts): readonly Account[] => accounts.operators.slice(0, relayers.length)
+
 /** The `operator.json` of every operator, as arguments of a command. */
-export const registrationFiles = (layout: RunLayout): string =>
-  accounts.operators
+export const registrationFiles = (layout: RunLayout, operators: readonly Account[] = accounts.operators): string =>
+  operators
     .map((_, index) => path.relative(layout.root, path.join(layout.operator(index).folder, operatorFiles.registration)))
     .join(' ')
 
 /** Each operator posts its bond for a committee. @param activeFrom unix seconds */
-export async function postBonds(deps: NetworkDeps, activeFrom: number): Promise<void> {
+export async function postBonds(
+  deps: NetworkDeps,
+  activeFrom: number,
+  operators: readonly Account[] = accounts.operators,
+): Promise<void> {
   const { rpc, layout, manifest } = deps
   if (!manifest.operatorBonds) throw new Error('the manifest has no bonds of operators')
   const bondAssets = await rpc.client.readContract({
@@ -49,20 +56,21 @@ export async function postBonds(deps: NetworkDeps, activeFrom: number): Promise<
     functionName: 'bondAssets',
   })
   const shell = openShell(deps)
-  for (const operator of accounts.operators) {
+  for (const operator of operators) {
     await testToken(deps).mint(operator.address, bondAssets)
-    await shell.send(operator, `operator bond ${registrationFiles(layout)}`, {
+    await shell.send(operator, `operator bond ${registrationFiles(layout, operators)}`, {
       'active-from': formatUtcSeconds(activeFrom),
     })
   }
 }
 
-/** Seven operators set themselves up and post their bonds, and the deployer announces them. Their keys are the well-known ones. */
+/** The operators set themselves up and post their bonds, and the deployer announces them. Their keys are the well-known ones. */
 export async function formCommittee(deps: NetworkDeps, ports: RunPorts): Promise<void> {
   const { rpc, layout } = deps
   const shell = openShell(deps)
   const clock = chainClock(rpc.request)
-  for (const [index, operator] of accounts.operators.entries()) {
+  const operators = operatorsOf(ports)
+  for (const [index, operator] of operators.entries()) {
     const keystore = layout.files(`operator-${index + 1}`, 'keystore.json')
     const passphrase = layout.files(`operator-${index + 1}`, 'passphrase')
     await writeKeystore(operator, keystore, passphrase)
@@ -73,13 +81,13 @@ export async function formCommittee(deps: NetworkDeps, ports: RunPorts): Promise
       pin: shell.relative(passphrase),
     })
   }
-  for (const index of accounts.operators.keys())
-    await shell.run(`operator peers ${registrationFiles(layout)}`, {
+  for (const index of operators.keys())
+    await shell.run(`operator peers ${registrationFiles(layout, operators)}`, {
       config: shell.relative(layout.operator(index).config),
     })
   const activeFrom = (await clock.nowSeconds()) + FIRST_COMMITTEE_SECONDS
-  await postBonds(deps, activeFrom)
-  await shell.send(accounts.deployer, `deploy operators ${registrationFiles(layout)}`, {
+  await postBonds(deps, activeFrom, operators)
+  await shell.send(accounts.deployer, `deploy operators ${registrationFiles(layout, operators)}`, {
     'active-from': formatUtcSeconds(activeFrom),
   })
   await clock.moveTo(activeFrom)
@@ -96,11 +104,12 @@ export async function configureServices(
 ): Promise<void> {
   const { rpc, layout, manifest } = deps
   const shell = openShell(deps)
+  const operators = operatorsOf(ports)
   const sourcesIn = (folder: string) => ({
     ...ownCopies(options.catalogue, datasetsOf(options), path.join(folder, 'sources')),
     ...options.sources,
   })
-  for (const index of accounts.operators.keys()) {
+  for (const index of operators.keys()) {
     const { config, folder } = layout.operator(index)
     editConfig(config, {
       ...fastRelayer,
@@ -109,7 +118,7 @@ export async function configureServices(
     })
   }
 
-  await shell.run(`observatory init ${registrationFiles(layout)}`, {
+  await shell.run(`observatory init ${registrationFiles(layout, operators)}`, {
     dir: shell.relative(layout.observatory.folder),
     port: ports.observatory,
   })

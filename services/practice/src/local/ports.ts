@@ -22,9 +22,12 @@ export interface RunPorts {
 const GONE_WITHIN_MS = 30_000
 
 /** Free ones for a new run, kept in its folder. */
-export async function choosePorts({ ports: file }: Pick<RunLayout, 'ports'>): Promise<RunPorts> {
+export async function choosePorts(
+  { ports: file }: Pick<RunLayout, 'ports'>,
+  operatorCount = accounts.operators.length,
+): Promise<RunPorts> {
   const [chain = 0, observatory = 0, lateObservatory = 0, keeper = 0, rails = 0, ...relayers] = await freePorts(
-    5 + accounts.operators.length,
+    5 + operatorCount,
   )
   const ports = { chain, relayers, observatory, lateObservatory, keeper, rails }
   writeFileSync(file, `${JSON.stringify(ports, null, 2)}\n`)

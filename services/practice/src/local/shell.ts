@@ -40,8 +40,13 @@ const otherPeople = [
   { name: 'SPONSOR', account: accounts.sponsor },
 ]
 
-const nameOf = ({ address }: Account): string =>
-  [...people, ...otherPeople].find(({ account }) => account.address === address)?.name ?? address
+/** Accounts by the names that they have in one story. */
+type Cast = Readonly<Record<string, Account>>
+
+const nameOf = ({ address }: Account, cast: Cast): string =>
+  Object.keys(cast).find(name => cast[name]?.address === address) ??
+  [...people, ...otherPeople].find(({ account }) => account.address === address)?.name ??
+  address
 
 /** The error that a command printed as its last line. */
 function errorOf(command: Command, { status, stderr }: CommandResult): NexusError {
@@ -63,7 +68,7 @@ function errorOf(command: Command, { status, stderr }: CommandResult): NexusErro
 /**
  * The terminal of a story's people: they type `nexus` commands in the folder of the run. Each line is added to `logs/commands.log`.
  */
-export function openShell({ rpc, layout }: { rpc: LocalRpc; layout: RunLayout }) {
+export function openShell({ rpc, layout }: { rpc: LocalRpc; layout: RunLayout }, cast: Cast = {}) {
   const network = {
     NEXUS_RPC: `${rpc.client.transport['url']}`,
     NEXUS_MANIFEST: path.resolve(layout.manifest),
@@ -73,7 +78,7 @@ export function openShell({ rpc, layout }: { rpc: LocalRpc; layout: RunLayout })
 
   function execute(by: Account | null, command: Command, flags: Flags): Promise<CommandResult> {
     const args = [...wordsOf(command), ...flagArguments(flags)]
-    appendFileSync(log, `nexus ${args.map(quoted).join(' ')}${by ? `   # as ${nameOf(by)}` : ''}\n`)
+    appendFileSync(log, `nexus ${args.map(quoted).join(' ')}${by ? `   # as ${nameOf(by, cast)}` : ''}\n`)
     const key = by ? { NEXUS_KEY_ENV: KEY_VARIABLE, [KEY_VARIABLE]: by.privateKey } : {}
     return runCommand({
       args,
