@@ -26,6 +26,7 @@ import { takeUplink } from './lorawan/take.ts'
 import { isUplink } from './lorawan/uplink.ts'
 import { createPoll } from './modbus/poll.ts'
 import { retryHeld, startMqtt } from './mqtt.ts'
+import { connectTo, createOpcuaPoll } from './opcua/poll.ts'
 import { startOutputs } from './outputs/start.ts'
 import { type Monotonic, openOwnClock, systemMonotonic } from './own-clock.ts'
 import { addPage } from './page.ts'
@@ -145,6 +146,11 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
     for (const controller of config.modbus) {
       const poll = createPoll({ ...take, time, store, totals, onStored }, controller)
       repeat(`modbus ${controller.host}`, 10_000, () => poll(clock.nowMs()))
+    }
+    for (const one of config.opcua) {
+      const connect = connectTo(one, folder)
+      const poll = createOpcuaPoll({ ...take, time, store, spool, devices, connect, onStored }, one)
+      repeat(`opcua ${one.endpoint}`, 10_000, signal => poll(clock.nowMs(), signal))
     }
     for (const one of config.probes) {
       const probe = createProbe({ ...take, time, onStored }, one)

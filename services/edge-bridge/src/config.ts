@@ -17,6 +17,7 @@ import { accessSchema } from './access.ts'
 import { folderSchema } from './files/config.ts'
 import { lorawanDeviceSchema, lorawanSchema } from './lorawan/config.ts'
 import { modbusSchema } from './modbus/config.ts'
+import { opcuaSchema } from './opcua/config.ts'
 import { outputSchema } from './outputs/config.ts'
 import { rangesSchema } from './plausible.ts'
 import { probeSchema } from './probes/config.ts'
@@ -64,6 +65,8 @@ const bridgeFields = z.strictObject({
   mqtt: mqttSchema.optional(),
   /** Devices whose registers the bridge reads. */
   modbus: z.array(modbusSchema).max(100).default([]),
+  /** OPC UA servers whose nodes the bridge reads. */
+  opcua: z.array(opcuaSchema).max(100).default([]),
   lorawan: lorawanSchema.optional(),
   /** Services that the bridge asks whether they are up. */
   probes: z.array(probeSchema).max(100).default([]),
@@ -94,7 +97,7 @@ const bridgeFields = z.strictObject({
 })
 
 /** The bridge signs its own measurements. */
-export const bridgeSchema = bridgeFields.superRefine(({ devices, modbus, probes, folders }, context) => {
+export const bridgeSchema = bridgeFields.superRefine(({ devices, modbus, opcua, probes, folders }, context) => {
   const isOurs = (device: string) => devices.some(({ name, key }) => name === device && !key)
   folders.forEach(({ device }, i) => {
     if (isOurs(device)) return
@@ -108,6 +111,18 @@ export const bridgeSchema = bridgeFields.superRefine(({ devices, modbus, probes,
       ? `"${device}" has another probe: add a device for each`
       : `"${device}" is not among the devices without a key`
     context.addIssue({ code: 'custom', path: ['probes', i, 'device'], message })
+  })
+  const read = new Set(modbus.flatMap(({ registers }) => registers.map(({ device, metric }) => `${device} ${metric}`)))
+  opcua.forEach(({ nodes }, i) => {
+    nodes.forEach(({ device, metric }, j) => {
+      const isTwice = read.has(`${device} ${metric}`)
+      read.add(`${device} ${metric}`)
+      if (isOurs(device) && !isTwice) return
+      const message = isTwice
+        ? `"${device}" has another source of ${metric}: add a device for each`
+        : `"${device}" is not among the devices without a key`
+      context.addIssue({ code: 'custom', path: ['opcua', i, 'nodes', j, 'device'], message })
+    })
   })
   modbus.forEach(({ registers }, i) => {
     registers.forEach(({ device }, j) => {
@@ -129,6 +144,9 @@ export function readBridgeConfig(file: string): BridgeConfig {
     databaseFile: at(config.databaseFile),
     keyFile: at(config.keyFile),
     folders: config.folders.map(folder => ({ ...folder, folder: at(folder.folder) })),
+    opcua: config.opcua.map(({ login, ...server }) =>
+      login ? { ...server, login: { ...login, passwordFile: at(login.passwordFile) } } : server,
+    ),
     warnings: config.warnings.map(at),
     ...(config.alerts?.mail?.passwordFile
       ? {

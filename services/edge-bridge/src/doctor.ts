@@ -10,6 +10,7 @@ import { httpTransport, jsonOf, type Transport } from '@nexus/runtime/transport'
 import { isForAnybody } from './access.ts'
 import { MAX_DRIFT_SECONDS, readKey } from './bridge.ts'
 import type { BridgeConfig } from './config.ts'
+import { checkOpcua } from './opcua/doctor.ts'
 import { checkWarnings } from './warnings/doctor.ts'
 
 /** A bridge's report about itself. */
@@ -38,6 +39,7 @@ export async function examine(config: BridgeConfig, shared?: SharedChecks): Prom
       ...(waiting > 0 ? [good('bridge', `${waiting} readings wait for the receiver`)] : []),
       ...checkAccess(config),
       ...(config.receiver ? await checkReceiver(config.receiver, transport) : []),
+      ...(await checkOpcua(config.opcua, path.dirname(config.databaseFile))),
       ...(await checkWarnings(config.warnings, url => stateOf(url, transport))),
     ]
   } finally {

@@ -25,5 +25,5 @@ export const gateway = {
     return (await import('./doctor.ts')).examine(readBridgeConfig(file), shared)
   },
   files,
-  beside: ['devices.json'],
+  beside: ['devices.json', 'opcua-key.pem'],
 } satisfies Role<{ url: string; mqttUrl?: string }>

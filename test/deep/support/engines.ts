@@ -9,6 +9,7 @@ const PACKAGES = {
   'kube-controller-manager': 'kubernetes-server of conda-forge',
   helm: 'kubernetes-helm of conda-forge',
   'docker-compose': 'docker-compose of conda-forge',
+  uaserver: 'asyncua of conda-forge',
   promtool: 'prometheus of Debian',
   'systemd-analyze': 'systemd of Debian',
 }

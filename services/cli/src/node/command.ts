@@ -129,6 +129,7 @@ const node = group('Run any services of Nexus as one program, with one configura
         'Of the other machine: linux-arm64 for a Raspberry Pi, or linux-x64 (default: this one)',
       ),
       indexer: flag('Add graph-node and PostgreSQL, which an indexer needs'),
+      opcua: flag('Add the client with which a gateway reads OPC UA servers'),
       ...jsonOption,
     },
     run: prepare,

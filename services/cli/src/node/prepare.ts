@@ -12,6 +12,7 @@ interface Options {
   out: string
   platform?: string
   indexer?: true
+  opcua?: true
   json?: true
 }
 
@@ -29,7 +30,7 @@ exec "$here/node" --disable-warning=ExperimentalWarning "$here/package/nexus" "$
 const own = fileURLToPath(new URL('../../../../', import.meta.url))
 
 /** Makes a folder that runs `nexus` on a machine without Node, npm or network. */
-export async function prepare({ out, platform: given, indexer, json }: Options): Promise<void> {
+export async function prepare({ out, platform: given, indexer, opcua, json }: Options): Promise<void> {
   const here = `${process.platform}-${process.arch}`
   const platform = given ?? here
   if (!PLATFORMS.includes(platform))
@@ -43,6 +44,7 @@ export async function prepare({ out, platform: given, indexer, json }: Options):
     const fetched = copyPackage(path.join(temporary, 'package'))
     fetchNode(platform, temporary)
     if (indexer) for (const name of INDEXER) fetchInto(path.join(temporary, 'packages'), name, fetched)
+    if (opcua) fetchInto(path.join(temporary, 'packages'), 'node-opcua-client', fetched)
     writeFileSync(path.join(temporary, 'nexus'), LAUNCHER, { mode: 0o755 })
     chmodSync(temporary, 0o755) // nothing in it is secret, and services run as other users
   })

@@ -1,0 +1,62 @@
+import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
+import { unitOf, unitsOf } from '@nexus/evidence/stations/units'
+import { convertLarge, inUnitOfMetric, shortestFloat } from '../meter-values.ts'
+import type { OpcuaNode } from './config.ts'
+
+/** A value as a server gives it. */
+export interface Sample {
+  /** Such as `Good` or `UncertainLastUsableValue`. */
+  status: string
+  /** Its built-in type, as OPC 10000-6 numbers them. */
+  dataType: number
+  value: unknown
+  /** The source timestamp. */
+  atMs?: number | undefined
+}
+
+/** The engineering unit of a node: its UNECE code and its name. One of them may be empty. */
+export interface ServerUnit {
+  code: string
+  name: string
+}
+
+const TYPES = { boolean: 1, int64: 8, uint64: 9, float: 10, double: 11 }
+
+function numberOf({ dataType, value }: Sample, metric: Metric): number | undefined {
+  if (dataType === TYPES.boolean) return metric === 'running' && typeof value === 'boolean' ? Number(value) : undefined
+  if ((dataType === TYPES.int64 || dataType === TYPES.uint64) && Array.isArray(value)) {
+    const [high, low] = value.map(Number)
+    const bits = (BigInt(high ?? 0) << 32n) | BigInt((low ?? 0) >>> 0)
+    return Number(dataType === TYPES.int64 ? BigInt.asIntN(64, bits) : BigInt.asUintN(64, bits))
+  }
+  if (dataType > TYPES.double || typeof value !== 'number') return undefined
+  return dataType === TYPES.float ? shortestFloat(value) : value
+}
+
+/** The value to sign. Only a number with the status `Good` is one: servers send their last value with other statuses. */
+export function readingOf(sample: Sample, node: OpcuaNode): { value: string | null; problem?: string } {
+  if (sample.status !== 'Good') return { value: null, problem: `its status is ${sample.status}` }
+  const number = numberOf(sample, node.metric)
+  if (number === undefined) return { value: null, problem: 'its value is no single number' }
+  const value = inUnitOfMetric(convertLarge(number, node), node)
+  return value === null ? { value, problem: `its value ${number} is no measurement` } : { value }
+}
+
+/** How the server's unit contradicts the configuration; undefined if it does not. */
+export function contradictionIn(stated: ServerUnit, node: OpcuaNode): string | undefined {
+  const { metric, unit = METRICS[metric].unit, serverUnit, scale, offset } = node
+  if (metric === 'running') return undefined
+  const title = stated.name || stated.code
+  const all = Object.keys(METRICS) as Metric[] // its keys
+  const byCode = all.flatMap(unitsOf).find(({ unece }) => unece === stated.code)
+  const [byName] = [metric, ...all].flatMap(one => unitOf(one, stated.name) ?? [])
+  const known = [byCode, byName].flatMap(one => one ?? [])
+  const other = known.find(({ unece }) => unece !== unitOf(metric, unit)?.unece)
+  if (other) return `the server gives it in ${other.name}, and the configuration says ${unit}`
+  if (known.length === 0)
+    return serverUnit === title
+      ? undefined
+      : `the server gives it in "${title}", an unknown unit: if "unit" and "scale" are right for that, add "serverUnit": "${title}"`
+  if (Number(scale) === 1 && Number(offset) === 0) return undefined
+  return `the server gives it in ${title} already, and the configuration has a scale or an offset`
+}
