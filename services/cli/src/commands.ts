@@ -39,7 +39,7 @@ export const commands: Record<string, Entry> = {
   },
   plan: {
     job: 'sell',
-    summary: 'Pay people before a disaster, when a forecast triggers a plan',
+    summary: 'Pay by a plan: before a disaster, or for results',
     load: () => import('./plan/command.ts'),
   },
   pool: {

@@ -10,10 +10,21 @@ import heat from '../../../packs/heat/pack.json' with { type: 'json' }
 import seismic from '../../../packs/seismic/pack.json' with { type: 'json' }
 import series from '../../../packs/series/pack.json' with { type: 'json' }
 import storm from '../../../packs/storm/pack.json' with { type: 'json' }
+import waterEnergy from '../../../packs/water-energy/pack.json' with { type: 'json' }
 import areaYield from '../../../packs/yield/pack.json' with { type: 'json' }
 
 /** JSON has no literal types. In Node, `loadCatalogue` checks the same files against their schema. */
-const packs = [drought, earlyAction, flood, heat, seismic, series, storm, areaYield] as unknown as PackManifest[]
+const packs = [
+  drought,
+  earlyAction,
+  flood,
+  heat,
+  seismic,
+  series,
+  storm,
+  waterEnergy,
+  areaYield,
+] as unknown as PackManifest[]
 
 let catalogue: Catalogue | undefined
 

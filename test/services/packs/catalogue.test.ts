@@ -28,6 +28,7 @@ describe('catalogue of packs', () => {
       'seismic',
       'series',
       'storm',
+      'water-energy',
       'yield',
     ])
     expect(catalogue.models().map(({ id, version }) => `${id}@${version}`)).to.include.members([

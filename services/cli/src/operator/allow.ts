@@ -8,13 +8,14 @@ import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { connectChain } from '@nexus/runtime/chain'
 import { poolContractsOf } from '@nexus/runtime/unpaid/config'
 import { action } from '../shared/define.ts'
-import { flag, type Input, optional, optionalList } from '../shared/fields.ts'
+import { flag, type Input, optional, optionalList, repeated } from '../shared/fields.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
-import { readSources, sourceOptions } from '../shared/source.ts'
+import { NO_LICENCE, readSources, sourceOptions } from '../shared/source.ts'
 import { configOptions, parseWholeNumber } from './options.ts'
 
 const allowOptions = {
   ...sourceOptions,
+  receiver: repeated('name=url', 'A receiver with the signed readings of a dataset; can be repeated', parseReceiver),
   pool: optionalList('id', 'Measure the covers of this pool in any token, and outside the daily limit', parseId),
   feed: optional(
     'id',
@@ -54,6 +55,23 @@ function parseId(text: string, name: string): Hex {
   throw inputError('usage', `invalid ${name} "${text}": expected 0x and 64 hex digits`)
 }
 
+function parseReceiver(text: string): { dataset: string; url: string } {
+  const [, dataset, url = ''] = /^([\w-]+)=(https?:\/\/.+)$/.exec(text) ?? []
+  if (dataset !== undefined && URL.canParse(url)) return { dataset, url }
+  throw inputError(
+    'usage',
+    `invalid --receiver "${text}": expected the name of a dataset and a URL, such as kitui-pumps=https://readings.example.org`,
+  )
+}
+
+/** The receivers that are given for a dataset replace those that it had. */
+function readReceivers({ receiver, licence = NO_LICENCE }: Options): Record<string, object> {
+  const datasets = [...Map.groupBy(receiver, ({ dataset }) => dataset)]
+  return Object.fromEntries(
+    datasets.map(([dataset, all]) => [dataset, { kind: 'stations', receivers: all.map(({ url }) => url), licence }]),
+  )
+}
+
 function parseSchedule({ feed, from, to, windowHours, stepHours }: Options) {
   if ([from, to, windowHours, stepHours].every(value => value === undefined)) return undefined
   if (feed === undefined || from === undefined || to === undefined || windowHours === undefined)
@@ -84,14 +102,14 @@ async function requireNoneExcluded(configFile: string, listed: ScheduleConfig): 
 }
 
 async function run(options: Options): Promise<void> {
-  const { config, json, source, pool = [], feed, maxPacksPerDay } = options
+  const { config, json, source, receiver, pool = [], feed, maxPacksPerDay } = options
   const schedule = parseSchedule(options)
-  if (source.length + pool.length === 0 && !feed && maxPacksPerDay === undefined)
-    throw inputError('usage', 'say what to allow: --source, --pool, --feed or --max-packs-per-day')
-  if (options.remove && (source.length > 0 || maxPacksPerDay !== undefined))
+  if (source.length + receiver.length + pool.length === 0 && !feed && maxPacksPerDay === undefined)
+    throw inputError('usage', 'say what to allow: --source, --receiver, --pool, --feed or --max-packs-per-day')
+  if (options.remove && (source.length + receiver.length > 0 || maxPacksPerDay !== undefined))
     throw inputError('usage', '--remove takes only pools and windows: remove a dataset from "sources" in the file')
   if (schedule && !options.remove && !options.evenIfSold) await requireNoneExcluded(config, schedule)
-  const sources = await readSources(options)
+  const sources = { ...(await readSources(options)), ...readReceivers(options) }
   const scope = await (options.remove ? disallow : widenScope)(config, {
     sources,
     pools: pool,

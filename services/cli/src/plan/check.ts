@@ -1,21 +1,35 @@
 import * as plans from '@nexus/cover/plan/check'
+import { readPlan } from '@nexus/cover/plan/read'
+import { readResultsPlan } from '@nexus/cover/plan/results/read'
 import { planText } from '@nexus/cover/plan/words'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
-import { ExitCode } from '@nexus/kit/errors'
+import { ExitCode, inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { SECONDS_PER_DAY } from '../../../../oracles/shared/calendar.ts'
-import { flag, type Input, jsonOption, optional } from '../shared/fields.ts'
+import { flag, type Input, optional } from '../shared/fields.ts'
+import { readDocument } from '../shared/files.ts'
+import { lookOptions } from '../shared/look.ts'
 import { emit } from '../shared/output.ts'
-import { dayOf, planIn } from './file.ts'
+import { dayOf, isForResults } from './file.ts'
+import { checkResultsPlan } from './results/check.ts'
+import { receiverOption } from './results/text.ts'
 
 export const checkOptions = {
   on: optional('date', 'day to check for (default: today)'),
   offline: flag('ask no source'),
-  ...jsonOption,
+  receiver: receiverOption,
+  ...lookOptions,
 }
 
-export async function checkPlan(file: string, { on, offline, json }: Input<typeof checkOptions>): Promise<void> {
-  const plan = await planIn(file)
+export async function checkPlan(file: string, options: Input<typeof checkOptions>): Promise<void> {
+  const { on, offline, json } = options
+  const text = await readDocument(file)
+  if (isForResults(text)) {
+    if (on !== undefined)
+      throw inputError('usage', "--on is for early action: a plan for results goes by the chain's time")
+    return checkResultsPlan(readResultsPlan(text, file), options)
+  }
+  const plan = readPlan(text, file)
   const today = on === undefined ? Math.floor(Date.now() / 1000 / SECONDS_PER_DAY) : dayOf('--on', on)
   const check = await plans.checkPlan(plan, loadCatalogue(), { today, offline: offline === true })
   const { seasonEnds, ok, findings, unavailable, conditions, isStopped } = check

@@ -6,13 +6,15 @@ import { newOptions, newPlan } from './new.ts'
 import { pastOptions, showPast } from './past.ts'
 import { checkPayees, payeesOptions } from './payees.ts'
 import { poolOptions, writePool } from './pool.ts'
+import { fund } from './results/fund.ts'
+import { report } from './results/report.ts'
 import { signDecision, signOptions } from './sign.ts'
 
 const planFile = required('file', 'the plan (JSON, described in docs/early-action.md)')
 
 const create = action({
   description:
-    'Write a plan for floods of a river. From coordinates, it finds the river and compares thresholds on past forecasts',
+    'Write a plan for floods of a river, or for results. From coordinates, it finds the river and compares thresholds on past forecasts',
   example: 'karnali.json',
   args: { file: required('file', 'where to write the plan') },
   options: newOptions,
@@ -21,9 +23,9 @@ const create = action({
 
 const check = action({
   description:
-    'Read a plan back in plain words, ask its sources, and say whether its thresholds still hold in the next season (exit 3 if not, 75 if a source is unavailable)',
+    'Read a plan back in plain words, ask its sources, and say whether its thresholds still hold in the next season (exit 3 if not, 75 if a source is unavailable). For results, it says whether each site can earn',
   example: 'karnali.json',
-  args: { file: planFile },
+  args: { file: required('file', 'the plan (JSON, described in docs/early-action.md and docs/results.md)') },
   options: checkOptions,
   run: input => checkPlan(input.file, input),
 })
@@ -65,13 +67,15 @@ const pool = action({
 export function command(): Command {
   return build(
     'plan',
-    group('Pay people before a disaster: plans that forecasts release', {
+    group('Pay by a plan: before a disaster, or for results', {
       new: create,
       check,
       past,
       sign,
       payees,
       pool,
+      fund,
+      report,
     }),
   )
 }

@@ -6,7 +6,15 @@ import { parseDay } from '../../../../oracles/shared/calendar.ts'
 import { optional } from '../shared/fields.ts'
 import { readDocument } from '../shared/files.ts'
 
-export const planIn = async (file: string): Promise<Plan> => readPlan(await readDocument(file), file)
+/** By the text, so that a plan with a slip in its JSON is still told what is wrong with it. */
+export const isForResults = (text: string): boolean => /"kind"\s*:\s*"results"/.test(text)
+
+/** An early-action plan. */
+export async function planIn(file: string): Promise<Plan> {
+  const text = await readDocument(file)
+  if (!isForResults(text)) return readPlan(text, file)
+  throw inputError('usage', `${file} is a plan for results: use nexus plan check, fund or report`)
+}
 
 export const datesOption = optional(
   'order',

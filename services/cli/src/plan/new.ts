@@ -13,15 +13,17 @@ import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { commandDownloader } from '../shared/download.ts'
-import { type Input, jsonOption, optional } from '../shared/fields.ts'
+import { type Input, jsonOption, oneOf, optional } from '../shared/fields.ts'
 import { requireAbsent } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
 import { terminalQuestions } from '../shared/questions.ts'
 import { datesOption } from './file.ts'
+import { newResultsPlan, resultsOptions } from './results/new.ts'
 import { studyPage } from './study-page.ts'
 import { studyText } from './study-text.ts'
 
 export const newOptions = {
+  template: optional('name', 'what the plan pays for (default: flood)', oneOf(['flood', 'results'])),
   name: optional('text', 'name of the plan'),
   place: optional(
     'text',
@@ -43,6 +45,7 @@ export const newOptions = {
   dates: datesOption,
   forecasts: optional('folder', 'where past forecasts are kept, as YYYY-MM-DD.json (default: named after the plan)'),
   mirror: optional('url', `ask this address instead of ${GEOGLOWS}`),
+  ...resultsOptions,
   ...jsonOption,
 }
 
@@ -75,11 +78,23 @@ function connect(mirror = GEOGLOWS): Geoglows {
   return { baseUrl: mirror.replace(/\/+$/, ''), get: url => downloader.get(url) }
 }
 
-/** Writes a plan for floods of one river, on the forecasts of GEOGLOWS. */
+/** An option of the other template would be ignored. */
+function requireOwnOptions(given: Input<typeof newOptions>): void {
+  const isForResults = given.template === 'results'
+  const own = Object.keys(given).filter(name => !['template', 'name', 'place', 'json', 'file'].includes(name))
+  const stray = own.find(name => name in resultsOptions !== isForResults)
+  if (stray === undefined) return
+  const flag = `--${stray.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)}`
+  throw inputError('usage', `${flag} needs --template ${isForResults ? 'flood' : 'results'}`)
+}
+
+/** Writes a plan for results, or one for floods of one river, on the forecasts of GEOGLOWS. */
 export async function newPlan(file: string, given: Input<typeof newOptions>): Promise<void> {
   if (extname(file).toLowerCase() !== '.json')
     throw inputError('usage', `${file} must end in .json, such as ${basename(file, extname(file))}.json`)
   await requireAbsent(file)
+  requireOwnOptions(given)
+  if (given.template === 'results') return newResultsPlan(file, given)
   const questions = terminalQuestions(process.stdin, process.stderr)
   try {
     const text = (what: string) => (answer: string) => {

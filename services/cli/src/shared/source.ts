@@ -6,7 +6,7 @@ import { inputError } from '@nexus/kit/errors'
 import { type Input, optional, repeated } from './fields.ts'
 
 /** Evidence with it reaches level 2 at most. */
-const NO_LICENCE = 'none'
+export const NO_LICENCE = 'none'
 
 /** A file with the data of a dataset, such as `village-rain=rain.csv`, as the configuration of a relayer has it. */
 export async function readSource(text: string) {

@@ -1,10 +1,11 @@
+import type { WrittenResultsPlan } from '../plan/results/schema.ts'
 import type { WrittenPlan } from '../plan/schema.ts'
 import type { WrittenDesign } from './schema.ts'
 
 const WIDTH = 120
 
 /** JSON for people: what fits into a line stays in one. */
-export function designText(design: WrittenDesign | WrittenPlan): string {
+export function designText(design: WrittenDesign | WrittenPlan | WrittenResultsPlan): string {
   const write = (value: unknown, indent: string): string => {
     const line = oneLine(value)
     if (typeof value !== 'object' || value === null || (indent !== '' && indent.length + line.length <= WIDTH))

@@ -1,5 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { parse } from '../../../../oracles/sources/stations/v2/parse.ts'
+import { isMeterMetric } from '../../../../oracles/sources/stations/v5/meters.ts'
+import { parse as parseMeter } from '../../../../oracles/sources/stations/v5/parse.ts'
 import { forkOf } from '../stations/records/fork.ts'
 import { parseRecords } from '../stations/records/history.ts'
 import { SIGNED_SOURCE } from './eql.ts'
@@ -25,9 +27,10 @@ export function stationsLeftOut({ files, documents }: Pick<OpenedPack, 'files' |
   const { adapter, options } = documents['claims.json'].feed.source
   if (adapter !== SIGNED_SOURCE) return []
   const inputs = [...files].filter(([name]) => name.startsWith('inputs/')).map(([, bytes]) => bytes)
+  const read = isMeterMetric(options['metric']) ? parseMeter : parse
   return inputs.flatMap(bytes => {
     const stations = new Map(parseRecords(bytes).stations.map(station => [`${station.site}`, station]))
-    return parse(bytes, options).observations.flatMap(({ time: date, attributes }) =>
+    return read(bytes, options).observations.flatMap(({ time: date, attributes }) =>
       `${attributes['leftOut'] ?? ''}`.split(',').flatMap((name): LeftOutStation[] => {
         const station = stations.get(name)
         if (!station) return []

@@ -7,6 +7,8 @@ import type { ModelModule, ParserModule } from '@nexus/kit/observation'
 export const bundledModels: Readonly<Record<string, () => Promise<ModelModule>>> = {
   '0x3c1c3f9ee3a23a6d23b0c4ea918b3e7885cb0491fe7147f3db64b9e46747625a': () =>
     import('../../../../oracles/models/area-yield/index.ts'),
+  '0x13f4d240b811f91abfb859746aba814c7154014606736f2fcf427bd4230e11b3': () =>
+    import('../../../../oracles/models/delivered/index.ts'),
   '0xd7067f8b626f4ba14e3c64f2d10286e8c882039595f6299869062ce69ff04e2f': () =>
     import('../../../../oracles/models/dry-spell/index.ts'),
   '0x422930ef89581851143a0f9c700d5107b76ed98622900a90bb8b6b33d5f1b614': () =>
@@ -61,6 +63,8 @@ export const bundledModels: Readonly<Record<string, () => Promise<ModelModule>>>
     import('../../../../oracles/models/storm-pressure/index.ts'),
   '0x6f0d7451a9a8db0e7b3bac44d4e85973265f40e2277a81cb8fdf06be970d6019': () =>
     import('../../../../oracles/models/storm-pressure/v2/index.ts'),
+  '0x02ba7cd82113aa361bbf91fb86e09e9b9e25ce02ca182451e399362617c9f9f2': () =>
+    import('../../../../oracles/models/uptime/index.ts'),
 }
 
 export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>>> = {
@@ -108,6 +112,8 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/stations/v3/parse.ts'),
   '0x5a069170ec9f6a76bd6250d2209a053039b67060b8f678800f8ac256195cc71f': () =>
     import('../../../../oracles/sources/stations/v4/parse.ts'),
+  '0x1c38b452a35809f89521dda7f8214f8ab7afd1873786b856fb61e0c3fea128d6': () =>
+    import('../../../../oracles/sources/stations/v5/parse.ts'),
   '0xc4ad38efa3fa19c5b843e680d38cf016c03c52ea4720f5e2dba4e228f930ef91': () =>
     import('../../../../oracles/sources/storm-csv/parse.ts'),
   '0xdee892773291f4cdfdce873fa957c4dd811c744b49310d090eaa816621cd7a10': () =>

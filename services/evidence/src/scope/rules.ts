@@ -55,7 +55,10 @@ export function feedObjections(scope: Scope, feedId: Hex, feed: FeedSpec): Objec
   for (const { name, address } of datasetsOf(feed)) {
     const dataset = scope.datasets.find(one => one.name === name)
     const host = typeof address === 'string' ? URL.parse(address)?.host : undefined
-    const remedy = allow(`--source ${safeName(name)}=${host ? 'URL' : 'FILE'}`)
+    const isSigned = feed.source.adapter === SIGNED_SOURCE
+    const remedy = allow(
+      `${isSigned ? '--receiver' : '--source'} ${safeName(name)}=${host || isSigned ? 'URL' : 'FILE'}`,
+    )
     if (!dataset) objections.push({ reason: `the dataset ${quoted(name)} is not listed`, remedy })
     else if (host && dataset.host && host !== dataset.host)
       objections.push({

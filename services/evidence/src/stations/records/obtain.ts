@@ -3,6 +3,7 @@ import { ExitCode, inputError, NexusError, tryAgainError } from '@nexus/kit/erro
 import { httpTransport, type Transport } from '@nexus/runtime/transport'
 import type { PublicClient } from 'viem'
 import type { SignedBatch, Station, StationRecords } from '../../../../../oracles/sources/stations/records.ts'
+import { isMeterMetric, MAX_PAUSE_SECONDS } from '../../../../../oracles/sources/stations/v5/meters.ts'
 import { METRICS, type Metric } from '../signed/reading.ts'
 import { fetchBatches } from './fetch.ts'
 import { devicesIn, type RecordsWindow } from './history.ts'
@@ -42,12 +43,14 @@ export async function obtainRecords(
     const { number, timestamp } = await client.getBlock()
     const asOf = Number(timestamp)
     const register = { client, address, fromBlock: BigInt(fromBlock) }
+    // A logger signs several metrics, so its last reading before the window need not be the meter's.
+    const marginSeconds = isMeterMetric(metric) ? MAX_PAUSE_SECONDS : 0
     const stations: Station[] = []
     for (const site of sites) {
       const station = await readStation(register, site, METRICS[metric].code, number)
       const batches: SignedBatch[] = []
       for (const device of devicesIn(station, window))
-        batches.push(...(await allOf({ transport, receivers, asOf, warn }, station, device, window)))
+        batches.push(...(await allOf({ transport, receivers, asOf, marginSeconds, warn }, station, device, window)))
       stations.push(withHistories({ ...station, batches: [] }, batches, window))
     }
     return { version: 1, register: address, block: Number(number), asOf, ...window, metric, stations }
@@ -69,23 +72,26 @@ interface Receivers {
   transport: Transport
   receivers: readonly string[]
   asOf: number
+  /** Readings up to so long before and after the window are fetched too. */
+  marginSeconds: number
   warn: (message: string) => void
 }
 
 /** The receivers' readings of a device. Each has only a part, or the same. */
 async function allOf(
-  { transport, receivers, asOf, warn }: Receivers,
+  { transport, receivers, asOf, marginSeconds, warn }: Receivers,
   station: RegisteredStation,
   device: Hex,
   window: RecordsWindow,
 ): Promise<SignedBatch[]> {
   const all: SignedBatch[] = []
+  const near = { from: window.from - marginSeconds, to: window.to + marginSeconds }
   let isWhole = false
   let unreachable: NexusError | undefined
   for (const receiver of receivers)
     try {
       const deps = { transport, receiver: receiver.replace(/\/+$/, ''), warn }
-      const found = await fetchBatches(deps, station, device, window)
+      const found = await fetchBatches(deps, station, device, near)
       all.push(...found)
       isWhole ||= (found.at(-1)?.readings.at(-1)?.at ?? 0) >= window.to
     } catch (error) {

@@ -1,0 +1,53 @@
+import { designText } from '@nexus/cover/design/write'
+import { readResultsPlan } from '@nexus/cover/plan/results/read'
+import { createResultsPlan, readSitesTable } from '@nexus/cover/plan/results/template'
+import { resultsPlanText } from '@nexus/cover/plan/results/words'
+import { writeFileDurably } from '@nexus/evidence/aep/durable'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
+import { printable } from '@nexus/kit/printable'
+import { type Input, optional } from '../../shared/fields.ts'
+import { readBytes } from '../../shared/files.ts'
+import { emit } from '../../shared/output.ts'
+import { terminalQuestions } from '../../shared/questions.ts'
+
+export const resultsOptions = {
+  payee: optional('address', 'for results: the account that is paid'),
+  sites: optional('file', 'for results: table with the columns name and site, and maybe pays and rated'),
+  from: optional('date', 'for results: first day of the first quarter'),
+  pays: optional('formula', 'for results: "150 nxUSD from 96 %", or "0.25 nxUSD per kWh up to 12000 kWh"'),
+}
+
+type Given = Input<typeof resultsOptions> & { name?: string; place?: string; json?: true }
+
+export async function newResultsPlan(file: string, given: Given): Promise<void> {
+  const questions = terminalQuestions(process.stdin, process.stderr)
+  try {
+    const ask = (name: Exclude<keyof Given, 'json'>, text: string) =>
+      questions.ask(given[name], { flag: `--${name}`, text, read: answer => answer })
+    const plan = createResultsPlan(loadCatalogue(), {
+      name: await ask('name', 'What is the plan called?'),
+      place: await ask('place', 'Where are the sites?'),
+      payee: await ask('payee', 'Which account is paid?'),
+      sites: await readSites(await ask('sites', 'Which file has the table of sites?')),
+      from: await ask('from', 'On which day does the first quarter begin, such as 2027-01-01?'),
+      pays: await ask('pays', 'What does a site earn in a quarter, such as "150 nxUSD from 96 %"?'),
+    })
+    const written = designText(plan)
+    const read = readResultsPlan(written, `${file} is not written`)
+    await writeFileDurably(file, new TextEncoder().encode(written))
+    const next = `Written to ${file}. Change it as you need, and check its sites: nexus plan check ${file}`
+    emit(given.json === true, { file, plan }, () => [...resultsPlanText(read), '', next].map(printable).join('\n'))
+  } finally {
+    questions.close()
+  }
+}
+
+async function readSites(file: string) {
+  const bytes = await readBytes(file)
+  try {
+    return readSitesTable(bytes)
+  } catch (error) {
+    throw refusalAsInputError(error, { file })
+  }
+}

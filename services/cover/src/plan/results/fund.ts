@@ -1,0 +1,120 @@
+/** The funder's two steps: to deposit the budget before the pool starts, and then to commit it to the payee. */
+import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+import { registerOf } from '@nexus/evidence/stations/register/contract'
+import { inputError, verificationError } from '@nexus/kit/errors'
+import type { Window } from '@nexus/kit/observation'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import type { Hex } from 'viem'
+import { paymentOf } from '../../onchain/approval.ts'
+import { type Asset, amountText } from '../../onchain/asset.ts'
+import type { PlannedCall } from '../../onchain/planned-call.ts'
+import { buyCall, depositCapitalCall } from '../../onchain/pools/calls.ts'
+import { describePool } from '../../onchain/pools/describe-pool.ts'
+import type { Measurement } from '../../onchain/pools/measurement.ts'
+import { planOpening } from '../../onchain/pools/open.ts'
+import { parsePool } from '../../onchain/pools/pool-file.ts'
+import { coverAt, coverIdOf, coverPoolsOf } from '../../onchain/pools/read.ts'
+import type { Sender } from '../../onchain/send-calls.ts'
+import { createFeedCatalogue } from '../../terms/complete-feed.ts'
+import { MONEY_DECIMALS } from './pays.ts'
+import { createResultsPool } from './pool.ts'
+import type { ResultsPlan } from './read.ts'
+import { checkSites, type SiteState } from './sites.ts'
+import { windowText } from './words.ts'
+
+export interface Funding {
+  poolId: Hex
+  asset: Asset
+  step: 'deposit' | 'commit'
+  /** Empty if this step is done. */
+  calls: PlannedCall[]
+  /** What the calls deposit or commit. */
+  assets: bigint
+  /** Periods for which nothing can be committed any more. Their money returns to the funder. */
+  missed: Window[]
+  sites: SiteState[]
+  measurements: Measurement[]
+}
+
+/**
+ * Plans the step that is due. The pool follows from the plan and the funder, so a repetition does nothing twice.
+ * @throws NexusError `bad-sites`, `too-late`, `insufficient-balance`, and those of `parsePool`
+ */
+export async function planFunding(sender: Sender, plan: ResultsPlan, catalogue: Catalogue): Promise<Funding> {
+  const { network, account } = sender
+  const sites = await checkSites(network, plan)
+  const refusals = sites.flatMap(({ name, refusal }) => (refusal === null ? [] : `${name}: ${refusal}`))
+  if (refusals.length > 0) throw verificationError('bad-sites', refusals.join('\n'), { refusals })
+  const definition = createResultsPool(plan, catalogue, {
+    funder: account.address,
+    register: registerOf(network).address,
+  })
+  const parsed = await parsePool(network, definition, { catalogue: createFeedCatalogue(catalogue) })
+  const { asset } = parsed
+  const { poolId, isOpen, tooLate, calls, offers } = await planOpening(network, parsed)
+  if (tooLate)
+    throw inputError(
+      'too-late',
+      `deposits for this plan ended at ${formatUtcSeconds(plan.startsAt)}, and its pool is not open: set "depositBy" or the periods to later days. If you have deposited, use the same file, account and version of Nexus as then`,
+      { startsAt: plan.startsAt },
+    )
+  const covers = parsed.offers.map(({ basket, parts: [{ from, to }] }, n) => ({
+    coverId: coverIdOf(poolId, n),
+    period: { from, to },
+    assets: toAssets(basket?.limit ?? 0n, asset),
+  }))
+  const known = { poolId, asset, sites, measurements: offers.map(({ measurement }) => measurement) }
+  const pool = isOpen ? await describePool(network, poolId) : null
+  if (pool === null || pool.state === 'funding') {
+    const lacking = sum(covers) - (pool?.capitalAssets ?? 0n)
+    const assets = lacking > 0n ? lacking : 0n
+    const deposit = assets > 0n ? await planBudget(sender, poolId, asset, assets) : []
+    return { ...known, step: 'deposit', calls: [...calls, ...deposit], assets, missed: [] }
+  }
+
+  const lacking: typeof covers = []
+  for (const cover of covers) {
+    const { soldAssets } = await coverAt(network, cover.coverId)
+    if (soldAssets < cover.assets) lacking.push({ ...cover, assets: cover.assets - soldAssets })
+  }
+  const isOnSale = ({ period }: { period: Window }) => pool.state === 'selling' && pool.readAt < period.from
+  const due = lacking.filter(isOnSale)
+  const purchases = due.map(({ coverId, period, assets }) => ({
+    ...buyCall(network.manifest, coverId, assets, plan.payee),
+    label: `commit ${windowText(period)}`,
+  }))
+  // Capital is locked while the pool sells. After that, each period returns what it did not pay as soon as it closes.
+  const end = { label: 'end the sales', ...coverPoolsOf(network.manifest), functionName: 'end', args: [BigInt(poolId)] }
+  const missed = lacking.filter(cover => !isOnSale(cover)).map(({ period }) => period)
+  return {
+    ...known,
+    step: 'commit',
+    calls: pool.state === 'selling' ? [...purchases, end] : [],
+    assets: sum(due),
+    missed,
+  }
+}
+
+const sum = (covers: readonly { assets: bigint }[]): bigint => covers.reduce((total, { assets }) => total + assets, 0n)
+
+function toAssets(micros: bigint, { decimals, symbol }: Asset): bigint {
+  const [scaled, million] = [micros * 10n ** BigInt(decimals), 10n ** BigInt(MONEY_DECIMALS)]
+  if (scaled % million === 0n) return scaled / million
+  throw inputError(
+    'bad-plan',
+    `the budget of a period has more than the ${decimals} decimals of ${symbol}: round "pays"`,
+  )
+}
+
+/** The pool may not be open yet, so the deposit cannot be simulated. */
+async function planBudget({ network, account }: Sender, poolId: Hex, asset: Asset, assets: bigint) {
+  const deposit = depositCapitalCall(network.manifest, poolId, assets, account.address)
+  const { balance, approval } = await paymentOf(network, account.address, { asset, spender: deposit.address, assets })
+  if (balance < assets)
+    throw inputError(
+      'insufficient-balance',
+      `${account.address} cannot deposit ${amountText(assets, asset)}: it holds only ${amountText(balance, asset)}`,
+      { account: account.address, balanceAssets: balance, neededAssets: assets },
+    )
+  return [...(approval ? [approval] : []), deposit].map((call): PlannedCall => ({ ...call, afterOthers: true }))
+}
