@@ -21,6 +21,7 @@ import type { BridgeConfig } from './config.ts'
 import { importFolder } from './files/import.ts'
 import { openHeld } from './held.ts'
 import { downlinkOf } from './lorawan/downlink.ts'
+import { reportFields } from './lorawan/fields.ts'
 import { openFrames } from './lorawan/frames.ts'
 import { takeUplink } from './lorawan/take.ts'
 import { isUplink } from './lorawan/uplink.ts'
@@ -100,6 +101,7 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
     })
     const time = openOwnClock({ store, tail, clock, monotonic, hasReceiver: receiver !== undefined })
     const uplinks = { take, devices, store, spool, totals, frames: openFrames(store) }
+    for (const { name, lorawan } of devices) if (lorawan) reportFields(store, name, lorawan.values)
     const metrics = createMetrics('nexus_edge_bridge')
     const countWaiting = () => spool.waiting().reduce((sum, { readings }) => sum + readings, 0)
     if (receiver)
@@ -160,7 +162,7 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
     const has = (name: string, at: number) => spool.readingsAt(idOf(name), at).length > 0
     for (const folder of config.folders)
       repeat(`files ${folder.folder}`, config.sendMs, async signal => {
-        await importFolder({ ...take, has, totals, store, commit, onStored }, folder, signal)
+        await importFolder({ ...take, has, totals, store, commit, onStored, clock }, folder, signal)
         return undefined
       })
     const outputs = { server, store, key, clock, elapsedMs: monotonic.nowMs, life, repeat }

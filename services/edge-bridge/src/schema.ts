@@ -1,11 +1,13 @@
 import { alertsMigration } from '@nexus/runtime/alerts/journal'
-import { filesMigration } from './files/import.ts'
+import { fileStatesMigration, filesMigration } from './files/states.ts'
 import { heldMigration, heldUntilMigration } from './held.ts'
+import { fieldsMigration } from './lorawan/fields.ts'
 import { framesMigration } from './lorawan/frames.ts'
+import { uplinksMigration } from './lorawan/repeats.ts'
 import { actsMigration } from './outputs/acts.ts'
 import { clocksMigration } from './own-clock.ts'
 import { driftsMigration, gapsMigration, migrations, shownMigration } from './spool-schema.ts'
-import { totalsMigration, totalTimesMigration } from './totals.ts'
+import { fallsMigration, totalsMigration, totalTimesMigration } from './totals.ts'
 import { warningsMigration } from './warnings/book.ts'
 
 /** The tables of a bridge, in the order in which they came. New ones go to the end. */
@@ -24,4 +26,8 @@ export const schema = [
   heldUntilMigration,
   filesMigration,
   warningsMigration,
+  fallsMigration,
+  fileStatesMigration,
+  uplinksMigration,
+  fieldsMigration,
 ]

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { startBridge } from '@nexus/edge-bridge/bridge'
 import { type BridgeConfig, bridgeSchema, readBridgeConfig } from '@nexus/edge-bridge/config'
+import { examine } from '@nexus/edge-bridge/doctor'
 import { downlinkOf } from '@nexus/edge-bridge/lorawan/downlink'
 import { bridgeFiles, writeBridge } from '@nexus/edge-bridge/setup'
 import { type Batch, START, signBatch } from '@nexus/evidence/stations/signed/batch'
@@ -84,7 +85,7 @@ describe('A bridge with LoRaWAN devices', () => {
       const answer = await fetch(url, { method: 'POST', headers, body: JSON.stringify(body) })
       return answer.status === 200 ? 'taken' : ((await answer.json()) as { code: string }).code
     }
-    return { stored, post }
+    return { stored, post, url: bridge.url }
   }
   const readings = [1, 2, 3, 4, 5].map(rainAt)
   const framesOf = () => {
@@ -126,6 +127,99 @@ describe('A bridge with LoRaWAN devices', () => {
     expect(await post(testMessage)).to.equal('taken')
     expect(await post(chirpstack(PLAIN, at('50'), Buffer.of(1), { tips: 16 }))).to.equal('taken')
     expect((await stored(1)).at(-1)).to.include({ metric: 'rain', value: '0.200000000' })
+  })
+
+  describe('that sends amounts', () => {
+    const START_AT = Date.parse('2025-12-20T10:00:00Z')
+    const timeOf = (seconds: number) => new Date(START_AT + 1_000 * seconds).toISOString()
+    const sending = (...values: object[]) => {
+      const devices = [config.devices[0], { ...config.devices[1], lorawan: { devEui: PLAIN, values } }]
+      config = parseConfig({ ...config, devices }, bridgeSchema)
+    }
+    const uplink = (seconds: number, fCnt: number, object: object = { rain: 2.4 }, more = {}) => ({
+      ...chirpstack(PLAIN, timeOf(seconds), Buffer.of(1, 2), object),
+      fCnt,
+      ...more,
+    })
+    const restart = async () => {
+      await stops.pop()?.()
+      for (const { code, subject } of listAlarms()) clearAlarm(code, subject)
+      return start()
+    }
+    const alarms = () => listAlarms().map(({ code }) => code)
+    beforeEach(() => sending({ metric: 'rain', field: 'rain' }))
+
+    it('counts a repeated frame once, also after a restart, a rejoin and a reset of the counter', async () => {
+      await (await start()).post(uplink(0, 104))
+      const { post, stored } = await restart()
+      const joined = { devAddr: '01b2c3d4' }
+      const sent: [counts: boolean, seconds: number, fCnt: number, object?: object, more?: object][] = [
+        [false, 48, 104, { rain: 2.4, decodedAt: 'later' }],
+        [true, 600, 105],
+        [false, 620, 104], // from a slow radio gateway
+        [false, 9_000, 105],
+        [true, 9_600, 0], // the device has restarted
+        [false, 9_610, 0],
+        [true, 10_200, 1],
+        [true, 10_500, 2],
+        [true, 10_800, 0], // and again
+        [true, 11_000, 1],
+        [true, 11_200, 2],
+        [false, 11_230, 2],
+        [true, 11_400, 2, { rain: 2.4 }, joined],
+        [true, 11_600, 2, { rain: 0.2 }, joined],
+      ]
+      for (const [, ...frame] of sent) expect(await post(uplink(...frame))).to.equal('taken')
+      const expected = [0, ...sent.flatMap(([counts, seconds]) => (counts ? [seconds] : []))]
+      expect((await stored(1)).map(({ at }) => at - START_AT / 1_000)).to.deep.equal(expected)
+    })
+
+    it('counts a repeated frame of The Things Stack once', async () => {
+      const { post, stored } = await start()
+      for (const seconds of [0, 48]) await post(thingsStack(PLAIN, timeOf(seconds), { rain: 2.4 }))
+      expect(await stored(1)).to.have.length(1)
+    })
+
+    it("takes the server's time where that of the radio gateway is wrong, and signs no impossible one", async () => {
+      const { post, stored } = await start()
+      expect(await post(uplink(0, 7, undefined, { time: '1980-01-21T23:17:20Z' }))).to.equal('bad-uplink')
+      expect(alarms()).to.deep.equal(['uplink-time'])
+      for (const [i, time] of ['1980-01-21T23:17:20Z', '2036-02-07T06:28:16Z', timeOf(-3_600)].entries())
+        await post(uplink(0, 8 + i, undefined, { time, rxInfo: [{ nsTime: timeOf(600 * i) }] }))
+      expect((await stored(1)).map(({ at }) => at - START_AT / 1_000)).to.deep.equal([0, 600, 1_200])
+      expect(alarms()).to.deep.equal([])
+      expect(await post(uplink(0, 11, undefined, { time: '2136-02-07T06:28:16Z' }))).to.equal('future')
+      expect(alarms()).to.deep.equal(['uplink-time'])
+    })
+
+    it('tells the doctor of a renamed field until it is back, also after a restart', async () => {
+      await (await start()).post(uplink(0, 7, { rainfall: 3 }))
+      const { post, url } = await restart()
+      const findings = await examine({ ...config, listen: { host: '127.0.0.1', port: Number(new URL(url).port) } })
+      expect(findings.filter(({ state }) => state === 'bad').map(({ found }) => found)).to.include(
+        'uplinks of "kibos" lack "rain"; the decoder gives rainfall. Correct the decoder, or "field" in bridge.json',
+      )
+      await post(uplink(600, 8))
+      expect(alarms()).to.deep.equal([])
+    })
+
+    it('misses one field among others, but not one that is only sent now and then', async () => {
+      sending({ metric: 'rain', field: 'rain' }, { metric: 'battery', field: 'volts' })
+      const { post } = await start()
+      for (let n = 0; n < 9; n++) {
+        await post(uplink(600 * n, n, n % 3 === 0 ? { rain: 0, volts: 3.6 } : { rain: 0 }))
+        expect(alarms()).to.deep.equal([])
+      }
+      for (let n = 9; n < 12; n++) await post(uplink(600 * n, n, { rainfall: 0, volts: 3.6 }))
+      expect(listAlarms()[0]?.message).to.include('lack "rain"; the decoder gives rainfall, volts')
+    })
+
+    it('signs registers and states of meters in their units', async () => {
+      sending({ metric: 'energy', field: 'wh', unit: 'Wh', isTotal: true }, { metric: 'running', field: 'on' })
+      const { post, stored } = await start()
+      await post(uplink(0, 7, { wh: 5_000_000_500, on: true }))
+      expect((await stored(1)).map(({ value }) => value)).to.deep.equal(['5000000.5', '1'])
+    })
   })
 
   it('refuses whoever does not know the token, and other devices', async () => {

@@ -47,6 +47,21 @@ describe('The total of a rain gauge', () => {
     expect(amounts(read)).to.deep.equal([null, undefined, null, '0.2'])
   })
 
+  const each = (minutes: number, totals: string) => totals.split(' ').map((total, i) => [i * minutes, total] as const)
+
+  it('counts no rain when it comes back from a dip', () => {
+    expect(amounts(each(10, '100 83.2 83.2 83.2 100 100.2'))).to.deep.equal([null, undefined, null, '0.0', null, '0.2'])
+  })
+
+  it('counts all rain on its way past the height from which it was reset', () => {
+    expect(amounts(each(10, '10 0 0 4 8 12'))).to.deep.equal([null, undefined, null, '4', '4', '4'])
+  })
+
+  it('of the day counts no rain when it dips a little, or to 0 and back', () => {
+    const read = each(1, '17.0 17.0 16.8 16.8 0 16.8 17.0')
+    expect(amounts(read, 'daily')).to.deep.equal([null, '0.0', null, '0.0', '0', null, '0.2'])
+  })
+
   it('can start again at midnight', () => {
     const dry = [
       [1_420, '5'],

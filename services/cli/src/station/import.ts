@@ -1,39 +1,58 @@
-import { readdir } from 'node:fs/promises'
-import path from 'node:path'
+import { type MappingHints, proposeMapping } from '@nexus/edge-bridge/files/mapping'
+import { previewFolder } from '@nexus/edge-bridge/files/preview'
 import { addFolder } from '@nexus/edge-bridge/setup'
-import { readInputFile } from '@nexus/evidence/packs/input-file'
-import { type InstrumentTable, instrumentTable, instrumentText } from '@nexus/evidence/stations/instrument'
-import {
-  type ColumnOfValue,
-  columnsOf,
-  type InstrumentReading,
-  readingsIn,
-  tipsIn,
-} from '@nexus/evidence/stations/instrument-readings'
 import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
 import { inputError } from '@nexus/kit/errors'
-import { formatUtcSeconds } from '@nexus/kit/time'
 import { action } from '../shared/define.ts'
-import { type Input, jsonOption, oneOf, optional, optionalList, required, withDefault } from '../shared/fields.ts'
-import { emit, rows } from '../shared/output.ts'
+import {
+  flag,
+  type Input,
+  jsonOption,
+  oneOf,
+  optional,
+  optionalList,
+  optionalRepeated,
+  required,
+  withDefault,
+} from '../shared/fields.ts'
+import { emit } from '../shared/output.ts'
+import { terminalQuestions } from '../shared/questions.ts'
+import { importText } from './import-text.ts'
 import { datesField } from './options.ts'
+
+const WINDOWS = ['1h', '3h', '6h', '12h', '24h'] as const
 
 const importOptions = {
   device: required('name', 'Name of the logger'),
   dir: withDefault(optional('folder', 'Folder of the gateway'), 'station'),
+  files: optional('pattern', "Names of the files that count, such as '*Hourly*' (default: all)"),
   rain: optional('column', 'Column of the rain'),
   temperature: optional('column', 'Column of the temperature'),
   battery: optional('column', 'Column of the battery'),
   level: optional('column', 'Column of the water level'),
+  energy: optional('column', 'Column of the register of an energy meter'),
+  volume: optional('column', 'Column of the register of a water meter'),
+  power: optional('column', 'Column of the power'),
+  flow: optional('column', 'Column of the flow'),
+  running: optional('column', 'Column that says whether a machine runs'),
+  unit: optionalRepeated('unit', 'Unit of a column that names none, such as cm or level=cm'),
   time: optionalList('column', 'Column of the time, or those of date and time'),
-  scale: optional('number', 'Rain for each count, such as 0.2'),
-  total: optional('since', 'The rain counts up, for ever or from midnight on', oneOf(['ever', 'midnight'])),
+  scale: optional('number', 'Rain for each count, such as 0.2. Without rain, it is for the only column'),
+  total: optional(
+    'since',
+    'The rain counts up for ever, from midnight on, or not at all',
+    oneOf(['ever', 'midnight', 'none']),
+  ),
+  window: optional('hours', 'Each value is the rain of so many hours, and rows come more often', oneOf(WINDOWS)),
+  sparse: flag('The logger writes no row while it is dry'),
   zone: optional('offset', "Time zone of the logger's clock, such as +03:00 (default: as the file says, or UTC)"),
   dates: datesField,
   stamp: withDefault(
     optional('which', 'The time of a row is the end of its interval, or the beginning', oneOf(['end', 'begin'])),
     'end',
   ),
+  yes: flag('Do not ask'),
+  dryRun: flag('Show the daily values, and change nothing'),
   ...jsonOption,
 }
 
@@ -41,7 +60,7 @@ type Options = Input<typeof importOptions> & Partial<Record<Metric, string>>
 
 export const importFiles = action({
   description:
-    'Sign the readings in the files of a logger: Campbell, HOBO, Davis, OTT, Kisters, Vaisala, or any table. The gateway reads the folder, and then whatever comes new. It asks once which columns count.',
+    'Sign the readings in the files of a logger: Campbell, HOBO, Davis, OTT, Kisters, Vaisala, or any table. It shows the daily values, and asks. The gateway then reads the folder, and whatever comes new. Without a terminal it does not ask, and refuses files that can mean several things.',
   example: '/srv/loggernet/ahero --device ahero --dir gateway --zone +03:00',
   args: { folder: required('folder', 'Folder with the files of one logger') },
   options: importOptions,
@@ -49,61 +68,60 @@ export const importFiles = action({
 })
 
 async function run(folder: string, options: Options): Promise<void> {
-  const { dir, device, time, zone, dates, stamp, json } = options
-  const { file, table } = await sampleOf(folder)
-  const values = valuesOf(table, options)
-  const map = { ...(time && { time }), ...(zone && { zone }), ...(dates && { dates }), stamp }
-  const { readings, badLines } = readingsIn(table, { ...map, values })
-  await addFolder(dir, { folder: path.resolve(folder), device, ...map, values })
-  const found = { file, columns: values, readings: readings.length, badLines: badLines.length }
-  emit(json === true, found, () =>
-    [
-      rows(`${file}: ${readings.length} readings of "${device}"`, [
-        ...values.map(({ metric, column }) => [metric, column] as const),
-        ...edgesOf(readings),
-      ]),
-      `If this is right, start the gateway again: nexus station run --dir ${dir}`,
-    ].join('\n'),
+  const { dir, json = false, yes, dryRun } = options
+  const now = Math.floor(Date.now() / 1_000)
+  const proposal = await proposeMapping(hintsOf(folder, options), now)
+  const { config, file, badLines, notes } = proposal
+  const preview = await previewFolder(config, now)
+  const { readings, days, problems } = preview
+  if (readings.length === 0)
+    throw inputError('no-readings', problems[0] ?? `${folder} has no file with times and values`, { folder })
+  if (!json) process.stdout.write(`${importText(proposal, preview)}\n`)
+  const isAsking = !json && !yes && process.stdin.isTTY && process.stdout.isTTY
+  const isSaved = !dryRun && (!isAsking || (await isConfirmed()))
+  if (isSaved) await addFolder(dir, config)
+  const found = { file, columns: config.values, readings: readings.length, badLines, days, notes, problems, isSaved }
+  emit(json, found, () =>
+    isSaved ? `If this is right, start the gateway again: nexus station run --dir ${dir}` : 'Nothing was changed.',
   )
 }
 
-/** So that everybody sees at once whether time zone, dates and unit are right. */
-function edgesOf(readings: readonly InstrumentReading[]) {
-  const text = ({ at, metric, value }: InstrumentReading) => `${formatUtcSeconds(at)} ${metric} ${value ?? 'no value'}`
-  const [first, last] = [readings[0], readings.at(-1)]
-  return first && last
-    ? ([
-        ['first', text(first)],
-        ['last', text(last)],
-      ] as const)
-    : []
-}
-
-async function sampleOf(folder: string): Promise<{ file: string; table: InstrumentTable }> {
-  const names = await readdir(folder, { recursive: true }).catch((cause: Error) => {
-    throw inputError('no-such-folder', `${folder} cannot be read: ${cause.message}`, { folder }, cause)
-  })
-  for (const name of names.filter(one => /\.(?:dat|csv|txt|tsv|xlsx|zrxp?|mis)$/i.test(one)).sort()) {
-    const table = instrumentTable(instrumentText(await readInputFile(path.join(folder, name))))
-    if (table) return { file: name, table }
+async function isConfirmed(): Promise<boolean> {
+  const questions = terminalQuestions(process.stdin, process.stdout)
+  try {
+    const text = 'A signed reading cannot be changed. Are these values right? [y/N]'
+    return await questions.ask(undefined, { flag: '--yes', text, read: answer => /^y(?:es)?$/i.test(answer) })
+  } finally {
+    questions.close()
   }
-  throw inputError('no-readings', `${folder} has no file with times and values`, { folder })
 }
 
-function valuesOf(table: InstrumentTable, options: Options) {
-  const named = (Object.keys(METRICS) as Metric[]).flatMap((metric): ColumnOfValue[] => {
-    const column = options[metric]
-    return column === undefined ? [] : [{ metric, column }]
-  })
-  const { scale, total } = options
-  const tips = named.length === 0 ? tipsIn(table) : undefined
-  if (tips !== undefined && scale === undefined)
-    throw inputError('which-scale', `"${tips}" counts tips: how much rain is one? Add --scale 0.2, for 0.2 mm`)
-  const ofTips: ColumnOfValue[] = tips === undefined ? [] : [{ metric: 'rain', column: tips, isTotal: true }]
-  const values = named.length > 0 ? named : ofTips.length > 0 ? ofTips : columnsOf(table)
-  return values.map(({ isTotal, ...one }) => {
-    if (one.metric !== 'rain') return one
-    const kind = total === undefined ? isTotal : total === 'ever' || 'daily'
-    return { ...one, ...(scale && { scale }), ...(kind === undefined ? {} : { isTotal: kind }) }
-  })
+function hintsOf(folder: string, options: Options): MappingHints {
+  const { device, files, time, zone, dates, stamp, scale, total, window, sparse, unit = [] } = options
+  const metrics = Object.keys(METRICS) as Metric[]
+  const units: MappingHints['units'] = {}
+  for (const text of unit) {
+    const [name = '', value] = text.split('=')
+    const metric = metrics.find(one => one === name)
+    if (value !== undefined && !metric)
+      throw inputError('usage', `--unit: unknown metric "${name}"; use one of: ${metrics.join(', ')}`)
+    units[metric ?? 'any'] = value ?? name
+  }
+  const windowSeconds = window && Number.parseInt(window, 10) * 3_600
+  const columns = Object.fromEntries(metrics.map(metric => [metric, options[metric]]))
+  return {
+    folder,
+    device,
+    files,
+    time,
+    zone,
+    dates,
+    stamp,
+    columns,
+    units,
+    scale,
+    total,
+    windowSeconds,
+    isSparse: sparse,
+  }
 }

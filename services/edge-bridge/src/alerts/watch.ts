@@ -31,6 +31,8 @@ const TOLD_ALARMS = [
   'impossible',
   'files',
   'missing-frame',
+  'missing-field',
+  'uplink-time',
   'output',
   'warning',
 ]

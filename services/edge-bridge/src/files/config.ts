@@ -1,10 +1,35 @@
 import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
 import { z } from 'zod'
 import { conversionFields } from '../amounts.ts'
+import { checkTotal, checkUnit } from '../meter-fields.ts'
+
+const columnSchema = z
+  .strictObject({
+    metric: z.enum(Object.keys(METRICS) as [Metric, ...Metric[]]),
+    column: z.string().min(1),
+    /** The whole name of the column when the mapping was confirmed. A file without it is set aside. */
+    header: z.string().optional(),
+    ...conversionFields,
+    /** Of the number after scale and offset. Left out: as the file says. */
+    unit: z.string().optional(),
+    /** These are amounts of rain, even where they look like a total. */
+    isAmount: z.boolean().optional(),
+    /** Each value covers so many seconds, and rows come more often. Only the rows that end such a window count. */
+    windowSeconds: z.int().min(60).max(86_400).optional(),
+    /** The logger writes no row while it is dry. */
+    isSparse: z.boolean().optional(),
+  })
+  .superRefine(checkTotal)
+  .superRefine((value, context) => {
+    if (value.unit !== undefined) checkUnit(value, context)
+  })
+export type ColumnConfig = z.infer<typeof columnSchema>
 
 /** A folder in which a logger, or somebody with its memory card, puts files. */
 export const folderSchema = z.strictObject({
   folder: z.string().min(1),
+  /** The names of the files that count, such as *Hourly*. Left out: all. */
+  files: z.string().min(1).optional(),
   /** The device whose readings they are. */
   device: z.string(),
   /** Columns of date and time. Found by their names if left out. */
@@ -14,15 +39,10 @@ export const folderSchema = z.strictObject({
   dates: z.enum(['dmy', 'mdy']).optional(),
   /** The meaning of a row's time: the end of its interval, or the beginning. */
   stamp: z.enum(['end', 'begin']).default('end'),
-  values: z
-    .array(
-      z.strictObject({
-        metric: z.enum(Object.keys(METRICS) as [Metric, ...Metric[]]),
-        column: z.string().min(1),
-        ...conversionFields,
-      }),
-    )
-    .min(1)
-    .max(16),
+  values: z.array(columnSchema).min(1).max(16),
+  /** What the files said when the mapping was confirmed. A file of another station or zone is set aside. */
+  confirmed: z
+    .strictObject({ station: z.string().optional(), zone: z.string().optional(), intervalSeconds: z.int().optional() })
+    .optional(),
 })
 export type FolderConfig = z.infer<typeof folderSchema>

@@ -1,6 +1,7 @@
 import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
 import { z } from 'zod'
 import { conversionFields } from '../amounts.ts'
+import { checkTotal, checkUnit } from '../meter-fields.ts'
 
 /** How uplinks of LoRaWAN devices come. */
 export const lorawanSchema = z
@@ -24,12 +25,17 @@ export const lorawanDeviceSchema = z.strictObject({
   /** Where the network's decoder puts the values of a device that does not sign. */
   values: z
     .array(
-      z.strictObject({
-        metric: z.enum(Object.keys(METRICS) as [Metric, ...Metric[]]),
-        /** Its name, or a path such as rain.total. */
-        field: z.string().min(1),
-        ...conversionFields,
-      }),
+      z
+        .strictObject({
+          metric: z.enum(Object.keys(METRICS) as [Metric, ...Metric[]]),
+          /** Its name, or a path such as rain.total. */
+          field: z.string().min(1),
+          ...conversionFields,
+          /** Of the number after scale and offset. Left out, that of the metric. */
+          unit: z.string().optional(),
+        })
+        .superRefine(checkTotal)
+        .superRefine(checkUnit),
     )
     .max(16)
     .default([]),

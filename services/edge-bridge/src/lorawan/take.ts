@@ -1,15 +1,21 @@
 import type { Head } from '@nexus/evidence/stations/signed/batch'
 import { isOfSignature } from '@nexus/evidence/stations/signed/frames'
-import { inputError } from '@nexus/kit/errors'
+import { isRegister } from '@nexus/evidence/stations/signed/reading'
+import { stateOf } from '@nexus/evidence/stations/units'
+import { inputError, NexusError } from '@nexus/kit/errors'
+import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
 import type { Store } from '@nexus/runtime/sqlite'
 import { convert } from '../amounts.ts'
 import type { DeviceConfig } from '../config.ts'
+import { convertLarge, inUnitOfMetric } from '../meter-values.ts'
 import type { Measured, Receiver } from '../receive.ts'
 import type { Spool } from '../spool.ts'
 import type { Totals } from '../totals.ts'
 import type { LorawanDevice } from './config.ts'
+import { countFields, reportFields } from './fields.ts'
 import type { Frames } from './frames.ts'
+import { rememberUplink } from './repeats.ts'
 import { fieldOf, parseUplink, type Uplink } from './uplink.ts'
 
 export interface UplinkDeps {
@@ -23,6 +29,9 @@ export interface UplinkDeps {
 
 /** So many frames wait only if one of those before them was lost. */
 const MANY_FRAMES = 50
+/** No LoRaWAN network is older. Radio gateways without a fix give 1970 or 1980, and old GPS receivers 1,024 weeks too few. */
+const FIRST_NETWORKS = Date.UTC(2015, 0) / 1_000
+const MAX_LATE_SECONDS = 30 * DAY
 
 /**
  * Takes an uplink: a frame of signed readings, or decoded values of a device for which this bridge signs.
@@ -63,22 +72,45 @@ function takeFrame(
   return batch || isRepeated ? head : undefined
 }
 
-function takeDecoded(
-  { take, store, spool, totals }: UplinkDeps,
-  { id, name }: DeviceConfig,
-  { values }: LorawanDevice,
-  { at, decoded }: Uplink,
-): void {
+function takeDecoded(deps: UplinkDeps, { id, name }: DeviceConfig, { values }: LorawanDevice, uplink: Uplink): void {
+  const { take, store, spool, totals } = deps
+  const { at, decoded, payload } = uplink
+  if (payload.length === 0 && (decoded ?? null) === null) return // only commands for the network
+  if (at < FIRST_NETWORKS || at < spool.headOf(id).at - MAX_LATE_SECONDS) throw wrongTime(name, at)
   if (spool.readingsAt(id, at).length > 0) return // the network repeats itself
-  store.atomically(() => {
-    const measured = values.flatMap(({ metric, field, isTotal, ...conversion }): Measured[] => {
-      const found = fieldOf(decoded, field)
-      if (found === undefined) return [] // devices do not send all values each time
-      const number = typeof found === 'string' && found.trim() !== '' ? Number(found) : found
-      const read = typeof number === 'number' ? convert(number, conversion) : null
-      const value = isTotal ? totals.since(name, metric, read, at, isTotal) : read
-      return value === undefined ? [] : [{ metric, value }]
+  const found = values.map(({ field }) => fieldOf(decoded, field))
+  try {
+    store.atomically(() => {
+      if (!rememberUplink(store, name, uplink, found)) return
+      const measured = values.flatMap((field, i): Measured[] => {
+        if (found[i] === undefined) return [] // devices do not send all values each time
+        const { metric, isTotal } = field
+        const read = valueIn(found[i], field)
+        const value = isTotal && !isRegister(metric) ? totals.since(name, metric, read, at, isTotal) : read
+        if (value === undefined) return []
+        return [{ metric, value: metric === 'rain' && value?.startsWith('-') ? null : value }]
+      })
+      if (measured.length > 0) take.takeMeasured(name, measured, at)
+      countFields(store, name, values, decoded)
     })
-    if (measured.length > 0) take.takeMeasured(name, measured, at)
-  })
+  } catch (error) {
+    if (error instanceof NexusError && error.code === 'future') wrongTime(name, at)
+    throw error
+  }
+  clearAlarm('uplink-time', name)
+  reportFields(store, name, values)
+}
+
+function valueIn(found: unknown, field: LorawanDevice['values'][number]): string | null {
+  if (field.metric === 'running') return typeof found === 'object' ? null : (stateOf(String(found)) ?? null)
+  const number = typeof found === 'string' && found.trim() !== '' ? Number(found) : found
+  if (typeof number !== 'number') return null
+  return inUnitOfMetric((isRegister(field.metric) ? convertLarge : convert)(number, field), field)
+}
+
+/** Raises the alarm. @returns the error for the network */
+function wrongTime(name: string, at: number): NexusError {
+  const message = `an uplink of "${name}" is dated ${formatUtcSeconds(at)}, and was not signed: check the clocks of the radio gateway and the network server`
+  raiseAlarm({ code: 'uplink-time', subject: name, message })
+  return inputError('bad-uplink', message, { name, at })
 }

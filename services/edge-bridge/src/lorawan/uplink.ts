@@ -7,6 +7,10 @@ export interface Uplink {
   devEui: string
   /** When the network received it, in unix seconds. */
   at: number
+  /** The frame counter. It starts again when the device joins or restarts. */
+  counter: number
+  /** Another one after each join. */
+  session: string
   payload: Buffer
   /** The payload as the network's decoder read it. */
   decoded: unknown
@@ -30,21 +34,44 @@ const bytes = z
   .default('') // both networks leave out what is empty
   .transform(text => Buffer.from(text, 'base64'))
 
-/** ChirpStack 4: an event `up` in JSON. */
+const counter = z.int().min(0).default(0)
+const session = z.string().default('')
+
+/** A radio gateway's time counts if it is so near to that of the network server. */
+const MAX_DRIFT_SECONDS = 60
+
+/** ChirpStack 4: an event `up` in JSON. Its `time` comes from a radio gateway, and `nsTime` from the server. */
 const chirpstackSchema = z
-  .object({ time, deviceInfo: z.object({ devEui }), data: bytes, object: z.unknown().optional() })
-  .transform(
-    ({ time: at, deviceInfo, data, object }): Uplink => ({
-      ...{ devEui: deviceInfo.devEui, at, payload: data, decoded: object, isSimulated: false },
-    }),
-  )
+  .object({
+    time,
+    deviceInfo: z.object({ devEui }),
+    devAddr: session,
+    fCnt: counter,
+    data: bytes,
+    object: z.unknown().optional(),
+    rxInfo: z.array(z.object({ nsTime: time.nullish() })).default([]),
+  })
+  .transform(({ time: radioAt, deviceInfo, devAddr, fCnt, data, object, rxInfo }): Uplink => {
+    const [serverAt = radioAt] = rxInfo.flatMap(({ nsTime }) => nsTime ?? [])
+    return {
+      devEui: deviceInfo.devEui,
+      at: Math.abs(radioAt - serverAt) <= MAX_DRIFT_SECONDS ? radioAt : serverAt,
+      counter: fCnt,
+      session: devAddr,
+      payload: data,
+      decoded: object,
+      isSimulated: false,
+    }
+  })
 
 /** The Things Stack 3: an uplink message, the same by webhook and MQTT. */
 const thingsStackSchema = z
   .object({
-    end_device_ids: z.object({ dev_eui: devEui }),
+    end_device_ids: z.object({ dev_eui: devEui, dev_addr: session }),
     received_at: time,
     uplink_message: z.object({
+      session_key_id: session,
+      f_cnt: counter,
       frm_payload: bytes,
       decoded_payload: z.unknown().optional(),
       received_at: time.optional(),
@@ -55,6 +82,8 @@ const thingsStackSchema = z
     ({ end_device_ids, received_at, uplink_message, simulated }): Uplink => ({
       devEui: end_device_ids.dev_eui,
       at: uplink_message.received_at ?? received_at,
+      counter: uplink_message.f_cnt,
+      session: `${end_device_ids.dev_addr} ${uplink_message.session_key_id}`,
       payload: uplink_message.frm_payload,
       decoded: uplink_message.decoded_payload,
       isSimulated: simulated,

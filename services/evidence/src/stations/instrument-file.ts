@@ -2,15 +2,17 @@ import { NexusError } from '@nexus/kit/errors'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { readInputFile } from '../packs/input-file.ts'
 import type { FileSummary, Reading, ReadSettings } from './file-records.ts'
-import { instrumentTable, instrumentText } from './instrument.ts'
+import { type InstrumentTable, instrumentTable, instrumentText } from './instrument.ts'
 import {
   type ColumnMap,
+  columnsNamed,
   columnsOf,
   type InstrumentReading,
   onlyValueIn,
   readingsIn,
   tipsIn,
 } from './instrument-readings.ts'
+import { statedUnit } from './instrument-units.ts'
 
 /** Enough to see whether a gauge works. For evidence, `nexus station import` asks. */
 const USUAL_TIP_MM = 0.2
@@ -31,7 +33,7 @@ export async function readInstrumentFile(
     const isCount = tips !== undefined
     const values: ColumnMap['values'] =
       named === undefined
-        ? columnsOf(found)
+        ? columnsOf(found).filter(({ metric }) => metric === 'rain' || (metric === 'battery' && hasVolts(found)))
         : [{ metric: 'rain', column: named, ...(isCount ? { isTotal: true } : {}) }]
     const zone = found.zone ?? offsetText(offset)
     const { readings, badLines } = readingsIn(found, { values, zone, ...(dates ? { dates } : {}) })
@@ -40,8 +42,9 @@ export async function readInstrumentFile(
     let before = Number.NaN
     for (const [at, ofTime] of records) {
       const total = numberOf(ofTime, 'rain') * (isCount ? USUAL_TIP_MM : 1)
-      const rain = isTotal ? (total >= before ? total - before : total) : total
-      before = total
+      // the first total holds rain of an unknown time
+      const rain = isTotal && !(total < before) ? total - (Number.isNaN(before) && total === 0 ? 0 : before) : total
+      if (!Number.isNaN(total)) before = total
       visit({ station, table: '', at, rain, battery: numberOf(ofTime, 'battery') })
     }
     return { hasRain: true, badLines: badLines.length, firstBadLine: badLines[0] ?? 0 }
@@ -50,6 +53,9 @@ export async function readInstrumentFile(
     throw error
   }
 }
+
+const hasVolts = (table: InstrumentTable): boolean =>
+  statedUnit(table, table.columns.indexOf(columnsNamed(table, 'battery')[0] ?? ''), 'battery').kind !== 'foreign'
 
 async function open(path: string) {
   try {

@@ -1,28 +1,19 @@
-import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
-import { type DateOrder, dateOrderOf } from '@nexus/kit/tables/dates'
 import { plainName } from '@nexus/kit/tables/dialect'
-import { plainNumber } from '@nexus/kit/tables/numbers'
-import { columnNamed, type InstrumentTable } from './instrument.ts'
+import type { InstrumentTable } from './instrument.ts'
+import { windowIn } from './instrument-kinds.ts'
+import { placeOf, type TimedRow, type TimeMap, timedRows, usualInterval } from './instrument-times.ts'
+import { type ColumnOfValue, cellsOfColumn, unitOfColumn } from './instrument-values.ts'
 import type { Metric } from './signed/reading.ts'
-import { parseOffset, timestampReader } from './timestamps.ts'
+import { toSignedUnit, type Unit } from './units.ts'
+
+export type { ColumnOfValue }
 
 /** Which column is what. It is asked once and kept. */
-export interface ColumnMap {
-  /** Of date and time. Found by their names if left out. */
-  time?: readonly string[] | undefined
-  zone?: string | undefined
-  dates?: DateOrder | undefined
+export interface ColumnMap extends TimeMap {
   /** Loggers stamp the end of an interval, people often its beginning. */
   stamp?: 'end' | 'begin' | undefined
   values: readonly ColumnOfValue[]
-}
-
-export interface ColumnOfValue {
-  metric: Metric
-  column: string
-  /** The column counts up, or `daily` from midnight on. */
-  isTotal?: boolean | 'daily' | undefined
 }
 
 export interface InstrumentReading {
@@ -33,15 +24,24 @@ export interface InstrumentReading {
   value: string | null
 }
 
-const NAMES: Readonly<Partial<Record<Metric, RegExp>>> = {
-  rain: /rain(?! ?rate)|precip|niederschlag|pluvio|pluie|lluvia|chuva|regen|^pr\d*m\b/,
-  temperature: /^(?:air ?te?mp|temp(?:erature)? out|taavg|temp\b)/,
+const OF_GAUGES = {
+  rain: /(?<!\b[dg]|ter)rain|precip|niederschlag|pluvio|pluie|lluvia|chuva|regen|^pr\d*m\b/,
+  temperature: /^(?:air[ _]?te?mp|temp(?:erature)? out|taavg|temp(?:erature)?\b)/,
   battery: /^(?:batt|vbatt)/,
-  level: /^(?:water ?level|stage|level|wasserstand)/,
+  level: /^(?:(?:water|river)[ _]?level|stage|level|wasserstand)/,
   down: /^(?:minutes ?down|down ?time)/,
 }
+const NAMES: Readonly<Record<Metric, RegExp>> = {
+  ...OF_GAUGES,
+  energy: /energy|(?<![a-z])[km]?wh(?![a-z])/,
+  power: /power(?![ _]?factor)/,
+  volume: /volume|totali[sz]er/,
+  flow: /flow/,
+  running: /running|run[ _]?stat|pump[ _]?(?:on|stat)/,
+}
+/** Columns about a value. */
+const NO_VALUE = /rate\b|intensit|duration|flag|quality/
 const SINCE_MIDNIGHT = /today|since ?midnight|daily ?total/i
-const TIME_NAME = /^(?:timestamp|date|time\b|datum|zeit|uhrzeit|fecha|data\b|hora|heure|[dt]$)/
 
 /** A column that counts tips, each of which is some rain. */
 export const tipsIn = ({ columns }: InstrumentTable): string | undefined =>
@@ -51,134 +51,86 @@ export const tipsIn = ({ columns }: InstrumentTable): string | undefined =>
 export const onlyValueIn = ({ columns }: InstrumentTable): string | undefined =>
   columns.length <= 3 && columns.every(name => /^\d$/.test(name)) ? columns.at(-1) : undefined
 
-/** Finds the columns by their names. @throws NexusError `which-column`, with the columns to choose from */
-export function columnsOf({ columns }: InstrumentTable, wanted: readonly Metric[] = ['rain']): ColumnMap['values'] {
-  const values = (Object.keys(NAMES) as Metric[]).flatMap((metric): ColumnOfValue[] => {
-    const some = columns.filter(name => NAMES[metric]?.test(plainName(name)))
+/** The columns whose names say this metric. */
+export function columnsNamed({ columns }: InstrumentTable, metric: Metric): string[] {
+  const isOther = (name: string) => metric !== 'flow' && NO_VALUE.test(name.replaceAll('_', ' '))
+  const some = columns.filter(name => NAMES[metric].test(plainName(name)) && !isOther(plainName(name)))
+  // rain of the last hour and of the last day are one gauge
+  const windows = some.map(name => windowIn(name) ?? Number.NaN)
+  const shortest = some.filter((_, i) => windows[i] === Math.min(...windows))
+  return metric === 'rain' && shortest.length > 0 ? shortest : some
+}
+
+/** Finds the columns of a gauge, and the wanted ones, by their names. @throws NexusError `which-column`, with the columns to choose from */
+export function columnsOf(table: InstrumentTable, wanted: readonly Metric[] = ['rain']): ColumnMap['values'] {
+  const metrics = new Set([...(Object.keys(OF_GAUGES) as Metric[]), ...wanted]) // its keys are metrics
+  const values = [...metrics].flatMap((metric): ColumnOfValue[] => {
+    const some = columnsNamed(table, metric)
     const [column = ''] = some
-    if (some.length === 1) return [{ metric, column, ...(SINCE_MIDNIGHT.test(column) ? { isTotal: 'daily' } : {}) }]
+    const isDaily = metric === 'rain' && SINCE_MIDNIGHT.test(column)
+    if (some.length === 1) return [isDaily ? { metric, column, isTotal: 'daily' } : { metric, column }]
     if (!wanted.includes(metric) || (some.length === 0 && wanted.length > 1)) return []
-    throw whichColumn(metric, some.length === 0 ? columns : some)
+    throw whichColumn(metric, some.length === 0 ? table.columns : some)
   })
-  if (values.length === 0) throw whichColumn(wanted[0] ?? 'rain', columns)
+  if (values.length === 0) throw whichColumn(wanted[0] ?? 'rain', table.columns)
   return values
 }
 
 const whichColumn = (metric: Metric, columns: readonly string[]) =>
   inputError('which-column', `which column is the ${metric}? Add --${metric} and one of: ${columns.join(' | ')}`, {
-    ...{ metric, columns },
+    metric,
+    columns,
   })
 
-/** @returns the readings in the order of time, and the lines that are none. @throws NexusError `which-column`, `which-dates`, `bad-zone` */
+/**
+ * @returns the readings in the order of time, and the lines that are none
+ * @throws NexusError `which-column`, `which-dates`, `which-unit`, `bad-zone`; Refusal `ambiguous-number`
+ */
 export function readingsIn(
   table: InstrumentTable,
   map: ColumnMap,
 ): { readings: InstrumentReading[]; badLines: number[] } {
-  const { columns, rows, missing } = table
-  const placeOf = (name: string, what: string) => {
-    const at = columnNamed(columns, name)
-    if (at !== undefined) return at
-    throw inputError('which-column', `there is no column "${name}" for ${what}: use one of ${columns.join(' | ')}`)
-  }
-  const times = map.time ? map.time.map(name => placeOf(name, 'the time')) : timeColumns(table)
-  const values = map.values.map(({ metric, column }) => {
-    const at = placeOf(column, metric)
-    return { metric, at, toUnit: converterOf(metric, columns[at] ?? '') }
+  const { rows, faults } = timedRows(table, map)
+  const interval = map.stamp === 'begin' ? usualInterval(rows) : 0
+  const badLines = new Set(faults.map(({ line }) => line))
+  const readings = map.values.flatMap(one => {
+    const { metric, column } = one
+    const place = placeOf(table.columns, column, metric)
+    const unit = unitOfColumn(table, place, one)
+    const found = seriesOf(table, rows, place, one)
+    for (const { line } of found.faults) badLines.add(line)
+    return found.cells.map(({ at, value }) => ({ at: at + interval, metric, value: inUnit(value, metric, unit) }))
   })
-  const textOf = (cells: readonly string[]) => plainTime(times.map(at => cells[at] ?? '').join(' '))
-  const order = map.dates ?? orderOf(rows.map(({ line, cells }) => ({ line, date: textOf(cells) })))
-  const toSeconds = timestampReader(parseOffset(map.zone ?? table.zone ?? 'UTC'), order)
-  const badLines: number[] = []
-  const readings = rows.flatMap(({ line, cells }) => {
-    const at = toSeconds(textOf(cells))
-    if (at === null) {
-      badLines.push(line)
-      return []
-    }
-    return values.flatMap(({ metric, at: place, toUnit }): InstrumentReading[] => {
-      const cell = cells[place]
-      if (cell === undefined) {
-        badLines.push(line) // a power cut has broken it off
-        return []
-      }
-      return [{ at, metric, value: missing.includes(cell) ? null : toUnit(cell) }]
-    })
+  return { readings: readings.sort((a, b) => a.at - b.at), badLines: [...badLines].sort((a, b) => a - b) }
+}
+
+/** Converted degrees keep two decimals. */
+export function inUnit(value: string | null, metric: Metric, unit: Unit): string | null {
+  if (value === null) return null
+  const signed = toSignedUnit(value, unit)
+  return metric === 'temperature' && unit.zero !== undefined ? Number(signed).toFixed(2) : signed
+}
+
+/** HOBO loggers write a row for each event, and leave the other columns of that row empty. */
+export const isEventLog = (table: InstrumentTable): boolean =>
+  tipsIn(table) !== undefined || table.columns.some(name => /\(LGR S\/N/i.test(name))
+
+/** The numbers of a column. In a log of events, an empty cell is no reading, or a count that has not changed. */
+export function seriesOf(table: InstrumentTable, rows: readonly TimedRow[], place: number, value: ColumnOfValue) {
+  if (!isEventLog(table)) return cellsOfColumn(table, rows, place, value)
+  const isWritten = ({ cells }: TimedRow) => cells[place] !== ''
+  const found = cellsOfColumn(table, rows.filter(isWritten), place, value)
+  if (value.metric !== 'rain' || !value.isTotal) return found
+  const written = new Map(found.cells.map(cell => [cell.line, cell]))
+  const first = found.cells[0]?.value ?? null
+  // before the first tip of all, the count was 0; a file that begins later does not say what it was
+  let count = first !== null && Number(first) <= 1 ? '0' : undefined
+  let isKnown = true
+  const cells = rows.flatMap(row => {
+    const cell = written.get(row.line)
+    if (cell) [count, isKnown] = [cell.value ?? undefined, cell.value !== null]
+    if (isWritten(row)) return cell ? [cell] : []
+    return count === undefined && isKnown ? [] : [{ line: row.line, at: row.at, value: count ?? null }]
   })
-  const sorted = readings.sort((a, b) => a.at - b.at)
-  for (const { metric, isTotal } of map.values) if (isTotal) carryOn(sorted, metric)
-  const interval = map.stamp === 'begin' ? usualInterval(sorted) : 0
-  return { readings: sorted.map(one => ({ ...one, at: one.at + interval })), badLines }
-}
-
-/** Gauges that write a row only for each tip leave the count empty in other rows: it has not changed. It begins with 0. */
-function carryOn(readings: InstrumentReading[], metric: Metric): void {
-  let total = '0'
-  for (const reading of readings)
-    if (reading.metric === metric) {
-      reading.value ??= total
-      total = reading.value
-    }
-}
-
-function timeColumns({ columns, rows }: InstrumentTable): number[] {
-  const named = columns.flatMap((name, i) => (TIME_NAME.test(plainName(name)) ? [i] : []))
-  const [first] = named
-  if (first !== undefined) {
-    const hasTime = /\d:\d|^\d{14}$/.test(rows[0]?.cells[first] ?? '')
-    return hasTime ? [first] : named.slice(0, 2)
-  }
-  return /:/.test(rows[0]?.cells[1] ?? '') ? [0, 1] : [0] // a file without names
-}
-
-/** As people and programs write it: 20261215001000, 261215 001000, 12/15/26 and "As of 11:00 PM, Thu Jul 09 2020". */
-function plainTime(written: string): string {
-  const text = written.normalize('NFKC').trim()
-  const spoken = /^as of (\d{1,2}:\d{2} [AP]M), \w{3} (\w{3}) (\d{1,2}) (\d{4})/i.exec(text)
-  if (spoken) return `${spoken[2]} ${spoken[3]} ${spoken[4]} ${spoken[1]}`
-  const digits = /^(\d{4}|\d{2})(\d{2})(\d{2}) ?(\d{2}):?(\d{2}):?(\d{2})?$/.exec(text)
-  if (digits) {
-    const [, year = '', month, day, hour, minute, second = '00'] = digits
-    return `${year.padStart(4, '20')}-${month}-${day} ${hour}:${minute}:${second}`
-  }
-  return text.replace(/^(\d{1,2}[-/.]\d{1,2}[-/.])(\d{2})(?= |$)/, '$120$2')
-}
-
-function orderOf(cells: readonly { date: string; line: number }[]): DateOrder | null {
-  try {
-    return dateOrderOf(cells)
-  } catch (error) {
-    throw inputError(
-      'which-dates',
-      `${(error as Error).message.replace(/; add.*/, '')}: add --dates dmy or --dates mdy`,
-    )
-  }
-}
-
-type ToUnit = (cell: string) => string | null
-
-/** Into mm, °C, V and m, by the unit in the name of the column or in the cell. */
-function converterOf(metric: Metric, column: string): ToUnit {
-  const name = plainName(column)
-  return cell => {
-    const [, text = '', unit = ''] = /^([-+]?[\d.,]+(?:e[-+]?\d+)?)\s*(\D*)$/i.exec(cell.normalize('NFKC')) ?? []
-    const number = plainNumber(text, text.includes(',') && !text.includes('.') ? ',' : '.')
-    if (number === null || (metric === 'rain' && Math.abs(Number(number)) >= 999)) return null
-    const has = (pattern: RegExp) => pattern.test(unit) || (unit === '' && pattern.test(name))
-    if (metric === 'rain' && has(/(?:^|[^a-z])in(?:ch|ches)?(?:$|[^a-z])/)) return times(number, '25.4')
-    if (metric === 'temperature' && has(/°f|deg f|fahrenheit/)) return ((Number(number) - 32) / 1.8).toFixed(2)
-    if (metric === 'temperature' && has(/(?:^|[^a-z])k(?:elvin)?$|tempk/)) return (Number(number) - 273.15).toFixed(2)
-    return number
-  }
-}
-
-function times(number: string, factor: string): string {
-  const decimals = (number.split('.')[1]?.length ?? 0) + 1
-  return trimDecimal(unscaleDecimal(scaleDecimal(number, decimals - 1) * scaleDecimal(factor, 1), decimals))
-}
-
-function usualInterval(readings: readonly InstrumentReading[]): number {
-  const gaps = readings.flatMap(({ at }, i) =>
-    at > (readings[i - 1]?.at ?? at) ? [at - (readings[i - 1]?.at ?? at)] : [],
-  )
-  return gaps.sort((a, b) => a - b)[Math.floor(gaps.length / 2)] ?? 0
+  return { cells, faults: found.faults }
 }

@@ -1,3 +1,4 @@
+import { inputError } from '@nexus/kit/errors'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { tableText } from '@nexus/kit/tables/table-text'
 
@@ -11,11 +12,15 @@ export interface InstrumentTable {
   zone: string | null
   /** Texts that stand for no value. */
   missing: readonly string[]
+  /** Of each column, where the format has a place for it; otherwise empty. */
+  units?: readonly string[]
+  /** Lines with more cells than the table has columns, or cut off in a value. */
+  brokenLines?: readonly number[]
 }
 
-const DELIMITERS = ['\t', ';', ','] as const
+const DELIMITERS = ['\t', ';', ',', '|'] as const
 const DATE =
-  /^(?:\d{4}[-/.]?\d{2}[-/.]?\d{2}|\d{1,2}[-/.]\d{1,2}[-/.]\d{2,4}|as of .*\d{4}$|\d{1,2}[- ]\p{L}{3,}\.?[- ]\d{4}|\p{L}{3,}\.? \d{1,2},? \d{4})(?!\d{7})/iu
+  /^(?:\d{4}[-/.]?\d{2}[-/.]?\d{2}|\d{4}[-/.]\d{1,2}[-/.]\d{1,2}|\d{1,2}[-/.]\d{1,2}[-/.]\d{2,4}|as of .*\d{4}$|\d{1,2}[- ]\p{L}{3,}\.?[- ]\d{4}|\p{L}{3,}\.? \d{1,2},? \d{4})(?!\d{7})/iu
 const MAX_HEAD_LINES = 200
 const MAX_LOOKED_AT = 2_000
 
@@ -26,7 +31,7 @@ const START_BYTES = 64
 export const instrumentText = (bytes: Uint8Array): string =>
   tableText(bytes.subarray(0, START_BYTES).includes(0) ? bytes : bytes.filter(byte => byte !== 0))
 
-/** Null if no line has a date and a value. */
+/** Null if no line has a date and a value. @throws NexusError `other-columns` if a second header has other columns */
 export function instrumentTable(text: string): InstrumentTable | null {
   const lines = text.replace(/^\uFEFF/, '').split(/\r\n|\r|\n/)
   return messagesIn(lines) ?? zrxpIn(lines) ?? delimitedIn(lines)
@@ -77,68 +82,134 @@ function zrxpIn(lines: readonly string[]): InstrumentTable | null {
       .flatMap((text, i) => (text.trim() === '' ? [] : [{ line: first + i + 1, cells: text.trim().split(/\s+/) }])),
     zone: fieldOf('TZ') === undefined ? null : `${sign}${hours.padStart(2, '0')}:${minutes}`,
     missing: [fieldOf('RINVAL') ?? '-777'],
+    units: layout.split(',').map(name => (name === 'value' ? unit : '')),
   }
+}
+
+/** Where the rows of a table begin, if its cells are divided by this delimiter. */
+interface Body {
+  delimiter: string
+  /** Index of the line. */
+  first: number
+  width: number
+  count: number
+  isData: (cells: readonly string[]) => boolean
 }
 
 function delimitedIn(lines: readonly string[]): InstrumentTable | null {
   const head = lines.slice(0, MAX_LOOKED_AT)
-  for (const delimiter of DELIMITERS) {
-    const cellsOf = (text: string) => cellsIn(text, delimiter)
-    const isData = (text: string) => {
-      const cells = cellsOf(text)
-      return cells.length > 1 && cells.slice(0, 3).some(cell => DATE.test(cell.normalize('NFKC')))
-    }
-    const first = beginOfLargest(head, isData, text => cellsOf(text).length)
-    if (first < 0) continue
-    const width = cellsOf(lines[first] ?? '').length
-    const above = head.slice(0, first).map(cellsOf)
-    const named = above.slice(above.findLastIndex(cells => Math.abs(cells.length - width) > 1 || cells.length < 2) + 1)
-    const isToa5 = /^toa5$/i.test(above[0]?.[0] ?? '')
-    const names = isToa5 ? above.slice(1) : named
-    const columns = Array.from({ length: Math.max(width, ...names.map(cells => cells.length)) }, (_, i) =>
-      names.length === 0
-        ? `${i + 1}`
-        : names
-            .map(cells => (cells[i] ?? '').trim())
-            .join(' ')
-            .trim(),
-    )
-    const [, offset] = /(?:GMT|UTC)([+-]\d{2}:\d{2})/.exec(columns.join(' ')) ?? []
-    const [, tag] = /<STATION>([^<]+)/.exec(head[0] ?? '') ?? []
-    const [, title] = /^"?Plot Title: ([^"]*)"?/.exec(head[0] ?? '') ?? []
-    return {
-      station: (isToa5 ? above[0]?.[1] : (tag ?? title))?.trim() || null,
-      columns,
-      rows: lines
-        .slice(first)
-        .flatMap((text, i) => (text.trim() === '' ? [] : [{ line: first + i + 1, cells: cellsOf(text) }])),
-      zone: offset ?? null,
-      missing: [],
-    }
+  const [body] = DELIMITERS.flatMap(delimiter => bodyIn(head, delimiter) ?? []).sort((a, b) => b.count - a.count)
+  if (body === undefined) return null
+  const { delimiter, first, width } = body
+  const above = head.slice(0, first).map(text => cellsIn(text, delimiter))
+  const isToa5 = /^toa5$/i.test(above[0]?.[0] ?? '')
+  const names = isToa5 ? above.slice(1).filter(cells => filled(cells) > 0) : namesIn(above, width)
+  const columns = Array.from({ length: Math.max(width, ...names.map(cells => cells.length)) }, (_, i) =>
+    names.length === 0
+      ? `${i + 1}`
+      : names
+          .map(cells => cells[i] ?? '')
+          .join(' ')
+          .trim(),
+  )
+  const [, tag] = /<STATION>([^<]+)/.exec(head[0] ?? '') ?? []
+  const [, title] = /^"?Plot Title: ([^"]*)"?/.exec(head[0] ?? '') ?? []
+  const isWis2box = columns.some(name => /^wsi[ _]local/i.test(name))
+  const { rows, brokenLines } = rowsIn(lines, body, above, names)
+  return {
+    station: (isToa5 ? above[0]?.[1] : (tag ?? title))?.trim() || null,
+    columns,
+    rows,
+    zone: isWis2box ? '+00:00' : zoneIn(columns),
+    missing: [],
+    units: isToa5 ? (names[1] ?? []) : isWis2box ? columns.map(wis2boxUnit) : [],
+    brokenLines,
   }
-  return null
+}
+
+/** The template of wis2box has the units of BUFR, and names none. */
+const wis2boxUnit = (column: string): string =>
+  /^total[ _]precipitation/i.test(column) ? 'kg/m2' : /temperature/i.test(column) ? 'K' : ''
+
+function zoneIn(columns: readonly string[]): string | null {
+  const [, sign, hours = '', minutes = '00'] =
+    /(?:GMT|UTC) ?([+-])(\d{1,2})(?::?(\d{2}))?/i.exec(columns.join(' ')) ?? []
+  return sign === undefined ? null : `${sign}${hours.padStart(2, '0')}:${minutes}`
+}
+
+const filled = (cells: readonly string[]): number => cells.findLastIndex(cell => cell !== '') + 1
+
+/** The rows of names, without titles and empty rows. A spreadsheet makes those as wide as the table. */
+function namesIn(above: readonly string[][], width: number): string[][] {
+  const rows = above.slice(0, above.findLastIndex(cells => filled(cells) > 0) + 1)
+  const isName = (cells: readonly string[]) => filled(cells) > 1 && Math.abs(cells.length - width) <= 1
+  return rows.slice(rows.findLastIndex(cells => !isName(cells)) + 1)
 }
 
 /** Some files have notes with dates above the table. Its rows have one width, and are the most. */
-function beginOfLargest(
-  lines: readonly string[],
-  isData: (text: string) => boolean,
-  widthOf: (text: string) => number,
-): number {
-  const places = lines.flatMap((text, i) => (isData(text) ? [i] : []))
-  const byWidth = Map.groupBy(places, i => widthOf(lines[i] ?? ''))
-  const [largest] = [...byWidth.values()].sort((a, b) => b.length - a.length)
-  return largest?.[0] ?? -1
+function bodyIn(lines: readonly string[], delimiter: string): Body | undefined {
+  const all = lines.map(text => cellsIn(text, delimiter))
+  const yearAt = all.map(cells => partsOfDate(cells)?.[0]).find(at => at !== undefined)
+  const isData = (cells: readonly string[]) =>
+    cells.length > 1 &&
+    (/^\d{4}(?:\.0)?$/.test(cells[yearAt ?? -1] ?? '') || cells.some(cell => DATE.test(cell.normalize('NFKC'))))
+  const places = all.flatMap((cells, i) => (isData(cells) ? [i] : []))
+  const byWidth = Map.groupBy(places, i => all[i]?.length ?? 0)
+  const [[width, largest] = [0, []]] = [...byWidth].sort(([, a], [, b]) => b.length - a.length)
+  let [first] = largest
+  if (first === undefined) return undefined
+  while (DATE.test(all[first - 1]?.[0] ?? '') && isData(all[first - 1] ?? [])) first-- // damaged rows are no names
+  return { delimiter, first, width, count: largest.length, isData }
+}
+
+function rowsIn(lines: readonly string[], body: Body, above: readonly string[][], names: readonly string[][]) {
+  const { delimiter, first, width, isData } = body
+  const textOf = (cells: readonly string[]) => cells.slice(0, filled(cells)).join('\n')
+  const header = new Set(above.map(textOf))
+  const named = names.length === 0 ? width : Math.max(...names.map(cells => cells.length))
+  const rows: { line: number; cells: string[] }[] = []
+  const brokenLines: number[] = []
+  for (let line = first + 1; line <= lines.length; line++) {
+    const cells = cellsIn(lines[line - 1] ?? '', delimiter)
+    // files that were joined repeat their header
+    if (filled(cells) === 0 || /^toa5$/i.test(cells[0] ?? '') || (!isData(cells) && header.has(textOf(cells)))) continue
+    if (isHeader(cells, names))
+      throw inputError('other-columns', `line ${line} begins a table with other columns: give it a file of its own`)
+    if (filled(cells) > named) brokenLines.push(line)
+    // a power cut can have broken off the last cell of a short row
+    else rows.push({ line, cells: cells.length < width && filled(cells) === cells.length ? cells.slice(0, -1) : cells })
+  }
+  return { rows, brokenLines }
+}
+
+const isHeader = (cells: readonly string[], names: readonly string[][]): boolean =>
+  filled(cells) > 1 &&
+  cells.every(cell => cell === '' || /^\D/.test(cell)) &&
+  cells.some(cell => /\p{L}/u.test(cell) && names.some(row => row.includes(cell)))
+
+const PARTS = [
+  /^(?:year|yyyy|yr|jahr|ann[ée]e|a[ñn]o)$/,
+  /^(?:month|monat|mois|m[eê]s)$/,
+  /^(?:day|dd|tag|jour|d[ií]a)$/,
+  /^(?:hour|hh|hr|stunde|heure|hora|time)$/,
+  /^(?:minute|min|minuto)$/,
+  /^(?:second|sec|ss)$/,
+]
+
+/** The places of year, month, day, hour, minute and second, as far as they are columns of their own. */
+export function partsOfDate(columns: readonly string[]): number[] | undefined {
+  const names = columns.map(name => name.toLowerCase().replace(/ [([].*| utc$/, ''))
+  const places = PARTS.map(part => names.findIndex(name => part.test(name)))
+  const found = places.includes(-1) ? places.slice(0, places.indexOf(-1)) : places
+  return found.length >= 3 ? found : undefined
 }
 
 function cellsIn(text: string, delimiter: string): string[] {
   if (!text.includes('"')) return text.split(delimiter).map(cell => cell.trim())
   const cells: string[] = []
-  const pattern = new RegExp(
-    `(?:^|${delimiter === '\t' ? '\\t' : delimiter})(?:"((?:[^"]|"")*)"|([^${delimiter}]*))`,
-    'g',
-  )
-  for (const [, quoted, plain = ''] of text.matchAll(pattern))
+  // with a delimiter before it, an empty first cell is found too
+  const pattern = new RegExp(`[${delimiter}](?: *"((?:[^"]|"")*)"|([^${delimiter}]*))`, 'g')
+  for (const [, quoted, plain = ''] of `${delimiter}${text}`.matchAll(pattern))
     cells.push((quoted?.replaceAll('""', '"') ?? plain).trim())
   return cells
 }

@@ -1,0 +1,229 @@
+import path from 'node:path'
+import type { InstrumentTable } from '@nexus/evidence/stations/instrument'
+import { doubtAboutName, windowIn } from '@nexus/evidence/stations/instrument-kinds'
+import { columnsNamed, columnsOf, isEventLog, seriesOf, tipsIn } from '@nexus/evidence/stations/instrument-readings'
+import { placeOf, type TimedRows, timedRows, usualInterval } from '@nexus/evidence/stations/instrument-times'
+import { statedUnit, whichUnit } from '@nexus/evidence/stations/instrument-units'
+import { type ColumnOfValue, unitOfColumn } from '@nexus/evidence/stations/instrument-values'
+import { MAX_AHEAD_SECONDS } from '@nexus/evidence/stations/signed/batch'
+import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
+import { inputError, NexusError } from '@nexus/kit/errors'
+import { DAY, formatUtcSeconds } from '@nexus/kit/time'
+import { parseConfig } from '@nexus/runtime/config'
+import { type FolderConfig, folderSchema } from './config.ts'
+import { contentOf, isAboutFile, stationIn, tableIn } from './read.ts'
+import { headerOf, type Series } from './series.ts'
+import { listFiles } from './states.ts'
+
+/** What a person has said about the files. The rest is read from them. */
+export interface MappingHints
+  extends Pick<FolderConfig, 'folder' | 'device' | 'files' | 'time' | 'zone' | 'dates' | 'stamp'> {
+  columns: Partial<Record<Metric, string>>
+  /** `any` is for the rain, or the only column. So is `scale`. */
+  units: Partial<Record<Metric | 'any', string>>
+  scale?: string | undefined
+  total?: 'ever' | 'midnight' | 'none' | undefined
+  windowSeconds?: number | undefined
+  isSparse?: boolean | undefined
+}
+
+export interface Proposal {
+  config: FolderConfig
+  /** The file from which it was made, within the folder. */
+  file: string
+  badLines: number
+  /** What was assumed or left out. */
+  notes: string[]
+}
+
+const WITHOUT_RAIN: readonly Metric[] = ['level', 'energy', 'volume', 'running', 'power', 'flow']
+/** Without a unit, more than this is hardly in the signed one. */
+const MAX_USUAL: Partial<Record<Metric, number>> = { level: 15, temperature: 50, battery: 60 }
+const MAX_OFFSET = 14 * 3_600
+
+/**
+ * Makes the mapping of a folder from its longest table.
+ * @param now unix seconds
+ * @throws NexusError, Refusal where the file can mean several things. The message names the option that settles it
+ */
+export async function proposeMapping(hints: MappingHints, now: number): Promise<Proposal> {
+  const tables: { file: string; table: InstrumentTable }[] = []
+  const errors: Error[] = []
+  for (const { file } of await listFiles(hints.folder, hints.files))
+    try {
+      const { table } = await tableIn(file)
+      if (table) tables.push({ file: path.relative(hints.folder, file), table })
+    } catch (error) {
+      errors.push(named(error, path.basename(file)))
+    }
+  const withoutColumn: Error[] = []
+  for (const { file, table } of tables.sort((a, b) => b.table.rows.length - a.table.rows.length))
+    try {
+      return { file, ...mappingOf(table, hints, now) }
+    } catch (error) {
+      if (!(error instanceof NexusError && error.code === 'which-column')) throw named(error, file)
+      withoutColumn.push(named(error, file)) // loggers write tables about themselves, too
+    }
+  const { folder } = hints
+  throw (
+    withoutColumn[0] ??
+    errors[0] ??
+    inputError('no-readings', `${folder} has no file with times and values`, { folder })
+  )
+}
+
+function named(error: unknown, file: string): Error {
+  if (!isAboutFile(error)) throw error
+  return Object.assign(error, { message: `${file}: ${error.message}` })
+}
+
+function mappingOf(table: InstrumentTable, hints: MappingHints, now: number): Omit<Proposal, 'file'> {
+  const { folder, device, files, time, zone, stamp } = hints
+  const timed = timedRows(table, hints, now + MAX_AHEAD_SECONDS)
+  const notes = notesOnTime(table, timed, hints, now)
+  const found = columnsIn(table, hints)
+  const main = found.find(({ metric }) => metric === 'rain') ?? (found.length === 1 ? found[0] : undefined)
+  if (!main && (hints.units.any ?? hints.scale) !== undefined)
+    throw inputError('which-unit', 'there are several columns: write --unit energy=Wh, and set scales in bridge.json')
+  const values = found.flatMap(one => {
+    try {
+      return [mappingOfColumn(table, timed, one, { hints, isMain: one === main, notes })]
+    } catch (error) {
+      const isMinor = one !== main && hints.columns[one.metric] === undefined && MAX_USUAL[one.metric] !== undefined
+      if (!(isMinor && error instanceof NexusError && error.code === 'which-unit')) throw error
+      notes.push(`${one.metric} is left out: ${error.message}`)
+      return []
+    }
+  })
+  const confirmed = {
+    station: stationIn(table),
+    zone: table.zone ?? undefined,
+    intervalSeconds: usualInterval(timed.rows) || undefined,
+  }
+  const dates = timed.dates ?? undefined
+  const entry = { folder: path.resolve(folder), device, files, time, zone, dates, stamp, values, confirmed }
+  const config = parseConfig(entry, folderSchema)
+  const { series } = contentOf(table, config, 0, now)
+  const rain = series.find(one => one.config.metric === 'rain')
+  if (rain && !rain.config.isSparse && !rain.config.isAmount && !isEventLog(table) && hasOnlyWetRows(rain)) {
+    const doubt = `"${rain.name}" has rows only while it rains. If no row means dry, add --sparse`
+    if (!rain.config.isTotal) throw inputError('which-kind', `${doubt}; otherwise --total none`)
+    notes.push(doubt)
+  }
+  const faults = [...timed.faults, ...series.flatMap(one => one.faults)]
+  return { config, notes, badLines: new Set(faults.map(({ line }) => line)).size }
+}
+
+function hasOnlyWetRows({ cells, config }: Series): boolean {
+  const dry = cells.filter(({ value }, i) => Number(value) === (config.isTotal ? Number(cells[i - 1]?.value) : 0))
+  const interval = usualInterval(cells)
+  const hasPause = cells.some(({ at }, i) => at - (cells[i - 1]?.at ?? at) > 6 * interval)
+  return cells.length >= 10 && 20 * dry.length < cells.length && hasPause
+}
+
+function notesOnTime(
+  table: InstrumentTable,
+  { future, hasTimeOfDay }: TimedRows,
+  hints: MappingHints,
+  now: number,
+): string[] {
+  const hasZone = (hints.zone ?? table.zone) !== null
+  const soon = future.find(({ at }) => at <= now + MAX_OFFSET)
+  if (soon && !hasZone && hasTimeOfDay)
+    throw inputError(
+      'bad-zone',
+      `line ${soon.line}: ${formatUtcSeconds(soon.at)} is still to come, so the logger's clock is not at UTC. Add --zone, such as --zone +03:00`,
+    )
+  const notes = hasZone ? [] : ['times without an offset are taken as UTC; otherwise add --zone']
+  if (hints.zone && table.zone && hints.zone !== table.zone)
+    notes.push(`the file says ${table.zone}; --zone counts instead`)
+  if (!hasTimeOfDay && hints.stamp === 'end')
+    notes.push(
+      'a date alone is the midnight at which a value ends; if it names the day of the value, add --stamp begin',
+    )
+  return notes
+}
+
+function columnsIn(table: InstrumentTable, { columns }: MappingHints): readonly ColumnOfValue[] {
+  const given = (Object.keys(METRICS) as Metric[]).flatMap(metric => {
+    const column = columns[metric]
+    return column === undefined ? [] : [{ metric, column }]
+  })
+  if (given.length > 0) return given
+  const tips = tipsIn(table)
+  if (tips !== undefined) return [{ metric: 'rain', column: tips }]
+  const has = (metric: Metric) => columnsNamed(table, metric).length > 0
+  return columnsOf(table, !has('rain') && WITHOUT_RAIN.some(has) ? WITHOUT_RAIN : ['rain'])
+}
+
+interface Context {
+  hints: MappingHints
+  isMain: boolean
+  notes: string[]
+}
+
+function mappingOfColumn(
+  table: InstrumentTable,
+  { rows }: TimedRows,
+  found: ColumnOfValue,
+  { hints, isMain, notes }: Context,
+) {
+  const { metric, column } = found
+  const place = placeOf(table.columns, column, metric)
+  const header = headerOf(table, place)
+  const scale = isMain ? hints.scale : undefined
+  const given = hints.units[metric] ?? (isMain ? hints.units.any : undefined)
+  const kind = metric === 'rain' ? kindOfRain(table, place, usualInterval(rows), found, hints) : {}
+  const value = { metric, column, header, scale, unit: given, ...kind }
+  const stated = statedUnit(table, place, metric)
+  if (stated.kind === 'counts' && scale === undefined)
+    throw inputError('which-scale', `"${header}" counts tips: how much ${metric} is one? Add --scale 0.2, for 0.2 mm`)
+  const unit = unitOfColumn(table, place, value).name
+  if (given !== undefined || metric === 'running') return { ...value, unit }
+  if (stated.kind === 'known' && stated.unit.name !== unit)
+    throw whichUnit(metric, header, `is in ${stated.unit.name}, which is converted without --scale`)
+  if (stated.kind === 'known' || scale !== undefined) return { ...value, unit }
+  if (stated.kind === 'unclear') throw whichUnit(metric, header, `has the unknown unit "${stated.text}"`)
+  const numbers = seriesOf(table, rows, place, value).cells.flatMap(cell => cell.value ?? [])
+  const doubt = doubtAboutUnit(metric, numbers.map(Number))
+  if (doubt) throw whichUnit(metric, header, `names no unit, and ${doubt}`)
+  notes.push(`"${header}" names no unit, and is taken as ${unit}; otherwise add --unit ${metric}=UNIT`)
+  return { ...value, unit }
+}
+
+function kindOfRain(
+  table: InstrumentTable,
+  place: number,
+  interval: number,
+  found: ColumnOfValue,
+  hints: MappingHints,
+) {
+  const { total, isSparse } = hints
+  const name = table.columns[place] ?? ''
+  if (total === 'ever' || total === 'midnight') {
+    if (hints.windowSeconds !== undefined) throw inputError('usage', 'give --total or --window, not both')
+    return { isTotal: total === 'ever' || ('daily' as const), isSparse }
+  }
+  if (total === 'none') return { isAmount: true, windowSeconds: hints.windowSeconds, isSparse }
+  // HOBO counts its events up. Other columns of tips can be either, and are judged as any column of rain.
+  const isTotal = name === tipsIn(table) && (/^event/i.test(name) || onlyRises(table, place))
+  if (isTotal || (found.isTotal && interval < DAY / 2)) return { isTotal: found.isTotal ?? true, isSparse }
+  const window = windowIn(name)
+  const doubt = (hints.windowSeconds ?? window) === undefined ? doubtAboutName(name, interval) : undefined
+  if (doubt) throw inputError('which-kind', doubt)
+  const isRolling = window !== undefined && interval > 0 && interval < 0.9 * window
+  return { windowSeconds: hints.windowSeconds ?? (isRolling ? window : undefined), isSparse }
+}
+
+function onlyRises({ rows }: InstrumentTable, place: number): boolean {
+  const counts = rows.flatMap(({ cells }) => (cells[place] ? [Number(cells[place])] : [])).filter(Number.isFinite)
+  return new Set(counts).size > 2 && counts.every((count, i) => count >= (counts[i - 1] ?? count))
+}
+
+function doubtAboutUnit(metric: Metric, numbers: readonly number[]): string | undefined {
+  const high = numbers.filter(number => number > (MAX_USUAL[metric] ?? Number.POSITIVE_INFINITY))
+  if (2 * high.length > numbers.length) return `${high[0]} is a lot for ${METRICS[metric].unit}`
+  // buckets hold 0.1 mm or more, or 0.01 in
+  const small = numbers.find(number => number > 0 && number < 0.095)
+  return metric === 'rain' && small !== undefined ? `${small} can be inches or mm` : undefined
+}

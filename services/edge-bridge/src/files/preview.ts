@@ -1,0 +1,37 @@
+import { type DayValue, dailyValues } from '@nexus/evidence/stations/daily-values'
+import type { InstrumentReading } from '@nexus/evidence/stations/instrument-readings'
+import { openStore } from '@nexus/runtime/sqlite'
+import { schema } from '../schema.ts'
+import { openTotals } from '../totals.ts'
+import type { FolderConfig } from './config.ts'
+import { takeFolder } from './import.ts'
+
+export interface Preview {
+  readings: InstrumentReading[]
+  days: DayValue[]
+  /** Files and rows that would be set aside. */
+  problems: string[]
+}
+
+/** What a new gateway would sign with this mapping. It runs the gateway's own import, and stores nothing. @param now unix seconds */
+export async function previewFolder(config: FolderConfig, now: number): Promise<Preview> {
+  const store = openStore(':memory:', schema)
+  const readings: InstrumentReading[] = []
+  try {
+    const { problems } = await takeFolder(
+      {
+        takeMeasured: (_, values, at) => void readings.push(...values.map(value => ({ ...value, at: Number(at) }))),
+        has: () => false,
+        totals: openTotals(store),
+        store,
+        commit: async work => store.atomically(work),
+        onStored: () => {},
+        clock: { nowMs: () => now * 1_000 },
+      },
+      config,
+    )
+    return { readings, days: dailyValues(readings), problems }
+  } finally {
+    store.close()
+  }
+}

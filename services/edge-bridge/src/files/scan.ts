@@ -1,0 +1,138 @@
+import path from 'node:path'
+import { usualInterval } from '@nexus/evidence/stations/instrument-times'
+import type { Cell } from '@nexus/evidence/stations/instrument-values'
+import { sha256Hex } from '@nexus/kit/canonical'
+import { durationText, formatUtcSeconds } from '@nexus/kit/time'
+import type { Store } from '@nexus/runtime/sqlite'
+import type { ColumnConfig, FolderConfig } from './config.ts'
+import { contentOf, type FileContent, isAboutFile, requireKind, tableIn } from './read.ts'
+import { type FileState, listFiles, stateOf } from './states.ts'
+
+/** A value of a row that has not been taken yet. */
+export interface NewValue extends Cell {
+  config: ColumnConfig
+  file: FileState
+}
+
+export interface Scan {
+  /** Of all files in the folder, as they are once the values have been taken. */
+  states: FileState[]
+  /** Those that were read now. */
+  changed: FileState[]
+  /** One for each column and time, in the order of time. */
+  values: NewValue[]
+  /** Columns, units or scales have been changed since the last scan. */
+  hasOtherValues: boolean
+}
+
+interface Read extends FileContent {
+  file: FileState
+}
+
+/** A logger may still be writing the last line. */
+const WRITING_MS = 60_000
+
+/** Reads the files that are new, changed or due, and sets aside those that do not fit. @throws NexusError `no-such-folder` */
+export async function scanFolder(store: Store, config: FolderConfig, now: number): Promise<Scan> {
+  const ofValues = hashOf(config.values)
+  const mapping = `${ofValues} ${hashOf(config)}`
+  let hasOtherValues = false
+  const [states, changed]: [FileState[], FileState[]] = [[], []]
+  const reads: Read[] = []
+  for (const { file: name, modifiedMs } of await listFiles(config.folder, config.files)) {
+    const file = { ...stateOf(store, name) }
+    states.push(file)
+    const isDue = file.retryAt !== null && file.retryAt <= now
+    if (file.modifiedMs === modifiedMs && file.mapping === mapping && !isDue) continue
+    hasOtherValues ||= file.mapping !== null && !file.mapping.startsWith(ofValues)
+    changed.push(Object.assign(file, { modifiedMs, mapping, retryAt: null, problem: null }))
+    try {
+      const { table, isWhole } = await tableIn(name, Date.now() - modifiedMs <= WRITING_MS)
+      if (!isWhole) file.modifiedMs = 0 // look again
+      if (table) reads.push({ ...contentOf(table, config, file.until, now), file })
+    } catch (error) {
+      setAside(file, error)
+    }
+  }
+  const taken = withoutOverlaps(reads, states)
+  const values = merged(taken)
+  try {
+    // files of one row each show their kind only together
+    if (taken.length > 1)
+      for (const [column, cells] of Map.groupBy(values, value => value.config))
+        requireKind({ name: column.header ?? column.column, config: column, cells })
+  } catch (error) {
+    for (const { file } of taken) setAside(file, error)
+    return { states, changed, values: [], hasOtherValues }
+  }
+  for (const { file, series, notes, retryAt } of taken) {
+    file.until = Math.max(file.until, ...series.map(({ cells }) => cells.at(-1)?.at ?? 0))
+    file.retryAt = retryAt
+    for (const note of notes) addProblem(file, note)
+  }
+  return { states, changed, values, hasOtherValues }
+}
+
+const hashOf = (value: unknown): string => sha256Hex(Buffer.from(JSON.stringify(value))).slice(2, 18)
+
+export function addProblem(file: FileState, problem: string): void {
+  file.problem = file.problem === null ? problem : `${file.problem}; ${problem}`
+}
+
+function setAside(file: FileState, error: unknown): void {
+  if (!isAboutFile(error)) throw error
+  file.problem = `the file is set aside: ${error.message}`
+  if (error.cause) file.modifiedMs = 0 // the system refused: another program may hold it
+}
+
+/** A logger writes the same rain into several tables, such as every ten minutes and every hour. Only one of them can count. */
+function withoutOverlaps(reads: readonly Read[], states: readonly FileState[]): Read[] {
+  const spans = reads.map(read => {
+    const rain = read.series.find(({ config }) => config.metric === 'rain' && !config.isTotal && !config.isSparse)
+    const cells = rain?.cells ?? []
+    const interval = cells.length < 3 ? null : usualInterval(cells)
+    return { read, interval, since: cells[0]?.at ?? 0, until: cells.at(-1)?.at ?? 0 }
+  })
+  const ends = new Map(states.map(file => [file, file.until]))
+  const rank = ({ read, interval }: (typeof spans)[number]) => (read.file.interval === null ? (interval ?? 0) : -1)
+  return spans
+    .sort((a, b) => rank(a) - rank(b))
+    .flatMap(({ read, interval, since, until }) => {
+      const { file } = read
+      const differs = (other: number | null) =>
+        interval !== null && other !== null && Math.max(other, interval) > 1.4 * Math.min(other, interval)
+      const rival = states.find(
+        other =>
+          other !== file && differs(other.interval) && (other.since ?? 0) < until && since < (ends.get(other) ?? 0),
+      )
+      if (rival) {
+        const rhythm = durationText(rival.interval ?? 0)
+        file.problem = `the file is set aside: ${path.basename(rival.path)} has the same rain every ${rhythm}. Choose one table with --files`
+        return []
+      }
+      Object.assign(file, { interval, since })
+      ends.set(file, until)
+      return [read]
+    })
+}
+
+/** Copies of a file have the same rows. Where files differ, nobody knows the value. */
+function merged(reads: readonly Read[]): NewValue[] {
+  const found = new Map<string, NewValue>()
+  const contradicting = new Set<FileState>()
+  for (const { file, series } of reads)
+    for (const { config, cells } of series)
+      for (const cell of cells) {
+        if (cell.at <= file.until) continue
+        const key = `${cell.at} ${config.metric}`
+        const known = found.get(key)
+        if (!known) found.set(key, { ...cell, config, file })
+        else if (known.config === config && Number(known.value ?? -1) !== Number(cell.value ?? -1)) {
+          known.value = null
+          const other = path.basename(known.file.path)
+          if (!contradicting.has(file)) addProblem(file, `${other} has another value for ${formatUtcSeconds(cell.at)}`)
+          contradicting.add(file)
+        }
+      }
+  return [...found.values()].sort((a, b) => a.at - b.at)
+}

@@ -1,0 +1,128 @@
+import type { InstrumentTable } from '@nexus/evidence/stations/instrument'
+import { inUnit, isEventLog, seriesOf } from '@nexus/evidence/stations/instrument-readings'
+import { type Fault, placeOf, type TimedRows } from '@nexus/evidence/stations/instrument-times'
+import { type Cell, unitOfColumn } from '@nexus/evidence/stations/instrument-values'
+import { asCounted, isRegister, MAX_DECIMALS } from '@nexus/evidence/stations/signed/reading'
+import type { Unit } from '@nexus/evidence/stations/units'
+import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import { inputError } from '@nexus/kit/errors'
+import { plainName } from '@nexus/kit/tables/dialect'
+import { durationText, formatUtcSeconds } from '@nexus/kit/time'
+import { convert, decimalsOf } from '../amounts.ts'
+import { convertLarge, inUnitOfMetric } from '../meter-values.ts'
+import type { ColumnConfig } from './config.ts'
+
+/** The values of one column in the signed unit, one for each time, in order. Totals are still totals. */
+export interface Series {
+  config: ColumnConfig
+  /** The name of the column in the file. */
+  name: string
+  cells: Cell[]
+  faults: Fault[]
+}
+
+const HOUR = 3_600
+
+/** What tells a column from any other: its name without a logger's serial number, or its place if it has no name. */
+export function headerOf({ columns }: InstrumentTable, place: number): string {
+  const name = columns[place] ?? ''
+  if (columns.every((one, i) => one === `${i + 1}`)) return `${name} of ${columns.length}`
+  return name.replace(/(?:LGR|SEN) S\/N: \w+(?:, )?/gi, '').replace(/ ?\(\)/, '')
+}
+
+/** @throws NexusError `which-column` */
+export function placeIn(table: InstrumentTable, { metric, column, header }: ColumnConfig): number {
+  const { columns } = table
+  if (header === undefined) return placeOf(columns, column, metric)
+  const places = columns.flatMap((_, i) => (plainName(headerOf(table, i)) === plainName(header) ? [i] : []))
+  const [place] = places
+  if (place === undefined)
+    throw inputError('which-column', `it has no column "${header}" for ${metric}, but ${columns.join(' | ')}`)
+  return places.length === 1 ? place : placeOf(columns, column, metric)
+}
+
+/** @throws NexusError, Refusal if the column does not fit */
+export function seriesIn(
+  table: InstrumentTable,
+  { rows, offset, faults: ofRows }: TimedRows,
+  config: ColumnConfig,
+): Series {
+  const place = placeIn(table, config)
+  const name = table.columns[place] ?? ''
+  const unit = unitOfColumn(table, place, config)
+  const { cells: written, faults } = seriesOf(table, rows, place, config)
+  const converted = written.map(cell => ({ ...cell, value: signedValue(cell.value, config, unit) }))
+  const isOfEvents = config.metric === 'rain' && (config.isSparse || (config.isTotal === true && isEventLog(table)))
+  let cells = onePerTime(converted, isOfEvents ? (config.isTotal ? 'highest' : 'sum') : 'same', faults)
+  if (!isOfEvents && 2 * cells.length < written.length)
+    throw inputError('which-column', 'most rows have the same time as others. Name the columns with --time')
+  if (isOfEvents) cells = withDrySpells(cells, config, [...ofRows, ...faults])
+  if (config.windowSeconds !== undefined) cells = endsOfWindows(cells, config.windowSeconds, offset, name)
+  return { config, name, cells, faults }
+}
+
+function signedValue(number: string | null, config: ColumnConfig, unit: Unit): string | null {
+  const { metric, scale, offset } = config
+  if (number === null || metric === 'running') return number
+  const scaled = (text: string | null) =>
+    (isRegister(metric) ? convertLarge : convert)(Number(text), { scale, offset, missing: [] })
+  // without `unit`, scale and offset apply to what the file's own unit gives
+  const value =
+    config.unit === undefined
+      ? scaled(inUnit(number, metric, unit))
+      : metric === 'temperature'
+        ? inUnit(scaled(number), metric, unit)
+        : inUnitOfMetric(scaled(number), config)
+  if (metric !== 'rain' || value === null) return value
+  if (value.startsWith('-')) return null
+  return decimalsOf(value) === MAX_DECIMALS ? value.slice(0, -1) : value // all decimals would mean "counted"
+}
+
+/** Two tips can fall into one second. Other rows of one time must agree. */
+function onePerTime(cells: readonly Cell[], rule: 'same' | 'sum' | 'highest', faults: Fault[]): Cell[] {
+  return [...Map.groupBy(cells, ({ at }) => at).values()].flatMap(([first, ...others]): Cell[] => {
+    if (!first || others.length === 0) return first ? [first] : []
+    const all = [first, ...others]
+    if (rule === 'highest') return all.toSorted((a, b) => Number(b.value ?? -1) - Number(a.value ?? -1)).slice(0, 1)
+    if (rule === 'sum') {
+      const units = all.reduce((sum, { value }) => sum + scaleDecimal(value ?? '0', MAX_DECIMALS), 0n)
+      const isKnown = all.every(({ value }) => value !== null)
+      return [{ ...first, value: isKnown ? trimDecimal(unscaleDecimal(units, MAX_DECIMALS)) : null }]
+    }
+    const other = others.find(({ value }) => Number(value ?? -1) !== Number(first.value ?? -1))
+    if (other)
+      faults.push({
+        line: other.line,
+        reason: `line ${first.line} has another value for ${formatUtcSeconds(first.at)}`,
+      })
+    return [other ? { ...first, value: null } : first]
+  })
+}
+
+/** Where a row is written for each tip, it was dry until just before it. Without that reading, the tip could be of any day since the last. */
+function withDrySpells(cells: readonly Cell[], { isTotal }: ColumnConfig, faults: readonly Fault[]): Cell[] {
+  const stepAt = (i: number) => Number(cells[i]?.value ?? Number.NaN) - Number(cells[i - 1]?.value ?? Number.NaN)
+  const tip = cells.reduce((min, _, i) => (stepAt(i) > 0 ? Math.min(min, stepAt(i)) : min), Number.POSITIVE_INFINITY)
+  return cells.flatMap((cell, i) => {
+    const before = cells[i - 1]
+    if (!before || before.value === null || cell.value === null) return [cell]
+    const lacksRow = faults.some(({ line }) => (line - before.line) * (line - cell.line) < 0)
+    const isLong = cell.at - before.at > HOUR
+    const dry = (value: string) => (isLong ? [{ line: cell.line, at: cell.at - 1, value }] : [])
+    if (isTotal) return stepAt(i) > 0 && stepAt(i) < 1.5 * tip && !lacksRow ? [...dry(before.value), cell] : [cell]
+    return lacksRow ? [{ ...cell, value: null }] : [...dry(asCounted('0')), { ...cell, value: asCounted(cell.value) }]
+  })
+}
+
+/** Values of the last hour overlap. Those at each full hour of the logger's clock do not. */
+function endsOfWindows(cells: readonly Cell[], seconds: number, offset: number, name: string): Cell[] {
+  const ends = cells.filter(({ at }) => (at + offset) % seconds < 60)
+  const refuse = (problem: string) => inputError('which-kind', `"${name}" ${problem}. Name another column with --rain`)
+  if (ends.length === 0 && (cells.at(-1)?.at ?? 0) - (cells[0]?.at ?? 0) > seconds)
+    throw refuse(`has no row at the end of each ${durationText(seconds)}`)
+  const isEnd = new Set(ends)
+  const wetBefore = cells.filter((cell, i) => isEnd.has(cell) && Number(cells[i - 1]?.value) > 0)
+  if (wetBefore.length >= 2 && ends.every(({ value }) => Number(value) === 0))
+    throw refuse(`is back at 0 when each ${durationText(seconds)} ends, so its last minutes are lost`)
+  return ends.filter(({ at }, i) => at - (ends[i - 1]?.at ?? Number.NEGATIVE_INFINITY) >= 60)
+}

@@ -1,0 +1,79 @@
+import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import { DAY } from '@nexus/kit/time'
+import { formatDay } from '../../../../oracles/shared/calendar.ts'
+import type { Station } from '../../../../oracles/sources/stations/records.ts'
+import { daysOf } from '../../../../oracles/sources/stations/v3/days.ts'
+import type { InstrumentReading } from './instrument-readings.ts'
+import { isRegister, MAX_DECIMALS, METRICS, type Metric } from './signed/reading.ts'
+
+export interface DayValue {
+  /** In UTC. Midnight ends a day. */
+  date: string
+  metric: Metric
+  /** In the signed unit, as `summaryOf` says; null if the day is missing. */
+  value: string | null
+  /** Why it is missing. */
+  reason?: string
+}
+
+/** How the readings of a day make one figure. */
+export function summaryOf(metric: Metric): 'sum' | 'last' | 'share' | 'lowest' | 'highest' {
+  if (metric === 'rain' || metric === 'down') return 'sum'
+  if (isRegister(metric)) return 'last'
+  return metric === 'running' ? 'share' : metric === 'battery' ? 'lowest' : 'highest'
+}
+
+const dayOf = (at: number): number => Math.ceil(at / DAY) - 1
+const text = (units: bigint): string => trimDecimal(unscaleDecimal(units, MAX_DECIMALS))
+
+/** One figure for each metric and day with readings. Rain is counted as an index counts it. @param readings in the order of time */
+export function dailyValues(readings: readonly InstrumentReading[]): DayValue[] {
+  return [...Map.groupBy(readings, ({ metric }) => metric)].flatMap(([metric, all]) => {
+    const days = [...Map.groupBy(all, ({ at }) => dayOf(at))]
+    if (metric === 'rain') return dailyRain(all)
+    return days.map(([day, some]) => ({ date: formatDay(day), metric, ...figureOf(metric, some) }))
+  })
+}
+
+function figureOf(metric: Metric, readings: readonly InstrumentReading[]): Pick<DayValue, 'value' | 'reason'> {
+  const values = readings.flatMap(({ value }) => (value === null ? [] : [scaleDecimal(value, MAX_DECIMALS)]))
+  if (values.length === 0) return { value: null, reason: 'the sensor gave no value' }
+  const sum = values.reduce((a, b) => a + b)
+  const sorted = values.toSorted((a, b) => Number(a - b))
+  const figures = {
+    sum,
+    last: values.at(-1) ?? 0n,
+    share: (sum / BigInt(values.length) / 10n ** 7n) * 10n ** 7n,
+    lowest: sorted[0] ?? 0n,
+    highest: sorted.at(-1) ?? 0n,
+  }
+  return { value: text(figures[summaryOf(metric)]) }
+}
+
+function dailyRain(readings: readonly InstrumentReading[]): DayValue[] {
+  const id = '0x01'
+  const signed = readings.map((one, i) => ({ ...one, sequence: i + 1, unit: METRICS.rain.unit }))
+  const station: Station = {
+    site: id,
+    owner: id,
+    latitude: 0,
+    longitude: 0,
+    details: id,
+    keys: [],
+    loggers: [{ at: 0, id }],
+    sensors: [{ at: 0, id }],
+    tests: [],
+    batches: [{ device: id, previous: id, readings: signed, signature: id }],
+  }
+  const [first, last] = [Math.floor((readings[0]?.at ?? 0) / DAY), dayOf(readings.at(-1)?.at ?? 0)]
+  const end = Math.max(first, last) + 1
+  const ofDay = Map.groupBy(readings, ({ at }) => dayOf(at))
+  return daysOf(station, 'rain', first, end).map((day, n) => {
+    const date = formatDay(first + n)
+    if (day.units !== null) return { date, metric: 'rain', value: text(day.units) }
+    const isEdge = n === 0 || first + n === last
+    const known = figureOf('rain', ofDay.get(first + n) ?? []).value
+    const reason = day.reason === 'silent' && isEdge ? `part of a day, with ${known ?? 0} mm` : day.reason
+    return { date, metric: 'rain', value: null, reason }
+  })
+}

@@ -1,0 +1,94 @@
+import { inputError } from '@nexus/kit/errors'
+import { decimalMarkOf, plainNumber } from '@nexus/kit/tables/numbers'
+import type { InstrumentTable } from './instrument.ts'
+import type { Fault, TimedRow } from './instrument-times.ts'
+import { NUMBER_AND_UNIT, statedUnit, unitIn, whichUnit } from './instrument-units.ts'
+import { METRICS, type Metric } from './signed/reading.ts'
+import { rangeOf, requireUnit, stateOf, type Unit } from './units.ts'
+
+export interface ColumnOfValue {
+  metric: Metric
+  column: string
+  /** The column counts up, or `daily` from midnight on. */
+  isTotal?: boolean | 'daily' | undefined
+  /** Of the number after `scale`. Left out: as the file says. */
+  unit?: string | undefined
+  scale?: string | undefined
+  /** Numbers that mean "no value". */
+  missing?: readonly number[] | undefined
+}
+
+/** A number as the file has it; null for no value. */
+export interface Cell {
+  line: number
+  at: number
+  value: string | null
+}
+
+/** What loggers write for a broken sensor. */
+const CODE = /^(?:-?(?:[679]999|9{5,}|999)(?:\.(?:0+|9+))?|-99(?:\.[09]+)?|-?3276[78]|65535|-777|-?8888)$/
+/** A counter or a river passes such a number: it is a value if the one before was so near. */
+const NEAR = 0.05
+/** No interval has so much rain. */
+const MAX_AMOUNT = 999
+
+/** The unit of a column's numbers, after its scale. @throws NexusError `which-unit`, `unknown-unit` */
+export function unitOfColumn(table: InstrumentTable, place: number, value: ColumnOfValue): Unit {
+  const { metric, unit, scale = '1' } = value
+  const name = table.columns[place] ?? ''
+  const stated = statedUnit(table, place, metric)
+  if (unit !== undefined) {
+    const given = requireUnit(metric, unit)
+    if (stated.kind === 'known' && stated.unit.name !== given.name)
+      throw inputError('which-unit', `"${name}" is in ${stated.unit.name}, not in ${given.name}`, { metric })
+    return given
+  }
+  const signed = requireUnit(metric, METRICS[metric].unit)
+  const isScaled = Number(scale) !== 1
+  // Without `unit`, a scale gives the signed unit. Only inches of rain and degrees are converted before it.
+  if (stated.kind === 'known')
+    return isScaled && metric !== 'temperature' && !(metric === 'rain' && stated.unit.name === 'in')
+      ? signed
+      : stated.unit
+  if (stated.kind === 'foreign' && !isScaled) throw whichUnit(metric, name, `has the unknown unit "${stated.text}"`)
+  if (metric !== 'running' && rangeOf(metric)) throw whichUnit(metric, name, 'has no unit')
+  return signed
+}
+
+/** @returns the cells of the rows that have one, and the lines whose cell cannot be read. @throws Refusal `ambiguous-number` */
+export function cellsOfColumn(
+  table: InstrumentTable,
+  rows: readonly TimedRow[],
+  place: number,
+  { metric, isTotal, missing = [] }: ColumnOfValue,
+): { cells: Cell[]; faults: Fault[] } {
+  const stated = statedUnit(table, place, metric)
+  const parts = rows.map(({ cells }) => NUMBER_AND_UNIT.exec((cells[place] ?? '').normalize('NFKC')))
+  const mark = decimalMarkOf(rows.map(({ line }, i) => ({ line, value: parts[i]?.[1] ?? '' })))
+  const isOwnUnit = (text?: string) =>
+    text === undefined ||
+    (stated.kind === 'known' ? stated.unit.name : stated.kind === 'foreign' ? undefined : METRICS[metric].unit) ===
+      unitIn(metric, text)?.name
+  const faults: Fault[] = []
+  let before = Number.NaN
+  const numberIn = (text: string, i: number, line: number): string | null => {
+    if (table.missing.includes(text) || !/\p{Nd}/u.test(text)) return null
+    const [, digits = '', unit] = parts[i] ?? []
+    const number = isOwnUnit(unit) ? plainNumber(digits, mark) : null
+    if (number === null) faults.push({ line, reason: `"${text.slice(0, 40)}" is no value of ${metric}` })
+    if (number === null || missing.includes(Number(number))) return null
+    const value = Number(number)
+    if (metric === 'rain' && (value < 0 || (!isTotal && value >= MAX_AMOUNT))) return null
+    if (CODE.test(number) && !(Math.abs(value - before) <= NEAR * Math.abs(value))) return null
+    before = value
+    return number
+  }
+  const cells = rows.flatMap(({ line, at, cells: all }, i): Cell[] => {
+    const text = all[place]
+    if (text !== undefined)
+      return [{ line, at, value: metric === 'running' ? (stateOf(text) ?? null) : numberIn(text, i, line) }]
+    faults.push({ line, reason: 'it is broken off' })
+    return []
+  })
+  return { cells, faults }
+}

@@ -1,0 +1,171 @@
+import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { type FolderConfig, folderSchema } from '@nexus/edge-bridge/files/config'
+import { importFolder } from '@nexus/edge-bridge/files/import'
+import { proposeMapping } from '@nexus/edge-bridge/files/mapping'
+import { schema } from '@nexus/edge-bridge/schema'
+import { fallsMigration, openTotals } from '@nexus/edge-bridge/totals'
+import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
+import { openStore, type Store } from '@nexus/runtime/sqlite'
+import { expect } from 'chai'
+import { amountAt, csv, FIRST, hobo, hours, NOW, timeAt, toa5, todayAt, totalAt } from './logger-tables.ts'
+
+describe('A gateway that follows a folder', () => {
+  let folder: string
+  let store: Store
+  let written = 0
+  const signed = new Map<number, (string | null)[]>()
+  const database = () => path.join(folder, 'readings.sqlite')
+  beforeEach(() => {
+    folder = mkdtempSync(path.join(tmpdir(), 'nexus-later-'))
+    store = openStore(':memory:', schema)
+    signed.clear()
+  })
+  const forgetAlarms = () => {
+    for (const { code, subject } of listAlarms()) clearAlarm(code, subject)
+  }
+  afterEach(() => {
+    store.close()
+    forgetAlarms()
+    rmSync(folder, { recursive: true, force: true })
+  })
+
+  function write(name: string, text: string): void {
+    writeFileSync(path.join(folder, name), text)
+    utimesSync(path.join(folder, name), 0, FIRST + ++written)
+  }
+  const look = (config: FolderConfig, now = NOW) =>
+    importFolder(
+      {
+        takeMeasured: (_, values, at) =>
+          void signed.set(
+            Number(at),
+            values.map(({ value }) => value),
+          ),
+        has: (_, at) => signed.has(at),
+        totals: openTotals(store),
+        store,
+        commit: async work => work(),
+        onStored: () => {},
+        clock: { nowMs: () => now * 1_000 },
+      },
+      config,
+    )
+  const alarm = () =>
+    listAlarms()
+      .map(({ message }) => message)
+      .join()
+  const sum = () => [...signed.values()].reduce((all, [value]) => all + Number(value), 0)
+  const confirmed = async () =>
+    (await proposeMapping({ folder, device: 'ahero', stamp: 'end', columns: {}, units: {} }, NOW)).config
+  const stored = (...values: object[]) => folderSchema.parse({ folder, device: 'ahero', values })
+
+  const LATER = hours(73, 144)
+  const UNFIT: Record<string, [text: string, message: string]> = {
+    'another unit': [toa5('Rain', 'in', amountAt, LATER), 'no column "Rain mm Smp"'],
+    'a renamed column': [toa5('Rain2', 'mm', amountAt, LATER), 'no column "Rain mm Smp"'],
+    'totals under the old name': [toa5('Rain', 'mm', todayAt, LATER), 'looks like a running total'],
+    'another station': [toa5('Rain', 'mm', amountAt, LATER, 'Kibos'), 'of the station "Kibos"'],
+    'times as a spreadsheet counts them': ['Time,Rain mm Smp\n46190.5,0\n46190.6,4\n', 'no dates that can be read'],
+  }
+  for (const [title, [text, message]] of Object.entries(UNFIT))
+    it(`sets aside a later file with ${title}, with an alarm until it is mended`, async () => {
+      write('a.dat', toa5('Rain', 'mm', amountAt))
+      const config = await confirmed()
+      await look(config)
+      write('b.dat', text)
+      expect(await look(config)).to.equal(0)
+      forgetAlarms() // as a restart does
+      await look(config)
+      expect(alarm()).to.include('b.dat: the file is set aside').and.include(message)
+      write('b.dat', toa5('Rain', 'mm', amountAt, LATER))
+      await look(config)
+      expect([sum(), alarm()]).to.deep.equal([120, ''])
+    })
+
+  it('goes on after a row from the future, and does not sign it when its time has come', async () => {
+    const config = stored({ metric: 'rain', column: 'Rain' })
+    const withGlitch = (to: number) =>
+      csv('Rain', amountAt, hours(0, to)).replace(`${timeAt(10)},0`, `${timeAt(100.5)},7`)
+    write('a.csv', withGlitch(24))
+    expect(await look(config, FIRST + 24 * 3_600)).to.equal(24)
+    expect(alarm()).to.include('line 12: 2026-06-18T04:30:00Z is in the future')
+    write('a.csv', withGlitch(48))
+    await look(config, FIRST + 48 * 3_600)
+    await look(config, NOW)
+    expect([signed.size, sum()]).to.deep.equal([48, 40])
+  })
+
+  it('signs rows that waited because its own clock was behind', async () => {
+    const config = stored({ metric: 'rain', column: 'Rain' })
+    write('a.csv', csv('Rain', amountAt))
+    expect(await look(config, 0)).to.equal(0)
+    await look(config)
+    expect([sum(), alarm()]).to.deep.equal([60, ''])
+  })
+
+  it('keeps an alarm for a folder that is gone', async () => {
+    await look({ ...stored({ metric: 'rain', column: 'Rain' }), folder: path.join(folder, 'card') })
+    expect(alarm()).to.include('cannot be read')
+  })
+
+  it('takes no difference between the totals of two mappings', async () => {
+    write('a.csv', csv('Rain', totalAt, hours(0, 24)))
+    await look(stored({ metric: 'rain', column: 'Rain', isTotal: true }))
+    write('a.csv', csv('Rain', totalAt, hours(0, 26)))
+    await look(stored({ metric: 'rain', column: 'Rain', isTotal: true, scale: 2 }))
+    expect(signed.get(FIRST + 25 * 3_600)).to.deep.equal([null])
+  })
+
+  describe('with what an earlier release stored', () => {
+    it('goes on with its counter, where it was in the file', async () => {
+      store.close()
+      store = openStore(database(), schema.slice(0, schema.indexOf(fallsMigration)))
+      const until = FIRST + 24 * 3_600
+      store.run('INSERT INTO files VALUES (?, 1, ?)', path.join(folder, 'a.csv'), until)
+      store.run("INSERT INTO totals VALUES ('ahero', 'rain', '998', ?, 3600, '0', NULL, NULL)", until)
+      store.close()
+      store = openStore(database(), schema)
+      write(
+        'a.csv',
+        csv('Rain (gauge 1)', hour => 978 + totalAt(hour)),
+      )
+      await look(stored({ metric: 'rain', column: 'Rain', isTotal: true }))
+      expect([signed.size, sum(), alarm()]).to.deep.equal([48, 40, ''])
+    })
+
+    it('does not convert again what a scale has converted', async () => {
+      write(
+        'a.dat',
+        toa5('Level', 'cm', () => 46, [0]),
+      )
+      await look(stored({ metric: 'level', column: 'Level', scale: 0.01 }))
+      expect([...signed.values()]).to.deep.equal([['0.46']])
+    })
+
+    it('signs amounts whose name sounds like a total', async () => {
+      write('a.csv', csv('Rain accumulation', amountAt))
+      await look(stored({ metric: 'rain', column: 'Rain accumulation' }))
+      expect([sum(), alarm()]).to.deep.equal([60, ''])
+    })
+
+    it('counts tips', async () => {
+      write('a.csv', hobo())
+      await look(
+        stored({ metric: 'rain', column: 'Event, units (LGR S/N: 7, SEN S/N: 7)', isTotal: true, scale: '0.2' }),
+      )
+      expect(sum()).to.be.closeTo(60, 1e-9)
+    })
+
+    it('signs the rain beside a battery in per cent, and says what it leaves out', async () => {
+      write(
+        'a.csv',
+        csv('Rain,Battery (%)', hour => `${amountAt(hour)},80`),
+      )
+      await look(stored({ metric: 'rain', column: 'Rain' }, { metric: 'battery', column: 'Battery (%)' }))
+      expect(signed.get(FIRST + 12 * 3_600)).to.deep.equal(['4'])
+      expect(alarm()).to.include('battery is left out')
+    })
+  })
+})
