@@ -40,7 +40,7 @@ describe('A gateway that reads an OPC UA server', function () {
     folder = mkdtempSync(path.join(root, 'gateway-'))
     writeBridge(folder, { devices: [{ name: 'pump' }], listen: { host: '127.0.0.1', port: 0 } })
     configure()
-    await server.set({ now: T0, startedAt: T0 - HOUR, values: VALUES, trusted: null, login: null })
+    await server.set({ now: T0, startedAt: T0 - HOUR, values: VALUES, trusted: null, login: null, hasHistory: true })
   })
   afterEach(() => clearAlarms())
   after(async () => {
@@ -157,6 +157,15 @@ describe('A gateway that reads an OPC UA server', function () {
     await server.set({ now: T0 + 5 * HOUR })
     expect(await runAt(T0 + 5 * HOUR)).to.deep.equal(['0 running 1', '5 running 1'])
     expect(alarms().join()).to.contain('no good value for 4 of 4')
+  })
+
+  it('goes on after an outage of a server that has no history service', async () => {
+    configure(usual.slice(2))
+    await runAt(T0)
+    await server.set({ now: T0 + 5 * HOUR, hasHistory: false })
+    expect(await runAt(T0 + 5 * HOUR)).to.deep.equal(['0 running 1', '5 running 1'])
+    expect(alarms().join()).to.contain('gives no history (BadServiceUnsupported)')
+    expect(await doctor()).to.match(/warning: .* has no history .*BadServiceUnsupported/)
   })
 
   it('reads nothing from a server with another certificate, and the doctor shows it', async () => {

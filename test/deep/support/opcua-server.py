@@ -58,6 +58,15 @@ async def main():
     history = server.iserver.history_manager.storage
     history.max_history_data_response_size = settings["pageSize"]
 
+    read_history = server.iserver.history_manager.read_history
+
+    async def read_history_if_supported(parameters):
+        if rules.get("hasHistory") is False:
+            raise ServiceError(ua.StatusCodes.BadServiceUnsupported)
+        return await read_history(parameters)
+
+    server.iserver.history_manager.read_history = read_history_if_supported
+
     nodes = {}
     for name, node in settings["nodes"].items():
         kind = node["type"]

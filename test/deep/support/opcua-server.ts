@@ -33,6 +33,8 @@ export interface OpcuaChange {
   values?: Record<string, Value>
   /** Added to the history, oldest first. */
   history?: Record<string, [at: number, ...Value][]>
+  /** False: it has no history service, like many controllers. */
+  hasHistory?: boolean
   /** The certificates of the clients that it lets in, in hex; null for all. */
   trusted?: string[] | null
   login?: [user: string, password: string] | null

@@ -151,6 +151,16 @@ describe('OPC UA: outages', () => {
     }
   })
 
+  it('goes on with live readings if the history always fails', async () => {
+    const { poll, signed } = world()
+    await poll()
+    for (let n = 0; n < 10; n++) await poll({ hour: 3, failsFrom: 0 })
+    expect(signed()).to.deep.equal(['0=0'])
+    await poll()
+    expect(signed()).to.deep.equal(['0=0', '3=3'])
+    expect(alarms()).to.contain('are missing: the history failed 10 times')
+  })
+
   it('waits for the right time after a power cut, before it closes the gap', async () => {
     const { poll, signed } = world()
     await poll()

@@ -24,7 +24,6 @@ export interface Client {
 
 interface Status {
   name: string
-  value: number
 }
 
 export interface DataValue {

@@ -41,6 +41,8 @@ const FETCH_AGAIN_MS = 600_000
 const WAIT_FOR_TIME_MS = 3_600_000
 const MAX_OUTAGE_SECONDS = 400 * DAY
 const INTERVALS_A_STEP = 500
+/** A history that always fails must not stop the live readings for ever. */
+const MAX_HISTORY_ATTEMPTS = 10
 
 /**
  * Reads nodes when they are due: at the first call, and then at full intervals. Nothing is signed while the server is out of reach, so that its
@@ -56,6 +58,7 @@ export function createOpcuaPoll(deps: OpcuaDeps, config: OpcuaConfig) {
   const polled = new Map<OpcuaNode, number>()
   const gapsTold = new Map<OpcuaNode, number>()
   let waitedMs = 0
+  let historyAttempts = 0
 
   const lastOf = ({ device, metric }: OpcuaNode): Point | undefined =>
     spool.readingsOf(idOf(device), metric, { from: 0, to: 2 ** 40, top: 1, skip: 0, newestFirst: true })[0]
@@ -102,7 +105,9 @@ export function createOpcuaPoll(deps: OpcuaDeps, config: OpcuaConfig) {
         const state = open.get(outage)
         if (state && value !== null) state.count++
       }
-      if (usable.length > 0) onStored()
+      if (usable.length === 0) continue
+      historyAttempts = 0
+      onStored()
     }
     for (const outage of outages) {
       const { node, last, until } = outage
@@ -129,7 +134,10 @@ export function createOpcuaPoll(deps: OpcuaDeps, config: OpcuaConfig) {
     }
     const outages = known.filter(({ node, last, until }) => until - intervalOf(node, last.at) > node.everySeconds)
     if (wrongClock) for (const outage of outages) reportGap(outage, `${wrongClock}. Set both clocks`)
+    else if (++historyAttempts > MAX_HISTORY_ATTEMPTS)
+      for (const outage of outages) reportGap(outage, `the history failed ${MAX_HISTORY_ATTEMPTS} times in a row`)
     else for (const [device, some] of Map.groupBy(outages, ({ node }) => node.device)) await fill(session, device, some)
+    historyAttempts = 0
     return true
   }
 

@@ -24,7 +24,10 @@ const [NAMESPACES, STARTED_AT, NOW] = ['i=2255', 'i=2257', 'i=2258']
 /** Small controllers refuse longer requests. */
 const NODES_A_REQUEST = 20
 const VALUES_A_REQUEST = 1_000
+const NO_HISTORY = /Bad(?:ServiceUnsupported|NotImplemented|NotSupported|HistoryOperation\w+|UserAccessDenied)/
 const UNECE = 'http://www.opcfoundation.org/UA/units/un/cefact'
+
+type Page = Awaited<ReturnType<RawSession['readHistoryValue']>>
 
 const sampleOf = ({ statusCode, value, sourceTimestamp }: DataValue): Sample => ({
   status: statusCode.name,
@@ -62,6 +65,13 @@ export async function openSession(library: Library, raw: RawSession): Promise<Se
     const [, uri = '', identifier] = NODE_ID.exec(node) ?? []
     return `ns=${namespaces.indexOf(uri)};${identifier}`
   }
+  // many controllers have no history service, and refuse the whole request instead of a node
+  const readPage: RawSession['readHistoryValue'] = (...args) =>
+    raw.readHistoryValue(...args).catch((error: Error) => {
+      const [name] = NO_HISTORY.exec(error.message) ?? []
+      if (!name) throw error
+      return { statusCode: { name }, continuationPoint: null, historyData: null }
+    })
   return {
     namespaces,
     async times() {
@@ -85,7 +95,7 @@ export async function openSession(library: Library, raw: RawSession): Promise<Se
       // a start after the end asks for the newest value first
       const [start, end] = [new Date((at + 1) * 1_000), new Date(0)]
       const options = { ...RAW_VALUES, numValuesPerNode: 1 }
-      const page = await raw.readHistoryValue({ nodeId: idOf(node), continuationPoint: null }, start, end, options)
+      const page = await readPage({ nodeId: idOf(node), continuationPoint: null }, start, end, options)
       return page.statusCode.name.startsWith('Good') && Boolean(page.historyData?.dataValues?.length)
     },
     async history(node, from, to, take) {
@@ -94,7 +104,7 @@ export async function openSession(library: Library, raw: RawSession): Promise<Se
       let continuationPoint: Buffer | null = null
       let reached = -Infinity
       for (;;) {
-        const page: Awaited<ReturnType<RawSession['readHistoryValue']>> = await raw.readHistoryValue(
+        const page: Page = await readPage(
           { nodeId: idOf(node), continuationPoint },
           new Date(start),
           new Date(to * 1_000),
