@@ -97,7 +97,7 @@ export const commands: Record<string, Entry> = {
     summary: 'Check rain gauges, and run the gateway that collects their readings',
     load: ([name = ''] = []) => {
       if (['status', 'visit'].includes(name)) return import('./station/loggers.ts')
-      if (['init', 'add', 'accept', 'run', 'doctor'].includes(name)) return import('./station/bridge.ts')
+      if (['init', 'add', 'accept', 'run', 'doctor', 'deliver'].includes(name)) return import('./station/bridge.ts')
       return import('./station/command.ts')
     },
   },

@@ -36,11 +36,13 @@ import { createReceiver } from './receive.ts'
 import { addRoutes, addUplinkRoute } from './routes.ts'
 import { schema } from './schema.ts'
 import type { SendStep } from './send.ts'
-import { MAX_DRIFT_SECONDS, startSending } from './sending.ts'
+import { MAX_DRIFT_SECONDS } from './sending.ts'
 import { addSensorThings } from './sensorthings/routes.ts'
 import { openSpool } from './spool.ts'
 import { openTail } from './tail.ts'
 import { countersOf, openTotals } from './totals.ts'
+import { receiversOf } from './uplinks/config.ts'
+import { startUplinks } from './uplinks/start.ts'
 
 export type BridgeStep = 'stored' | 'warning' | SendStep
 
@@ -90,7 +92,8 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
     const store = keep('database', openStore(config.databaseFile, schema))
     const spool = openSpool(store)
     const commit = createGroupCommit(store)
-    const { devices, receiver } = config
+    const { devices } = config
+    const hasReceiver = receiversOf(config).length > 0
     const folder = path.dirname(config.databaseFile)
     life.add('disk', watchDisk(folder, config.minFreeBytes))
     const totals = openTotals(store)
@@ -99,13 +102,10 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
       ...{ spool, clock, key, devices, own: { tail, totals, atomically: store.atomically } },
       requireRoom: () => requireRoom(folder, config.minFreeBytes),
     })
-    const time = openOwnClock({ store, tail, clock, monotonic, hasReceiver: receiver !== undefined })
+    const time = openOwnClock({ store, tail, clock, monotonic, hasReceiver })
     const uplinks = { take, devices, store, spool, totals, frames: openFrames(store) }
     for (const { name, lorawan } of devices) if (lorawan) reportFields(store, name, lorawan.values)
     const metrics = createMetrics('nexus_edge_bridge')
-    const countWaiting = () => spool.waiting().reduce((sum, { readings }) => sum + readings, 0)
-    if (receiver)
-      metrics.gauge('waiting_readings', 'Readings that the receiver has not acknowledged.', [], countWaiting)
     const drift = metrics.gauge('clock_behind_seconds', 'By how much our clock is behind that of the receiver.')
     const server = createServer(log, metrics, {
       tls: config.tls,
@@ -114,7 +114,7 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
       mostConnections: 256,
       readiness: () => ({
         ...{ ready: true, key: ownKey, now: clock.nowMs() },
-        ...(receiver ? { waiting: countWaiting() } : {}),
+        ...(sending && { waiting: sending.waiting(), receivers: sending.states() }),
       }),
     })
 
@@ -124,11 +124,26 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
       return loop
     }
 
-    const wake = receiver
-      ? startSending({ config, receiver, spool, tail, time, clock, log, life, repeat, take, ownKey, onStep }, behind =>
-          drift.set(behind),
+    const sending = hasReceiver
+      ? startUplinks(
+          {
+            config,
+            store,
+            spool,
+            tail,
+            time,
+            key,
+            clock,
+            elapsedMs: monotonic.nowMs,
+            log,
+            takeBatch: take.takeBatch,
+            onStep,
+          },
+          { life, metrics, repeat, onDrift: behind => drift.set(behind) },
         )
-      : () => {}
+      : undefined
+    if (sending)
+      metrics.gauge('waiting_readings', 'Readings that the receiver has not acknowledged.', [], sending.waiting)
     const warning = { server, store, spool, devices, key, clock, life, repeat, take, onStep: () => onStep('warning') }
     const warnings =
       config.warnings.length > 0 // others start faster without it
@@ -136,11 +151,11 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
         : undefined
     const onStored = () => {
       onStep('stored')
-      wake()
+      sending?.wake()
       warnings?.wake()
     }
     const access = createAccess(config.loggers)
-    addRoutes(server, { take, commit, spool, clock, devices, access, isLast: !receiver }, onStored)
+    addRoutes(server, { take, commit, spool, clock, devices, access, isLast: !hasReceiver }, onStored)
     addSensorThings(server, { devices, spool })
     addPage(server, { devices, spool, clock, lowBattery: config.alerts?.lowBattery, warnings: warnings?.html })
     const token = config.lorawan?.token

@@ -1,5 +1,4 @@
 import { SIGNERS } from '@nexus/evidence/stations/signed/batch'
-import type { Hex } from '@nexus/kit/canonical'
 import { alertsSchema } from '@nexus/runtime/alerts/config'
 import {
   hash,
@@ -21,11 +20,10 @@ import { opcuaSchema } from './opcua/config.ts'
 import { outputSchema } from './outputs/config.ts'
 import { rangesSchema } from './plausible.ts'
 import { probeSchema } from './probes/config.ts'
+import { publicKeySchema } from './public-key.ts'
+import { checkReceivers, isStick, receiverSchema } from './uplinks/config.ts'
 
-export const publicKeySchema = z
-  .string()
-  .regex(/^0x[0-9a-fA-F]{128}$/, 'a P-256 public key: 0x and 128 hex digits')
-  .transform(text => text.toLowerCase() as Hex)
+export { publicKeySchema }
 
 export const deviceSchema = z.strictObject({
   /** In the addresses to which a device without a key posts. */
@@ -84,6 +82,8 @@ const bridgeFields = z.strictObject({
   keyFile: z.string(),
   /** The next bridge. Left out, this one keeps the readings. */
   receiver: z.strictObject({ url, key: publicKeySchema }).optional(),
+  /** Several receivers, or several paths to one. */
+  receivers: z.array(receiverSchema).max(16).optional(),
   /** With less room on the disk, nothing new is accepted: loggers keep their readings. */
   minFreeBytes: z
     .int()
@@ -96,8 +96,10 @@ const bridgeFields = z.strictObject({
   logLevel: logLevelSchema,
 })
 
+const withReceivers = bridgeFields.superRefine(checkReceivers)
+
 /** The bridge signs its own measurements. */
-export const bridgeSchema = bridgeFields.superRefine(({ devices, modbus, opcua, probes, folders }, context) => {
+export const bridgeSchema = withReceivers.superRefine(({ devices, modbus, opcua, probes, folders }, context) => {
   const isOurs = (device: string) => devices.some(({ name, key }) => name === device && !key)
   folders.forEach(({ device }, i) => {
     if (isOurs(device)) return
@@ -148,6 +150,12 @@ export function readBridgeConfig(file: string): BridgeConfig {
       login ? { ...server, login: { ...login, passwordFile: at(login.passwordFile) } } : server,
     ),
     warnings: config.warnings.map(at),
+    ...(config.receivers && {
+      receivers: config.receivers.map(receiver => ({
+        ...receiver,
+        paths: receiver.paths.map(path => (isStick(path) ? { ...path, stick: at(path.stick) } : path)),
+      })),
+    }),
     ...(config.alerts?.mail?.passwordFile
       ? {
           alerts: {

@@ -1,16 +1,21 @@
+import { statSync } from 'node:fs'
 import path from 'node:path'
 import type { Hex } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
 import { MIN_FREE_BYTES } from '@nexus/runtime/disk'
 import { examineCommon } from '@nexus/runtime/doctor/examine'
 import type { SharedChecks } from '@nexus/runtime/doctor/shared'
-import { bad, type Finding, good, unknown } from '@nexus/runtime/finding'
+import { bad, type Finding, good, unknown, warning } from '@nexus/runtime/finding'
 import { listenHost } from '@nexus/runtime/listen-address'
 import { httpTransport, jsonOf, type Transport } from '@nexus/runtime/transport'
 import { isForAnybody } from './access.ts'
 import { MAX_DRIFT_SECONDS, readKey } from './bridge.ts'
 import type { BridgeConfig } from './config.ts'
 import { checkOpcua } from './opcua/doctor.ts'
+import { isStick, nameOf, type ReceiverConfig, receiversOf, withoutPassword } from './uplinks/config.ts'
+import { hasStick } from './uplinks/stick.ts'
+import { STICK_FOLDER } from './uplinks/stick-files.ts'
+import type { PathState, ReceiverState } from './uplinks/uplink.ts'
 import { checkWarnings } from './warnings/doctor.ts'
 
 /** A bridge's report about itself. */
@@ -30,7 +35,8 @@ export async function examine(config: BridgeConfig, shared?: SharedChecks): Prom
     service: { name: 'bridge', start: 'Start it with nexus station run.' },
   }
   const { findings, report } = await examineCommon(needs, shared)
-  const { waiting = 0 } = (report ?? {}) as { waiting?: number } // a gateway's report has it
+  // a gateway's report has these
+  const { waiting = 0, receivers = [] } = (report ?? {}) as { waiting?: number; receivers?: ReceiverState[] }
   const transport = httpTransport(config.tls)
   try {
     return [
@@ -38,8 +44,8 @@ export async function examine(config: BridgeConfig, shared?: SharedChecks): Prom
       ...findings,
       ...(waiting > 0 ? [good('bridge', `${waiting} readings wait for the receiver`)] : []),
       ...checkAccess(config),
-      ...(config.receiver ? await checkReceiver(config.receiver, transport) : []),
       ...(await checkOpcua(config.opcua, path.dirname(config.databaseFile))),
+      ...(await checkReceivers(config, receivers, transport)),
       ...(await checkWarnings(config.warnings, url => stateOf(url, transport))),
     ]
   } finally {
@@ -64,13 +70,49 @@ function checkAccess({ devices, listen, loggers }: BridgeConfig): Finding[] {
   return [bad('loggers', 'anybody who reaches this address can send readings that it signs', remedy)]
 }
 
-async function checkReceiver(receiver: { url: string; key: Hex }, transport: Transport): Promise<Finding[]> {
-  const state = await stateOf(receiver.url, transport)
-  if (typeof state === 'string') return [unknown('receiver', `${state}. Readings are kept here until it answers`)]
+/** Asks every path, also those that the gateway does not need now. */
+async function checkReceivers(config: BridgeConfig, states: readonly ReceiverState[], transport: Transport) {
+  const all = receiversOf(config).map(async receiver => {
+    const state = states.find(({ name }) => name === receiver.name)
+    const byPath = await Promise.all(
+      receiver.paths.map(async one => {
+        const seen = state?.paths.find(({ path }) => path === nameOf(one))
+        const label = config.receivers ? `${receiver.name} by ${nameOf(one)}: ` : ''
+        const [first, ...rest] = isStick(one)
+          ? [await checkStick(one.stick, path.dirname(config.databaseFile), seen)]
+          : await checkNetwork(receiver, one.url, seen, transport)
+        return first ? [{ ...first, found: `${label}${first.found}` }, ...rest] : []
+      }),
+    )
+    const findings = byPath.flat()
+    return [
+      ...(config.receivers && state && !state.isStandby
+        ? [good('receiver', `${receiver.name}: ${state.waiting} readings wait`)]
+        : []),
+      ...findings.filter(({ check }) => check !== 'clock'),
+      ...findings.filter(({ check }) => check === 'clock').slice(0, 1),
+    ]
+  })
+  return (await Promise.all(all)).flat()
+}
+
+async function checkNetwork(
+  { key }: ReceiverConfig,
+  url: string,
+  seen: PathState | undefined,
+  transport: Transport,
+): Promise<Finding[]> {
+  const state = await stateOf(url, transport)
+  if (typeof state === 'string')
+    return [unknown('receiver', `${withoutPassword(state)}. Readings are kept here until it answers`)]
   const behind = Math.round((state.now - Date.now()) / 1_000)
+  const answers =
+    seen?.state === 'down'
+      ? warning('receiver', `answers, but the last attempt failed: ${seen.problem}`, 'If this lasts, look at the log.')
+      : good('receiver', 'answers, with the key in the configuration')
   return [
-    state.key === receiver.key
-      ? good('receiver', 'answers, with the key in the configuration')
+    state.key === key
+      ? answers
       : bad('receiver', `has the key ${state.key}`, 'Ask its operator which key is right, and correct receiver.key.'),
     Math.abs(behind) <= MAX_DRIFT_SECONDS
       ? good('clock', 'agrees with the receiver')
@@ -80,6 +122,16 @@ async function checkReceiver(receiver: { url: string; key: Hex }, transport: Tra
           'Set it, or turn on time synchronisation.',
         ),
   ]
+}
+
+async function checkStick(mount: string, home: string, seen: PathState | undefined): Promise<Finding> {
+  if (!(await hasStick(mount))) return unknown('stick', `no stick with a folder ${STICK_FOLDER} is mounted`)
+  if (seen?.state === 'down') return bad('stick', seen.problem ?? 'it has failed', 'Use another stick.')
+  const found = seen?.state === 'up' ? `has ${seen.carried} waiting readings` : 'is mounted, and not in use'
+  const folder = path.join(mount, STICK_FOLDER)
+  return statSync(folder).dev === statSync(home, { throwIfNoEntry: false })?.dev
+    ? warning('stick', `${found}, but lies on the gateway's own disk`, `Remove ${folder}, and mount the stick.`)
+    : good('stick', found)
 }
 
 /** @returns why it is unknown, if so */

@@ -8,6 +8,7 @@ import { actsMigration } from './outputs/acts.ts'
 import { clocksMigration } from './own-clock.ts'
 import { driftsMigration, gapsMigration, migrations, shownMigration } from './spool-schema.ts'
 import { fallsMigration, totalsMigration, totalTimesMigration } from './totals.ts'
+import { cursorsMigration } from './uplinks/cursors.ts'
 import { warningsMigration } from './warnings/book.ts'
 
 /** The tables of a bridge, in the order in which they came. New ones go to the end. */
@@ -30,4 +31,5 @@ export const schema = [
   fileStatesMigration,
   uplinksMigration,
   fieldsMigration,
+  cursorsMigration,
 ]

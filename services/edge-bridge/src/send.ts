@@ -7,32 +7,35 @@ import type { Clock } from '@nexus/runtime/clock'
 import type { Log } from '@nexus/runtime/log'
 import { jsonOf } from '@nexus/runtime/transport'
 import { z } from 'zod'
-import { type AgreeDeps, agree, type Problem } from './agree.ts'
+import { type AgreeDeps, agree, type Problem, TIMEOUT_MS } from './agree.ts'
 import type { OwnClock } from './own-clock.ts'
 
 export interface SendDeps extends AgreeDeps {
   clock: Clock
   log: Log
-  receiver: { url: string; key: Hex }
+  receiver: AgreeDeps['receiver'] & { key: Hex }
   /** Called after each durable step; tests stop the process there. */
   onStep?: (step: SendStep) => void
   /** How many readings go into one request. It adapts to the line. */
   pace?: { readings: number }
+  onAcknowledged?: (device: Hex, readings: number) => void
 }
-export type SendStep = 'answered' | 'marked'
+export type SendStep = 'answered' | 'marked' | 'carried'
 
-const hex = (bytes: number) => z.templateLiteral(['0x', z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))])
-const answerSchema = z.object({
+export const hex = (bytes: number) =>
+  z.templateLiteral(['0x', z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))])
+export const acknowledgementSchema = z.object({
   device: hex(32),
   sequence: z.int().min(0).max(0xffff_ffff),
   hash: hex(32),
   signature: hex(64),
+})
+const answerSchema = acknowledgementSchema.extend({
   /** The receiver's clock, in unix milliseconds. */
   now: z.number(),
 })
 const refusalSchema = z.object({ code: z.string(), message: z.string(), details: z.looseObject({}).default({}) })
-const stateSchema = z.object({ now: z.number() })
-const TIMEOUT_MS = 30_000
+const stateSchema = z.object({ now: z.number(), key: z.string().optional() })
 const MAX_ANSWER_BYTES = 10_000
 
 /**
@@ -41,15 +44,37 @@ const MAX_ANSWER_BYTES = 10_000
  * @throws NexusError `peer-unreachable`, `peer-timeout`, `peer-answer-too-long`
  */
 export async function sendWaiting(deps: SendDeps, signal?: AbortSignal): Promise<number | undefined> {
+  const { aheadSeconds, problems } = await trySending(deps, { isOver: () => signal?.aborted === true })
+  for (const [device, { message }] of problems) reportNotTaken(deps.log, { device, subject: device, why: message })
+  return aheadSeconds
+}
+
+interface Attempt {
+  /** By which the receiver's clock is ahead of ours, if it has told them. */
+  aheadSeconds: number | undefined
+  /** It has acknowledged readings, or told the time and refused nothing. */
+  isUp: boolean
+  /** Of the devices whose readings it did not take. */
+  problems: Map<Hex, Problem>
+}
+
+/** As `sendWaiting`, for a caller that has other paths to try before it raises an alarm. */
+export async function trySending(
+  deps: SendDeps,
+  { isOver, skips }: { isOver: () => boolean; skips?: (device: Hex) => boolean },
+): Promise<Attempt> {
   const { spool, own } = deps
-  const waiting = spool.waiting()
+  const waiting = spool.waiting().filter(({ device }) => !skips?.(device))
+  const problems = new Map<Hex, Problem>()
+  const told = own && waiting.length > 0 && !own.time.isKnown() ? await askTime(deps, own.time) : undefined
   let aheadSeconds: number | undefined
-  if (own && waiting.length > 0 && !own.time.isKnown()) aheadSeconds = await askTime(deps, own.time)
-  const unconfirmed = own && !own.time.isKnown() ? own.tail.unconfirmed().map(({ device }) => device) : []
   for (const { device } of waiting) {
-    if (unconfirmed.includes(device)) continue // the next contact tells the time
     let hasAgreed = false
-    while (!signal?.aborted) {
+    while (!isOver()) {
+      if (own && !own.time.isKnown() && own.tail.unconfirmed().some(one => one.device === device)) {
+        if (told === undefined) problems.set(device, problem('no-answer', 'it does not tell the time'))
+        break // the next contact tells it
+      }
       const answer = await sendNext(deps, device)
       if (answer === 'done') break
       if ('aheadSeconds' in answer) {
@@ -58,21 +83,26 @@ export async function sendWaiting(deps: SendDeps, signal?: AbortSignal): Promise
       }
       // once for each attempt: a receiver that never agrees must not keep us busy
       if (hasAgreed || !(await agree(deps, device, answer))) {
-        report(deps, device, answer)
+        problems.set(device, answer)
         break
       }
       hasAgreed = true
     }
   }
-  return aheadSeconds
+  return {
+    aheadSeconds: aheadSeconds ?? told,
+    isUp: aheadSeconds !== undefined || (told !== undefined && problems.size === 0),
+    problems,
+  }
 }
 
 /** @returns undefined if the receiver does not tell it */
 async function askTime({ transport, receiver, clock }: SendDeps, time: OwnClock): Promise<number | undefined> {
   const before = clock.nowMs()
-  const request = { method: 'GET', url: `${receiver.url}/ready`, timeoutMs: TIMEOUT_MS, mostBytes: 1_000_000 } as const
+  const { url, key, timeoutMs = TIMEOUT_MS } = receiver
+  const request = { method: 'GET', url: `${url}/ready`, timeoutMs, mostBytes: 1_000_000 } as const
   const { data } = stateSchema.safeParse(jsonOf(await transport.request(request)))
-  if (!data) return undefined
+  if (!data || (data.key ?? key) !== key) return undefined
   time.compare(data.now)
   return Math.round((data.now - (before + clock.nowMs()) / 2) / 1_000)
 }
@@ -89,7 +119,7 @@ async function sendNext(deps: SendDeps, device: Hex): Promise<{ aheadSeconds: nu
   const json = jsonOf(await post(deps, { ...batch, after: before.sequence, sentAt }, pace))
   onStep?.('answered')
   const { data } = answerSchema.safeParse(json)
-  if (!data) return refusalSchema.safeParse(json).data ?? { code: 'no-answer', message: 'unknown answer', details: {} }
+  if (!data) return refusalIn(json, batch) ?? { code: 'no-answer', message: 'unknown answer', details: {} }
   if (data.device !== device || !isAcknowledged(data, receiver.key))
     return problem('not-signed', 'its acknowledgement is not signed with the key in the configuration')
   if (data.sequence <= before.sequence)
@@ -103,8 +133,17 @@ async function sendNext(deps: SendDeps, device: Hex): Promise<{ aheadSeconds: nu
   clearAlarm('not-taken', device)
   spool.markSent(device, data)
   onStep?.('marked')
+  deps.onAcknowledged?.(device, data.sequence - before.sequence)
   own?.time.compare(data.now)
   return { aheadSeconds: Math.round((data.now - (sentAt + clock.nowMs()) / 2) / 1_000) }
+}
+
+/** A receiver's refusal of a batch. One of an earlier release refuses metrics that came later. */
+export function refusalIn(json: unknown, { readings }: Pick<Batch, 'readings'>): Problem | undefined {
+  const { data } = refusalSchema.safeParse(json)
+  const [, index] = /^readings\.(\d+)\.metric$/.exec(`${data?.details['path']}`) ?? []
+  const metric = readings[Number(index)]?.metric
+  return data && metric ? { ...data, message: `it does not know the metric ${metric}: update it` } : data
 }
 
 const problem = (code: string, message: string, promise?: Acknowledgement): Problem => ({
@@ -122,7 +161,7 @@ async function post(
     method: 'POST',
     url: `${receiver.url}/batches`,
     body: Buffer.from(JSON.stringify(batch)),
-    timeoutMs: TIMEOUT_MS,
+    timeoutMs: receiver.timeoutMs ?? TIMEOUT_MS,
     mostBytes: MAX_ANSWER_BYTES,
   } as const
   const begunMs = clock.nowMs()
@@ -132,13 +171,14 @@ async function post(
     return answer
   } catch (error) {
     // without any network, it fails at once
-    if (error instanceof NexusError && clock.nowMs() - begunMs >= TIMEOUT_MS / 2)
+    if (error instanceof NexusError && clock.nowMs() - begunMs >= request.timeoutMs / 2)
       pace.readings = Math.max(1, Math.ceil(Math.min(pace.readings, batch.readings.length) / 2))
     throw error
   }
 }
 
-function report({ log }: SendDeps, device: Hex, { message: why }: Problem): void {
-  const message = `readings of ${device} are kept here, because the receiver did not take them: ${why}`
-  if (raiseAlarm({ code: 'not-taken', subject: device, message })) log.error({ device }, message)
+export function reportNotTaken(log: Log, about: { device: Hex; subject: string; why: string; name?: string }): void {
+  const { device, subject, why, name } = about
+  const message = `readings of ${device} are kept here, because ${name ? `"${name}"` : 'the receiver'} did not take them: ${why}`
+  if (raiseAlarm({ code: 'not-taken', subject, message })) log.error({ device }, message)
 }

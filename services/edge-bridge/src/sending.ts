@@ -31,9 +31,9 @@ interface Deps {
 
 /** The times of readings are wrong by as much. */
 export const MAX_DRIFT_SECONDS = 60
-const MAX_HOURS_UNSENT = 3
+export const MAX_HOURS_UNSENT = 3
 
-/** Sends what waits, again and again. @returns what tells it that there is more */
+/** Sends what waits to one address, again and again. A bridge uses `startUplinks`. @returns what tells it that there is more */
 export function startSending(deps: Deps, onDrift: (behindSeconds: number) => void): () => void {
   const { config, receiver, spool, tail, time, clock, log, life, repeat, take, ownKey, onStep } = deps
   const transport = httpTransport(config.tls)
@@ -60,7 +60,7 @@ export function startSending(deps: Deps, onDrift: (behindSeconds: number) => voi
 }
 
 /** Calls `then` when nothing more has come for a while. */
-function afterPause(clock: Clock, life: Lifecycle, pauseMs: number, then: () => void): () => void {
+export function afterPause(clock: Clock, life: Lifecycle, pauseMs: number, then: () => void): () => void {
   const stopping = new AbortController()
   life.add('pause', () => stopping.abort())
   let last = 0
@@ -96,8 +96,11 @@ function withAlarm(clock: Clock, url: string) {
   }
 }
 
-function reportDrift(behind: number): void {
-  if (Math.abs(behind) <= MAX_DRIFT_SECONDS) return void clearAlarm('clock', 'bridge')
-  const message = `the clock is ${Math.abs(behind)} s ${behind > 0 ? 'behind' : 'ahead of'} the receiver's: set it`
-  raiseAlarm({ code: 'clock', subject: 'bridge', message })
+/** @param name of the receiver, if there are several */
+export function reportDrift(behind: number, name?: string): void {
+  const subject = name ? `bridge ${name}` : 'bridge'
+  if (Math.abs(behind) <= MAX_DRIFT_SECONDS) return void clearAlarm('clock', subject)
+  const theirs = name ? `that of "${name}"` : "the receiver's"
+  const message = `the clock is ${Math.abs(behind)} s ${behind > 0 ? 'behind' : 'ahead of'} ${theirs}: set it`
+  raiseAlarm({ code: 'clock', subject, message })
 }

@@ -11,6 +11,7 @@ import { z } from 'zod'
 import { PRIVATE_NETWORKS } from './access.ts'
 import { bridgeSchema, type DeviceConfig, deviceSchema } from './config.ts'
 import type { folderSchema } from './files/config.ts'
+import type { ReceiverConfig } from './uplinks/config.ts'
 
 export const bridgeFiles = {
   config: 'bridge.json',
@@ -24,12 +25,13 @@ export interface NewBridge {
   devices: readonly { name: string; key?: Hex }[]
   listen: { host: string; port: number }
   receiver?: { url: string; key: Hex }
+  receivers?: readonly ReceiverConfig[]
   /** Where loggers publish: here, or at another broker. */
   mqtt?: { listen: { host: string; port: number } } | { broker: string }
 }
 
 /** Writes key and configuration of a bridge, and the file with which its receiver accepts the devices. @returns the public key */
-export function writeBridge(folder: string, { devices, listen, receiver, mqtt }: NewBridge): Hex {
+export function writeBridge(folder: string, { devices, listen, receiver, receivers, mqtt }: NewBridge): Hex {
   const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
   const own = publicKeyOf(privateKey)
   const write = (name: string, text: string | Buffer) =>
@@ -39,6 +41,7 @@ export function writeBridge(folder: string, { devices, listen, receiver, mqtt }:
     ...{ devices: listed, listen, loggers: { networks: PRIVATE_NETWORKS } },
     ...{ databaseFile: bridgeFiles.database, keyFile: bridgeFiles.key },
     ...(receiver ? { receiver } : {}),
+    ...(receivers ? { receivers } : {}),
     ...(mqtt ? { mqtt } : {}),
   }
   parseConfig(config, bridgeSchema)

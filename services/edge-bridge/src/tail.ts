@@ -26,8 +26,8 @@ export interface Tail {
   correct(device: Hex, errorOf: ErrorOf, options: { from: number; now: number }): void
   /** Puts the history on another last reading, which others have. Readings after it are signed anew. */
   rebase(device: Hex, head: Head): void
-  /** The receiver has refused what it was shown: it can change again. */
-  takeBack(device: Hex): void
+  /** The receiver has refused what it was shown: it can change again, except for what others may have `seen`. */
+  takeBack(device: Hex, seen?: number): void
   /** Says by which of our clocks a reading was dated. */
   markClock(device: Hex, sequence: number, clock: number): void
   /** Devices with readings of clocks that nobody has confirmed, and the first time by each clock. */
@@ -125,12 +125,15 @@ export function openTail(store: Store, spool: Spool, key: KeyObject, counters?: 
           drafts.map(draft => ({ ...draft, at: Math.max(draft.at, base.at) })).toSorted((a, b) => a.at - b.at),
         )
       }),
-    takeBack: device =>
-      void store.run(
-        `UPDATE devices SET shownSequence = sentSequence, shownHash = sentHash, shownAt = ifnull(
-           (SELECT at FROM readings WHERE device = id AND sequence = sentSequence), 0) WHERE id = ?`,
-        device,
-      ),
+    takeBack: (device, seen = 0) =>
+      store.atomically(() => {
+        store.run(
+          `UPDATE devices SET shownSequence = sentSequence, shownHash = sentHash, shownAt = ifnull(
+             (SELECT at FROM readings WHERE device = id AND sequence = sentSequence), 0) WHERE id = ?`,
+          device,
+        )
+        spool.markShown(device, seen)
+      }),
     rebase: (device, head) =>
       store.atomically(() => {
         // what is not later was sent before this machine forgot it

@@ -1,6 +1,7 @@
 import path from 'node:path'
 import { gateway } from '@nexus/edge-bridge/role'
 import { acceptDevices, addDevice, bridgeFiles, type NewBridge, writeBridge } from '@nexus/edge-bridge/setup'
+import { STICK_FOLDER } from '@nexus/edge-bridge/uplinks/stick-files'
 import { newFolder } from '@nexus/evidence/relayer/operator/new-folder'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
@@ -8,8 +9,9 @@ import type { Command } from 'commander'
 import { examineService } from '../node/examine.ts'
 import { addressOf } from '../shared/address.ts'
 import { action } from '../shared/define.ts'
-import { type Input, optional, repeated, required, withDefault } from '../shared/fields.ts'
+import { flag, type Input, optional, repeated, required, withDefault } from '../shared/fields.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
+import { deliver } from './deliver.ts'
 import { stationGroup } from './loggers.ts'
 import { gatewayOptions } from './options.ts'
 
@@ -25,6 +27,8 @@ const initOptions = {
     'Public key of the receiver, which nexus station init printed there',
     text => text as Hex, // the schema of the configuration checks it
   ),
+  stick: optional('folder', 'Where a USB stick is mounted, which carries readings while there is no network'),
+  trustClock: flag("Readings go to the stick with the time of this machine's clock, which no receiver has confirmed"),
   listen: withDefault(optional('host:port', 'Where loggers reach it'), '127.0.0.1:7430'),
   mqtt: optional(
     'address',
@@ -92,29 +96,39 @@ export const doctor = action({
 })
 
 /** The group without the commands that need a chain, so that a running gateway does not hold them in memory. */
-export const command = (): Command => stationGroup({ init, add, accept, run, doctor })
+export const command = (): Command => stationGroup({ init, add, accept, run, doctor, deliver })
 
 async function runInit(options: Input<typeof initOptions>): Promise<void> {
-  const { dir, device, receiver, receiverKey, listen, mqtt, json } = options
-  if ((receiver === undefined) !== (receiverKey === undefined))
-    throw inputError('usage', '--receiver and --receiver-key belong together: give both or none')
+  const { dir, device, receiver, receiverKey, stick, trustClock, listen, mqtt, json } = options
+  if (((receiver ?? stick) === undefined) !== (receiverKey === undefined))
+    throw inputError(
+      'usage',
+      '--receiver and --receiver-key belong together: give both or none. --stick needs the key too',
+    )
+  if (trustClock && stick === undefined) throw inputError('usage', '--trust-clock needs --stick')
+  const paths = [
+    ...(receiver ? [{ url: receiver }] : []),
+    ...(stick ? [{ stick: path.resolve(stick), ...(trustClock && { trustClock }) }] : []),
+  ]
   const bridge: NewBridge = {
     devices: device,
     listen: addressOf('--listen', listen),
     ...(mqtt === undefined
       ? {}
       : { mqtt: mqtt.includes('://') ? { broker: mqtt } : { listen: addressOf('--mqtt', mqtt) } }),
-    ...(receiver && receiverKey ? { receiver: { url: receiver, key: receiverKey } } : {}),
+    ...(receiver && receiverKey && !stick ? { receiver: { url: receiver, key: receiverKey } } : {}),
+    ...(stick && receiverKey ? { receivers: [{ name: 'receiver', key: receiverKey, paths }] } : {}),
   }
   const [folder, key] = await newFolder(dir, temporary => writeBridge(temporary, bridge))
   emit(json === true, { folder, key }, () =>
     [
-      rows(`New ${receiver ? 'gateway' : 'receiver'} in ${folder}`, [
+      rows(`New ${receiverKey ? 'gateway' : 'receiver'} in ${folder}`, [
         ['public key', key],
-        ...(receiver
+        ...(receiverKey
           ? [['devices', `${path.join(folder, bridgeFiles.devices)}: the receiver needs this file`] as const]
           : []),
       ]),
+      ...(stick ? [`Give each stick an empty folder ${STICK_FOLDER}: the gateway writes nowhere else.`] : []),
       `Start it: nexus station run --dir ${dir}`,
     ].join('\n'),
   )

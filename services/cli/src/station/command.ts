@@ -1,5 +1,6 @@
 import type { Command } from 'commander'
 import { accept, add, doctor, init, run } from './bridge.ts'
+import { deliver } from './deliver.ts'
 import { importFiles } from './import.ts'
 import { stationGroup } from './loggers.ts'
 import { order, release } from './output.ts'
@@ -18,6 +19,7 @@ export const command = (): Command =>
     accept,
     run,
     import: importFiles,
+    deliver,
     doctor,
     order,
     release,

@@ -26,6 +26,7 @@ const TOLD_ALARMS = [
   'clock',
   'not-taken',
   'not-sent',
+  'stick',
   'modbus',
   'held',
   'impossible',
