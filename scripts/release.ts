@@ -11,6 +11,7 @@ import path from 'node:path'
 import { parseArgs } from 'node:util'
 import { readSecretKey } from '../services/evidence/src/log/notes.ts'
 import { hashFolder, releaseStatement, signStatement } from '../services/evidence/src/log/release.ts'
+import { outsideLockFile } from '../services/runtime/src/on-demand.ts'
 import { partsOf } from './parts.ts'
 
 const { values } = parseArgs({ options: { key: { type: 'string' }, out: { type: 'string', default: 'release' } } })
@@ -60,6 +61,12 @@ try {
     JSON.parse(readFileSync('dist/package.json', 'utf8')),
     run('git', ['show', '--no-patch', '--format=%cI', commit]),
   )
+  // npm does not know these, since no checkout installs them
+  for (const { name, version } of outsideLockFile) {
+    const ref = `${name}@${version}`
+    const component = { 'bom-ref': ref, type: 'library', name, version, scope: 'optional', purl: `pkg:npm/${ref}` }
+    parts.components.push({ ...component, properties: [] })
+  }
   const name = file.replace(/\.tgz$/, '')
   writeFileSync(`${name}.cdx.json`, `${JSON.stringify(parts, null, 2)}\n`)
   const statement = releaseStatement(

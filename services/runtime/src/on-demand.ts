@@ -28,6 +28,12 @@ function ownVersion(name: Name): string | undefined {
 /** Those that the lock file has. */
 export const onDemand = (Object.keys(PACKAGES) as Name[]).filter(name => !ownVersion(name))
 
+/** The others, with their versions. */
+export const outsideLockFile = (Object.keys(PACKAGES) as Name[]).flatMap(name => {
+  const version = ownVersion(name)
+  return version ? [{ name, version }] : []
+})
+
 /** Beside the sources it is the project's; in the package it has the versions to fetch. */
 const manifest = new URL('../../../package.json', import.meta.url)
 
