@@ -225,8 +225,21 @@ describe('the page of a decision', () => {
     expect(await seen.locator('.money').textContent()).to.match(
       new RegExp(`^5\\snxUSD can be taken at any time by ${spender}$`),
     )
+    expect(await seen.locator('.effects li').allTextContents()).to.deep.equal([
+      `It lets ${spender} take 5\u00a0nxUSD from Safe, at any time.`,
+      'Simulated on the latest block: the calls succeed, and the constitution allows them.',
+    ])
     expect(await seen.locator('blockquote').textContent()).to.equal('Größe \\u{202e}001')
     await seen.close()
+  })
+
+  it('warns of a call that it cannot explain, also beside the button to vote', async () => {
+    const { id } = await nvm.open(3, 'a small thing', [{ to: accounts.keeper.address, value: 0n, data: '0x12345678' }])
+    await page.goto(`${session.run.url}/#/decision/${id}`)
+    await page.locator('.effects').getByRole('alert').getByText('Nexus cannot explain call 1').waitFor()
+    await page.getByRole('button', { name: 'Yes', exact: true }).click()
+    await page.locator('dialog[open]').getByText('Nexus cannot explain call 1').waitFor()
+    await page.getByRole('button', { name: 'Close' }).click()
   })
 
   it('warns who would get which power over which money, also beside the button to vote', async () => {

@@ -42,6 +42,17 @@ describe('a decision that gives somebody a power', () => {
     expect(await summary([policyBook, pause], [manager, grant(5n)])).not.to.include(control)
   })
 
+  it('says that everyone gets a power, if a function is opened to all', async () => {
+    const openTo = (roleId: bigint) =>
+      encodeFunctionData({
+        abi: accessManagerAbi,
+        functionName: 'setTargetFunctionRole',
+        args: [policyBook, ['0x12345678'], roleId],
+      })
+    expect(await summary([manager, openTo(2n ** 64n - 1n)])).to.deep.equal(['Give a power to everyone'])
+    expect(await summary([manager, openTo(5n)])).to.deep.equal(['Change who holds a power'])
+  })
+
   it('names who gets which power, from the calls', async () => {
     const calls = await decoded([manager, grant(5n)], [manager, grant(0n)], [policyBook, pause])
     expect(powersGiven(calls)).to.deep.equal([

@@ -1,11 +1,11 @@
 import { parseCalls } from '@nexus/governance/calls-file'
-import { asNvmReads, decodeCalls } from '@nexus/governance/decode'
-import { readMoney } from '@nexus/governance/money'
+import { readDraft } from '@nexus/governance/nvm/effects'
 import type { Address } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
 import { Changes, Exact } from '../decision/changes.tsx'
 import { decisionIn, proposeCalls } from '../decision/propose.ts'
+import { simulating } from '../decision/simulating.ts'
 import type { Typed } from '../ui/form.tsx'
 import { Field } from '../ui/form.tsx'
 import { fromLink } from '../ui/link.ts'
@@ -16,8 +16,8 @@ import { useAgentWords } from './words.ts'
 
 async function readPrepared(suite: Suite, code: string) {
   const calls = parseCalls(JSON.parse(fromLink(code)), [])
-  const decoded = await decodeCalls(asNvmReads(suite), calls)
-  return { calls, decoded, money: await readMoney(suite, decoded) }
+  const { calls: decoded, money, effects } = await readDraft(simulating(suite), calls)
+  return { calls, decoded, money, effects }
 }
 
 /** A decision that an agent prepared: a seat proposes it, with reasons of its own. */
@@ -27,7 +27,7 @@ export function ProposePage({ code }: { code: string }) {
   const suite = useSuite()
   const { data, error, again } = useRead(`prepared ${code}`, () => readPrepared(suite, code))
   if (!data) return <Pending error={error} retry={again} />
-  const { calls, decoded, money } = data
+  const { calls, decoded, money, effects } = data
   async function plan(account: Address, typed: Typed) {
     const proposing = await proposeCalls(suite, account, calls, typed('reason'), words)
     if (!proposing) throw new Impossible(say('agent.no-seat'))
@@ -35,9 +35,9 @@ export function ProposePage({ code }: { code: string }) {
   }
   return (
     <article className="decision">
-      <Changes calls={decoded} money={money} />
+      <Changes calls={decoded} money={money} effects={effects} />
       <p>{say('agent.decision')}</p>
-      <Exact calls={decoded} cited={[]} by={suite.manifest.governance?.safe} />
+      <Exact calls={decoded} cited={[]} />
       <Sending
         name={`propose.${code.slice(0, 40)}`}
         plan={plan}

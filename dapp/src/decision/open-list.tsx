@@ -1,6 +1,8 @@
-import { readDecisions } from '@nexus/governance/decisions'
+import { listDecisions } from '@nexus/governance/decisions'
 import { asRailReads, type DecodedCall, decodeCalls } from '@nexus/governance/decode'
+import { isOpenDecision } from '@nexus/governance/nvm/effects'
 import { readOpenProposals } from '@nexus/governance/rail/open-proposals'
+import { readEach } from '@nexus/governance/read-each'
 import type { Suite } from '../chain/open.ts'
 import { Links } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
@@ -9,19 +11,22 @@ import { summaryOf } from './summary.ts'
 
 interface Item {
   href: string
-  calls: readonly DecodedCall[]
+  /** Null if it cannot be read. */
+  calls: readonly DecodedCall[] | null
   /** Null: the NVM. */
   rail: string | null
 }
 
 /** Decisions that can still be voted on, stopped or carried out, by the NVM and by the members of rails. */
 async function readOpen(suite: Suite): Promise<Item[]> {
-  const [decisions, proposals] = await Promise.all([
-    suite.manifest.governance ? readDecisions(suite) : [],
+  const [listed, proposals] = await Promise.all([
+    suite.manifest.governance ? listDecisions(suite) : [],
     readOpenProposals(suite),
   ])
-  const open = decisions.filter(({ state }) => ['open', 'passed', 'ready'].includes(state)).toReversed()
+  const { read, unread } = await readEach(listed, one => one.read())
+  const open = read.filter(({ state }) => isOpenDecision(state)).toReversed()
   return [
+    ...unread.map(({ id }) => ({ href: `#/decision/${id}`, calls: null, rail: null })),
     ...open.map(({ id, calls }) => ({ href: `#/decision/${id}`, calls, rail: null })),
     ...(await Promise.all(
       proposals.map(async ({ rail, created }) => ({
@@ -40,7 +45,7 @@ export function OpenDecisions() {
   if (!data) return pending
   const links = data.map(({ href, calls, rail }) => ({
     href,
-    main: summaryOf(words, calls)[0] ?? say('act.nothing'),
+    main: calls ? (summaryOf(words, calls)[0] ?? say('act.nothing')) : say('decision.unreadable'),
     side: rail ?? 'NVM',
   }))
   return <Links links={links} none={say('home.no-decisions')} />

@@ -1,7 +1,6 @@
 import { shortId } from '@nexus/governance/decision'
 import { printable } from '@nexus/kit/printable'
 import { lazy, Suspense } from 'react'
-import { useSuite } from '../chain/suite.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
@@ -37,7 +36,6 @@ function standing({ say, locale }: Words, { state, next, now }: Decision): strin
 export function DecisionPage({ id, query }: { id: string; query: string }) {
   const words = useWords()
   const { say } = words
-  const { manifest } = useSuite()
   const { data: decision, again: voted, pending } = useLive(`decision ${id}`, suite => readDecisionPage(suite, id))
   if (!decision) return pending
   const given = new URLSearchParams(query).get('vote') // a signed vote
@@ -46,7 +44,7 @@ export function DecisionPage({ id, query }: { id: string; query: string }) {
   const canStop = next !== null && next.vetoesToKill !== null
   return (
     <article className="decision">
-      <Changes calls={calls} money={money} />
+      <Changes calls={calls} money={money} effects={decision.effects} />
       {decision.isAssessmentMissing && <p role="alert">{say('decision.assessment-missing')}</p>}
       {assessment && (
         <Suspense>
@@ -101,7 +99,7 @@ export function DecisionPage({ id, query }: { id: string; query: string }) {
           `${say(`choice.${choice}`)} ${counts ? '' : say('decision.not-counted')}`,
         ])}
       />
-      <Exact calls={calls} cited={cited} by={next ? manifest.governance?.safe : undefined} />
+      <Exact calls={calls} cited={cited} />
     </article>
   )
 }

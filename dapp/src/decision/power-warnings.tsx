@@ -1,6 +1,5 @@
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
 import { contractsOf } from '@nexus/governance/contracts'
-import type { Given } from '@nexus/governance/powers/given'
 import { roles } from '@nexus/governance/powers/roles'
 import { readSeats } from '@nexus/governance/seats'
 import { type Address, isAddressEqual } from 'viem'
@@ -15,18 +14,25 @@ import * as formats from '../words/formats.ts'
 const COMMONS = /^(CommonsFund|Grievance|Arbiter|RespondentBonds)/
 const NO_MONEY = /^(Nip|Charter|Competence|Rail)/
 
+export interface Power {
+  kind: 'everything' | 'seat' | 'role'
+  to: Address
+  /** Empty for the other kinds. */
+  role: string
+}
+
 interface Reach extends Record<'role' | 'to', string> {
-  kind: Given['kind']
+  kind: Power['kind']
   /** Whether the page can say who it is. */
   isKnown: boolean
   money: readonly { asset: Asset; assets: bigint }[]
 }
 
 /** The money that a power reaches, on the newest block. */
-async function reachOf(suite: Suite, given: Given): Promise<Reach> {
+async function reachOf(suite: Suite, given: Power): Promise<Reach> {
   const { manifest, config } = suite
   const { to, kind } = given
-  const role = kind === 'role' ? roles.find(({ id }) => id === given.roleId) : undefined
+  const role = kind === 'role' ? roles.find(({ name }) => name === given.role) : undefined
   const contracts = Object.keys(role?.functions ?? {})
   const isAll = kind === 'everything' || (kind === 'role' && !role)
   const pools = [...Object.values(manifest.pools), manifest.contracts?.['CoverPools']]
@@ -40,7 +46,7 @@ async function reachOf(suite: Suite, given: Given): Promise<Reach> {
     manifest.governance !== undefined && (await readSeats(suite)).some(({ owner }) => isAddressEqual(owner, to))
   return {
     kind,
-    role: role?.name ?? (kind === 'role' ? `${given.roleId}` : ''),
+    role: given.role,
     to: name ? `${name} (${to})` : to,
     isKnown: name !== undefined || (await isSeat()),
     money: await Promise.all(Object.values(manifest.assets).map(asset => heldBy(suite, holders, asset))),
@@ -55,11 +61,11 @@ async function heldBy(suite: Suite, holders: readonly Address[], token: Address)
   return { asset, assets: held.reduce((sum, one) => sum + one, 0n) }
 }
 
-/** Who gets which power over which money: as the calls say it, and not whoever proposed them. */
-export function PowerWarnings({ powers }: { powers: readonly Given[] }) {
+/** Who gets which power over which money: as the effects say it, and not whoever proposed them. */
+export function PowerWarnings({ powers }: { powers: readonly Power[] }) {
   const { say, locale } = useRailWords()
   const suite = useSuite()
-  const key = powers.map(given => `${given.to} ${given.kind === 'role' ? given.roleId : given.kind}`).join()
+  const key = powers.map(given => `${given.to} ${given.kind} ${given.role}`).join()
   const read = () => Promise.all(powers.map(given => reachOf(suite, given)))
   const { data, error } = useRead(`powers ${key}`, read)
   if (error) return <p role="alert">{say('power.unread')}</p>

@@ -70,7 +70,7 @@ export function ProposalPage({ rail: railId, id }: { rail: string; id: string })
       <p>
         <a href={`#/rail/${rail.id}`}>{say('proposal.of', { rail: printable(untrusted.railName) })}</a>
       </p>
-      <Changes calls={calls} money={money} />
+      <Changes calls={calls} money={money} effects={proposal.effects} />
       <ul className="standing">
         {[standing(words, proposal), ...obstacles(words, proposal)].map(sentence => (
           <li key={sentence}>{sentence}</li>
@@ -92,7 +92,7 @@ export function ProposalPage({ rail: railId, id }: { rail: string; id: string })
           [say('proposal.abstained'), share(votes.abstain)],
         ]}
       />
-      <Exact calls={calls} cited={cited} by={steps.length > 0 ? rail : undefined} />
+      <Exact calls={calls} cited={cited} />
     </article>
   )
 }

@@ -2,6 +2,7 @@ import { type RailProposalDescription, readProposalDescription } from '@nexus/go
 import { findProposal, findRail } from '@nexus/governance/rail/read'
 import { inputError } from '@nexus/kit/errors'
 import type { Suite } from '../chain/open.ts'
+import { simulating } from './simulating.ts'
 
 export type Proposal = RailProposalDescription
 
@@ -10,5 +11,5 @@ export async function readProposalPage(suite: Suite, railId: string, id: string)
   if (!suite.manifest.rails || !/^\d{1,78}$/.test(id))
     throw inputError('no-such-proposal', `there is no proposal ${id}`)
   const rail = await findRail(suite, railId)
-  return readProposalDescription(suite, rail, await findProposal(suite, rail, BigInt(id)))
+  return readProposalDescription(simulating(suite), rail, await findProposal(suite, rail, BigInt(id)))
 }

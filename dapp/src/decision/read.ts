@@ -4,6 +4,7 @@ import { readSeats, type SeatView } from '@nexus/governance/seats'
 import { inputError } from '@nexus/kit/errors'
 import { isHash } from 'viem'
 import type { Suite } from '../chain/open.ts'
+import { simulating } from './simulating.ts'
 
 export interface Decision extends DecisionDescription {
   seats: readonly SeatView[]
@@ -19,7 +20,7 @@ export async function readDecisionPage(suite: Suite, id: string): Promise<Decisi
   const { client, manifest } = suite
   if (!isHash(id) || !manifest.governance) throw inputError('no-such-decision', `there is no decision ${id}`)
   const [decision, seats, { timestamp }] = await Promise.all([
-    readDecisionDescription(suite, parseDecisionId(id)),
+    readDecisionDescription(simulating(suite), parseDecisionId(id)),
     readSeats(suite),
     client.getBlock(),
   ])

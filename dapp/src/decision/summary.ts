@@ -1,4 +1,5 @@
 import type { DecodedCall } from '@nexus/governance/decode'
+import { PUBLIC_ROLE } from '@nexus/governance/effects/names'
 import { powersGiven } from '@nexus/governance/powers/given'
 import type { MessageKey, Say } from '../words/messages.ts'
 
@@ -48,9 +49,10 @@ export function summaryOf({ say }: { say: Say }, calls: readonly DecodedCall[]):
   const done = calls.flatMap(call => (call.carries?.length ? call.carries : [call]))
   const sentences = done
     .filter(({ contract }) => contract !== 'EvidenceGuard' && contract !== 'EffectsGuard')
-    .map(({ contract, function: signature, data }) => {
+    .map(({ contract, function: signature, data, args }) => {
       const name = signature?.split('(')[0]
       const known = acts[`${contract?.split(':')[0]}.${name}`]
+      if (name === 'setTargetFunctionRole' && args[2]?.value === PUBLIC_ROLE) return say('act.everyone')
       if (known) return say(known)
       if (contract && name) return say('act.other', { function: name, contract })
       return say(data === '0x' ? 'act.money' : 'act.unknown')

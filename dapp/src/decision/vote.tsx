@@ -22,6 +22,7 @@ import {
   signWithWallet,
 } from './ballot.ts'
 import { Warnings } from './changes.tsx'
+import { EffectWarnings } from './effects.tsx'
 import type { Decision } from './read.ts'
 import { termOver } from './term-over.ts'
 
@@ -104,7 +105,8 @@ export function Vote({ decision, choice, voted }: VoteProps) {
 
   return (
     <Dialog button={say(`vote.${choice}`)} title={say(`vote.${choice}-title`)} isMain={choice === 'yes'}>
-      {choice === 'yes' && <Warnings calls={decision.calls} />}
+      {choice === 'yes' && <Warnings effects={decision.effects} />}
+      {choice === 'yes' && <EffectWarnings effects={decision.effects} />}
       {step.kind === 'write' && (
         <Form form={form}>
           <Field label={say('vote.reason')} name="reason" required rows={3} />

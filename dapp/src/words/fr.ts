@@ -147,6 +147,7 @@ export const fr: Messages = {
   'act.grant': 'Verser une subvention',
   'act.revoke': 'Reprendre de l’argent promis',
   'act.control': 'Donner à quelqu’un le contrôle de tout',
+  'act.everyone': 'Donner un pouvoir à tout le monde',
   'act.power': 'Changer qui détient un pouvoir',
   'act.seat': 'Donner un siège à une autre institution',
   'act.money': 'Envoyer de l’argent',
@@ -178,9 +179,8 @@ export const fr: Messages = {
   'decision.code':
     'Numéro de cette décision : {code}. Votre portefeuille doit afficher le même avant que vous signiez.',
   'decision.calls': 'Appels exacts et preuves',
+  'decision.unreadable': 'Impossible de lire ceci pour le moment. Ouvrez-le et vérifiez vous-même.',
   'decision.cites': 'Preuve :',
-  'decision.works': 'Essayé sur le dernier bloc : tout cela marcherait maintenant.',
-  'decision.fails': 'Essayé sur le dernier bloc, chaque appel seul : ceci échouerait maintenant.',
   'choice.yes': 'oui',
   'choice.no': 'non',
   'choice.abstain': 'abstention',

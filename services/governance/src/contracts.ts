@@ -9,7 +9,9 @@ import { multiSendAbi, safeAbi } from './safe-abi.ts'
 
 /** A chain, and what is where on it. */
 export interface Network {
-  client: Pick<PublicClient, 'readContract' | 'getContractEvents' | 'getBlock' | 'getBlockNumber' | 'getCode'>
+  client: Pick<PublicClient, 'readContract' | 'getContractEvents' | 'getBlock' | 'getBlockNumber' | 'getCode'> &
+    // Without it, descriptions warn that nothing was simulated.
+    Partial<Pick<PublicClient, 'simulateBlocks'>>
   manifest: Manifest
 }
 

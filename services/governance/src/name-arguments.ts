@@ -35,6 +35,7 @@ export function nameArguments(network: Network, calls: readonly DecodedCall[]): 
     return {
       ...call,
       args: call.args.map((arg, n) => ({ ...arg, value: named[arg.name || `${n}`] })),
+      ...(call.consentsTo && { consentsTo: await Promise.all(call.consentsTo.map(nameCall)) }),
       ...(call.carries && { carries: await Promise.all(call.carries.map(nameCall)) }),
     }
   }

@@ -665,9 +665,9 @@ describe('nexus nvm', () => {
       const before = await head()
       const { stdout, stderr } = await nexus(keeper, 'simulate', '--decision', decision, ...chain())
       expect(stdout, stderr)
-        .to.include('Safe loses 750 nxUSD')
-        .and.to.include(`${holder(4).address} gets 750 nxUSD`)
-        .and.to.match(/AccessManager: RoleGranted/)
+        .to.include('The balance of Safe falls by 750 nxUSD')
+        .and.to.include(`The balance of ${holder(4).address} rises by 750 nxUSD`)
+        .and.to.match(/It gives the role \w+ to /)
       expect(await head()).to.equal(before)
 
       const simulate = async (content: unknown) =>

@@ -83,7 +83,7 @@ describe('notices to a seat (long)', () => {
     expect(await toldOf(committee)).to.include('assessment is missing')
     const allowance = await open({ contract: 'Asset:nxUSD', function: 'approve', args: [thief, '250000000000'] })
     expect(await toldOf(allowance))
-      .to.include('250000 nxUSD')
+      .to.include(`It lets ${thief} take 250000 nxUSD`)
       .and.not.to.include('assessment')
   })
 

@@ -23,9 +23,9 @@ import { privateKeyToAccount } from 'viem/accounts'
 import type { Suite } from '../../../dapp/src/chain/open.ts'
 import { readProposalPage } from '../../../dapp/src/decision/proposal-read.ts'
 import { readDecisionPage } from '../../../dapp/src/decision/read.ts'
-import type { World } from '../../../services/cli/src/mcp/tool.ts'
-import { showProposal } from '../../../services/cli/src/mcp/tools/proposals.ts'
-import { openNetwork } from '../../../services/cli/src/shared/network.ts'
+import type { Tool, World } from '../../../services/cli/src/mcp/tool.ts'
+import { listProposals, showProposal } from '../../../services/cli/src/mcp/tools/proposals.ts'
+import { type Network, openNetwork } from '../../../services/cli/src/shared/network.ts'
 import { nexus } from '../../support/nexus.ts'
 import { DAY, type GovernanceWorld, HOUR, holders, startGovernance } from '../governance/fixture.ts'
 
@@ -65,6 +65,23 @@ describe('the governance actions of the SDK', () => {
   // The tool only reads the chain, and the pages use only the client and the manifest.
   const ask = (args: object) =>
     showProposal.answer({ ...args }, { onChain: async use => use(await network()) } as World)
+  const askWith = (client: object, { answer }: Tool, args: object) =>
+    answer({ ...args }, { onChain: use => use({ client, manifest } as Network) } as World)
+  /** A client whose endpoint refuses some requests. */
+  const failingClient = (fails: (request: { method: string }) => boolean) =>
+    createPublicClient({
+      transport: http(world.url, {
+        retryCount: 0,
+        fetchFn(url, init) {
+          const request = JSON.parse(`${init?.body}`)
+          if (!fails(request)) return fetch(url, init)
+          const error = { code: -32601, message: 'not available' }
+          return Promise.resolve(Response.json({ jsonrpc: '2.0', id: request.id, error }))
+        },
+      }),
+    })
+  const mailAbout = async (decisionId: Hex) =>
+    noticesOf(await readWatched(await network()), { seat: 4 }).find(({ subject }) => subject === decisionId)?.message
   const suite = async () => (await network()) as unknown as Suite
 
   /** Has the first seats vote yes until a decision has its votes, waits for its delay, and executes it. */
@@ -188,9 +205,6 @@ describe('the governance actions of the SDK', () => {
       expect(await balanceOf(STRANGER)).to.equal(0n)
     })
 
-    const mailAbout = async (decisionId: Hex) =>
-      noticesOf(await readWatched(await network()), { seat: 4 }).find(({ subject }) => subject === decisionId)?.message
-
     it('give the page, the command, the assistant and the e-mail the same facts', async () => {
       const assessment = { url: 'https://city.example/form.md', hash: hash('form') }
       const rationale = 'Pay the pump, and write to ana@example.org'
@@ -202,7 +216,7 @@ describe('the governance actions of the SDK', () => {
       const { decisionId } = await sdk.proposeDecision(seat(0), { manifest, calls, rationale, assessment })
       const decision = await sdk.getDecision(reader(), { manifest, decisionId })
       expect(decision.untrusted).to.deep.include({ rationale, assessment, rationaleUrl: null, callTexts: [ORDER] })
-      expect(decision.powers).to.deep.equal([{ to: STRANGER, kind: 'everything' }])
+      expect(decision.effects.changes[0]).to.deep.equal({ kind: 'control', account: { address: STRANGER, name: null } })
       expect(await readDecisionPage(await suite(), decisionId)).to.deep.include(decision)
 
       const answer = await ask({ id: decisionId })
@@ -214,8 +228,10 @@ describe('the governance actions of the SDK', () => {
       }
       const ends = new Date(1000 * (decision.openedAt + decision.rule.voteSeconds)).toISOString().replace('.000', '')
       const facts = [
-        `2.5 nxUSD to ${STRANGER}`,
-        `full control to ${STRANGER}`,
+        `It gives full control to ${STRANGER}.`,
+        'The balance of Safe falls by 2.5 nxUSD.',
+        `The balance of ${STRANGER} rises by 2.5 nxUSD.`,
+        'the calls succeed, and the constitution allows them',
         assessment.url,
         assessment.hash,
         'Pay the pump',
@@ -241,10 +257,47 @@ describe('the governance actions of the SDK', () => {
         JSON.stringify(await ask({ id: decisionId })),
         await mailAbout(decisionId),
       ]
-      for (const text of faces) expect(text).to.include(`an allowance of 5 nxUSD to ${STRANGER}`)
+      for (const text of faces) expect(text).to.include(`It lets ${STRANGER} take 5 nxUSD from Safe, at any time.`)
       const { money } = await sdk.getDecision(reader(), { manifest: { ...manifest, assets: {} }, decisionId })
       expect(money).to.have.length(1)
       expect(money[0]).to.include({ asset, to: STRANGER, assets: 5_000_000n, isAllowance: true })
+    })
+
+    it('give the same warnings on every face, and list the other decisions if one cannot be read', async () => {
+      const calls = [{ to: STRANGER, data: '0x12345678' } as const, pay(maxUint256)]
+      const { decisionId } = await sdk.proposeDecision(seat(0), { manifest, calls, rationale: 'A small thing' })
+      const faces = [
+        await command('nvm', 'show', '--decision', decisionId),
+        JSON.stringify(await ask({ id: decisionId })),
+        await mailAbout(decisionId),
+      ]
+      for (const text of faces)
+        expect(text).to.include(`Nexus cannot explain call 1, to ${STRANGER}`).and.to.include('Call 2 fails')
+
+      const broken = failingClient(request => JSON.stringify(request).includes(decisionId.slice(2)))
+      const all = (await sdk.getDecisions(reader(), { manifest })).decisions.map(one => one.decisionId)
+      const { decisions, unreadable } = await sdk.getDecisions(broken, { manifest })
+      expect(unreadable).to.deep.equal([decisionId])
+      expect([...decisions.map(one => one.decisionId), decisionId]).to.deep.equal(all)
+      const { proposals } = (await askWith(broken, listProposals, {})) as { proposals: object[] }
+      expect(proposals).to.have.length(all.length)
+      expect(proposals[0]).to.have.keys('id', 'problem').and.to.include({ id: decisionId })
+    })
+
+    it('warn if the endpoint cannot simulate, where a fork still can (long)', async () => {
+      const older = failingClient(({ method }) => method === 'eth_simulateV1')
+      const calls = [{ contract: 'Asset:nxUSD', function: 'approve', args: [keeper.address, 250_000_000_000n] }]
+      const { decisionId } = await sdk.proposeDecision(seat(0), { manifest, calls, rationale: 'Routine' })
+      const answer = await askWith(older, showProposal, { id: decisionId })
+      expect(answer).to.deep.include({
+        simulation: 'unavailable',
+        constitution: null,
+        effects: [`It lets ${keeper.address} take 250000 nxUSD, at any time.`],
+      })
+      expect(JSON.stringify(answer)).to.include('could not be simulated')
+      const { effects } = await sdk.simulateDecision(older, { manifest, decisionId, openFork: sdk.openFork })
+      expect(effects).to.deep.equal((await sdk.getDecision(reader(), { manifest, decisionId })).effects)
+      expect(effects).to.include({ simulation: 'succeeds', constitution: 'allows' })
     })
 
     it('show no text that differs from the hash of the rationale, and no unlisted token by its own name', async () => {
@@ -322,7 +375,8 @@ describe('the governance actions of the SDK', () => {
       const answer = await ask({ id: toHex(proposalId), rail: '1' })
       for (const text of [await command('rail', 'show', '--proposal', `${proposalId}`), asJson(answer)])
         expect(text)
-          .to.include(`250 nxUSD to ${keeper.address}`)
+          .to.include(`The balance of ${keeper.address} rises by 250 nxUSD.`)
+          .and.to.include('The balance of RailTreasury falls by 250 nxUSD.')
           .and.to.include(description)
           .and.not.to.include('#proposer')
 
@@ -339,7 +393,27 @@ describe('the governance actions of the SDK', () => {
       expect((await describeIt(proposalId)).steps, 'the NVM has not consented').to.deep.equal(['cancel'])
       expect((await failure(sdk.executeRailProposal(walletOf(keeper), about))).code).to.equal('would-revert')
 
-      await decide([{ contract: 'RailBook', function: 'consent', args: [rail.timelock, operationId, hash('agreed')] }])
+      const consent = (id: Hex) => [
+        { contract: 'RailBook', function: 'consent', args: [rail.timelock, id, hash('agreed')] },
+      ]
+      const asked = await sdk.proposeDecision(seat(0), { manifest, calls: consent(operationId), rationale: 'Look' })
+      const { effects } = await describeIt(proposalId)
+      expect(
+        (await sdk.getDecision(reader(), { manifest, decisionId: asked.decisionId })).effects.consents,
+      ).to.deep.equal([{ railId: 1n, proposalId, effects }])
+      const faces = [
+        await command('nvm', 'show', '--decision', asked.decisionId),
+        asJson(await ask({ id: asked.decisionId })),
+        await mailAbout(asked.decisionId),
+      ]
+      for (const text of faces)
+        expect(text)
+          .to.include(`about proposal ${proposalId} of rail 1`)
+          .and.to.include('The balance of RailTreasury falls by 250 nxUSD.')
+      const blind = await sdk.simulateDecision(reader(), { manifest, calls: consent(hash('no operation')) })
+      expect(blind.effects.warnings.map(({ kind }) => kind)).to.include('unexplained')
+
+      await decide(consent(operationId))
       expect(await describeIt(proposalId)).to.deep.include({ steps: ['execute', 'cancel'], needsConsent: false })
       const before = await balanceOf(keeper.address)
       await sdk.executeRailProposal(walletOf(keeper), about)
@@ -353,6 +427,10 @@ describe('the governance actions of the SDK', () => {
         notChecked: [0],
       })
       const { proposalId } = await sdk.proposeToRail(seat(1), { manifest, rail: 1, calls, description: 'More time' })
+      expect((await describeIt(proposalId)).effects).to.deep.include({ simulation: 'succeeds', warnings: [] })
+      const broken = failingClient(request => JSON.stringify(request).includes(proposalId.toString(16)))
+      const partly = await sdk.getRailProposals(broken, { manifest })
+      expect([partly.proposals.length, partly.unreadable]).to.deep.equal([1, [proposalId]])
       await sdk.cancelRailProposal(seat(1), { manifest, proposalId })
       const { total, proposals } = await sdk.getRailProposals(reader(), { manifest, limit: 1 })
       expect(total).to.equal(2)

@@ -9,6 +9,8 @@ export const MAX_ANSWER = 24_000
 /** The rest is for the fields around a list. */
 const MAX_PAGE = 20_000
 
+export const UNREADABLE = own`it cannot be read now: try again, or ask for it alone`
+
 export const jsonOf = (document: object): string =>
   JSON.stringify(document, (_, value) => (typeof value === 'bigint' ? `${value}` : value))
 
@@ -32,7 +34,7 @@ export async function readPage<Item, Answer extends object, Identity extends obj
       // The message of a raw error can hold the URL of an endpoint, with its key.
       const cause = explain(error)?.message ?? (error instanceof Error ? error.name : 'unknown error')
       process.stderr.write(`${printable(`cannot read ${jsonOf(identify(item))}: ${cause}`).slice(0, 400)}\n`)
-      return { ...identify(item), problem: own`it cannot be read now: try again, or ask for it alone` }
+      return { ...identify(item), problem: UNREADABLE }
     }
   }
   const answers = await Promise.all(items.map(readItem))

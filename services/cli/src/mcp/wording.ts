@@ -20,7 +20,8 @@ import { MISSING_ASSESSMENT } from '@nexus/governance/assessment'
 import { listTexts, replaceTexts } from '@nexus/governance/call-texts'
 import type { Network } from '@nexus/governance/contracts'
 import { callLines, type DecodedCall } from '@nexus/governance/decode'
-import * as effects from '@nexus/governance/effects-text'
+import type { CallEffects } from '@nexus/governance/effects/effect'
+import * as effects from '@nexus/governance/effects/text'
 import type { NextStep } from '@nexus/governance/grievance/next'
 import { readUnit } from '@nexus/governance/money'
 import { nameArguments } from '@nexus/governance/name-arguments'
@@ -173,9 +174,10 @@ export function reasonsFor(manifest: Manifest, cover: PaidCover): (Own | OthersW
   return payouts.reasonsFor(cover).map(reason => (isOwn ? vouch(reason) : othersName(reason)))
 }
 
-export const transferText = (transfer: Parameters<typeof effects.transferText>[0]): Own =>
-  vouch(effects.transferText(transfer))
-export const powerText = vouched(effects.powerText)
+export function effectLines(found: CallEffects): { warnings: Own[]; changes: Own[] } {
+  const { warnings, changes } = effects.effectLines(found)
+  return { warnings: warnings.map(vouch), changes: changes.map(vouch) }
+}
 export const ruleText = vouched(rules.ruleText)
 export const missingAssessmentText = vouch(MISSING_ASSESSMENT)
 export const decisionWaitsFor = ({ nextText }: DecisionDescription): Own => vouch(nextText)
@@ -186,7 +188,19 @@ export const caseStepText = ({ text }: NextStep): Own => vouch(text)
 export async function changeLines(network: Network, calls: readonly DecodedCall[]): Promise<Own[]> {
   const texts = listTexts(calls)
   const withoutTexts = replaceTexts(calls, text => `<text ${texts.indexOf(text) + 1}>`)
-  return callLines(await nameArguments(network, withoutTexts)).map(vouch)
+  return callLines(await nameArguments(network, withoutTexts.map(withoutComponentName))).map(vouch)
+}
+
+/** Anyone can publish a component under any name, so only its ID stays. */
+function withoutComponentName(call: DecodedCall): DecodedCall {
+  const { words, sentence, consentsTo } = call
+  const component = sentence?.values['component']
+  const id = component?.match(/0x[0-9a-f]{64}/)?.[0]
+  return {
+    ...call,
+    ...(words && component && id && { words: words.replace(component, id) }),
+    ...(consentsTo && { consentsTo: consentsTo.map(withoutComponentName) }),
+  }
 }
 
 export const findingRuleText = (kind: keyof typeof RULES): Own => vouch(RULES[kind])

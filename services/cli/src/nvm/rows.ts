@@ -2,7 +2,7 @@
 import { MISSING_ASSESSMENT } from '@nexus/governance/assessment'
 import { shortId } from '@nexus/governance/decision'
 import { callLines, type DecodedCall } from '@nexus/governance/decode'
-import { powerText, transferText } from '@nexus/governance/effects-text'
+import { effectLines } from '@nexus/governance/effects/text'
 import type { DecisionDescription } from '@nexus/governance/nvm/describe'
 import { listed, type Row } from '../shared/output.ts'
 
@@ -11,10 +11,10 @@ export const citedRows = (cited: DecisionDescription['cited']): Row[] =>
 
 export const callRows = (calls: readonly DecodedCall[]): Row[] => listed('calls', callLines(calls))
 
-export const effectRows = ({ money, powers }: Pick<DecisionDescription, 'money' | 'powers'>): Row[] => [
-  ...powers.map((power): Row => ['gives', powerText(power)]),
-  ...money.map((transfer): Row => ['pays', transferText(transfer)]),
-]
+export function effectRows({ effects }: Pick<DecisionDescription, 'effects'>): Row[] {
+  const { warnings, changes } = effectLines(effects)
+  return [...warnings.map((warning): Row => ['warning', warning]), ...listed('effects', changes)]
+}
 
 export const assessmentRows = ({ isAssessmentMissing, untrusted: { assessment } }: DecisionDescription): Row[] => {
   if (isAssessmentMissing) return [['warning', MISSING_ASSESSMENT]]

@@ -123,17 +123,19 @@ function nextPauseText({ resting, nextAt }: EmergencyView): string {
 
 /** Everything that is before the NVM, and what goes past it. @param aepId only decisions that cite it */
 export async function overviewOf(network: Network, words: Rationales, aepId?: Hex) {
-  const { decisions } = await getDecisions(network.client, { manifest: network.manifest, aepId })
+  const { decisions, unreadable } = await getDecisions(network.client, { manifest: network.manifest, aepId })
   const announcements = aepId ? [] : await reading(() => readAnnouncements(network))
   const emergencies = aepId ? [] : await reading(() => readEmergencies(network))
   const replacement = aepId ? null : await reading(() => readReplacement(network))
   const document = {
     decisions: decisions.map(decision => decisionDocument(decision, words)),
+    unreadable,
     announcements: announcements.map(announcementDocument),
     emergencies: emergencies.map(emergencyDocument),
     replacement: replacement && viewDocument(replacement),
   }
   const text = [
+    ...unreadable.map(id => `Warning: cannot read decision ${id}. For the cause: nexus nvm show --decision ${id}`),
     ...(replacement ? [viewText(replacement)] : []),
     ...decisions.map(decision => decisionText(decision, words)),
     ...emergencies.map(emergency =>

@@ -1,25 +1,20 @@
-import { amountText } from '@nexus/cover/onchain/asset'
 import { parseCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
-import { transferText } from '@nexus/governance/effects-text'
-import { nativeUnit, readUnit } from '@nexus/governance/money'
 import { parseDecisionId } from '@nexus/governance/nvm/module'
-import type { BalanceChange } from '@nexus/governance/rail/effects'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { type Hex, zeroAddress } from 'viem'
-import { argsText, namer } from '../rail/text.ts'
+import type { Hex } from 'viem'
 import { optional } from '../shared/fields.ts'
 import { readJson } from '../shared/files.ts'
 import type { Network } from '../shared/network.ts'
-import { listed, rows } from '../shared/output.ts'
+import { rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { DECISION } from './options.ts'
-import { callRows } from './rows.ts'
+import { callRows, effectRows } from './rows.ts'
 
 export const simulate = query({
   description:
-    'Run the calls of a decision on a fork of the chain, and show whose money and which roles change. Nothing is sent.',
+    'Run the calls of a decision on a fork of the chain, and show which balances, allowances, roles and code change, and whether the constitution would refuse. Nothing is sent.',
   example: `--decision ${DECISION} --rpc $RPC_URL`,
   options: {
     decision: optional('id', 'ID of the decision', parseDecisionId),
@@ -39,7 +34,7 @@ export async function showSimulation(network: Network, decisionId: Hex | undefin
   // The simulator is large, and no other command of the group needs it.
   const { simulateDecision } = await import('@nexus/lib/actions/simulate-decision')
   const { openFork } = await import('@nexus/runtime/localchain/fork')
-  const { blockNumber, at, calls, money, refused, changes } = await simulateDecision(client, {
+  const { blockNumber, at, calls, money, effects, refused, changes } = await simulateDecision(client, {
     manifest,
     decisionId,
     calls: file === undefined ? undefined : parseCalls(await readJson(file), contracts),
@@ -52,26 +47,8 @@ export async function showSimulation(network: Network, decisionId: Hex | undefin
   }
   if (!changes) throw new Error('a simulation on a fork has no changes')
   const { balances, roles } = changes
-  const name = namer(contracts)
-  const moved = await Promise.all(balances.map(one => changeText(network, one, name(one.account))))
   return {
-    document: { blockNumber, at: formatUtcSeconds(at), balances, roles, money },
-    text: rows(`Simulated execution at ${formatUtcSeconds(at)}`, [
-      ...callRows(calls),
-      ...listed('balances', moved.length > 0 ? moved : ['none changes at once']),
-      ...listed(
-        'pays or awards',
-        money.map(transfer => transferText(transfer, name(transfer.to))),
-      ),
-      ...listed(
-        'roles',
-        roles.map(({ contract, event, args }) => `${name(contract)}: ${event} ${argsText(args)}`),
-      ),
-    ]),
+    document: { blockNumber, at: formatUtcSeconds(at), balances, roles, money, effects },
+    text: rows(`Simulated execution at ${formatUtcSeconds(at)}`, [...effectRows({ effects }), ...callRows(calls)]),
   }
-}
-
-async function changeText(network: Network, { token, change }: BalanceChange, who: string) {
-  const unit = token === zeroAddress ? nativeUnit(network) : await readUnit(network, token)
-  return change > 0n ? `${who} gets ${amountText(change, unit)}` : `${who} loses ${amountText(-change, unit)}`
 }

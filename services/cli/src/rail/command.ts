@@ -50,8 +50,14 @@ const show = query({
     }
     const rail = await railIn(network, input.named ?? input.rail)
     const view = await readRail(network, rail)
-    const { proposals } = await getRailProposals(client, { manifest, rail: rail.id })
-    return { document: { ...view, proposals: proposals.map(describedDocument) }, text: railText(view, proposals) }
+    const { proposals, unreadable } = await getRailProposals(client, { manifest, rail: rail.id })
+    const warnings = unreadable.map(
+      id => `Warning: cannot read proposal ${id}. For the cause: nexus rail show ${rail.id} --proposal ${id}`,
+    )
+    return {
+      document: { ...view, proposals: proposals.map(describedDocument), unreadable },
+      text: [...warnings, railText(view, proposals)].join('\n'),
+    }
   },
   json: ({ document }) => document,
   text: ({ text }) => text,

@@ -5,6 +5,7 @@ import type { ProposalSimulation } from '@nexus/governance/rail/simulate-proposa
 import { inputError, type NexusError, verificationError } from '@nexus/kit/errors'
 import { simulateRailProposal } from '@nexus/lib/actions/simulate-rail-proposal'
 import { openFork } from '@nexus/runtime/localchain/fork'
+import { effectRows } from '../nvm/rows.ts'
 import { flag, optional } from '../shared/fields.ts'
 import { readJson } from '../shared/files.ts'
 import { rows } from '../shared/output.ts'
@@ -50,9 +51,10 @@ export const simulate = query({
     ...changes,
     effects: { effectsHash, ...effects },
   }),
-  text({ calls, at, changes, contracts }) {
+  text({ calls, at, changes, contracts, effects }) {
     const { effectsHash, commitment } = changes
-    const text = simulationText({ calls, simulation: { ...changes, at }, effectsHash }, namer(contracts))
+    const details = simulationText({ calls, simulation: { ...changes, at }, effectsHash }, namer(contracts))
+    const text = `${rows('What members see', effectRows({ effects }))}\n${details}`
     if (!commitment) return text
     const found = commitment.holds ? 'unchanged' : `changed since, now ${commitment.actual}: execution would fail`
     return `${text}\n${rows('Effects that the proposal commits to', [['hash', `${commitment.declared}: ${found}`]])}`

@@ -10,14 +10,17 @@ import {
   type BallotView,
   canBeVetoed,
   type DecisionView,
+  listDecisions,
   type Rule,
   readDecision,
-  readDecisions,
 } from '../decisions.ts'
 import type { DecodedCall } from '../decode.ts'
+import type { CallEffects } from '../effects/effect.ts'
+import { effectsInArguments } from '../effects/read.ts'
 import { readMoney, type Transfer } from '../money.ts'
-import { type Given, powersGiven } from '../powers/given.ts'
 import { textIn } from '../published-text.ts'
+import { readEach } from '../read-each.ts'
+import { isOpenDecision, readDecisionEffects } from './effects.ts'
 
 export interface DecisionStep {
   /** Seats `vote`; then all `wait` for the delay; then anyone can `execute`. */
@@ -39,10 +42,10 @@ export interface DecisionDescription {
   /** The next step in English. */
   nextText: string
   calls: DecodedCall[]
-  /** The money that the calls move or promise, as far as their arguments show it. A simulation shows the rest. */
+  /** The money that the calls move or promise, as far as their arguments show it. `effects` has the rest. */
   money: readonly Transfer[]
-  /** The roles, seats and control that the calls give. */
-  powers: Given[]
+  /** What the calls change in a simulation, with warnings. */
+  effects: CallEffects
   /** Its calls need a human-rights assessment, and its rationale names none. */
   isAssessmentMissing: boolean
   cited: { aepId: Hex; state: AnchorState }[]
@@ -84,7 +87,11 @@ function nextStep({ state, rule, tally, readyAt, expiresAt }: DecisionView): Dec
   return null
 }
 
-export function describeDecision(view: DecisionView, money: readonly Transfer[]): DecisionDescription {
+export function describeDecision(
+  view: DecisionView,
+  money: readonly Transfer[],
+  effects?: CallEffects,
+): DecisionDescription {
   const { proposal, calls } = view
   const { rationaleURI: uri, rationaleHash } = proposal
   const { assessment, reason } = assessmentIn(textIn(uri, rationaleHash) ?? '')
@@ -97,7 +104,7 @@ export function describeDecision(view: DecisionView, money: readonly Transfer[])
     nextText: view.remains,
     calls,
     money,
-    powers: powersGiven(calls),
+    effects: effects ?? effectsInArguments([], { calls, money }, isOpenDecision(view.state) ? 'unavailable' : 'closed'),
     isAssessmentMissing: !assessment && needsAssessment(calls),
     cited: view.cited,
     ballots: view.ballots,
@@ -122,15 +129,21 @@ export function describeDecision(view: DecisionView, money: readonly Transfer[])
   }
 }
 
-const withMoney = async (network: Network, view: DecisionView) =>
-  describeDecision(view, await readMoney(network, view.calls))
+async function withEffects(network: Network, view: DecisionView): Promise<DecisionDescription> {
+  const money = await readMoney(network, view.calls)
+  return describeDecision(view, money, await readDecisionEffects(network, { ...view, money }))
+}
 
 /** @throws NexusError `no-such-decision` */
 export const readDecisionDescription = async (network: Network, id: Hex): Promise<DecisionDescription> =>
-  withMoney(network, await readDecision(network, id))
+  withEffects(network, await readDecision(network, id))
 
-/** Describes every decision, oldest first. @param aepId only those that cite this evidence pack */
-export async function readDecisionDescriptions(network: Network, aepId?: Hex): Promise<DecisionDescription[]> {
-  const views = await readDecisions(network, aepId)
-  return Promise.all(views.map(view => withMoney(network, view)))
+/** Describes every decision, oldest first. One that cannot be read stops no other. @param aepId only those that cite this evidence pack */
+export async function readDecisionDescriptions(
+  network: Network,
+  aepId?: Hex,
+): Promise<{ decisions: DecisionDescription[]; unreadable: Hex[] }> {
+  const listed = await listDecisions(network, aepId)
+  const { read, unread } = await readEach(listed, async one => withEffects(network, await one.read()))
+  return { decisions: read, unreadable: unread.map(({ id }) => id) }
 }

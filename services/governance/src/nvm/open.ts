@@ -3,11 +3,12 @@ import { bytesToBigInt, type Hex, hashTypedData } from 'viem'
 import type { ClassName } from '../class-table.ts'
 import type { Network } from '../contracts.ts'
 import { decisionIdOf, openTypedData, type Proposal } from '../decision.ts'
-import { citedStates, classOf, type DecisionView, type Rule, ruleOf } from '../decisions.ts'
-import { asNvmReads, type DecodedCall, decodeCalls } from '../decode.ts'
-import { readMoney, type Transfer } from '../money.ts'
-import { type Given, powersGiven } from '../powers/given.ts'
+import { citedStates, type DecisionView, type Rule } from '../decisions.ts'
+import type { DecodedCall } from '../decode.ts'
+import type { CallEffects } from '../effects/effect.ts'
+import type { Transfer } from '../money.ts'
 import type { SeatView } from '../seats.ts'
+import { readDraft } from './effects.ts'
 import { type SeatHolder, signForSeat } from './holder.ts'
 import { moduleAt, moduleCall } from './module.ts'
 
@@ -23,7 +24,7 @@ export interface OpeningPlan {
   /** The calls that the decision would execute. */
   decoded: DecodedCall[]
   money: Transfer[]
-  powers: Given[]
+  effects: CallEffects
   cited: DecisionView['cited']
 }
 
@@ -47,12 +48,10 @@ export async function planOpening(
 ): Promise<OpeningPlan> {
   const at = moduleAt(network)
   const { id: decisionId, contextHash } = decisionIdOf(at, proposal, seat.epoch)
-  const [className, decoded, cited] = await Promise.all([
-    classOf(network, proposal.calls),
-    decodeCalls(asNvmReads(network), proposal.calls),
+  const [{ class: className, rule, calls: decoded, money, effects }, cited] = await Promise.all([
+    readDraft(network, proposal.calls),
     citedStates(network, proposal.citedAeps),
   ])
-  const [rule, money] = await Promise.all([ruleOf(network, className), readMoney(network, decoded)])
   const digest = hashTypedData(openTypedData(at, { decisionId, seatId: seat.seatId, seatEpoch: seat.epoch }))
   return {
     calls: [openingCall(network, proposal, await signForSeat(seat, holder, digest))],
@@ -64,7 +63,7 @@ export async function planOpening(
     proposal,
     decoded,
     money,
-    powers: powersGiven(decoded),
+    effects,
     cited,
   }
 }

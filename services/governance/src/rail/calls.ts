@@ -7,11 +7,12 @@ import { inputError } from '@nexus/kit/errors'
 import { type Address, type Hex, keccak256, stringToHex, zeroAddress } from 'viem'
 import type { Call } from '../call.ts'
 import { type Network, railsOf } from '../contracts.ts'
+import type { CallEffects } from '../effects/effect.ts'
 import { readMoney, type Transfer } from '../money.ts'
-import { type Given, powersGiven } from '../powers/given.ts'
 import type { RailProposalDescription } from './describe.ts'
 import { declaration, type Effects } from './effects.ts'
 import { actionArgs, type Content, citation, claimedBy, type ProposalFile, proposalIdOf } from './proposal.ts'
+import { readProposalEffects } from './proposal-effects.ts'
 import { type Rail, readContent } from './read.ts'
 
 const governorCall = (governor: Address, functionName: string, args: readonly unknown[]): PlannedCall => ({
@@ -38,7 +39,7 @@ export interface ProposalPlan {
   /** Its decoded calls, whether it needs the NVM, and the evidence that it cites. */
   content: Awaited<ReturnType<typeof readContent>>
   money: Transfer[]
-  powers: Given[]
+  effects: CallEffects
 }
 
 /**
@@ -66,14 +67,15 @@ export async function planProposal(
   const [targets, values, payloads] = actionArgs(proposal)
   const content = await readContent(network, rail, proposal)
   const proposalId = proposalIdOf(proposal)
+  const money = await readMoney(network, content.calls)
   return {
     calls: [governorCall(rail.governor, 'propose', [targets, values, payloads, proposal.description])],
     proposalId,
     railId: rail.id,
     proposal: { chainId: network.manifest.chainId, governor: rail.governor, proposalId, ...proposal },
     content,
-    money: await readMoney(network, content.calls),
-    powers: powersGiven(content.calls),
+    money,
+    effects: await readProposalEffects(network, rail, { calls: content.calls, money }, null),
   }
 }
 

@@ -62,6 +62,15 @@ async function withProposal(
   timelock: Address,
   operationId: Hex,
 ): Promise<DecodedCall> {
+  const found = await findOperation(network, timelock, operationId)
+  if (!found) return { ...call, warning: 'no rail has made a proposal with this operation' }
+  const { rail, created } = found
+  const { calls } = await readContent(network, rail, created)
+  return { ...call, words: `${verb} proposal ${created.proposalId} of rail ${rail.id}`, consentsTo: calls }
+}
+
+/** The proposal that a consent names, or null if no rail has made it. */
+export async function findOperation(network: Network, timelock: Address, operationId: Hex) {
   const [opened] = await readEvents(network.client, {
     address: railsOf(network.manifest).factory,
     abi: railFactoryAbi,
@@ -73,7 +82,5 @@ async function withProposal(
   const rail = opened && { ...opened.args, id: opened.args.railId }
   const proposals = rail ? await createdProposals(network, rail) : []
   const created = rail && proposals.find(one => operationIdOf(one, rail.governor) === operationId)
-  if (!rail || !created) return { ...call, warning: 'no rail has made a proposal with this operation' }
-  const { calls } = await readContent(network, rail, created)
-  return { ...call, words: `${verb} proposal ${created.proposalId} of rail ${rail.id}`, consentsTo: calls }
+  return rail && created ? { rail, created } : null
 }

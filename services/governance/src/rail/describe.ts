@@ -1,10 +1,13 @@
 /** The one description of a rail's proposal. The pages, `nexus rail show` and the MCP tools only render it. */
 import type { Address, Hex } from 'viem'
 import { listTexts } from '../call-texts.ts'
-import type { Network } from '../contracts.ts'
+import { contractsOf, type Network } from '../contracts.ts'
+import type { CallEffects } from '../effects/effect.ts'
+import { effectsInArguments } from '../effects/read.ts'
 import { readMoney, type Transfer } from '../money.ts'
-import { type Given, powersGiven } from '../powers/given.ts'
+import { readEach } from '../read-each.ts'
 import type { ProposalState } from './proposal.ts'
+import { readProposalEffects } from './proposal-effects.ts'
 import {
   type Created,
   consentFor,
@@ -29,10 +32,10 @@ export interface RailProposalDescription {
   waits: string[]
   /** Each call says whether it needs the NVM: `highImpact`. */
   calls: ProposalView['calls']
-  /** The money that the calls move or promise, as far as their arguments show it. A simulation shows the rest. */
+  /** The money that the calls move or promise, as far as their arguments show it. `effects` has the rest. */
   money: readonly Transfer[]
-  /** The roles, seats and control that the calls give. */
-  powers: Given[]
+  /** What the calls change in a simulation, with warnings. */
+  effects: CallEffects
   track: ProposalView['track']
   consented: boolean
   /** It is still open, and cannot be executed before the NVM consents. */
@@ -83,6 +86,7 @@ export function describeRailProposal(
   { name: railName, ...rail }: Rail,
   money: readonly Transfer[],
   now: number,
+  effects?: CallEffects,
 ): RailProposalDescription {
   const { state, calls, proposer, description } = view
   const needsConsent = isOpenState(state) && consentFor(view, now).length > 0
@@ -95,7 +99,7 @@ export function describeRailProposal(
     waits: view.waits,
     calls,
     money,
-    powers: powersGiven(calls),
+    effects: effects ?? effectsInArguments([], { calls, money }, isOpenState(state) ? 'unavailable' : 'closed'),
     track: view.track,
     consented: view.consented,
     needsConsent,
@@ -123,23 +127,21 @@ export async function readProposalDescription(
   created: Created,
 ): Promise<RailProposalDescription> {
   const { view, now } = await readProposalAndTime(network, rail, created)
-  return describeRailProposal(view, rail, await readMoney(network, view.calls), now)
+  const proposed = { calls: view.calls, money: await readMoney(network, view.calls) }
+  const effects = isOpenState(view.state)
+    ? await readProposalEffects(network, rail, proposed, view.eta || null)
+    : effectsInArguments(contractsOf(network.manifest, rail), proposed, 'closed')
+  return describeRailProposal(view, rail, proposed.money, now, effects)
 }
 
-/** Proposals that are read at the same time. Each takes about ten requests. */
-const BATCH_SIZE = 10
-
-/** Describes the proposals of a rail, oldest first. @param limit only so many of the newest */
+/** Describes the proposals of a rail, oldest first. One that cannot be read stops no other. @param limit only so many of the newest */
 export async function readProposalDescriptions(
   network: Network,
   rail: Rail,
   limit = Number.POSITIVE_INFINITY,
-): Promise<{ total: number; proposals: RailProposalDescription[] }> {
+): Promise<{ total: number; proposals: RailProposalDescription[]; unreadable: bigint[] }> {
   const created = await createdProposals(network, rail)
-  const proposals: RailProposalDescription[] = []
-  for (let from = Math.max(0, created.length - limit); from < created.length; from += BATCH_SIZE) {
-    const batch = created.slice(from, from + BATCH_SIZE)
-    proposals.push(...(await Promise.all(batch.map(one => readProposalDescription(network, rail, one)))))
-  }
-  return { total: created.length, proposals }
+  const newest = created.slice(Math.max(0, created.length - limit))
+  const { read, unread } = await readEach(newest, one => readProposalDescription(network, rail, one))
+  return { total: created.length, proposals: read, unreadable: unread.map(({ proposalId }) => proposalId) }
 }

@@ -11,7 +11,7 @@ export interface OpenProposal {
   created: Created
 }
 
-/** Lists the proposals of all rails that members can still decide or stop, newest first. It reads only the state of each. */
+/** Lists the proposals of all rails that members can still decide or stop, newest first. It reads only the state of each, and keeps one whose state it cannot read. */
 export async function readOpenProposals(network: Network): Promise<OpenProposal[]> {
   const { client, manifest } = network
   if (!manifest.rails) return []
@@ -29,10 +29,11 @@ export async function readOpenProposals(network: Network): Promise<OpenProposal[
       const proposals = await createdProposals(network, rail)
       const states = await Promise.all(
         proposals.map(({ proposalId }) =>
-          client.readContract({ ...governor, functionName: 'state', args: [proposalId] }),
+          client.readContract({ ...governor, functionName: 'state', args: [proposalId] }).catch(() => null),
         ),
       )
-      return proposals.filter((_, n) => isOpenState(proposalStates[states[n] ?? 0])).map(created => ({ rail, created }))
+      const mayBeOpen = (state: number | null = null) => state === null || isOpenState(proposalStates[state])
+      return proposals.filter((_, n) => mayBeOpen(states[n])).map(created => ({ rail, created }))
     }),
   )
   return found.flat().toReversed()

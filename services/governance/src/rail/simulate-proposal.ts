@@ -1,12 +1,13 @@
 import type { Hex } from 'viem'
 import type { Call } from '../call.ts'
-import { railsOf } from '../contracts.ts'
+import { type Network, railsOf } from '../contracts.ts'
 import { asRailReads, type DecodedCall, decodeCalls } from '../decode.ts'
-import { type OpenFork, type SimulationNetwork, withFork } from '../fork.ts'
+import type { CallEffects } from '../effects/effect.ts'
+import { type OpenFork, type SimulationNetwork, simulatingOn, withFork } from '../fork.ts'
 import { readMoney, type Transfer } from '../money.ts'
-import { type Given, powersGiven } from '../powers/given.ts'
 import { tryAsTimelock } from '../try-calls.ts'
 import { declaredBy, effectsHashOf } from './effects.ts'
+import { readProposalEffects } from './proposal-effects.ts'
 import type { Rail } from './read.ts'
 import { firstRefusal, hashOfDeclared, type Refusal, type Simulation, simulateCalls } from './simulate.ts'
 
@@ -26,7 +27,8 @@ export interface ProposalSimulation {
   calls: DecodedCall[]
   /** From the arguments of the calls. */
   money: Transfer[]
-  powers: Given[]
+  /** As in a proposal's description. With a fork, the endpoint needs no `eth_simulateV1`. */
+  effects: CallEffects
   /** The first call that reverts, and with it the whole proposal. */
   refused: Refusal | null
   /** The indexes of calls that only a fork can run. Empty with a fork. */
@@ -53,10 +55,19 @@ export async function simulateProposal(
   const decoded = await decodeCalls(asRailReads(manifest, rail), calls)
   const money = await readMoney(network, decoded)
   const { number: blockNumber, timestamp } = await client.getBlock()
-  const facts = { railId: rail.id, blockNumber, calls: decoded, money, powers: powersGiven(decoded) }
+  async function readFacts(on: Network) {
+    const effects = await readProposalEffects(on, rail, { calls: decoded, money }, readyAt || null)
+    return { railId: rail.id, blockNumber, calls: decoded, money, effects }
+  }
   if (!openFork) {
     const { reverts, notChecked } = await tryAsTimelock(network, rail, calls)
-    return { ...facts, at: Number(timestamp), refused: firstRefusal(reverts), notChecked, changes: null }
+    return {
+      ...(await readFacts(network)),
+      at: Number(timestamp),
+      refused: firstRefusal(reverts),
+      notChecked,
+      changes: null,
+    }
   }
   const { effectsGuard, book } = railsOf(manifest)
   const stage = {
@@ -67,6 +78,7 @@ export async function simulateProposal(
     at: Math.max(Number(timestamp) + 1, readyAt),
   }
   return withFork(network, openFork, blockNumber, async request => {
+    const facts = await readFacts(simulatingOn(request, network))
     const { refused, at, ...changed } = await simulateCalls(request, calls, stage, { balancesOnly })
     const declared = refused ? null : declaredBy(calls, effectsGuard)
     const actual = declared && (await hashOfDeclared(request, calls, stage, declared))

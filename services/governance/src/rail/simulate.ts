@@ -2,7 +2,6 @@ import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
 import {
   type Address,
-  concat,
   decodeErrorResult,
   decodeFunctionResult,
   encodeFunctionData,
@@ -10,7 +9,6 @@ import {
   getAddress,
   type Hex,
   hexToBigInt,
-  keccak256,
   parseAbi,
   parseEventLogs,
   type RpcLog,
@@ -29,6 +27,7 @@ import {
   MOST_DECLARED,
   type SlotValue,
 } from './effects.ts'
+import { governorQueue } from './governor-queue.ts'
 import { batchArgs, operationIdOf } from './proposal.ts'
 import { lastRead, type Step, touchedBy } from './trace.ts'
 
@@ -241,21 +240,10 @@ async function prepared(request: Request, calls: readonly Call[], stage: Stage):
   }
 }
 
-/** OpenZeppelin's GovernorUpgradeable keeps its queue of calls to itself here (ERC-7201): bounds, then entries. */
-const QUEUE = 0x7c712897014dbe49c045ef1299aa2d5f9e67e48eea4403efa21f1e0f3ac0cb02n
-
-/** A governor takes calls to itself only if it knows that it is executing them: it is told as its own `execute` would. */
 async function expected(request: Request, calls: readonly Call[], governor: Address): Promise<SlotRef[]> {
-  const own = calls.filter(({ to }) => getAddress(to) === getAddress(governor))
-  if (own.length === 0) return []
-  const entries = own.map(({ data }, n): [bigint, Hex] => {
-    const entry = concat([toHex(n, { size: 32 }), toHex(QUEUE + 1n, { size: 32 })])
-    return [hexToBigInt(keccak256(entry)), keccak256(data)]
-  })
-  const bounds: [bigint, Hex] = [QUEUE, toHex(BigInt(own.length) << 128n, { size: 32 })] // from 0 to so many
-  const all = [bounds, ...entries]
-  for (const [slot, value] of all) await request('hardhat_setStorageAt', governor, toHex(slot), value)
-  return all.map(([slot]) => ({ target: governor, slot: toHex(slot, { size: 32 }) }))
+  const queue = governorQueue(calls, governor)
+  for (const { slot, value } of queue) await request('hardhat_setStorageAt', governor, toHex(hexToBigInt(slot)), value)
+  return queue.map(({ slot }) => ({ target: governor, slot }))
 }
 
 /** Makes a getter answer a value, by writing where it reads. */

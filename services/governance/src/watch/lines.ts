@@ -1,6 +1,6 @@
 import { printable } from '@nexus/kit/printable'
 import { callLines } from '../decode.ts'
-import { powerText, transferText } from '../effects-text.ts'
+import { effectLines } from '../effects/text.ts'
 import type { DecisionDescription } from '../nvm/describe.ts'
 
 const MAX_LINES = 40
@@ -12,16 +12,13 @@ export function indented(line: string): string {
   return `    ${text.length > MAX_LINE ? `${text.slice(0, MAX_LINE)}…` : text}`
 }
 
-/** What a decision or a rail's proposal gives, pays and calls. */
-export function changeLines({
-  calls,
-  money,
-  powers,
-}: Pick<DecisionDescription, 'calls' | 'money' | 'powers'>): string[] {
+/** The effects and the calls of a decision or a rail's proposal. */
+export function changeLines({ calls, effects }: Pick<DecisionDescription, 'calls' | 'effects'>): string[] {
   const lines = callLines(calls)
+  const { warnings, changes } = effectLines(effects)
   return [
-    ...powers.map(power => `It gives ${powerText(power)}.`),
-    ...money.map(transfer => `It pays ${transferText(transfer)}.`),
+    ...warnings.map(warning => `Warning: ${warning}`),
+    ...changes,
     ...lines.slice(0, MAX_LINES),
     ...(lines.length > MAX_LINES ? [`and ${lines.length - MAX_LINES} more lines`] : []),
   ]

@@ -4,6 +4,7 @@ import { MISSING_ASSESSMENT } from '../assessment.ts'
 import { type ChoiceName, choiceNames, shortId } from '../decision.ts'
 import type { AnnouncementView, DecisionView } from '../decisions.ts'
 import { callLines } from '../decode.ts'
+import type { CallEffects } from '../effects/effect.ts'
 import type { HearingView } from '../grievance/hearing.ts'
 import type { ReplacementView } from '../lost-seats.ts'
 import type { Transfer } from '../money.ts'
@@ -12,6 +13,7 @@ import { changeLines, indented } from './lines.ts'
 
 export interface WatchedDecision extends DecisionView {
   money: readonly Transfer[]
+  effects?: CallEffects
 }
 
 /** A first ruling on a complaint that a respondent's bond does not cover. */
@@ -73,7 +75,7 @@ export function noticesOf(watched: Watched, reader: Reader): Finding[] {
   const { decisions, announcements, replacement, rulings, appeals = [], disputes, now } = watched
   return [
     ...decisions
-      .map(one => describeDecision(one, one.money))
+      .map(one => describeDecision(one, one.money, one.effects))
       .flatMap(one => [...openNotices(one, now, reader), ...answerNotice(one, reader), ...executedNotice(one, reader)]),
     ...announcements.filter(({ state }) => state === 'waiting' || state === 'usable').map(announcementNotice),
     ...(replacement ? [replacementNotice(replacement)] : []),

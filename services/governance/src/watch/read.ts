@@ -15,6 +15,7 @@ import { deciderOf, viewHearing } from '../grievance/hearing.ts'
 import { nextStep } from '../grievance/next.ts'
 import { readReplacement } from '../lost-seats.ts'
 import { readMoney } from '../money.ts'
+import { readDecisionEffects } from '../nvm/effects.ts'
 import { readEarlyPayoutAt } from './early-payout.ts'
 import type { CostlyRuling, OpenAppeal, OpenDispute, Watched, WatchedDecision } from './notices.ts'
 
@@ -39,7 +40,8 @@ export async function readWatched(chain: Chain, readItem: ReadItem = readOrThrow
   for (const one of await readEach('decision', () => listDecisions(chain))) {
     if (!isRecent(one, now)) continue
     const money = await readItem(`the amounts of decision ${one.id}`, () => readMoney(chain, one.calls))
-    decisions.push({ ...one, money: money ?? [] })
+    const decision = { ...one, money: money ?? [] }
+    decisions.push({ ...decision, effects: await readDecisionEffects(chain, decision) })
   }
   const complaints = await readEach('complaint', async () => {
     const cases = chain.manifest.grievance ? await listCases(chain) : []

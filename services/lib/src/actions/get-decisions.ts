@@ -12,6 +12,8 @@ export interface GetDecisionsParameters extends NetworkParameters {
 
 export interface GetDecisionsReturnType {
   decisions: DecisionDescription[]
+  /** The IDs of decisions that could not be read, and are not in `decisions`. `getDecision` gives the error of each. */
+  unreadable: Hex[]
 }
 
 export type GetDecisionsErrorCode = ChainErrorCode | 'no-governance'
@@ -30,5 +32,5 @@ export async function getDecisions(
   requireParameters(parameters, '{ manifest }')
   const network = await connect(client, parameters.manifest)
   const aepId = parameters.aepId?.toLowerCase() as Hex | undefined // still hex
-  return { decisions: await reading(() => readDecisionDescriptions(network, aepId)) }
+  return reading(() => readDecisionDescriptions(network, aepId))
 }

@@ -17,6 +17,8 @@ export interface GetRailProposalsReturnType {
   total: number
   /** Oldest first. */
   proposals: RailProposalDescription[]
+  /** The IDs of proposals that could not be read, and are not in `proposals`. `getRailProposal` gives the error of each. */
+  unreadable: bigint[]
 }
 
 export type GetRailProposalsErrorCode = RailErrorCode

@@ -30,8 +30,8 @@ export type SimulateDecisionErrorCode =
   | 'cannot-fork'
 
 /**
- * Runs the calls of a decision as the Safe, and tells whose money and which roles change. It sends nothing, and does not check votes,
- * the guards or the constitution. A call that reverts is no error: see `refused`.
+ * Runs the calls of a decision as the Safe, and tells whose money and which roles change. It sends nothing, and does not check votes
+ * or the guards. `effects` says whether the constitution would refuse. A call that reverts is no error: see `refused`.
  * @throws NexusError with a `SimulateDecisionErrorCode`
  * @example
  * const { refused, changes } = await simulateDecision(client, { manifest, decisionId, openFork })

@@ -2,6 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks'
 import type { HardhatPlugin } from 'hardhat/types/plugins'
 import type { EthereumProvider } from 'hardhat/types/providers'
 import type { Journal } from './journal.ts'
+import { simulateV1 } from './simulate.ts'
 
 /** Requests that make a block. Their timestamps are kept, so requests that only move the clock need not be. */
 const makesBlocks = new Set(['eth_sendRawTransaction', 'eth_sendTransaction', 'evm_mine'])
@@ -22,6 +23,16 @@ interface Block {
 
 const latestBlock = async (provider: EthereumProvider): Promise<Block> =>
   (await provider.request({ method: 'eth_getBlockByNumber', params: ['latest', false] })) as Block
+
+async function simulate(provider: EthereumProvider, params: unknown) {
+  const request = (method: string, ...args: unknown[]) => provider.request({ method, params: args })
+  try {
+    return { result: await simulateV1(request, Array.isArray(params) ? params : []) }
+  } catch (error) {
+    const { code = -32602, message } = error as Error & { code?: number }
+    return { error: { code, message } }
+  }
+}
 
 /** Makes the journal's blocks again: same transactions, same timestamps, hence the same state and hashes. */
 export async function replay(provider: EthereumProvider, journal: Journal): Promise<void> {
@@ -72,6 +83,8 @@ export function durableChain(journal: Journal): HardhatPlugin {
                 },
               }
             return oneAtATime(async () => {
+              if (method === 'eth_simulateV1')
+                return { jsonrpc: '2.0', id: request.id, ...(await simulate(connection.provider, params)) }
               if (!makesBlocks.has(method)) return next(context, connection, request)
               const before = await latestBlock(connection.provider)
               const response = await next(context, connection, request)

@@ -9,6 +9,8 @@ import { listTexts } from '@nexus/governance/call-texts'
 import { parseCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
 import { asNvmReads, callLines, decodeCalls } from '@nexus/governance/decode'
+import { readDraft } from '@nexus/governance/nvm/effects'
+import { addRailWords } from '@nexus/governance/rail/consent'
 import { type Hex, sha256Hex } from '@nexus/kit/canonical'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { agentName } from '@nexus/payments/agent-drafts'
@@ -34,6 +36,7 @@ import { othersWords } from '../others-words.ts'
 import { own } from '../own-words.ts'
 import { tool, type World } from '../tool.ts'
 import { changeLines, markAll, markInLog, markUnlessWordless, moneyText, WAITS_FOR } from '../wording.ts'
+import { effectsAnswer } from './proposals.ts'
 
 /** For the log that the owner reads. */
 const why = {
@@ -209,7 +212,7 @@ export const draftDecision = tool({
     acting(world, async (network, mandate, log) => {
       allowed(mandate.drafts?.decisions, 'prepare decisions')
       const calls = parseCalls(wanted, contractsOf(network.manifest))
-      const decoded = await decodeCalls(asNvmReads(network), calls)
+      const { calls: decoded, effects } = await readDraft(network, calls)
       const draft = await addEpisode(
         episodesOf(log),
         draftOf(world, mandate, why, {
@@ -222,6 +225,7 @@ export const draftDecision = tool({
         prepared: true,
         draft,
         changes: await changeLines(network, decoded),
+        ...effectsAnswer(effects),
         texts: listTexts(decoded).map(othersWords),
       }
     }),
@@ -255,6 +259,6 @@ export const myRequests = tool({
 /** The log's own sentence has the texts of the calls, unmarked. */
 async function preparedDecision(network: Network, logged: NonNullable<Episode['calls']>) {
   const calls = parseCalls(logged, contractsOf(network.manifest))
-  const lines = await changeLines(network, await decodeCalls(asNvmReads(network), calls))
+  const lines = await changeLines(network, await addRailWords(network, await decodeCalls(asNvmReads(network), calls)))
   return lines.reduce((all, line, n) => (n === 0 ? own`${all}${line}` : own`${all}; ${line}`), own`a decision: `)
 }

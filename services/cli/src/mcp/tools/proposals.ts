@@ -1,3 +1,4 @@
+import type { CallEffects } from '@nexus/governance/effects/effect'
 import type { DecisionDescription } from '@nexus/governance/nvm/describe'
 import type { RailProposalDescription } from '@nexus/governance/rail/describe'
 import { inputError } from '@nexus/kit/errors'
@@ -5,23 +6,23 @@ import { getDecision } from '@nexus/lib/actions/get-decision'
 import { getDecisions } from '@nexus/lib/actions/get-decisions'
 import { getRailProposal } from '@nexus/lib/actions/get-rail-proposal'
 import { getRailProposals } from '@nexus/lib/actions/get-rail-proposals'
-import { toHex } from 'viem'
+import { type Hex, toHex } from 'viem'
 import { z } from 'zod'
 import type { Network } from '../../shared/network.ts'
 import { othersWords } from '../others-words.ts'
 import { type Own, own } from '../own-words.ts'
+import { UNREADABLE } from '../page.ts'
 import { tool } from '../tool.ts'
 import {
   changeLines,
   cut,
   decisionWaitsFor,
+  effectLines,
   formatUtcSeconds,
   markAll,
   missingAssessmentText,
-  powerText,
   proposalWaitsFor,
   ruleText,
-  transferText,
 } from '../wording.ts'
 
 const MAX_LISTED = 20
@@ -45,7 +46,7 @@ export const listProposals = tool({
     world.onChain(async network => {
       const { client, manifest } = network
       if (rail === undefined) {
-        const { decisions: all } = await getDecisions(client, { manifest })
+        const { decisions: all, unreadable } = await getDecisions(client, { manifest })
         const newest = all.slice(-MAX_LISTED)
         const calls = await listedCalls(network, newest)
         const proposals = newest.map((one, n) => ({
@@ -55,9 +56,13 @@ export const listProposals = tool({
           waitsFor: decisionWaitsFor(one),
           ...calls[n],
         }))
-        return { total: all.length, proposals: proposals.toReversed() }
+        return { total: all.length + unreadable.length, proposals: newestFirst(proposals, unreadable) }
       }
-      const { total, proposals: newest } = await getRailProposals(client, { manifest, rail, limit: MAX_LISTED })
+      const {
+        total,
+        proposals: newest,
+        unreadable,
+      } = await getRailProposals(client, { manifest, rail, limit: MAX_LISTED })
       const calls = await listedCalls(network, newest)
       const proposals = newest.map((one, n) => ({
         id: toHex(one.proposalId),
@@ -65,18 +70,36 @@ export const listProposals = tool({
         waitsFor: proposalWaitsFor(one),
         ...calls[n],
       }))
-      return { total, proposals: proposals.toReversed() }
+      return {
+        total,
+        proposals: newestFirst(
+          proposals,
+          unreadable.map(id => toHex(id)),
+        ),
+      }
     }),
 })
+
+/** Those that cannot be read come first, so that nobody overlooks them. */
+const newestFirst = <Listed>(proposals: readonly Listed[], unreadable: readonly Hex[]) => [
+  ...unreadable.slice(-MAX_LISTED).map(id => ({ id, problem: UNREADABLE })),
+  ...proposals.toReversed(),
+]
 
 /** `changes` is the first of `calls`. The lines share a budget, so that long calls cannot make the list too long to answer. */
 async function listedCalls(network: Network, proposals: readonly Described[]) {
   const all = await Promise.all(proposals.map(({ calls }) => changeLines(network, calls)))
   const count = all.reduce((sum, lines) => sum + Math.min(lines.length, MAX_LISTED_LINES), 0)
   const length = Math.min(MAX_LISTED_LINE, Math.floor(LISTED_CHARACTERS / (count + all.length)))
-  return all.map(lines => {
+  const warningCounts = proposals.map(({ effects }) => effectLines(effects).warnings.length)
+  return all.map((lines, n) => {
     const calls = limited(lines, MAX_LISTED_LINES, length)
-    return { changes: calls[0], calls }
+    const count = warningCounts[n]
+    return {
+      changes: calls[0],
+      calls,
+      ...(count ? { warning: own`show_proposal has warnings about it: ${count}` } : {}),
+    }
   })
 }
 
@@ -84,7 +107,7 @@ export const showProposal = tool({
   name: 'show_proposal',
   title: 'Show a proposal',
   description:
-    'Says what one proposal changes if it passes, in words made from its calls and not from what its author says; who still has to agree; and the evidence that it cites.',
+    'Says what one proposal changes if it passes, from its calls and a simulation of them, and not from what its author says: tell the user all "warnings". Also says who still has to agree, and the evidence that it cites.',
   input: z.object({ id: z.string().describe('ID of the proposal, from list_proposals'), rail: railOption }),
   answer: ({ id, rail }, world) =>
     world.onChain(async network => {
@@ -138,10 +161,15 @@ type Described = DecisionDescription | RailProposalDescription
 
 const effects = async (network: Network, described: Described) => ({
   changes: limited(await changeLines(network, described.calls)),
-  pays: limited(described.money.map(transferText)),
-  gives: limited(described.powers.map(powerText)),
+  ...effectsAnswer(described.effects),
   texts: described.untrusted.callTexts.slice(0, MAX_TEXTS).map(othersWords),
 })
+
+export function effectsAnswer(found: CallEffects) {
+  const { warnings, changes } = effectLines(found)
+  const { simulation, constitution } = found
+  return { simulation, constitution, warnings: limited(warnings), effects: limited(changes) }
+}
 
 function limited(
   lines: readonly Own[],

@@ -1,0 +1,42 @@
+import type { EffectMessages } from './en.ts'
+
+export const es: EffectMessages = {
+  control: 'Da el control total a {account}.',
+  controller: 'Pone {contract} bajo el control de {account}.',
+  code: 'Hace que {contract} ejecute el código de {account}.',
+  'open-function': 'Permite a cualquiera llamar a {function} de {contract}.',
+  'guard-removed': 'Quita una protección de {contract}.',
+  guard: 'Convierte a {account} en una protección de {contract}.',
+  'module-removed': 'Termina el control de {account} sobre {contract}.',
+  threshold: 'Fija en {count} el número de firmas que necesita {contract}.',
+  seat: 'Da un puesto a {account}.',
+  'seat-removed': 'Quita el puesto de {account}.',
+  role: 'Da el rol {role} a {account}.',
+  'role-admin': 'Permite a quienes tienen el rol {admin} dar el rol {role}.',
+  'function-role': 'Permite a quienes tienen el rol {role} llamar a {function} de {contract}.',
+  'role-removed': 'Quita el rol {role} a {account}.',
+  'allowance-all': 'Permite a {account} tomar de {owner} todos los tokens de {contract}, en cualquier momento.',
+  allowance: 'Permite a {account} tomar {amount} de {owner}, en cualquier momento.',
+  'promised-allowance': 'Permite a {account} tomar {amount}, en cualquier momento.',
+  payment: 'Paga {amount} a {account}.',
+  loss: 'El saldo de {account} baja en {amount}.',
+  gain: 'El saldo de {account} sube en {amount}.',
+  'allowance-removed': 'Impide a {account} tomar de {owner} tokens de {contract}.',
+  created: 'Crea el contrato {contract}.',
+  events: '{contract} registra: {events}.',
+  'unread-events': '{contract} registra eventos que Nexus no puede leer: {count}.',
+  'not-simulated':
+    'No se pudieron simular las llamadas. Solo se muestra lo que dicen sus argumentos, y pueden hacer más. Inténtelo de nuevo, o use un punto de acceso RPC con eth_simulateV1.',
+  reverts:
+    'La llamada {call} falla en la simulación, y con ella todas las demás: {reason}. Puede funcionar más tarde, así que se muestra lo que dicen los argumentos.',
+  constitution: 'La constitución rechazaría esto. Incumple la condición: {condition}.',
+  'seats-differ': 'La NVM rechazaría esto. Los dueños del Safe no serían los titulares de los puestos.',
+  commitment: 'El timelock rechazaría esto. Los efectos difieren de los que declara la propuesta.',
+  unexplained:
+    'Nexus no puede explicar la llamada {call}, a {contract}. Puede hacer más de lo que se muestra. Pregunte antes de votar.',
+  'too-many': 'Otros cambios que no se muestran: {count}.',
+  simulated: 'Simulado en el último bloque: las llamadas funcionan.',
+  'simulated-allowed': 'Simulado en el último bloque: las llamadas funcionan, y la constitución las permite.',
+  closed: 'Esto ya terminó, así que no se simuló. Solo se muestra lo que dicen los argumentos.',
+  consent: 'Lo siguiente trata de la propuesta {proposal} del rail {rail}, que este consentimiento permite ejecutar:',
+}

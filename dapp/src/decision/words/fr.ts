@@ -1,0 +1,42 @@
+import type { EffectMessages } from './en.ts'
+
+export const fr: EffectMessages = {
+  control: 'Donne le contrôle total à {account}.',
+  controller: 'Place {contract} sous le contrôle de {account}.',
+  code: 'Fait exécuter à {contract} le code situé à {account}.',
+  'open-function': 'Permet à tout le monde d’appeler {function} de {contract}.',
+  'guard-removed': 'Retire une protection de {contract}.',
+  guard: 'Fait de {account} une protection de {contract}.',
+  'module-removed': 'Met fin au contrôle de {account} sur {contract}.',
+  threshold: 'Fixe à {count} le nombre de signatures dont {contract} a besoin.',
+  seat: 'Donne un siège à {account}.',
+  'seat-removed': 'Retire le siège de {account}.',
+  role: 'Donne le rôle {role} à {account}.',
+  'role-admin': 'Permet aux titulaires du rôle {admin} de donner le rôle {role}.',
+  'function-role': 'Permet aux titulaires du rôle {role} d’appeler {function} de {contract}.',
+  'role-removed': 'Retire le rôle {role} à {account}.',
+  'allowance-all': 'Permet à {account} de prendre tous les jetons de {contract} à {owner}, à tout moment.',
+  allowance: 'Permet à {account} de prendre {amount} à {owner}, à tout moment.',
+  'promised-allowance': 'Permet à {account} de prendre {amount}, à tout moment.',
+  payment: 'Verse {amount} à {account}.',
+  loss: 'Le solde de {account} baisse de {amount}.',
+  gain: 'Le solde de {account} augmente de {amount}.',
+  'allowance-removed': 'Empêche {account} de prendre des jetons de {contract} à {owner}.',
+  created: 'Crée le contrat {contract}.',
+  events: '{contract} enregistre : {events}.',
+  'unread-events': '{contract} enregistre des événements que Nexus ne peut pas lire : {count}.',
+  'not-simulated':
+    'Les appels n’ont pas pu être simulés. Seul ce que disent leurs arguments est affiché, et ils peuvent faire davantage. Réessayez, ou utilisez un point d’accès RPC avec eth_simulateV1.',
+  reverts:
+    'L’appel {call} échoue dans la simulation, et tous les autres avec lui : {reason}. Il peut réussir plus tard : ce que disent les arguments est donc affiché.',
+  constitution: 'La constitution refuserait ceci. La condition enfreinte : {condition}.',
+  'seats-differ': 'La NVM refuserait ceci. Les propriétaires du Safe ne seraient plus les titulaires des sièges.',
+  commitment: 'Le timelock refuserait ceci. Les effets diffèrent de ceux que la proposition déclare.',
+  unexplained:
+    'Nexus ne peut pas expliquer l’appel {call}, à {contract}. Il peut faire plus que ce qui est affiché. Renseignez-vous avant de voter.',
+  'too-many': 'Autres changements non affichés : {count}.',
+  simulated: 'Simulé sur le dernier bloc : les appels réussissent.',
+  'simulated-allowed': 'Simulé sur le dernier bloc : les appels réussissent, et la constitution les permet.',
+  closed: 'C’est terminé, donc rien n’a été simulé. Seul ce que disent les arguments est affiché.',
+  consent: 'Ce qui suit concerne la proposition {proposal} du rail {rail}, que ce consentement permet d’exécuter :',
+}

@@ -1,0 +1,42 @@
+import type { EffectMessages } from './en.ts'
+
+export const sw: EffectMessages = {
+  control: 'Inampa {account} udhibiti kamili.',
+  controller: 'Inaweka {contract} chini ya udhibiti wa {account}.',
+  code: 'Inafanya {contract} iendeshe msimbo ulio kwenye {account}.',
+  'open-function': 'Inaruhusu kila mtu kuita {function} ya {contract}.',
+  'guard-removed': 'Inaondoa mlinzi wa {contract}.',
+  guard: 'Inafanya {account} kuwa mlinzi wa {contract}.',
+  'module-removed': 'Inamaliza udhibiti wa {account} juu ya {contract}.',
+  threshold: 'Inaweka idadi ya saini ambazo {contract} inahitaji kuwa {count}.',
+  seat: 'Inampa {account} kiti.',
+  'seat-removed': 'Inaondoa kiti cha {account}.',
+  role: 'Inampa {account} jukumu la {role}.',
+  'role-admin': 'Inaruhusu wenye jukumu la {admin} kutoa jukumu la {role}.',
+  'function-role': 'Inaruhusu wenye jukumu la {role} kuita {function} ya {contract}.',
+  'role-removed': 'Inaondoa jukumu la {role} kutoka kwa {account}.',
+  'allowance-all': 'Inaruhusu {account} kuchukua tokeni zote za {contract} kutoka kwa {owner}, wakati wowote.',
+  allowance: 'Inaruhusu {account} kuchukua {amount} kutoka kwa {owner}, wakati wowote.',
+  'promised-allowance': 'Inaruhusu {account} kuchukua {amount}, wakati wowote.',
+  payment: 'Inalipa {amount} kwa {account}.',
+  loss: 'Salio la {account} linapungua kwa {amount}.',
+  gain: 'Salio la {account} linaongezeka kwa {amount}.',
+  'allowance-removed': 'Inazuia {account} kuchukua tokeni za {contract} kutoka kwa {owner}.',
+  created: 'Inaunda mkataba {contract}.',
+  events: '{contract} inarekodi: {events}.',
+  'unread-events': '{contract} inarekodi matukio ambayo Nexus haiwezi kusoma: {count}.',
+  'not-simulated':
+    'Miito haikuweza kujaribiwa. Kinachoonyeshwa ni kile tu ambacho hoja zake zinasema, na inaweza kufanya zaidi. Jaribu tena, au tumia seva ya RPC yenye eth_simulateV1.',
+  reverts:
+    'Mwito {call} unashindwa katika jaribio, na miito yote pamoja nao: {reason}. Unaweza kufaulu baadaye, kwa hiyo kile ambacho hoja zinasema kinaonyeshwa.',
+  constitution: 'Katiba ingekataa hili. Linavunja sharti: {condition}.',
+  'seats-differ': 'NVM ingekataa hili. Wamiliki wa Safe wangekuwa tofauti na wenye viti.',
+  commitment: 'Timelock ingekataa hili. Matokeo ni tofauti na yale ambayo pendekezo linatangaza.',
+  unexplained:
+    'Nexus haiwezi kueleza mwito {call}, kwa {contract}. Unaweza kufanya zaidi ya kinachoonyeshwa. Uliza kabla ya kupiga kura.',
+  'too-many': 'Mabadiliko mengine yasiyoonyeshwa: {count}.',
+  simulated: 'Imejaribiwa kwenye bloku mpya zaidi: miito inafaulu.',
+  'simulated-allowed': 'Imejaribiwa kwenye bloku mpya zaidi: miito inafaulu, na katiba inairuhusu.',
+  closed: 'Hili limekwisha, kwa hiyo halikujaribiwa. Kinachoonyeshwa ni kile tu ambacho hoja zinasema.',
+  consent: 'Yafuatayo yanahusu pendekezo {proposal} la rail {rail}, ambalo idhini hii inaruhusu litekelezwe:',
+}

@@ -1,0 +1,58 @@
+import type { Unit } from '@nexus/cover/onchain/asset'
+import type { Address } from 'viem'
+
+/** An account. Only the manifest and a rail's own addresses give a name. */
+export interface Party {
+  address: Address
+  name: string | null
+}
+
+export interface Amount {
+  assets: bigint
+  token: Unit
+}
+
+/** One thing that calls change. `effectTexts` has a sentence for each kind. No field holds a stranger's text. */
+export type Change =
+  | { kind: 'control' | 'seat' | 'seat-removed'; account: Party }
+  | { kind: 'controller' | 'module-removed' | 'code' | 'guard'; contract: Party; account: Party }
+  | { kind: 'guard-removed' | 'created'; contract: Party }
+  | { kind: 'open-function'; contract: Party; function: string }
+  | { kind: 'function-role'; contract: Party; function: string; role: string }
+  | { kind: 'role' | 'role-removed'; account: Party; role: string }
+  | { kind: 'role-admin'; role: string; admin: string }
+  | { kind: 'threshold' | 'unread-events'; contract: Party; count: number }
+  | { kind: 'allowance'; account: Party; amount: Amount; owner: Party }
+  | { kind: 'allowance-all' | 'allowance-removed'; account: Party; contract: Party; owner: Party }
+  | { kind: 'promised-allowance' | 'payment' | 'gain' | 'loss'; account: Party; amount: Amount }
+  | { kind: 'events'; contract: Party; events: string }
+
+/** Calls count from 1. */
+export type Warning =
+  | { kind: 'not-simulated' | 'seats-differ' | 'commitment' }
+  | { kind: 'reverts'; call: number; reason: string }
+  | { kind: 'constitution'; condition: string }
+  | { kind: 'unexplained'; call: number; contract: Party }
+  | { kind: 'too-many'; count: number }
+
+/** What calls change, and what a voter must know about them. */
+export interface CallEffects {
+  /**
+   * `succeeds`: the calls ran in a simulation, and the checks after them passed. `fails`: a call or a check reverted. `unavailable`: the
+   * endpoint gave no simulation. `closed`: the calls can no longer be executed, so none was tried.
+   */
+  simulation: 'succeeds' | 'fails' | 'unavailable' | 'closed'
+  /** Null if it was not asked: for a rail, an emergency, or calls that did not run. */
+  constitution: 'allows' | 'refuses' | null
+  warnings: Warning[]
+  /** The most dangerous first. What the arguments promise is among them, with or without a simulation. */
+  changes: Change[]
+  /** The proposals of rails to which the calls consent. Their effects come later, when the rail executes them. */
+  consents?: Consent[]
+}
+
+export interface Consent {
+  railId: bigint
+  proposalId: bigint
+  effects: CallEffects
+}

@@ -1,0 +1,85 @@
+/** Joins what a simulation shows with what the arguments tell. */
+import type { Named, Network } from '../contracts.ts'
+import type { DecodedCall } from '../decode.ts'
+import type { Transfer } from '../money.ts'
+import type { CallEffects, Change } from './effect.ts'
+import { changesInArguments, unexplainedCalls } from './from-arguments.ts'
+import { namesOf } from './names.ts'
+import { type Execution, simulate } from './simulate.ts'
+import { effectTexts, statementText } from './text.ts'
+
+export interface Proposed {
+  calls: readonly DecodedCall[]
+  money: readonly Transfer[]
+}
+
+const MAX_CHANGES = 40
+
+/** Effects without a simulation. */
+export function effectsInArguments(
+  contracts: readonly Named[],
+  { calls, money }: Proposed,
+  simulation: 'unavailable' | 'closed',
+): CallEffects {
+  const names = namesOf(contracts)
+  return tidy({
+    simulation,
+    constitution: null,
+    warnings: [
+      ...(simulation === 'unavailable' ? [{ kind: 'not-simulated' } as const] : []),
+      ...unexplainedCalls(names, calls),
+    ],
+    changes: changesInArguments(names, calls, money),
+  })
+}
+
+/** Never throws: a simulation that cannot be had is a warning, so that one decision hides no other. */
+export async function readEffects(
+  network: Network,
+  contracts: readonly Named[],
+  proposed: Proposed,
+  prepare: () => Promise<Execution>,
+): Promise<CallEffects> {
+  const names = namesOf(contracts)
+  const simulated = await prepare()
+    .then(execution => simulate(network, names, execution))
+    .catch(() => null) // the error can hold the endpoint's URL, with its key
+  if (!simulated) return effectsInArguments(contracts, proposed, 'unavailable')
+  const { refusals } = simulated
+  const changes = simulated.changes ?? []
+  const promised = changesInArguments(names, proposed.calls, proposed.money)
+  return tidy({
+    simulation: refusals.length > 0 ? 'fails' : 'succeeds',
+    constitution: null,
+    warnings: [...refusals, ...unexplainedCalls(names, proposed.calls)],
+    changes: [...changes, ...promised.filter(one => !isShown(one, changes))],
+  })
+}
+
+function isShown(promised: Change, simulated: readonly Change[]): boolean {
+  const text = statementText(promised)
+  return simulated.some(one => {
+    const withoutOwner: Change = one.kind === 'allowance' ? { ...one, kind: 'promised-allowance' } : one
+    return statementText(withoutOwner) === text
+  })
+}
+
+const KINDS = Object.keys(effectTexts)
+
+/** Sorts the changes as `effectTexts` lists them. If they are too many, each kind keeps a share, so that no flood of one hides another. */
+function tidy(effects: CallEffects): CallEffects {
+  const seen = new Map<string, number>()
+  const ranked = effects.changes.map(change => {
+    const rank = seen.get(change.kind) ?? 0
+    seen.set(change.kind, rank + 1)
+    return { change, rank }
+  })
+  const kept = ranked.toSorted((a, b) => a.rank - b.rank).slice(0, MAX_CHANGES)
+  const changes = kept.map(({ change }) => change).toSorted((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind))
+  const count = ranked.length - kept.length
+  return {
+    ...effects,
+    changes,
+    warnings: [...(count > 0 ? [{ kind: 'too-many', count } as const] : []), ...effects.warnings],
+  }
+}

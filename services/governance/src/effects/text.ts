@@ -1,0 +1,97 @@
+/** English for effects. Commands, MCP tools and e-mails print it, and the pages translate the same sentences. */
+import { amountText } from '@nexus/cover/onchain/asset'
+import type { Amount, CallEffects, Change, Party, Warning } from './effect.ts'
+
+/** Says where the changes come from. */
+export interface Basis {
+  kind: 'simulated' | 'simulated-allowed' | 'closed'
+}
+
+/** Stands before the statements about a rail's proposal. */
+export interface ConsentHeading {
+  kind: 'consent'
+  rail: string
+  proposal: string
+}
+
+export type Statement = Change | Warning | Basis | ConsentHeading
+
+export const effectTexts = {
+  control: 'It gives full control to {account}.',
+  controller: 'It puts {contract} under the control of {account}.',
+  code: 'It makes {contract} run the code at {account}.',
+  'open-function': 'It lets everyone call {function} of {contract}.',
+  'guard-removed': 'It removes a guard of {contract}.',
+  guard: 'It makes {account} a guard of {contract}.',
+  'module-removed': 'It ends the control of {account} over {contract}.',
+  threshold: 'It sets the number of signatures that {contract} needs to {count}.',
+  seat: 'It gives a seat to {account}.',
+  'seat-removed': 'It takes the seat of {account}.',
+  role: 'It gives the role {role} to {account}.',
+  'role-admin': 'It lets the holders of the role {admin} give the role {role}.',
+  'function-role': 'It lets the holders of the role {role} call {function} of {contract}.',
+  'role-removed': 'It takes the role {role} from {account}.',
+  'allowance-all': 'It lets {account} take all tokens of {contract} from {owner}, at any time.',
+  allowance: 'It lets {account} take {amount} from {owner}, at any time.',
+  'promised-allowance': 'It lets {account} take {amount}, at any time.',
+  payment: 'It pays {amount} to {account}.',
+  loss: 'The balance of {account} falls by {amount}.',
+  gain: 'The balance of {account} rises by {amount}.',
+  'allowance-removed': 'It stops {account} from taking tokens of {contract} from {owner}.',
+  created: 'It creates the contract {contract}.',
+  events: '{contract} records: {events}.',
+  'unread-events': '{contract} records events that Nexus cannot read: {count}.',
+
+  'not-simulated':
+    'The calls could not be simulated. Only what their arguments tell is shown, and they can do more. Try again, or use an RPC endpoint with eth_simulateV1.',
+  reverts:
+    'Call {call} fails in the simulation, and all calls with it: {reason}. It can succeed later, so what the arguments tell is shown.',
+  constitution: 'The constitution would refuse this. It breaks the condition: {condition}.',
+  'seats-differ': 'The NVM would refuse this. The owners of the Safe would differ from the holders of the seats.',
+  commitment: 'The timelock would refuse this. The effects differ from those that the proposal declares.',
+  unexplained: 'Nexus cannot explain call {call}, to {contract}. It can do more than is shown. Ask before you vote.',
+  'too-many': 'More changes are not shown: {count}.',
+
+  simulated: 'Simulated on the latest block: the calls succeed.',
+  'simulated-allowed': 'Simulated on the latest block: the calls succeed, and the constitution allows them.',
+  closed: 'This is over, so it was not simulated. Only what the arguments tell is shown.',
+  consent: 'The following is about proposal {proposal} of rail {rail}, which this consent lets the rail execute:',
+} as const satisfies Record<Statement['kind'], string>
+
+/** The values for the places of a statement's sentence. */
+export function valuesOf(statement: Statement, formatAmount: (amount: Amount) => string): Record<string, string> {
+  const textOf = (value: string | number | Party | Amount): string => {
+    if (typeof value !== 'object') return `${value}`
+    return 'assets' in value ? formatAmount(value) : (value.name ?? value.address)
+  }
+  return Object.fromEntries(Object.entries(statement).map(([name, value]) => [name, textOf(value)]))
+}
+
+export function statementText(statement: Statement): string {
+  const values = valuesOf(statement, ({ assets, token }) => amountText(assets, token))
+  return effectTexts[statement.kind].replace(/\{(\w+)\}/g, (_, name) => values[name] ?? '')
+}
+
+/** Empty if a warning says why the simulation gave no result. */
+function basisOf({ simulation, constitution }: CallEffects): Basis[] {
+  if (simulation === 'closed') return [{ kind: 'closed' }]
+  if (simulation !== 'succeeds') return []
+  return [{ kind: constitution === 'allows' ? 'simulated-allowed' : 'simulated' }]
+}
+
+export function statementsOf(effects: CallEffects): { warnings: Statement[]; changes: Statement[] } {
+  const warnings: Statement[] = [...effects.warnings]
+  const changes: Statement[] = [...effects.changes, ...basisOf(effects)]
+  for (const consent of effects.consents ?? []) {
+    const heading: Statement = { kind: 'consent', rail: `${consent.railId}`, proposal: `${consent.proposalId}` }
+    const ofRail = statementsOf(consent.effects)
+    if (ofRail.warnings.length > 0) warnings.push(heading, ...ofRail.warnings)
+    if (ofRail.changes.length > 0) changes.push(heading, ...ofRail.changes)
+  }
+  return { warnings, changes }
+}
+
+export function effectLines(effects: CallEffects): { warnings: string[]; changes: string[] } {
+  const { warnings, changes } = statementsOf(effects)
+  return { warnings: warnings.map(statementText), changes: changes.map(statementText) }
+}

@@ -1,0 +1,89 @@
+/** The effects of a decision: its calls run as the Safe, followed by the checks of the module's `execute`. */
+import { constitutionAbi } from '@nexus/chain/abi/Constitution'
+import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
+import { type Address, decodeErrorResult, encodeFunctionData, type Hex, hexToBigInt, isAddressEqual } from 'viem'
+import type { Call } from '../call.ts'
+import type { ClassName } from '../class-table.ts'
+import { conditionText } from '../condition-text.ts'
+import { contractsOf, governanceOf, type Network } from '../contracts.ts'
+import type { StateName } from '../decision.ts'
+import { classOf, type Rule, ruleOf } from '../decisions.ts'
+import { asNvmReads, decodeCalls } from '../decode.ts'
+import type { CallEffects, Warning } from '../effects/effect.ts'
+import { namesOf } from '../effects/names.ts'
+import { effectsInArguments, type Proposed, readEffects } from '../effects/read.ts'
+import { answerOf, type Check } from '../effects/simulate.ts'
+import { readMoney } from '../money.ts'
+import { addRailWords } from '../rail/consent.ts'
+import { safeAbi } from '../safe-abi.ts'
+import { withConsents } from './consent-effects.ts'
+
+export interface ProposedDecision extends Proposed {
+  class: ClassName
+  rule: Rule
+  state: StateName
+  readyAt: number | null
+}
+
+export const isOpenDecision = (state: StateName): boolean => state === 'open' || state === 'passed' || state === 'ready'
+
+export async function readDecisionEffects(network: Network, decision: ProposedDecision): Promise<CallEffects> {
+  const { calls, rule, readyAt } = decision
+  const contracts = contractsOf(network.manifest)
+  if (!isOpenDecision(decision.state)) return effectsInArguments(contracts, decision, 'closed')
+  // The module checks nothing after an emergency.
+  const check = decision.class === 'emergency' ? null : moduleCheck(network, decision.class)
+  const simulated = await readEffects(network, contracts, decision, async () => ({
+    from: governanceOf(network.manifest).safe,
+    calls,
+    timeOf: now => readyAt ?? now + rule.delaySeconds,
+    check,
+  }))
+  const effects = await withConsents(network, calls, simulated)
+  const has = (...kinds: Warning['kind'][]) => effects.warnings.some(({ kind }) => kinds.includes(kind))
+  if (!check || has('reverts', 'not-simulated')) return effects
+  return { ...effects, constitution: has('constitution') ? 'refuses' : 'allows' }
+}
+
+/** Decodes calls that nobody has proposed yet, and simulates them as a new decision. */
+export async function readDraft(network: Network, encoded: readonly Call[], readyAt: number | null = null) {
+  const [className, decoded] = await Promise.all([classOf(network, encoded), decodeCalls(asNvmReads(network), encoded)])
+  const calls = await addRailWords(network, decoded)
+  const [rule, money] = await Promise.all([ruleOf(network, className), readMoney(network, calls)])
+  const draft = { class: className, rule, calls, money }
+  return { ...draft, effects: await readDecisionEffects(network, { ...draft, state: 'open', readyAt }) }
+}
+
+const view = (to: Address, data: Hex): Call => ({ to, value: 0n, data })
+
+function moduleCheck(network: Network, className: ClassName): Check {
+  const { constitution, nvm, safe } = governanceOf(network.manifest)
+  const abi = constitutionAbi
+  return {
+    before: [view(constitution, encodeFunctionData({ abi, functionName: 'holding' }))],
+    after: ([held = '0x']) => [
+      view(constitution, encodeFunctionData({ abi, functionName: 'requireStill', args: [hexToBigInt(held)] })),
+      view(safe, encodeFunctionData({ abi: safeAbi, functionName: 'isModuleEnabled', args: [nvm] })),
+      view(nvm, encodeFunctionData({ abi: nexusValidationModuleAbi, functionName: 'seatsMatchOwners' })),
+    ],
+    async judge([still, isEnabled, seatsMatch]) {
+      if (still?.status !== 'success')
+        return [{ kind: 'constitution', condition: await brokenCondition(network, still?.data ?? '0x') }]
+      const [enabled, matching] = [isEnabled, seatsMatch].map(result => hexToBigInt(answerOf(result)) === 1n)
+      return className === 'constitutional' && enabled && !matching ? [{ kind: 'seats-differ' }] : []
+    },
+  }
+}
+
+/** @throws if the constitution failed for another reason, such as too little gas */
+async function brokenCondition({ client, manifest }: Network, data: Hex): Promise<string> {
+  const error = decodeErrorResult({ abi: constitutionAbi, data })
+  if (error.errorName !== 'Constitution_Broken') throw new Error(`the constitution failed with ${error.errorName}`)
+  const [index, target] = error.args
+  const { constitution: address } = governanceOf(manifest)
+  const conditions = await client.readContract({ address, abi: constitutionAbi, functionName: 'conditions' })
+  const condition = conditions[Number(index)]
+  // The decision itself can put another condition at this index.
+  if (!condition || !isAddressEqual(condition.target, target)) return `#${index} (${target})`
+  return conditionText(namesOf(contractsOf(manifest)).byAddress, condition)
+}

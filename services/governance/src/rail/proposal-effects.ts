@@ -1,0 +1,49 @@
+/** The effects of a rail's proposal: its calls run as the timelock, followed by the check of the effects that it declares. */
+import { effectsGuardAbi } from '@nexus/chain/abi/EffectsGuard'
+import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
+import { decodeFunctionResult, encodeFunctionData, isAddressEqual } from 'viem'
+import type { Call } from '../call.ts'
+import { contractsOf, type Network, type RailAddresses, railsOf } from '../contracts.ts'
+import type { CallEffects } from '../effects/effect.ts'
+import { type Proposed, readEffects } from '../effects/read.ts'
+import type { Check } from '../effects/simulate.ts'
+import { governorQueue } from './governor-queue.ts'
+
+/** @param readyAt null until the proposal is queued */
+export function readProposalEffects(
+  network: Network,
+  rail: RailAddresses,
+  proposed: Proposed,
+  readyAt: number | null,
+): Promise<CallEffects> {
+  const { client, manifest } = network
+  const { calls } = proposed
+  return readEffects(network, contractsOf(manifest, rail), proposed, async () => {
+    const { evidenceGuard, effectsGuard } = railsOf(manifest)
+    const { governor, timelock } = rail
+    const delay = await client.readContract({ address: timelock, abi: railTimelockAbi, functionName: 'getMinDelay' })
+    const queue = governorQueue(calls, governor)
+    const last = calls.at(-1)
+    return {
+      from: timelock,
+      // A citation changes nothing, and reverts until its evidence is final. The description says so by itself.
+      calls: calls.map(call => (isAddressEqual(call.to, evidenceGuard) ? null : call)),
+      timeOf: now => readyAt ?? now + Number(delay),
+      ...(queue.length > 0 && { stateOverrides: [{ address: governor, stateDiff: queue }] }),
+      check: last && isAddressEqual(last.to, effectsGuard) ? commitmentCheck(last) : null,
+    }
+  })
+}
+
+function commitmentCheck({ to, data: declaration }: Call): Check {
+  const abi = effectsGuardAbi
+  return {
+    before: [{ to, value: 0n, data: encodeFunctionData({ abi, functionName: 'balancesNow', args: [declaration] }) }],
+    after([answer = '0x']) {
+      const balances = decodeFunctionResult({ abi, functionName: 'balancesNow', data: answer })
+      const data = encodeFunctionData({ abi, functionName: 'requireEffects', args: [declaration, balances] })
+      return [{ to, value: 0n, data }]
+    },
+    judge: async ([result]) => (result?.status === 'success' ? [] : [{ kind: 'commitment' }]),
+  }
+}
