@@ -28,3 +28,13 @@ export const plainText = (value: unknown): string =>
       ? JSON.stringify(value, (_, v) => (typeof v === 'bigint' ? v.toString() : v))
       : String(value),
   )
+
+/** Decoded addresses and bytes are strings too. */
+const HEX = /^0x[0-9a-fA-F]*$/
+
+export function replaceInValue(value: unknown, replace: (text: string) => string): unknown {
+  if (typeof value === 'string') return value === '' || HEX.test(value) ? value : replace(value)
+  if (Array.isArray(value)) return value.map(item => replaceInValue(item, replace))
+  if (typeof value !== 'object' || value === null) return value
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, replaceInValue(item, replace)]))
+}

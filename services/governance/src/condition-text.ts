@@ -1,6 +1,5 @@
 import { type AbiParameter, type Address, getAddress, type Hex, maxUint256, stringToHex, toHex } from 'viem'
-import { functionCalled, plainText } from './call-data.ts'
-import { replaceInValue } from './call-texts.ts'
+import { functionCalled, plainText, replaceInValue } from './call-data.ts'
 import type { Named } from './contracts.ts'
 import { roles } from './powers/roles.ts'
 import { guardSlots } from './safe-abi.ts'

@@ -38,6 +38,8 @@ export function launch({ args, logFile, cwd, env }: LaunchOptions): ChildProcess
 export interface KeepOptions extends LaunchOptions {
   /** How long to wait before the nth start after an end that nobody asked for. Undefined: it is not started again. */
   pauseMs(restarts: number): number | undefined
+  /** Told of each end that nobody asked for. @param cause the signal, or the exit status */
+  onEnd?: ((cause: string) => void) | undefined
 }
 
 export interface Kept {
@@ -78,9 +80,10 @@ export function keepRunning(options: KeepOptions): Kept {
     started.stdio[PONGS]?.on('data', () => {
       if (child === started) missedPings = 0
     })
-    started.once('exit', () => {
+    started.once('exit', (status, signal) => {
       if (child === started) child = undefined
       if (!isWanted) return
+      options.onEnd?.(signal ?? `exit status ${status}`)
       restarts = isHealthy() ? 1 : restarts + 1
       const pauseMs = options.pauseMs(restarts)
       if (pauseMs !== undefined) timer = setTimeout(begin, pauseMs)

@@ -52,6 +52,7 @@ describe('a node, which runs several services', () => {
   let suite: Awaited<ReturnType<typeof startLocalSuite>>
   let node: ChildProcess | undefined
   let port = 0
+  let logged = ''
 
   before(async () => {
     mkdirSync(layout.root)
@@ -74,7 +75,10 @@ describe('a node, which runs several services', () => {
   const start = () => {
     node = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', main, 'node', 'run'], {
       cwd: folder,
-      stdio: 'ignore',
+      stdio: ['ignore', 'ignore', 'pipe'],
+    })
+    node.stderr?.on('data', text => {
+      logged += text
     })
   }
   const readyWhen = (what: string, isSo: (ready: Ready) => unknown) =>
@@ -132,6 +136,7 @@ describe('a node, which runs several services', () => {
     await readyWhen('the keeper to come back', ({ services }) =>
       services.some(one => isBack(one) && one.pid !== pid && one.restarts === 1),
     )
+    expect(logged).to.include('keeper has ended (SIGKILL)')
     await readyWhen('the relayer to read the chain', ({ services }) =>
       services[0]?.problems.join().includes('committee'),
     )

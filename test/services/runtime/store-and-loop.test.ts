@@ -155,6 +155,16 @@ describe('a configuration', () => {
       .with.property('code', 'bad-config')
   })
 
+  it('is read as Notepad and PowerShell save it', () => {
+    const folder = mkdtempSync(path.join(tmpdir(), 'nexus-config-'))
+    const file = path.join(folder, 'a.json')
+    for (const encoding of ['utf8', 'utf16le'] as const) {
+      writeFileSync(file, '\uFEFF{ "port": 7 }\r\n', encoding)
+      expect(readConfig(file, schema), encoding).to.deep.equal({ port: 7 })
+    }
+    rmSync(folder, { recursive: true })
+  })
+
   it('refuses a file that is not there or is not JSON', () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'nexus-config-'))
     writeFileSync(path.join(folder, 'a.json'), '{')

@@ -41,6 +41,8 @@ spec:
         - alert: NexusServiceMissing
           expr: absent(up{namespace="{{ $.Release.Namespace }}", job="nexus-{{ .role }}", service="{{ $name }}"})
           for: 10m
+          labels:
+            service: {{ quote $name }}
           annotations:
             summary: {{ $name }} has no pod that runs.
             description: Run `kubectl describe statefulset {{ .fullName }}`.

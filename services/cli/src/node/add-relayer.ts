@@ -69,7 +69,7 @@ export async function setUpRelayer(options: Options, dir: string) {
       rows('New operator. The committee registers:', registered),
       '',
       'Next:',
-      `  1. Copy ${path.resolve(kept)} to a safe place: nobody can make its keys again.`,
+      `  1. Back up ${path.resolve(kept)} (docs/backup.md), and keep the passphrase elsewhere: nobody can make its keys again.`,
       `  2. Send ${registrationFile} to the committee. Nothing in it is secret.`,
       `  3. Send some ${currencyName(manifest.chainId)} to ${operator}, which pays for transactions.`,
       `  4. Add the other operators: nexus operator peers FILE… --config ${config}`,

@@ -37,7 +37,11 @@ export async function startNode(
     let states: ServiceState[] = specs.map(({ name }) => ({
       ...{ name, pid: undefined, isReady: false, alarms: [], problems: [], restarts: 0, url: undefined },
     }))
-    const services = specs.map(spec => ({ ...keepService(spec, transport), name: spec.name }))
+    const services = specs.map(spec => {
+      const { name } = spec
+      const onEnd = (cause: string) => log.warn({ name, cause }, `${name} has ended (${cause}): it is started again`)
+      return { ...keepService(spec, transport, undefined, onEnd), name }
+    })
     async function allMetrics(): Promise<string> {
       const scraped = await Promise.all(
         services.map(async ({ name: service, metrics: scrape }) => {

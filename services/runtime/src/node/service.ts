@@ -61,6 +61,7 @@ export function keepService(
   { name, args, cwd, configFile }: ServiceSpec,
   transport: Pick<Transport, 'request'>,
   nowMs = () => performance.now(),
+  onEnd?: (cause: string) => void,
 ): Service {
   let answeredMs = nowMs()
   let hangs = 0
@@ -69,6 +70,7 @@ export function keepService(
     cwd,
     env: { ...env, [PROBES_PORT]: undefined }, // that port is the node's
     pauseMs: n => Math.min(MAX_PAUSE_MS, 1_000 * 2 ** (n - 1)),
+    onEnd,
   })
   return {
     process,
