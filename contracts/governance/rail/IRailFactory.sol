@@ -2,8 +2,8 @@
 pragma solidity ^0.8.35;
 
 import {IRailBook, PageTerms} from "./IRailBook.sol";
+import {Budget} from "./IRailBudget.sol";
 import {VotingTerms} from "./IRailGovernor.sol";
-import {Budget} from "./IRailTreasury.sol";
 
 /// @notice Number of a rail, counted from 1 in the order of opening.
 type RailId is uint256;
@@ -47,6 +47,7 @@ interface IRailFactory {
     /// @notice Opens a rail that can spend nothing without the NVM's consent.
     function openRail(RailTerms calldata terms) external returns (RailId railId, address governor);
 
+    /// @notice Opens a rail whose members can spend up to `budget` by their votes alone.
     function openRailWithBudget(
         RailTerms calldata terms,
         Budget calldata budget

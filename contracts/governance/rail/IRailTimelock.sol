@@ -14,8 +14,8 @@ import {PageTerms} from "./IRailBook.sol";
 /// @dev INV-RAIL-1, INV-RAIL-2, INV-RAIL-5, INV-RAIL-7. A call is high-impact unless it sends no value and is one of
 /// these: the guards' calls; on the governor setVotingDelay, setVotingPeriod, setLateQuorumVoteExtension; on the
 /// membership admit, remove; on the book setFee, enablePack, disablePack, endorse, withdrawEndorsement; on the treasury
-/// all that counts against its budget, and endSubsidy; on the component registry linkFeed; here setDaoURI; the calls of a
-/// round's reviewer and of a pool's manager; or a call that the rail's page allows.
+/// all that counts against its budget, and endSubsidy; on the component registry linkFeed; here setDaoURI; on a round the
+/// calls of its reviewer; on a contract of pools accept, end; or a call that the rail's page allows.
 interface IRailTimelock is IERC4824 {
     error Rails_RolesAreFixed(bytes32 role, address account);
     error Rails_BatchesOnly();

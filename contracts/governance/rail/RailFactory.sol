@@ -8,11 +8,11 @@ import {IERC6372} from "@openzeppelin/contracts/interfaces/IERC6372.sol";
 import {Clones} from "@openzeppelin/contracts/proxy/Clones.sol";
 
 import {IRailBook} from "./IRailBook.sol";
+import {Budget, IRailBudget} from "./IRailBudget.sol";
 import {IRailFactory, RailId, RailTerms} from "./IRailFactory.sol";
 import {IRailGovernor} from "./IRailGovernor.sol";
 import {IRailMembership} from "./IRailMembership.sol";
 import {IRailTimelock} from "./IRailTimelock.sol";
-import {Budget, IRailTreasury} from "./IRailTreasury.sol";
 import {RailArgs} from "./RailArgs.sol";
 
 /// @title Opens rails
@@ -100,14 +100,13 @@ contract RailFactory is IRailFactory, AccessManaged {
         IRailMembership(rail.membership).initialize(terms.founders, terms.reasonHash);
         IRailTimelock(rail.timelock).initialize(governor, terms.timelockDelay, terms.page);
         IRailGovernor(governor).initialize(rail.votes, rail.timelock, terms.voting);
-        IRailTreasury(rail.treasury).initialize(budget);
+        if (budget.assets != 0) IRailBudget(rail.treasury).initialize(budget);
     }
 
     function _clone(RailTerms calldata terms) private returns (Rail memory rail) {
         rail.timelock = Clones.cloneWithImmutableArgs(TIMELOCK, bytes(terms.metadataURI));
-        bytes memory timelockArg = abi.encodePacked(rail.timelock);
-        rail.membership = Clones.cloneWithImmutableArgs(MEMBERSHIP, timelockArg);
-        rail.treasury = Clones.cloneWithImmutableArgs(TREASURY, timelockArg);
+        rail.membership = Clones.cloneWithImmutableArgs(MEMBERSHIP, abi.encodePacked(rail.timelock));
+        rail.treasury = Clones.cloneWithImmutableArgs(TREASURY, abi.encodePacked(rail.timelock, address(this)));
         bytes memory args = RailArgs.pack(rail.membership, rail.treasury, terms.name);
         rail.governor = Clones.cloneWithImmutableArgs(GOVERNOR, args);
         rail.votes = terms.votes == address(0) ? rail.membership : terms.votes;

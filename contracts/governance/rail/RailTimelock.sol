@@ -11,6 +11,7 @@ import {Clones} from "@openzeppelin/contracts/proxy/Clones.sol";
 import {IERC165} from "@openzeppelin/contracts/utils/introspection/IERC165.sol";
 
 import {ICoverPools} from "../../cover/ICoverPools.sol";
+import {IPostedRound} from "../../funding/posted/IPostedRound.sol";
 import {IQuadraticRound} from "../../funding/rounds/IQuadraticRound.sol";
 import {IERC4824} from "../../interfaces/IERC4824.sol";
 import {IComponentRegistry} from "../../registry/IComponentRegistry.sol";
@@ -19,10 +20,10 @@ import {IEffectsGuard} from "./IEffectsGuard.sol";
 import {IEvidenceGuard} from "./IEvidenceGuard.sol";
 import {IGuardianObjection} from "./IGuardianObjection.sol";
 import {IRailBook, PageTerms} from "./IRailBook.sol";
+import {IRailBudget} from "./IRailBudget.sol";
 import {IRailGovernor} from "./IRailGovernor.sol";
 import {IRailMembership} from "./IRailMembership.sol";
 import {IRailTimelock} from "./IRailTimelock.sol";
-import {IRailTreasury} from "./IRailTreasury.sol";
 
 /// @title A rail's timelock
 /// @dev To be cloned with its DAO URI as immutable argument. Roles are answered from the governor's address rather than from storage: there is nothing to grant.
@@ -30,6 +31,8 @@ contract RailTimelock is IRailTimelock, IGuardianObjection, TimelockControllerUp
     uint256 private constant MIN_DELAY = 1 days;
     uint256 private constant MAX_DELAY = 30 days;
     uint256 private constant OBJECTION_SECONDS = 14 days;
+    /// @dev A fallback that writes uses up all the gas of a static call.
+    uint256 private constant QUESTION_GAS = 100_000;
 
     IRailBook private immutable BOOK;
     IEvidenceGuard private immutable EVIDENCE_GUARD;
@@ -196,21 +199,26 @@ contract RailTimelock is IRailTimelock, IGuardianObjection, TimelockControllerUp
         }
         if (_isWithinBudget(selector)) return target == IRailGovernor(governor).treasury();
         if (selector == IComponentRegistry.linkFeed.selector) return target == address(BOOK.components());
-        return _isOfAnOffice(selector);
+        // the terms of a pool or round gave the rail these offices, which move none of its money
+        if (_isOfManager(selector)) return _answers(target, abi.encodeCall(ICoverPools.offeredProductOf, (0)));
+        return _isOfReviewer(selector) && _answers(target, abi.encodeCall(IPostedRound.contributionsCloseAt, ()));
     }
 
     function _isWithinBudget(bytes4 selector) private pure returns (bool) {
         return
-            selector == IRailTreasury.spend.selector ||
-            selector == IRailTreasury.subsidise.selector ||
-            selector == IRailTreasury.endSubsidy.selector ||
-            selector == IRailTreasury.deposit.selector ||
-            selector == IRailTreasury.openRound.selector ||
-            selector == IRailTreasury.fundRound.selector;
+            selector == IRailBudget.spend.selector ||
+            selector == IRailBudget.subsidise.selector ||
+            selector == IRailBudget.endSubsidy.selector ||
+            selector == IRailBudget.deposit.selector ||
+            selector == IRailBudget.openRound.selector ||
+            selector == IRailBudget.fundRound.selector;
     }
 
-    /// @dev What a round's reviewer and a pool's manager do. Their terms gave the rail that office, and it moves no money of the rail.
-    function _isOfAnOffice(bytes4 selector) private pure returns (bool) {
+    function _isOfManager(bytes4 selector) private pure returns (bool) {
+        return selector == ICoverPools.accept.selector || selector == ICoverPools.end.selector;
+    }
+
+    function _isOfReviewer(bytes4 selector) private pure returns (bool) {
         return
             selector == IQuadraticRound.review.selector ||
             selector == IQuadraticRound.disqualify.selector ||
@@ -218,9 +226,14 @@ contract RailTimelock is IRailTimelock, IGuardianObjection, TimelockControllerUp
             selector == IQuadraticRound.forfeit.selector ||
             selector == IQuadraticRound.proposeRecipient.selector ||
             selector == IQuadraticRound.endRecipientProposal.selector ||
-            selector == IQuadraticRound.returnPlainTransfer.selector ||
-            selector == ICoverPools.accept.selector ||
-            selector == ICoverPools.end.selector;
+            selector == IQuadraticRound.returnPlainTransfer.selector;
+    }
+
+    /// @dev Tells pools and rounds from contracts whose `accept` or `release` means something else, such as a trade. A contract that
+    /// only pretends gains nothing: the call brings it no value and no allowance.
+    function _answers(address target, bytes memory question) private view returns (bool) {
+        (bool success, bytes memory answer) = target.staticcall{gas: QUESTION_GAS}(question);
+        return success && answer.length == 32;
     }
 
     function _replacesGuardian(address target, bytes calldata data) private view returns (bool) {

@@ -1,23 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.35;
 
-import {Initializable} from "@openzeppelin/contracts-upgradeable/proxy/utils/Initializable.sol";
 import {IERC1271} from "@openzeppelin/contracts/interfaces/IERC1271.sol";
 import {Clones} from "@openzeppelin/contracts/proxy/Clones.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
+import {Bytes} from "@openzeppelin/contracts/utils/Bytes.sol";
 import {ERC165} from "@openzeppelin/contracts/utils/introspection/ERC165.sol";
 
 import {ICoverPools} from "../../cover/ICoverPools.sol";
 import {IQuadraticRound, RoundTerms} from "../../funding/rounds/IQuadraticRound.sol";
 import {IRoundFactory} from "../../funding/rounds/IRoundFactory.sol";
 import {Extsload} from "./Extsload.sol";
-import {Budget, IRailTreasury} from "./IRailTreasury.sol";
+import {Budget, IRailBudget} from "./IRailBudget.sol";
+import {IRailTreasury} from "./IRailTreasury.sol";
 
 /// @title A rail's account
-/// @dev To be cloned with its timelock's address as immutable argument.
-contract RailTreasury is IRailTreasury, Initializable, ERC165, Extsload {
+/// @dev To be cloned with the addresses of its timelock and its factory as immutable arguments.
+contract RailTreasury is IRailTreasury, IRailBudget, ERC165, Extsload {
     using SafeERC20 for IERC20;
 
     struct Spending {
@@ -42,25 +43,22 @@ contract RailTreasury is IRailTreasury, Initializable, ERC165, Extsload {
         if (assets != 0) asset.forceApprove(spender, 0);
     }
 
-    constructor() {
-        _disableInitializers();
-    }
-
     receive() external payable {
         emit TreasuryReceived(msg.sender, msg.value);
     }
 
-    /// @inheritdoc IRailTreasury
-    function initialize(Budget calldata budget) external initializer {
-        if (budget.assets != 0) _setBudget(budget);
+    /// @inheritdoc IRailBudget
+    function initialize(Budget calldata budget) external {
+        if (msg.sender != _factory()) revert Treasury_NotFactory(msg.sender);
+        _setBudget(budget);
     }
 
-    /// @inheritdoc IRailTreasury
+    /// @inheritdoc IRailBudget
     function setBudget(Budget calldata budget) external onlyTimelock {
         _setBudget(budget);
     }
 
-    /// @inheritdoc IRailTreasury
+    /// @inheritdoc IRailBudget
     function spend(address to, uint256 assets, bytes32 reasonHash) external onlyTimelock {
         if (to == address(0)) revert Treasury_NoRecipient();
         IERC20 asset = _count(to, assets);
@@ -68,7 +66,7 @@ contract RailTreasury is IRailTreasury, Initializable, ERC165, Extsload {
         asset.safeTransfer(to, assets);
     }
 
-    /// @inheritdoc IRailTreasury
+    /// @inheritdoc IRailBudget
     function subsidise(
         ICoverPools pools,
         uint256 coverId,
@@ -78,12 +76,12 @@ contract RailTreasury is IRailTreasury, Initializable, ERC165, Extsload {
         pools.fundSubsidy(coverId, seller, assets);
     }
 
-    /// @inheritdoc IRailTreasury
+    /// @inheritdoc IRailBudget
     function endSubsidy(ICoverPools pools, uint256 coverId) external onlyTimelock {
         pools.withdrawSubsidy(coverId, address(this));
     }
 
-    /// @inheritdoc IRailTreasury
+    /// @inheritdoc IRailBudget
     function deposit(
         ICoverPools pools,
         uint256 id,
@@ -92,7 +90,7 @@ contract RailTreasury is IRailTreasury, Initializable, ERC165, Extsload {
         pools.deposit(id, assets, address(this));
     }
 
-    /// @inheritdoc IRailTreasury
+    /// @inheritdoc IRailBudget
     function openRound(
         IRoundFactory rounds,
         address rails,
@@ -104,7 +102,7 @@ contract RailTreasury is IRailTreasury, Initializable, ERC165, Extsload {
         if (assets != 0) _fundRound(IQuadraticRound(round), assets);
     }
 
-    /// @inheritdoc IRailTreasury
+    /// @inheritdoc IRailBudget
     function fundRound(IQuadraticRound round, uint256 assets) external onlyTimelock {
         _fundRound(round, assets);
     }
@@ -128,7 +126,7 @@ contract RailTreasury is IRailTreasury, Initializable, ERC165, Extsload {
         return block.timestamp < signedUntil[hash] ? IERC1271.isValidSignature.selector : bytes4(0xffffffff);
     }
 
-    /// @inheritdoc IRailTreasury
+    /// @inheritdoc IRailBudget
     function budgetOf() external view returns (Budget memory budget, uint256 leftAssets, uint256 renewsAt) {
         budget = _budget;
         Spending memory spending = _spendingNow();
@@ -145,6 +143,7 @@ contract RailTreasury is IRailTreasury, Initializable, ERC165, Extsload {
     function supportsInterface(bytes4 interfaceId) public view override returns (bool) {
         return
             interfaceId == type(IRailTreasury).interfaceId ||
+            interfaceId == type(IRailBudget).interfaceId ||
             interfaceId == type(IERC1271).interfaceId ||
             super.supportsInterface(interfaceId);
     }
@@ -169,6 +168,10 @@ contract RailTreasury is IRailTreasury, Initializable, ERC165, Extsload {
         _spending = spending;
         emit BudgetSpent(to, assets, left - assets);
         return _budget.asset;
+    }
+
+    function _factory() private view returns (address) {
+        return address(bytes20(Bytes.slice(Clones.fetchCloneArgs(address(this)), 20)));
     }
 
     function _spendingNow() private view returns (Spending memory spending) {

@@ -77,15 +77,17 @@ export interface World {
 const ROLE = { capping: 31n, templates: 32n, certifying: 33n, supervision: 34n, alarm: 35n } as const
 
 /** The registry beside the real evidence registry and the real terms store. */
-export async function deploy(): Promise<World> {
-  const evidence = await deployEvidence(4)
+export const deploy = async (): Promise<World> => deployBeside(await deployEvidence(4))
+
+/** @param known a terms store that is there already */
+export async function deployBeside(evidence: EvidenceWorld, known?: TermsStore): Promise<World> {
   const { authority, registry } = evidence
   const signers = await ethers.getSigners()
   const [admin, stranger] = signers
   const [publisher, maintainer, certifier, supervisor, guardian] = signers.slice(10)
   if (!admin || !stranger || !publisher || !maintainer || !certifier || !supervisor || !guardian)
     throw new Error('too few accounts')
-  const store = await ethers.deployContract('TermsStore', [authority])
+  const store = known ?? (await ethers.deployContract('TermsStore', [authority]))
   const components = await ethers.deployContract('ComponentRegistry', [authority, registry, store])
   const supervising = ['openCase', 'suspend', 'confirm', 'dismiss', 'delist'] as const
   const selector = (name: 'certify' | 'suspendUrgently' | (typeof supervising)[number]) =>

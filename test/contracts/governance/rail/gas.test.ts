@@ -53,6 +53,12 @@ describe('Gas of rails', () => {
       await used(factory.openRail(weighing)),
       1_150_000n,
     )
+    const budget = { asset: suite.stablecoin, assets: 1_000_000n, periodSeconds: 365 * DAY }
+    recordGas(
+      'rail: open with 3 founders, 1 pack, 1 fee, a budget',
+      await used(factory.openRailWithBudget(await termsOf(), budget)),
+      1_150_000n,
+    )
   })
 
   // here, since what is instrumented for coverage weighs more

@@ -257,13 +257,37 @@ describe('Opening a rail', () => {
         'delegateBySig(address,uint256,uint256,uint8,bytes32,bytes32)',
       ),
       accessControl: '0x7965db0b',
+      // as released: a new function goes into a new interface
+      railTreasury: xor(
+        'pay(address,address,uint256,bytes32)',
+        'sign(bytes32,uint40)',
+        'signedUntil(bytes32)',
+        'timelock()',
+      ),
+      railTimelock: xor(
+        'initialize(address,uint256,(bytes32,uint8,uint128,bytes32[],(bytes32,uint16)[],(bytes32,uint16[5])[]))',
+        'setDaoURI(string)',
+        'governor()',
+        'isHighImpact(address,uint256,bytes)',
+      ),
+      railBudget: xor(
+        'initialize((address,uint96,uint32))',
+        'setBudget((address,uint96,uint32))',
+        'spend(address,uint256,bytes32)',
+        'subsidise(address,uint256,address,uint256)',
+        'endSubsidy(address,uint256)',
+        'deposit(address,uint256,uint256)',
+        'openRound(address,address,uint256,(address,uint8,uint16,uint40,uint40,uint40,uint40,uint40,address,address,address,uint128,uint16[],(address,uint128)[],string),uint256)',
+        'fundRound(address,uint256)',
+        'budgetOf()',
+      ),
       none: '0xffffffff',
     }
     const claimed = {
       governor: ['erc165', 'erc1155Receiver', 'erc6372'],
-      timelock: ['erc165', 'erc1155Receiver', 'erc4824', 'accessControl'],
+      timelock: ['erc165', 'erc1155Receiver', 'erc4824', 'accessControl', 'railTimelock'],
       membership: ['erc165', 'erc721', 'erc5192', 'erc6372', 'votes'],
-      treasury: ['erc165', 'erc1271'],
+      treasury: ['erc165', 'erc1271', 'railTreasury', 'railBudget'],
     }
     for (const [part, claims] of Object.entries(claimed))
       for (const [name, id] of Object.entries(ids))

@@ -44,7 +44,7 @@ const onTimelock = (rail: Rail, name: string, args: readonly unknown[]): Call =>
 })
 
 describe('What a rail decides alone', () => {
-  it('is its small parameters and its members, and nothing else', async () => {
+  it('is its small parameters and its members, not its rules or a payment beyond its budget', async () => {
     const { suite, rail } = await networkHelpers.loadFixture(opened)
     const { dov } = await people()
     const admit = rail.membership.interface.encodeFunctionData('admit', [dov.address, hash('x')])

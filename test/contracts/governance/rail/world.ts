@@ -49,10 +49,9 @@ export const seismology = hash('seismology')
 export const pack = hash('pack drought')
 const ROLE = { disputer: 11n, ratified: 21n, consent: 22n, credentials: 23n } as const
 
-export interface Suite {
+export interface Rails {
   evidence: Evidence
   authority: AccessManager
-  components: TestComponents
   competence: CompetenceCredentials
   book: RailBook
   evidenceGuard: EvidenceGuard
@@ -66,6 +65,11 @@ export interface Suite {
     membership: RailMembership
     treasury: RailTreasury
   }
+}
+
+/** With components whose standing a test sets. */
+export interface Suite extends Rails {
+  components: TestComponents
 }
 
 export interface Rail {
@@ -113,10 +117,17 @@ export const deploySuite = () => suiteWith(undefined)
 export const deploySlowSuite = () => suiteWith(30 * DAY)
 
 async function suiteWith(challengeSeconds: number | undefined): Promise<Suite> {
-  const { nvm, commons, disputer } = await people()
   const evidence = await evidenceWith(challengeSeconds)
-  const { authority, registry } = evidence
   const components = await ethers.deployContract('TestComponents')
+  const rails = await deployRails(evidence, components)
+  const inTenYears = (await networkHelpers.time.latest()) + 3650 * DAY
+  await components.set(pack, 3, 2, inTenYears)
+  return { ...rails, components }
+}
+
+export async function deployRails(evidence: Evidence, components: BaseContract): Promise<Rails> {
+  const { nvm, commons, disputer } = await people()
+  const { authority, registry } = evidence
   const competence = await ethers.deployContract('CompetenceCredentials', [authority])
   const book = await ethers.deployContract('RailBook', [authority, competence, components])
   const evidenceGuard = await ethers.deployContract('EvidenceGuard', [registry])
@@ -130,7 +141,7 @@ async function suiteWith(challengeSeconds: number | undefined): Promise<Suite> {
   const bond = await ethers.deployContract('DisputeBond', [registry, stablecoin, BOND, commons])
 
   const powers = [
-    [ROLE.ratified, factory, ['openRail']],
+    [ROLE.ratified, factory, ['openRail', 'openRailWithBudget']],
     [ROLE.consent, book, ['consent', 'withdrawConsent']],
     [ROLE.credentials, competence, ['setIssuer', 'revokeFor']],
   ] as const
@@ -142,12 +153,9 @@ async function suiteWith(challengeSeconds: number | undefined): Promise<Suite> {
   await authority.grantRole(ROLE.disputer, bond, 0)
   await stablecoin.mint(disputer, 100n * BOND)
   await stablecoin.connect(disputer).approve(bond, ethers.MaxUint256)
-  const inTenYears = (await networkHelpers.time.latest()) + 3650 * DAY
-  await components.set(pack, 3, 2, inTenYears)
   return {
     evidence,
     authority,
-    components,
     competence,
     book,
     evidenceGuard,
@@ -214,9 +222,16 @@ export type Terms = Awaited<ReturnType<typeof usualTerms>>
 
 export const termsOf = async (change: Partial<Terms> = {}): Promise<Terms> => ({ ...(await usualTerms()), ...change })
 
-export async function openRail(suite: Suite, terms?: Terms): Promise<Rail> {
-  const { nvm } = await people()
-  await suite.factory.connect(nvm).openRail(terms ?? (await termsOf()))
+export interface Budget {
+  asset: BaseContract | string
+  assets: bigint
+  periodSeconds: number
+}
+
+export async function openRail(suite: Rails, terms?: Terms, budget?: Budget): Promise<Rail> {
+  const factory = suite.factory.connect((await people()).nvm)
+  const given = terms ?? (await termsOf())
+  await (budget ? factory.openRailWithBudget(given, budget) : factory.openRail(given))
   const railId = await suite.factory.railCount()
   const found = await suite.factory.railOf(railId)
   return {
@@ -301,13 +316,13 @@ export async function ripen(rail: Rail, calls: readonly Call[], description?: st
   return proposed
 }
 
-export async function consent(suite: Suite, rail: Rail, { action }: Proposed) {
+export async function consent(suite: Rails, rail: Rail, { action }: Proposed) {
   const { nvm } = await people()
   return suite.book.connect(nvm).consent(rail.timelock, await operationOf(rail, action), hash('rationale'))
 }
 
 /** A whole decision of the rail, with the NVM's consent. */
-export async function decide(suite: Suite, rail: Rail, calls: readonly Call[], description?: string) {
+export async function decide(suite: Rails, rail: Rail, calls: readonly Call[], description?: string) {
   const proposed = await ripen(rail, calls, description)
   await consent(suite, rail, proposed)
   return rail.governor.execute(...proposed.action)
@@ -318,7 +333,7 @@ export const cite = (suite: Suite, ...aepIds: string[]): Call => ({
   data: suite.evidenceGuard.interface.encodeFunctionData('cite', [aepIds.toSorted()]),
 })
 
-export const setFee = (suite: Suite, bps: number): Call => ({
+export const setFee = (suite: Rails, bps: number): Call => ({
   target: suite.book,
   data: suite.book.interface.encodeFunctionData('setFee', [hash('premium'), bps]),
 })
@@ -332,3 +347,16 @@ export const pay = (rail: Rail, token: BaseContract | string, to: string, assets
     hash('reason'),
   ]),
 })
+
+export const callOf = (target: BaseContract, name: string, ...args: unknown[]): Call => ({
+  target,
+  data: target.interface.encodeFunctionData(name, args),
+})
+
+let decisions = 0
+
+/** A whole decision of the rail, without the NVM. */
+export async function decideAlone(rail: Rail, ...calls: Call[]) {
+  const { action } = await ripen(rail, calls, `Decision ${++decisions}`)
+  return rail.governor.execute(...action)
+}
