@@ -474,7 +474,7 @@ dataSources:
       apiVersion: 0.0.9
       language: wasm/assemblyscript
       file: ./src/rail-book.ts
-      entities: [CompetenceWeight, Consent, RailFee, RailPack, RailPage, RailTrack]
+      entities: [CompetenceWeight, Consent, RailEndorsement, RailFee, RailPack, RailPage, RailTrack]
       abis:
         - name: RailBook
           file: ./generated/abis/RailBook.json
@@ -491,6 +491,10 @@ dataSources:
           handler: handlePackEnabled
         - event: PackDisabled(indexed address,indexed bytes32)
           handler: handlePackDisabled
+        - event: PoolEndorsed(indexed address,indexed address,indexed uint256,bytes32[])
+          handler: handlePoolEndorsed
+        - event: EndorsementWithdrawn(indexed address,indexed address,indexed uint256)
+          handler: handleEndorsementWithdrawn
         - event: WeightsSet(indexed address,bytes32[],uint16[])
           handler: handleWeightsSet
         - event: TrackSet(indexed address,indexed address,indexed bytes4,bool)
@@ -636,6 +640,8 @@ dataSources:
           handler: handleRoundTermsSet
         - event: RoundTokenSet(indexed address,uint8,address,uint128)
           handler: handleRoundTokenSet
+        - event: RailRoundOpened(indexed address,indexed address)
+          handler: handleRailRoundOpened
   - kind: ethereum/contract
     name: MatchPosts
     network: nexus
@@ -1260,7 +1266,7 @@ templates:
       apiVersion: 0.0.9
       language: wasm/assemblyscript
       file: ./src/rail-treasury.ts
-      entities: [RailPayment, RailSignature]
+      entities: [RailBudget, RailExpense, RailPayment, RailSignature]
       abis:
         - name: RailTreasury
           file: ./generated/abis/RailTreasury.json
@@ -1269,3 +1275,7 @@ templates:
           handler: handleTreasuryPaid
         - event: TreasurySigned(indexed bytes32,uint40)
           handler: handleTreasurySigned
+        - event: BudgetSet(indexed address,uint96,uint32)
+          handler: handleBudgetSet
+        - event: BudgetSpent(indexed address,uint256,uint256)
+          handler: handleBudgetSpent

@@ -3,16 +3,19 @@ import {
   CharterSet,
   ConsentGiven,
   ConsentWithdrawn,
+  EndorsementWithdrawn,
   FeeSet,
   LeastLevelSet,
   PackDisabled,
   PackEnabled,
   PageOpened,
+  PoolEndorsed,
   TrackSet,
   WeightsSet,
 } from '../generated/RailBook/RailBook'
-import { CompetenceWeight, Consent, RailFee, RailPack, RailPage, RailTrack } from '../generated/schema'
+import { CompetenceWeight, Consent, RailEndorsement, RailFee, RailPack, RailPage, RailTrack } from '../generated/schema'
 import { logId } from './protocol'
+import { word } from './words'
 
 const LEVELS = 5
 
@@ -68,6 +71,28 @@ export function handlePackDisabled(event: PackDisabled): void {
   pack.enabled = false
   pack.changedAt = event.block.timestamp
   pack.save()
+}
+
+export function handlePoolEndorsed(event: PoolEndorsed): void {
+  if (RailPage.load(event.params.timelock) == null) return
+  const poolId = word(event.params.poolId)
+  const endorsement = new RailEndorsement(event.params.timelock.concat(event.params.pools).concat(poolId))
+  endorsement.page = event.params.timelock
+  endorsement.pools = event.params.pools
+  endorsement.poolId = poolId
+  endorsement.models = event.params.models
+  endorsement.withdrawn = false
+  endorsement.changedAt = event.block.timestamp
+  endorsement.save()
+}
+
+export function handleEndorsementWithdrawn(event: EndorsementWithdrawn): void {
+  const poolId = word(event.params.poolId)
+  const endorsement = RailEndorsement.load(event.params.timelock.concat(event.params.pools).concat(poolId))
+  if (endorsement == null) return
+  endorsement.withdrawn = true
+  endorsement.changedAt = event.block.timestamp
+  endorsement.save()
 }
 
 /** The whole table: `bpsByLevel` has five entries for each field. */

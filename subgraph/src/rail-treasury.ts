@@ -1,5 +1,5 @@
-import { RailPayment, RailSignature } from '../generated/schema'
-import { TreasuryPaid, TreasurySigned } from '../generated/templates/RailTreasury/RailTreasury'
+import { RailBudget, RailExpense, RailPayment, RailSignature } from '../generated/schema'
+import { BudgetSet, BudgetSpent, TreasuryPaid, TreasurySigned } from '../generated/templates/RailTreasury/RailTreasury'
 import { logId } from './protocol'
 import { railOfSource } from './rail'
 
@@ -22,4 +22,29 @@ export function handleTreasurySigned(event: TreasurySigned): void {
   signature.validUntil = event.params.validUntil
   signature.changedAt = event.block.timestamp
   signature.save()
+}
+
+export function handleBudgetSet(event: BudgetSet): void {
+  const budget = new RailBudget(railOfSource().id)
+  budget.rail = budget.id
+  budget.token = event.params.asset
+  budget.assets = event.params.assets
+  budget.periodSeconds = event.params.periodSeconds
+  budget.setAt = event.block.timestamp
+  budget.save()
+}
+
+/** An amount of 0 only names a subsidy's seller. A rail can do that without a budget. */
+export function handleBudgetSpent(event: BudgetSpent): void {
+  if (event.params.assets.isZero()) return
+  const budget = RailBudget.load(railOfSource().id)!
+  const expense = new RailExpense(logId(event))
+  expense.rail = budget.rail
+  expense.token = budget.token
+  expense.to = event.params.to
+  expense.assets = event.params.assets
+  expense.leftAssets = event.params.leftAssets
+  expense.spentAt = event.block.timestamp
+  expense.tx = event.transaction.hash
+  expense.save()
 }

@@ -1,7 +1,7 @@
 import { Address, BigInt } from '@graphprotocol/graph-ts'
 import { Round, RoundToken } from '../generated/schema'
 import { QuadraticRound } from '../generated/templates'
-import { RoundOpened, RoundTermsSet, RoundTokenSet } from '../generated/RoundFactory/RoundFactory'
+import { RailRoundOpened, RoundOpened, RoundTermsSet, RoundTokenSet } from '../generated/RoundFactory/RoundFactory'
 import { ZERO, asset } from './protocol'
 import { numbered } from './round-ids'
 
@@ -66,4 +66,10 @@ export function handleRoundTermsSet(event: RoundTermsSet): void {
 
 export function handleRoundTokenSet(event: RoundTokenSet): void {
   addToken(event.params.round, event.params.token, event.params.erc20, event.params.unitsWad)
+}
+
+export function handleRailRoundOpened(event: RailRoundOpened): void {
+  const round = Round.load(event.params.round)!
+  round.railTreasury = event.params.treasury
+  round.save()
 }

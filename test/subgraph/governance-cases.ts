@@ -82,6 +82,85 @@ const strangersPages: Case = {
   ],
 }
 
+const [token, otherToken, pools, round] = [address(0xd1), address(0xd2), address(0xd3), address(0xd4)]
+const LAST_POOL: Hex = `0x${'ff'.repeat(30)}0000`
+const budgetSet = (asset: Hex, assets: number): Event => ({
+  address: treasury,
+  event: 'BudgetSet(address indexed asset, uint96 assets, uint32 periodSeconds)',
+  params: { asset, assets, periodSeconds: 2 ** 32 - 1 },
+})
+const spent = (assets: number, leftAssets: number): Event => ({
+  address: treasury,
+  event: 'BudgetSpent(address indexed to, uint256 assets, uint256 leftAssets)',
+  params: { to: pools, assets, leftAssets },
+})
+const endorsed = (of: Hex, poolId: Hex) =>
+  bookEvent('PoolEndorsed(address indexed timelock, address indexed pools, uint256 indexed poolId, bytes32[] models)', {
+    timelock: of,
+    pools,
+    poolId: BigInt(poolId).toString(),
+    models: [hash(5), hash(6)],
+  })
+const unendorsed = (of: Hex, poolId: Hex) =>
+  bookEvent('EndorsementWithdrawn(address indexed timelock, address indexed pools, uint256 indexed poolId)', {
+    timelock: of,
+    pools,
+    poolId: BigInt(poolId).toString(),
+  })
+const railRound: Event[] = [
+  {
+    address: deployment.funding.factory,
+    event:
+      'RoundOpened(address indexed round, address indexed reviewer, address indexed asset, uint8 variant, address gate, address results, string metadataURI)',
+    params: {
+      round,
+      reviewer: timelock,
+      asset: token,
+      variant: 0,
+      gate: stranger,
+      results: address(0),
+      metadataURI: '',
+    },
+  },
+  {
+    address: deployment.funding.factory,
+    event: 'RailRoundOpened(address indexed round, address indexed treasury)',
+    params: { round, treasury },
+  },
+]
+
+const dealings: Case = {
+  name: 'a rail has its budget, its expenses in the token of their time, its endorsements and its rounds',
+  blocks: [
+    { timestamp: 1000, events: [opened, spent(0, 0), budgetSet(token, 100)] },
+    { timestamp: 1001, events: [spent(30, 70), endorsed(timelock, hash(0x10000)), endorsed(timelock, LAST_POOL)] },
+    { timestamp: 1002, events: [budgetSet(otherToken, 5), spent(5, 0), unendorsed(timelock, hash(0x10000))] },
+    { timestamp: 1003, events: [endorsed(stranger, LAST_POOL), unendorsed(stranger, LAST_POOL), ...railRound] },
+  ],
+  assertions: [
+    {
+      query:
+        '{rails{budget{token assets periodSeconds setAt} expenses(orderBy:spentAt){token to assets leftAssets}} railEndorsements(orderBy:poolId){page{id} pools poolId models withdrawn} rounds{railTreasury}}',
+      expected: {
+        rails: [
+          {
+            budget: { token: otherToken, assets: '5', periodSeconds: '4294967295', setAt: '1002' },
+            expenses: [
+              { token, to: pools, assets: '30', leftAssets: '70' },
+              { token: otherToken, to: pools, assets: '5', leftAssets: '0' },
+            ],
+          },
+        ],
+        railEndorsements: [
+          { page: { id: timelock }, pools, poolId: hash(0x10000), models: [hash(5), hash(6)], withdrawn: true },
+          { page: { id: timelock }, pools, poolId: LAST_POOL, models: [hash(5), hash(6)], withdrawn: false },
+        ],
+        rounds: [{ railTreasury: treasury }],
+      },
+    },
+  ],
+}
+
 const most = 2n ** 128n - 1n
 const part = (value: bigint) => numberToHex(value, { size: 16 })
 const proposal = (2n ** 256n - 1n).toString()
@@ -389,6 +468,6 @@ const conditionAgain: Case = {
 }
 
 export const governanceCases: Case[] = [
-  ...[strangersPages, votesInParts, leavers],
+  ...[strangersPages, dealings, votesInParts, leavers],
   ...[anotherHolder, standIns, withdrawn, announcedAgain, conditionAgain],
 ]

@@ -563,6 +563,7 @@ dataSources:
       entities:
         - CompetenceWeight
         - Consent
+        - RailEndorsement
         - RailFee
         - RailPack
         - RailPage
@@ -583,6 +584,10 @@ dataSources:
           handler: handlePackEnabled
         - event: PackDisabled(indexed address,indexed bytes32)
           handler: handlePackDisabled
+        - event: PoolEndorsed(indexed address,indexed address,indexed uint256,bytes32[])
+          handler: handlePoolEndorsed
+        - event: EndorsementWithdrawn(indexed address,indexed address,indexed uint256)
+          handler: handleEndorsementWithdrawn
         - event: WeightsSet(indexed address,bytes32[],uint16[])
           handler: handleWeightsSet
         - event: TrackSet(indexed address,indexed address,indexed bytes4,bool)
@@ -760,6 +765,8 @@ dataSources:
           handler: handleRoundTermsSet
         - event: RoundTokenSet(indexed address,uint8,address,uint128)
           handler: handleRoundTokenSet
+        - event: RailRoundOpened(indexed address,indexed address)
+          handler: handleRailRoundOpened
   - kind: ethereum/contract
     name: MatchPosts
     network: nexus
@@ -1479,6 +1486,8 @@ templates:
       language: wasm/assemblyscript
       file: templates/RailTreasury/RailTreasury.wasm
       entities:
+        - RailBudget
+        - RailExpense
         - RailPayment
         - RailSignature
       abis:
@@ -1489,3 +1498,7 @@ templates:
           handler: handleTreasuryPaid
         - event: TreasurySigned(indexed bytes32,uint40)
           handler: handleTreasurySigned
+        - event: BudgetSet(indexed address,uint96,uint32)
+          handler: handleBudgetSet
+        - event: BudgetSpent(indexed address,uint256,uint256)
+          handler: handleBudgetSpent
