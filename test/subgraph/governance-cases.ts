@@ -132,7 +132,9 @@ const railRound: Event[] = [
 const dealings: Case = {
   name: 'a rail has its budget, its expenses in the token of their time, its endorsements and its rounds',
   blocks: [
-    { timestamp: 1000, events: [opened, spent(0, 0), budgetSet(token, 100)] },
+    // the runner hears a new contract only from the next block on
+    { timestamp: 999, events: [opened] },
+    { timestamp: 1000, events: [spent(0, 0), budgetSet(token, 100)] },
     { timestamp: 1001, events: [spent(30, 70), endorsed(timelock, hash(0x10000)), endorsed(timelock, LAST_POOL)] },
     { timestamp: 1002, events: [budgetSet(otherToken, 5), spent(5, 0), unendorsed(timelock, hash(0x10000))] },
     { timestamp: 1003, events: [endorsed(stranger, LAST_POOL), unendorsed(stranger, LAST_POOL), ...railRound] },
