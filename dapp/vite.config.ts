@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { defineConfig, type Rolldown } from 'vite'
 import { browserFiles, standIn } from '../scripts/browser.ts'
@@ -85,6 +85,27 @@ const namesOfPacks = {
   },
 }
 
+/** The titles and code hashes of the packs' models. They are apart from `namesOfPacks`, which the first page loads. */
+const modelsOfPacks = {
+  name: 'models-of-packs',
+  resolveId: { filter: { id: /^virtual:models$/ }, handler: (id: string) => id },
+  load: {
+    filter: { id: /^virtual:models$/ },
+    handler() {
+      const models = globSync('*/pack.json', { cwd: here('../packs') })
+        .sort()
+        .flatMap(file => {
+          const pack = JSON.parse(readFileSync(here(`../packs/${file}`), 'utf8')) as {
+            id: string
+            models?: Record<string, string>[]
+          }
+          return (pack.models ?? []).map(({ title, codeHash }) => ({ pack: pack.id, title, codeHash }))
+        })
+      return `export const packed = ${JSON.stringify(models)}`
+    },
+  },
+}
+
 /** While the pages are changed, Vite puts styles into the page, which the content policy forbids, and adds no `Buffer` to modules. */
 const whileChanging = {
   name: 'while-changing',
@@ -153,6 +174,7 @@ export default defineConfig({
     noJsonSchemas,
     oneCopyOfHashes,
     namesOfPacks,
+    modelsOfPacks,
     maps,
     ownScripts(target),
     whileChanging,

@@ -39,6 +39,7 @@ export const pages: { readonly [Screen in Route['screen']]: Page<Props<Screen>> 
   decision: page(async () => (await import('./decision/page.tsx')).DecisionPage),
   decisions: page(async () => (await import('./home/decisions.tsx')).DecisionsPage),
   proposal: page(async () => (await import('./decision/proposal-page.tsx')).ProposalPage),
+  newProposal: page(async () => (await import('./rail/propose/page.tsx')).NewProposalPage),
   rail: page(async () => (await import('./rail/page.tsx')).RailPage),
   stop: page(async () => (await import('./stop/page.tsx')).StopPage),
   passkey: page(async () => (await import('./wallet/passkey-page.tsx')).PasskeyPage),

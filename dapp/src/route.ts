@@ -13,6 +13,8 @@ export type Route =
   | { screen: 'poolCover'; id: Hex; query: string }
   | { screen: 'evidence' | 'rail'; id: string }
   | { screen: 'proposal'; rail: string; id: string }
+  /** `action` is empty for the list of actions. */
+  | { screen: 'newProposal'; rail: string; action: string }
   | { screen: 'account' | 'pool' | 'round'; address: Address }
   /** `code` is empty for the page that opens files. */
   | { screen: 'offers' | 'claim'; code: string }
@@ -28,11 +30,12 @@ export type Route =
 /** Addresses stay short and work from any folder of any server: `#/payout/0x…`. */
 export function routeOf(hash: string): Route {
   const [place = '', query = ''] = hash.replace(/^#/, '').split('?')
-  const [, screen, id = '', rest = ''] = place.split('/')
+  const [, screen, id = '', rest = '', action = ''] = place.split('/')
   if (screen === 'payout' && id) return { screen, tx: id }
   if (screen === 'pool' && isHash(id)) return { screen: 'offerPool', id }
   if (screen === 'cover' && isHash(id)) return { screen: 'poolCover', id, query }
   if ((screen === 'cover' || screen === 'evidence' || screen === 'rail') && id) return { screen, id }
+  if (screen === 'proposal' && rest === 'new') return { screen: 'newProposal', rail: id, action }
   if (screen === 'proposal' && rest) return { screen, rail: id, id: rest }
   if (screen === 'round' && id === 'new') return { screen: 'openRound' }
   if ((screen === 'account' || screen === 'pool' || screen === 'round') && isAddress(id, { strict: false }))

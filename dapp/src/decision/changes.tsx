@@ -2,12 +2,13 @@ import { callLines, type DecodedCall } from '@nexus/governance/decode'
 import type { CallEffects, Change } from '@nexus/governance/effects/effect'
 import type { Transfer } from '@nexus/governance/money'
 import { lazy, Suspense } from 'react'
+import { titlesOf } from '../rail/titles.ts'
+import { useRailWords } from '../rail/words.ts'
 import { Loading } from '../ui/loading.tsx'
 import * as formats from '../words/formats.ts'
 import { useWords } from '../words/words.tsx'
 import { EffectList } from './effects.tsx'
 import type { Power } from './power-warnings.tsx'
-import { summaryOf } from './summary.ts'
 
 interface ChangesProps {
   calls: readonly DecodedCall[]
@@ -17,15 +18,22 @@ interface ChangesProps {
 
 /** What calls do, in a sentence each, the money that they move, and their simulated effects. */
 export function Changes({ calls, money, effects }: ChangesProps) {
-  const words = useWords()
+  const words = useRailWords()
   const { say, locale } = words
-  const [title = say('act.nothing'), ...others] = summaryOf(words, calls)
+  const [title = say('act.nothing')] = titlesOf(words, calls)
+  const withoutWords = calls.filter(({ sentence }) => !sentence)
+  const others = titlesOf(words, withoutWords).filter(sentence => sentence !== title)
   return (
     <>
       <h1>{title}</h1>
       {others.map(sentence => (
         <p key={sentence}>{sentence}</p>
       ))}
+      {calls.some(hasWords) && (
+        <Suspense fallback={<Loading />}>
+          <Sentences calls={calls} />
+        </Suspense>
+      )}
       <Warnings effects={effects} />
       {money.map(({ to, assets, token, isAllowance }) => (
         <p key={`${to}${assets}`} className="money">
@@ -37,6 +45,12 @@ export function Changes({ calls, money, effects }: ChangesProps) {
     </>
   )
 }
+
+const hasWords = ({ sentence, warning, consentsTo, carries = [] }: DecodedCall): boolean =>
+  Boolean(sentence ?? warning ?? consentsTo) || carries.some(hasWords)
+
+/** Apart, because it reads pools and rounds for their names. */
+const Sentences = lazy(() => import('../rail/sentences/sentences.tsx').then(one => ({ default: one.Sentences })))
 
 /** Apart, because few decisions give somebody a power. */
 const PowerWarnings = lazy(() => import('./power-warnings.tsx').then(one => ({ default: one.PowerWarnings })))

@@ -1,13 +1,14 @@
 import { listDecisions } from '@nexus/governance/decisions'
-import { asRailReads, type DecodedCall, decodeCalls } from '@nexus/governance/decode'
+import type { DecodedCall } from '@nexus/governance/decode'
 import { isOpenDecision } from '@nexus/governance/nvm/effects'
 import { readOpenProposals } from '@nexus/governance/rail/open-proposals'
+import { readContent } from '@nexus/governance/rail/read'
 import { readEach } from '@nexus/governance/read-each'
 import type { Suite } from '../chain/open.ts'
+import { titlesOf } from '../rail/titles.ts'
+import { useRailWords } from '../rail/words.ts'
 import { Links } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
-import { useWords } from '../words/words.tsx'
-import { summaryOf } from './summary.ts'
 
 interface Item {
   href: string
@@ -31,7 +32,10 @@ async function readOpen(suite: Suite): Promise<Item[]> {
     ...(await Promise.all(
       proposals.map(async ({ rail, created }) => ({
         href: `#/proposal/${rail.id}/${created.proposalId}`,
-        calls: await decodeCalls(asRailReads(suite.manifest, rail), created.calls),
+        calls: await readContent(suite, rail, created).then(
+          ({ calls }) => calls,
+          () => null,
+        ),
         rail: rail.name,
       })),
     )),
@@ -39,13 +43,13 @@ async function readOpen(suite: Suite): Promise<Item[]> {
 }
 
 export function OpenDecisions() {
-  const words = useWords()
+  const words = useRailWords()
   const { say } = words
   const { data, pending } = useLive('open decisions', readOpen)
   if (!data) return pending
   const links = data.map(({ href, calls, rail }) => ({
     href,
-    main: calls ? (summaryOf(words, calls)[0] ?? say('act.nothing')) : say('decision.unreadable'),
+    main: calls ? (titlesOf(words, calls)[0] ?? say('act.nothing')) : say('decision.unreadable'),
     side: rail ?? 'NVM',
   }))
   return <Links links={links} none={say('home.no-decisions')} />

@@ -1,33 +1,30 @@
 import { WAD } from '@nexus/cover/terms/formula'
 import { printable } from '@nexus/kit/printable'
+import { Consent } from '../rail/consent.tsx'
 import { useRailWords } from '../rail/words.ts'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
 import { printableLines } from '../ui/untrusted.ts'
 import * as formats from '../words/formats.ts'
-import type { Words } from '../words/words.tsx'
 import { Changes, Exact } from './changes.tsx'
 import { ProposalSteps } from './next-step.tsx'
 import { type Proposal, readProposalPage } from './proposal-read.ts'
 import { ProposalVote } from './proposal-vote.tsx'
 
 /** Other conditions that it waits for, while it can still be carried out. */
-function obstacles(
-  { say }: ReturnType<typeof useRailWords>,
-  { state, steps, needsConsent, cited }: Proposal,
-): string[] {
+function obstacles({ say }: ReturnType<typeof useRailWords>, { state, steps, consented, cited }: Proposal): string[] {
   if (steps.length === 0) return []
   const cites = (wanted: string) => cited.some(evidence => evidence.state === wanted)
   return [
-    ...(needsConsent ? [say('proposal.consent')] : []),
+    ...(consented ? [say('consent.given')] : []),
     ...(cites('disputed') ? [say('proposal.disputed')] : []),
     ...(cites('void') ? [say('evidence.is-void')] : []),
     ...(cites('anchored') && state === 'queued' ? [say('evidence.is-anchored')] : []),
   ]
 }
 
-function standing({ say, locale }: Pick<Words, 'say' | 'locale'>, proposal: Proposal): string {
+function standing({ say, locale }: ReturnType<typeof useRailWords>, proposal: Proposal): string {
   const { state, votingStartsAt, votingEndsAt, readyAt, describedAt: now } = proposal
   const left = (at: number) => formats.duration(locale, at - now)
   switch (state) {
@@ -76,6 +73,7 @@ export function ProposalPage({ rail: railId, id }: { rail: string; id: string })
           <li key={sentence}>{sentence}</li>
         ))}
       </ul>
+      {proposal.needsConsent && <Consent proposal={proposal} />}
       <div className="actions">
         {steps.includes('vote') && <ProposalVote proposal={proposal} choice="yes" voted={voted} />}
         {steps.includes('vote') && <ProposalVote proposal={proposal} choice="no" voted={voted} />}

@@ -45,16 +45,21 @@ const acts: Readonly<Record<string, MessageKey>> = {
 }
 
 /** One sentence for each thing that calls do, the most dangerous first: many people read only that. What is only carried along, such as a citation, is left to the details. */
-export function summaryOf({ say }: { say: Say }, calls: readonly DecodedCall[]): string[] {
+export function summaryOf(
+  { say }: { say: Say },
+  calls: readonly DecodedCall[],
+  titleOf?: (act: string) => string | undefined,
+): string[] {
   const done = calls.flatMap(call => (call.carries?.length ? call.carries : [call]))
   const sentences = done
     .filter(({ contract }) => contract !== 'EvidenceGuard' && contract !== 'EffectsGuard')
     .map(({ contract, function: signature, data, args }) => {
       const name = signature?.split('(')[0]
-      const known = acts[`${contract?.split(':')[0]}.${name}`]
+      const act = `${contract?.split(':')[0]}.${name}`
+      const known = acts[act]
       if (name === 'setTargetFunctionRole' && args[2]?.value === PUBLIC_ROLE) return say('act.everyone')
       if (known) return say(known)
-      if (contract && name) return say('act.other', { function: name, contract })
+      if (contract && name) return titleOf?.(act) ?? say('act.other', { function: name, contract })
       return say(data === '0x' ? 'act.money' : 'act.unknown')
     })
   const givesControl = powersGiven(calls).some(({ kind }) => kind === 'everything')

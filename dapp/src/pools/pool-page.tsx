@@ -12,6 +12,7 @@ import { useMoneyWords } from '../words/money/texts.ts'
 import { BeyondBonds } from './beyond-bonds.tsx'
 import { coverLink } from './cover-link.ts'
 import { Deposit } from './deposit.tsx'
+import { Endorsers } from './endorsers.tsx'
 import { Mine } from './mine.tsx'
 import { PremiumShares } from './premium-shares.tsx'
 import { readPoolWithOffers } from './read.ts'
@@ -53,6 +54,7 @@ export function OfferPoolPage({ id }: { id: Hex }) {
         {say(STATE_TEXTS[pool.state], { start: formats.day(locale, startsAt), end: formats.day(locale, endsAt) })}
         {pool.state === 'ended' && locked > 0n && ` ${say('pool.more')}`}
       </p>
+      <Endorsers poolId={pool.poolId} />
       <UnknownToken pool={pool} />
       <BeyondBonds />
       {isWhole && (

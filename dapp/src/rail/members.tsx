@@ -1,9 +1,9 @@
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
 import { useState } from 'react'
-import { type Address, isAddress, isAddressEqual } from 'viem'
+import { type Address, isAddressEqual } from 'viem'
 import { Account } from '../ui/account.tsx'
+import { AddressField, addressIn } from '../ui/address.tsx'
 import type { Typed } from '../ui/form.tsx'
-import { Field } from '../ui/form.tsx'
 import { Action } from '../wallet/action.tsx'
 import { ChooseAccount } from '../wallet/choose-account.tsx'
 import type { Call } from '../wallet/send.ts'
@@ -17,6 +17,9 @@ interface MembersProps {
   changed: () => void
 }
 
+/** A longer list is folded. */
+const MAX_OPEN = 10
+
 /** Who decides, with how many votes, and who votes for whom. */
 export function Members({ rail, changed }: MembersProps) {
   const { say, locale } = useRailWords()
@@ -25,7 +28,7 @@ export function Members({ rail, changed }: MembersProps) {
   const mine = account && members.find(member => isAddressEqual(member.account, account))
   return (
     <>
-      <details>
+      <details open={members.length <= MAX_OPEN}>
         <summary>{say('rail.count', { members: formats.number(locale, `${members.length}`) })}</summary>
         <ul className="rows">
           {members.map(({ account, votes }) => (
@@ -77,9 +80,8 @@ const ALL_BPS = 10_000
 function Delegate({ rail, changed }: MembersProps) {
   const { say } = useRailWords()
   async function plan(account: Address, typed: Typed): Promise<Call[]> {
-    const delegate = typed('delegate')
-    if (!isAddress(delegate, { strict: false }) || isAddressEqual(delegate, account))
-      throw new Impossible(say('rail.bad-delegate'))
+    const delegate = addressIn(typed('delegate'))
+    if (!delegate || isAddressEqual(delegate, account)) throw new Impossible(say('rail.bad-delegate'))
     return [delegating(rail, [{ delegate, bps: ALL_BPS }])]
   }
   return (
@@ -91,7 +93,7 @@ function Delegate({ rail, changed }: MembersProps) {
       changed={changed}
       result={say('rail.is-delegated')}
     >
-      <Field label={say('rail.delegate-to')} name="delegate" isCode />
+      <AddressField label={say('rail.delegate-to')} name="delegate" required />
     </Action>
   )
 }

@@ -1,67 +1,117 @@
+import { printable } from '@nexus/kit/printable'
+import { useState } from 'react'
 import { zeroAddress } from 'viem'
-import { summaryOf } from '../decision/summary.ts'
 import { Account } from '../ui/account.tsx'
 import { Headline } from '../ui/headline.tsx'
 import { Facts, Links } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
+import { exactDuration } from '../words/exact-duration.ts'
 import * as formats from '../words/formats.ts'
+import { Figures } from './figures.tsx'
 import { Members } from './members.tsx'
-import { type Charter, readRailState } from './read.ts'
+import { Pools } from './pools.tsx'
+import { type Charter, MAX_LISTED, type RailState, readRailState } from './read.ts'
+import { Rounds } from './rounds.tsx'
+import { Sentence } from './sentences/sentences.tsx'
+import { titlesOf } from './titles.ts'
 import { useRailWords } from './words.ts'
 
 export function RailPage({ id }: { id: string }) {
-  const words = useRailWords()
-  const { say, locale } = words
-  const { data, again: changed, pending } = useLive(`rail ${id}`, suite => readRailState(suite, id))
-  if (!data) return pending
-  const { rail, proposals, treasury, charters } = data
-  const { settings, page, name } = rail
-  const rows = [
-    [say('rail.vote-takes'), formats.duration(locale, settings.votingPeriodSeconds)],
-    [say('rail.then-waits'), formats.duration(locale, settings.timelockDelaySeconds)],
+  const { say, locale } = useRailWords()
+  const [limit, setLimit] = useState(MAX_LISTED)
+  const first = useLive(`rail ${id}`, suite => readRailState(suite, id))
+  const more = useLive(`rail ${id} ${limit}`, async suite =>
+    limit > MAX_LISTED ? readRailState(suite, id, limit) : null,
+  )
+  if (!first.data) return first.pending
+  const { rail, proposals, unreadable, proposalCount, treasury, charters } = more.data ?? first.data
+  const changed = first.again
+  const { settings, page } = rail
+  const name = printable(rail.name)
+  const rules = [
+    [say('rail.vote-takes'), exactDuration(locale, settings.votingPeriodSeconds)],
+    [say('rail.then-waits'), exactDuration(locale, settings.timelockDelaySeconds)],
     [say('rail.quorum'), formats.percent(locale, BigInt(settings.quorumPercent) * 10n ** 16n)],
     settings.guardian !== zeroAddress &&
       ([say('rail.guardian'), <Account key="guardian" address={settings.guardian} />] as const),
   ] as const
-  const links = proposals.map(({ proposalId, calls, state, votingEndsAt, cited }) => ({
-    href: `#/proposal/${rail.id}/${proposalId}`,
-    main: summaryOf(words, calls)[0] ?? say('act.nothing'),
-    about: [
-      say(`proposal.is-${state}`, { until: formats.moment(locale, votingEndsAt) }),
-      ...new Set(cited.map(evidence => say(`evidence.is-${evidence.state}`))),
-    ].join(' '),
-  }))
   return (
     <article className="payout">
       <Headline dir="auto" title={name} lead={say('rail.is')} />
-      <h2>{say('rail.proposals')}</h2>
-      <Links links={links} none={say('rail.no-proposals')} />
-      <h2>{say('rail.treasury')}</h2>
-      <Facts
-        isAmounts
-        rows={treasury.map(({ assets, asset }) => [asset.symbol, formats.amount(locale, assets, asset)])}
-      />
-      <h2>{say('rail.members')}</h2>
-      <Members rail={rail} changed={changed} />
-      <h2>{say('rail.rules')}</h2>
-      <Facts isAmounts rows={rows} />
-      <h2>{say('rail.charter')}</h2>
-      {charters.length === 0 && (
-        <>
-          <p>{say('rail.charter-elsewhere')}</p>
-          <pre>{page.charterHash}</pre>
-        </>
-      )}
-      {charters.map(charter => (
-        <CharterView key={charter.name} charter={charter} />
-      ))}
+      <Figures rail={rail} treasury={treasury} />
+      <div className="columns">
+        <section>
+          <h2>{say('rail.proposals')}</h2>
+          <p className="actions">
+            <a className="button" href={`#/proposal/${rail.id}/new`}>
+              {say('rail.propose')}
+            </a>
+          </p>
+          <Proposals rail={rail} proposals={proposals} unreadable={unreadable} />
+          {limit > MAX_LISTED && !more.data && more.pending}
+          {proposals.length + unreadable.length < proposalCount && (
+            <p>
+              <button type="button" onClick={() => setLimit(proposalCount)}>
+                {say('rail.older')}
+              </button>
+            </p>
+          )}
+        </section>
+        <section>
+          {!rail.isEarlierRelease && <Pools rail={rail} changed={changed} />}
+          {!rail.isEarlierRelease && <Rounds rail={rail} changed={changed} />}
+        </section>
+      </div>
+      <div className="columns">
+        <section>
+          <h2>{say('rail.members')}</h2>
+          <Members rail={rail} changed={changed} />
+        </section>
+        <section>
+          <h2>{say('rail.rules')}</h2>
+          <Facts isAmounts rows={rules} />
+          <h2>{say('rail.charter')}</h2>
+          {charters.length === 0 && (
+            <>
+              <p>{say('rail.charter-elsewhere')}</p>
+              <pre>{page.charterHash}</pre>
+            </>
+          )}
+          {charters.map(charter => (
+            <CharterView key={charter.name} charter={charter} />
+          ))}
+        </section>
+      </div>
       <p className="actions">
         <a href="#/stop">{say('stop.title')}</a>
         <Share title={name} />
       </p>
     </article>
   )
+}
+
+function Proposals({ rail, proposals, unreadable }: Pick<RailState, 'rail' | 'proposals' | 'unreadable'>) {
+  const words = useRailWords()
+  const { say, locale } = words
+  const links = proposals.map(({ proposalId, calls, state, votingEndsAt, cited, needsConsent }) => {
+    const titles = titlesOf(words, calls)
+    const described = calls.filter(({ sentence }) => sentence && sentence.key !== 'linkFeed')
+    // Of several calls, a sentence would tell only one.
+    const only = described.length === 1 && titles.length === 1 ? described[0] : undefined
+    return {
+      href: `#/proposal/${rail.id}/${proposalId}`,
+      main: titles.join(' · ') || say('act.nothing'),
+      side: [
+        say(`proposal.is-${state}`, { until: formats.moment(locale, votingEndsAt) }),
+        ...new Set(cited.map(evidence => say(`evidence.is-${evidence.state}`))),
+        ...(needsConsent ? [say('proposal.consent')] : []),
+      ].join(' '),
+      about: only && <Sentence call={only} />,
+    }
+  })
+  const unread = unreadable.map(id => ({ href: `#/proposal/${rail.id}/${id}`, main: say('decision.unreadable') }))
+  return <Links links={[...unread, ...links]} none={say('rail.no-proposals')} />
 }
 
 /** The words of each clause, and what carries it out. */

@@ -13,24 +13,28 @@ import { type AbiFunction, isAddressEqual, toFunctionSelector } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { balanceOf } from '../wallet/approval.ts'
 
-/** Older proposals have their own links. */
-const MAX_LISTED = 10
+/** Of the proposals, at first. */
+export const MAX_LISTED = 10
 
 export interface RailState {
   rail: Awaited<ReturnType<typeof readRail>>
   /** Newest first. */
   proposals: readonly RailProposalDescription[]
+  /** The IDs of the proposals that could not be read. */
+  unreadable: readonly bigint[]
+  /** Including those that are not listed. */
+  proposalCount: number
   treasury: readonly { assets: bigint; asset: Asset }[]
   /** Those that the members of the rail can amend. */
   charters: readonly Charter[]
 }
 
 /** @throws NexusError `no-such-rail`, `bad-rail` */
-export async function readRailState(suite: Suite, id: string): Promise<RailState> {
+export async function readRailState(suite: Suite, id: string, limit = MAX_LISTED): Promise<RailState> {
   const found = await findRail(suite, id)
-  const [rail, { proposals }, treasury, charters] = await Promise.all([
+  const [rail, { proposals, total, unreadable }, treasury, charters] = await Promise.all([
     readRail(suite, found),
-    readProposalDescriptions(suite, found, MAX_LISTED),
+    readProposalDescriptions(suite, found, limit),
     Promise.all(
       Object.values(suite.manifest.assets).map(async token => ({
         assets: await balanceOf(suite, token, found.treasury),
@@ -39,7 +43,7 @@ export async function readRailState(suite: Suite, id: string): Promise<RailState
     ),
     chartersOf(suite, found),
   ])
-  return { rail, proposals: proposals.toReversed(), treasury, charters }
+  return { rail, proposals: proposals.toReversed(), proposalCount: total, unreadable, treasury, charters }
 }
 
 export interface Charter {

@@ -1,8 +1,12 @@
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import type { RoundOnChain } from '@nexus/funding/chain/round'
+import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, isAddressEqual, keccak256, toBytes } from 'viem'
+import { useSuite } from '../chain/suite.tsx'
 import type { Typed } from '../ui/form.tsx'
 import { Field } from '../ui/form.tsx'
+import { useRead } from '../ui/read.ts'
 import { Action } from '../wallet/action.tsx'
 import type { Call } from '../wallet/send.ts'
 import { Impossible } from '../wallet/sending.tsx'
@@ -11,6 +15,23 @@ import { useRoundWords } from './words.ts'
 export const onRound = ({ address }: RoundOnChain, functionName: string, args: readonly unknown[] = []): Call => ({
   ...{ address, abi: quadraticRoundAbi, functionName, args },
 })
+
+/** The rail whose members review a round, by proposals. */
+export function useReviewingRail({ terms: { reviewer } }: RoundOnChain) {
+  const { client, chain, manifest } = useSuite()
+  return useRead(`rail of ${reviewer}`, async () => {
+    if (!manifest.rails) return null
+    const [opened] = await readEvents(client, {
+      address: manifest.rails.factory,
+      abi: railFactoryAbi,
+      eventName: 'RailOpened',
+      args: { timelock: reviewer },
+      fromBlock: chain.firstBlock,
+      strict: true,
+    } as const)
+    return opened?.args ?? null
+  }).data
+}
 
 interface ReviewProps {
   round: RoundOnChain
@@ -26,6 +47,7 @@ interface ReviewProps {
 /** A decision that only the reviewer can make, with a reason. */
 export function Review({ round, name, call, ...action }: ReviewProps) {
   const { say } = useRoundWords()
+  if (useReviewingRail(round)) return null
   async function plan(account: Address, typed: Typed): Promise<Call[]> {
     const { reviewer } = round.terms
     if (!isAddressEqual(account, reviewer)) throw new Impossible(say('run.account', { account: reviewer }))

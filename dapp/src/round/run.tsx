@@ -2,6 +2,7 @@ import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { lineOf } from '@nexus/funding/chain/line'
 import type { Application, ProjectOnChain, RoundOnChain } from '@nexus/funding/chain/round'
 import { isPosted, tokensOf } from '@nexus/funding/chain/terms'
+import { printable } from '@nexus/kit/printable'
 import { lazy, Suspense, useState } from 'react'
 import { type Address, zeroAddress } from 'viem'
 import { sumOf, transfersIn } from '../chain/moved.ts'
@@ -18,7 +19,7 @@ import { Attest } from './attest.tsx'
 import { readTitle } from './dossier.ts'
 import { useTitle } from './project.tsx'
 import type { RoundState } from './read.ts'
-import { onRound, Review } from './review.tsx'
+import { onRound, Review, useReviewingRail } from './review.tsx'
 import { useRoundWords } from './words.ts'
 
 /** Apart, because most rounds compute their shares on the chain. */
@@ -34,12 +35,18 @@ export function Run({ state, changed }: RunProps) {
   const { say } = useRoundWords()
   const { round } = state
   const { phase, projects, applications } = round
+  const rail = useReviewingRail(round)
   if (phase === 'cancelled') return null
   const isRunning = phase === 'application' || phase === 'contribution' || phase === 'review'
   const accepted = projects.filter(({ status }) => status === 'accepted')
   return (
     <details className="run">
       <summary>{say('run.title')}</summary>
+      {rail && (
+        <p>
+          <a href={`#/proposal/${rail.railId}/new`}>{say('run.by-rail', { rail: printable(rail.name) })}</a>
+        </p>
+      )}
       <div className="actions">
         {isRunning && <Fund state={state} changed={changed} />}
         <Found round={round} changed={changed} />

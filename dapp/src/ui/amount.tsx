@@ -8,6 +8,7 @@ import { Field } from './form.tsx'
 
 interface AmountProps {
   label: string
+  hint?: string
   asset: Unit
   /** With a point, whatever the language; empty where nothing is typed. */
   value: string
@@ -20,7 +21,7 @@ interface AmountProps {
 const UNREADABLE = '?'
 
 /** An amount as people write it in their language. It is text: number fields read "5,50" by the browser's language, not the page's, and turn with the mouse wheel. */
-export function AmountField({ label, asset, value, changed, required = false, most }: AmountProps) {
+export function AmountField({ asset, value, changed, required = false, most, ...field }: AmountProps) {
   const { say, locale } = useMoneyWords()
   const decimalOf = (text: string) => (text.trim() === '' ? '' : (readDecimal(locale, text) ?? UNREADABLE))
   const [typed, setTyped] = useState('')
@@ -32,7 +33,7 @@ export function AmountField({ label, asset, value, changed, required = false, mo
         : ''
   return (
     <Field
-      label={label}
+      {...field}
       isCode
       inputMode="decimal"
       required={required}

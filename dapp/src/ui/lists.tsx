@@ -28,7 +28,7 @@ export interface Link {
   href: string
   main: ReactNode
   side?: ReactNode
-  about?: string | undefined
+  about?: ReactNode
 }
 
 /** @param none stands in the place of an empty list */

@@ -39,6 +39,8 @@ export interface SendingProps {
   only?: 'passkey' | 'wallets'
   /** Of the passkey's button, where "Continue" could be misread. */
   label?: string
+  /** Shown only while no wallet is asked and nothing is sent, such as the way back to a form. */
+  idle?: ReactNode
   /** The fields. No wallet is asked before they are right. */
   children?: ReactNode
 }
@@ -60,7 +62,7 @@ const stageOf = ({ hash, isLast, order }: Sent, isKnown: boolean): Stage =>
 
 /** Buttons of the reader's wallets, and then what became of the transactions: each is sent once, and found again after a reload. */
 export function Sending(props: SendingProps) {
-  const { name, plan, warning, result, changed, done, without, only, label, children } = props
+  const { name, plan, warning, result, changed, done, without, only, label, idle, children } = props
   const { say } = useMoneyWords()
   const suite = useSuite()
   const wallets = useWallets().filter(() => only !== 'passkey')
@@ -234,6 +236,7 @@ export function Sending(props: SendingProps) {
       {stage.kind === 'ready' &&
         wallets.length === 0 &&
         (without === undefined ? !isPasskeyOffered && <p>{say('send.no-wallet')}</p> : without)}
+      {stage.kind === 'ready' && idle}
       {stage.kind === 'warned' && (
         <div role="alert" className="warning">
           <p>{stage.text}</p>

@@ -30,8 +30,8 @@ export function readDecimal(locale: string, text: string): string | null {
   if (more.length > 0 || (fraction !== undefined && !/^\d+$/.test(fraction))) return null
   const isGrouped = [group, ' '].some(mark => {
     const [first = '', ...rest] = whole.split(/\s/.test(mark) ? ' ' : mark)
-    // Indian thousands have groups of two
-    return rest.length > 0 && /^\d{1,3}$/.test(first) && /^(\d{2,3},)*\d{3}$/.test(rest.join(','))
+    // Indian thousands have groups of two. Nobody writes 500 as "0,500"
+    return rest.length > 0 && /^[1-9]\d{0,2}$/.test(first) && /^(\d{2,3},)*\d{3}$/.test(rest.join(','))
   })
   if (!isGrouped && !/^\d+$/.test(whole)) return null
   const plain = whole.replace(/\D/g, '')

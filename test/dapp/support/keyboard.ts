@@ -12,6 +12,8 @@ const FOLDERS = [
   'round/words',
   'operators/words',
   'passkeys/words',
+  'rail/words',
+  'rail/propose/words',
 ]
 /** No page has so many things to press. */
 const MAX_TABS = 100

@@ -18,6 +18,7 @@ export const en = {
   'pool.stranger':
     'Anybody can open a pool, and this page does not know who opened this one. Read its covers and prices before you put money in.',
   'pool.token': 'This page does not know the token of this pool. Its name may be false: {token}',
+  'pool.endorsed': 'The members of the rail “{rail}” endorse this pool.',
   'pool.covers': 'What it covers',
   'pool.stays': 'Your money stays in the pool until {end}. You cannot take it out before, or change your mind.',
   'pool.bond-limit-zero':

@@ -20,6 +20,7 @@ export const es: PoolsMessages = {
   'pool.stranger':
     'Cualquiera puede abrir un fondo, y esta página no sabe quién abrió este. Lea sus seguros y precios antes de poner dinero.',
   'pool.token': 'Esta página no conoce el token de este fondo. Su nombre puede ser falso: {token}',
+  'pool.endorsed': 'Los miembros del rail «{rail}» respaldan este fondo.',
   'pool.covers': 'Lo que asegura',
   'pool.stays': 'Su dinero se queda en el fondo hasta el {end}. No puede sacarlo antes ni cambiar de opinión.',
   'pool.bond-limit-zero':

@@ -22,6 +22,7 @@ export const fr: PoolsMessages = {
   'pool.stranger':
     'Chacun peut ouvrir un fonds, et cette page ne sait pas qui a ouvert celui-ci. Lisez ses assurances et ses prix avant d’y verser de l’argent.',
   'pool.token': 'Cette page ne connaît pas le jeton de ce fonds. Son nom peut être faux : {token}',
+  'pool.endorsed': 'Les membres du rail « {rail} » recommandent ce fonds.',
   'pool.covers': 'Ce qu’il assure',
   'pool.stays':
     'Votre argent reste dans le fonds jusqu’au {end}. Vous ne pouvez ni le retirer avant, ni changer d’avis.',

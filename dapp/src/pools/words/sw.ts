@@ -20,6 +20,7 @@ export const sw: PoolsMessages = {
   'pool.stranger':
     'Mtu yeyote anaweza kufungua mfuko, na ukurasa huu haujui nani alifungua huu. Soma bima zake na bei kabla ya kuweka pesa.',
   'pool.token': 'Ukurasa huu haujui tokeni ya mfuko huu. Jina lake linaweza kuwa la uongo: {token}',
+  'pool.endorsed': 'Wanachama wa rail “{rail}” wanapendekeza mfuko huu.',
   'pool.covers': 'Unachokatia bima',
   'pool.stays': 'Pesa zako zinabaki kwenye mfuko hadi {end}. Huwezi kuzitoa kabla, wala kubadilisha uamuzi.',
   'pool.bond-limit-zero':

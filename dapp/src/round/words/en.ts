@@ -83,6 +83,7 @@ export const en = {
   'new.done': 'The round is open: go to its page',
 
   'run.title': 'For those who run the round',
+  'run.by-rail': 'The members of the rail “{rail}” accept projects and release payments, by proposals.',
   'run.account': 'Only {account} can do this. Nothing was sent. Choose that account in your wallet.',
   'run.reason': 'Your reason. The blockchain keeps only its hash: keep the words yourself.',
   'run.fund': 'Add money to the pool',

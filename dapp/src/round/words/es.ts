@@ -85,6 +85,7 @@ export const es: RoundMessages = {
   'new.done': 'La ronda está abierta: ir a su página',
 
   'run.title': 'Para quienes organizan la ronda',
+  'run.by-rail': 'Los miembros del rail «{rail}» aceptan proyectos y liberan pagos mediante propuestas.',
   'run.account': 'Solo {account} puede hacerlo. No se envió nada. Elija esa cuenta en su billetera.',
   'run.reason': 'Su motivo. La blockchain guarda solo su huella: conserve usted el texto.',
   'run.fund': 'Añadir dinero al fondo',

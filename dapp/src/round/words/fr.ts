@@ -86,6 +86,8 @@ export const fr: RoundMessages = {
   'new.done': 'Le cycle est ouvert : aller à sa page',
 
   'run.title': 'Pour ceux qui organisent l’appel',
+  'run.by-rail':
+    'Les membres du rail « {rail} » acceptent les projets et libèrent les versements, par des propositions.',
   'run.account': 'Seul {account} peut le faire. Rien n’a été envoyé. Choisissez ce compte dans votre portefeuille.',
   'run.reason': 'Votre raison. La blockchain n’en garde que l’empreinte : conservez le texte vous-même.',
   'run.fund': 'Ajouter de l’argent au fonds',

@@ -84,6 +84,7 @@ export const sw: RoundMessages = {
   'new.done': 'Mzunguko umefunguliwa: nenda kwenye ukurasa wake',
 
   'run.title': 'Kwa wanaoendesha awamu',
+  'run.by-rail': 'Wanachama wa rail “{rail}” wanakubali miradi na kuruhusu malipo, kwa mapendekezo.',
   'run.account': 'Ni {account} tu anayeweza kufanya hivi. Hakuna kilichotumwa. Chagua akaunti hiyo kwenye pochi yako.',
   'run.reason': 'Sababu yako. Blockchain inahifadhi alama yake tu: tunza maneno mwenyewe.',
   'run.fund': 'Ongeza pesa kwenye mfuko',

@@ -102,6 +102,8 @@ export const ar: MoneyMessages = {
   'pool.choose-senior': 'ممتاز: يتحمل الخسائر أخيرًا ويكسب أقل',
   'pool.choose-junior': 'ثانوي: يتحمل الخسائر أولًا ويكسب أكثر',
   'pool.amount': 'المبلغ',
+  'address.unreadable': 'هذا ليس حسابًا. يتكون الحساب من 0x و40 رمزًا بعدها.',
+  'address.checksum': 'في هذا الحساب خطأ كتابي: رمز التحقق غير صحيح. انسخه من جديد.',
   'amount.unreadable': 'لا يمكن قراءة هذا كمبلغ. اكتبه هكذا: {example}',
   'amount.too-much': '{most} على الأكثر.',
   'pool.no-amount': 'اكتب مبلغًا أكبر من 0.',

@@ -110,6 +110,8 @@ export const en = {
   'pool.choose-senior': 'Senior: bears losses last and earns less',
   'pool.choose-junior': 'Junior: bears losses first and earns more',
   'pool.amount': 'Amount',
+  'address.unreadable': 'This is no account. An account is 0x and 40 more characters.',
+  'address.checksum': 'This account has a typing mistake: its checksum is wrong. Copy it again.',
   'amount.unreadable': 'This cannot be read as an amount. Write it like this: {example}',
   'amount.too-much': '{most} at most.',
   'pool.no-amount': 'Write an amount above 0.',

@@ -110,6 +110,8 @@ export const es: MoneyMessages = {
   'pool.choose-senior': 'Sénior: soporta las pérdidas al final y gana menos',
   'pool.choose-junior': 'Júnior: soporta las pérdidas primero y gana más',
   'pool.amount': 'Cantidad',
+  'address.unreadable': 'Esto no es una cuenta. Una cuenta es 0x y 40 caracteres más.',
+  'address.checksum': 'Esta cuenta tiene un error de escritura: su suma de control no coincide. Cópiela de nuevo.',
   'amount.unreadable': 'Esto no se puede leer como cantidad. Escríbala así: {example}',
   'amount.too-much': '{most} como máximo.',
   'pool.no-amount': 'Escriba una cantidad mayor que 0.',

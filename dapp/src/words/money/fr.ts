@@ -115,6 +115,8 @@ export const fr: MoneyMessages = {
   'pool.choose-senior': 'Senior : supporte les pertes en dernier et gagne moins',
   'pool.choose-junior': 'Junior : supporte les pertes en premier et gagne plus',
   'pool.amount': 'Montant',
+  'address.unreadable': 'Ce n’est pas un compte. Un compte s’écrit 0x, puis 40 caractères.',
+  'address.checksum': 'Ce compte contient une faute de frappe : sa somme de contrôle est fausse. Copiez-le à nouveau.',
   'amount.unreadable': 'Ce montant est illisible. Écrivez-le ainsi : {example}',
   'amount.too-much': '{most} au plus.',
   'pool.no-amount': 'Écrivez un montant supérieur à 0.',

@@ -111,6 +111,8 @@ export const sw: MoneyMessages = {
   'pool.choose-senior': 'Senior: hubeba hasara mwisho na hupata kidogo zaidi',
   'pool.choose-junior': 'Junior: hubeba hasara kwanza na hupata zaidi',
   'pool.amount': 'Kiasi',
+  'address.unreadable': 'Hii si akaunti. Akaunti ni 0x na herufi 40 zaidi.',
+  'address.checksum': 'Akaunti hii ina kosa la uandishi: namba yake ya ukaguzi si sahihi. Inakili tena.',
   'amount.unreadable': 'Hiki hakisomeki kama kiasi. Andika hivi: {example}',
   'amount.too-much': '{most} au pungufu.',
   'pool.no-amount': 'Andika kiasi kilicho zaidi ya 0.',

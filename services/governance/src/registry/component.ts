@@ -85,12 +85,12 @@ export async function proposedComponents({ client, manifest }: Network): Promise
   }))
 }
 
-export async function listComponents(chain: ChainReader): Promise<Listed[]> {
+export async function listComponents(chain: Network): Promise<Listed[]> {
   const proposed = await proposedComponents(chain)
   return Promise.all(proposed.map(one => withStanding(chain, one)))
 }
 
-async function withStanding({ client, manifest }: ChainReader, proposed: Proposed): Promise<Listed> {
+async function withStanding({ client, manifest }: Network, proposed: Proposed): Promise<Listed> {
   const registry = { address: registryAt(manifest, 'component'), abi: componentRegistryAbi } as const
   const args = [proposed.componentId] as const
   const [component, status] = await Promise.all([

@@ -1,0 +1,67 @@
+/** Names of what a rail deals with. Strangers write most of them, so the start of the ID stands beside each. */
+import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
+import { coverIdOf } from '@nexus/cover/onchain/pools/read'
+import { readTerms } from '@nexus/funding/chain/terms'
+import { dataText } from '@nexus/governance/published-text'
+import { printable } from '@nexus/kit/printable'
+import type { Address, Hex } from 'viem'
+import { useSuite } from '../chain/suite.tsx'
+import { coverName } from '../pools/cover-link.ts'
+import { readOffer } from '../pools/read.ts'
+import { usePoolsWords } from '../pools/words.ts'
+import { roundsOn } from '../round/read.ts'
+import { useRead } from '../ui/read.ts'
+
+const MAX_NAME = 120
+
+/** One line that cannot reorder the text around it. */
+export function nameWithId(name: string | null | undefined, id: string): string {
+  const start = `\u2066${id.slice(0, 10)}…\u2069`
+  if (!name) return start
+  const shown = printable(name.length > MAX_NAME ? `${name.slice(0, MAX_NAME)}…` : name)
+  return `\u2068${shown}\u2069 (${start})`
+}
+
+export const roundName = (metadataURI: string | undefined, round: Address): string => {
+  const name = metadataURI && dataText(metadataURI)
+  return nameWithId(name && `“${name}”`, round)
+}
+
+type PoolsWords = ReturnType<typeof usePoolsWords>
+
+/** A pool has no name of its own: it goes by its first offer. */
+export const poolName = (words: PoolsWords, first: OfferDescription): string =>
+  nameWithId(coverName(words, first), first.pool.poolId)
+
+/** The IDs of a pool's covers begin alike, so the offer's number tells them apart. */
+export const offerName = (words: PoolsWords, offer: OfferDescription): string =>
+  `${nameWithId(coverName(words, offer), offer.coverId)}${offer.pool.coverIds.length > 1 ? ` #${offer.offer}` : ''}`
+
+function useOffer(coverId: Hex): OfferDescription | undefined {
+  const suite = useSuite()
+  return useRead(`name of ${coverId}`, () => readOffer(suite, coverId)).data
+}
+
+export function PoolName({ id }: { id: Hex }) {
+  const words = usePoolsWords()
+  const first = useOffer(coverIdOf(id, 0))
+  return first ? poolName(words, first) : nameWithId(null, id)
+}
+
+export function CoverName({ id }: { id: Hex }) {
+  const words = usePoolsWords()
+  const offer = useOffer(id)
+  return offer ? offerName(words, offer) : nameWithId(null, id)
+}
+
+export function RoundName({ address }: { address: Address }) {
+  const suite = useSuite()
+  const { data } = useRead(`name of ${address}`, () => readTerms(roundsOn(suite), address))
+  return roundName(data?.metadataURI, address)
+}
+
+/** The name that this site knows, or else the whole address: a part of one is easy to imitate. */
+export function AccountName({ address }: { address: string }) {
+  const name = useSuite().config.names[address.toLowerCase()]
+  return name ? <bdi title={address}>{name}</bdi> : <code>{address}</code>
+}

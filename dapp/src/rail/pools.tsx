@@ -1,0 +1,103 @@
+/** The pools and subsidies on a rail's page. Each row reads by itself, so one that fails hides no other. */
+import { planCollection } from '@nexus/cover/onchain/pools/collect'
+import { describePool, readDeposits } from '@nexus/cover/onchain/pools/describe-pool'
+import { poolIdOf } from '@nexus/cover/onchain/pools/read'
+import { type Funded, readFunded } from '@nexus/governance/rail/funded'
+import type { RailView } from '@nexus/governance/rail/read'
+import { type Hex, isAddressEqual } from 'viem'
+import { keepingTerms, readOffer } from '../pools/read.ts'
+import { useLive } from '../ui/live.tsx'
+import * as formats from '../words/formats.ts'
+import { FetchDue } from './fetch-due.tsx'
+import { AccountName, CoverName, PoolName } from './names.tsx'
+import { Row } from './row.tsx'
+import { useRailWords } from './words.ts'
+
+/** The pools that a rail endorses, or in which it has money. Newest first. */
+export const poolIdsOf = ({ endorsements }: RailView, { poolIds, coverIds }: Funded): Hex[] =>
+  [...new Set([...endorsements.map(({ poolId }) => poolId), ...poolIds, ...coverIds.map(poolIdOf)])].toReversed()
+
+export function Pools({ rail, changed }: { rail: RailView; changed: () => void }) {
+  const { say } = useRailWords()
+  const { data: funded, pending } = useLive(`funded by ${rail.governor}`, suite => readFunded(suite, rail))
+  const poolIds = funded ? poolIdsOf(rail, funded) : []
+  return (
+    <>
+      <h2>{say('rail.pools')}</h2>
+      {!funded && pending}
+      {funded && poolIds.length === 0 && <p>{say('rail.no-pools')}</p>}
+      <ul className="rows">
+        {poolIds.map(id => (
+          <Pool key={id} rail={rail} id={id} changed={changed} />
+        ))}
+      </ul>
+      <h2>{say('rail.subsidies')}</h2>
+      {funded?.coverIds.length === 0 && <p>{say('rail.no-subsidies')}</p>}
+      <ul className="rows">
+        {funded?.coverIds.toReversed().map(id => (
+          <Subsidy key={id} id={id} />
+        ))}
+      </ul>
+    </>
+  )
+}
+
+function Pool({ rail, id, changed }: { rail: RailView; id: Hex; changed: () => void }) {
+  const { say, locale } = useRailWords()
+  const { treasury } = rail
+  const read = useLive(`pool ${id} of ${treasury}`, suite =>
+    Promise.all([
+      describePool(keepingTerms(suite), id),
+      readDeposits(suite, id, treasury),
+      planCollection(suite, treasury, { poolId: id, capitalOnly: false }),
+    ]),
+  )
+  const endorsement = rail.endorsements.find(({ poolId }) => poolId === id)
+  const standing = endorsement ? (endorsement.inForce ? 'endorsed' : 'suspended') : 'not-endorsed'
+  return (
+    <Row href={`#/pool/${id}`} name={<PoolName id={id} />} read={read}>
+      {([pool, { juniorAssets, seniorAssets }, due]) => (
+        <>
+          <p>
+            {say(`rail.${standing}`)}{' '}
+            {juniorAssets + seniorAssets > 0n &&
+              say('rail.deposited', { amount: formats.amount(locale, juniorAssets + seniorAssets, pool.asset) })}
+          </p>
+          {pool.seller && !isAddressEqual(pool.seller, rail.timelock) && (
+            <p className="source">
+              {say('rail.seller')} <AccountName address={pool.seller} />
+            </p>
+          )}
+          <FetchDue treasury={treasury} from={id} due={due} changed={changed} />
+        </>
+      )}
+    </Row>
+  )
+}
+
+function Subsidy({ id }: { id: Hex }) {
+  const { say, locale } = useRailWords()
+  const read = useLive(`subsidy ${id}`, suite => readOffer(suite, id))
+  return (
+    <Row href={`#/cover/${id}`} name={<CoverName id={id} />} read={read}>
+      {({ subsidy, pool }) =>
+        subsidy && (
+          <>
+            <p>
+              {say('rail.subsidy', {
+                part: formats.percent(locale, BigInt(subsidy.bps) * 10n ** 14n),
+                paid: formats.amount(locale, subsidy.paidAssets, pool.asset),
+                left: formats.amount(locale, subsidy.budgetAssets, pool.asset),
+              })}
+            </p>
+            {subsidy.seller && (
+              <p className="source">
+                {say('rail.chooser')} <AccountName address={subsidy.seller} />
+              </p>
+            )}
+          </>
+        )
+      }
+    </Row>
+  )
+}

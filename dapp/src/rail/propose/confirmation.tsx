@@ -1,0 +1,61 @@
+import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
+import type { RailView } from '@nexus/governance/rail/read'
+import { NexusError } from '@nexus/kit/errors'
+import { isRevert } from '@nexus/lib/errors'
+import { type Address, type Log, parseEventLogs } from 'viem'
+import { useSuite } from '../../chain/suite.tsx'
+import { Changes, Exact } from '../../decision/changes.tsx'
+import { printableLines } from '../../ui/untrusted.ts'
+import { Impossible, Sending } from '../../wallet/sending.tsx'
+import { useRailWords } from '../words.ts'
+import { type Draft, planDraft } from './draft.ts'
+import { refusalText } from './refusals.ts'
+import { useProposeWords } from './words.ts'
+
+/** Shows a draft as the members will see it. All of it is decoded from the calls, and only those calls are sent. */
+export function Confirmation({ rail, draft, edit }: { rail: RailView; draft: Draft; edit: () => void }) {
+  const words = useProposeWords()
+  const { say } = words
+  const railWords = useRailWords()
+  const suite = useSuite()
+  const { content, money, effects, proposal, proposalId } = draft.plan
+
+  async function plan(account: Address) {
+    const calls = await planDraft(suite, draft, account).catch(error => {
+      if (isRevert(error)) throw new Impossible(say('confirm.not-accepted'))
+      throw error instanceof NexusError ? new Impossible(refusalText(words, error)) : error
+    })
+    if (!calls) throw new Impossible(say('confirm.changed'))
+    return calls
+  }
+  function result(logs: readonly Log[]) {
+    const [created] = parseEventLogs({ abi: railGovernorAbi, eventName: 'ProposalCreated', logs: [...logs] })
+    return <p>{created && <a href={`#/proposal/${rail.id}/${created.args.proposalId}`}>{say('confirm.done')}</a>}</p>
+  }
+  return (
+    <>
+      <Changes calls={content.calls} money={money} effects={effects} />
+      {content.track === 'rail alone' ? (
+        <p>{say('confirm.alone')}</p>
+      ) : (
+        <p role="note">
+          <strong>{railWords.say('proposal.consent')}</strong> {railWords.say('consent.later')}
+        </p>
+      )}
+      <h2>{say('decision.why')}</h2>
+      <blockquote dir="auto">{printableLines(proposal.description)}</blockquote>
+      <Exact calls={content.calls} cited={content.cited} />
+      <Sending
+        name={`propose.${rail.governor}.${proposalId}`}
+        only="wallets"
+        plan={plan}
+        result={result}
+        idle={
+          <button type="button" onClick={edit}>
+            {say('confirm.edit')}
+          </button>
+        }
+      />
+    </>
+  )
+}

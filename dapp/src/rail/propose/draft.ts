@@ -1,0 +1,37 @@
+import type { RailAction } from '@nexus/governance/rail/actions/action'
+import { planAction } from '@nexus/governance/rail/actions/plan'
+import { type ProposalPlan, planProposal } from '@nexus/governance/rail/calls'
+import { proposalIdOf } from '@nexus/governance/rail/proposal'
+import type { Rail } from '@nexus/governance/rail/read'
+import { prepareProposeToRail } from '@nexus/lib/actions/propose-to-rail'
+import { connect } from '@nexus/lib/connect'
+import { type Address, zeroAddress } from 'viem'
+import type { Suite } from '../../chain/open.ts'
+import type { Call } from '../../wallet/send.ts'
+
+/** A proposal before a wallet is asked. Its plan lacks only the proposer's address in the description. */
+export interface Draft {
+  action: RailAction
+  description: string
+  plan: ProposalPlan
+}
+
+/** @throws NexusError those of `planAction` and `planProposal` */
+export async function readDraft(suite: Suite, rail: Rail, action: RailAction, description: string): Promise<Draft> {
+  const network = await connect(suite.base, suite.manifest)
+  const calls = await planAction(network, rail, action, description)
+  const plan = await planProposal(network, rail, zeroAddress, { calls, description, aepIds: [], effects: null })
+  return { action, description, plan }
+}
+
+/**
+ * Checks a draft again, for the account that proposes it.
+ * @returns null if its action now has other calls than those that were shown, such as for a dossier that was swapped
+ * @throws NexusError those of `prepareProposeToRail`
+ */
+export async function planDraft(suite: Suite, draft: Draft, account: Address): Promise<readonly Call[] | null> {
+  const { action, description, plan } = draft
+  const parameters = { manifest: suite.manifest, account, rail: plan.railId, action, description }
+  const { calls, proposal } = await prepareProposeToRail(suite.base, parameters)
+  return proposalIdOf({ calls: proposal.calls, description }) === plan.proposalId ? calls : null
+}

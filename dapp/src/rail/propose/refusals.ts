@@ -1,0 +1,28 @@
+import { ExitCode, NexusError } from '@nexus/kit/errors'
+import { Impossible } from '../../wallet/sending.tsx'
+import type { useProposeWords } from './words.ts'
+
+/** The refusals of `planAction` that the forms can lead to. */
+const TRANSLATED = [
+  'earlier-rail',
+  'no-budget',
+  'over-budget',
+  'bad-amount',
+  'other-asset',
+  'too-late',
+  'no-such-pool',
+  'no-such-cover',
+  'fee-not-paid',
+  'model-not-enabled',
+  'no-sponsor',
+  'no-seller',
+  'bad-seller',
+  'bad-terms',
+] as const
+
+/** Why there is no proposal, in the reader's language. */
+export function refusalText({ say }: ReturnType<typeof useProposeWords>, error: unknown): string {
+  if (error instanceof Impossible) return error.message
+  if (!(error instanceof NexusError) || error.exitCode === ExitCode.tryAgain) return say('problem.unreachable')
+  return say(`refused.${TRANSLATED.find(code => code === error.code) ?? 'other'}`)
+}

@@ -1,0 +1,90 @@
+import type { ProposeMessages } from './en.ts'
+
+export const fr: ProposeMessages = {
+  'group.money': 'Argent',
+  'group.covers': 'Assurance',
+  'group.rounds': 'Appels à projets',
+
+  'about.spend': 'Payer un compte depuis la trésorerie.',
+  'about.setBudget': 'Fixer ce que les membres peuvent dépenser par leurs seuls votes. Il faut l’accord de la NVM.',
+  'about.setFee': 'Fixer la part de ses primes qu’un fonds doit verser à la trésorerie pour être recommandé.',
+  'about.enable': 'Choisir les modèles certifiés selon lesquels les fonds recommandés peuvent payer.',
+  'about.disable': 'Les fonds qui utilisent ces modèles ne sont alors plus recommandés.',
+  'about.endorse': 'Recommander un fonds aux habitants. Il doit n’utiliser que des packs activés, et payer les frais.',
+  'about.withdrawEndorsement': 'Ne plus recommander un fonds. Les assurances vendues restent valables.',
+  'about.subsidise': 'Payer une part de chaque prime, pour une assurance qui désigne la trésorerie comme parrain.',
+  'about.endSubsidy': 'Reprendre ce qui n’est pas dépensé.',
+  'about.fundPlan': 'Déposer dans le fonds d’un plan. Ce que le plan ne verse pas revient.',
+  'about.openRound':
+    'Les habitants donnent à des projets, et le rail ajoute de l’argent. Personne ne peut changer les dates ensuite.',
+  'about.fundRound': 'Augmenter ce que le rail ajoute aux dons des habitants.',
+  'about.review': 'Décider quels projets participent à un appel.',
+  'about.release': 'Permettre à un projet de toucher la partie suivante de sa part.',
+
+  'form.reason': 'Pourquoi le proposez-vous ?',
+  'form.public': 'Tout le monde pourra le lire, pour toujours.',
+  'form.preview': 'Voir son effet',
+  'form.to': 'Compte à payer',
+  'form.amount': 'Montant',
+  'form.left': 'Il reste {left} au budget. La trésorerie détient {held}.',
+  'form.token': 'Monnaie',
+  'form.days': 'Jours avant chaque renouvellement du budget',
+  'form.once': 'Laissez vide pour un budget à dépenser une seule fois.',
+  'form.fee': 'Part de chaque prime',
+  'form.bad-fee': 'Écrivez un nombre de 0 à 10, avec deux décimales au plus.',
+  'form.models': 'Modèles des packs',
+  'form.choose': 'Faites au moins un choix.',
+  'form.pool': 'Fonds',
+  'form.cover': 'Assurance',
+  'form.other': 'Hors de cette liste',
+  'form.pool-id': 'Lien ou identifiant du fonds',
+  'form.cover-id': 'Lien ou identifiant de l’assurance',
+  'form.bad-id': 'Ce n’est ni son lien ni son identifiant. Ouvrez sa page et copiez le lien.',
+  'form.seller': 'Compte qui achète pour les habitants et choisit qui est assuré',
+  'form.same-seller': 'Si un compte a déjà été désigné, vous pouvez laisser vide.',
+  'form.parts': 'Nombre de versements égaux à chaque projet',
+  'form.office': 'Compte qui confirme les habitants',
+  'form.usual-office': 'Laissez vide pour le compte habituel de ce réseau.',
+  'form.reviewer': 'Compte qui accepte les projets et libère les versements',
+  'form.members-review':
+    'Laissez vide pour que les membres en décident par vote. Il leur faut le temps d’un vote entre la dernière candidature et le premier don.',
+  'form.gate-first':
+    'Le compte qui confirme les habitants n’a pas encore de liste. Créez-la d’abord avec votre portefeuille. Elle servira aussi aux appels suivants.',
+  'form.gate-made': 'La liste existe. Voyez maintenant l’effet de la proposition.',
+  'form.round': 'Appel à projets',
+  'form.project': 'Projet',
+  'form.accept': 'Accepter',
+  'form.reject': 'Refuser',
+  'form.later': 'Décider plus tard',
+
+  'none.enable': 'Il n’y a pas d’autre modèle certifié. C’est la NVM qui certifie les modèles.',
+  'none.disable': 'Aucun pack n’est activé.',
+  'none.round': 'Le rail n’a aucun appel à projets où c’est possible maintenant.',
+
+  'confirm.alone': 'Rien ne change avant l’accord des membres. Ils en décident seuls.',
+  'confirm.edit': 'Modifier',
+  'confirm.done': 'C’est proposé : voir sa page',
+  'confirm.not-accepted':
+    'Le rail ne l’accepte pas de ce compte. Rien n’a été envoyé. Seul un membre ayant assez de voix peut proposer, et une seule fois la même chose.',
+  'confirm.changed':
+    'Quelque chose a changé depuis cet aperçu. Rien n’a été envoyé. Revenez en arrière et vérifiez à nouveau.',
+
+  'refused.earlier-rail':
+    'Ce rail vient d’une version antérieure. Il n’a ni budget ni frais, ne recommande aucun fonds et n’ouvre aucun appel à projets.',
+  'refused.no-budget': 'Le rail n’a pas de budget. Proposez-en un d’abord.',
+  'refused.over-budget': 'C’est plus que ce qui reste au budget. Choisissez moins, ou proposez un autre budget.',
+  'refused.bad-amount': 'Ce montant n’est pas possible. Choisissez-en un autre.',
+  'refused.other-asset': 'Ceci demande une autre monnaie que celle du budget.',
+  'refused.too-late': 'Il est trop tard : le délai finira avant qu’un vote puisse aboutir.',
+  'refused.no-such-pool': 'Ce fonds n’existe pas. Vérifiez le lien.',
+  'refused.no-such-cover': 'Cette assurance n’existe pas. Vérifiez le lien.',
+  'refused.fee-not-paid': 'Ce fonds ne paie pas les frais du rail. Son assureur doit en ouvrir un qui les paie.',
+  'refused.model-not-enabled': 'Ce fonds utilise un modèle qui n’est pas activé, ou pas assez certifié.',
+  'refused.no-sponsor':
+    'Cette assurance ne désigne pas la trésorerie comme parrain. Son assureur doit en proposer une qui le fait.',
+  'refused.no-seller': 'Désignez le compte qui achète pour les habitants.',
+  'refused.bad-seller': 'Seul son gestionnaire peut acheter dans ce fonds. Désignez ce compte.',
+  'refused.bad-terms':
+    'L’appel ne peut pas avoir ces conditions. Si les membres acceptent les projets, laissez-leur plus de temps avant les dons.',
+  'refused.other': 'Le rail ne pourrait pas exécuter ceci.',
+}

@@ -1,0 +1,121 @@
+/** Renders the sentences of `@nexus/governance/rail/actions/words` in the reader's language. */
+import { readRound } from '@nexus/funding/chain/round'
+import type { DecodedCall } from '@nexus/governance/decode'
+import type { Budget } from '@nexus/governance/rail/actions/action'
+import { sentences } from '@nexus/governance/rail/actions/words'
+import { printable } from '@nexus/kit/printable'
+import { parseUtcSeconds } from '@nexus/kit/time'
+import { Fragment, type ReactNode } from 'react'
+import { type Address, type Hex, isAddress } from 'viem'
+import { useSuite } from '../../chain/suite.tsx'
+import { readTitle } from '../../round/dossier.ts'
+import { roundsOn } from '../../round/read.ts'
+import { useRead } from '../../ui/read.ts'
+import { exactDuration } from '../../words/exact-duration.ts'
+import * as formats from '../../words/formats.ts'
+import { textsIn, usePageWords } from '../../words/page-words.ts'
+import { useModelNames } from '../models.ts'
+import { AccountName, CoverName, PoolName, RoundName } from '../names.tsx'
+import type { SentenceMessages } from './words/en.ts'
+
+const load = textsIn<keyof SentenceMessages>(language => import(`./words/${language}.ts`))
+
+const isKnown = (key: string): key is keyof typeof sentences => Object.hasOwn(sentences, key)
+
+/** A sentence for each call that has one, and each warning. A consent is followed by the calls to which it consents. */
+export function Sentences({ calls }: { calls: readonly DecodedCall[] }) {
+  const { say } = usePageWords(load)
+  return calls.map((call, n) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: calls can repeat, and keep their order
+    <Fragment key={n}>
+      {call.warning && (
+        <p role="alert">
+          {say('warning')} <bdi lang="en">{call.warning}</bdi>
+        </p>
+      )}
+      {call.sentence && (
+        <p className="lead">
+          <Sentence call={call} hasLinks />
+        </p>
+      )}
+      <Sentences calls={[...(call.carries ?? []), ...(call.consentsTo ?? [])]} />
+    </Fragment>
+  ))
+}
+
+interface SentenceProps {
+  call: DecodedCall
+  /** Pools, covers and rounds lead to their pages. */
+  hasLinks?: true
+}
+
+export function Sentence({ call, hasLinks }: SentenceProps) {
+  const { say, locale } = usePageWords(load)
+  const { key = '', values = {} } = call.sentence ?? {}
+  if (!isKnown(key)) return call.words ?? null
+  const link = (href: string, name: ReactNode) => (hasLinks ? <a href={href}>{name}</a> : name)
+  const argument = (name: string) => call.args.find(one => one.name === name)?.value
+  const round = values['round'] as Address // the types of the values follow from their names
+
+  function shown(name: string, value: string): ReactNode {
+    switch (name) {
+      case 'amount': {
+        const [decimal = '', ...symbol] = value.split(' ')
+        return <bdi>{formats.money(locale, decimal, printable(symbol.join(' ')))}</bdi>
+      }
+      case 'percent':
+        return formats.number(locale, value)
+      case 'period':
+        return exactDuration(locale, (argument('budget') as Budget).periodSeconds)
+      case 'applyUntil':
+      case 'contributeFrom':
+      case 'contributeUntil':
+        return formats.moment(locale, parseUtcSeconds(value))
+      case 'pool':
+        return link(`#/pool/${value}`, <PoolName id={value as Hex} />)
+      case 'cover':
+        return link(`#/cover/${value}`, <CoverName id={value as Hex} />)
+      case 'round':
+        return link(`#/round/${value}`, <RoundName address={round} />)
+      case 'component':
+        return <ModelName id={`${argument('componentId')}`} />
+      case 'project':
+        return (
+          <>
+            {value} <ProjectTitle round={round} projectId={Number(value)} />
+          </>
+        )
+      case 'applicant':
+        return (
+          <>
+            <ProjectTitle round={round} dossierHash={`${argument('dossierHash')}`} /> <AccountName address={value} />
+          </>
+        )
+      default:
+        if (value === 'the rail') return say('the-rail')
+        return isAddress(value) ? <AccountName address={value} /> : value
+    }
+  }
+  const text = say(key)
+  const parts = `${text.charAt(0).toLocaleUpperCase(locale)}${text.slice(1)}.`.split(/\{(\w+)\}/)
+  return parts.map((part, n) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a sentence keep their order
+    <Fragment key={`${n} ${part}`}>{n % 2 === 0 ? part : shown(part, values[part] ?? '')}</Fragment>
+  ))
+}
+
+const ModelName = ({ id }: { id: string }) => useModelNames()(id)
+
+/** The first line of the dossier that the call names, or with which the project was accepted. */
+function ProjectTitle({ round, projectId, dossierHash }: { round: Address; projectId?: number; dossierHash?: string }) {
+  const suite = useSuite()
+  const { data } = useRead(`title ${round} ${projectId} ${dossierHash}`, async () => {
+    const { applications, projects } = await readRound(roundsOn(suite), round)
+    const found =
+      projectId === undefined
+        ? [...applications, ...projects].find(one => one.dossierHash === dossierHash)
+        : projects[projectId]
+    return found ? readTitle(found.uri, found.dossierHash) : null
+  })
+  return data ? <bdi>“{printable(data)}”</bdi> : null
+}

@@ -1,0 +1,31 @@
+import type { SentenceMessages } from './en.ts'
+
+export const ar: SentenceMessages = {
+  spend: 'دفع {amount} من الميزانية إلى {to}',
+  pay: 'دفع {amount} إلى {to}، خارج الميزانية',
+  setBudget: 'السماح للمسار بإنفاق {amount} إجمالًا بأصواته وحدها',
+  setPeriodBudget: 'السماح للمسار بإنفاق {amount} كل {period} بأصواته وحدها',
+  setFee: 'طلب {percent} % من أقساط الصناديق التي تُزكّى من الآن',
+  enable: 'تفعيل {component}',
+  disable: 'تعطيل {component}، وهذا يعلّق تزكية الصناديق التي تستخدمه',
+  linkFeed: 'ربط سلسلة قياسات بنموذجها المعتمد',
+  endorse: 'تزكية الصندوق {pool}، ومديره {manager}',
+  withdrawEndorsement: 'سحب تزكية الصندوق {pool}',
+  acceptPool: 'تولّي إدارة الصندوق {pool}، والرد على شكاواه',
+  endPool: 'إنهاء مبيعات الصندوق {pool}',
+  subsidise: 'تخصيص {amount} من الميزانية لدفع {percent} % من كل قسط للتأمين {cover}؛ ويختار {seller} المؤمَّن عليهم',
+  endSubsidy: 'استرداد ما بقي من دعم التأمين {cover}',
+  fundPlan: 'إيداع {amount} من الميزانية في الصندوق {pool}، ومديره {manager}؛ ويعود ما لا تدفعه تأميناته',
+  openRound:
+    'فتح جولة تمويل بمبلغ {amount} من الميزانية يضاف إلى التبرعات؛ تتقدم المشاريع حتى {applyUntil}، ويتبرع السكان من {contributeFrom} إلى {contributeUntil}؛ المراجع هو {reviewer}، وبوابة التحقق من السكان {gate}',
+  fundRound: 'إضافة {amount} من الميزانية إلى صندوق الجولة {round}',
+  accept: 'قبول المشروع {applicant} في الجولة {round}',
+  reject: 'رفض المشروع {applicant} في الجولة {round}',
+  disqualify: 'استبعاد المشروع {project} من الجولة {round}، وردّ تبرعاته',
+  release: 'الإفراج عن الدفعة التالية للمشروع {project} في الجولة {round}',
+  forfeit: 'تحويل ما لم يُفرج عنه من حصة المشروع {project} في الجولة {round} إلى الصندوق المشترك',
+  admit: 'قبول {account} عضوًا',
+  remove: 'إنهاء عضوية {account}',
+  'the-rail': 'المسار',
+  warning: 'اقرأ هذا قبل التصويت:',
+}

@@ -1,0 +1,49 @@
+import { attestationGateAbi } from '@nexus/chain/abi/AttestationGate'
+import { readAttestationService, registerSchemaCall } from '@nexus/funding/chain/eas'
+import { type Address, concat, encodeDeployData, getContractAddress, type Hex, zeroAddress, zeroHash } from 'viem'
+import type { Suite } from '../chain/open.ts'
+import type { Call } from '../wallet/send.ts'
+
+/** Puts contracts at addresses that follow from their code. Each network that Nexus is deployed to has it. */
+const FACTORY: Address = '0x914d7Fec6aaC8cd542e72Bca78B30650d45643d7'
+/** Who is confirmed counts: there are no better and worse attestations here. */
+const THRESHOLD = 1n
+
+/** Loaded when it is needed. */
+async function readBytecode(): Promise<Hex> {
+  const [read] = Object.values(
+    import.meta.glob<Hex>('../../../services/chain/generated/artifacts/AttestationGate.json', { import: 'bytecode' }),
+  )
+  if (!read) throw new Error('the page was built without the code of the gate')
+  return read()
+}
+
+/** The contract that decides who counts as a person: the same for all rounds of an office, made once. */
+async function gateOf(
+  attestations: Address,
+  schema: Hex,
+  attester: Address,
+): Promise<{ address: Address; call: Call }> {
+  const initCode = encodeDeployData({
+    ...{ abi: attestationGateAbi, bytecode: await readBytecode() },
+    args: [attestations, schema, attester, THRESHOLD, zeroAddress, zeroHash, 0],
+  })
+  const address = getContractAddress({ opcode: 'CREATE2', from: FACTORY, salt: zeroHash, bytecode: initCode })
+  const data = concat([zeroHash, initCode])
+  return { address, call: { address: FACTORY, abi: [], functionName: '', args: [], data } }
+}
+
+/** The gate of an office, and the calls that create it if it is not there yet. Null if residents cannot be confirmed on this chain. */
+export async function planGate(
+  { client, manifest }: Suite,
+  office: Address,
+): Promise<{ address: Address; calls: Call[] } | null> {
+  const attestations = manifest.funding?.attestations
+  if (!attestations) return null
+  const service = await readAttestationService(client, attestations)
+  if (service.kind === 'no-contract') return null
+  const register = service.kind === 'eas' && !service.isRegistered ? [registerSchemaCall(service.registry)] : []
+  const { address, call } = await gateOf(attestations, service.schema, office)
+  const isThere = await client.getCode({ address })
+  return { address, calls: [...register, ...(isThere ? [] : [call])] }
+}

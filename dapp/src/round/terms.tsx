@@ -1,0 +1,43 @@
+import { zeroAddress } from 'viem'
+import { Field, type Typed } from '../ui/form.tsx'
+import { useRoundWords } from './words.ts'
+
+const DAY = 86_400
+
+/** The name, the dates and the cap of a new round. */
+export function RoundFields() {
+  const { say } = useRoundWords()
+  return (
+    <>
+      <Field label={say('new.name')} name="name" required maxLength={200} />
+      <Field label={say('rules.apply')} name="apply" required type="date" />
+      <Field label={say('new.from')} name="from" required type="date" />
+      <Field label={say('new.until')} name="until" required type="date" />
+      <Field label={say('rules.review')} name="review" required type="date" />
+      <Field label={say('rules.payout')} name="payout" required type="date" />
+      <Field label={say('new.cap')} name="cap" required type="number" min={1} max={100} defaultValue={50} />
+    </>
+  )
+}
+
+/** The terms in `RoundFields`. A period includes its first and its last day, in UTC. @returns null if the dates are out of order, or past */
+export function termsIn(typed: Typed, now: number) {
+  const start = (name: string) => Date.parse(`${typed(name)}T00:00:00Z`) / 1_000
+  const end = (name: string) => start(name) + DAY
+  const [apply, from, until, review, payout] = [end('apply'), start('from'), end('until'), end('review'), end('payout')]
+  if (!(now < apply && apply <= from && from < until && until < review && review < payout)) return null
+  return {
+    variant: 0,
+    capBps: Number(typed('cap')) * 100,
+    applyUntil: apply,
+    contributeFrom: from,
+    contributeUntil: until,
+    reviewUntil: review,
+    payoutUntil: payout,
+    results: zeroAddress,
+    postedParameter: 0n,
+    milestoneBps: [10_000],
+    others: [],
+    metadataURI: `data:,${encodeURIComponent(typed('name'))}`,
+  }
+}

@@ -1,0 +1,35 @@
+import { useState } from 'react'
+import { type Address, getAddress, isAddress, zeroAddress } from 'viem'
+import { useSuite } from '../chain/suite.tsx'
+import { useMoneyWords } from '../words/money/texts.ts'
+import { Field } from './form.tsx'
+
+/** @returns null for what is no address, has a wrong checksum, or is the zero address */
+export const addressIn = (text: string): Address | null =>
+  isAddress(text) && text !== zeroAddress ? getAddress(text) : null
+
+interface AddressProps {
+  label: string
+  name: string
+  hint?: string
+  required?: boolean
+  /** The text at first. */
+  initial?: string
+}
+
+/** An account. A form is not sent with a mistyped one. It shows the name that this site knows it by. */
+export function AddressField({ initial = '', ...field }: AddressProps) {
+  const { say } = useMoneyWords()
+  const { names } = useSuite().config
+  const [text, setText] = useState(initial)
+  const typed = text.trim()
+  const address = addressIn(typed)
+  const isMistyped = typed !== zeroAddress && isAddress(typed, { strict: false })
+  const problem = typed === '' || address ? '' : say(isMistyped ? 'address.checksum' : 'address.unreadable')
+  const known = address && names[address.toLowerCase()]
+  return (
+    <Field {...field} isCode problem={problem} value={text} changed={setText}>
+      {known && <bdi>{known}</bdi>}
+    </Field>
+  )
+}
