@@ -1,14 +1,14 @@
 import type { Assessment } from '@nexus/governance/assessment'
 import { printable } from '@nexus/kit/printable'
+import { useRailWords } from '../rail/words.ts'
 import { readDocument } from '../round/dossier.ts'
 import { Loading } from '../ui/loading.tsx'
 import { useRead } from '../ui/read.ts'
 import { printableLines } from '../ui/untrusted.ts'
-import { useWords } from '../words/words.tsx'
 
 /** Who could be harmed: seats read it before they vote, and only as it was when the decision was made. */
 export function AssessmentView({ assessment: { url, hash } }: { assessment: Assessment }) {
-  const { say } = useWords()
+  const { say } = useRailWords()
   const { data: text } = useRead(`assessment ${hash}`, () => readDocument(url, hash))
   return (
     <section>

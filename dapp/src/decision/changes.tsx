@@ -6,7 +6,6 @@ import { titlesOf } from '../rail/titles.ts'
 import { useRailWords } from '../rail/words.ts'
 import { Loading } from '../ui/loading.tsx'
 import * as formats from '../words/formats.ts'
-import { useWords } from '../words/words.tsx'
 import { EffectList } from './effects.tsx'
 import type { Power } from './power-warnings.tsx'
 
@@ -79,7 +78,7 @@ interface ExactProps {
 
 /** For who wants to know exactly. */
 export function Exact({ calls, cited }: ExactProps) {
-  const { say } = useWords()
+  const { say } = useRailWords()
   return (
     <details>
       <summary>{say('decision.calls')}</summary>

@@ -1,13 +1,13 @@
 import { type BallotFile, readBallot } from '@nexus/governance/ballot-file'
 import { useState } from 'react'
 import { useSuite } from '../chain/suite.tsx'
+import { useRailWords } from '../rail/words.ts'
 import { fromLink } from '../ui/link.ts'
 import { useRead } from '../ui/read.ts'
 import { printableLines } from '../ui/untrusted.ts'
 import { WalletButtons } from '../wallet/buttons.tsx'
 import { failureText } from '../wallet/failure.ts'
 import { useWallets, type Wallet } from '../wallet/wallets.ts'
-import { useWords } from '../words/words.tsx'
 import { carry } from './ballot.ts'
 import type { Decision } from './read.ts'
 import { termOver } from './term-over.ts'
@@ -21,7 +21,7 @@ interface GivenVoteProps {
 
 /** A vote that was signed in another browser, such as one with a passkey and no wallet. */
 export function GivenVote({ decision, coded, voted }: GivenVoteProps) {
-  const words = useWords()
+  const words = useRailWords()
   const { say } = words
   const suite = useSuite()
   const wallets = useWallets()

@@ -1,12 +1,12 @@
 import { shortId } from '@nexus/governance/decision'
 import { printable } from '@nexus/kit/printable'
 import { lazy, Suspense } from 'react'
+import { useRailWords } from '../rail/words.ts'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
 import { printableLines } from '../ui/untrusted.ts'
 import * as formats from '../words/formats.ts'
-import { useWords, type Words } from '../words/words.tsx'
 import { Changes, Exact } from './changes.tsx'
 import { ExecuteDecision } from './next-step.tsx'
 import { type Decision, readDecisionPage } from './read.ts'
@@ -19,7 +19,7 @@ const AssessmentView = lazy(() => import('./assessment.tsx').then(one => ({ defa
 const GivenVote = lazy(() => import('./given-vote.tsx').then(({ GivenVote }) => ({ default: GivenVote })))
 
 /** Where a decision stands, and until when that can change. */
-function standing({ say, locale }: Words, { state, next, now }: Decision): string[] {
+function standing({ say, locale }: ReturnType<typeof useRailWords>, { state, next, now }: Decision): string[] {
   if (!next) return [say(state === 'executed' || state === 'killed' ? `decision.${state}` : 'decision.expired')]
   const left = formats.duration(locale, next.endsAt - now)
   const vetoes = next.vetoesToKill === null ? [] : [say('decision.vetoes', { vetoes: next.vetoesToKill })]
@@ -34,7 +34,7 @@ function standing({ say, locale }: Words, { state, next, now }: Decision): strin
 }
 
 export function DecisionPage({ id, query }: { id: string; query: string }) {
-  const words = useWords()
+  const words = useRailWords()
   const { say } = words
   const { data: decision, again: voted, pending } = useLive(`decision ${id}`, suite => readDecisionPage(suite, id))
   if (!decision) return pending

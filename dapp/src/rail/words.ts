@@ -3,5 +3,5 @@ import type { RailMessages } from './words/en.ts'
 
 const load = textsIn<keyof RailMessages>(language => import(`./words/${language}.ts`))
 
-/** Of rails, of the emergency stop, and of the steps after a vote. */
+/** Of decisions and rails, of the emergency stop, and of the steps after a vote. */
 export const useRailWords = () => usePageWords(load)

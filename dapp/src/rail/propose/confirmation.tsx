@@ -42,7 +42,7 @@ export function Confirmation({ rail, draft, edit }: { rail: RailView; draft: Dra
           <strong>{railWords.say('proposal.consent')}</strong> {railWords.say('consent.later')}
         </p>
       )}
-      <h2>{say('decision.why')}</h2>
+      <h2>{railWords.say('decision.why')}</h2>
       <blockquote dir="auto">{printableLines(proposal.description)}</blockquote>
       <Exact calls={content.calls} cited={content.cited} />
       <Sending

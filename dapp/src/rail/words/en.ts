@@ -1,4 +1,4 @@
-/** Texts about rails, the emergency stop and what follows a vote. The other languages have the same keys. */
+/** Texts about decisions, rails, the emergency stop and what follows a vote. The other languages have the same keys. */
 export const en = {
   'rail.is': 'is a part of Nexus that its own members govern',
   'rail.link': 'Rail “{rail}”',
@@ -111,6 +111,36 @@ export const en = {
   'evidence.is-final': 'Its evidence is final.',
   'evidence.is-upheld': 'Its evidence was disputed, and holds.',
   'evidence.is-void': 'Its evidence was found wrong.',
+
+  'decision.to': 'to',
+  'decision.allowance': 'can be taken at any time by',
+  'decision.left': 'Time left: {left}',
+  'decision.open': 'Yes votes still needed: {yes}',
+  'decision.vetoes': 'Vetoes that would stop it: {vetoes}',
+  'decision.passed': 'Enough voted yes. It can be carried out in {left}.',
+  'decision.ready': 'Enough voted yes. Anyone can carry it out now.',
+  'decision.executed': 'This was decided and carried out.',
+  'decision.killed': 'Vetoes stopped this.',
+  'decision.expired': 'The time for this is over. Nothing was changed.',
+  'decision.why': 'Why',
+  'decision.no-reason': 'Only the hash of the reason is on the chain.',
+  'decision.assessment': 'Read first: who could be harmed',
+  'decision.assessment-gone':
+    'The assessment is not at this address, or was changed since the decision was proposed. Ask for it before you vote.',
+  'decision.assessment-missing': 'The human-rights assessment is missing. Ask who could be harmed before you vote.',
+  'decision.answers': 'Who answered what',
+  'decision.no-answers': 'Nobody has voted yet.',
+  'decision.seat': 'Seat {seat}',
+  'decision.not-counted': '(no longer counts)',
+  'decision.code': 'Number of this decision: {code}. Your wallet must show the same one before you sign.',
+  'decision.calls': 'Exact calls and evidence',
+  'decision.unreadable': 'This cannot be read now. Open it, and check it yourself.',
+  'decision.cites': 'Evidence:',
+  'choice.yes': 'yes',
+  'choice.no': 'no',
+  'choice.abstain': 'abstained',
+  'choice.veto': 'veto',
+  'choice.recuse': 'did not take part: conflict of interest',
 
   'step.queue': 'Take the next step',
   'step.execute': 'Carry it out',
