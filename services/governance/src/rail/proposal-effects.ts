@@ -1,7 +1,8 @@
 /** The effects of a rail's proposal: its calls run as the timelock, followed by the check of the effects that it declares. */
 import { effectsGuardAbi } from '@nexus/chain/abi/EffectsGuard'
+import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
 import { railTimelockAbi } from '@nexus/chain/abi/RailTimelock'
-import { decodeFunctionResult, encodeFunctionData, isAddressEqual } from 'viem'
+import { decodeFunctionResult, encodeFunctionData, getAddress, isAddressEqual } from 'viem'
 import type { Call } from '../call.ts'
 import { contractsOf, type Network, type RailAddresses, railsOf } from '../contracts.ts'
 import type { CallEffects } from '../effects/effect.ts'
@@ -18,7 +19,11 @@ export function readProposalEffects(
 ): Promise<CallEffects> {
   const { client, manifest } = network
   const { calls } = proposed
-  return readEffects(network, contractsOf(manifest, rail), proposed, async () => {
+  // Rounds are not in the manifest. A call has this name only if their factory knows its target.
+  const rounds = calls
+    .filter(({ contract }) => contract === 'QuadraticRound')
+    .map(({ to }) => ({ name: 'QuadraticRound', address: getAddress(to), abi: quadraticRoundAbi }))
+  return readEffects(network, [...contractsOf(manifest, rail), ...rounds], proposed, async () => {
     const { evidenceGuard, effectsGuard } = railsOf(manifest)
     const { governor, timelock } = rail
     const delay = await client.readContract({ address: timelock, abi: railTimelockAbi, functionName: 'getMinDelay' })
