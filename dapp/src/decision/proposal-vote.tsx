@@ -1,10 +1,10 @@
 import { readVotingPower } from '@nexus/governance/rail/calls'
 import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
+import { useRailWords } from '../rail/words.ts'
 import { Action } from '../wallet/action.tsx'
 import type { Call } from '../wallet/send.ts'
 import { Impossible } from '../wallet/sending.tsx'
-import { useWords } from '../words/words.tsx'
 import { preparedCalls } from './prepared.ts'
 import type { Proposal } from './proposal-read.ts'
 
@@ -18,7 +18,7 @@ interface ProposalVoteProps {
 
 /** A member's vote is a transaction of the member's own wallet. */
 export function ProposalVote({ proposal, choice, voted }: ProposalVoteProps) {
-  const { say } = useWords()
+  const { say } = useRailWords()
   const suite = useSuite()
 
   async function plan(account: Address): Promise<readonly Call[]> {

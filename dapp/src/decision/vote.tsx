@@ -3,6 +3,8 @@ import type { ChoiceName } from '@nexus/governance/decision'
 import type { SeatView } from '@nexus/governance/seats'
 import { useRef, useState } from 'react'
 import { useSuite } from '../chain/suite.tsx'
+import type { RailMessages } from '../rail/words/en.ts'
+import { useRailWords } from '../rail/words.ts'
 import { Dialog } from '../ui/dialog.tsx'
 import { Field, Form, typedIn } from '../ui/form.tsx'
 import { Share } from '../ui/share.tsx'
@@ -10,7 +12,6 @@ import { WalletButtons } from '../wallet/buttons.tsx'
 import { failureText } from '../wallet/failure.ts'
 import { connect } from '../wallet/send.ts'
 import { useWallets, type Wallet } from '../wallet/wallets.ts'
-import { type MessageKey, useWords } from '../words/words.tsx'
 import {
   type Answer,
   ballotFile,
@@ -28,7 +29,7 @@ import { termOver } from './term-over.ts'
 
 type Step =
   | { kind: 'write' }
-  | { kind: 'busy'; says: MessageKey; ballot?: BallotFile }
+  | { kind: 'busy'; says: keyof RailMessages; ballot?: BallotFile }
   | { kind: 'signed'; ballot: BallotFile }
   | { kind: 'done' }
 
@@ -41,7 +42,7 @@ interface VoteProps {
 
 /** Signs a vote with whatever key the seat has, then has a wallet carry it. A vote is signed once and sent once. */
 export function Vote({ decision, choice, voted }: VoteProps) {
-  const words = useWords()
+  const words = useRailWords()
   const { say } = words
   const suite = useSuite()
   const wallets = useWallets()
@@ -54,7 +55,7 @@ export function Vote({ decision, choice, voted }: VoteProps) {
    * Says what is being waited for, and goes back where somebody says no or something fails.
    * @param work returns the next step, or why there is none
    */
-  async function during(says: MessageKey, before: Step, work: () => Promise<Step | string>) {
+  async function during(says: keyof RailMessages, before: Step, work: () => Promise<Step | string>) {
     setProblem(undefined)
     setStep({ kind: 'busy', says, ...('ballot' in before && before.ballot ? { ballot: before.ballot } : {}) })
     try {

@@ -155,41 +155,10 @@ export const fr: Messages = {
   'act.nothing': 'Ne rien changer directement',
   'act.unknown': 'Appeler un contrat que cette page ne connaît pas. Lisez les appels exacts avant de voter.',
 
-  'vote.yes': 'Oui',
-  'vote.no': 'Non',
-  'vote.no-title': 'Voter non',
-  'vote.no-member':
-    'Ce compte ne pouvait pas voter au début du vote. Choisissez un autre compte dans votre portefeuille.',
-  'vote.not-accepted': 'La chaîne n’a pas accepté le vote. Vous avez peut-être déjà voté.',
-  'vote.veto': 'Veto',
-  'vote.yes-title': 'Voter oui',
-  'vote.veto-title': 'Mettre un veto',
-  'vote.reason': 'Votre raison. La chaîne garde son empreinte : enregistrez le vote signé pour conserver le texte.',
-  'vote.sign-with': 'Signer avec {wallet}',
-  'vote.passkey': 'Signer avec la clé d’accès du siège {seat}',
-  'vote.no-wallet': 'Ce navigateur n’a pas de portefeuille. Vous pouvez aussi voter avec la commande nexus nvm vote.',
-  'vote.no-seat': 'Ce compte n’a pas de siège. Choisissez un autre compte dans votre portefeuille.',
   'vote.term-over':
     'Le mandat du siège {seat} a pris fin le {day} : il ne peut pas voter. Les autres institutions peuvent le renouveler par une décision.',
   'wallet.other-chain':
     'Votre portefeuille est sur une autre blockchain. Choisissez-y celle qui porte le numéro {chain}, puis réessayez.',
-  'vote.another-passkey': 'Cette clé d’accès n’est pas celle du siège. Choisissez-en une autre.',
-  'vote.signing': 'Confirmez la signature…',
-  'vote.signed':
-    'Signé, mais pas encore envoyé. N’importe quel portefeuille peut l’envoyer et paie les frais. Ou envoyez le lien à quelqu’un qui en a un.',
-  'vote.send-with': 'Envoyer avec {wallet}',
-  'vote.save': 'Enregistrer le vote signé',
-  'vote.given':
-    'Le siège {seat} a signé un vote : {choice}. Il n’est pas encore envoyé. N’importe quel portefeuille peut l’envoyer et paie les frais.',
-  'vote.not-given': 'Le vote de ce lien est illisible ou porte sur une autre décision. Redemandez le lien.',
-  'vote.others': 'Autres réponses',
-  'vote.abstain': 'S’abstenir',
-  'vote.abstain-title': 'S’abstenir de ce vote',
-  'vote.recuse': 'Conflit d’intérêts',
-  'vote.recuse-title': 'Ne pas participer : conflit d’intérêts',
-  'vote.sending': 'Envoi en cours. Patientez…',
-  'vote.counted': 'Votre vote est sur la chaîne et compte.',
-  'vote.not-counted': 'La chaîne n’a pas accepté le vote. Ce siège a peut-être déjà voté.',
   'vote.refused': 'Vous avez refusé : rien n’a été signé ni envoyé.',
   'vote.no-ether':
     'Ce compte n’a pas assez d’argent pour les frais. Rien n’a été envoyé. Choisissez un autre compte dans votre portefeuille, ou enregistrez le vote pour que quelqu’un d’autre l’envoie.',
