@@ -68,7 +68,8 @@ describe('the rail of the third release', () => {
     const proposed = await send(proposer, 'rail', 'propose', '--calls', 'pay.json', '--description', 'A gauge')
     const { proposalId } = proposed.effects
     await clock.moveBy(rail.settings.votingDelaySeconds + 1)
-    for (const member of members) await send(member, 'rail', 'vote', proposalId, 'for')
+    for (const member of members.slice(0, Math.floor(members.length / 2) + 1))
+      await send(member, 'rail', 'vote', proposalId, 'for')
     await clock.moveBy(rail.settings.votingPeriodSeconds)
     await send(proposer, 'rail', 'queue', proposalId)
 

@@ -1,4 +1,3 @@
-import { fileURLToPath } from 'node:url'
 import { findConsentNotices } from '@nexus/governance/watch/rail'
 import { accounts } from '@nexus/practice/local/accounts'
 import { seconds } from '@nexus/practice/local/scenario'
@@ -10,7 +9,6 @@ import { DAY, type RailCommands, type RailsWorld, railFile, startRails, UNIT } f
 
 const { underwriter: insurer, sponsor: seller, keeper: anyone, holders } = accounts
 const [ana, , builder, household] = holders
-const DROUGHT = fileURLToPath(new URL('../../../packs/drought', import.meta.url))
 
 const terms = {
   version: 1,
@@ -45,7 +43,9 @@ describe('the ready-made proposals of a rail (long)', () => {
     await world.save('charter.md', 'Each ward has one vote.')
     await world.save('terms.json', terms)
     const file = await world.save('rail.json', { ...second, budget })
-    expect(await world.decide('rail', 'open', '--terms', file)).to.include('spend 1000 nxUSD every 365 days')
+    expect(await world.decide('rail', 'open', '--terms', file)).to.include(
+      'open a rail with 2 founding members, a fee of 5 % of premiums and 0 enabled models; a vote lasts 1 day, needs a quorum of 40 %, and takes effect after 1 day; let the rail spend 1000 nxUSD every 365 days',
+    )
     rail = world.railNumber(1)
     ;({ treasury, timelock } = await rail.show())
     await world.mint(treasury, 5_000n)
@@ -79,6 +79,7 @@ describe('the ready-made proposals of a rail (long)', () => {
     expect(await refusal({ ...second, budget, fees: { listing: 100 } })).to.include('fees')
     expect(await refusal(second)).to.include('budget')
     expect(await refusal({ ...second, budget: { amount: '1000' } })).to.include('with its token')
+    expect(await refusal({ ...second, budget: { amount: '10,000 nxUSD' } })).to.include('budget.amount')
     expect(await refusal({ ...second, budget, premiumFeePercent: 500 })).to.include('premiumFeePercent')
     expect(await refusal({ ...second, budget, charter: 'none.md' })).to.include('none.md')
     expect(await refusal({ ...second, budget, packs: ['drought'] })).to.include('no model of the pack drought')
@@ -191,7 +192,7 @@ describe('the ready-made proposals of a rail (long)', () => {
     expect((await rail.refused('endorse', poolId)).code).to.equal('model-not-enabled')
 
     const source = ['--sbom', await world.save('sbom.json', { bomFormat: 'CycloneDX' }), '--uri', 'ipfs://it']
-    await act(insurer, 'registry', 'propose', '--pack', DROUGHT, '--model', 'dry-spell', ...source)
+    await act(insurer, 'registry', 'propose', '--pack', 'drought', '--model', 'dry-spell', ...source)
     const certificate = ['--cl', '2', '--eql', '3', '--expires', '2019-01-01T00:00:00Z', '--reason', 'reviewed']
     await world.decide('registry', 'certify', 'dry-spell', ...certificate, '--as-calls')
     expect((await rail.refused('endorse', poolId)).message).to.include('the rail has not enabled')
@@ -228,7 +229,7 @@ describe('the ready-made proposals of a rail (long)', () => {
     expect((await world.balance(treasury)) - held).to.equal((4n + 76n - 20n) * UNIT)
 
     await rail.pass('disable', '--packs', 'drought')
-    expect(await endorsers()).to.deep.equal([])
+    expect(await endorsers()).to.equal(undefined)
     expect((await rail.show()).endorsements).to.deep.equal([{ poolId, inForce: false }])
     await rail.pass('endorse', poolId, '--withdraw')
     expect((await rail.show()).endorsements).to.deep.equal([])

@@ -18,6 +18,7 @@ const contracts: Record<string, Abi> = {
 const commandsByFunction: Record<string, Record<string, string[]>> = {
   RoundFactory: {
     openRound: ['round open'],
+    openRailRound: [], // a rail's treasury calls it: `rail open-round`
     cancelRound: ['round cancel'],
     holdPayouts: ['round hold'],
     endHold: ['round end-hold'],

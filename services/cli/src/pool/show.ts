@@ -27,7 +27,8 @@ export async function show(network: Network, name: string | undefined, account: 
   const pool = await getPool(client, { manifest, poolId: name, depositor: account })
   const endorsedBy = await reading(() => readEndorsers(network, pool.poolId))
   const endorsements = endorsedBy.map(({ id, name }) => printable(`Rail ${id}, "${name}", endorses this pool.`))
-  return { document: { ...pool, endorsedBy }, text: [poolText(pool), ...endorsements].join('\n') }
+  const document = endorsedBy.length > 0 ? { ...pool, endorsedBy } : pool
+  return { document, text: [poolText(pool), ...endorsements].join('\n') }
 }
 
 export async function showCover({ client, manifest }: Network, coverId: Hex, holder?: Address): Promise<Shown> {

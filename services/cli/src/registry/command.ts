@@ -23,7 +23,7 @@ const propose = transaction({
   description: 'Propose a new version of a component. Anyone can do this; your account becomes its publisher.',
   example: '--pack packs/seismic --sbom sbom.json --uri https://example.org/seismic-1.1.0.zip',
   options: {
-    pack: optional('folder', 'Folder of the sector pack to propose'),
+    pack: optional('folder', 'Folder of the sector pack to propose, or the name of an installed one'),
     model: optional('id', 'With --pack: propose this model of the pack instead of the pack'),
     code: optional('folder', "With --model: folder of the model's code (default: ../../oracles beside the pack)"),
     kind: optional('kind', `Instead of --pack: kind of the component, one of ${componentKinds.join(', ')}`),

@@ -1,5 +1,7 @@
+import { existsSync } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import path from 'node:path'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { codeClosure, codeHashOf } from '@nexus/evidence/packs/closure'
 import { readManifest } from '@nexus/evidence/packs/manifest'
 import { type ComponentKind, parseKind, templateKey } from '@nexus/governance/registry/component'
@@ -69,7 +71,8 @@ async function contentOf(options: ReleaseOptions): Promise<Content> {
   if (pack !== undefined) {
     if (content !== undefined || kind !== undefined)
       throw inputError('usage', '--pack cannot be combined with --kind or --content: remove them')
-    return model === undefined ? packContent(pack) : modelContent(pack, model, options)
+    const folder = folderOf(pack)
+    return model === undefined ? packContent(folder) : modelContent(folder, model, options)
   }
   if (kind === undefined) throw inputError('usage', 'nothing to propose: add --pack FOLDER, or --kind and --content')
   const parsed = parseKind(kind)
@@ -77,6 +80,13 @@ async function contentOf(options: ReleaseOptions): Promise<Content> {
   if (content === undefined)
     throw inputError('usage', `--content is required for the kind ${parsed}: give a file, a folder or a hash`)
   return { kind: parsed, ...(await anyContent(content)) }
+}
+
+/** A folder goes before an installed pack of the same name. */
+function folderOf(pack: string): string {
+  if (existsSync(path.join(pack, 'pack.json'))) return pack
+  const catalogue = loadCatalogue()
+  return catalogue.packs().some(({ id }) => id === pack) ? path.dirname(catalogue.packFile(pack, 'pack.json')) : pack
 }
 
 async function packContent(folder: string): Promise<Content> {

@@ -10,6 +10,7 @@ import type { DecodedCall } from '../decode.ts'
 import type { Budget } from './actions/action.ts'
 import { budgetSentence, sentenceText } from './actions/words.ts'
 import type { RailProposalDescription } from './describe.ts'
+import { openingText, type RailTerms } from './opening-text.ts'
 import { operationIdOf } from './proposal.ts'
 import { createdProposals, readContent } from './read.ts'
 
@@ -44,7 +45,10 @@ export const addRailWords = (network: Network, calls: readonly DecodedCall[]): P
       const [first, second] = call.args.map(({ value }) => value)
       switch (`${call.contract}.${call.function?.split('(')[0]}`) {
         case 'RailFactory.openRailWithBudget':
-          return { ...call, words: `open a rail, and ${sentenceText(await budgetSentence(network, second as Budget))}` }
+          return {
+            ...call,
+            words: `${openingText(first as RailTerms)}; ${sentenceText(await budgetSentence(network, second as Budget))}`,
+          }
         case 'RailBook.consent':
           return withProposal(network, call, 'consent to', first as Address, second as Hex)
         case 'RailBook.withdrawConsent':

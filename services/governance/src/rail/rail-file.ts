@@ -82,6 +82,8 @@ export async function planRailOpening(network: Network, json: unknown, deps: Rai
     weights,
   }
   const terms = parseRailTerms({ ...common, version: 1, page })
+  if (budget.amount.includes(','))
+    throw inputError('bad-amount', 'terms: budget.amount has a comma: write it without, such as "10000.50 nxUSD"')
   const args = [terms, await parseBudget(network, budget.amount, budget.periodDays)] as const
   const data = encodeFunctionData({ abi: railFactoryAbi, functionName: 'openRailWithBudget', args })
   return { to: railsOf(network.manifest).factory, value: 0n, data }

@@ -59,7 +59,7 @@ export async function setUpNetwork(
     addOwnSources(layout, { [DATASET]: source })
   })
   await progress.step('the model of the flood pack is certified, and six institutions get all powers', async () => {
-    await certifyModel(shell, path.dirname(catalogue.packFile('flood', 'pack.json')))
+    await certifyModel(shell)
     await handOverPowers(network)
   })
 
@@ -73,9 +73,9 @@ export async function setUpNetwork(
   }
 }
 
-async function certifyModel(shell: Shell, pack: string): Promise<void> {
+async function certifyModel(shell: Shell): Promise<void> {
   await shell.send(cast.AUTHOR, 'registry propose', {
-    pack,
+    pack: 'flood',
     model: design.index,
     sbom: shell.write('sbom.json', { bomFormat: 'CycloneDX', specVersion: '1.6', components: [] }),
     uri: 'https://packs.example/flood.zip',
