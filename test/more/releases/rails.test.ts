@@ -16,7 +16,9 @@ import { nexus } from '../../support/nexus.ts'
 
 const DAY = 86_400
 const PAYEE: Address = '0x000000000000000000000000000000000000bEEF'
-const everybody = Object.values(accounts).flat()
+const everybody = Object.values(accounts)
+  .flat()
+  .filter(one => 'address' in one)
 
 describe('the rail of the third release', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-release-'))
