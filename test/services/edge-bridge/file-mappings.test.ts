@@ -4,16 +4,21 @@ import path from 'node:path'
 import { type MappingHints, proposeMapping } from '@nexus/edge-bridge/files/mapping'
 import { previewFolder } from '@nexus/edge-bridge/files/preview'
 import { bridgeFiles, writeBridge } from '@nexus/edge-bridge/setup'
+import { NexusError } from '@nexus/kit/errors'
 import { expect } from 'chai'
 import { nexus } from '../../support/nexus.ts'
 import {
   amountAt,
   csv,
+  davis,
   FIRST,
   hobo,
   hours,
   lines,
+  mis,
   NOW,
+  semicolons,
+  solinst,
   TIPS,
   timeAt,
   toa5,
@@ -28,6 +33,10 @@ const TENS = hours(0, 72, 1 / 6).map(hour => Math.round(hour * 6) / 6)
 const FIVES = hours(0, 72, 1 / 4)
 /** What has fallen in the running hour. */
 const thisHour = (hour: number) => amountAt(Math.ceil(hour)) * (hour % 1 || 1)
+
+const REGISTER = semicolons('Energy [kWh]', hour => `18.${200 + hour}`)
+const SENSORS = mis('0030', () => '1.500', FIVES) + mis('0050', amountAt)
+const level: Hints = { columns: { level: 'LEVEL' } }
 
 describe('The daily values that an import understands', () => {
   let folder: string
@@ -80,6 +89,31 @@ describe('The daily values that an import understands', () => {
     'a level in cm': [toa5('Level', 'cm', () => 46), '0.46 0.46 0.46'],
     'a level in feet': [csv('Stage (ft)', () => 10), '3.048 3.048 3.048'],
     'a level whose unit is given': [csv('Level', () => 46), '0.46 0.46 0.46', { units: { any: 'cm' } }],
+    'a unit above the table': [solinst('ft', () => 10), '3.048 3.048 3.048', level],
+    'a unit above the only column': [`Einheit: cm\n${csv('Level', () => 12)}`, '0.12 0.12 0.12'],
+    'a later file with another unit above the table': [
+      [solinst('m', () => 2), solinst('ft', () => 10, hours(73, 96))],
+      '2 2 2; 1.csv: the file is set aside: "LEVEL" is in ft, not in m',
+      level,
+    ],
+    'points between thousands': [REGISTER, '18224 18248 18272', { decimal: 'comma' }],
+    'three decimals': [REGISTER, '18.224 18.248 18.272', { decimal: 'point' }],
+    'three decimals in a later file': [
+      [semicolons('Level m', () => '0.900', hours(0, 48)), semicolons('Level m', () => '1.100', hours(49, 72))],
+      '0.9 0.9 1.1',
+    ],
+    'a later file in which a register passes 1.000': [
+      [semicolons('Energy kWh', hour => 951 + hour, hours(0, 48)), semicolons('Energy kWh', () => '1.005', [49, 50])],
+      '975 999; 1.csv: the file is set aside: line 2: "1.005" can be 1005 or 1.005. Add --decimal comma for 1005, or --decimal point for 1.005',
+    ],
+    'the rain among several sensors': [SENSORS, '20 20 20', { columns: { rain: '0050' } }],
+    'the level among several sensors': [SENSORS, '1.5 1.5 1.5', { columns: { level: '0030' }, units: { any: 'm' } }],
+    'a file for each sensor': [
+      [mis('0050', amountAt), mis('0030', () => 2, hours(73, 96))],
+      '20 20 20; 1.csv: the file is set aside: it has no column "sensor 0050" for rain, but sensor 0030',
+      { columns: { rain: '3' } },
+    ],
+    'times such as 12:00 a': [davis(), '20 20 20'],
     'a register in Wh': [csv('Energy (Wh),Pump on', hour => `${5e9 + 500 * hour},on`), '5000012 5000024 5000036'],
     'a pump that runs half the time': [csv('Running', hour => (hour % 2 ? 'ON' : 'off')), '0.5 0.5 0.5'],
     'a flow in l/s': [csv('Flow rate l/s', () => 2), '7.2 7.2 7.2'],
@@ -174,7 +208,13 @@ describe('The daily values that an import understands', () => {
     'tenths of mm': [csv('Rain (0.1 mm)', amountAt), 'unknown unit "0.1 mm"'],
     'a pressure as a level': [toa5('Level', 'psi', () => 4), 'unknown unit "psi"'],
     'a word in the place of a unit': [csv('Level (fathoms)', () => 4), 'unknown unit "fathoms"'],
-    'a high level without a unit': [csv('Level', () => 46), 'Add --unit level=UNIT'],
+    'a level without a unit': [csv('Level,Temp', () => '4,20'), 'Add --unit level=UNIT'],
+    'a pressure above the table': [solinst('kPa', () => 4), 'unknown unit "kPa"'],
+    'joined files with other units': [solinst('m', () => 2) + solinst('ft', () => 7, [73]), 'begins a table in ft'],
+    'thousands or decimals': [REGISTER, 'Add --decimal comma for 18200, or --decimal point for 18.2'],
+    'thousands or decimals, one of them broken off': [`${REGISTER}${timeAt(73)};18.2\n`, 'Add --decimal'],
+    'an average': [toa5('Rain', 'mm', amountAt).replace('Smp', 'Avg'), 'is an average', { total: 'none' }],
+    'several sensors, by the place of a column': [SENSORS, 'one of: 0030 | 0050', { columns: { rain: '3' } }],
     'hundredths without a unit': [csv('Rain', hour => amountAt(hour) / 100), '0.04 can be inches or mm'],
     'another unit than the file says': [csv('Level (ft)', () => 4), 'is in ft, not in m', { units: { level: 'm' } }],
     'a meter without a unit': [csv('Energy', hour => hour), 'Add --unit energy=UNIT'],
@@ -195,6 +235,22 @@ describe('The daily values that an import understands', () => {
         .to.match(/^refused: /)
         .and.include(message)
     })
+
+  for (const [names, days] of [
+    ['Niederschlag [l/m²]', '20 20 20'],
+    ['Volume [m³]', '20 40 60'],
+  ] as const)
+    it(`are right for "${names}" in Windows-1252`, async () => {
+      const text = semicolons(names, names.startsWith('Volume') ? totalAt : amountAt)
+      writeFileSync(path.join(folder, 'a.csv'), text, 'latin1')
+      expect(await daysIn([])).to.equal(days)
+    })
+
+  it('are refused without a stack trace for a file that is no table', async () => {
+    writeFileSync(path.join(folder, 'a.pdf'), '%PDF-1.7')
+    const hints: MappingHints = { folder, device: 'ahero', stamp: 'end', columns: {}, units: {} }
+    expect(await proposeMapping(hints, NOW).catch(error => error)).to.be.instanceOf(NexusError)
+  })
 
   it('are refused where local times are taken for UTC and lie ahead', async () => {
     expect(await daysIn(csv('Rain', amountAt), {}, FIRST + 69 * 3_600)).to.include('Add --zone')

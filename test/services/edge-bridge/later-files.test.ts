@@ -9,7 +9,21 @@ import { fallsMigration, openTotals } from '@nexus/edge-bridge/totals'
 import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
 import { openStore, type Store } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
-import { amountAt, csv, FIRST, hobo, hours, NOW, timeAt, toa5, todayAt, totalAt } from './logger-tables.ts'
+import {
+  amountAt,
+  csv,
+  FIRST,
+  hobo,
+  hours,
+  mis,
+  NOW,
+  semicolons,
+  solinst,
+  timeAt,
+  toa5,
+  todayAt,
+  totalAt,
+} from './logger-tables.ts'
 
 describe('A gateway that follows a folder', () => {
   let folder: string
@@ -82,6 +96,18 @@ describe('A gateway that follows a folder', () => {
       write('b.dat', toa5('Rain', 'mm', amountAt, LATER))
       await look(config)
       expect([sum(), alarm()]).to.deep.equal([120, ''])
+    })
+
+  const EARLIER: Record<string, [text: string, value: object, signed: number]> = {
+    'a level without a unit': [semicolons('Level', () => '1.500', [0]), { metric: 'level', column: 'Level' }, 1.5],
+    'a scale for feet': [solinst('ft', () => 10, [0]), { metric: 'level', column: 'LEVEL', scale: 0.3048 }, 3.048],
+    'the place of the only sensor': [mis('0050', () => 4, [0]), { metric: 'rain', column: '3' }, 4],
+  }
+  for (const [title, [text, value, expected]] of Object.entries(EARLIER))
+    it(`goes on with a mapping of an earlier release that has ${title}`, async () => {
+      write('a.dat', text)
+      await look(stored(value))
+      expect([sum(), alarm()]).to.deep.equal([expected, ''])
     })
 
   it('goes on after a row from the future, and does not sign it when its time has come', async () => {

@@ -52,3 +52,26 @@ export const wis2box = (when = hours()): string =>
       return `0,99001,${parts.join()},296.15,${amountAt(hour)},20`
     }),
   )
+
+export const solinst = (unit: string, cell: Cell, when = hours()): string =>
+  lines('Serial_number:', '21', 'LEVEL', `UNIT: ${unit}`, `Offset: 0.0 ${unit}`, 'TEMPERATURE', 'UNIT: °C') +
+  csv('ms,LEVEL,TEMPERATURE', hour => `0,${cell(hour)},20.5`, when)
+
+export const mis = (sensor: string, cell: Cell, when = hours()): string =>
+  lines(
+    `<STATION>AHERO</STATION><SENSOR>${sensor}</SENSOR><DATEFORMAT>YYYYMMDD</DATEFORMAT>`,
+    ...when.map(hour => `${timeAt(hour).replaceAll(/[-:]/g, '').replace(' ', ';')};${cell(hour)}`),
+  )
+
+export const semicolons = (names: string, cell: Cell, when = hours()): string =>
+  lines(`Datum;${names}`, ...when.map(hour => `${timeAt(hour)};${cell(hour)}`))
+
+/** As WeatherLink exports it: 6/14/26, 12:00 a. */
+export const davis = (): string =>
+  lines(
+    'Date\tTime\tRain',
+    ...hours().map(hour => {
+      const time = `${hour % 12 || 12}:00 ${hour % 24 < 12 ? 'a' : 'p'}`
+      return `6/${14 + Math.floor(hour / 24)}/26\t${time}\t${amountAt(hour)}`
+    }),
+  )

@@ -38,6 +38,7 @@ const importOptions = {
   unit: optionalRepeated('unit', 'Unit of a column that names none, such as cm or level=cm'),
   time: optionalList('column', 'Column of the time, or those of date and time'),
   scale: optional('number', 'Rain for each count, such as 0.2. Without rain, it is for the only column'),
+  decimal: optional('mark', 'What stands before decimals: with comma, 18.200 is 18200', oneOf(['point', 'comma'])),
   total: optional(
     'since',
     'The rain counts up for ever, from midnight on, or not at all',
@@ -97,7 +98,7 @@ async function isConfirmed(): Promise<boolean> {
 }
 
 function hintsOf(folder: string, options: Options): MappingHints {
-  const { device, files, time, zone, dates, stamp, scale, total, window, sparse, unit = [] } = options
+  const { device, files, time, zone, dates, stamp, scale, decimal, total, window, sparse, unit = [] } = options
   const metrics = Object.keys(METRICS) as Metric[]
   const units: MappingHints['units'] = {}
   for (const text of unit) {
@@ -120,6 +121,7 @@ function hintsOf(folder: string, options: Options): MappingHints {
     columns,
     units,
     scale,
+    decimal,
     total,
     windowSeconds,
     isSparse: sparse,

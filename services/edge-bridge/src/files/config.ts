@@ -12,6 +12,8 @@ const columnSchema = z
     ...conversionFields,
     /** Of the number after scale and offset. Left out: as the file says. */
     unit: z.string().optional(),
+    /** What stands before the decimals. It settles numbers such as 18.200. */
+    decimal: z.enum(['point', 'comma']).optional(),
     /** These are amounts of rain, even where they look like a total. */
     isAmount: z.boolean().optional(),
     /** Each value covers so many seconds, and rows come more often. Only the rows that end such a window count. */

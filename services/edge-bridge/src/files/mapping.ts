@@ -1,13 +1,14 @@
 import path from 'node:path'
 import type { InstrumentTable } from '@nexus/evidence/stations/instrument'
-import { doubtAboutName, windowIn } from '@nexus/evidence/stations/instrument-kinds'
+import { doubtAboutName, isAverage, windowIn } from '@nexus/evidence/stations/instrument-kinds'
 import { columnsNamed, columnsOf, isEventLog, seriesOf, tipsIn } from '@nexus/evidence/stations/instrument-readings'
-import { placeOf, type TimedRows, timedRows, usualInterval } from '@nexus/evidence/stations/instrument-times'
+import { placeOfValue, type TimedRows, timedRows, usualInterval } from '@nexus/evidence/stations/instrument-times'
 import { statedUnit, whichUnit } from '@nexus/evidence/stations/instrument-units'
-import { type ColumnOfValue, unitOfColumn } from '@nexus/evidence/stations/instrument-values'
+import { type ColumnOfValue, decimalOfColumn, unitOfColumn } from '@nexus/evidence/stations/instrument-values'
 import { MAX_AHEAD_SECONDS } from '@nexus/evidence/stations/signed/batch'
 import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { Refusal } from '@nexus/kit/tables/refusal'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { parseConfig } from '@nexus/runtime/config'
 import { type FolderConfig, folderSchema } from './config.ts'
@@ -22,6 +23,7 @@ export interface MappingHints
   /** `any` is for the rain, or the only column. So is `scale`. */
   units: Partial<Record<Metric | 'any', string>>
   scale?: string | undefined
+  decimal?: ColumnOfValue['decimal']
   total?: 'ever' | 'midnight' | 'none' | undefined
   windowSeconds?: number | undefined
   isSparse?: boolean | undefined
@@ -38,13 +40,13 @@ export interface Proposal {
 
 const WITHOUT_RAIN: readonly Metric[] = ['level', 'energy', 'volume', 'running', 'power', 'flow']
 /** Without a unit, more than this is hardly in the signed one. */
-const MAX_USUAL: Partial<Record<Metric, number>> = { level: 15, temperature: 50, battery: 60 }
+const MAX_USUAL: Partial<Record<Metric, number>> = { temperature: 50, battery: 60 }
 const MAX_OFFSET = 14 * 3_600
 
 /**
  * Makes the mapping of a folder from its longest table.
  * @param now unix seconds
- * @throws NexusError, Refusal where the file can mean several things. The message names the option that settles it
+ * @throws NexusError where the file can mean several things. The message names the option that settles it
  */
 export async function proposeMapping(hints: MappingHints, now: number): Promise<Proposal> {
   const tables: { file: string; table: InstrumentTable }[] = []
@@ -74,7 +76,8 @@ export async function proposeMapping(hints: MappingHints, now: number): Promise<
 
 function named(error: unknown, file: string): Error {
   if (!isAboutFile(error)) throw error
-  return Object.assign(error, { message: `${file}: ${error.message}` })
+  const message = `${file}: ${error.message}`
+  return error instanceof Refusal ? inputError(error.code, message, error.details) : Object.assign(error, { message })
 }
 
 function mappingOf(table: InstrumentTable, hints: MappingHints, now: number): Omit<Proposal, 'file'> {
@@ -85,11 +88,15 @@ function mappingOf(table: InstrumentTable, hints: MappingHints, now: number): Om
   const main = found.find(({ metric }) => metric === 'rain') ?? (found.length === 1 ? found[0] : undefined)
   if (!main && (hints.units.any ?? hints.scale) !== undefined)
     throw inputError('which-unit', 'there are several columns: write --unit energy=Wh, and set scales in bridge.json')
+  const isBeside = (metric: Metric) =>
+    metric === 'level'
+      ? found.some(other => other.metric !== metric && MAX_USUAL[other.metric] === undefined)
+      : MAX_USUAL[metric] !== undefined
   const values = found.flatMap(one => {
     try {
       return [mappingOfColumn(table, timed, one, { hints, isMain: one === main, notes })]
     } catch (error) {
-      const isMinor = one !== main && hints.columns[one.metric] === undefined && MAX_USUAL[one.metric] !== undefined
+      const isMinor = one !== main && hints.columns[one.metric] === undefined && isBeside(one.metric)
       if (!(isMinor && error instanceof NexusError && error.code === 'which-unit')) throw error
       notes.push(`${one.metric} is left out: ${error.message}`)
       return []
@@ -169,12 +176,13 @@ function mappingOfColumn(
   { hints, isMain, notes }: Context,
 ) {
   const { metric, column } = found
-  const place = placeOf(table.columns, column, metric)
+  const place = placeOfValue(table, column, metric)
   const header = headerOf(table, place)
   const scale = isMain ? hints.scale : undefined
   const given = hints.units[metric] ?? (isMain ? hints.units.any : undefined)
   const kind = metric === 'rain' ? kindOfRain(table, place, usualInterval(rows), found, hints) : {}
-  const value = { metric, column, header, scale, unit: given, ...kind }
+  const decimal = hints.decimal ?? decimalOfColumn(rows, place)
+  const value = { metric, column, header, scale, decimal, unit: given, ...kind }
   const stated = statedUnit(table, place, metric)
   if (stated.kind === 'counts' && scale === undefined)
     throw inputError('which-scale', `"${header}" counts tips: how much ${metric} is one? Add --scale 0.2, for 0.2 mm`)
@@ -184,6 +192,7 @@ function mappingOfColumn(
     throw whichUnit(metric, header, `is in ${stated.unit.name}, which is converted without --scale`)
   if (stated.kind === 'known' || scale !== undefined) return { ...value, unit }
   if (stated.kind === 'unclear') throw whichUnit(metric, header, `has the unknown unit "${stated.text}"`)
+  if (metric === 'level') throw whichUnit(metric, header, 'names no unit') // feet look like metres
   const numbers = seriesOf(table, rows, place, value).cells.flatMap(cell => cell.value ?? [])
   const doubt = doubtAboutUnit(metric, numbers.map(Number))
   if (doubt) throw whichUnit(metric, header, `names no unit, and ${doubt}`)
@@ -200,6 +209,11 @@ function kindOfRain(
 ) {
   const { total, isSparse } = hints
   const name = table.columns[place] ?? ''
+  if (isAverage(name))
+    throw inputError(
+      'which-column',
+      `"${name}" is an average, not an amount of rain. Name the column of the sum with --rain, or have the logger write one`,
+    )
   if (total === 'ever' || total === 'midnight') {
     if (hints.windowSeconds !== undefined) throw inputError('usage', 'give --total or --window, not both')
     return { isTotal: total === 'ever' || ('daily' as const), isSparse }

@@ -1,5 +1,10 @@
 import { readInputFile } from '@nexus/evidence/packs/input-file'
-import { type InstrumentTable, instrumentTable, instrumentText } from '@nexus/evidence/stations/instrument'
+import {
+  hasSeveralSensors,
+  type InstrumentTable,
+  instrumentTable,
+  instrumentText,
+} from '@nexus/evidence/stations/instrument'
 import { doubtAboutKind } from '@nexus/evidence/stations/instrument-kinds'
 import { isEventLog } from '@nexus/evidence/stations/instrument-readings'
 import { type Fault, timedRows, usualInterval } from '@nexus/evidence/stations/instrument-times'
@@ -56,6 +61,11 @@ function stationsInRows({ columns, rows }: InstrumentTable): string[] {
 /** @param until the rows up to this time were taken before. @throws NexusError, Refusal if the table does not fit the mapping */
 export function contentOf(table: InstrumentTable, config: FolderConfig, until: number, now: number): FileContent {
   requireSameSource(table, config)
+  if (config.stamp === 'begin' && hasSeveralSensors(table))
+    throw inputError(
+      'other-columns',
+      'its sensors can have different intervals: for --stamp begin, save one sensor a file',
+    )
   const latest = now + MAX_AHEAD_SECONDS
   const timed = timedRows(table, config, latest)
   const { rows, future } = timed

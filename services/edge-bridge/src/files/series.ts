@@ -1,6 +1,6 @@
 import type { InstrumentTable } from '@nexus/evidence/stations/instrument'
 import { inUnit, isEventLog, seriesOf } from '@nexus/evidence/stations/instrument-readings'
-import { type Fault, placeOf, type TimedRows } from '@nexus/evidence/stations/instrument-times'
+import { type Fault, placeOfValue, type TimedRows } from '@nexus/evidence/stations/instrument-times'
 import { type Cell, unitOfColumn } from '@nexus/evidence/stations/instrument-values'
 import { asCounted, isRegister, MAX_DECIMALS } from '@nexus/evidence/stations/signed/reading'
 import type { Unit } from '@nexus/evidence/stations/units'
@@ -24,7 +24,8 @@ export interface Series {
 const HOUR = 3_600
 
 /** What tells a column from any other: its name without a logger's serial number, or its place if it has no name. */
-export function headerOf({ columns }: InstrumentTable, place: number): string {
+export function headerOf({ columns, sensors }: InstrumentTable, place: number): string {
+  if (sensors?.[place]) return `sensor ${sensors[place]}`
   const name = columns[place] ?? ''
   if (columns.every((one, i) => one === `${i + 1}`)) return `${name} of ${columns.length}`
   return name.replace(/(?:LGR|SEN) S\/N: \w+(?:, )?/gi, '').replace(/ ?\(\)/, '')
@@ -33,12 +34,13 @@ export function headerOf({ columns }: InstrumentTable, place: number): string {
 /** @throws NexusError `which-column` */
 export function placeIn(table: InstrumentTable, { metric, column, header }: ColumnConfig): number {
   const { columns } = table
-  if (header === undefined) return placeOf(columns, column, metric)
+  if (header === undefined) return placeOfValue(table, column, metric)
   const places = columns.flatMap((_, i) => (plainName(headerOf(table, i)) === plainName(header) ? [i] : []))
   const [place] = places
+  const names = table.sensors?.filter(Boolean).map(id => `sensor ${id}`) ?? columns
   if (place === undefined)
-    throw inputError('which-column', `it has no column "${header}" for ${metric}, but ${columns.join(' | ')}`)
-  return places.length === 1 ? place : placeOf(columns, column, metric)
+    throw inputError('which-column', `it has no column "${header}" for ${metric}, but ${names.join(' | ')}`)
+  return places.length === 1 ? place : placeOfValue(table, column, metric)
 }
 
 /** @throws NexusError, Refusal if the column does not fit */

@@ -31,6 +31,11 @@ export function windowIn(column: string): number | undefined {
   return /hourly|(?:last|past) hour/.test(name) ? HOUR : undefined
 }
 
+/** The mean of a logger's scans is a small part of their sum. */
+export const isAverage = (column: string): boolean =>
+  /(?<![a-z])(?:avg|average|mean|mittel(?:wert)?|moy(?:enne)?|promedio)(?![a-z])/.test(plainName(column)) ||
+  /[a-z]Avg/.test(column)
+
 /** Some makers give amounts such names too, so this is only a reason to ask. @param interval seconds between rows */
 export const doubtAboutName = (column: string, interval: number): string | undefined =>
   interval < DAY / 2 && TOTAL.test(plainName(column).replaceAll('_', ' '))

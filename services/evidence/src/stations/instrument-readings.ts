@@ -1,8 +1,8 @@
 import { inputError } from '@nexus/kit/errors'
 import { plainName } from '@nexus/kit/tables/dialect'
-import type { InstrumentTable } from './instrument.ts'
+import { hasSeveralSensors, type InstrumentTable } from './instrument.ts'
 import { windowIn } from './instrument-kinds.ts'
-import { placeOf, type TimedRow, type TimeMap, timedRows, usualInterval } from './instrument-times.ts'
+import { placeOfValue, type TimedRow, type TimeMap, timedRows, usualInterval } from './instrument-times.ts'
 import { type ColumnOfValue, cellsOfColumn, unitOfColumn } from './instrument-values.ts'
 import type { Metric } from './signed/reading.ts'
 import { toSignedUnit, type Unit } from './units.ts'
@@ -95,7 +95,7 @@ export function readingsIn(
   const badLines = new Set(faults.map(({ line }) => line))
   const readings = map.values.flatMap(one => {
     const { metric, column } = one
-    const place = placeOf(table.columns, column, metric)
+    const place = placeOfValue(table, column, metric)
     const unit = unitOfColumn(table, place, one)
     const found = seriesOf(table, rows, place, one)
     for (const { line } of found.faults) badLines.add(line)
@@ -117,8 +117,9 @@ export const isEventLog = (table: InstrumentTable): boolean =>
 
 /** The numbers of a column. In a log of events, an empty cell is no reading, or a count that has not changed. */
 export function seriesOf(table: InstrumentTable, rows: readonly TimedRow[], place: number, value: ColumnOfValue) {
-  if (!isEventLog(table)) return cellsOfColumn(table, rows, place, value)
   const isWritten = ({ cells }: TimedRow) => cells[place] !== ''
+  if (hasSeveralSensors(table)) return cellsOfColumn(table, rows.filter(isWritten), place, value)
+  if (!isEventLog(table)) return cellsOfColumn(table, rows, place, value)
   const found = cellsOfColumn(table, rows.filter(isWritten), place, value)
   if (value.metric !== 'rain' || !value.isTotal) return found
   const written = new Map(found.cells.map(cell => [cell.line, cell]))

@@ -2,7 +2,7 @@ import { inputError } from '@nexus/kit/errors'
 import { type DateOrder, dateOrderOf } from '@nexus/kit/tables/dates'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
-import { columnNamed, type InstrumentTable, partsOfDate } from './instrument.ts'
+import { columnNamed, hasSeveralSensors, type InstrumentTable, partsOfDate } from './instrument.ts'
 import { parseOffset, timestampReader } from './timestamps.ts'
 
 export interface TimeMap {
@@ -39,7 +39,7 @@ export interface TimedRows {
 }
 
 const TIME_NAME = /^(?:timestamp|date|time\b|time_|datum|zeit|uhrzeit|fecha|data\b|hora|heure|[dt]$)/
-const TIME_OF_DAY = /^\d{1,2}:\d{2}(?::\d{2}(?:[.,]\d+)?)?(?: ?[ap]\.?m\.?)?$/i
+const TIME_OF_DAY = /^\d{1,2}:\d{2}(?::\d{2}(?:[.,]\d+)?)?(?: ?[ap](?:\.?m\.?)?)?$/i
 const HOUR = 3_600
 
 /**
@@ -83,6 +83,18 @@ export function placeOf(columns: readonly string[], name: string, what: string):
   throw inputError('which-column', `there is no column "${name}" for ${what}: use one of ${columns.join(' | ')}`)
 }
 
+/** As `placeOf`, or by the whole name of a sensor. Among several sensors, only that counts. @throws NexusError `which-column` */
+export function placeOfValue(table: InstrumentTable, name: string, metric: string): number {
+  const { columns, sensors = [] } = table
+  if (name !== '' && sensors.includes(name)) return sensors.indexOf(name)
+  if (!hasSeveralSensors(table)) return placeOf(columns, name, metric)
+  const choice = sensors.filter(Boolean).join(' | ')
+  throw inputError(
+    'which-column',
+    `it has several sensors, and none is "${name}". Add --${metric} and one of: ${choice}`,
+  )
+}
+
 function timeReader(table: InstrumentTable, names?: readonly string[]): (cells: readonly string[]) => string {
   const parts = names ? undefined : partsOfDate(table.columns)
   if (parts)
@@ -102,7 +114,8 @@ function timeReader(table: InstrumentTable, names?: readonly string[]): (cells: 
 
 const two = (digits: string): string => digits.replace(/^\d$/, '0$&')
 
-function timeColumns({ columns, rows }: InstrumentTable): number[] {
+function timeColumns({ columns, rows, sensors }: InstrumentTable): number[] {
+  if (sensors) return [0, 1]
   const cells = rows[0]?.cells ?? []
   const named = columns.flatMap((name, i) => (TIME_NAME.test(plainName(name)) ? [i] : []))
   const time = cells.findIndex(cell => TIME_OF_DAY.test(cell))
@@ -121,9 +134,12 @@ function timeColumns({ columns, rows }: InstrumentTable): number[] {
   return next === undefined ? [date] : [date, next]
 }
 
-/** As people and programs write it: 20261215001000, 261215 001000, 12/15/26 and "As of 11:00 PM, Thu Jul 09 2020". */
+/** As people and programs write it: 20261215001000, 261215 001000, 12/15/26 1:30 p and "As of 11:00 PM, Thu Jul 09 2020". */
 function plainTime(written: string): string {
-  const text = written.normalize('NFKC').trim()
+  const text = written
+    .normalize('NFKC')
+    .trim()
+    .replace(/(:\d{2} ?[ap])$/i, '$1m')
   const spoken = /^as of (\d{1,2}:\d{2} [AP]M), \w{3} (\w{3}) (\d{1,2}) (\d{4})/i.exec(text)
   if (spoken) return `${spoken[2]} ${spoken[3]} ${spoken[4]} ${spoken[1]}`
   const digits = /^(\d{8}|\d{6}(?= |\d{6}$)) ?(\d{2}):?(\d{2}):?(\d{2})?$/.exec(text)

@@ -23,8 +23,9 @@ const REMARK = /^(?:total|tot|sum|avg|average|mean|min|max|smp|lgr s\/n.*|\d+ ?(
 export const NUMBER_AND_UNIT =
   /^([-+\u2212]?[\d.,]*\d(?:[ '’]\d{3})*(?:[.,]\d+)?\.?(?:e[-+]?\d+)?)\s*([\p{L}°%"″][^\s]*(?: \p{L}+)?)?$/iu
 
-/** Looks in the cells, the row of units, brackets, and the words of the name, in this order. */
-export function statedUnit({ columns, units, rows }: InstrumentTable, place: number, metric: Metric): StatedUnit {
+/** Looks in the cells, the row of units, the lines above the table, brackets, and the words of the name, in this order. */
+export function statedUnit(table: InstrumentTable, place: number, metric: Metric): StatedUnit {
+  const { columns, units, unitsAbove, rows } = table
   if (metric === 'running') return { kind: 'none' }
   const judge = (text: string, otherwise: 'foreign' | 'unclear'): StatedUnit => {
     const unit = unitIn(metric, text)
@@ -39,6 +40,7 @@ export function statedUnit({ columns, units, rows }: InstrumentTable, place: num
   const inCells = numbers.filter(text => text !== '')
   if (2 * inCells.length > numbers.length) return judge(inCells[0] ?? '', 'foreign')
   if (units?.[place]) return judge(units[place], 'foreign')
+  if (unitsAbove?.[place]) return judge(unitsAbove[place], 'foreign')
   const name = (columns[place] ?? '').normalize('NFKC').replace(/\(LGR S\/N.*/i, '')
   const bracketed = [...name.matchAll(/[([]([^()[\]]+)[)\]]/g)]
     .map(([, text = '']) => text.trim())

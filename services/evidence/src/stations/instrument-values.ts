@@ -1,9 +1,10 @@
 import { inputError } from '@nexus/kit/errors'
-import { decimalMarkOf, plainNumber } from '@nexus/kit/tables/numbers'
+import { plainNumber } from '@nexus/kit/tables/numbers'
 import type { InstrumentTable } from './instrument.ts'
+import { type Decimal, decimalShown, markOf } from './instrument-marks.ts'
 import type { Fault, TimedRow } from './instrument-times.ts'
 import { NUMBER_AND_UNIT, statedUnit, unitIn, whichUnit } from './instrument-units.ts'
-import { METRICS, type Metric } from './signed/reading.ts'
+import { isRegister, METRICS, type Metric } from './signed/reading.ts'
 import { rangeOf, requireUnit, stateOf, type Unit } from './units.ts'
 
 export interface ColumnOfValue {
@@ -14,6 +15,10 @@ export interface ColumnOfValue {
   /** Of the number after `scale`. Left out: as the file says. */
   unit?: string | undefined
   scale?: string | undefined
+  /** The whole name of the column. Mappings of earlier releases have none. */
+  header?: string | undefined
+  /** What stands before the decimals. It settles numbers such as 18.200. */
+  decimal?: Decimal | undefined
   /** Numbers that mean "no value". */
   missing?: readonly number[] | undefined
 }
@@ -39,12 +44,17 @@ export function unitOfColumn(table: InstrumentTable, place: number, value: Colum
   const stated = statedUnit(table, place, metric)
   if (unit !== undefined) {
     const given = requireUnit(metric, unit)
+    if (stated.kind === 'foreign' && stated.text === table.unitsAbove?.[place] && Number(scale) === 1)
+      throw inputError('which-unit', `"${name}" is in ${stated.text}, not in ${given.name}`, { metric })
     if (stated.kind === 'known' && stated.unit.name !== given.name)
       throw inputError('which-unit', `"${name}" is in ${stated.unit.name}, not in ${given.name}`, { metric })
     return given
   }
   const signed = requireUnit(metric, METRICS[metric].unit)
   const isScaled = Number(scale) !== 1
+  // earlier releases did not read the lines above a table, so a scale is the whole conversion
+  if (isScaled && table.unitsAbove?.[place] && statedUnit({ ...table, unitsAbove: [] }, place, metric).kind === 'none')
+    return signed
   // Without `unit`, a scale gives the signed unit. Only inches of rain and degrees are converted before it.
   if (stated.kind === 'known')
     return isScaled && metric !== 'temperature' && !(metric === 'rain' && stated.unit.name === 'in')
@@ -55,16 +65,27 @@ export function unitOfColumn(table: InstrumentTable, place: number, value: Colum
   return signed
 }
 
-/** @returns the cells of the rows that have one, and the lines whose cell cannot be read. @throws Refusal `ambiguous-number` */
+const partsOf = (rows: readonly TimedRow[], place: number) =>
+  rows.map(({ cells }) => NUMBER_AND_UNIT.exec((cells[place] ?? '').normalize('NFKC')))
+
+/** The decimal mark that a column shows. A later file may have only numbers such as 1.005. */
+export const decimalOfColumn = (rows: readonly TimedRow[], place: number): Decimal | undefined =>
+  decimalShown(partsOf(rows, place).map(parts => ({ line: 0, value: parts?.[1] ?? '' })))
+
+/** @returns the cells of the rows that have one, and the lines whose cell cannot be read. @throws NexusError, Refusal `ambiguous-number` */
 export function cellsOfColumn(
   table: InstrumentTable,
   rows: readonly TimedRow[],
   place: number,
-  { metric, isTotal, missing = [] }: ColumnOfValue,
+  { metric, isTotal, header, decimal, missing = [] }: ColumnOfValue,
 ): { cells: Cell[]; faults: Fault[] } {
   const stated = statedUnit(table, place, metric)
-  const parts = rows.map(({ cells }) => NUMBER_AND_UNIT.exec((cells[place] ?? '').normalize('NFKC')))
-  const mark = decimalMarkOf(rows.map(({ line }, i) => ({ line, value: parts[i]?.[1] ?? '' })))
+  const parts = partsOf(rows, place)
+  const { delimiter } = table
+  // mappings of earlier releases go on with a decimal point
+  const mayGroup = header !== undefined && (delimiter === ';' || (delimiter !== undefined && isRegister(metric)))
+  const numbers = rows.map(({ line }, i) => ({ line, value: parts[i]?.[1] ?? '' }))
+  const mark = markOf(numbers, decimal, mayGroup)
   const isOwnUnit = (text?: string) =>
     text === undefined ||
     (stated.kind === 'known' ? stated.unit.name : stated.kind === 'foreign' ? undefined : METRICS[metric].unit) ===

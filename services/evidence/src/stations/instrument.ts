@@ -1,6 +1,8 @@
 import { inputError } from '@nexus/kit/errors'
 import { plainName } from '@nexus/kit/tables/dialect'
+import { Refusal } from '@nexus/kit/tables/refusal'
 import { tableText } from '@nexus/kit/tables/table-text'
+import { isUnit, unitInLine, unitsAbove } from './instrument-head.ts'
 
 /** A file as an instrument writes it: columns with names, whatever their form. */
 export interface InstrumentTable {
@@ -14,6 +16,12 @@ export interface InstrumentTable {
   missing: readonly string[]
   /** Of each column, where the format has a place for it; otherwise empty. */
   units?: readonly string[]
+  /** Of each column, as lines above the table state them; otherwise empty. */
+  unitsAbove?: readonly string[]
+  /** Of each column, where the format names sensors and no columns; otherwise empty. */
+  sensors?: readonly string[]
+  /** Between its cells, if no maker's format says how numbers are written. */
+  delimiter?: string | undefined
   /** Lines with more cells than the table has columns, or cut off in a value. */
   brokenLines?: readonly number[]
 }
@@ -26,15 +34,27 @@ const MAX_LOOKED_AT = 2_000
 
 /** Other files, such as workbooks and UTF-16, have zeros at once. */
 const START_BYTES = 64
+const WESTERN = 'windows-1252'
 
 /** The text of an instrument's file. Where its power failed, it can have zeros. @throws Refusal */
-export const instrumentText = (bytes: Uint8Array): string =>
-  tableText(bytes.subarray(0, START_BYTES).includes(0) ? bytes : bytes.filter(byte => byte !== 0))
+export function instrumentText(bytes: Uint8Array): string {
+  const sound = bytes.subarray(0, START_BYTES).includes(0) ? bytes : bytes.filter(byte => byte !== 0)
+  // m² and m³ would be taken for words of other languages
+  const western = tableText(sound, WESTERN)
+  if (/(?<!\p{L})[cdk]?m[²³](?!\p{L})/u.test(western)) return western
+  try {
+    return tableText(sound)
+  } catch (error) {
+    // a header has too few words to tell, and the numbers are the same in each encoding
+    if (error instanceof Refusal && String(error.details['encodings']).includes(WESTERN)) return western
+    throw error
+  }
+}
 
 /** Null if no line has a date and a value. @throws NexusError `other-columns` if a second header has other columns */
 export function instrumentTable(text: string): InstrumentTable | null {
   const lines = text.replace(/^\uFEFF/, '').split(/\r\n|\r|\n/)
-  return messagesIn(lines) ?? zrxpIn(lines) ?? delimitedIn(lines)
+  return messagesIn(lines) ?? zrxpIn(lines) ?? misIn(lines) ?? delimitedIn(lines)
 }
 
 /** Vaisala: (S:MAWS;D:261215;T:001000;PR1M:0.2), where each value has its name. */
@@ -86,6 +106,39 @@ function zrxpIn(lines: readonly string[]): InstrumentTable | null {
   }
 }
 
+const tagIn = (text: string, name: string): string | undefined =>
+  text.startsWith('<') ? new RegExp(`<${name}>([^<]+)`).exec(text)?.[1]?.trim() : undefined
+
+/** OTT: a line with <SENSOR> stands above the rows of each sensor. Each gets a column, which is empty in the rows of the others. */
+function misIn(lines: readonly string[]): InstrumentTable | null {
+  const tagged = (name: string) => [...new Set(lines.flatMap(text => tagIn(text.trim(), name) ?? []))]
+  const ids = tagged('SENSOR')
+  if (ids.length === 0) return null
+  const stations = tagged('STATION')
+  if (stations.length > 1)
+    throw inputError('other-source', `it has rows of ${stations.slice(0, 3).join(', ')}: save one station a file`)
+  const sensors = ['', '', ...ids]
+  if (ids.length === 1) {
+    const table = delimitedIn(lines)
+    return table?.columns.length === sensors.length ? { ...table, sensors, delimiter: undefined } : table
+  }
+  const rows: { line: number; cells: string[] }[] = []
+  const brokenLines: number[] = []
+  let sensor: string | undefined
+  lines.forEach((text, i) => {
+    const [date = '', time = '', value, ...more] = cellsIn(text, ';')
+    // the rows below a damaged tag are of no known sensor
+    if (text.includes('<')) sensor = tagIn(text.trim(), 'SENSOR')
+    else if (filled(more) > 0 || (sensor === undefined && date !== '')) brokenLines.push(i + 1)
+    else if (date !== '')
+      rows.push({ line: i + 1, cells: [date, time, ...ids.map(id => (id === sensor ? value || '---' : ''))] })
+  })
+  const columns = ['Date', 'Time', ...ids]
+  return { station: stations[0] ?? null, columns, rows, zone: null, missing: [], sensors, brokenLines }
+}
+
+export const hasSeveralSensors = ({ sensors = [] }: InstrumentTable): boolean => sensors.filter(Boolean).length > 1
+
 /** Where the rows of a table begin, if its cells are divided by this delimiter. */
 interface Body {
   delimiter: string
@@ -123,6 +176,8 @@ function delimitedIn(lines: readonly string[]): InstrumentTable | null {
     zone: isWis2box ? '+00:00' : zoneIn(columns),
     missing: [],
     units: isToa5 ? (names[1] ?? []) : isWis2box ? columns.map(wis2boxUnit) : [],
+    unitsAbove: unitsAbove(above, columns, rows[0]?.cells ?? []),
+    delimiter: isToa5 ? undefined : delimiter,
     brokenLines,
   }
 }
@@ -175,6 +230,9 @@ function rowsIn(lines: readonly string[], body: Body, above: readonly string[][]
     if (filled(cells) === 0 || /^toa5$/i.test(cells[0] ?? '') || (!isData(cells) && header.has(textOf(cells)))) continue
     if (isHeader(cells, names))
       throw inputError('other-columns', `line ${line} begins a table with other columns: give it a file of its own`)
+    const unit = unitInLine(cells)
+    if (unit !== undefined && (isUnit(unit) || above.some(unitInLine)))
+      throw inputError('other-columns', `line ${line} begins a table in ${unit}: give it a file of its own`)
     if (filled(cells) > named) brokenLines.push(line)
     // a power cut can have broken off the last cell of a short row
     else rows.push({ line, cells: cells.length < width && filled(cells) === cells.length ? cells.slice(0, -1) : cells })
