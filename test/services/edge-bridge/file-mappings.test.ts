@@ -113,6 +113,7 @@ describe('The daily values that an import understands', () => {
       '20 20 20; 1.csv: the file is set aside: it has no column "sensor 0050" for rain, but sensor 0030',
       { columns: { rain: '3' } },
     ],
+    'a day without a row': [csv('Level m', () => 2, [...hours(0, 24), ...hours(49, 72)]), '2 ? 2'],
     'times such as 12:00 a': [davis(), '20 20 20'],
     'a register in Wh': [csv('Energy (Wh),Pump on', hour => `${5e9 + 500 * hour},on`), '5000012 5000024 5000036'],
     'a pump that runs half the time': [csv('Running', hour => (hour % 2 ? 'ON' : 'off')), '0.5 0.5 0.5'],
@@ -250,6 +251,18 @@ describe('The daily values that an import understands', () => {
     writeFileSync(path.join(folder, 'a.pdf'), '%PDF-1.7')
     const hints: MappingHints = { folder, device: 'ahero', stamp: 'end', columns: {}, units: {} }
     expect(await proposeMapping(hints, NOW).catch(error => error)).to.be.instanceOf(NexusError)
+  })
+
+  it('come with notes on falls, jumps and unused columns, and none on times that state their offset', async () => {
+    const register = (hour: number) => (hour < 30 ? 100 + hour : hour - 30 + (hour < 50 ? 0 : 900))
+    const text = csv('Energy kWh,Volts', hour => `${register(hour)},230`).replaceAll(/ (\d\d:00:00)/g, 'T$1Z')
+    writeFileSync(path.join(folder, 'a.csv'), text)
+    const { notes } = await proposeMapping({ folder, device: 'ahero', stamp: 'end', columns: {}, units: {} }, NOW)
+    expect(notes).to.deep.equal([
+      '"Energy kWh" falls from 129 to 0 kWh at 2026-06-15T06:00:00Z',
+      '"Energy kWh" jumps from 19 to 920 kWh at 2026-06-16T02:00:00Z',
+      'not used: "Volts"; an option such as --level names a column',
+    ])
   })
 
   it('are refused where local times are taken for UTC and lie ahead', async () => {

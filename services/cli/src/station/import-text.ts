@@ -10,6 +10,7 @@ import { listed, type Row, rows } from '../shared/output.ts'
 
 const LAST_DAYS = 10
 const HIGHEST_DAYS = 3
+const MISSING_DAYS = 5
 
 /** So that everybody sees at once whether time zone, dates, unit and kind are right. */
 export function importText({ config, file, notes }: Proposal, { readings, days, problems }: Preview): string {
@@ -19,11 +20,14 @@ export function importText({ config, file, notes }: Proposal, { readings, days, 
   const byDate = Map.groupBy(days, ({ date }) => date)
   const main = days.filter(({ metric }) => metric === values[0]?.metric)
   const highest = main.toSorted((a, b) => Number(b.value ?? -1) - Number(a.value ?? -1)).slice(0, HIGHEST_DAYS)
-  const shown = [
-    ...new Set([...highest.map(({ date }) => date), ...[...byDate.keys()].sort().slice(-LAST_DAYS)]),
-  ].sort()
-  const missing = main.filter(({ value }) => value === null).length
-  const part = shown.length < byDate.size ? `; these are the highest and the last` : ''
+  const missing = main.filter(({ value }) => value === null)
+  const last = [...byDate.keys()].sort().slice(-LAST_DAYS)
+  const earlier = (some: readonly DayValue[]) => some.map(({ date }) => date).filter(date => !last.includes(date))
+  const [high, gaps] = [earlier(highest), earlier(missing).slice(0, MISSING_DAYS)]
+  const shown = [...new Set([...high, ...gaps, ...last])].sort()
+  const others = [...(high.length > 0 ? ['the highest'] : []), ...(gaps.length > 0 ? ['the first missing'] : [])]
+  const which = others.length > 0 ? `${others.join(', ')} and the last` : 'the last'
+  const part = shown.length < byDate.size ? `; these are ${which}` : ''
   return [
     rows(`${file}: ${readings.length} readings of "${device}"`, [
       ...values.map((value): Row => [value.metric, columnText(value)]),
@@ -33,7 +37,7 @@ export function importText({ config, file, notes }: Proposal, { readings, days, 
       ...listed('problem', problems),
     ]),
     rows(
-      `Days in UTC: ${main.length}, ${missing} missing${part}`,
+      `Days in UTC: ${main.length}, ${missing.length} missing${part}`,
       shown.map((date): Row => [date, (byDate.get(date) ?? []).map(dayText).join(', ')]),
     ),
   ].join('\n')

@@ -12,6 +12,7 @@ import { Refusal } from '@nexus/kit/tables/refusal'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { parseConfig } from '@nexus/runtime/config'
 import { type FolderConfig, folderSchema } from './config.ts'
+import { notesOnRegister, notesOnUnused } from './notes.ts'
 import { contentOf, isAboutFile, stationIn, tableIn } from './read.ts'
 import { headerOf, type Series } from './series.ts'
 import { listFiles } from './states.ts'
@@ -117,6 +118,7 @@ function mappingOf(table: InstrumentTable, hints: MappingHints, now: number): Om
     if (!rain.config.isTotal) throw inputError('which-kind', `${doubt}; otherwise --total none`)
     notes.push(doubt)
   }
+  notes.push(...series.flatMap(notesOnRegister), ...notesOnUnused(table, series))
   const faults = [...timed.faults, ...series.flatMap(one => one.faults)]
   return { config, notes, badLines: new Set(faults.map(({ line }) => line)).size }
 }
@@ -130,11 +132,11 @@ function hasOnlyWetRows({ cells, config }: Series): boolean {
 
 function notesOnTime(
   table: InstrumentTable,
-  { future, hasTimeOfDay }: TimedRows,
+  { future, hasTimeOfDay, hasOwnOffsets }: TimedRows,
   hints: MappingHints,
   now: number,
 ): string[] {
-  const hasZone = (hints.zone ?? table.zone) !== null
+  const hasZone = hasOwnOffsets || (hints.zone ?? table.zone) !== null
   const soon = future.find(({ at }) => at <= now + MAX_OFFSET)
   if (soon && !hasZone && hasTimeOfDay)
     throw inputError(

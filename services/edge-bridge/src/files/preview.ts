@@ -1,4 +1,4 @@
-import { type DayValue, dailyValues } from '@nexus/evidence/stations/daily-values'
+import { type DayValue, dailyValues, NO_VALUE } from '@nexus/evidence/stations/daily-values'
 import type { InstrumentReading } from '@nexus/evidence/stations/instrument-readings'
 import { openStore } from '@nexus/runtime/sqlite'
 import { schema } from '../schema.ts'
@@ -12,6 +12,8 @@ export interface Preview {
   /** Files and rows that would be set aside. */
   problems: string[]
 }
+
+const NO_TOTAL = 'the total began anew between two rows, or had no value'
 
 /** What a new gateway would sign with this mapping. It runs the gateway's own import, and stores nothing. @param now unix seconds */
 export async function previewFolder(config: FolderConfig, now: number): Promise<Preview> {
@@ -30,7 +32,12 @@ export async function previewFolder(config: FolderConfig, now: number): Promise<
       },
       config,
     )
-    return { readings, days: dailyValues(readings), problems }
+    const isTotal = config.values.some(value => value.metric === 'rain' && value.isTotal)
+    // a reading does not say why it has no value
+    const days = dailyValues(readings).map(day =>
+      isTotal && day.metric === 'rain' && day.reason === NO_VALUE ? { ...day, reason: NO_TOTAL } : day,
+    )
+    return { readings, days, problems }
   } finally {
     store.close()
   }

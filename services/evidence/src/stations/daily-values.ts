@@ -23,21 +23,31 @@ export function summaryOf(metric: Metric): 'sum' | 'last' | 'share' | 'lowest' |
   return metric === 'running' ? 'share' : metric === 'battery' ? 'lowest' : 'highest'
 }
 
+export const NO_VALUE = 'the sensor gave no value'
+
 const dayOf = (at: number): number => Math.ceil(at / DAY) - 1
 const text = (units: bigint): string => trimDecimal(unscaleDecimal(units, MAX_DECIMALS))
 
-/** One figure for each metric and day with readings. Rain is counted as an index counts it. @param readings in the order of time */
+/** One figure for each metric and day, from its first reading to its last. Rain is counted as an index counts it. @param readings in the order of time */
 export function dailyValues(readings: readonly InstrumentReading[]): DayValue[] {
   return [...Map.groupBy(readings, ({ metric }) => metric)].flatMap(([metric, all]) => {
-    const days = [...Map.groupBy(all, ({ at }) => dayOf(at))]
     if (metric === 'rain') return dailyRain(all)
-    return days.map(([day, some]) => ({ date: formatDay(day), metric, ...figureOf(metric, some) }))
+    const ofDay = Map.groupBy(all, ({ at }) => dayOf(at))
+    const [first, last] = [dayOf(all[0]?.at ?? 0), dayOf(all.at(-1)?.at ?? 0)]
+    return Array.from({ length: last - first + 1 }, (_, n) => {
+      const some = ofDay.get(first + n)
+      return {
+        date: formatDay(first + n),
+        metric,
+        ...(some ? figureOf(metric, some) : { value: null, reason: 'no row' }),
+      }
+    })
   })
 }
 
 function figureOf(metric: Metric, readings: readonly InstrumentReading[]): Pick<DayValue, 'value' | 'reason'> {
   const values = readings.flatMap(({ value }) => (value === null ? [] : [scaleDecimal(value, MAX_DECIMALS)]))
-  if (values.length === 0) return { value: null, reason: 'the sensor gave no value' }
+  if (values.length === 0) return { value: null, reason: NO_VALUE }
   const sum = values.reduce((a, b) => a + b)
   const sorted = values.toSorted((a, b) => Number(a - b))
   const figures = {

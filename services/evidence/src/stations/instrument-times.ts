@@ -34,12 +34,15 @@ export interface TimedRows {
   /** Null if the dates need none. */
   dates: DateOrder | null
   hasTimeOfDay: boolean
+  /** Each time states its offset, as 2026-12-15T13:30:00Z does. */
+  hasOwnOffsets: boolean
   /** Rows dated after `latest`. They are among the faults too. */
   future: TimedRow[]
 }
 
 const TIME_NAME = /^(?:timestamp|date|time\b|time_|datum|zeit|uhrzeit|fecha|data\b|hora|heure|[dt]$)/
 const TIME_OF_DAY = /^\d{1,2}:\d{2}(?::\d{2}(?:[.,]\d+)?)?(?: ?[ap](?:\.?m\.?)?)?$/i
+const WITH_OFFSET = /:\d{2}.*?(?:z|utc|gmt|[+-]\d{2}:?\d{2})$/i
 const HOUR = 3_600
 
 /**
@@ -66,7 +69,9 @@ export function timedRows(table: InstrumentTable, map: TimeMap, latest = Number.
   for (const { line, at } of strays)
     faults.push({ line, reason: `${formatUtcSeconds(at)} does not fit the times around it` })
   const rows = past.filter(row => !strays.has(row)).sort((a, b) => a.at - b.at)
-  return { rows, faults, offset, dates, hasTimeOfDay: dated.some(({ date }) => date.includes(':')), future }
+  const hasTimeOfDay = dated.some(({ date }) => date.includes(':'))
+  const hasOwnOffsets = dated.every(({ date }) => WITH_OFFSET.test(date))
+  return { rows, faults, offset, dates, hasTimeOfDay, hasOwnOffsets, future }
 }
 
 /** The median of the seconds between rows; 0 for fewer than two times. @param rows in the order of time */
