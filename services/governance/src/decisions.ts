@@ -7,11 +7,11 @@ import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
+import { addCallWords } from './call-words.ts'
 import { type Call, type ClassName, classByTable, classNames } from './class-table.ts'
 import { contractsOf, governanceOf, type Network } from './contracts.ts'
 import { type ChoiceName, choiceNames, type Proposal, type StateName, stateNames } from './decision.ts'
 import { asNvmReads, type DecodedCall, decodeCalls } from './decode.ts'
-import { addRailWords } from './rail/consent.ts'
 import { MOST_SEATS } from './seats.ts'
 
 export { type EmergencyView, readEmergencies } from './emergencies.ts'
@@ -197,7 +197,7 @@ async function viewOf(network: Network, opened: Opened, cast: readonly Cast[]): 
   }
   return {
     ...view,
-    calls: await addRailWords(network, await decodeCalls(asNvmReads(network), proposal.calls)),
+    calls: await addCallWords(network, await decodeCalls(asNvmReads(network), proposal.calls)),
     cited: await citedStates(network, proposal.citedAeps),
     // what a seat said before it changed its vote or its holder is in the log and not in the bitmaps
     ballots: cast.map(({ seatId, choice: n, rationaleHash, tx }, i) => {

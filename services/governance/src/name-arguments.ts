@@ -1,14 +1,14 @@
 /** Puts the numbers in the arguments of calls into words: roles and contracts by name, amounts with their token, times as dates. */
 import { amountText, type Unit } from '@nexus/cover/onchain/asset'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
-import { type Address, isAddress } from 'viem'
+import { type Address, isAddress, maxUint64 } from 'viem'
 import { contractsOf, type Network } from './contracts.ts'
 import type { DecodedCall } from './decode.ts'
 import { readUnit } from './money.ts'
 import { roleName } from './powers/roles.ts'
 
 /** In the order of `Setting` in ICommonsFund. */
-const COMMONS_SETTINGS = ['limit of grants in any 30 days', 'limit of compensation in any 30 days', 'floor']
+export const COMMONS_SETTINGS = ['limit of grants in any 30 days', 'limit of compensation in any 30 days', 'floor']
 const TIME = /(At|Until|From|By)$|^(until|deadline)$/
 const DURATION = /(Seconds|Delay|Period|Extension)$|^delay$/
 const AMOUNT = /^assets$|Assets$/
@@ -62,7 +62,7 @@ async function nameValue(context: Context, name: string, value: unknown): Promis
 }
 
 function numberText({ call, unit }: Context, name: string, value: bigint): string | undefined {
-  if (name === 'roleId') return roleName(value)
+  if (name === 'roleId') return value === maxUint64 ? 'everyone' : roleName(value)
   if (name === 'setting' && call.contract === 'CommonsFund') return COMMONS_SETTINGS[Number(value)]
   if (AMOUNT.test(name) || (isOfToken(call) && (name === 'value' || name === 'amount')))
     return unit ? amountText(value, unit) : `${value} base units`

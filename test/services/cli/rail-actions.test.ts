@@ -98,6 +98,7 @@ describe('the ready-made proposals of a rail (long)', () => {
     const id = await rail.propose('budget', '--amount', '3000 nxUSD', '--period-days', '365')
     const consent = ['rail', 'consent', id, ...rail.of, '--reason', 'The accounts are audited']
     expect((await world.nexus(anyone, ...consent, ...world.on, '--json')).error().code).to.equal('not-queued')
+    expect((await rail.proposal(id)).calls[0].warning).to.include('what was spent no longer counts')
     await rail.queue(id)
     const sending = ['--key-env', 'THE_KEY', '--yes', '--json']
     const early = await world.nexus(ana, 'rail', 'execute', id, ...rail.of, ...world.on, ...sending)
@@ -127,6 +128,20 @@ describe('the ready-made proposals of a rail (long)', () => {
     for (const n of [0, 1, 4]) expect(warnings[n], `call ${n}`).to.include('does not exist')
     for (const n of [2, 3]) expect(warnings[n], `call ${n}`).to.include('could keep the money')
     expect(shown.calls[5].words).to.include('outside the budget')
+  })
+
+  it('says a limit of the commons in words to the seats, and that a token is none', async () => {
+    const announce = (asset: Address) => ({
+      contract: 'CommonsFund',
+      function: 'announce',
+      args: [asset, 0, `${250_000n * UNIT}`, `0x${'11'.repeat(32)}`],
+    })
+    const calls = await world.save('limits.json', [announce(world.asset), announce(builder.address)])
+    const open = ['--seat', '0', '--calls', calls, '--rationale', 'More grants']
+    const { effects } = (await world.act(accounts.seats[0] ?? ana, 'nvm', 'open', ...open)).json()
+    const text = await world.read('nvm', 'show', '--decision', effects.decisionId)
+    expect(text).to.include('limit of grants in any 30 days becomes 250000 nxUSD')
+    expect(text.match(/there is no contract at \w+/g)).to.deep.equal([`there is no contract at ${builder.address}`])
   })
 
   it('opens, reviews and pays out its own round, and gets back what is not matched', async () => {

@@ -107,6 +107,7 @@ export async function startRails(start: string) {
   }
   return {
     ...world,
+    asset,
     manifest,
     save,
     decide,

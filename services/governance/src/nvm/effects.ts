@@ -3,6 +3,7 @@ import { constitutionAbi } from '@nexus/chain/abi/Constitution'
 import { nexusValidationModuleAbi } from '@nexus/chain/abi/NexusValidationModule'
 import { type Address, decodeErrorResult, encodeFunctionData, type Hex, hexToBigInt, isAddressEqual } from 'viem'
 import type { Call } from '../call.ts'
+import { addCallWords } from '../call-words.ts'
 import type { ClassName } from '../class-table.ts'
 import { conditionText } from '../condition-text.ts'
 import { contractsOf, governanceOf, type Network } from '../contracts.ts'
@@ -14,7 +15,6 @@ import { namesOf } from '../effects/names.ts'
 import { effectsInArguments, type Proposed, readEffects } from '../effects/read.ts'
 import { answerOf, type Check } from '../effects/simulate.ts'
 import { readMoney } from '../money.ts'
-import { addRailWords } from '../rail/consent.ts'
 import { safeAbi } from '../safe-abi.ts'
 import { withConsents } from './consent-effects.ts'
 
@@ -48,7 +48,7 @@ export async function readDecisionEffects(network: Network, decision: ProposedDe
 /** Decodes calls that nobody has proposed yet, and simulates them as a new decision. */
 export async function readDraft(network: Network, encoded: readonly Call[], readyAt: number | null = null) {
   const [className, decoded] = await Promise.all([classOf(network, encoded), decodeCalls(asNvmReads(network), encoded)])
-  const calls = await addRailWords(network, decoded)
+  const calls = await addCallWords(network, decoded)
   const [rule, money] = await Promise.all([ruleOf(network, className), readMoney(network, calls)])
   const draft = { class: className, rule, calls, money }
   return { ...draft, effects: await readDecisionEffects(network, { ...draft, state: 'open', readyAt }) }

@@ -13,7 +13,7 @@ const watchSchema = z.strictObject({
     .optional(),
   /** An arbiter, or a party to complaints, whose cases and hearings are reported. */
   account: address.optional(),
-  /** The number or name of a rail whose proposals are reported. */
+  /** The number, or the governor's address, of a rail whose proposals are reported. */
   rail: z.union([z.int().min(1), z.string().min(1)]).optional(),
   /** Of the web pages, for links. */
   page: url.optional(),

@@ -6,11 +6,11 @@ import { bridgeFiles } from '@nexus/edge-bridge/setup'
 import { addEpisode, type Episode, readEpisodes } from '@nexus/governance/agents/episodes'
 import type { SignedMandate } from '@nexus/governance/agents/mandate'
 import { listTexts } from '@nexus/governance/call-texts'
+import { addCallWords } from '@nexus/governance/call-words'
 import { parseCalls } from '@nexus/governance/calls-file'
 import { contractsOf } from '@nexus/governance/contracts'
 import { asNvmReads, callLines, decodeCalls } from '@nexus/governance/decode'
 import { readDraft } from '@nexus/governance/nvm/effects'
-import { addRailWords } from '@nexus/governance/rail/consent'
 import { type Hex, sha256Hex } from '@nexus/kit/canonical'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { agentName } from '@nexus/payments/agent-drafts'
@@ -259,6 +259,6 @@ export const myRequests = tool({
 /** The log's own sentence has the texts of the calls, unmarked. */
 async function preparedDecision(network: Network, logged: NonNullable<Episode['calls']>) {
   const calls = parseCalls(logged, contractsOf(network.manifest))
-  const lines = await changeLines(network, await addRailWords(network, await decodeCalls(asNvmReads(network), calls)))
+  const lines = await changeLines(network, await addCallWords(network, await decodeCalls(asNvmReads(network), calls)))
   return lines.reduce((all, line, n) => (n === 0 ? own`${all}${line}` : own`${all}; ${line}`), own`a decision: `)
 }

@@ -50,6 +50,8 @@ export interface Sentence {
 export const sentenceText = ({ key, values }: Sentence): string =>
   sentences[key].replace(/\{(\w+)\}/g, (_, name: string) => values[name] ?? '')
 
+const NEW_BUDGET = 'a new period begins: what was spent no longer counts, and queued payments can use the new budget'
+
 /** Adds `sentence` and `words` to each call that has them. A call that names a false contract, or a pool that is not open yet, gets a warning instead. */
 export const addWords = (
   network: Network,
@@ -63,7 +65,9 @@ export const addWords = (
       const missing = await missingIn(network, call)
       if (missing) return { ...call, warning: `${missing} does not exist, so nobody can check its terms` }
       const sentence = call.value === 0n ? await sentenceOf(network, rail, call) : undefined
-      return sentence ? { ...call, sentence, words: sentenceText(sentence) } : call
+      if (!sentence) return call
+      const described = { ...call, sentence, words: sentenceText(sentence) }
+      return sentence.key.endsWith('Budget') ? { ...described, warning: NEW_BUDGET } : described
     }),
   )
 
