@@ -21,9 +21,8 @@ import type { BridgeConfig } from './config.ts'
 import { importFolder } from './files/import.ts'
 import { openHeld } from './held.ts'
 import { downlinkOf } from './lorawan/downlink.ts'
-import { reportFields } from './lorawan/fields.ts'
 import { openFrames } from './lorawan/frames.ts'
-import { takeUplink } from './lorawan/take.ts'
+import { reportDevice, takeUplink } from './lorawan/take.ts'
 import { isUplink } from './lorawan/uplink.ts'
 import { createPoll } from './modbus/poll.ts'
 import { retryHeld, startMqtt } from './mqtt.ts'
@@ -104,7 +103,7 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
     })
     const time = openOwnClock({ store, tail, clock, monotonic, hasReceiver })
     const uplinks = { take, devices, store, spool, totals, frames: openFrames(store) }
-    for (const { name, lorawan } of devices) if (lorawan) reportFields(store, name, lorawan.values)
+    for (const device of devices) reportDevice(uplinks, device)
     const metrics = createMetrics('nexus_edge_bridge')
     const drift = metrics.gauge('clock_behind_seconds', 'By how much our clock is behind that of the receiver.')
     const server = createServer(log, metrics, {

@@ -3,6 +3,7 @@ import { fileStatesMigration, filesMigration } from './files/states.ts'
 import { heldMigration, heldUntilMigration } from './held.ts'
 import { fieldsMigration } from './lorawan/fields.ts'
 import { framesMigration } from './lorawan/frames.ts'
+import { lossesMigration } from './lorawan/losses.ts'
 import { uplinksMigration } from './lorawan/repeats.ts'
 import { actsMigration } from './outputs/acts.ts'
 import { clocksMigration } from './own-clock.ts'
@@ -32,4 +33,5 @@ export const schema = [
   uplinksMigration,
   fieldsMigration,
   cursorsMigration,
+  lossesMigration,
 ]

@@ -9,6 +9,7 @@ import { type BridgeConfig, bridgeSchema, readBridgeConfig } from '@nexus/edge-b
 import { examine } from '@nexus/edge-bridge/doctor'
 import { downlinkOf } from '@nexus/edge-bridge/lorawan/downlink'
 import { bridgeFiles, writeBridge } from '@nexus/edge-bridge/setup'
+import { dailyValues } from '@nexus/evidence/stations/daily-values'
 import { type Batch, START, signBatch } from '@nexus/evidence/stations/signed/batch'
 import { toFrames } from '@nexus/evidence/stations/signed/frames'
 import { encodeBody, hashReading } from '@nexus/evidence/stations/signed/reading'
@@ -211,7 +212,115 @@ describe('A bridge with LoRaWAN devices', () => {
         expect(alarms()).to.deep.equal([])
       }
       for (let n = 9; n < 12; n++) await post(uplink(600 * n, n, { rainfall: 0, volts: 3.6 }))
-      expect(listAlarms()[0]?.message).to.include('lack "rain"; the decoder gives rainfall, volts')
+      expect(listAlarms().find(({ code }) => code === 'missing-field')?.message).to.include(
+        'lack "rain"; the decoder gives rainfall, volts',
+      )
+    })
+
+    /** Posts uplinks, and reads after each, as a receiver would. @returns the rain as `seconds value` */
+    const rainAfter = async ({ post, stored }: Awaited<ReturnType<typeof start>>, ...bodies: object[]) => {
+      for (const body of bodies) {
+        await post(body)
+        await stored(1)
+      }
+      const rain = (await stored(1)).filter(({ metric }) => metric === 'rain')
+      return rain.map(({ at, value }) => `${at - START_AT / 1_000} ${value}`).join(', ')
+    }
+    const status = (seconds: number, fCnt: number, fPort = 5) => uplink(seconds, fCnt, { volts: 3.6 }, { fPort })
+
+    it('marks a gap in the counter, with an alarm that lasts a day and outlasts a restart', async () => {
+      await rainAfter(await start(), uplink(0, 1))
+      expect(await rainAfter(await restart(), uplink(2_400, 5), uplink(3_000, 6))).to.equal(
+        '0 2.4, 600 null, 1800 null, 2400 2.4, 3000 2.4',
+      )
+      const bridge = await restart()
+      expect(listAlarms()[0]?.message).to.include('so that day counts as missing: frames 2 to 4 did not arrive')
+      expect(await bridge.post(uplink(1_200, 3))).to.equal('reordered') // its loss is marked already
+      expect(await rainAfter(bridge, uplink(88_200, 7))).to.match(/3000 2.4, 88200 2.4$/)
+      expect(alarms()).to.deep.equal([])
+    })
+
+    it('makes only the day of a lost frame missing, also if no pause shows it', async () => {
+      const { post, stored } = await start()
+      // hourly from midnight on, and an additional frame of the second day is lost
+      for (let n = 0; n <= 48; n++) await post(uplink(3_600 * (14 + n), n < 30 ? n : n + 1, { rain: n % 2 }))
+      const days = dailyValues(await stored(1)).filter(({ date }) => date > '2025-12-20')
+      expect(days.map(({ value }) => value)).to.deep.equal(['12', null])
+    })
+
+    for (const [kind, time, code] of [
+      ['late', timeOf(-7_200), 'reordered'],
+      ['back-dated', '1980-01-06T00:00:00Z', 'bad-uplink'],
+      ['undated', undefined, 'bad-uplink'],
+      ['future', '2136-02-07T06:28:16Z', 'future'],
+    ] as const)
+      it(`marks the amount of an uplink that is refused as ${kind}, also if the device then joins anew`, async () => {
+        const bridge = await start()
+        await rainAfter(bridge, uplink(0, 1))
+        expect(await bridge.post(uplink(600, 2, undefined, { time }))).to.equal(code)
+        expect(alarms()).to.deep.equal(['uplink-time'])
+        const joined = uplink(1_200, 0, undefined, { devAddr: '01b2c3d4' })
+        expect(await rainAfter(await restart(), joined)).to.equal('0 2.4, 600 null, 1200 2.4')
+        expect(alarms()).to.deep.equal(['lost-rain'])
+      })
+
+    it('marks nothing if a refused uplink comes again with a time', async () => {
+      const undated = uplink(600, 2, undefined, { time: undefined })
+      const again = { ...undated, rxInfo: [{ nsTime: timeOf(600) }] }
+      expect(await rainAfter(await start(), uplink(0, 1), undated, again)).to.equal('0 2.4, 600 2.4')
+      expect(alarms()).to.deep.equal([])
+    })
+
+    it('marks amounts that a decoder renames or fails to read', async () => {
+      const sent = [uplink(0, 1), uplink(600, 2), uplink(1_200, 3, { Rain: 5 }), uplink(1_800, 4)]
+      const unread = uplink(1_900, 5, undefined, { object: undefined })
+      expect(await rainAfter(await start(), ...sent, unread)).to.equal('0 2.4, 600 2.4, 1200 null, 1800 2.4, 1900 null')
+      expect(alarms()).to.include('lost-rain')
+    })
+
+    it('marks nothing for other ports, other fields and commands between amounts', async () => {
+      const command = uplink(900, 5, undefined, { fPort: 0, data: '', object: undefined })
+      const sent = [uplink(0, 1), status(10, 2), uplink(600, 3), status(610, 4, 1), command, status(1_190, 6, 1)]
+      expect(await rainAfter(await start(), ...sent, uplink(1_200, 7))).to.equal('0 2.4, 600 2.4, 1200 2.4')
+      expect(alarms()).to.deep.equal([])
+    })
+
+    it('tells lost amounts from other lost frames by everySeconds', async () => {
+      const lorawan = { ...config.devices[1]?.lorawan, everySeconds: 600 }
+      config = parseConfig({ ...config, devices: [config.devices[0], { ...config.devices[1], lorawan }] }, bridgeSchema)
+      const sent = [uplink(0, 1), uplink(600, 3), status(1_210, 5), uplink(1_800, 6)]
+      expect(await rainAfter(await start(), ...sent)).to.equal('0 2.4, 600 2.4, 1200 null, 1800 2.4')
+    })
+
+    it('marks nothing for a total', async () => {
+      sending({ metric: 'rain', field: 'rain', isTotal: true })
+      const undated = uplink(300, 2, { rain: 3 }, { time: undefined })
+      const sent = [uplink(0, 1, { rain: 2 }), undated, uplink(600, 9, { rain: 5 })]
+      expect(await rainAfter(await start(), ...sent)).to.equal('0 null, 600 3')
+      expect(alarms()).to.deep.equal([])
+    })
+
+    it('counts different frames of one second, each once', async () => {
+      const sent = [uplink(0, 1), uplink(0, 2, { rain: 5 }), uplink(1, 3, { rain: 1 })]
+      expect(await rainAfter(await start(), ...sent, ...sent, uplink(9_000, 4), ...sent)).to.equal(
+        '0 2.4, 1 5, 2 1, 9000 2.4',
+      )
+      expect(alarms()).to.deep.equal([])
+    })
+
+    for (const rain of ['0x10', -1, 5_000])
+      it(`signs no value for ${rain}, and raises the alarms`, async () => {
+        expect(await rainAfter(await start(), uplink(0, 1, { rain: ' 1.5' }), uplink(600, 2, { rain }))).to.equal(
+          '0 1.5, 600 null',
+        )
+        expect(alarms()).to.have.members(['impossible', 'lost-rain'])
+      })
+
+    it('acknowledges a join of The Things Stack', async () => {
+      const { post } = await start()
+      const { uplink_message: _, ...event } = thingsStack(PLAIN, timeOf(0), {})
+      expect(await post({ ...event, join_accept: { session_key_id: 'AYx1' } })).to.equal('taken')
+      expect(await post(event)).to.equal('bad-uplink')
     })
 
     it('signs registers and states of meters in their units', async () => {

@@ -34,6 +34,7 @@ const TOLD_ALARMS = [
   'missing-frame',
   'missing-field',
   'uplink-time',
+  'lost-rain',
   'output',
   'warning',
 ]

@@ -22,6 +22,8 @@ export const lorawanDeviceSchema = z.strictObject({
     .string()
     .regex(/^[0-9a-fA-F]{16}$/, '16 hex digits')
     .transform(text => text.toLowerCase()),
+  /** The device sends an amount of rain so often, and never in between. Left out, any lost frame may have held one. */
+  everySeconds: z.int().min(10).max(86_400).optional(),
   /** Where the network's decoder puts the values of a device that does not sign. */
   values: z
     .array(

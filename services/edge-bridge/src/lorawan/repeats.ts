@@ -12,6 +12,8 @@ CREATE INDEX uplinks_device ON uplinks (device, at)`
 const MAX_REPEAT_SECONDS = 3_600
 /** Devices begin to count with 0 or 1. */
 const FIRST_COUNTER = 1
+/** Frames of one second are signed for the next free ones. */
+const MAX_MOVED_SECONDS = 10
 
 interface Seen {
   at: number
@@ -28,6 +30,7 @@ export function rememberUplink(store: Store, device: string, uplink: Uplink, val
   const { at, counter, session, payload } = uplink
   const digest = sha256Hex(Buffer.from(JSON.stringify([session, payload.toString('hex'), values])))
   const seen = store.all<Seen>('SELECT at, counter, digest FROM uplinks WHERE device = ? ORDER BY at, id', device)
+  if (seen.some(one => one.at === at && one.counter === counter && one.digest === digest)) return false
   const place = seen.findLastIndex(one => one.counter === counter && one.digest === digest)
   const same = seen[place]
   if (same && isRepeat(same, seen.slice(place + 1), at)) return false
@@ -35,6 +38,11 @@ export function rememberUplink(store: Store, device: string, uplink: Uplink, val
   store.run('INSERT INTO uplinks (device, at, counter, digest) VALUES (?, ?, ?, ?)', device, at, counter, digest)
   return true
 }
+
+/** Whether the uplinks that gave readings of this time are still known, so that another one can be told from a repeat. */
+export const isRemembered = (store: Store, device: string, at: number): boolean =>
+  store.get('SELECT 1 FROM uplinks WHERE device = ? AND at BETWEEN ? AND ?', device, at - MAX_MOVED_SECONDS, at) !==
+  undefined
 
 function isRepeat(same: Seen, later: readonly Seen[], at: number): boolean {
   const between = later.filter(one => one.at <= at)

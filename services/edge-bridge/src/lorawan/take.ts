@@ -15,8 +15,9 @@ import type { Totals } from '../totals.ts'
 import type { LorawanDevice } from './config.ts'
 import { countFields, reportFields } from './fields.ts'
 import type { Frames } from './frames.ts'
-import { rememberUplink } from './repeats.ts'
-import { fieldOf, parseUplink, type Uplink } from './uplink.ts'
+import { followUplink, rememberLoss, rememberRefused, reportLoss } from './losses.ts'
+import { isRemembered, rememberUplink } from './repeats.ts'
+import { fieldOf, isOtherEvent, parseUplink, UNDATED, type Uplink } from './uplink.ts'
 
 export interface UplinkDeps {
   take: Receiver
@@ -32,6 +33,12 @@ const MANY_FRAMES = 50
 /** No LoRaWAN network is older. Radio gateways without a fix give 1970 or 1980, and old GPS receivers 1,024 weeks too few. */
 const FIRST_NETWORKS = Date.UTC(2015, 0) / 1_000
 const MAX_LATE_SECONDS = 30 * DAY
+const RECENT_READINGS = 50
+const MAX_QUOTED_CHARACTERS = 40
+/** `Number` would also read 0x10 and 0b11. */
+const DECIMAL = /^[+-]?(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?$/i
+
+type Field = LorawanDevice['values'][number]
 
 /**
  * Takes an uplink: a frame of signed readings, or decoded values of a device for which this bridge signs.
@@ -39,6 +46,7 @@ const MAX_LATE_SECONDS = 30 * DAY
  * @throws NexusError as `takeBatch`, `takePlain`, `Frames.add`; `bad-uplink`, `unknown-device`
  */
 export function takeUplink(deps: UplinkDeps, json: unknown): Head | undefined {
+  if (isOtherEvent(json)) return undefined
   const uplink = parseUplink(json)
   if (uplink.isSimulated) return undefined // somebody tries the network's console
   const device = deps.devices.find(({ lorawan }) => lorawan?.devEui === uplink.devEui)
@@ -72,45 +80,110 @@ function takeFrame(
   return batch || isRepeated ? head : undefined
 }
 
-function takeDecoded(deps: UplinkDeps, { id, name }: DeviceConfig, { values }: LorawanDevice, uplink: Uplink): void {
-  const { take, store, spool, totals } = deps
+function takeDecoded(deps: UplinkDeps, device: DeviceConfig, lorawan: LorawanDevice, uplink: Uplink): void {
+  const { store, spool } = deps
+  const { id, name } = device
+  const { values } = lorawan
   const { at, decoded, payload } = uplink
-  if (payload.length === 0 && (decoded ?? null) === null) return // only commands for the network
-  if (at < FIRST_NETWORKS || at < spool.headOf(id).at - MAX_LATE_SECONDS) throw wrongTime(name, at)
-  if (spool.readingsAt(id, at).length > 0) return // the network repeats itself
+  const isEmpty = payload.length === 0 && (decoded ?? null) === null // only commands for the network, but it has a counter
+  const isMisdated = at < FIRST_NETWORKS || at < spool.headOf(id).at - MAX_LATE_SECONDS
+  if (isEmpty && (isMisdated || !values.some(isAmount))) return
+  const hasAmount = amountsIn(lorawan, uplink).length > 0
+  const refuse = () => {
+    if (hasAmount) rememberRefused(store, name, uplink)
+    return wrongTime(name, at)
+  }
+  if (isMisdated) throw refuse()
+  if (spool.readingsAt(id, at).length > 0 && !isRemembered(store, name, at)) return // the network repeats an old one
   const found = values.map(({ field }) => fieldOf(decoded, field))
   try {
     store.atomically(() => {
       if (!rememberUplink(store, name, uplink, found)) return
-      const measured = values.flatMap((field, i): Measured[] => {
-        if (found[i] === undefined) return [] // devices do not send all values each time
-        const { metric, isTotal } = field
-        const read = valueIn(found[i], field)
-        const value = isTotal && !isRegister(metric) ? totals.since(name, metric, read, at, isTotal) : read
-        if (value === undefined) return []
-        return [{ metric, value: metric === 'rain' && value?.startsWith('-') ? null : value }]
-      })
-      if (measured.length > 0) take.takeMeasured(name, measured, at)
-      countFields(store, name, values, decoded)
+      sign(deps, device, lorawan, uplink)
+      if (!isEmpty) countFields(store, name, values, decoded)
     })
   } catch (error) {
-    if (error instanceof NexusError && error.code === 'future') wrongTime(name, at)
+    if (error instanceof NexusError && (error.code === 'future' || (error.code === 'reordered' && hasAmount))) refuse()
     throw error
   }
   clearAlarm('uplink-time', name)
-  reportFields(store, name, values)
+  reportDevice(deps, device)
 }
 
-function valueIn(found: unknown, field: LorawanDevice['values'][number]): string | null {
+/** Raises or clears the alarms that outlast a restart. */
+export function reportDevice({ store, spool }: UplinkDeps, { id, name, lorawan }: DeviceConfig): void {
+  if (!lorawan) return
+  reportFields(store, name, lorawan.values)
+  reportLoss(store, name, spool.headOf(id).at)
+}
+
+/** A total makes up for a lost uplink, and an amount does not. */
+const isAmount = ({ metric, isTotal }: Field): boolean => metric === 'rain' && !isTotal
+
+const amountsIn = ({ values }: LorawanDevice, { decoded }: Uplink): Field[] =>
+  values.filter(one => isAmount(one) && fieldOf(decoded, one.field) !== undefined)
+
+function sign(deps: UplinkDeps, device: DeviceConfig, lorawan: LorawanDevice, uplink: Uplink): void {
+  const { take, store, spool, totals } = deps
+  const { id, name } = device
+  let { at } = uplink
+  while (spool.readingsAt(id, at).length > 0) at++ // an amount needs a time of its own to count in a day
+  if (lorawan.values.some(isAmount) && at > spool.headOf(id).at) markLoss(deps, device, lorawan, { ...uplink, at })
+  const measured = lorawan.values.flatMap((field): Measured[] => {
+    const found = fieldOf(uplink.decoded, field.field)
+    if (found === undefined) return [] // devices do not send all values each time
+    const { metric, isTotal } = field
+    const read = valueIn(found, field)
+    const value = isTotal && !isRegister(metric) ? totals.since(name, metric, read, uplink.at, isTotal) : read
+    if (value === undefined) return []
+    return [{ metric, value: metric === 'rain' && value?.startsWith('-') ? null : value }]
+  })
+  if (measured.length === 0) return
+  take.takeMeasured(name, measured, at)
+  const [amount] = amountsIn(lorawan, uplink)
+  if (!amount || spool.readingsAt(id, at).findLast(({ metric }) => metric === 'rain')?.value !== null) return
+  const found = fieldOf(uplink.decoded, amount.field)
+  const cause = `"${amount.field}" was ${JSON.stringify(found).slice(0, MAX_QUOTED_CHARACTERS)}. Check the sensor, the decoder and the scale`
+  rememberLoss(store, name, at, cause)
+  if (found === null || amount.missing.includes(Number(found))) return // the sensor says that it has no value
+  raiseAlarm({ code: 'impossible', subject: name, message: `${name}: an amount was not counted as rain: ${cause}` })
+}
+
+/** Signs readings without a value where amounts before this uplink are lost, so that their days count as missing. */
+function markLoss(
+  { take, store, spool }: UplinkDeps,
+  { id, name }: DeviceConfig,
+  lorawan: LorawanDevice,
+  uplink: Uplink,
+): void {
+  const recent = spool.readingsOf(id, 'rain', {
+    from: 0,
+    to: uplink.at,
+    top: RECENT_READINGS,
+    skip: 0,
+    newestFirst: true,
+  })
+  const isInUplink = amountsIn(lorawan, uplink).length > 0
+  const loss = followUplink(store, name, uplink, { isInUplink, recent, everySeconds: lorawan.everySeconds })
+  if (!loss) return
+  const earliest = Math.max(spool.headOf(id).at, (recent[0]?.at ?? 0) + 1) // others may have seen what is signed
+  for (const at of new Set(loss.times.map(time => Math.min(Math.max(time, earliest), uplink.at)))) {
+    take.takeMeasured(name, [{ metric: 'rain', value: null }], at)
+    rememberLoss(store, name, at, loss.cause)
+  }
+}
+
+function valueIn(found: unknown, field: Field): string | null {
   if (field.metric === 'running') return typeof found === 'object' ? null : (stateOf(String(found)) ?? null)
-  const number = typeof found === 'string' && found.trim() !== '' ? Number(found) : found
+  const number = typeof found === 'string' && DECIMAL.test(found.trim()) ? Number(found) : found
   if (typeof number !== 'number') return null
   return inUnitOfMetric((isRegister(field.metric) ? convertLarge : convert)(number, field), field)
 }
 
 /** Raises the alarm. @returns the error for the network */
 function wrongTime(name: string, at: number): NexusError {
-  const message = `an uplink of "${name}" is dated ${formatUtcSeconds(at)}, and was not signed: check the clocks of the radio gateway and the network server`
+  const dated = at === UNDATED ? 'has no time' : `is dated ${formatUtcSeconds(at)}`
+  const message = `an uplink of "${name}" ${dated}, and was not signed: check the clocks of the radio gateway and the network server`
   raiseAlarm({ code: 'uplink-time', subject: name, message })
   return inputError('bad-uplink', message, { name, at })
 }

@@ -1,16 +1,19 @@
 import { inputError } from '@nexus/kit/errors'
 import { z } from 'zod'
 
+export const UNDATED = 0
+
 /** One message of a device, as its network hands it on. */
 export interface Uplink {
   /** 16 hex digits in lower case. */
   devEui: string
-  /** When the network received it, in unix seconds. */
+  /** When the network received it, in unix seconds, or `UNDATED`. */
   at: number
   /** The frame counter. It starts again when the device joins or restarts. */
   counter: number
   /** Another one after each join. */
   session: string
+  port: number
   payload: Buffer
   /** The payload as the network's decoder read it. */
   decoded: unknown
@@ -28,13 +31,18 @@ const devEui = z
   .string()
   .regex(/^[0-9a-fA-F]{16}$/)
   .transform(text => text.toLowerCase())
-const time = z.iso.datetime({ offset: true }).transform(text => Math.floor(Date.parse(text) / 1_000))
+const time = z.iso
+  .datetime({ offset: true })
+  .transform(text => Math.floor(Date.parse(text) / 1_000))
+  .optional()
+  .catch(undefined) // the owner must hear which device has lost an uplink
 const bytes = z
   .base64()
   .default('') // both networks leave out what is empty
   .transform(text => Buffer.from(text, 'base64'))
 
 const counter = z.int().min(0).default(0)
+const port = z.int().default(0)
 const session = z.string().default('')
 
 /** A radio gateway's time counts if it is so near to that of the network server. */
@@ -47,17 +55,19 @@ const chirpstackSchema = z
     deviceInfo: z.object({ devEui }),
     devAddr: session,
     fCnt: counter,
+    fPort: port,
     data: bytes,
     object: z.unknown().optional(),
-    rxInfo: z.array(z.object({ nsTime: time.nullish() })).default([]),
+    rxInfo: z.array(z.object({ nsTime: time })).default([]),
   })
-  .transform(({ time: radioAt, deviceInfo, devAddr, fCnt, data, object, rxInfo }): Uplink => {
+  .transform(({ time: radioAt = UNDATED, deviceInfo, devAddr, fCnt, fPort, data, object, rxInfo }): Uplink => {
     const [serverAt = radioAt] = rxInfo.flatMap(({ nsTime }) => nsTime ?? [])
     return {
       devEui: deviceInfo.devEui,
       at: Math.abs(radioAt - serverAt) <= MAX_DRIFT_SECONDS ? radioAt : serverAt,
       counter: fCnt,
       session: devAddr,
+      port: fPort,
       payload: data,
       decoded: object,
       isSimulated: false,
@@ -72,18 +82,20 @@ const thingsStackSchema = z
     uplink_message: z.object({
       session_key_id: session,
       f_cnt: counter,
+      f_port: port,
       frm_payload: bytes,
       decoded_payload: z.unknown().optional(),
-      received_at: time.optional(),
+      received_at: time,
     }),
     simulated: z.boolean().default(false),
   })
   .transform(
     ({ end_device_ids, received_at, uplink_message, simulated }): Uplink => ({
       devEui: end_device_ids.dev_eui,
-      at: uplink_message.received_at ?? received_at,
+      at: uplink_message.received_at ?? received_at ?? UNDATED,
       counter: uplink_message.f_cnt,
       session: `${end_device_ids.dev_addr} ${uplink_message.session_key_id}`,
+      port: uplink_message.f_port,
       payload: uplink_message.frm_payload,
       decoded: uplink_message.decoded_payload,
       isSimulated: simulated,
@@ -93,6 +105,16 @@ const thingsStackSchema = z
 /** Tells an uplink from a plain reading. */
 export const isUplink = (json: unknown): boolean =>
   typeof json === 'object' && json !== null && ('deviceInfo' in json || 'end_device_ids' in json)
+
+const OTHER_EVENT = /^(join_accept|uplink_normalized|downlink_\w+|location_solved|service_data)$/
+
+/** A webhook of The Things Stack can post all its events to one address. */
+export const isOtherEvent = (json: unknown): boolean =>
+  typeof json === 'object' &&
+  json !== null &&
+  'end_device_ids' in json &&
+  !('uplink_message' in json) &&
+  Object.keys(json).some(key => OTHER_EVENT.test(key))
 
 /** @throws NexusError `bad-uplink` */
 export function parseUplink(json: unknown): Uplink {
