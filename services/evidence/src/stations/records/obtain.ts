@@ -29,6 +29,8 @@ export interface RecordsDeps {
 
 /** As long as a receiver may only be cut off, its readings are awaited. The sector packs have the same time for the source. */
 export const PATIENCE_SECONDS = 72 * 3_600
+/** The same for a meter, if another receiver answers. Its evidence counts for at least 63 days. */
+const METER_PATIENCE_SECONDS = 45 * 86_400
 
 /**
  * The records of stations, from the register and the receivers. Whatever a receiver keeps back or a device signs wrongly is left out.
@@ -43,14 +45,13 @@ export async function obtainRecords(
     const { number, timestamp } = await client.getBlock()
     const asOf = Number(timestamp)
     const register = { client, address, fromBlock: BigInt(fromBlock) }
-    // A logger signs several metrics, so its last reading before the window need not be the meter's.
-    const marginSeconds = isMeterMetric(metric) ? MAX_PAUSE_SECONDS : 0
+    const isMeter = isMeterMetric(metric)
     const stations: Station[] = []
     for (const site of sites) {
       const station = await readStation(register, site, METRICS[metric].code, number)
       const batches: SignedBatch[] = []
       for (const device of devicesIn(station, window))
-        batches.push(...(await allOf({ transport, receivers, asOf, marginSeconds, warn }, station, device, window)))
+        batches.push(...(await fetchFromAll({ transport, receivers, asOf, isMeter, warn }, station, device, window)))
       stations.push(withHistories({ ...station, batches: [] }, batches, window))
     }
     return { version: 1, register: address, block: Number(number), asOf, ...window, metric, stations }
@@ -72,34 +73,39 @@ interface Receivers {
   transport: Transport
   receivers: readonly string[]
   asOf: number
-  /** Readings up to so long before and after the window are fetched too. */
-  marginSeconds: number
+  isMeter: boolean
   warn: (message: string) => void
 }
 
 /** The receivers' readings of a device. Each has only a part, or the same. */
-async function allOf(
-  { transport, receivers, asOf, marginSeconds, warn }: Receivers,
+export async function fetchFromAll(
+  { transport, receivers, asOf, isMeter, warn }: Receivers,
   station: RegisteredStation,
   device: Hex,
   window: RecordsWindow,
 ): Promise<SignedBatch[]> {
   const all: SignedBatch[] = []
+  // A logger signs several metrics, so its last reading before the window need not be the meter's.
+  const marginSeconds = isMeter ? MAX_PAUSE_SECONDS : 0
   const near = { from: window.from - marginSeconds, to: window.to + marginSeconds }
   let isWhole = false
+  let isAnswered = false
   let unreachable: NexusError | undefined
   for (const receiver of receivers)
     try {
       const deps = { transport, receiver: receiver.replace(/\/+$/, ''), warn }
       const found = await fetchBatches(deps, station, device, near)
       all.push(...found)
+      isAnswered = true
       isWhole ||= (found.at(-1)?.readings.at(-1)?.at ?? 0) >= window.to
     } catch (error) {
       if (!(error instanceof NexusError) || error.exitCode === ExitCode.bug) throw error
-      if (error.exitCode === ExitCode.tryAgain) unreachable = error
+      if (isMeter || error.exitCode === ExitCode.tryAgain) unreachable = error
     }
-  // an owner who switches a receiver off must not hold up an index for ever
-  if (unreachable && !isWhole && asOf < window.to + PATIENCE_SECONDS)
+  // The owner of a gauge must not hold up an index for ever by switching a receiver off. The owner of a meter gains nothing by that, and
+  // would lose what it earned if an outage counted as silence.
+  const meterPatience = isAnswered ? METER_PATIENCE_SECONDS : Number.POSITIVE_INFINITY
+  if (unreachable && !isWhole && asOf < window.to + (isMeter ? meterPatience : PATIENCE_SECONDS))
     throw tryAgainError(
       'receiver-unreachable',
       `readings of station ${station.site} are missing, and a receiver does not answer: ${unreachable.message}`,
