@@ -47,8 +47,8 @@ export async function readDecisionEffects(network: Network, decision: ProposedDe
 
 /** Decodes calls that nobody has proposed yet, and simulates them as a new decision. */
 export async function readDraft(network: Network, encoded: readonly Call[], readyAt: number | null = null) {
-  const [className, decoded] = await Promise.all([classOf(network, encoded), decodeCalls(asNvmReads(network), encoded)])
-  const calls = await addCallWords(network, decoded)
+  const className = await classOf(network, encoded)
+  const calls = await addCallWords(network, await decodeCalls(asNvmReads(network), encoded))
   const [rule, money] = await Promise.all([ruleOf(network, className), readMoney(network, calls)])
   const draft = { class: className, rule, calls, money }
   return { ...draft, effects: await readDecisionEffects(network, { ...draft, state: 'open', readyAt }) }
