@@ -25,7 +25,8 @@ async function gateOf(
   attester: Address,
 ): Promise<{ address: Address; call: Call }> {
   const initCode = encodeDeployData({
-    ...{ abi: attestationGateAbi, bytecode: await readBytecode() },
+    abi: attestationGateAbi,
+    bytecode: await readBytecode(),
     args: [attestations, schema, attester, THRESHOLD, zeroAddress, zeroHash, 0],
   })
   const address = getContractAddress({ opcode: 'CREATE2', from: FACTORY, salt: zeroHash, bytecode: initCode })

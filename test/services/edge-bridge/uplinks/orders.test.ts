@@ -49,7 +49,14 @@ describe('INV-DEV-6, INV-DEV-7: all paths together count each reading once', () 
       const deliver = () => pick(receivers).deliver(pick(sticks).dir)
       const copies: [string, Buffer][] = []
       const events = [
-        ...[measure, measure, visit, visit, visit, deliver, deliver, deliver],
+        measure,
+        measure,
+        visit,
+        visit,
+        visit,
+        deliver,
+        deliver,
+        deliver,
         () => hand.send(),
         () => {
           pick(lines).fault = pick(FAULTS)

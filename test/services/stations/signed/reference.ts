@@ -14,8 +14,16 @@ export interface PlainReading {
 const CODES: Record<string, number> = {
   ...{ rain: 1, temperature: 2, battery: 3, level: 4, down: 5 },
   ...{ mm: 1, Cel: 2, V: 3, m: 4, min: 5 },
-  ...{ energy: 6, power: 7, volume: 8, flow: 9, running: 10 },
-  ...{ kWh: 6, kW: 7, m3: 8, 'm3/h': 9, '1': 10 },
+  energy: 6,
+  power: 7,
+  volume: 8,
+  flow: 9,
+  running: 10,
+  kWh: 6,
+  kW: 7,
+  m3: 8,
+  'm3/h': 9,
+  '1': 10,
 }
 
 const field = (value: number | bigint, bytes: number) =>
