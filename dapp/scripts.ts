@@ -1,5 +1,6 @@
 /** The parts that run apart from the application: the styles and the headline of a payout inside index.html, and the service worker. */
 import { createHash } from 'node:crypto'
+import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { build, type Plugin, type Rolldown } from 'vite'
 
@@ -17,14 +18,11 @@ async function bundle(file: string, target: string[], define: Record<string, str
 /** The few texts of a headline, in all languages. */
 async function headlineTexts(): Promise<string> {
   const load = (file: string) => import(new URL(file, import.meta.url).href)
+  const read = (file: string) => JSON.parse(readFileSync(new URL(file, import.meta.url), 'utf8'))
   const { headlineKeys } = await load('src/summary/summary.ts')
   const all: Record<string, object> = {}
   for (const language of ['en', 'fr', 'es', 'sw', 'ar']) {
-    const [shared, ofPools] = await Promise.all([
-      load(`src/words/${language}.ts`),
-      load(`src/pools/words/${language}.ts`),
-    ])
-    const texts = { ...shared[language], ...ofPools[language] }
+    const texts = { ...read(`src/words/${language}.json`), ...read(`src/pools/words/${language}.json`) }
     all[language] = Object.fromEntries([...headlineKeys, 'summary.unchecked'].map(key => [key, texts[key]]))
   }
   return JSON.stringify(all)

@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url'
 import { defineConfig, type Rolldown } from 'vite'
 import { browserFiles, standIn } from '../scripts/browser.ts'
 import { maps } from './maps.ts'
+import { compiledMessages } from './messages.ts'
 import { ownScripts } from './scripts.ts'
 
 const { browserslist } = JSON.parse(readFileSync(new URL('package.json', import.meta.url), 'utf8')) as {
@@ -176,6 +177,7 @@ export default defineConfig({
     namesOfPacks,
     modelsOfPacks,
     maps,
+    compiledMessages,
     ownScripts(target),
     whileChanging,
   ],

@@ -8,7 +8,7 @@ import { expect } from 'chai'
 import { type Address, encodeFunctionData, getAddress, type Hex } from 'viem'
 import { summaryOf } from '../../dapp/src/decision/summary.ts'
 import { termOver } from '../../dapp/src/decision/term-over.ts'
-import { en } from '../../dapp/src/words/en.ts'
+import en from '../../dapp/src/words/en.json' with { type: 'json' }
 import { powersGiven } from '../../services/governance/src/powers/given.ts'
 
 const at = (n: number): Address => getAddress(`0x${`${n}`.padStart(40, '0')}`)

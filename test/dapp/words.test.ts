@@ -1,25 +1,69 @@
-import { globSync } from 'node:fs'
-import path from 'node:path'
+import {
+  isLiteralElement,
+  isPluralElement,
+  isPoundElement,
+  type MessageFormatElement,
+  parse,
+} from '@formatjs/icu-messageformat-parser'
+import { effectTexts } from '@nexus/governance/effects/text'
+import { sentences } from '@nexus/governance/rail/actions/words'
 import { expect } from 'chai'
+import { compileMessage } from '../../dapp/messages.ts'
+import { formatMessage } from '../../dapp/src/words/format-message.ts'
+import { messageFolders, readMessages } from './support/messages.ts'
 
-const SOURCES = path.join(import.meta.dirname, '../../dapp/src')
+const flatten = (elements: MessageFormatElement[]): MessageFormatElement[] =>
+  elements.flatMap(element =>
+    'options' in element
+      ? [element, ...Object.values(element.options).flatMap(({ value }) => flatten(value))]
+      : element,
+  )
+const parseAll = (text: string) => flatten(parse(text, { ignoreTag: true }))
 
-const placesIn = (text: string) => [...text.matchAll(/\{\w+\}/g)].map(([place]) => place).sort()
-const placesOf = (messages: Record<string, string>) =>
-  Object.fromEntries(Object.entries(messages).map(([key, text]) => [key, placesIn(text)]))
+function listPlaceholders(folder: string, language: string): string[] {
+  return Object.entries(readMessages(folder, language))
+    .map(([key, text]) => {
+      const names = parseAll(text).flatMap(one => (isLiteralElement(one) || isPoundElement(one) ? [] : one.value))
+      return `${key}: ${[...new Set(names)].sort()}`
+    })
+    .sort()
+}
+
+function say(folder: string, language: string, key: string, values: Record<string, string | number>) {
+  return formatMessage(`${language}-u-nu-latn`, compileMessage(key, `${readMessages(folder, language)[key]}`), values)
+}
 
 describe('the texts of the web pages', () => {
-  const folders = globSync('**/en.ts', { cwd: SOURCES }).map(path.dirname)
-  const textsOf = async (folder: string, language: string) =>
-    (await import(path.join(SOURCES, folder, `${language}.ts`)))[language]
+  for (const folder of messageFolders)
+    for (const language of ['ar', 'es', 'fr', 'sw'])
+      it(`say as much in "${language}" as in English: ${folder}`, () => {
+        expect(listPlaceholders(folder, language)).to.deep.equal(listPlaceholders(folder, 'en'))
+      })
 
-  it('are in folders with a file for each language', () => {
-    expect(folders).to.include.members(['words', 'words/money', 'pools/words'])
+  it('have the Arabic plural forms for two and for a few', () => {
+    const incomplete = messageFolders
+      .flatMap(folder => Object.entries(readMessages(folder, 'ar')))
+      .filter(([, text]) =>
+        parseAll(text).some(
+          one => isPluralElement(one) && 'one' in one.options && !('two' in one.options && 'few' in one.options),
+        ),
+      )
+    expect(incomplete).to.deep.equal([])
   })
 
-  for (const folder of folders)
-    for (const language of ['ar', 'es', 'fr', 'sw'])
-      it(`say as much in "${language}" as in English: ${folder}`, async () => {
-        expect(placesOf(await textsOf(folder, language))).to.deep.equal(placesOf(await textsOf(folder, 'en')))
-      })
+  it('use the English sentences of commands and e-mails', () => {
+    expect(readMessages('decision/words', 'en')).to.include(effectTexts)
+    expect(readMessages('rail/sentences/words', 'en')).to.include(sentences)
+  })
+
+  it('follow the plural rules of each language', () => {
+    expect(say('words', 'en', 'readings.caption', { count: 1 })).to.match(/^1 measurement decided it, from \{from\}/)
+    expect(say('words', 'en', 'readings.caption', { count: 1200 })).to.match(/^1,200 measurements /)
+    const forms = { 2: 'يومين', 5: '5 أيام', 30: '30 يومًا', 100: '100 يوم ' }
+    for (const [days, form] of Object.entries(forms)) expect(say('words', 'ar', 'rain.days', { days })).to.include(form)
+  })
+
+  it('name a message that a translator broke', () => {
+    expect(() => compileMessage('rain.days', '{days, plural, one {# day}')).to.throw('"rain.days" is not a valid ICU')
+  })
 })

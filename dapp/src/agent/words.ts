@@ -1,6 +1,8 @@
 import { textsIn, usePageWords } from '../words/page-words.ts'
-import type { AgentMessages } from './words/en.ts'
+import type en from './words/en.json'
 
-const load = textsIn<keyof AgentMessages>(language => import(`./words/${language}.ts`))
+export type AgentMessages = typeof en
+
+const load = textsIn<keyof AgentMessages>(language => import(`./words/${language}.json`))
 
 export const useAgentWords = () => usePageWords(load)

@@ -1,7 +1,9 @@
 import { textsIn, usePageWords } from '../words/page-words.ts'
-import type { ComplaintMessages } from './words/en.ts'
+import type en from './words/en.json'
 
-const load = textsIn<keyof ComplaintMessages>(language => import(`./words/${language}.ts`))
+export type ComplaintMessages = typeof en
+
+const load = textsIn<keyof ComplaintMessages>(language => import(`./words/${language}.json`))
 
 export const useComplaintWords = () => usePageWords(load)
 

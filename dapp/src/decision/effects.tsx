@@ -2,9 +2,11 @@ import type { CallEffects } from '@nexus/governance/effects/effect'
 import { type Statement, statementsOf, valuesOf } from '@nexus/governance/effects/text'
 import * as formats from '../words/formats.ts'
 import { textsIn, usePageWords } from '../words/page-words.ts'
-import type { EffectMessages } from './words/en.ts'
+import type en from './words/en.json'
 
-const load = textsIn<keyof EffectMessages>(language => import(`./words/${language}.ts`))
+type EffectMessages = typeof en
+
+const load = textsIn<keyof EffectMessages>(language => import(`./words/${language}.json`))
 
 /** The sentences of commands and e-mails, in the reader's language. */
 function useSentences(effects: CallEffects) {

@@ -10,7 +10,7 @@ import { EvidenceChecks } from './checks.tsx'
 import { Dispute } from './dispute.tsx'
 import './evidence.css'
 import { type Evidence, readEvidence } from './read.ts'
-import type { EvidenceMessages } from './words/en.ts'
+import type { EvidenceMessages } from './words.ts'
 import { useEvidenceWords } from './words.ts'
 
 const PROVISIONAL = 1

@@ -1,6 +1,8 @@
 import { textsIn, usePageWords } from '../words/page-words.ts'
-import type { EvidenceMessages } from './words/en.ts'
+import type en from './words/en.json'
 
-const load = textsIn<keyof EvidenceMessages>(language => import(`./words/${language}.ts`))
+export type EvidenceMessages = typeof en
+
+const load = textsIn<keyof EvidenceMessages>(language => import(`./words/${language}.json`))
 
 export const useEvidenceWords = () => usePageWords(load)

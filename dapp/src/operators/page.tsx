@@ -88,7 +88,7 @@ function List({ members, known }: { members: readonly (Omit<Member, 'bond'> & Pa
     voided,
     slashedBonds,
   }: OperatorRecord) {
-    const days = count(Math.floor(servedSeconds / DAY_SECONDS))
+    const days = Math.floor(servedSeconds / DAY_SECONDS)
     return [
       [say('operators.served'), say('operators.served-days', { days, day: formats.day(locale, since) })],
       [say('operators.signed'), count(signed)],

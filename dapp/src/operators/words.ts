@@ -1,6 +1,8 @@
 import { textsIn, usePageWords } from '../words/page-words.ts'
-import type { OperatorMessages } from './words/en.ts'
+import type en from './words/en.json'
 
-const load = textsIn<keyof OperatorMessages>(language => import(`./words/${language}.ts`))
+export type OperatorMessages = typeof en
+
+const load = textsIn<keyof OperatorMessages>(language => import(`./words/${language}.json`))
 
 export const useOperatorWords = () => usePageWords(load)

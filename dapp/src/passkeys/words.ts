@@ -1,7 +1,9 @@
 import { textsIn, usePageWords } from '../words/page-words.ts'
-import type { PasskeyMessages } from './words/en.ts'
+import type en from './words/en.json'
 
-const load = textsIn<keyof PasskeyMessages>(language => import(`./words/${language}.ts`))
+export type PasskeyMessages = typeof en
+
+const load = textsIn<keyof PasskeyMessages>(language => import(`./words/${language}.json`))
 
 /** Of accounts that sign with a passkey. */
 export const usePasskeyWords = () => usePageWords(load)

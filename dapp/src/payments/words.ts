@@ -1,8 +1,10 @@
 import type { MessageKey } from '../words/messages.ts'
 import { textsIn, usePageWords } from '../words/page-words.ts'
-import type { PaymentMessages } from './words/en.ts'
+import type en from './words/en.json'
 
-const load = textsIn<keyof PaymentMessages>(language => import(`./words/${language}.ts`))
+export type PaymentMessages = typeof en
+
+const load = textsIn<keyof PaymentMessages>(language => import(`./words/${language}.json`))
 
 export const usePaymentWords = () => usePageWords(load)
 

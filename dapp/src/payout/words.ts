@@ -1,6 +1,8 @@
 import { textsIn, usePageWords } from '../words/page-words.ts'
-import type { ProofMessages } from './words/en.ts'
+import type en from './words/en.json'
 
-const load = textsIn<keyof ProofMessages>(language => import(`./words/${language}.ts`))
+export type ProofMessages = typeof en
+
+const load = textsIn<keyof ProofMessages>(language => import(`./words/${language}.json`))
 
 export const useProofWords = () => usePageWords(load)

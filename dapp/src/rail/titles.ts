@@ -1,7 +1,6 @@
 import type { DecodedCall } from '@nexus/governance/decode'
 import { summaryOf } from '../decision/summary.ts'
-import type { RailMessages } from './words/en.ts'
-import type { useRailWords } from './words.ts'
+import type { RailMessages, useRailWords } from './words.ts'
 
 /** By contract and function. These texts load with the pages of rails, and not with the first page. */
 const titles: Readonly<Record<string, keyof RailMessages>> = {

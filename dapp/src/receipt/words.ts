@@ -1,8 +1,10 @@
 import type { MessageKey } from '../words/messages.ts'
 import { textsIn, usePageWords } from '../words/page-words.ts'
-import type { ReceiptMessages } from './words/en.ts'
+import type en from './words/en.json'
 
-const load = textsIn<keyof ReceiptMessages>(language => import(`./words/${language}.ts`))
+export type ReceiptMessages = typeof en
+
+const load = textsIn<keyof ReceiptMessages>(language => import(`./words/${language}.json`))
 
 export const useReceiptWords = () => usePageWords(load)
 

@@ -1,6 +1,8 @@
 import { textsIn, usePageWords } from '../words/page-words.ts'
-import type { RoundMessages } from './words/en.ts'
+import type en from './words/en.json'
 
-const load = textsIn<keyof RoundMessages>(language => import(`./words/${language}.ts`))
+export type RoundMessages = typeof en
+
+const load = textsIn<keyof RoundMessages>(language => import(`./words/${language}.json`))
 
 export const useRoundWords = () => usePageWords(load)

@@ -9,7 +9,7 @@ import { useRead } from '../ui/read.ts'
 import { storage } from '../ui/storage.ts'
 import * as formats from '../words/formats.ts'
 import './supervision.css'
-import type { SupervisionMessages } from './words/en.ts'
+import type { SupervisionMessages } from './words.ts'
 import { type SupervisionWords, useSupervisionWords } from './words.ts'
 
 const READ_EVERY_MS = 300_000

@@ -1,7 +1,9 @@
 import { textsIn, usePageWords } from '../words/page-words.ts'
-import type { SupervisionMessages } from './words/en.ts'
+import type en from './words/en.json'
 
-const load = textsIn<keyof SupervisionMessages>(language => import(`./words/${language}.ts`))
+export type SupervisionMessages = typeof en
+
+const load = textsIn<keyof SupervisionMessages>(language => import(`./words/${language}.json`))
 
 export const useSupervisionWords = () => usePageWords(load)
 export type SupervisionWords = ReturnType<typeof useSupervisionWords>

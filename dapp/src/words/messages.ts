@@ -1,6 +1,5 @@
-import type { en } from './en.ts'
+import type en from './en.json'
 
-/** A language has every text, or it does not compile. */
 export type Messages = Record<keyof typeof en, string>
 export type MessageKey = keyof Messages
 

@@ -1,6 +1,7 @@
 import { use } from 'react'
+import { formatMessage } from './format-message.ts'
 import { textLoaders } from './language.ts'
-import { fill, type Language, languages, type MessageKey, useWords, type Words } from './words.tsx'
+import { type Language, languages, type MessageKey, useWords, type Words } from './words.tsx'
 
 type Texts<Key extends string> = Readonly<Record<Key, string>>
 type Load<Key extends string> = (language: Language) => Promise<Texts<Key>>
@@ -26,11 +27,9 @@ export function pageTexts<Key extends string>(files: Record<Language, () => Prom
   return load
 }
 
-/** The same for a folder with a file for each language, which exports its texts under the name of that language. */
-export function textsIn<Key extends string>(
-  file: (language: Language) => Promise<Record<Language, Texts<Key>>>,
-): Load<Key> {
-  const loaders = languages.map(({ language }) => [language, async () => (await file(language))[language]])
+/** The same for a folder with a JSON file for each language. */
+export function textsIn<Key extends string>(file: (language: Language) => Promise<{ default: Texts<Key> }>): Load<Key> {
+  const loaders = languages.map(({ language }) => [language, async () => (await file(language)).default])
   return pageTexts(Object.fromEntries(loaders))
 }
 
@@ -40,5 +39,8 @@ export function usePageWords<Key extends string>(load: Load<Key>): Words<Key | M
   const loading = load(words.language)
   const texts = (ready.get(loading) as Texts<Key> | undefined) ?? use(loading) // what this promise gave
   const isOwn = (key: string): key is Key => Object.hasOwn(texts, key)
-  return { ...words, say: (key, values) => (isOwn(key) ? fill(texts[key], values) : words.say(key, values)) }
+  return {
+    ...words,
+    say: (key, values) => (isOwn(key) ? formatMessage(words.locale, texts[key], values) : words.say(key, values)),
+  }
 }

@@ -1,6 +1,6 @@
 import { createContext, type ReactNode, useContext, useEffect, useLayoutEffect, useState } from 'react'
 import { storage } from '../ui/storage.ts'
-import { fill } from './fill.ts'
+import { formatMessage } from './format-message.ts'
 import {
   type Language,
   languages,
@@ -13,15 +13,9 @@ import {
 import type { MessageKey, Messages, Say, Values } from './messages.ts'
 
 export type { Language, MessageKey, Values }
-export { fill, languages }
+export { languages }
 
-const files = {
-  en: () => import('./en.ts').then(({ en }) => en),
-  fr: () => import('./fr.ts').then(({ fr }) => fr),
-  es: () => import('./es.ts').then(({ es }) => es),
-  sw: () => import('./sw.ts').then(({ sw }) => sw),
-  ar: () => import('./ar.ts').then(({ ar }) => ar),
-} satisfies Record<Language, () => Promise<Messages>>
+const loadShared = async (language: Language): Promise<Messages> => (await import(`./${language}.json`)).default
 
 export interface Words<Key extends string = MessageKey> {
   language: Language
@@ -53,7 +47,7 @@ export function WordsProvider({ children }: { children: ReactNode }) {
   const [isLost, setLost] = useState(false)
   useEffect(() => {
     let isCurrent = true
-    Promise.all([files[language](), loadPageTexts(language)]).then(
+    Promise.all([loadShared(language), loadPageTexts(language)]).then(
       ([messages]) => isCurrent && setLoaded({ language, messages }),
       () => isCurrent && setLost(true),
     )
@@ -75,7 +69,7 @@ export function WordsProvider({ children }: { children: ReactNode }) {
       storage.set(STORED_LANGUAGE, next)
       setLanguage(next)
     },
-    say: (key, values) => fill(messages[key], values),
+    say: (key, values) => formatMessage(localeOf(loaded.language), messages[key], values),
   }
   return <Context value={words}>{children}</Context>
 }

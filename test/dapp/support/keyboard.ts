@@ -2,19 +2,8 @@ import { expect } from 'chai'
 import type { Page } from 'playwright-core'
 import { fill } from '../../../dapp/src/words/fill.ts'
 import { barriers, isTooWide } from './barriers.ts'
+import { messageFolders, readMessages } from './messages.ts'
 
-const FOLDERS = [
-  'words',
-  'words/money',
-  'pools/words',
-  'receipt/words',
-  'complaint/words',
-  'round/words',
-  'operators/words',
-  'passkeys/words',
-  'rail/words',
-  'rail/propose/words',
-]
 /** No page has so many things to press. */
 const MAX_TABS = 100
 const TO_PRESS = 'a[href], button:enabled, summary'
@@ -22,12 +11,12 @@ const TO_WRITE = 'input:not([type=radio]), textarea'
 
 /** Somebody who reads a page in one language, and has only a keyboard. Before each key that does something, axe looks at the page. */
 export async function readerOf(page: Page, language: string) {
-  const files = await Promise.all(FOLDERS.map(folder => import(`../../../dapp/src/${folder}/${language}.ts`)))
+  const files = messageFolders.map(folder => readMessages(folder, language))
 
   /** The longest part of a text that has no open place. Any other string stands for itself. */
   function textOf(key: string): string {
-    const text: string = files.map(file => file[language][key]).find(Boolean) ?? key
-    const parts = fill(text, { wallet: 'Test Wallet' }).split(/\{\w+\}/)
+    const text: string = files.map(file => file[key]).find(Boolean) ?? key
+    const parts = fill(text, { wallet: 'Test Wallet' }).split(/\{\w+\}|\{\w+,.*\}/)
     return JSON.stringify(parts.sort((a, b) => b.length - a.length)[0]?.trim())
   }
   /** Runs in the page. A text that begins with `#/` is where a link leads. */

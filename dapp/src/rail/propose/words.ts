@@ -1,6 +1,8 @@
 import { textsIn, usePageWords } from '../../words/page-words.ts'
-import type { ProposeMessages } from './words/en.ts'
+import type en from './words/en.json'
 
-const load = textsIn<keyof ProposeMessages>(language => import(`./words/${language}.ts`))
+export type ProposeMessages = typeof en
+
+const load = textsIn<keyof ProposeMessages>(language => import(`./words/${language}.json`))
 
 export const useProposeWords = () => usePageWords(load)

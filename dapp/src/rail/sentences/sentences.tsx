@@ -16,9 +16,11 @@ import * as formats from '../../words/formats.ts'
 import { textsIn, usePageWords } from '../../words/page-words.ts'
 import { useModelNames } from '../models.ts'
 import { AccountName, CoverName, PoolName, RoundName } from '../names.tsx'
-import type { SentenceMessages } from './words/en.ts'
+import type en from './words/en.json'
 
-const load = textsIn<keyof SentenceMessages>(language => import(`./words/${language}.ts`))
+type SentenceMessages = typeof en
+
+const load = textsIn<keyof SentenceMessages>(language => import(`./words/${language}.json`))
 
 const isKnown = (key: string): key is keyof typeof sentences => Object.hasOwn(sentences, key)
 

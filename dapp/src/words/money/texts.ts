@@ -1,13 +1,9 @@
-import { pageTexts, usePageWords } from '../page-words.ts'
-import type { MoneyMessages } from './en.ts'
+import { textsIn, usePageWords } from '../page-words.ts'
+import type en from './en.json'
 
-const load = pageTexts<keyof MoneyMessages>({
-  en: () => import('./en.ts').then(({ en }) => en),
-  fr: () => import('./fr.ts').then(({ fr }) => fr),
-  es: () => import('./es.ts').then(({ es }) => es),
-  sw: () => import('./sw.ts').then(({ sw }) => sw),
-  ar: () => import('./ar.ts').then(({ ar }) => ar),
-})
+export type MoneyMessages = typeof en
+
+const load = textsIn<keyof MoneyMessages>(language => import(`./${language}.json`))
 
 /** Of the pages on which people buy covers, claim their share, and put money into pools. */
 export const useMoneyWords = () => usePageWords(load)
