@@ -22,12 +22,20 @@ export interface Config {
   names: Readonly<Record<string, string>>
   /** The PasskeyAccounts contract, and the services that pay the gas of its accounts. */
   passkeys: { contract: `0x${string}`; gasPayers: readonly string[] } | null
+  /** The only origin that may frame the pages. */
+  safeOrigin: string
+  /** Sellers that take mobile money. */
+  shops: readonly string[]
+  /** Units of the readers' currency for one token, by the token's name in the manifest. A shop's own rate comes first. */
+  localCurrency: { currency: string; rates: Readonly<Record<string, string>> } | null
 }
 
 export class ConfigError extends Error {}
 
 const isList = (value: unknown): value is string[] =>
   Array.isArray(value) && value.every(item => typeof item === 'string' && URL.canParse(item))
+
+const isRate = (value: unknown) => typeof value === 'string' && /^(?=.*[1-9])\d+(\.\d{1,18})?$/.test(value)
 
 /** @throws ConfigError with what is wrong in the file */
 export function readConfig(json: unknown): Config {
@@ -42,6 +50,9 @@ export function readConfig(json: unknown): Config {
     chain,
     names = {},
     passkeys = null,
+    safeOrigin = 'https://app.safe.global',
+    shops = [],
+    localCurrency = null,
   } = (json ?? {}) as Partial<Config>
   if (!isList(rpcUrls) || rpcUrls.length === 0) throw new ConfigError('"rpcUrls" must be a list of URLs')
   if (!isList(relayers)) throw new ConfigError('"relayers" must be a list of URLs')
@@ -55,6 +66,15 @@ export function readConfig(json: unknown): Config {
     throw new ConfigError('"chain" must have a "name" and a "currency"')
   if (passkeys && !(/^0x[\da-f]{40}$/i.test(passkeys.contract) && isList(passkeys.gasPayers)))
     throw new ConfigError('"passkeys" must have a "contract" and "gasPayers"')
+  if (!URL.canParse(safeOrigin) || new URL(safeOrigin).origin !== safeOrigin)
+    throw new ConfigError('"safeOrigin" must be an origin, without a path or a last slash')
+  if (!isList(shops)) throw new ConfigError('"shops" must be a list of URLs')
+  const rates = Object.entries(localCurrency?.rates ?? {})
+  const hasRates = rates.length > 0 && rates.every(([token, rate]) => manifest.assets?.[token] && isRate(rate))
+  if (localCurrency && !(/^[A-Z]{3}$/.test(localCurrency.currency) && hasRates))
+    throw new ConfigError(
+      '"localCurrency" must have a "currency" such as "KES", and "rates" such as "129.50" for tokens of the manifest',
+    )
   const { publicStores = [] } = manifest
   if (!isList(publicStores)) throw new ConfigError('"publicStores" in the manifest must be a list of URLs')
   const stores = new Set([...relayers, ...publicStores].map(url => url.replace(/\/+$/, '')))
@@ -63,6 +83,9 @@ export function readConfig(json: unknown): Config {
     ...{ rpcUrls, manifest, offers, subgraph, helpEmail, explorerUrl, names: known },
     relayers: [...stores],
     passkeys,
+    safeOrigin,
+    shops: shops.map(url => url.replace(/\/+$/, '')),
+    localCurrency,
     chain: {
       name: chainProfile(manifest.chainId)?.name ?? `Chain ${manifest.chainId}`,
       currency: nativeCurrencyOf(manifest.chainId).symbol,
@@ -74,5 +97,10 @@ export function readConfig(json: unknown): Config {
 export async function loadConfig(): Promise<Config> {
   const response = await fetch('nexus.json', { cache: 'no-cache', signal: AbortSignal.timeout(10_000) })
   if (!response.ok) throw new ConfigError(`the server has no nexus.json (HTTP ${response.status})`)
-  return readConfig(await response.json().catch(() => null))
+  const config = readConfig(await response.json().catch(() => null))
+  // For hosts that cannot send `frame-ancestors`. Node reads this module too, and has no type for `location`.
+  const { location } = globalThis as { location?: { ancestorOrigins?: ArrayLike<string> } }
+  if (Array.from(location?.ancestorOrigins ?? []).some(origin => origin !== config.safeOrigin))
+    throw new ConfigError(`only ${config.safeOrigin} may show these pages in a frame: open them in a tab of their own`)
+  return config
 }

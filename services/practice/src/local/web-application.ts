@@ -17,6 +17,9 @@ export interface WebConfig {
   relayers: readonly string[]
   names?: Readonly<Record<string, string>>
   subgraph?: string
+  safeOrigin?: string
+  shops?: readonly string[]
+  localCurrency?: { currency: string; rates: Readonly<Record<string, string>> }
   passkeys?: { contract: string; gasPayers: readonly string[] }
 }
 
@@ -24,6 +27,7 @@ const TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.json': 'application/json',
+  '.svg': 'image/svg+xml',
   '.css': 'text/css; charset=utf-8',
 }
 
@@ -59,6 +63,7 @@ export interface WebApplicationDeps {
 /** Serves the pages with their `nexus.json`. Only files that are there when it starts can be asked for. */
 export async function serveWebApplication(deps: WebApplicationDeps): Promise<{ url: string; stop(): Promise<void> }> {
   const { folder, config } = deps
+  const { safeOrigin = 'https://app.safe.global' } = config
   const names = (await readdir(folder, { recursive: true })).filter(name => TYPES[path.extname(name)])
   const files = new Map<string, Buffer>()
   for (const name of names) files.set(`/${name}`, await readFile(path.join(folder, name)))
@@ -75,12 +80,13 @@ export async function serveWebApplication(deps: WebApplicationDeps): Promise<{ u
     if (!file) return reply.callNotFound()
     const isZipped = /\bgzip\b/.test(`${request.headers['accept-encoding']}`)
     if (isZipped && !zipped.has(name)) zipped.set(name, gzipSync(file))
+    if (name === '/manifest.json') reply.header('access-control-allow-origin', '*') // Safe reads it from its own origin
     return reply
       .headers({
         ...(isZipped && { 'content-encoding': 'gzip' }),
         vary: 'accept-encoding',
         'cache-control': name.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache',
-        'content-security-policy': "frame-ancestors 'none'", // the rest is in the page, for other servers too
+        'content-security-policy': `frame-ancestors ${safeOrigin}`, // the rest is in the page, for other servers too
         'x-content-type-options': 'nosniff',
       })
       .type(TYPES[path.extname(name)] ?? '')
