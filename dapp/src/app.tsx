@@ -6,6 +6,7 @@ import { Boundary } from './ui/boundary.tsx'
 import { Frame } from './ui/frame.tsx'
 import { Freshness } from './ui/freshness.tsx'
 import { Loading } from './ui/loading.tsx'
+import { SectionNavigation, SiteNavigation } from './ui/menu.tsx'
 import { type Language, languages, useWords } from './words/words.tsx'
 
 export function App() {
@@ -17,6 +18,7 @@ export function App() {
         <a href="#/" className="home">
           Nexus
         </a>
+        <SiteNavigation />
         <select
           aria-label={say('language')}
           value={language}
@@ -29,6 +31,7 @@ export function App() {
           ))}
         </select>
       </header>
+      <SectionNavigation />
       <Frame route={route}>
         <SuiteProvider>
           <Screen {...route} />

@@ -56,7 +56,7 @@ describe('measurements and operators on the web pages', () => {
     await page.getByRole('link', { name: 'All about this measurement' }).click()
     await page.getByRole('heading', { name: '17.4 mm Rain in the driest 90 days' }).waitFor()
     await page.getByText('Final since 4 Jan 2013, 03:00').waitFor()
-    expect(await verdicts()).to.deep.equal(Array(3).fill('✓ Checked'))
+    expect(await verdicts()).to.deep.equal(Array(3).fill('Checked'))
     await page.getByText('It also gets 17.4 mm.').waitFor()
     expect(await page.locator('.rows code').allTextContents()).to.have.members(rain().signers)
     expect([await isTooWide(page), await barriers(page)]).to.deep.equal([false, []])
@@ -69,7 +69,7 @@ describe('measurements and operators on the web pages', () => {
     packs.set(name, readFileSync(fixture('rain.zip'))) // sound, and of another measurement
     try {
       await open(`/evidence/${rain().aepId}`)
-      expect(await verdicts()).to.deep.equal(['? Could not be checked', '? Could not be checked', '✓ Checked'])
+      expect(await verdicts()).to.deep.equal(['Could not be checked', 'Could not be checked', 'Checked'])
       expect(await page.getByText('It also gets').count()).to.equal(0)
     } finally {
       packs.set(name, pack)

@@ -61,6 +61,6 @@ describe('a phone with a browser of 2022', () => {
     const { url, outcome } = session.run
     await page.goto(`${url}/#/payout/${outcome.policies[0]?.settleTx}`)
     await page.locator('.checks ol:not(:has(.checking))').waitFor()
-    expect(await page.locator('.checks .verdict').allInnerTexts()).to.deep.equal(Array(6).fill('✓ Checked'))
+    expect(await page.locator('.checks .verdict').allInnerTexts()).to.deep.equal(Array(6).fill('Checked'))
   })
 })

@@ -54,7 +54,7 @@ describe('the web pages', () => {
         .to.contain('17.4 mm')
         .and.to.contain('The cover pays below 60 mm.')
       expect(await textOf('.measured')).to.contain('5 of 7 independent operators')
-      expect(await verdicts()).to.deep.equal(Array(6).fill('✓ Checked'))
+      expect(await verdicts()).to.deep.equal(Array(6).fill('Checked'))
     })
 
     it('does not tell who was paid', async () => {
@@ -91,7 +91,7 @@ describe('the web pages', () => {
       run.packs.set(name, readFileSync(fixture('rain.zip'))) // sound, and of another reading
       try {
         await open(payoutOf('Seattle driest 90 days'))
-        expect(await verdicts()).to.include('? Could not be checked')
+        expect(await verdicts()).to.include('Could not be checked')
       } finally {
         run.packs.set(name, pack)
       }

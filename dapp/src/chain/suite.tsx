@@ -17,6 +17,9 @@ const open = async () => openSuite(await loadConfig())
 /** Begins to open the chain while the texts and the page still load. */
 export const openEarly = (): void => void keepOnce('suite', open).catch(() => {}) // `SuiteProvider` tells what failed
 
+/** For the header, which is shown before the chain is open. */
+export const useOpenedSuite = (): Suite | undefined => useRead('suite', open).data
+
 /** Opens the chain that `nexus.json` names before anything is shown of it. `isQuiet`: shows nothing until then. */
 export function SuiteProvider({ isQuiet = false, children }: { isQuiet?: boolean; children: ReactNode }) {
   const { data, error, again } = useRead('suite', open)

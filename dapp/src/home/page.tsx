@@ -31,7 +31,7 @@ export function HomePage() {
   }))
   const last = payouts.data?.[0]
   return (
-    <div className="first">
+    <div className="page first">
       <div className="hero">
         <div>
           <h1>{say('home.title')}</h1>

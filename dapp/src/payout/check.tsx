@@ -9,7 +9,6 @@ const verdicts: Record<Verdict, MessageKey> = {
   differs: 'check.differs',
   'not-checked': 'check.not-checked',
 }
-const signs: Record<Verdict, string> = { checking: '…', holds: '✓', differs: '✗', 'not-checked': '?' }
 
 interface CheckProps {
   title: string
@@ -25,9 +24,7 @@ export function Check({ title, verdict, why, children }: CheckProps) {
   return (
     <li className={verdict}>
       <h3>{title}</h3>
-      <p className="verdict">
-        <span aria-hidden="true">{signs[verdict]}</span> {say(verdicts[verdict])}
-      </p>
+      <p className="verdict">{say(verdicts[verdict])}</p>
       {children}
       {why && <pre>{why}</pre>}
     </li>

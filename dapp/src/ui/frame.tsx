@@ -61,7 +61,7 @@ export function Frame({ route, children }: { route: Route; children: ReactNode }
     window.scrollTo(0, 0)
   }, [place])
   return (
-    <main tabIndex={-1} className={screen === 'home' || screen === 'rail' ? 'wide' : ''}>
+    <main tabIndex={-1}>
       {route.screen === 'payout' && !isAnswered && !kept && <EarlyHeadline tx={route.tx} />}
       {kept && <KeptCopy {...kept} />}
       <div ref={live} hidden={kept !== null}>

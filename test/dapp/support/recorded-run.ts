@@ -9,6 +9,8 @@ import type { Outcome } from '@nexus/practice/local/outcome'
 import { buildWebApplication, serveWebApplication } from '@nexus/practice/local/web-application'
 import { spawnLocalChain } from '@nexus/runtime/localchain/spawn'
 import { createLog } from '@nexus/runtime/log'
+import { releaseNamed } from '../../releases/releases.ts'
+import { runFolderFiles } from '../../releases/run-folder.ts'
 
 export interface RecordedRun {
   /** Address of the pages. */
@@ -33,11 +35,21 @@ export function builtPages(): Promise<string> {
   return built
 }
 
-/** The chain of a finished run of the example, one operator's packs, and the pages that show them. */
-export async function startRecordedRun(): Promise<RecordedRun> {
-  const folder = mkdtempSync(path.join(tmpdir(), 'nexus-dapp-'))
+/** A run from before pools, for the pages of released policy books. */
+export function startRecordedRun(): Promise<RecordedRun> {
   const compressed = readFileSync(path.join(import.meta.dirname, '../fixture/run.zip.br'))
-  const files = unzipPack(new Uint8Array(brotliDecompressSync(compressed)))
+  return replay(unzipPack(new Uint8Array(brotliDecompressSync(compressed))))
+}
+
+/** A run of `npm start` with pools, their payouts, receipts, decisions and a round. */
+export function startDemoRun(): Promise<RecordedRun> {
+  const files = [...runFolderFiles(releaseNamed('third'))]
+  return replay(new Map(files.map(([name, bytes]) => [name.replace(/^operators\/\d+\//, ''), bytes])))
+}
+
+/** The chain of a finished run, a store with its packs, and the pages that show them. */
+async function replay(files: ReadonlyMap<string, Uint8Array>): Promise<RecordedRun> {
+  const folder = mkdtempSync(path.join(tmpdir(), 'nexus-dapp-'))
   const bytesOf = (name: string) => files.get(name) ?? new Uint8Array()
   const json = (name: string) => JSON.parse(new TextDecoder().decode(bytesOf(name)))
   const journal = path.join(folder, 'chain.jsonl')

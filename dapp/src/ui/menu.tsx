@@ -1,0 +1,113 @@
+import { useOpenedSuite } from '../chain/suite.tsx'
+import type { Config } from '../config.ts'
+import { routeOf } from '../route.ts'
+import { type MessageKey, useWords } from '../words/words.tsx'
+import { Icon, type IconName } from './icon.tsx'
+
+interface Section {
+  title: MessageKey
+  icon: IconName
+  /** The first segment of each route that belongs here. */
+  routes: readonly string[]
+  /** The section opens with its first link. `isDeployed`: whether the network has the contracts of that page. */
+  links: readonly { href: string; label: MessageKey; isDeployed?(config: Config): unknown }[]
+}
+
+const SECTIONS: readonly Section[] = [
+  {
+    title: 'nav.insurance',
+    icon: 'umbrella',
+    routes: ['offers', 'cover', 'payout', 'r', 'claim', 'account', 'complaint'],
+    links: [
+      { href: '#/offers', label: 'nav.offers' },
+      { href: '#/r/', label: 'nav.receipt', isDeployed: ({ manifest }) => manifest.fiatOrders },
+      { href: '#/claim', label: 'nav.claim' },
+    ],
+  },
+  {
+    title: 'nav.invest',
+    icon: 'growth',
+    routes: ['pools', 'pool', 'rounds', 'round'],
+    links: [
+      { href: '#/pools', label: 'nav.pools' },
+      { href: '#/rounds', label: 'nav.rounds', isDeployed: ({ manifest }) => manifest.funding },
+    ],
+  },
+  {
+    title: 'nav.insurers',
+    icon: 'sliders',
+    routes: ['studio', 'packs', 'payments'],
+    links: [
+      { href: '#/studio', label: 'nav.studio' },
+      { href: '#/packs', label: 'nav.packs' },
+      { href: '#/payments', label: 'nav.payments', isDeployed: ({ manifest }) => manifest.fiatOrders },
+    ],
+  },
+  {
+    title: 'nav.governance',
+    icon: 'institution',
+    routes: ['decisions', 'decision', 'rail', 'proposal', 'propose', 'stop', 'passkey'],
+    links: [
+      {
+        href: '#/decisions',
+        label: 'nav.governance',
+        isDeployed: ({ manifest }) => manifest.governance ?? manifest.rails,
+      },
+    ],
+  },
+  {
+    title: 'nav.audit',
+    icon: 'shield',
+    routes: ['supervision', 'operators', 'evidence', 'credential'],
+    links: [
+      { href: '#/supervision', label: 'nav.supervision' },
+      { href: '#/operators', label: 'nav.operators' },
+      { href: '#/credential', label: 'nav.credential' },
+    ],
+  },
+]
+
+/** Until the chain is open, every link is shown: the header must not jump on a slow network. */
+function useSections() {
+  const config = useOpenedSuite()?.config
+  const [, route = ''] = window.location.hash.split(/[/?]/)
+  return SECTIONS.map(section => ({
+    ...section,
+    isCurrent: section.routes.includes(route),
+    links: section.links.filter(({ isDeployed }) => !config || !isDeployed || isDeployed(config)),
+  }))
+}
+
+export function SiteNavigation() {
+  const { say } = useWords()
+  return (
+    <nav className="site-nav" aria-label={say('nav.label')}>
+      {useSections().map(
+        ({ title, icon, isCurrent, links: [first] }) =>
+          first && (
+            <a key={title} href={first.href} aria-current={isCurrent || undefined}>
+              <Icon name={icon} />
+              {say(title)}
+            </a>
+          ),
+      )}
+    </nav>
+  )
+}
+
+/** Tabs between the entry pages of a section. The page of a single cover or payout has none: its answer comes first. */
+export function SectionNavigation() {
+  const { say } = useWords()
+  const isOpen = (href: string) => JSON.stringify(routeOf(href)) === JSON.stringify(routeOf(window.location.hash))
+  const section = useSections().find(({ isCurrent, links }) => isCurrent && links.some(({ href }) => isOpen(href)))
+  if (!section || section.links.length < 2) return null
+  return (
+    <nav className="section-nav" aria-label={say(section.title)}>
+      {section.links.map(({ href, label }) => (
+        <a key={href} href={href} aria-current={isOpen(href) ? 'page' : undefined}>
+          {say(label)}
+        </a>
+      ))}
+    </nav>
+  )
+}
