@@ -239,11 +239,12 @@ describe('questions to nexus mcp (long)', () => {
     expect(proposals[0].changes).to.match(/^AccessManager\.grantRole\(roleId: FUNDING_ROUNDS, /)
     const names = proposals[1].calls.map((call: string) => call.split('(')[0])
     const setIssuer = 'CompetenceCredentials.setIssuer'
-    expect(names).to.deep.equal(['RoundFactory.openRound', 'CommonsFund.announce', setIssuer, setIssuer])
+    const limit = "announce that the commons' limit of compensation in any 30 days becomes 5000 nxUSD"
+    expect(names).to.deep.equal(['RoundFactory.openRound', limit, '  CommonsFund.announce', setIssuer, setIssuer])
     const { changes } = await ask('show_proposal', { id: proposals[1].id })
     expect(changes[0]).to.include(`"applyUntil":"${new Date(1_523_970_111_000).toISOString().replace('.000', '')}"`)
     expect(changes[0]).to.include('"capBps":"35 %"').and.include('"metadataURI":"<text 1>"')
-    expect(changes[1]).to.include('setting: limit of compensation in any 30 days, assets: 5000 nxUSD')
+    expect(changes[2]).to.include('setting: limit of compensation in any 30 days, assets: 5000 nxUSD')
   })
 
   it('does not repeat the symbol of a token that the manifest does not list', async () => {
