@@ -30,6 +30,7 @@ import { connectTo, createOpcuaPoll } from './opcua/poll.ts'
 import { startOutputs } from './outputs/start.ts'
 import { type Monotonic, openOwnClock, systemMonotonic } from './own-clock.ts'
 import { addPage } from './page.ts'
+import { restoreRegisterAlarms } from './plausible.ts'
 import { createProbe } from './probes/probe.ts'
 import { createReceiver } from './receive.ts'
 import { addRoutes, addUplinkRoute } from './routes.ts'
@@ -101,6 +102,10 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
       ...{ spool, clock, key, devices, own: { tail, totals, atomically: store.atomically } },
       requireRoom: () => requireRoom(folder, config.minFreeBytes),
     })
+    restoreRegisterAlarms(
+      spool,
+      devices.filter(({ signedBy }) => signedBy !== 'device'),
+    )
     const time = openOwnClock({ store, tail, clock, monotonic, hasReceiver })
     const uplinks = { take, devices, store, spool, totals, frames: openFrames(store) }
     for (const device of devices) reportDevice(uplinks, device)

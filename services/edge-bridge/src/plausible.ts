@@ -98,3 +98,10 @@ export function watchRegister(spool: Spool, site: Site, { at, metric, value, uni
   const message = `${site.name}: ${metric} went from ${before.value} to ${value} ${unit} in ${at - before.at} s. ${cause}`
   raiseAlarm({ code: 'register-jumped', subject, message })
 }
+
+/** Raises the alarms of each register's last day again, since a restart forgets them. */
+export function restoreRegisterAlarms(spool: Spool, sites: readonly Site[]): void {
+  for (const site of sites)
+    for (const reading of spool.readingsSince(site.id, spool.headOf(site.id).at - ALARM_SECONDS + 1))
+      watchRegister(spool, site, { ...reading, unit: METRICS[reading.metric].unit })
+}

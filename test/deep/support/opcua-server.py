@@ -98,8 +98,8 @@ async def main():
             change = json.loads(line)
             for name, (value, *status) in change.pop("values", {}).items():
                 variable, kind = nodes[name]
-                current = data_value(kind, value, status and status[0], now())
-                server.set_attribute_value_callback(variable.nodeid, lambda *_, current=current: current)
+                held = kind, value, status and status[0]
+                server.set_attribute_value_callback(variable.nodeid, lambda *_, held=held: data_value(*held, now()))
             for name, rows in change.pop("history", {}).items():
                 variable, kind = nodes[name]
                 for at, value, *status in rows:

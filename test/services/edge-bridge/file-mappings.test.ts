@@ -96,6 +96,20 @@ describe('The daily values that an import understands', () => {
       '2 2 2; 1.csv: the file is set aside: "LEVEL" is in ft, not in m',
       level,
     ],
+    'a later file without a unit that changes to inches': [
+      [csv('Rain', amountAt, hours(0, 48)), csv('Rain', () => '0.04', hours(49, 72))],
+      '20 20; 1.csv: the file is set aside: "Rain" names no unit, and 0.04 in line 2 looks like inches. If its unit is still "mm", remove "watchUnit" from bridge.json',
+    ],
+    'a later file without a unit that changes to mm': [
+      [csv('Rain', hour => amountAt(hour) / 100, hours(0, 48)), csv('Rain', hour => hour % 2 && 0.4, hours(49, 72))],
+      '5.08 5.08; 1.csv: the file is set aside: "Rain" names no unit, and its numbers look like mm. If its unit is still "in", remove "watchUnit" from bridge.json',
+      { units: { any: 'in' } },
+    ],
+    'a weighing gauge without a unit': [
+      csv('Rain', hour => amountAt(hour) / 100),
+      '0.2 0.2 0.2',
+      { units: { any: 'mm' } },
+    ],
     'points between thousands': [REGISTER, '18224 18248 18272', { decimal: 'comma' }],
     'three decimals': [REGISTER, '18.224 18.248 18.272', { decimal: 'point' }],
     'three decimals in a later file': [

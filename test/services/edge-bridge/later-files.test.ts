@@ -110,6 +110,20 @@ describe('A gateway that follows a folder', () => {
       expect([sum(), alarm()]).to.deep.equal([expected, ''])
     })
 
+  for (const value of [
+    { metric: 'energy', unit: 'kWh' },
+    { metric: 'level', scale: 0.001 },
+  ])
+    it(`does not guess whether 18.200 has decimals, with a mapping of ${value.metric} that does not say`, async () => {
+      write(
+        'a.dat',
+        semicolons('Value', () => '18.200', [0]),
+      )
+      await look(stored({ ...value, column: 'Value' }))
+      expect(sum()).to.equal(0)
+      expect(alarm()).to.contain('can be 18200 or 18.2')
+    })
+
   it('goes on after a row from the future, and does not sign it when its time has come', async () => {
     const config = stored({ metric: 'rain', column: 'Rain' })
     const withGlitch = (to: number) =>

@@ -151,6 +151,16 @@ describe('OPC UA: outages', () => {
     }
   })
 
+  it('signs a stale value as missing, though its status is Good', async () => {
+    const { poll, signed } = world({}, [[0, 7]])
+    for (const hour of [0, 1, 2, 3]) await poll({ hour })
+    expect(signed()).to.deep.equal(['0=7', '1=7', '2=7', '3=null'])
+    expect(alarms()).to.contain('its value is 10800 s old')
+    const stampsChanges = world({ maxAgeSeconds: null }, [[0, 7]])
+    await stampsChanges.poll({ hour: 3 })
+    expect(stampsChanges.signed()).to.deep.equal(['3=7'])
+  })
+
   it('goes on with live readings if the history always fails', async () => {
     const { poll, signed } = world()
     await poll()

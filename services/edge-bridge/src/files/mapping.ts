@@ -16,6 +16,7 @@ import { notesOnRegister, notesOnUnused } from './notes.ts'
 import { contentOf, isAboutFile, stationIn, tableIn } from './read.ts'
 import { headerOf, type Series } from './series.ts'
 import { listFiles } from './states.ts'
+import { findUnitChange } from './unit-change.ts'
 
 /** What a person has said about the files. The rest is read from them. */
 export interface MappingHints
@@ -189,17 +190,20 @@ function mappingOfColumn(
   if (stated.kind === 'counts' && scale === undefined)
     throw inputError('which-scale', `"${header}" counts tips: how much ${metric} is one? Add --scale 0.2, for 0.2 mm`)
   const unit = unitOfColumn(table, place, value).name
-  if (given !== undefined || metric === 'running') return { ...value, unit }
+  const readCells = () => seriesOf(table, rows, place, value).cells
+  const isBareRain = metric === 'rain' && stated.kind === 'none' && scale === undefined
+  const watchUnit = (isBareRain && !findUnitChange(readCells(), { ...value, unit })) || undefined
+  if (given !== undefined || metric === 'running') return { ...value, unit, watchUnit }
   if (stated.kind === 'known' && stated.unit.name !== unit)
     throw whichUnit(metric, header, `is in ${stated.unit.name}, which is converted without --scale`)
   if (stated.kind === 'known' || scale !== undefined) return { ...value, unit }
   if (stated.kind === 'unclear') throw whichUnit(metric, header, `has the unknown unit "${stated.text}"`)
   if (metric === 'level') throw whichUnit(metric, header, 'names no unit') // feet look like metres
-  const numbers = seriesOf(table, rows, place, value).cells.flatMap(cell => cell.value ?? [])
+  const numbers = readCells().flatMap(cell => cell.value ?? [])
   const doubt = doubtAboutUnit(metric, numbers.map(Number))
   if (doubt) throw whichUnit(metric, header, `names no unit, and ${doubt}`)
   notes.push(`"${header}" names no unit, and is taken as ${unit}; otherwise add --unit ${metric}=UNIT`)
-  return { ...value, unit }
+  return { ...value, unit, watchUnit }
 }
 
 function kindOfRain(

@@ -11,6 +11,7 @@ import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import { convert, decimalsOf } from '../amounts.ts'
 import { convertLarge, inUnitOfMetric } from '../meter-values.ts'
 import type { ColumnConfig } from './config.ts'
+import { findUnitChange } from './unit-change.ts'
 
 /** The values of one column in the signed unit, one for each time, in order. Totals are still totals. */
 export interface Series {
@@ -53,6 +54,12 @@ export function seriesIn(
   const name = table.columns[place] ?? ''
   const unit = unitOfColumn(table, place, config)
   const { cells: written, faults } = seriesOf(table, rows, place, config)
+  const change = config.watchUnit && findUnitChange(written, config)
+  if (change)
+    throw inputError(
+      'which-unit',
+      `"${name}" names no unit, and ${change}. If its unit is still "${unit.name}", remove "watchUnit" from bridge.json`,
+    )
   const converted = written.map(cell => ({ ...cell, value: signedValue(cell.value, config, unit) }))
   const isOfEvents = config.metric === 'rain' && (config.isSparse || (config.isTotal === true && isEventLog(table)))
   let cells = onePerTime(converted, isOfEvents ? (config.isTotal ? 'highest' : 'sum') : 'same', faults)

@@ -31,6 +31,8 @@ const nodeSchema = z
     everySeconds: z.int().min(10).max(86_400).default(600),
     /** What the server stores: a value at least once in `everySeconds`, only the changes, or nothing. */
     history: z.enum(['samples', 'changes', 'none']).default('samples'),
+    /** A value with an older source timestamp is stale. Null: any age. Default: two intervals, or any age with `changes`. */
+    maxAgeSeconds: z.int().min(10).nullable().optional(),
   })
   .superRefine(checkUnit)
 export type OpcuaNode = z.infer<typeof nodeSchema>

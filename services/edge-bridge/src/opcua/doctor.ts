@@ -6,7 +6,7 @@ import { identityFiles, readIdentity, temporaryIdentity } from './identity.ts'
 import { loadLibrary } from './library.ts'
 import { clockProblem, refusalsOf } from './nodes.ts'
 import type { Session } from './session.ts'
-import { readingOf } from './value.ts'
+import { liveReadingOf } from './value.ts'
 
 const CHECK = 'opcua'
 
@@ -37,7 +37,8 @@ export async function checkOpcua(servers: readonly OpcuaConfig[], folder: string
 async function checkNodes(session: Session, { endpoint, nodes }: OpcuaConfig): Promise<Finding[]> {
   const findings = [good(CHECK, `${endpoint} answers signed and encrypted, with the pinned certificate`)]
   const now = Math.floor(Date.now() / 1_000)
-  const wrongClock = clockProblem((await session.times()).now, now)
+  const { now: serverNow } = await session.times()
+  const wrongClock = clockProblem(serverNow, now)
   if (wrongClock && nodes.some(({ history }) => history !== 'none'))
     findings.push(warning(CHECK, `${endpoint}: ${wrongClock}`, 'Set both clocks, or no outage can be filled.'))
   const refused = await refusalsOf(session, nodes)
@@ -49,7 +50,7 @@ async function checkNodes(session: Session, { endpoint, nodes }: OpcuaConfig): P
     const { node, device, metric, history, everySeconds } = one
     const sample = samples[i]
     if (!sample) continue
-    const { value, problem } = readingOf(sample, one)
+    const { value, problem } = liveReadingOf(sample, one, serverNow ?? now)
     if (problem !== undefined) {
       findings.push(bad(CHECK, `${node}: ${problem}`, 'Check the name of the node, and its sensor.'))
       continue

@@ -13,7 +13,7 @@ import { openIdentity } from './identity.ts'
 import { loadLibrary } from './library.ts'
 import { clockProblem, refusalsOf } from './nodes.ts'
 import type { Session } from './session.ts'
-import { readingOf } from './value.ts'
+import { liveReadingOf } from './value.ts'
 
 export interface OpcuaDeps {
   takeMeasured: Receiver['takeMeasured']
@@ -142,12 +142,13 @@ export function createOpcuaPoll(deps: OpcuaDeps, config: OpcuaConfig) {
   }
 
   const readLive = async (session: Session, nodes: readonly OpcuaNode[]) => {
+    const { now: serverNow } = await session.times()
     const samples = await session.read(nodes.map(({ node }) => node))
     const now = time.read()
     const read = nodes.flatMap((node, i) => {
       const [sample, last] = [samples[i], lastOf(node)]
       if (!sample) return []
-      const { value, problem } = readingOf(sample, node)
+      const { value, problem } = liveReadingOf(sample, node, serverNow ?? now.at)
       reportNode(node, problem)
       if (now.at - (gapsTold.get(node) ?? 0) >= DAY) clearAlarm('opcua-history', nameOf(node))
       const isRepeated = last && intervalOf(node, last.at) === intervalOf(node, now.at)

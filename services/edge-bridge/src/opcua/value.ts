@@ -42,6 +42,26 @@ export function readingOf(sample: Sample, node: OpcuaNode): { value: string | nu
   return value === null ? { value, problem: `its value ${number} is no measurement` } : { value }
 }
 
+/** A controller stamps its values by its own clock, which can differ from the server's. */
+const MIN_MAX_AGE_SECONDS = 300
+
+/**
+ * As `readingOf`, for a value that counts as the present one. A server that has lost its controller can go on sending the last value as `Good`.
+ * @param serverNow unix seconds
+ */
+export function liveReadingOf(sample: Sample, node: OpcuaNode, serverNow: number): ReturnType<typeof readingOf> {
+  const usual = node.history === 'changes' ? null : Math.max(2 * node.everySeconds, MIN_MAX_AGE_SECONDS)
+  const { maxAgeSeconds = usual } = node
+  const reading = readingOf(sample, node)
+  if (reading.value === null || maxAgeSeconds === null || sample.atMs === undefined) return reading
+  const ageSeconds = serverNow - Math.floor(sample.atMs / 1_000)
+  if (ageSeconds <= maxAgeSeconds) return reading
+  return {
+    value: null,
+    problem: `its value is ${ageSeconds} s old. If the server stamps only changes, raise "maxAgeSeconds" or set it to null`,
+  }
+}
+
 /** How the server's unit contradicts the configuration; undefined if it does not. */
 export function contradictionIn(stated: ServerUnit, node: OpcuaNode): string | undefined {
   const { metric, unit = METRICS[metric].unit, serverUnit, scale, offset } = node

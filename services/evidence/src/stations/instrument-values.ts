@@ -77,13 +77,14 @@ export function cellsOfColumn(
   table: InstrumentTable,
   rows: readonly TimedRow[],
   place: number,
-  { metric, isTotal, header, decimal, missing = [] }: ColumnOfValue,
+  { metric, isTotal, header, decimal, scale = '1', missing = [] }: ColumnOfValue,
 ): { cells: Cell[]; faults: Fault[] } {
   const stated = statedUnit(table, place, metric)
   const parts = partsOf(rows, place)
   const { delimiter } = table
-  // mappings of earlier releases go on with a decimal point
-  const mayGroup = header !== undefined && (delimiter === ';' || (delimiter !== undefined && isRegister(metric)))
+  // Mappings of earlier releases go on with a decimal point, unless their scale says that the numbers are large.
+  const keepsPoint = header === undefined && Number(scale) > 0.01
+  const mayGroup = (delimiter === ';' && !keepsPoint) || (delimiter !== undefined && isRegister(metric))
   const numbers = rows.map(({ line }, i) => ({ line, value: parts[i]?.[1] ?? '' }))
   const mark = markOf(numbers, decimal, mayGroup)
   const isOwnUnit = (text?: string) =>
