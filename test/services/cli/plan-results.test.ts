@@ -50,6 +50,14 @@ describe('a plan for results on chain', () => {
     world.rpc.client.readContract({ address: token(), abi: erc20Abi, functionName: 'balanceOf', args: [address] })
   const sending = () => [...world.on, '--key-env', 'THE_KEY', '--yes', '--json']
 
+  async function inspect(site: string, metric: string, measured: string): Promise<void> {
+    const at = formatUtcSeconds(await world.clock.nowSeconds())
+    const test = ['--expected', '1', '--measured', measured, '--tolerance', '0', '--at', at, '--metric', metric]
+    const rest = ['--checker', checker.address, '--report', 'sealed', '--file', world.file('check.json')]
+    await world.nexus(witness, 'station', 'sign-check', site, ...test, ...rest, ...world.on, '--key-env', 'THE_KEY')
+    await world.act(checker, 'station', 'check', world.file('check.json'))
+  }
+
   async function registerSites(): Promise<string[]> {
     const credential = ['--field', 'instruments', '--until', '2026-01-01', '--reason', 'trained']
     await world.act(governor, 'credential', 'issue', checker.address, witness.address, ...credential)
@@ -72,11 +80,7 @@ describe('a plan for results on chain', () => {
       const { site } = (await world.act(payee, 'station', 'announce', name, ...about)).json().effects
       ids.push(site)
       if (name === 'uninspected') continue
-      const at = formatUtcSeconds(await world.clock.nowSeconds())
-      const test = ['--expected', '1', '--measured', '1', '--tolerance', '0', '--at', at, '--metric', metric]
-      const rest = ['--checker', checker.address, '--report', 'sealed', '--file', world.file('check.json')]
-      await world.nexus(witness, 'station', 'sign-check', site, ...test, ...rest, ...world.on, '--key-env', 'THE_KEY')
-      await world.act(checker, 'station', 'check', world.file('check.json'))
+      await inspect(site, metric, '1')
     }
     return ids
   }
@@ -198,6 +202,11 @@ describe('a plan for results on chain', () => {
     await world.clock.moveTo(FEBRUARY.to + 4 * DAY)
     const coverId = toHex(BigInt(poolId) + 2n, { size: 32 })
     const [aepId] = await anchorFebruary(coverId, [url])
+    await inspect(`${good}`, 'running', '2')
+    const open = await world.read('plan', 'report', poolId, '--store', world.file('packs'))
+    expect(open.match(/FAILED.*/g)).to.deep.equal([
+      `FAILED ITS INSPECTION on 2025-03-05, which this result does not count. To stop the payment: nexus dispute open ${aepId}`,
+    ])
     await world.clock.moveBy(3_601)
     const { tx } = (await world.act(checker, 'pool', 'settle', coverId)).json().transactions.at(-1)
     for (const account of [payee, funder]) await world.act(account, 'pool', 'withdraw', poolId)

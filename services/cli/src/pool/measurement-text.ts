@@ -9,7 +9,10 @@ export function measurementText({ verdict, operators, quorum }: Measurement): st
 }
 
 /** What to ask for, once for all offers that need it. Empty if every offer will be measured. */
-export function measurementAdvice(measurements: readonly Measurement[], act: 'sell' | 'buy'): string[] {
+export function measurementAdvice(
+  measurements: readonly Measurement[],
+  act: 'sell' | 'buy' | 'commit the budget',
+): string[] {
   const lacking = measurements.filter(({ verdict }) => verdict !== 'yes')
   if (lacking.length === 0) return []
   const requests = lacking.flatMap(({ objections }) =>
@@ -20,9 +23,13 @@ export function measurementAdvice(measurements: readonly Measurement[], act: 'se
     ),
   )
   const silent = [...new Set(lacking.flatMap(one => one.silent))]
+  const outcome =
+    act === 'commit the budget'
+      ? 'A site without evidence earns nothing, and its money goes back to you'
+      : 'A cover without evidence pays nothing, and its premium goes back'
   return [
     '',
-    `Warning: operators have not agreed to measure this. A cover without evidence pays nothing, and its premium goes back. Before you ${act}:`,
+    `Warning: operators have not agreed to measure this. ${outcome}. Before you ${act}:`,
     ...new Set(requests),
     ...(silent.length > 0
       ? [

@@ -29,7 +29,7 @@ function locate(f: Formula, x: bigint): string {
 }
 
 export const explainBasket = ({ combine, limit }: BasketLimits): string =>
-  `the cover pays the ${combine} of its parts' payouts, and ${limit} is the whole sum insured`
+  `the cover pays the ${combine} of its parts' payouts, and ${limit} is its maximum payout`
 
 export function explainPart(f: Formula, x: bigint, { index, basket }: BasketPart): string {
   const share = `${percentOf(payoutAt(f, x).payoutWad)} of its limit of ${basket.parts[index]?.limit}`
@@ -39,7 +39,7 @@ export function explainPart(f: Formula, x: bigint, { index, basket }: BasketPart
 /** The formula as a sentence: where the index lies, and what that pays. Without `unit`, amounts are base units. */
 export function explainPayout(f: Formula, x: bigint, coverAssets: bigint, unit?: Unit): string {
   const { payoutWad } = payoutAt(f, x)
-  if (coverAssets === WAD) return `${locate(f, x)}: ${percentOf(payoutWad)} of the sum insured`
+  if (coverAssets === WAD) return `${locate(f, x)}: ${percentOf(payoutWad)} of the maximum payout`
   const assets = paidAssetsOf(coverAssets, payoutWad, f.rounding)
   const [sum, paid] = unit
     ? [amountText(coverAssets, unit), amountText(assets, unit)]

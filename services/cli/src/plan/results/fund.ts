@@ -32,7 +32,12 @@ export const fund = transaction({
       ...missed.map((period): Row => ['too late for', `${windowText(period)}: its budget goes back to you`]),
       ...sites.filter(site => site.problem ?? site.warning).map((site): Row => [site.name, siteText(site)]),
     ])
-    const text = [...resultsPlanText(plan).map(printable), '', table, ...measurementAdvice(measurements, 'buy')]
+    const text = [
+      ...resultsPlanText(plan).map(printable),
+      '',
+      table,
+      ...measurementAdvice(measurements, 'commit the budget'),
+    ]
     return {
       calls,
       effects: { poolId, step, assets, missed, sites, measurements },

@@ -4,6 +4,7 @@ import { type PeriodReport, readResultsReport, type SiteResult } from '@nexus/co
 import { windowText } from '@nexus/cover/plan/results/words'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { verificationError } from '@nexus/kit/errors'
+import { formatUtcSeconds } from '@nexus/kit/time'
 import { checkPayout } from '@nexus/lib/actions/check-payout'
 import { firstOf, packSource } from '@nexus/payout/reconstruct/store'
 import { negated, optional, required } from '../../shared/fields.ts'
@@ -84,8 +85,17 @@ function siteResultText(site: SiteResult, money: (assets: bigint) => string): st
     result !== null && `${resultText(result, unit)}${BASIS[basis]}`,
     paymentAssets !== null && `${basis === 'final' ? 'earns' : 'expected payment'} ${money(paymentAssets)}`,
     lostSeconds && lostText(lostSeconds),
+    inspectionText(site),
     problem,
   ]
     .filter(Boolean)
     .join('; ')
+}
+
+function inspectionText({ failedInspectionAt, basis, aepId, lostSeconds }: SiteResult): string | null {
+  if (failedInspectionAt === null) return null
+  const failed = `FAILED ITS INSPECTION on ${formatUtcSeconds(failedInspectionAt).slice(0, 10)}`
+  if (lostSeconds?.doubtful) return failed
+  const text = lostSeconds ? `${failed}, which this result does not count` : failed
+  return basis === 'anchored' ? `${text}. To stop the payment: nexus dispute open ${aepId}` : text
 }

@@ -14,8 +14,9 @@ import { describePool } from '../../onchain/pools/describe-pool.ts'
 import { coverPoolsOf } from '../../onchain/pools/read.ts'
 import { type Readable, reading } from '../../onchain/reading.ts'
 import { payoutAt } from '../../terms/formula.ts'
+import { readFailedInspection } from './failed-inspection.ts'
 import { unitOfFeed } from './feed.ts'
-import type { ResultUnit } from './pays.ts'
+import { RESULTS, type ResultUnit } from './pays.ts'
 import { type LostSeconds, lostSecondsOf, type ProgressDeps, readProgress } from './progress.ts'
 
 const WAD = 10n ** 18n
@@ -33,6 +34,8 @@ export interface SiteResult {
   /** What final evidence earns. Until then the expected payment, if nothing changes and the site goes on as it did. */
   paymentAssets: bigint | null
   lostSeconds: LostSeconds | null
+  /** When an inspection failed that puts this period in doubt, in unix seconds. Evidence from before it does not know. */
+  failedInspectionAt: number | null
   /** Why something is not shown. */
   problem: string | null
 }
@@ -130,6 +133,7 @@ async function readSiteResult(deps: ReportDeps, cover: CoverDescription, part: P
     result: null,
     paymentAssets: null,
     lostSeconds: null,
+    failedInspectionAt: null,
     problem: null,
   }
   try {
@@ -138,6 +142,9 @@ async function readSiteResult(deps: ReportDeps, cover: CoverDescription, part: P
       const { aepId, value, isFinal, isDisputed } = evidence
       const basis = isFinal ? 'final' : isDisputed ? 'disputed' : 'anchored'
       Object.assign(found, { basis, aepId, result: value, paymentAssets: paymentAt(value) })
+      const sensor = { site: site as Hex, metric: RESULTS[unit].metric } // operators have measured it
+      const period = { from: part.windowStartsAt, to: part.windowEndsAt }
+      found.failedInspectionAt = await readFailedInspection(deps.network, sensor, period)
       found.lostSeconds = await readLostSeconds(deps, aepId)
     } else if (cover.status === 'open') {
       const progress = await readSoFar(deps, feed, part, pool.readAt)

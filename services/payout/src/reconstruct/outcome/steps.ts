@@ -172,6 +172,6 @@ async function basketFormula(cover: CoverParts, deriver: Deriver, stated: Stated
       values: readings.flatMap(reading => (reading ? `${reading.value}` : [])),
       payoutWad: `${max(stated.earlierWad, payoutWad)}`,
     },
-    note: `${paid.join(', ')}; ${explainBasket(cover)}: ${percentOf(payoutWad)} of the sum insured`,
+    note: `${paid.join(', ')}; ${explainBasket(cover)}: ${percentOf(payoutWad)} of the maximum payout`,
   }
 }
