@@ -21,8 +21,11 @@ export interface OpeningParameters extends WriteParameters {
   onProgress?: ((name: string, n: number, all: number) => void) | undefined
 }
 
-/** Rehearses a pool, states the result in its documents, and plans its opening. A pool that is open is not rehearsed again. */
-export async function prepareRehearsedOpening(client: Client, parameters: OpeningParameters) {
+/**
+ * Rehearses a pool, states the result in its documents, and plans its opening. A pool that is open is not rehearsed again.
+ * @param rehearseWith in place of this process, as when a node has rehearsed the pool for a browser
+ */
+export async function prepareRehearsedOpening(client: Client, parameters: OpeningParameters, rehearseWith = rehearse) {
   const { pool: definition, skipRehearsal, loginFiles, onProgress: onOffer } = parameters
   const sender = await connectSender(client, parameters)
   const { network } = sender
@@ -32,7 +35,7 @@ export async function prepareRehearsedOpening(client: Client, parameters: Openin
   if (statements === null) {
     await requireInTime(network, pool)
     if (skipRehearsal !== true)
-      rehearsals = await rehearse(network, pool, { catalogue: getCatalogue(), loginFiles, onOffer })
+      rehearsals = await rehearseWith(network, pool, { catalogue: getCatalogue(), loginFiles, onOffer })
     requireNoFailure(rehearsals)
     statements = pool.offers.map((_, n) => (rehearsals[n] ? toStatement(rehearsals[n]) : null))
   }

@@ -1,3 +1,4 @@
+import type { StudioHost } from '@nexus/evidence/observatory/observatory'
 import { observatory as role } from '@nexus/evidence/observatory/role'
 import { ExitCode, inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
@@ -8,6 +9,8 @@ import { flag, optional } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
 import { doctor } from './doctor.ts'
 import { init } from './init.ts'
+
+const studioServer = async (host: StudioHost) => (await import('@nexus/cover/studio/server')).studioServerFor(host)
 
 const observatory = action({
   description:
@@ -28,7 +31,7 @@ const observatory = action({
     const { runObservatory } = await import('@nexus/evidence/observatory/main')
     const announce = (serving: { url: string }) =>
       emit(json === true, serving, () => `observatory is listening at ${serving.url}`)
-    return runObservatory(config, announce, {}, replica)
+    return runObservatory(config, announce, { studioServer }, replica)
   },
 })
 

@@ -21,8 +21,13 @@ export const init = action({
     operator: optional('folder', 'Folder of your operator. The observatory uses its sources, peers and certificate'),
     dir: withDefault(optional('folder', 'New folder for the configuration and the data'), 'observatory'),
     port: withDefault(
-      optional('number', 'Where the observatory shows its jobs, /ready and /metrics on this machine', parsePort),
+      optional('number', 'Where the observatory shows its jobs, /ready and /metrics on this machine', text =>
+        parsePort(text, '--port'),
+      ),
       '7430',
+    ),
+    studioPort: optional('number', 'Also rehearse and fetch for the studio of the web app, on this port', text =>
+      parsePort(text, '--studio-port'),
     ),
     ...networkOptions,
     ...sourceOptions,
@@ -35,6 +40,7 @@ export const init = action({
       rpcUrls: splitRpcUrls(requireRpc(input)),
       manifest: manifestOf(input),
       port,
+      studioPort: input.studioPort,
       relayerConfig: operator && path.resolve(operator, operatorFiles.config),
       operators: readRegistrations(files),
       sources: await readSources(input),
@@ -51,7 +57,7 @@ export const init = action({
   },
 })
 
-function parsePort(text: string): number {
+function parsePort(text: string, flag: string): number {
   if (/^\d{1,5}$/.test(text) && Number(text) <= 65_535) return Number(text)
-  throw inputError('bad-port', `invalid --port "${text}": expected a number up to 65535`)
+  throw inputError('bad-port', `invalid ${flag} "${text}": expected a number up to 65535`)
 }

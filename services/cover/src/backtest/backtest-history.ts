@@ -9,6 +9,7 @@ import { inspectData } from './history/inspect.ts'
 import { withMissingDayRain } from './history/missing-days.ts'
 import { measureRain } from './history/rain-scale.ts'
 import { countsMissingDays, type HistoryData, indexPhases, RAIN_MODEL, readHistory } from './history/seasons.ts'
+import { type Memo, NO_MEMO } from './memo.ts'
 import { premiumOf } from './premium.ts'
 import type { Report } from './report.ts'
 import type { Study } from './study.ts'
@@ -17,15 +18,14 @@ const SERIES = 'series'
 
 /** Back-tests a cover on the history of one place: index and payout of each year, burn cost, premium. */
 export async function backtestHistory(study: Study): Promise<Report> {
-  const { catalogue, file, historyHash, losses } = study
-  const { index, limit, loadings } = study.design
-  const history = await readHistory({
-    ...study,
-    ...study.design,
-    file,
-    model: index.model,
-    isOneOfMany: study.station !== undefined && study.sealedReaderOnly !== true,
-  })
+  const { catalogue, file, historyHash, losses, memo = NO_MEMO } = study
+  const { index, limit, loadings, adapter, settings } = study.design
+  const isOneOfMany = study.station !== undefined && study.sealedReaderOnly !== true
+  const reading = [historyHash, study.bytes.length, file, study.station, index.model, adapter, settings]
+  const cached: Memo = (key, compute) => memo([reading, key], compute)
+  const history = await cached(['history'], () =>
+    readHistory({ ...study, ...study.design, file, model: index.model, isOneOfMany }),
+  )
   const option = study.design.file === null ? '`maxMissingDays`' : 'maxMissingDays in the design'
   if (study.design.maxMissingDays > 0 && history.model && !countsMissingDays(history.model))
     throw inputError(
@@ -34,12 +34,15 @@ export async function backtestHistory(study: Study): Promise<Report> {
         ? `a series accepts missing values with the setting maxMissing: use it in place of ${option}`
         : `${history.model.id} has no missing days: leave out ${option}`,
     )
-  const design = withMissingDayRain(study.design, history)
+  const design = withMissingDayRain(study.design, history, cached)
   const { phases, fallback: other } = design
   // a fallback without a history fills in days that nobody knows here: on average, they are as the others
   const isFilled = other !== null && other.history === null && index.model === null
   const asIndexed = isFilled ? phases.map(phase => ({ ...phase, params: { lostDayMm: 'mean' } })) : phases
-  const indexed = await indexPhases(history, asIndexed, design.maxMissingDays)
+  const seasons = asIndexed.map(({ season, params }) => [season, params])
+  const indexed = await cached(['indexes', seasons, design.maxMissingDays], () =>
+    indexPhases(history, asIndexed, design.maxMissingDays),
+  )
   const measured = { ...design, losses, phases: phases.map((phase, n) => ({ ...phase, seasons: indexed[n] ?? [] })) }
   const { cover, fallback } = (await withFallback({ ...study, design }, history, measured)) ?? {
     cover: measured,
@@ -58,9 +61,9 @@ export async function backtestHistory(study: Study): Promise<Report> {
     source: fileName(file),
     understood: history.understood,
     historyHash,
-    ...inspectData(history.dataset),
+    ...cached(['inspection'], () => inspectData(history.dataset)),
     // a series in mm can be a level, or the water in the soil
-    rain: index.model === SERIES ? null : measureRain(history.dataset),
+    rain: index.model === SERIES ? null : cached(['rain'], () => measureRain(history.dataset)),
     unadjusted: isAdjusted ? asItWas.expectedLoss.assets : null,
     unused: [
       ...(history.isMissingUnused ? [`missing=${history.options['missing']} has no effect: no value is that`] : []),

@@ -8,6 +8,7 @@ import { type Design, type DesignSources, readDesign } from '../design/design.ts
 import type { WrittenDesign } from '../design/schema.ts'
 import { slug } from '../design/slug.ts'
 import { readLosses } from './losses.ts'
+import { type Memo, NO_MEMO } from './memo.ts'
 import { inLimit } from './money.ts'
 import { createHistory, NO_HISTORY, type Study } from './study.ts'
 
@@ -39,7 +40,7 @@ export interface LossData {
 const DESIGN = 'design'
 
 /** Makes the input of a back-test from data in memory. @throws NexusError `bad-design`, `missing-file`, `input-too-large`, `usage` */
-export function createStudy(catalogue: Catalogue, data: CoverData & LossData): Study {
+export function createStudy(catalogue: Catalogue, data: CoverData & LossData, memo: Memo = NO_MEMO): Study {
   const { history, files = {}, losses, income } = data
   const fileNamed = (name: string): Uint8Array => {
     const content = Object.hasOwn(files, name) ? files[name] : undefined
@@ -67,7 +68,10 @@ export function createStudy(catalogue: Catalogue, data: CoverData & LossData): S
   return {
     ...(station === null
       ? NO_HISTORY
-      : createHistory(station, history === undefined ? fileNamed(station) : toBytes(station, history))),
+      : memo(['file', station], () =>
+          createHistory(station, history === undefined ? fileNamed(station) : toBytes(station, history)),
+        )),
+    memo,
     host: { readHistory: async name => createHistory(name, fileNamed(name)) },
     catalogue,
     design,

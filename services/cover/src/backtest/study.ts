@@ -3,6 +3,7 @@ import { sha256Hex } from '@nexus/kit/canonical'
 import type { Design, DesignPlace } from '../design/design.ts'
 import type { StationTable } from './history/stations.ts'
 import type { Losses } from './losses.ts'
+import type { Memo } from './memo.ts'
 import type { Place } from './report.ts'
 
 /** Past measurements. */
@@ -26,6 +27,8 @@ export interface Study extends History {
   losses: Losses | null
   /** The sealed parser reads every row, also of many stations: for a sale. */
   sealedReaderOnly?: boolean
+  /** Keeps what does not depend on the payout rule, for the next back-test of the same history. */
+  memo?: Memo
 }
 
 /** A history that may hold several stations, with the settings that say how to read it. */

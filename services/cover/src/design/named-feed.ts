@@ -1,6 +1,6 @@
 /** The feed of a design whose values operators get from a named source. */
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
-import { type BoundSource, bindSource, namedSource } from '@nexus/evidence/packs/named-sources'
+import { type BoundSource, bindSource, type NamedSource, namedSource } from '@nexus/evidence/packs/named-sources'
 import { MAX_WAIT_DAYS } from '@nexus/evidence/packs/revisions'
 import { inputError } from '@nexus/kit/errors'
 import type { Design } from './design.ts'
@@ -60,6 +60,13 @@ export function bindFeed(
       `evidence on ${name} would come too late to pay: use at most finalAfterDays=${MAX_WAIT_DAYS - delayDays}`,
     )
   return { ...bound, adapter: source.adapter }
+}
+
+/** As the wording names it. */
+export function describeFeed({ title }: NamedSource, { variable, choices }: BoundSource, isSeveral: boolean): string {
+  const hidden = ['variable', 'finalAfterDays', 'dataset', 'resource', ...(isSeveral ? ['latitude', 'longitude'] : [])]
+  const chosen = Object.entries(choices).filter(([name]) => !hidden.includes(name))
+  return `${title.split(':')[0]} (${[variable.title, ...chosen.map(pair => pair.join(' '))].join('; ')})`
 }
 
 /** Whether a source has values for any latitude and longitude. */

@@ -10,17 +10,14 @@ import type { Sources } from '@nexus/evidence/packs/sources-config'
 import { stationReader } from '@nexus/evidence/stations/records/reader'
 import { canonicalJson } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
-import { type FeedSpec, feedIdOf } from '@nexus/kit/feed'
+import { feedIdOf } from '@nexus/kit/feed'
 import { DAY } from '@nexus/kit/time'
 import { httpTransport } from '@nexus/runtime/transport'
-import { publishedFeed } from '../onchain/feed.ts'
 import type { ParsedPool } from '../onchain/pools/pool-file.ts'
-import type { Product } from '../onchain/pools/product.ts'
 import { type Readable, reading } from '../onchain/reading.ts'
 import { defaultAccess, givenAccess, listDatasets, remoteHost } from './access.ts'
 import { expected, type Stage } from './attempt.ts'
 import { compareWithHistory } from './history.ts'
-import type { Sold } from './periods.ts'
 import {
   failed,
   notRehearsed,
@@ -31,6 +28,9 @@ import {
   summarise,
 } from './result.ts'
 import { rehearseLatest } from './search.ts'
+import { listSoldFeeds, type SoldFeed } from './sold-feeds.ts'
+
+export type { SoldFeed }
 
 export interface RehearsalOptions {
   catalogue: Catalogue
@@ -42,23 +42,23 @@ export interface RehearsalOptions {
   onOffer?: ((name: string, n: number, all: number) => void) | undefined
 }
 
-/** A feed, as an offer sells it. */
-export interface SoldFeed extends Sold {
-  feed: FeedSpec
-  product: Pick<Product, 'minEql' | 'acceptsProvisional'>
-}
-
 export interface OffersInput extends RehearsalOptions {
   /** The parts of each offer. */
   offers: readonly (readonly SoldFeed[])[]
   sources: Readonly<Record<string, RehearsalSource>>
+  /** An operator's own list. With it, no other source is read. */
+  listed?: Sources | undefined
   histories?: readonly PricedHistory[] | undefined
   /** What may be the present for the sources, in unix seconds, the latest first. */
   times: readonly [number, ...number[]]
   readStations: ReadStations
 }
 
-const SINGLE_DAYS = { lengthSeconds: DAY, stepSeconds: DAY }
+/** A local chain has another time than the world. */
+export function presentTimes(chainAt: number, worldAt: number): OffersInput['times'] {
+  const [later, earlier] = [Math.max(chainAt, worldAt), Math.min(chainAt, worldAt)]
+  return later - earlier > DAY ? [later, earlier] : [later]
+}
 
 /** @returns one rehearsal for each offer. A failure is a result, and stops no other feed @throws NexusError `bad-pool`, `feed-unknown` */
 export async function rehearsePool(
@@ -67,20 +67,8 @@ export async function rehearsePool(
   options: RehearsalOptions,
 ): Promise<Rehearsal[]> {
   const { client, manifest } = network
-  const offers = await Promise.all(
-    pool.offers.map(({ parts }) =>
-      Promise.all(
-        parts.map(async ({ document, product, from, to, windows }): Promise<SoldFeed> => {
-          const feed = document.feed ?? (await publishedFeed(network, product.feedId))?.spec
-          if (!feed)
-            throw inputError('feed-unknown', `nobody has published the feed ${product.feedId}: put it into the terms`)
-          return { feed, product, from, to, windows: windows ?? (product.paysAnyReading ? SINGLE_DAYS : null) }
-        }),
-      ),
-    ),
-  )
-  const clocks = [Number((await reading(() => client.getBlock())).timestamp), Math.floor(Date.now() / 1000)]
-  const [later, earlier] = [Math.max(...clocks), Math.min(...clocks)]
+  const offers = await listSoldFeeds(network, pool)
+  const chainAt = Number((await reading(() => client.getBlock())).timestamp)
   const transport = httpTransport()
   try {
     const sharing = { transport, relayers: [], onRefused: () => {} }
@@ -89,7 +77,7 @@ export async function rehearsePool(
       offers,
       sources: pool.sources,
       histories: pool.histories,
-      times: later - earlier > DAY ? [later, earlier] : [later],
+      times: presentTimes(chainAt, Math.floor(Date.now() / 1000)),
       readStations: stationReader({ client, fromBlock: manifest.deployedAtBlock, sharing }),
     })
   } finally {
@@ -185,7 +173,9 @@ const isSame = (data: PricedHistory['data'], source: RehearsalSource | undefined
   data instanceof Uint8Array && source instanceof Uint8Array ? Buffer.compare(data, source) === 0 : data === source
 
 async function findAccess(run: Run, one: ReturnType<typeof listDatasets>[number]) {
-  const { catalogue, sources, loginFiles = {}, localOnly, folder, times } = run
+  const { catalogue, sources, loginFiles = {}, localOnly, listed, folder, times } = run
+  if (listed)
+    return new Map(Object.entries(listed)).get(one.dataset) ?? failed('no-source', `${one.dataset} is not listed`)
   const given = Object.hasOwn(sources, one.dataset) ? sources[one.dataset] : undefined
   if (given === null) return notRehearsed(`the seller says that ${one.dataset} has no past yet`)
   try {

@@ -75,6 +75,15 @@ export const observatorySchema = z.strictObject({
   sourceRetryMs: milliseconds.default(600_000),
   /** Its share of the feeds, among several observatories. */
   replica: replicaSchema.optional(),
+  /** A second, public port, on which it rehearses and fetches for the studio of the web app. */
+  studio: z
+    .strictObject({
+      listen: listenSchema,
+      /** Left out: every dataset that it reads without a login. */
+      datasets: z.array(z.string()).optional(),
+      maxRequestsPerMinute: z.int().min(1).default(30),
+    })
+    .optional(),
   /** Who is told of alarms, and how. */
   alerts: channelsSchema.optional(),
   logLevel: logLevelSchema,

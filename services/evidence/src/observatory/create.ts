@@ -13,6 +13,8 @@ export interface NewObservatory {
   rpcUrls: readonly string[]
   manifest: Pick<Manifest, 'chainId' | 'registry' | 'deployedAtBlock'> & CoversManifest
   port: number
+  /** Also serves the studio of the web app, on this port. */
+  studioPort?: number | undefined
   /** The `relayer.json` of the operator that runs it. The observatory then shares its sources, peers and certificate. */
   relayerConfig?: string | undefined
   /** Operators to send packs to, beside those. */
@@ -26,7 +28,7 @@ export interface NewObservatory {
  * @throws NexusError `folder-not-empty`, `no-relayers`, `no-certificate`, `no-pools`
  */
 export async function createObservatory(options: NewObservatory): Promise<{ folder: string; config: string }> {
-  const { rpcUrls, manifest, port, relayerConfig, operators, sources } = options
+  const { rpcUrls, manifest, port, studioPort, relayerConfig, operators, sources } = options
   const contracts = coverContractsOf(manifest)
   if (!contracts.coverPools)
     throw inputError(
@@ -54,6 +56,7 @@ export async function createObservatory(options: NewObservatory): Promise<{ fold
       ...contracts,
     },
     listen: { port },
+    studio: studioPort === undefined ? undefined : { listen: { port: studioPort } },
     relayers: operators.length > 0 ? operators.map(({ url }) => url) : undefined,
     sources,
     storeDir: 'packs',

@@ -8,7 +8,7 @@ import { createMetrics, type Metrics } from '@nexus/runtime/metrics'
 import { createPoller, idleMsOf, type Poller } from '@nexus/runtime/polling'
 import { watchChain } from '@nexus/runtime/problems'
 import { createRegistry, type Registry } from '@nexus/runtime/registry'
-import { createServer } from '@nexus/runtime/server'
+import { createServer, type FastifyInstance } from '@nexus/runtime/server'
 import { createShards, replicaStatus, type Shard } from '@nexus/runtime/shard'
 import { openStore, type Store } from '@nexus/runtime/sqlite'
 import { httpTransport, type Transport } from '@nexus/runtime/transport'
@@ -51,6 +51,17 @@ export interface ObservatoryDeps {
   obtain?: Obtain
   compute?: Compute
   onStep?: (step: ObservatoryStep, subject: string) => void
+  /** Needed for `studio`. Rehearsals belong to the cover package, which is above this one. */
+  studioServer?: (host: StudioHost) => Promise<FastifyInstance>
+}
+
+export interface StudioHost {
+  config: ObservatoryConfig
+  studio: NonNullable<ObservatoryConfig['studio']>
+  catalogue: Catalogue
+  chain: Chain
+  clock: Clock
+  log: Log
 }
 
 export type { JobReport }
@@ -410,6 +421,11 @@ export async function startObservatory(
         about: 'Observatory',
         sender: `observatory-${config.chain.registry}`,
       })
+    const { studio } = config
+    if (studio && first && deps.studioServer) {
+      const studioServer = await deps.studioServer({ config, studio, catalogue, chain: first.chain, clock, log })
+      log.info({ url: await serve(studioServer, studio.listen) }, 'observatory serves the studio')
+    }
     log.info({ url, jobs: config.jobs.length, relayers: config.relayers.length }, 'observatory serves')
     return { url }
   })

@@ -1,6 +1,7 @@
 import { type BacktestDescription, describeBacktest } from '@nexus/cover/backtest/documents/json'
 import { type CoverData, createStudy } from '@nexus/cover/backtest/from-data'
 import { premiumPercent, priceDoubts, requirePremium } from '@nexus/cover/backtest/price'
+import type { Report } from '@nexus/cover/backtest/report'
 import { requireSinglePlace } from '@nexus/cover/backtest/run'
 import { getCatalogue } from '../catalogue.ts'
 import { type PriceAmount, priceAmount } from '../price-amount.ts'
@@ -47,7 +48,11 @@ export type PriceCoverErrorCode = BacktestCoverErrorCode | 'bad-loading' | 'no-r
  */
 export async function priceCover(parameters: PriceCoverParameters): Promise<PriceCoverReturnType> {
   requireParameters(parameters, '{ design, history }')
-  const report = await requireSinglePlace(createStudy(getCatalogue(), parameters))
+  return describePrice(await requireSinglePlace(createStudy(getCatalogue(), parameters)))
+}
+
+/** @throws NexusError `no-result` */
+export function describePrice(report: Report): PriceCoverReturnType {
   const premium = requirePremium(report)
   const { limit } = report.design
   const money = (minorUnits: bigint) => priceAmount(minorUnits, limit.decimals)

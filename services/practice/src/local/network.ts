@@ -124,6 +124,7 @@ export async function configureServices(
   })
   editConfig(layout.observatory.config, {
     ...fastObservatory,
+    ...(ports.studio && { studio: { listen: { port: ports.studio } } }),
     sources: sourcesIn(layout.observatory.folder),
   })
 

@@ -11,6 +11,8 @@ export interface RunPorts {
   relayers: readonly number[]
   observatory: number
   lateObservatory: number
+  /** The observatory's port for the studio. Runs of earlier releases have none. */
+  studio?: number
   keeper: number
   /** Documents of rails. */
   rails: number
@@ -26,10 +28,9 @@ export async function choosePorts(
   { ports: file }: Pick<RunLayout, 'ports'>,
   operatorCount = accounts.operators.length,
 ): Promise<RunPorts> {
-  const [chain = 0, observatory = 0, lateObservatory = 0, keeper = 0, rails = 0, ...relayers] = await freePorts(
-    5 + operatorCount,
-  )
-  const ports = { chain, relayers, observatory, lateObservatory, keeper, rails }
+  const [chain = 0, observatory = 0, lateObservatory = 0, keeper = 0, rails = 0, studio = 0, ...relayers] =
+    await freePorts(6 + operatorCount)
+  const ports = { chain, relayers, observatory, lateObservatory, keeper, rails, studio }
   writeFileSync(file, `${JSON.stringify(ports, null, 2)}\n`)
   return ports
 }
@@ -70,11 +71,12 @@ export async function webPort({ ports: file }: Pick<RunLayout, 'ports'>): Promis
   return web
 }
 
-const named = ({ chain, relayers, observatory, keeper, rails, web }: RunPorts): [string, number][] => [
+const named = ({ chain, relayers, observatory, keeper, rails, studio, web }: RunPorts): [string, number][] => [
   ['chain', chain],
   ...relayers.map((port, index): [string, number] => [`operator ${index + 1}`, port]),
   ['observatory', observatory],
   ['keeper', keeper],
   ['rails', rails],
+  ...(studio ? ([['studio', studio]] as [string, number][]) : []),
   ...(web ? ([['web pages', web]] as [string, number][]) : []),
 ]

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { readManifest } from '@nexus/chain/manifest'
+import { readObservatoryConfig } from '@nexus/evidence/observatory/config'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { createLog } from '@nexus/runtime/log'
@@ -45,6 +46,7 @@ async function indexerOf(stack: Stack, layout: RunLayout): Promise<StartOutcome>
 
 /** If the pages cannot be built, the reason is shown and everything else goes on. */
 async function webPagesOf(stack: Stack, layout: RunLayout, indexer: StartOutcome, more: Pick<WebConfig, 'passkeys'>) {
+  const { studio } = readObservatoryConfig(layout.observatory.config)
   try {
     return await serveWebApplication({
       log: createLog('web pages', 'warn'),
@@ -55,6 +57,7 @@ async function webPagesOf(stack: Stack, layout: RunLayout, indexer: StartOutcome
         relayers: stack.relayerUrls,
         names: payerNames,
         ...more,
+        ...(studio && { studioNodes: [`http://127.0.0.1:${studio.listen.port}`] }),
         ...(indexer.kind === 'started' && { subgraph: indexer.graphqlUrl }),
       },
       listen: { host: '127.0.0.1', port: await webPort(layout) },

@@ -1,7 +1,7 @@
 /** `nexus cover new --source NAME`, for a source that gives a series. */
 import { rm } from 'node:fs/promises'
 import { extname } from 'node:path'
-import { bindFeed, takesPoint } from '@nexus/cover/design/named-feed'
+import { bindFeed, describeFeed, takesPoint } from '@nexus/cover/design/named-feed'
 import { fetchHistory } from '@nexus/cover/design/named-history'
 import { RAIN, type WrittenDesign } from '@nexus/cover/design/schema'
 import { type Template, templates } from '@nexus/cover/design/templates'
@@ -105,7 +105,7 @@ export async function namedDesign(
       options: { ...options, station, limit, ...(templateName !== null && { template: templateName }) },
     })
     notes.push(...notesOn(source, first))
-    return withFeed(design, { source: describe(source, first, places.length > 1), feed }, places)
+    return withFeed(design, { source: describeFeed(source, first, places.length > 1), feed }, places)
   }
 
   if (options.station !== undefined || service.retentionDays !== null) {
@@ -204,13 +204,6 @@ async function placesFor(source: NamedSource, { options, catalogue, settings }: 
 }
 
 type Bound = ReturnType<typeof bindFeed>
-
-/** As the wording names it. */
-function describe({ title }: NamedSource, { variable, choices }: Bound, isSeveral: boolean): string {
-  const hidden = ['variable', 'finalAfterDays', 'dataset', 'resource', ...(isSeveral ? ['latitude', 'longitude'] : [])]
-  const chosen = Object.entries(choices).filter(([name]) => !hidden.includes(name))
-  return `${title.split(':')[0]} (${[variable.title, ...chosen.map(pair => pair.join(' '))].join('; ')})`
-}
 
 function withFeed(
   { name, ...design }: WrittenDesign,

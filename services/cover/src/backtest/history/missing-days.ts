@@ -2,6 +2,7 @@ import { readTotals, wettestText } from '../../../../../oracles/models/daily/v3/
 import type { Design, DesignPhase } from '../../design/design.ts'
 import { START_MODEL } from '../../design/starts.ts'
 import { paysForLess } from '../../terms/reach.ts'
+import { type Memo, NO_MEMO } from '../memo.ts'
 import { seasonsWithin } from '../season.ts'
 import { observationDay } from './day-of.ts'
 import { columnsOf, wettestDay } from './rain-columns.ts'
@@ -11,11 +12,12 @@ import type { HistoryData } from './seasons.ts'
  * Says for each phase what rain a missing day counts as, if the design accepts some and does not say it itself. Nobody may gain by losing a
  * day: for a payout on little rain, it counts as the wettest day of these seasons, and for one on much rain, as dry.
  */
-export function withMissingDayRain(design: Design, history: HistoryData): Design {
+export function withMissingDayRain(design: Design, history: HistoryData, memo: Memo = NO_MEMO): Design {
   const { model, params } = history
   const isOfRain = model === null || model.id === START_MODEL
   if (!isOfRain || design.maxMissingDays === 0 || params['lostDayMm'] !== undefined) return design
-  const lostDayMm = (phase: DesignPhase) => (paysForLess(phase.formula) ? wettestIn(history, phase) : '0')
+  const lostDayMm = (phase: DesignPhase) =>
+    paysForLess(phase.formula) ? memo(['wettest', phase.season], () => wettestIn(history, phase)) : '0'
   const phases = design.phases.map(phase => ({ ...phase, params: { ...phase.params, lostDayMm: lostDayMm(phase) } }))
   return { ...design, phases }
 }

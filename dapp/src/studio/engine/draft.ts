@@ -1,0 +1,128 @@
+/** What an insurer has entered, and the design and pool that follow from it. Numbers are decimal text with a point. */
+import { parseMoney } from '@nexus/cover/backtest/money'
+import type { WrittenDesign, WrittenFeed } from '@nexus/cover/design/schema'
+import type { Template } from '@nexus/cover/design/template'
+import type { ShareDefinition } from '@nexus/cover/onchain/pools/pool-file'
+import type { Coordinates } from '@nexus/cover/terms/offer-document'
+import { inputError } from '@nexus/kit/errors'
+import type { Address } from 'viem'
+
+/** The payout begins at the trigger, and is complete at the exit. */
+export interface Rule {
+  trigger: string
+  exit: string
+}
+
+export interface PhaseDraft {
+  name: string
+  /** Month and day, such as `03-01`. Both are included. */
+  from: string
+  to: string
+  /** Empty: the whole sum insured. */
+  limit: string
+  /** Null: the past suggests it. */
+  rule: Rule | null
+}
+
+export interface OfferedTemplate extends Template {
+  id: string
+  /** The premium share of the author of a marketplace pack. */
+  author: ShareDefinition | null
+}
+
+export interface HistoryFile {
+  name: string
+  bytes: Uint8Array
+  /** Null for the user's own file. */
+  publisher: { title: string; feed: WrittenFeed; settings: Template['settings']; hasStopped: boolean } | null
+}
+
+export interface CoverDraft {
+  template: OfferedTemplate
+  /** The values of the template's `needs`. */
+  needs: Readonly<Record<string, string>>
+  /** How to read the file: `name=value`, one a line. */
+  options: string
+  maxMissingDays: string
+  /** The operators' name of the station. */
+  dataset: string
+  name: string
+  place: string
+  coordinates: Coordinates | null
+  /** The symbol of the token. */
+  asset: string
+  limit: string
+  phases: readonly PhaseDraft[]
+  /** A table of losses, or of bad years. */
+  losses: string | Uint8Array | null
+  /** In per cent of the sum insured. */
+  margin: string
+  /** In per cent of the premium. */
+  commission: string
+  subsidy: string
+}
+
+export interface CoverSale {
+  year: number
+  /** Unix seconds. */
+  startsAt: number
+  waitingDays: number
+  complaintBond: bigint
+  agent: Address | null
+  sponsor: Address | null
+}
+
+export const isZero = (decimal: string): boolean => /^[0.]*$/.test(decimal)
+
+/** A design refuses `1.125`, which can mean 1125. */
+const unambiguous = (decimal: string) => (/\.\d{3}$/.test(decimal) ? `${decimal}0` : decimal)
+
+/** A design's currency has only letters. */
+export const moneyIn = (asset: string, decimal: string): string =>
+  `${unambiguous(decimal)} ${asset.replace(/\P{L}/gu, '').slice(0, 10)}`
+
+/** @throws NexusError `bad-param` */
+export function readSettings({ template, needs, options }: CoverDraft, { publisher }: HistoryFile) {
+  const lines = publisher ? [] : options.split('\n').filter(line => line.trim() !== '')
+  const typed = lines.map((line): [string, string] => {
+    const [, name, value = ''] = /^\s*(\w+)\s*=(.*)$/.exec(line) ?? []
+    if (name === undefined)
+      throw inputError('bad-param', `invalid option "${line}": expected name=value, such as unit=in`)
+    return [name, value.trim()]
+  })
+  const given = Object.entries(needs).filter(([, value]) => value !== '')
+  return { ...template.settings, ...Object.fromEntries([...given, ...typed]), ...publisher?.settings }
+}
+
+/** The design file, as `nexus cover` reads it. @param rules one for each phase, in `unit` */
+export function toDesign(draft: CoverDraft, history: HistoryFile, rules: readonly Rule[], unit: string): WrittenDesign {
+  const { template, asset, place, coordinates, margin, commission, maxMissingDays } = draft
+  const { publisher } = history
+  const limit = moneyIn(asset, draft.limit)
+  parseMoney(limit, 'the sum insured')
+  return {
+    name: draft.name.trim() || template.id,
+    ...(place.trim() !== '' && { place }),
+    ...(coordinates && { coordinates }),
+    ...(publisher && { source: publisher.title, feed: publisher.feed }),
+    station: `${draft.dataset}${/\.\w+$/.exec(history.name)?.[0] ?? '.csv'}`,
+    index: template.index,
+    settings: readSettings(draft, history),
+    limit,
+    phases: draft.phases.map((phase, n) => {
+      const { trigger = '', exit = '' } = rules[n] ?? {}
+      return {
+        ...(phase.name.trim() !== '' && { name: phase.name }),
+        season: `${phase.from}..${phase.to}`,
+        pays: `${unambiguous(trigger)} ${unit}: 0 %, ${unambiguous(exit)} ${unit}: 100 %`,
+        ...(phase.limit !== '' && { limit: moneyIn(asset, phase.limit) }),
+      }
+    }),
+    ...(!isZero(maxMissingDays) && { maxMissingDays: Number(maxMissingDays) }),
+    loadings: {
+      ...(!isZero(margin) && { margin: `${margin} % of limit` }),
+      ...(!isZero(commission) && { commission: `${commission} % of premium` }),
+      ...(template.author && { author: `${template.author.percent} % of premium` }),
+    },
+  }
+}

@@ -1,0 +1,32 @@
+/** The input of a rehearsal. Browsers can use this file. */
+import { inputError } from '@nexus/kit/errors'
+import type { FeedSpec } from '@nexus/kit/feed'
+import { DAY } from '@nexus/kit/time'
+import { publishedFeed } from '../onchain/feed.ts'
+import type { ParsedPool } from '../onchain/pools/pool-file.ts'
+import type { Product } from '../onchain/pools/product.ts'
+import type { Readable } from '../onchain/reading.ts'
+import type { Sold } from './periods.ts'
+
+/** A feed, as an offer sells it. */
+export interface SoldFeed extends Sold {
+  feed: FeedSpec
+  product: Pick<Product, 'minEql' | 'acceptsProvisional'>
+}
+
+const SINGLE_DAYS = { lengthSeconds: DAY, stepSeconds: DAY }
+
+/** The parts of each offer. @throws NexusError `feed-unknown` */
+export const listSoldFeeds = (network: Readable, pool: ParsedPool): Promise<SoldFeed[][]> =>
+  Promise.all(
+    pool.offers.map(({ parts }) =>
+      Promise.all(
+        parts.map(async ({ document, product, from, to, windows }): Promise<SoldFeed> => {
+          const feed = document.feed ?? (await publishedFeed(network, product.feedId))?.spec
+          if (!feed)
+            throw inputError('feed-unknown', `nobody has published the feed ${product.feedId}: put it into the terms`)
+          return { feed, product, from, to, windows: windows ?? (product.paysAnyReading ? SINGLE_DAYS : null) }
+        }),
+      ),
+    ),
+  )

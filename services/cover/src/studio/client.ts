@@ -1,0 +1,39 @@
+import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { z } from 'zod'
+import { type RouteName, routes, type StudioAnswer, type StudioRequest } from './protocol.ts'
+
+/** A publisher can take minutes for 40 years. */
+const TIMEOUT_MS = 300_000
+const LIST_TIMEOUT_MS = 20_000
+
+const refusal = z.object({ code: z.string(), message: z.string() })
+
+/**
+ * Asks the first node that answers. A node that is down, busy or without the dataset passes the request to the next.
+ * @throws NexusError `no-node`, `node-unavailable`, or the node's refusal
+ */
+export async function askNode<Name extends RouteName>(
+  nodeUrls: readonly string[],
+  name: Name,
+  request: StudioRequest<Name>,
+): Promise<StudioAnswer<Name>> {
+  let failure = inputError('no-node', 'this site names no node: add "studioNodes" to its nexus.json')
+  for (const url of nodeUrls) {
+    try {
+      const response = await fetch(`${url.replace(/\/+$/, '')}/studio/${name}`, {
+        method: 'POST',
+        headers: { 'content-type': 'application/json' },
+        body: JSON.stringify(request),
+        signal: AbortSignal.timeout(name === 'sources' ? LIST_TIMEOUT_MS : TIMEOUT_MS),
+      })
+      const body: unknown = await response.json()
+      if (response.ok) return routes[name].answer.parse(body) as StudioAnswer<Name> // the schema of this name
+      const { code, message } = refusal.parse(body)
+      failure = response.status === 422 ? inputError(code, message) : tryAgainError(code, message)
+      if (response.status === 422 && code !== 'not-listed') break
+    } catch (cause) {
+      failure = tryAgainError('node-unavailable', `the node ${url} gave no usable answer: try again`, { url }, cause)
+    }
+  }
+  throw failure
+}
