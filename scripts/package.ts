@@ -45,7 +45,7 @@ const DATA = [
   'services/kit/data/style.css',
   'services/payments/data/*.{json,css}',
   'services/payments/providers/**/*.json',
-  'standards/*.schema.json',
+  'standards/*.{json,md}',
   'standards/vectors/*.json',
   'subgraph/generated/built/**/*.*',
 ]

@@ -112,6 +112,29 @@ describe('the ready-made proposals of a rail (long)', () => {
     expect(await left()).to.equal(3_000n * UNIT)
   })
 
+  it('has a charter with its present settings, which a vote and the NVM amend', async () => {
+    const show = () => world.read('rail', 'charter', 'show', ...rail.of)
+    const publish = async (file: object, ...more: string[]) =>
+      world.act(anyone, 'rail', 'charter', 'publish', '--terms', await world.save('rail.json', file), ...more)
+    expect(await show()).to.include('has not been published')
+    await world.save('charter.md', '\ufeffEach ward has one vote.\r\n')
+    await publish(second)
+    expect(await show())
+      .to.include('"Each ward has one vote."')
+      .and.include('a quorum of 40 %')
+      .and.include('RailTreasury.spend; rail.budget = 3000 nxUSD')
+
+    const clauses = [{ id: 'exit', title: 'Exit', text: 'A member can resign.', enforcedBy: 'RailMembership.resign' }]
+    const calls = await world.save('amendment.json', [])
+    await publish({ ...second, clauses }, '--out', calls)
+    expect(await show()).not.to.include('resign')
+    const id = await rail.propose('propose', '--calls', calls)
+    await rail.queue(id)
+    await world.decide('rail', 'consent', id, ...rail.of, '--reason', 'It states a right')
+    await rail.execute(id)
+    expect(await show()).to.match(/"Exit. A member can resign."\s+stated rule +RailMembership.resign/)
+  })
+
   it('warns of a call that names no pool, cover or token, and still shows the proposal', async () => {
     const pools = world.manifest.contracts?.['CoverPools']
     const none = `${7n << 200n}`

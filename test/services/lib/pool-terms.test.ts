@@ -180,6 +180,7 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
       ...document,
       seller: manager.address.toLowerCase(),
       rehearsal: null,
+      wordingHash: (await describeCover(season)).wording?.hash,
     })
     expect(await world.read('pool', 'show', season))
       .to.include(JSON.stringify(NAME))
@@ -204,6 +205,19 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
       ['missing', null],
       ['contradicts', null],
     ])
+  })
+
+  it('has a wording whose clauses state the terms on chain', async () => {
+    const { wording } = await describeCover(season)
+    const texts = Object.fromEntries(wording?.clauses.map(({ id, text }) => [id, text]) ?? [])
+    expect(texts['period']).to.include('from 2018-02-01T00:00:00Z until 2018-03-03T00:00:00Z')
+    expect(texts['premium']).to.include('is 10 % of')
+    expect(texts['subsidy']).to.include('pays 60 % of')
+    expect(texts['cancellation']).to.include('keeps 10 % of')
+    expect(texts['no-evidence']).to.include('due 30 days after')
+    expect(texts).to.include.keys('dispute').and.not.include.keys('no-cancellation')
+    expect(await world.read('pool', 'show', season)).to.match(/enforced by +CoverPools.buy; offer.subsidyBps = 60 %/)
+    expect((await describeCover(daily)).wording).to.equal(null)
   })
 
   it('sells subsidised cover through the named seller, who pays only its own part', async () => {

@@ -187,6 +187,7 @@ describe('pricing with the SDK', () => {
     })
     const past = { firstYear: 2001, lastYear: 2004, years: 4, paidYears: 2, expectedLossPpm: 375_000 }
     expect(kisumu?.document.backtest).to.include(past)
+    expect(kisumu?.document.backtest?.payoutsPpm).to.have.members([0, 0, 500_000, 1_000_000])
     expect(kisumu?.document.wording.join()).to.include('1 March to 2 March: full payout at 20.0 mm or less')
     expect(busia?.document.place).to.deep.equal({ name: 'Busia', coordinates: null })
   })

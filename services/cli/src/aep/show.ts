@@ -8,11 +8,13 @@ import { type PageInput, renderPage } from '@nexus/evidence/aep/page'
 import { verifyAndRecompute } from '@nexus/evidence/aep/recompute'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { unitOfIndex } from '@nexus/evidence/packs/units'
+import { findFeedTerms } from '@nexus/evidence/packs/vocabulary'
 import { verificationError } from '@nexus/kit/errors'
 import { type Input, jsonOption, optional } from '../shared/fields.ts'
 import { levelText } from '../shared/level.ts'
 import { emit } from '../shared/output.ts'
 import { readTermsFile } from '../shared/terms-file.ts'
+import { termText } from '../vocabulary/command.ts'
 import { openVerified } from './verify.ts'
 
 export const showOptions = {
@@ -54,6 +56,7 @@ export async function show(path: string, { html, terms, json }: ShowOptions): Pr
     newerCode: newerCodeIn(pack.documents['assumptions.json']),
     eql: unanchoredEql(claims.eql),
     catalogue: model.catalogue,
+    vocabulary: page.vocabulary,
     inputs: inputs.inputs,
     observations: claims.observations,
     operators,
@@ -64,14 +67,14 @@ export async function show(path: string, { html, terms, json }: ShowOptions): Pr
 }
 
 /** Title and unit that the catalogue here has for the model; a pack of an unknown model is shown without. */
-function namesOf(pack: OpenedPack): Pick<PageInput, 'title' | 'unit'> {
+function namesOf(pack: OpenedPack): Pick<PageInput, 'title' | 'unit' | 'vocabulary'> {
   const { feed } = pack.documents['claims.json']
-  const model = loadCatalogue()
-    .models()
-    .find(({ id, version }) => id === feed.model && version === feed.modelVersion)
+  const catalogue = loadCatalogue()
+  const vocabulary = findFeedTerms(feed, catalogue.packs())
+  const model = catalogue.models().find(({ id, version }) => id === feed.model && version === feed.modelVersion)
   return model === undefined
-    ? {}
-    : { title: model.title, unit: unitOfIndex(model.unit, { ...feed.source.options, ...feed.params }) }
+    ? { vocabulary }
+    : { vocabulary, title: model.title, unit: unitOfIndex(model.unit, { ...feed.source.options, ...feed.params }) }
 }
 
 function coverOf(terms: TermsDocument, pack: OpenedPack): NonNullable<PageInput['cover']> {
@@ -81,7 +84,10 @@ function coverOf(terms: TermsDocument, pack: OpenedPack): NonNullable<PageInput[
   return { formula: terms.formula, outcome }
 }
 
-function describe({ pack, operators, title, unit, cover }: PageInput, html: string | undefined): string {
+function describe(
+  { pack, operators, title, unit, cover, vocabulary = [] }: PageInput,
+  html: string | undefined,
+): string {
   const { 'claims.json': claims, 'inputs.json': inputs, 'model.json': model } = pack.documents
   const { index, quality, uncertainty } = claims
   const excluded = Object.entries(quality.excluded).map(([reason, n]) => `${reason} ${n}`)
@@ -121,6 +127,7 @@ function describe({ pack, operators, title, unit, cover }: PageInput, html: stri
       'input',
       `${name}, ${bytes} bytes, ${url ?? 'source not stated'}, ${licence ?? 'licence not stated'}${retrievedAt === null ? '' : `, ${retrievedAt}`}`,
     ]),
+    ...vocabulary.map((term): [string, string] => ['term', termText(term)]),
     ['EQL', levelText(claims.eql)],
     ['signed by', operators.length === 0 ? 'no operator' : operators.join(', ')],
     ...(cover === undefined ? [] : [['cover', cover.outcome] as [string, string]]),

@@ -1,10 +1,9 @@
 /** Renders the descriptions of pools and covers for the terminal. */
 import { amountText } from '@nexus/cover/onchain/asset'
-import type { CoverDescription, CoverReading, CoverStep } from '@nexus/cover/onchain/pools/describe-cover'
+import type { CoverReading, CoverStep } from '@nexus/cover/onchain/pools/describe-cover'
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import type { PartDescription, ProductDescription } from '@nexus/cover/onchain/pools/describe-parts'
 import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
-import type { CoverHolding } from '@nexus/cover/onchain/pools/holdings'
 import { WAD } from '@nexus/cover/onchain/pools/shares'
 import { type OfferDocument, rehearsalText } from '@nexus/cover/terms/offer-document'
 import { percentOf } from '@nexus/cover/terms/percent'
@@ -12,8 +11,10 @@ import { triggerOf } from '@nexus/cover/terms/trigger'
 import { unitOfFeed } from '@nexus/evidence/packs/units'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { formatUtcSeconds as at } from '@nexus/kit/time'
+import type { GetCoverReturnType } from '@nexus/lib/actions/get-cover'
 import type { GetPoolReturnType } from '@nexus/lib/actions/get-pool'
 import { type Row, rows } from '../shared/output.ts'
+import { wordingRows } from '../shared/wording.ts'
 import {
   bondLimitRows,
   combineText,
@@ -209,7 +210,7 @@ export function poolText(pool: GetPoolReturnType): string {
   return [summary, ...offerTexts, ...(own ? [own] : [])].join('\n')
 }
 
-export function coverText(cover: CoverDescription & { holding: CoverHolding | null }): string {
+export function coverText(cover: GetCoverReturnType): string {
   const { pool, basket, subsidy, cancellationEndsAt, disputedAssets, compensationAssets, holding } = cover
   const money = (assets: bigint) => amountText(assets, pool.asset)
   const canCancel = cancellationEndsAt !== null && pool.readAt < cancellationEndsAt
@@ -247,5 +248,6 @@ export function coverText(cover: CoverDescription & { holding: CoverHolding | nu
       `${holding.holder} is insured for ${money(holding.sumInsuredAssets)}, and can collect ${money(holding.collectableAssets)}`,
     ],
   ]
-  return rows(`Cover ${cover.coverId}`, [...warningRows(pool), ...all.filter(row => !!row)])
+  const summary = rows(`Cover ${cover.coverId}`, [...warningRows(pool), ...all.filter(row => !!row)])
+  return cover.wording ? `${summary}\n${rows('Clauses', wordingRows(cover.wording))}` : summary
 }

@@ -15,6 +15,7 @@ import { emit, rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { transaction } from '../shared/transaction.ts'
 import { actions } from './actions.ts'
+import { charter } from './charter.ts'
 import { consent } from './consent.ts'
 import { objectCommand } from './object.ts'
 import { open } from './open.ts'
@@ -155,6 +156,7 @@ export function command(): Command {
       simulate,
       documents,
       open,
+      charter,
       consent,
     }),
   )

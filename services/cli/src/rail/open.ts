@@ -1,5 +1,4 @@
 import { writeFile } from 'node:fs/promises'
-import path from 'node:path'
 import { classByTable } from '@nexus/governance/class-table'
 import { contractsOf, railsOf } from '@nexus/governance/contracts'
 import { asRailReads, callLines, decodeCalls } from '@nexus/governance/decode'
@@ -10,11 +9,12 @@ import { openRailCall } from '@nexus/governance/rail/terms'
 import { tryOpenRail } from '@nexus/governance/rail/try-open'
 import { action } from '../shared/define.ts'
 import { flag, optional, required } from '../shared/fields.ts'
-import { readJson, readText } from '../shared/files.ts'
+import { readJson } from '../shared/files.ts'
 import { manifestOf, openNetwork, reading } from '../shared/network.ts'
 import { networkOptions } from '../shared/network-options.ts'
 import { emit, listed, rows } from '../shared/output.ts'
 import { asVerdict } from '../shared/refusal.ts'
+import { charterDeps } from './charter.ts'
 import { findModels } from './models.ts'
 import { rawCalls } from './text.ts'
 
@@ -44,7 +44,7 @@ export const open = action({
       network && isSecondVersion(terms)
         ? await reading(() =>
             planRailOpening(network, terms, {
-              readText: name => readText(path.resolve(path.dirname(input.terms), name)),
+              ...charterDeps(input.terms),
               findModels: name => findModels(network, name),
             }),
           )
@@ -62,6 +62,12 @@ export const open = action({
       ...listed('calls', callLines(decoded)),
       ['class', className],
       ...listed('note', lacksBudget ? [NO_BUDGET] : []),
+      ...listed(
+        'charter',
+        isSecondVersion(terms)
+          ? [`the calls have only its hash. Publish its text: nexus rail charter publish --terms ${input.terms}`]
+          : [],
+      ),
     ])
     process.stderr.write(`${about}\n`)
     if (input.asCalls) return emit(false, null, () => callsJson)

@@ -1,7 +1,7 @@
 import { describeProduct } from '@nexus/evidence/packs/grid-origin'
 import { offerWording } from '../backtest/documents/wording.ts'
 import type { Report } from '../backtest/report.ts'
-import { type OfferDraft, renderPart } from '../terms/offer-document.ts'
+import { MAX_LISTED_YEARS, type OfferDraft, renderPart } from '../terms/offer-document.ts'
 import type { TermsDocument } from '../terms/terms.ts'
 import type { Design } from './design.ts'
 import { gridOfReport } from './grid.ts'
@@ -49,6 +49,12 @@ function summarise({ design, years, counted, paid, expectedLoss, historyHash }: 
   const known = years.filter(({ payout }) => payout !== null)
   const [first, last] = [known[0], known.at(-1)]
   if (first === undefined || last === undefined) return null
+  const limit = design.limit.assets
+  const payouts = new Map(years.map(({ year, payout }) => [year, payout]))
+  const payoutsPpm = Array.from({ length: last.year - first.year + 1 }, (_, n) => {
+    const payout = payouts.get(first.year + n)
+    return payout ? Number((payout.assets * PPM + limit - 1n) / limit) : null
+  })
   return {
     firstYear: first.year,
     lastYear: last.year,
@@ -57,5 +63,6 @@ function summarise({ design, years, counted, paid, expectedLoss, historyHash }: 
     expectedLossPpm: Number((expectedLoss.assets * PPM) / design.limit.assets),
     isAdjusted: design.written.detrend === true || design.written.climateChange !== undefined,
     historyHash: historyHash.startsWith('0x') ? historyHash : `0x${historyHash}`,
+    ...(payoutsPpm.length <= MAX_LISTED_YEARS && { payoutsPpm }),
   }
 }

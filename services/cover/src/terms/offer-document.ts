@@ -6,11 +6,13 @@ import { formatUtcSeconds } from '@nexus/kit/time'
 import { keccak256 } from 'ox/Hash'
 import type { Address, Hex } from 'viem'
 import { z } from 'zod'
+import { decodeCanonical } from './canonical-document.ts'
 import { combinations } from './covers/formula.ts'
 import { type Formula, formula, formulaId, MOST_DECIMALS, MOST_KNOTS } from './formula.ts'
 import type { TermsDocument } from './terms.ts'
 
 export const MAX_DOCUMENT_BYTES = 16_384
+export const MAX_LISTED_YEARS = 200
 /** As in ProductCatalogue.sol. */
 const MAX_PARTS = 32
 
@@ -70,6 +72,7 @@ export const offerDocumentSchema = z.strictObject({
   limit: limit.describe('Stands for the sum insured. The unit can be any.'),
   parts: z.array(part).min(1).max(MAX_PARTS),
   wording: z.array(text(2_000)).min(1).max(64).describe('Paragraphs of plain text.'),
+  wordingHash: hash.optional().describe('The keccak256 hash of its clauses: see clauses.md.'),
   backtest: z
     .strictObject({
       firstYear: year,
@@ -79,6 +82,11 @@ export const offerDocumentSchema = z.strictObject({
       expectedLossPpm: z.int().min(0).max(1_000_000).describe('The mean payout, in millionths of the sum insured.'),
       isAdjusted: z.boolean().describe('The past was detrended, or changed for the climate.'),
       historyHash: hash.describe('SHA-256 of the measurements.'),
+      payoutsPpm: z
+        .array(z.int().min(0).max(1_000_000).nullable())
+        .max(MAX_LISTED_YEARS)
+        .optional()
+        .describe('The payout of each year from the first to the last, rounded up. Null: the year has no result.'),
     })
     .nullable()
     .describe('Null if the offer was not priced from a back-test.'),
@@ -192,19 +200,8 @@ export const renderPart = (
   curve: renderCurve(f),
 })
 
-/** Other bytes than the canonical ones could mean different things to two parsers, as with a repeated key. */
-export function decodeDocument(bytes: Uint8Array): OfferDocument | null {
-  if (bytes.length > MAX_DOCUMENT_BYTES) return null
-  try {
-    const parsed = offerDocumentSchema.safeParse(JSON.parse(new TextDecoder().decode(bytes)))
-    if (!parsed.success) return null
-    const canonical = canonicalBytes(parsed.data)
-    return canonical.length === bytes.length && canonical.every((byte, n) => byte === bytes[n]) ? parsed.data : null
-  } catch (error) {
-    if (error instanceof SyntaxError || error instanceof NexusError) return null
-    throw error
-  }
-}
+export const decodeDocument = (bytes: Uint8Array): OfferDocument | null =>
+  bytes.length > MAX_DOCUMENT_BYTES ? null : decodeCanonical(offerDocumentSchema, bytes)
 
 /** The first field that differs from the terms, or from another field. */
 function findContradiction(document: OfferDocument, facts: OfferFacts): string | null {
@@ -229,9 +226,25 @@ function findContradiction(document: OfferDocument, facts: OfferFacts): string |
   }
   const past = document.backtest
   if (past && (past.paidYears > past.years || past.years > past.lastYear - past.firstYear + 1)) return 'backtest'
+  if (past && !agreesWithYears(past, document.limit)) return 'backtest'
   const { rehearsal } = document
   if (rehearsal && !(Date.parse(rehearsal.from) < Date.parse(rehearsal.to))) return 'rehearsal'
   return null
+}
+
+function agreesWithYears(past: NonNullable<OfferDocument['backtest']>, limit: string): boolean {
+  const { payoutsPpm, firstYear, lastYear, years, paidYears, expectedLossPpm } = past
+  if (!payoutsPpm) return true
+  const known = payoutsPpm.filter(ppm => ppm !== null)
+  const meanPpm = known.reduce((sum, ppm) => sum + ppm, 0) / years
+  // The expected loss is rounded to one unit of the limit, and both sides to a millionth.
+  const tolerancePpm = 1_000_000 / Number(limit) + 2
+  return (
+    payoutsPpm.length === lastYear - firstYear + 1 &&
+    known.length === years &&
+    known.filter(ppm => ppm > 0).length === paidYears &&
+    Math.abs(meanPpm - expectedLossPpm) <= tolerancePpm
+  )
 }
 
 /** Null if the curve is no valid formula. */

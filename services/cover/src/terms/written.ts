@@ -1,3 +1,4 @@
+import type { Clause } from '@nexus/evidence/packs/clauses'
 import { inputError } from '@nexus/kit/errors'
 import { type FeedSpec, feedSpecSchema, sourceSpecSchema } from '@nexus/kit/feed'
 import { explainIssues } from '@nexus/kit/issues'
@@ -19,6 +20,8 @@ export interface FeedCatalogue {
   complete(feed: WrittenFeed): FeedSpec
   /** The unit of the index, such as `mm`; null if unknown. */
   unitOf(feed: FeedSpec): string | null
+  /** The clauses that packs add to the wording of a cover on this feed. */
+  listClauses?(feed: FeedSpec): Clause[]
 }
 
 /**

@@ -1,5 +1,6 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import type { IndexResult } from '@nexus/kit/observation'
+import type { Term } from '../packs/vocabulary.ts'
 import { type ChartThreshold, drawChart } from './chart.ts'
 import { unanchoredEql } from './eql.ts'
 import { html, Markup, nothing } from './html.ts'
@@ -16,6 +17,8 @@ export interface PageFormula {
 
 export interface PageInput {
   pack: OpenedPack
+  /** The terms of the index and of the measurements. */
+  vocabulary?: readonly Term[] | undefined
   /** The result of the pack's own code; the page draws this series, not one that somebody says. */
   recomputed: Pick<IndexResult, 'series'>
   /** Operators whose receipts in the pack verified. */
@@ -100,6 +103,7 @@ ${cover === undefined ? nothing : html`<section><h2>Cover</h2><p>${cover.outcome
 <section class="columns">
 <div><h2>Index</h2><table><tbody>
 ${row('value', value)}
+${(input.vocabulary ?? []).map(({ id, definition }) => row(id, definition))}
 ${row('observed', index.time ?? 'over the whole window')}
 ${row('uncertainty', claims.uncertainty === null ? 'none stated' : `${claims.uncertainty.value} (${claims.uncertainty.source})`)}
 ${row('EQL', `${eql}: ${LEVELS[eql] ?? ''}${input.anchored ? `, ${input.anchored.label}` : ', not anchored'}`)}

@@ -14,6 +14,7 @@ import {
 } from '../packs/manifest.ts'
 import { bindSource, exampleChoices } from '../packs/named-sources.ts'
 import { attempt, type Conformity } from './conformity.ts'
+import { standardsFindings } from './standards.ts'
 
 /**
  * Checks a sector pack without running any of its code.
@@ -33,6 +34,7 @@ export function checkSectorPack(folder: string, code: string | undefined, catalo
     good('manifest', `${manifest.id} ${manifest.version}`),
     ...codeFindings(manifest, codeDir),
     ...fileFindings(manifest, folder),
+    ...standardsFindings(manifest, catalogue),
   ]
   const levels = manifest.datasets.map(dataset => {
     const found = datasetFinding(dataset, manifest, catalogue)

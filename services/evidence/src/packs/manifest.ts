@@ -4,6 +4,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js'
 import formats from 'ajv-formats'
+import type { Clause } from './clauses.ts'
 import type { Service } from './service.ts'
 
 /** A pack as its `pack.json` says it; the meaning of each field is in standards/pack-manifest.schema.json. */
@@ -13,6 +14,7 @@ export interface PackManifest {
   title: string
   licence: string
   vocabulary: readonly { term: string; definition: string; unit?: string; reference?: string }[]
+  clauses?: readonly Clause[]
   models: readonly ModelEntry[]
   sources: readonly SourceEntry[]
   datasets: readonly DatasetEntry[]
@@ -60,6 +62,8 @@ export interface DatasetEntry {
   adapter: string
   datasetVersion: string
   options: Readonly<Record<string, string | number | boolean | null>>
+  /** What it measures, by the vocabulary. */
+  term?: string
   /** SPDX identifier, or `public-domain`. */
   licence: string
   licencePage: string

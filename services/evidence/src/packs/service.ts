@@ -52,6 +52,8 @@ export interface Variable {
   code: string
   /** Of the values after reading. Null: the user names it. */
   unit: string | null
+  /** What it measures, by the vocabulary. */
+  term?: string
   /** As the publisher gives them, if that differs. */
   publishedUnit?: string
   /** The lowest and highest value that can be true, in `unit`. `{min}` and `{max}` in an option stand for them. */

@@ -1,9 +1,12 @@
 /** The file from which a rail is opened, in its second version. It has no setting without an effect. */
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { findAsset, parseAmount } from '@nexus/cover/onchain/asset'
+import { assembleWording, type EncodedWording } from '@nexus/cover/wording/wording'
+import { findRule } from '@nexus/evidence/packs/clause-rules'
+import { type Clause, packClausesSchema } from '@nexus/evidence/packs/clauses'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
-import { encodeFunctionData, type Hex, keccak256, stringToHex } from 'viem'
+import { encodeFunctionData, type Hex } from 'viem'
 import { z } from 'zod'
 import type { Call } from '../call.ts'
 import { type Network, railsOf } from '../contracts.ts'
@@ -30,6 +33,12 @@ const schema = firstVersionSchema.omit({ version: true, page: true }).extend({
   version: z.literal(2),
   /** The name of a text file. */
   charter: z.string().min(1),
+  clauses: packClausesSchema
+    .refine(
+      all => all.every(({ enforcedBy }) => findRule(enforcedBy)?.scope !== 'cover'),
+      'clauses on the rules of a rail',
+    )
+    .default([]),
   budget: z.strictObject({ amount: z.string().min(1), periodDays: z.int().min(1).max(MAX_PERIOD_DAYS).optional() }),
   premiumFeePercent: feeSchema.default(0),
   packs: z.array(z.string().min(1)).default([]),
@@ -54,8 +63,24 @@ export async function parseBudget(network: Network, amount: string, periodDays =
   return { asset: asset.address, assets, periodSeconds: periodDays * DAY }
 }
 
-export interface RailFileDeps {
+export interface CharterDeps {
   readText(name: string): Promise<string>
+  /** The clauses of the pack with this name; none for the name of a model. */
+  findClauses(name: string): readonly Clause[]
+}
+
+/** The charter of a rail's file: its own text, the common clauses, those of its packs, and its own. @throws NexusError `bad-terms`, `bad-wording` */
+export async function assembleCharter(json: unknown, deps: CharterDeps): Promise<EncodedWording> {
+  const parsed = schema.pick({ charter: true, packs: true, clauses: true }).loose().safeParse(json)
+  if (!parsed.success) throw inputError('bad-terms', `terms: ${explainIssues(parsed.error, json)[0]}`)
+  const { charter, packs, clauses } = parsed.data
+  // The hash must not depend on the editor that saved the file.
+  const preamble = (await deps.readText(charter)).replace(/\r\n?/g, '\n').trim()
+  if (preamble === '') throw inputError('bad-terms', `terms: the charter ${charter} is empty`)
+  return assembleWording('charter', [...packs.flatMap(deps.findClauses), ...clauses], preamble)
+}
+
+export interface RailFileDeps extends CharterDeps {
   /** The components that a pack's or a model's name stands for. */
   findModels(name: string): Promise<Hex[]>
 }
@@ -69,12 +94,21 @@ export async function planRailOpening(network: Network, json: unknown, deps: Rai
       'earlier-rail',
       'this network has the rails of an earlier release, which have no budget: use a file of version 1',
     )
-  const { charter, budget, premiumFeePercent: feeBps, packs, leastLevel, voteUnit, weights, ...common } = parsed.data
-  const charterText = await deps.readText(charter)
-  if (charterText.trim() === '') throw inputError('bad-terms', `terms: the charter ${charter} is empty`)
+  const {
+    charter,
+    clauses,
+    budget,
+    premiumFeePercent: feeBps,
+    packs,
+    leastLevel,
+    voteUnit,
+    weights,
+    ...common
+  } = parsed.data
+  const { hash: charterHash } = await assembleCharter({ charter, packs, clauses }, deps)
   const models = await Promise.all(packs.map(deps.findModels))
   const page = {
-    charterHash: keccak256(stringToHex(charterText)),
+    charterHash,
     leastLevel,
     voteUnit,
     packs: [...new Set(models.flat())],

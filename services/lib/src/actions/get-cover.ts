@@ -1,6 +1,8 @@
 import { type CoverDescription, describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import { type CoverHolding, readCoverHolding } from '@nexus/cover/onchain/pools/holdings'
 import { type CoverReference, resolveCoverId } from '@nexus/cover/onchain/pools/ids'
+import { readCoverWording } from '@nexus/cover/wording/cover'
+import type { WordingDescription } from '@nexus/cover/wording/describe'
 import type { Address, Client } from 'viem'
 import { parseRecipient } from '../account.ts'
 import { connect, type NetworkParameters } from '../connect.ts'
@@ -16,6 +18,8 @@ export type GetCoverParameters = NetworkParameters &
 export interface GetCoverReturnType extends CoverDescription {
   /** Null without a `holder`. */
   holding: CoverHolding | null
+  /** Its clauses, each with the rule that enforces it. Null if its document names none. */
+  wording: WordingDescription | null
 }
 
 export type GetCoverErrorCode =
@@ -40,5 +44,6 @@ export async function getCover(client: Client, parameters: GetCoverParameters): 
   const network = await connect(client, parameters.manifest)
   const coverId = await resolveCoverId(network, parameters)
   const cover = await describeCover(network, coverId)
-  return { ...cover, holding: holder && (await readCoverHolding(network, coverId, holder)) }
+  const wording = await readCoverWording(network, cover)
+  return { ...cover, wording, holding: holder && (await readCoverHolding(network, coverId, holder)) }
 }

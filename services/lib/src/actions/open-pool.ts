@@ -53,6 +53,7 @@ export type OpenPoolErrorCode =
   | 'no-cover-pools'
   | 'bad-pool'
   | 'bad-document'
+  | 'bad-wording'
   | 'bad-time'
   | 'too-late'
   | 'not-measured'

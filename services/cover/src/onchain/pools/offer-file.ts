@@ -1,4 +1,5 @@
 /** One offer of a pool file: its schema, and the products that it needs. */
+import { type Clause, packClausesSchema } from '@nexus/evidence/packs/clauses'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { durationText } from '@nexus/kit/time'
 import { type Address, getAddress, type Hex, isAddress, zeroAddress } from 'viem'
@@ -6,6 +7,8 @@ import { z } from 'zod'
 import { encodeOfferDocument } from '../../terms/offer-document.ts'
 import type { TermsDocument } from '../../terms/terms.ts'
 import { type FeedCatalogue, readTerms } from '../../terms/written.ts'
+import { keepApplicable } from '../../wording/select.ts'
+import { assembleWording, type EncodedWording } from '../../wording/wording.ts'
 import { type Combine, combineModes, countWindows, type WindowedPeriod, type Windows } from './basket.ts'
 import { toOfferFacts } from './document.ts'
 import type { OfferTerms } from './pool-terms.ts'
@@ -47,6 +50,8 @@ export interface OfferDefinition {
   sponsor?: { account: Address; percent: number } | undefined
   /** The JSON of the offer's public document, as standards/offer.md defines it. Pools of the first version leave it out. */
   document?: unknown
+  /** Clauses beside the common ones and those of installed packs, as standards/clauses.md defines them. They need a `document`. */
+  clauses?: readonly Clause[] | undefined
 }
 
 const SECONDS_PER_DAY = 86_400
@@ -106,6 +111,7 @@ export const offerSchema = z.strictObject({
   reportDays: z.int().min(30).max(3_650).optional(),
   sponsor: z.strictObject({ account: payeeSchema, percent: bpsSchema }).optional(),
   document: jsonOrFile.optional(),
+  clauses: packClausesSchema.optional(),
 })
 export type WrittenOffer = z.infer<typeof offerSchema>
 type WrittenPart = NonNullable<WrittenOffer['parts']>[number]
@@ -127,6 +133,8 @@ export interface PlannedOffer {
   basket: Basket | null
   /** The public document of the file, checked against the terms. */
   publicDocument: { bytes: Uint8Array; documentHash: Hex } | null
+  /** The clauses that the public document names by their hash. */
+  wording: EncodedWording | null
 }
 
 export interface OfferContext {
@@ -147,7 +155,7 @@ export function withPlace<T>(name: 'offer' | 'part', index: number, parse: () =>
   }
 }
 
-/** @throws NexusError `bad-pool`, `bad-document`, and those of `readTerms` */
+/** @throws NexusError `bad-pool`, `bad-document`, `bad-wording`, and those of `readTerms` */
 export function parseOffer(offer: WrittenOffer, context: OfferContext): { planned: PlannedOffer; terms: OfferTerms } {
   const { parts, basket } = offer.parts ? parseBasket(offer, offer.parts, context) : parseSingle(offer, context)
   const [first] = parts
@@ -163,15 +171,18 @@ export function parseOffer(offer: WrittenOffer, context: OfferContext): { planne
       'bad-pool',
       `document is the name of a file, "${offer.document}": pass the parsed JSON of that file`,
     )
+  if (offer.clauses?.length && !offer.document)
+    throw inputError('bad-pool', 'clauses need a document, which holds their hash: add one, or remove them')
   const facts = toOfferFacts(context.manager, { combine: offer.combine ?? 'sum', limit: offer.limit ?? 1n, parts })
   // A document moves no money, and every generated file has one. So the first version sells without it.
-  const publicDocument = offer.document && context.version === 2 ? encodeOfferDocument(offer.document, facts) : null
+  const wording = offer.document && context.version === 2 ? assembleOfferWording(offer, parts, context) : null
+  const publicDocument = wording && encodeOfferDocument({ ...offer.document, wordingHash: wording.hash }, facts)
   const productId = basket ? basketIdOf(basket) : first.productId
   const from = Math.min(...parts.map(part => part.from))
   // No part may be sold during its own waiting period.
   const saleEndsAt = Math.min(...parts.map(part => part.from - part.document.terms.waitingSeconds))
   return {
-    planned: { document: first.document, product: first.product, productId, parts, basket, publicDocument },
+    planned: { document: first.document, product: first.product, productId, parts, basket, publicDocument, wording },
     terms: {
       productId,
       from,
@@ -185,6 +196,16 @@ export function parseOffer(offer: WrittenOffer, context: OfferContext): { planne
       subsidyBps: offer.sponsor?.percent ?? 0,
     },
   }
+}
+
+function assembleOfferWording(
+  { clauses = [] }: WrittenOffer,
+  parts: readonly PlannedPart[],
+  { catalogue }: OfferContext,
+) {
+  const feeds = parts.map(({ document }) => document.feed)
+  const ofPacks = feeds.flatMap(feed => (feed && catalogue.listClauses?.(feed)) ?? [])
+  return assembleWording('cover', keepApplicable([...ofPacks, ...clauses], feeds))
 }
 
 /** These models refuse a window that does not run from one midnight (UTC) to another. */

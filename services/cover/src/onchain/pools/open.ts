@@ -102,6 +102,10 @@ async function planProducts(network: Readable, { version, offers }: ParsedPool):
     )
     if (parts.length === 0) publish(`publish basket ${productId}`, 'publishBasket', [basket])
   }
+  const wordings = new Map(offers.flatMap(({ wording }) => (wording ? [[wording.hash, wording.bytes]] : [])))
+  for (const [hash, bytes] of wordings)
+    if (!(await readPublishedDocument(network, address, hash)))
+      publish(`publish wording ${hash}`, 'publishDocument', [bytesToHex(bytes)])
   for (const { publicDocument } of version === 2 ? offers : []) {
     if (!publicDocument || (await readPublishedDocument(network, address, publicDocument.documentHash))) continue
     publish(`publish document ${publicDocument.documentHash}`, 'publishDocument', [bytesToHex(publicDocument.bytes)])

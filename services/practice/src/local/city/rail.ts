@@ -26,9 +26,11 @@ export async function openCityRail(deps: CityDeps): Promise<Address> {
   const { shell, clock, layout } = deps
   shell.write(railFile.charter, CHARTER)
   const calls = shell.relative(layout.files('calls.json'))
-  await shell.run('rail open', { terms: shell.write('rail.json', railFile), out: calls })
+  const terms = shell.write('rail.json', railFile)
+  await shell.run('rail open', { terms, out: calls })
   const opener = accounts.seats[CITY_SEAT]
   if (!opener) throw new Error(`there is no seat ${CITY_SEAT}`)
+  await shell.send(opener, 'rail charter publish', { terms })
   const opened = await shell.send<Sent<{ decisionId: Hex }>>(opener, 'nvm open', {
     seat: CITY_SEAT,
     calls,

@@ -1,0 +1,65 @@
+import path from 'node:path'
+import { planDocument } from '@nexus/cover/onchain/documents'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
+import { readCharter } from '@nexus/governance/rail/charter'
+import { assembleCharter, type CharterDeps } from '@nexus/governance/rail/rail-file'
+import { readRail } from '@nexus/governance/rail/read'
+import { printable } from '@nexus/kit/printable'
+import { group } from '../shared/define.ts'
+import { optional, required } from '../shared/fields.ts'
+import { readDocument, readJson, writeJson } from '../shared/files.ts'
+import { listed, rows } from '../shared/output.ts'
+import { query } from '../shared/query.ts'
+import { transaction } from '../shared/transaction.ts'
+import { wordingRows } from '../shared/wording.ts'
+import { RAIL, railIn, railOptions } from './options.ts'
+
+export const charterDeps = (railFile: string): CharterDeps => ({
+  readText: name => readDocument(path.resolve(path.dirname(railFile), name)),
+  findClauses(name) {
+    const packs = loadCatalogue().packs()
+    return packs.find(({ id }) => id === name)?.clauses ?? []
+  },
+})
+
+const show = query({
+  description: 'Show the charter of a rail, each clause with the rule that enforces it',
+  example: '1',
+  args: { named: optional('rail', RAIL) },
+  options: railOptions,
+  read: async ({ named, rail }, network) =>
+    readCharter(network, await readRail(network, await railIn(network, named ?? rail))),
+  text: charter =>
+    rows(`Charter ${charter.hash}`, [
+      ...wordingRows(charter),
+      ...listed('next', charter.status === 'missing' ? ['nexus rail charter publish --terms FILE'] : []),
+    ]),
+})
+
+const publish = transaction({
+  description: "Assemble the charter of a rail's file, and publish its text on chain. Anyone can do this.",
+  example: '--terms rail.json',
+  options: {
+    terms: required('file', 'The file of the rail, as for `nexus rail open`'),
+    out: optional(
+      'file',
+      'For an amendment: write the call that adopts this charter, for `nexus rail propose --calls`',
+    ),
+  },
+  sender: 'anyone',
+  async plan({ terms, out, dryRun }, { network }) {
+    const { wording, bytes, hash } = await assembleCharter(await readJson(terms), charterDeps(terms))
+    const calls = await planDocument(network, 'the charter', bytes)
+    if (out && !dryRun) await writeJson(out, [{ contract: 'RailBook', function: 'setCharter', args: [hash] }])
+    const text = rows(calls.length > 0 ? 'Publish a charter' : 'This charter is published already', [
+      ['hash', hash],
+      ...listed(
+        'clauses',
+        wording.clauses.map(clause => printable(`${clause.text} (${clause.enforcedBy})`)),
+      ),
+    ])
+    return { calls, effects: { charterHash: hash, ...wording }, text }
+  },
+})
+
+export const charter = group('Publish and read the charter of a rail', { show, publish })

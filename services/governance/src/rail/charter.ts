@@ -1,0 +1,30 @@
+/** The charter of a rail: its own text, and the clauses of standards/clauses.md. */
+import { amountText } from '@nexus/cover/onchain/asset'
+import { readDocument } from '@nexus/cover/onchain/documents'
+import { describeWording, type ParameterValue, type WordingDescription } from '@nexus/cover/wording/describe'
+import type { RailParameter } from '@nexus/evidence/packs/clause-rules'
+import { zeroAddress } from 'viem'
+import type { Network } from '../contracts.ts'
+import type { RailView } from './read.ts'
+
+/** The values are today's: a vote that changes a setting changes what the charter says. */
+export async function readCharter(
+  network: Network,
+  { page, settings, budget }: Pick<RailView, 'page' | 'settings' | 'budget'>,
+): Promise<WordingDescription> {
+  const feeBps = page.fees.find(({ kind }) => kind === 'premium')?.bps ?? 0
+  const hasGuardian = settings.guardian !== zeroAddress
+  const parameters: Record<string, ParameterValue[]> = {
+    'rail.votingPeriodSeconds': [{ kind: 'seconds', value: settings.votingPeriodSeconds }],
+    'rail.quorumPercent': [{ kind: 'ppm', value: settings.quorumPercent * 10_000 }],
+    'rail.timelockDelaySeconds': [{ kind: 'seconds', value: settings.timelockDelaySeconds }],
+    'rail.guardian': hasGuardian ? [{ kind: 'text', value: settings.guardian }] : [],
+    'rail.budget': budget ? [{ kind: 'text', value: amountText(budget.assets, budget.asset) }] : [],
+    'rail.premiumFeeBps': [{ kind: 'ppm', value: feeBps * 100 }],
+    'rail.minLevel': [{ kind: 'text', value: `${page.leastLevel}` }],
+  } satisfies Record<RailParameter, ParameterValue[]>
+  return describeWording('charter', page.charterHash, await readDocument(network, page.charterHash), {
+    conditions: { 'has-budget': budget !== null, 'has-guardian': hasGuardian },
+    values: name => parameters[name] ?? [],
+  })
+}
