@@ -1,7 +1,7 @@
 import ts from 'typescript'
 
 /** Functions of Math that the standard defines exactly; all others may differ by engine. */
-const EXACT_MATH = new Set(['abs', 'floor', 'trunc', 'min', 'max', 'sqrt'])
+const EXACT_MATH = new Set(['abs', 'floor', 'trunc', 'min', 'max', 'sqrt', 'fround'])
 /** Other globals that depend on place, time, chance, machine or locale, or that round where one does not see it. */
 const FORBIDDEN_GLOBALS = new Set(
   `Date Intl process globalThis global performance crypto fetch eval Function require console setTimeout setInterval queueMicrotask
@@ -10,7 +10,7 @@ const FORBIDDEN_GLOBALS = new Set(
 )
 const FORBIDDEN_MEMBERS = new Set(
   `toFixed toPrecision toExponential parseFloat parseInt toLocaleString toLocaleUpperCase toLocaleLowerCase toLocaleDateString
-  localeCompare random now fround hypot pow constructor __proto__ prototype normalize sumPrecise`.split(/\s+/),
+  localeCompare random now hypot pow constructor __proto__ prototype normalize sumPrecise`.split(/\s+/),
 )
 
 export interface Finding {

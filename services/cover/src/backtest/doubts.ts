@@ -17,8 +17,8 @@ export function findStuckSpans({ observations }: Dataset): readonly StuckSpan[] 
   if (first === undefined || !DAILY.includes(first.unit)) return []
   if (parseDay(first.time) === null) return [] // months
   const values: DayValue[] = []
-  for (const { time, value } of observations)
-    if (value !== null) values.push({ day: observationDay(time), value: Number(value) })
+  for (const { time, value, unit } of observations)
+    if (value !== null && unit === first.unit) values.push({ day: observationDay(time), value: Number(value) })
   return stuckSpans(values, first.unit === 'mm')
 }
 

@@ -28,7 +28,9 @@ export function checkSale(design: Design, options: SaleOptions): CheckedSale {
   const year = requireWhole('year', options.year, 1970, 9999)
   requireSource(design, year)
   // evidence on a series reaches more only if a pack lists the source
-  const isDescribed = (design.index.model === 'series' && design.gauges === null) || design.written.feed !== undefined
+  const isDescribed =
+    (['series', 'learned'].includes(`${design.index.model}`) && design.gauges === null) ||
+    design.written.feed !== undefined
   const minEql = requireWhole('minEql', options.minEql ?? (design.uncertainty === null || isDescribed ? 1 : 2), 1, 4)
   if (design.uncertainty === null && minEql > 1)
     throw inputError(

@@ -17,6 +17,8 @@ export const bundledModels: Readonly<Record<string, () => Promise<ModelModule>>>
     import('../../../../oracles/models/dry-spell/v3/index.ts'),
   '0x9bc5e06eba43e806f9d3d7736e88dc068846a6310c24363f50517624744de725': () =>
     import('../../../../oracles/models/hot-days/index.ts'),
+  '0xa5c4fc6063e03f85d7ab163eebcf543f26acf20a12fa9859e04a13b23f096ed1': () =>
+    import('../../../../oracles/models/learned/index.ts'),
   '0x36e155784de10855d52ace73a55343eaef62ad533b34166b5949be42dad1e2f1': () =>
     import('../../../../oracles/models/plan/index.ts'),
   '0x17bf193163cfdd72e1c05b97b1f1befcee74c48342a9990dd52f47a2cf2f03ad': () =>
@@ -104,6 +106,8 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/series/v2/parse.ts'),
   '0x87b969b669147a5d92c44c1bb4b01d404b6f8cac0d7a493493ccf8ae89b09c75': () =>
     import('../../../../oracles/sources/series/v3/parse.ts'),
+  '0xface1c202bd2a36292db82f400651e36ad9a0d5b5399fae1c32424589b5d8d87': () =>
+    import('../../../../oracles/sources/series/v4/parse.ts'),
   '0xccc7e30a01408cfd9e3a7076a832d8e0457ae1ab5e8f1c3e5db2bb0727a10fae': () =>
     import('../../../../oracles/sources/stations/parse.ts'),
   '0x720a0f9788f92459d13dcc8c30a071aaa95df34efb3b24dd4950c8f5f1100c93': () =>

@@ -202,10 +202,40 @@ describe('covers of six sectors, and one that nobody thought of', () => {
     }
   }
 
+  /** A regression of yield on the rain and the vegetation of March. */
+  async function learned(): Promise<Cover> {
+    const rows = [2015, 2016, 2017].flatMap(year =>
+      Array.from({ length: 31 }, (_, n) => `${year}-03-${`${n + 1}`.padStart(2, '0')},${(2018 - year) * (n % 3)},0.5`),
+    )
+    const input = save('field.csv', ['date,rain,ndvi', ...rows].join('\n'))
+    const coefficients = JSON.stringify({
+      features: [{ variable: 'rain' }, { variable: 'ndvi', operation: 'mean' }],
+      trainedOn: [2015],
+      arithmetic: 'float64',
+      intercept: 0.1,
+      weights: [0.02, 1],
+      checks: [{ features: [10, 1], prediction: 1.3 }],
+    })
+    const design = {
+      name: 'maize',
+      station: 'field.csv',
+      limit: '1000 USD',
+      index: 'learned',
+      season: '03-01..03-31',
+      settings: { coefficients, unit: 't/ha', variables: 'rain: value=rain, unit=mm | ndvi: value=ndvi' },
+      pays: '2 t/ha: 0 %, 1 t/ha: 100 %',
+    }
+    // 90, 60 and 30 mm predict 2.4, 1.8 and 1.2 t/ha.
+    expect((await run('cover', 'backtest', save('maize.json', JSON.stringify(design)))).stdout)
+      .to.include('Years not used for training (2016, 2017): paid in 2 of 2, on average 500 USD a year')
+      .and.include('Years used for training: paid in 0 of 1')
+    return { name: 'maize', from: '2017-03-01', to: '2017-03-31', pays: [200, 100], unit: 't/ha', decimals: 2, index: 120, words: [], input }
+  }
+
   const scaled = (units: number, { decimals, unit }: Cover) => `${(units / 10 ** decimals).toFixed(decimals)} ${unit}`
 
   it('are designed without code, computed from public data, and paid on chain (long)', async () => {
-    const covers = [energy(), supplyChain(), health(), finance(), await climate(), await cyber(), await seventh()]
+    const covers = [energy(), supplyChain(), health(), finance(), await climate(), await cyber(), await seventh(), await learned()]
     const offers: object[] = []
     for (const cover of covers) {
       const { name, from, to, pays, words, input } = cover
@@ -226,7 +256,7 @@ describe('covers of six sectors, and one that nobody thought of', () => {
     const file = save('pool.json', JSON.stringify({ ...pool, complaintBond: '100 nxUSD' }))
     const { poolId } = (await world.act(keeper, 'pool', 'offer', file)).json().effects
     await world.act(governor, 'pool', 'accept', poolId)
-    await world.act(depositor, 'pool', 'deposit', poolId, '--amount', '7000 nxUSD')
+    await world.act(depositor, 'pool', 'deposit', poolId, '--amount', '8000 nxUSD')
     await world.clock.moveTo(seconds('2013-12-01') + 60)
     for (const n of covers.keys())
       await world.act(sponsor, 'pool', 'buy', poolId, '--offer', `${n}`, '--amount', '1000 nxUSD')
@@ -248,7 +278,7 @@ describe('covers of six sectors, and one that nobody thought of', () => {
       }
       expect(await anchored(cover, world.file(terms)), name).to.equal(index)
       const settled = await world.act(keeper, 'pool', 'settle', coverId)
-      if (cover === covers[5]) {
+      if (['outage', 'maize'].includes(name)) {
         const { tx } = settled.json().transactions.at(-1)
         const { ok, steps } = await auditJson(tx, world.chain.url, world.file('packs'))
         expect(ok, `a stranger's script: ${JSON.stringify(steps.filter(step => !step.ok))}`).to.equal(true)

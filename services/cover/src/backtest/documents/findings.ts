@@ -1,6 +1,7 @@
 import { basisRisk } from '../basis-risk.ts'
 import { doubtsText } from '../doubts.ts'
 import { moneyText } from '../money.ts'
+import { outOfSampleText } from '../out-of-sample.ts'
 import { combinationText, paysText, percent, type Report, shareAmountText, shareText, yearName } from '../report.ts'
 import type { Tail } from '../tail.ts'
 import { basisRiskText } from './basis-risk.ts'
@@ -21,6 +22,7 @@ export function findings(report: Report): string[] {
   return [
     ...(report.losses === null ? [] : [basisRiskText(basisRisk([report.losses]))]),
     paidText(report),
+    ...outOfSampleText(report),
     ...missingText(report),
     ...doubtsText(report),
     ...riskText(report),

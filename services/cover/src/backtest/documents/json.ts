@@ -4,6 +4,7 @@ import type { Coordinates } from '../../terms/offer-document.ts'
 import { basisRisk } from '../basis-risk.ts'
 import { doubtsText } from '../doubts.ts'
 import { implausibleText } from '../implausible.ts'
+import { splitByTraining } from '../out-of-sample.ts'
 import { indexText, methodText, type Place, paysText, type Report } from '../report.ts'
 import type { Payout } from '../year-result.ts'
 
@@ -51,6 +52,8 @@ export function describeBacktest(report: Report) {
     })),
     counted,
     paid: report.paid,
+    /** Only for a learned model: `inSample` and `outOfSample`. */
+    ...splitByTraining(report),
     attachment: { probability: attachment.probability, ...attachment.interval },
     expectedLoss: {
       amount: money(expectedLoss.assets),

@@ -1,6 +1,7 @@
 import { html, Markup } from '@nexus/evidence/aep/html'
 import { STYLE } from '@nexus/evidence/aep/page-style'
 import { describeProduct } from '@nexus/evidence/packs/grid-origin'
+import { sha256Hex } from '@nexus/kit/canonical'
 import { civilFromDays, daysFromCivil } from '../../../../../oracles/shared/calendar.ts'
 import type { Design, DesignPhase } from '../../design/design.ts'
 import { describeGrid, gridOfReport } from '../../design/grid.ts'
@@ -176,7 +177,8 @@ function settingsOf({ design, code }: Report): [name: string, text: string][] {
   const { properties = {} } = code.model.paramSchema
   return Object.entries(code.params).flatMap(([name, value]) => {
     const description = properties[name]?.['description']
-    return typeof description === 'string' ? [[description.replace(/\.$/, ''), `${value}`]] : []
+    const text = name === 'coefficients' ? `SHA-256 ${sha256Hex(new TextEncoder().encode(`${value}`))}` : `${value}`
+    return typeof description === 'string' ? [[description.replace(/\.$/, ''), text]] : []
   })
 }
 
