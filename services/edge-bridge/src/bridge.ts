@@ -104,7 +104,7 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
     })
     restoreRegisterAlarms(
       spool,
-      devices.filter(({ signedBy }) => signedBy !== 'device'),
+      devices.filter(device => !device.key),
     )
     const time = openOwnClock({ store, tail, clock, monotonic, hasReceiver })
     const uplinks = { take, devices, store, spool, totals, frames: openFrames(store) }
