@@ -38,7 +38,7 @@ export function outOfSampleText(report: Report): string[] {
     const count = (some: readonly number[]) => some.filter(year => years.includes(year)).length
     const { losses } = report
     const risk = losses
-      ? `; losses unpaid ${count(losses.unpaid)}, payouts without loss ${count(losses.withoutLoss)}`
+      ? `; losses unpaid ${count(losses.misses)}, payouts without loss ${count(losses.falsePays)}`
       : ''
     return `paid in ${paid} of ${years.length}, on average ${moneyText(meanPayoutAssets ?? 0n, report.design.limit)} a year${risk}`
   }

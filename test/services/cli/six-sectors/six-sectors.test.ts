@@ -229,13 +229,32 @@ describe('covers of six sectors, and one that nobody thought of', () => {
     expect((await run('cover', 'backtest', save('maize.json', JSON.stringify(design)))).stdout)
       .to.include('Years not used for training (2016, 2017): paid in 2 of 2, on average 500 USD a year')
       .and.include('Years used for training: paid in 0 of 1')
-    return { name: 'maize', from: '2017-03-01', to: '2017-03-31', pays: [200, 100], unit: 't/ha', decimals: 2, index: 120, words: [], input }
+    return {
+      name: 'maize',
+      from: '2017-03-01',
+      to: '2017-03-31',
+      pays: [200, 100],
+      unit: 't/ha',
+      decimals: 2,
+      index: 120,
+      words: [],
+      input,
+    }
   }
 
   const scaled = (units: number, { decimals, unit }: Cover) => `${(units / 10 ** decimals).toFixed(decimals)} ${unit}`
 
   it('are designed without code, computed from public data, and paid on chain (long)', async () => {
-    const covers = [energy(), supplyChain(), health(), finance(), await climate(), await cyber(), await seventh(), await learned()]
+    const covers = [
+      energy(),
+      supplyChain(),
+      health(),
+      finance(),
+      await climate(),
+      await cyber(),
+      await seventh(),
+      await learned(),
+    ]
     const offers: object[] = []
     for (const cover of covers) {
       const { name, from, to, pays, words, input } = cover
