@@ -63,7 +63,8 @@ export async function backtestHistory(study: Study): Promise<Report> {
     historyHash,
     ...cached(['inspection'], () => inspectData(history.dataset)),
     // a series in mm can be a level, or the water in the soil
-    rain: index.model === SERIES || index.model === 'learned' ? null : cached(['rain'], () => measureRain(history.dataset)),
+    rain:
+      index.model === SERIES || index.model === 'learned' ? null : cached(['rain'], () => measureRain(history.dataset)),
     unadjusted: isAdjusted ? asItWas.expectedLoss.assets : null,
     unused: [
       ...(history.isMissingUnused ? [`missing=${history.options['missing']} has no effect: no value is that`] : []),
