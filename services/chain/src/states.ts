@@ -18,3 +18,14 @@ function nameIn<T extends string>(names: readonly T[], number: number): T {
 
 export const policyStatusOf = (number: number): PolicyStatus => nameIn(policyStatuses, number)
 export const anchorStateOf = (number: number): AnchorState => nameIn(anchorStates, number)
+
+/** As in ComponentStatus. */
+export const componentStatuses = [
+  'none',
+  'proposed',
+  'certified',
+  'suspended',
+  'delisted',
+  'expired',
+  'withdrawn',
+] as const

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import { PACK_SUSPENSIONS, readPackSuspension } from '@nexus/cover/marketplace/sale'
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import { managerAbi, redeemArgs } from '@nexus/governance/agents/delegation'
 import { manager } from '@nexus/governance/agents/enforcers'
@@ -70,7 +71,9 @@ export async function planPurchase(
             buyCall(signed.pools, { cover, coverAssets, holder }),
           ]),
         }
-  const because = planned ? await refusalOf(deps, planned) : NOT_LISTED
+  const refusal = planned ? await refusalOf(deps, planned) : NOT_LISTED
+  const suspension = refusal === null ? await readPackSuspension(deps.network, cover) : null
+  const because = suspension ? PACK_SUSPENSIONS[suspension] : refusal
   const title = `Insure ${amountText(coverAssets, asset)} for ${holder}`
   if (because !== null) {
     const draft: Episode = { ...asked, kind: 'draft', because }

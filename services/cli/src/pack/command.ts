@@ -14,34 +14,51 @@ import type { Command } from 'commander'
 import { groupChecks } from '../aep/check-groups.ts'
 import { load } from '../aep/verify.ts'
 import { action, build, group } from '../shared/define.ts'
-import { jsonOption, optional, required } from '../shared/fields.ts'
+import { flag, jsonOption, optional, required } from '../shared/fields.ts'
 import { emitFindings } from '../shared/findings.ts'
+import { vocabulary } from '../vocabulary/command.ts'
+import { add } from './add.ts'
+import { checkMarketPack, isMarketPack } from './check-market.ts'
+import { find } from './find.ts'
+import { newPack } from './new.ts'
+import { publish } from './publish.ts'
 
 const check = action({
   description:
-    'Check whether a sector pack, a described source, an evidence pack, or the results of another implementation of our formats conforms, and to which level',
+    'Check whether a marketplace pack, a sector pack, a described source, an evidence pack, or the results of another implementation of our formats conforms, and to which level',
   example: 'packs/flood',
   args: {
     path: required(
       'path',
-      'A folder with pack.json; an evidence pack; what `nexus source new --json` printed; or files named as those in standards/vectors, with your results',
+      'A folder with pack.json, or its zip; an evidence pack; what `nexus source new --json` printed; or files named as those in standards/vectors, with your results',
     ),
   },
   options: {
     code: optional('folder', 'Folder with the models and sources of a sector pack (default: oracles beside packs)'),
+    live: flag('Marketplace pack: also ask its sources, and compare their answers with their descriptions'),
+    login: optional('file', 'With --live: a file with your token, for a source that takes one'),
+    out: optional('file', 'Marketplace pack: write its zip here, if it passes'),
     ...jsonOption,
   },
-  async run({ path, code, json }) {
+  async run({ path, code, json, ...options }) {
+    if (!existsSync(path)) throw inputError('cannot-read', `${path} does not exist`, { path })
+    if (options.out !== undefined || options.live || (await isMarketPack(path))) {
+      const { findings, isComplete } = await checkMarketPack(path, options)
+      return emitFindings(json === true, findings, { isComplete })
+    }
     const { findings, level } = await checkConformance(path, code)
     const ok = findings.every(({ state }) => state !== 'bad')
     emitFindings(json === true, ok && level !== null ? [...findings, good('level', level)] : findings)
   },
 })
 
-export const command = (): Command => build('pack', group('Check what others make for Nexus', { check }))
+export const command = (): Command =>
+  build(
+    'pack',
+    group('Make, check, publish, find and add packs', { new: newPack, check, publish, find, add, vocabulary }),
+  )
 
 async function checkConformance(path: string, code: string | undefined): Promise<Conformity> {
-  if (!existsSync(path)) throw inputError('cannot-read', `${path} does not exist`, { path })
   const isFolder = statSync(path).isDirectory()
   if (isFolder && existsSync(join(path, 'pack.json'))) return checkSectorPack(path, code, loadCatalogue())
   if (isFolder ? existsSync(join(path, 'claims.json')) : path.endsWith('.zip')) return checkEvidence(path)

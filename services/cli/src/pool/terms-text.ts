@@ -1,4 +1,6 @@
 /** Words for the terms of pools: sellers, premium shares, subsidies, baskets and windows. */
+
+import { PACK_SUSPENSIONS } from '@nexus/cover/marketplace/sale'
 import { type Asset, amountText } from '@nexus/cover/onchain/asset'
 import type { Combine, Windows } from '@nexus/cover/onchain/pools/basket'
 import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
@@ -42,6 +44,7 @@ export const SUSPENSIONS: Readonly<Record<Suspension, string>> = {
   delisted: 'the registry has delisted its template',
   'no-committee': 'no committee of operators could measure it',
   'no-seller': 'its sponsor has not named a seller',
+  ...PACK_SUSPENSIONS,
 }
 
 export const subsidyText = ({ sponsor, bps, seller, budgetAssets }: Subsidy, asset: Asset): string =>

@@ -43,9 +43,13 @@ const listTables = (offers: readonly Offer[]): FeedDataset[] =>
     .flatMap(listDatasets)
     .filter(({ adapter }) => adapter !== SIGNED_SOURCE)
 
-function filesFor({ station, places, fallback }: Design, datasets: readonly FeedDataset[]): Map<string, string> {
+function filesFor(
+  { station, places, fallback, written }: Design,
+  datasets: readonly FeedDataset[],
+): Map<string, string> {
   const histories = station === null ? places.map(place => place.station) : [station]
   const files = new Map(histories.map(file => [slug(fileName(file).replace(/\.[^.]*$/, '')), file]))
+  if (written.pack?.dataset && station !== null) files.set(written.pack.dataset, station)
   if (fallback?.history) files.set(slug(fallback.source), fallback.history)
   return new Map([...files].filter(([name]) => datasets.some(({ dataset }) => dataset === name)))
 }

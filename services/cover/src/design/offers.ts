@@ -1,3 +1,4 @@
+import type { Clause } from '@nexus/evidence/packs/clauses'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import type { Address, Hex } from 'viem'
@@ -23,6 +24,8 @@ export type Offer = (Single | Basket) & {
   /** The premium in per cent of the sum insured. */
   premiumPercent: number
   document: OfferDraft
+  /** Those of the design's marketplace pack. */
+  clauses?: Clause[]
 }
 
 interface Single {
@@ -91,10 +94,12 @@ export async function offerDesign(study: Study, options: SaleOptions, onPlace?: 
       expectedLossAssets: report.expectedLoss.assets,
       premiumAssets: report.premium.assets,
     }
+    const clauses = design.written.pack?.clauses
     result.offers.push({
       ...coveredBy(design, parts),
       premiumPercent: premiumPercent(price.premiumAssets, price.sumInsuredAssets),
       document: draftDocument(study.design, sold, parts),
+      ...(clauses && { clauses }),
     })
     if (design.written.feed !== undefined) result.readers.push(feedSource(sold, study.catalogue))
     result.basis.push({

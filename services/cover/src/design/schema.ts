@@ -1,6 +1,7 @@
 import { gridOriginSchema } from '@nexus/evidence/packs/grid-origin'
 import { explainIssues } from '@nexus/kit/issues'
 import { z } from 'zod'
+import { designPackSchema } from '../marketplace/design.ts'
 import { MAX_PARTS } from '../terms/covers/terms.ts'
 import { coordinatesSchema } from '../terms/offer-document.ts'
 import type { JsonText } from './json-text.ts'
@@ -58,6 +59,7 @@ export const schema = z.strictObject({
   detrend: z.boolean().optional(),
   climateChange: words.optional(),
   loadings: z.record(z.string(), words).default({}),
+  pack: designPackSchema.optional(),
 })
 
 export type Written = z.infer<typeof schema>
@@ -76,6 +78,7 @@ const PARTS = {
   gauges,
   coordinates: coordinatesSchema,
   grid: gridOriginSchema,
+  pack: designPackSchema,
 } as const
 
 /** Checks which fields there are, and of what kind. @throws NexusError `bad-design` */

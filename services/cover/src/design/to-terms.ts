@@ -7,6 +7,7 @@ import { SECONDS_PER_DAY } from '../../../../oracles/shared/calendar.ts'
 import type { Money } from '../backtest/money.ts'
 import type { Report } from '../backtest/report.ts'
 import { seasonDays, yearsAfter } from '../backtest/season.ts'
+import { editionForDesign, withDesignPack } from '../marketplace/design.ts'
 import type { Asset } from '../onchain/asset.ts'
 import { NO_LIMIT } from '../terms/covers/formula.ts'
 import { type CoverTerms, renderCover } from '../terms/covers/terms.ts'
@@ -84,11 +85,11 @@ export function createPhaseTerms(
     catalogue,
     model: model.id,
     params: { ...code.params, ...phase.params, ...(hasMissingDays ? { maxMissingDays: design.maxMissingDays } : {}) },
-    ...(feedOfDesign(catalogue, design) ?? {
+    ...(feedOfDesign(withDesignPack(catalogue, design.written.pack), design) ?? {
       ...feedSource(report, catalogue),
-      dataset: slug(source.replace(/\.[^.]*$/, '')),
+      dataset: design.written.pack?.dataset ?? slug(source.replace(/\.[^.]*$/, '')),
     }),
-    datasetVersion: editionOfReport(report, sale),
+    datasetVersion: editionForDesign(editionOfReport(report, sale), design.written.pack),
     decimals: design.index.decimals,
     uncertainty: design.uncertainty,
   })

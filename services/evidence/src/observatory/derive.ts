@@ -24,6 +24,8 @@ export interface DeriveInput {
   sold: readonly SoldWindow[]
   /** A text in place of a specification says why it could not be read. */
   feeds: ReadonlyMap<Hex, FeedSpec | string>
+  /** Covers that operators refuse because of their marketplace pack, with the reason. */
+  refused?: ReadonlyMap<SoldWindow, string>
   /** The observatory's own sources and code. */
   own: Scope
   members: readonly Member[]
@@ -61,7 +63,7 @@ export function deriveJobs(input: DeriveInput): { jobs: Job[]; skipped: Skipped[
     const { coverId, feedId, from, to } = cover
     const name = nameOf(cover)
     const skip = (reasons: string[]) => skipped.push({ name, cover, window: { from, to }, reasons })
-    const feed = feeds.get(feedId) ?? 'its feed has not been read'
+    const feed = input.refused?.get(cover) ?? feeds.get(feedId) ?? 'its feed has not been read'
     if (typeof feed === 'string') {
       skip([feed])
       continue

@@ -5,7 +5,10 @@ import { DAY_MS } from '@nexus/kit/time'
 import type { Clock } from '@nexus/runtime/clock'
 import type { Registry } from '@nexus/runtime/registry'
 import type { Store } from '@nexus/runtime/sqlite'
+import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import type { UnpaidWatch } from '@nexus/runtime/unpaid/watch'
+import type { SuspensionCheck } from '../marketplace/suspension.ts'
+import { objectionText } from '../scope/rules.ts'
 import type { Scope } from '../scope/scope.ts'
 import type { Job } from './config.ts'
 import { deriveJobs } from './derive.ts'
@@ -23,6 +26,7 @@ export interface FollowCoversDeps {
   readFeed: ReadFeed
   scopes: ReturnType<typeof operatorScopes>
   own: Scope
+  checkSuspension: SuspensionCheck
 }
 
 /** Finds the jobs that the sold covers need now. @throws NexusError `covers-unknown`, retryable */
@@ -41,6 +45,7 @@ export async function followCovers(deps: FollowCoversDeps): Promise<ReturnType<t
   const derived = deriveJobs({
     sold,
     feeds,
+    refused: await findRefused(deps, sold, feeds),
     own,
     members,
     quorum,
@@ -49,6 +54,26 @@ export async function followCovers(deps: FollowCoversDeps): Promise<ReturnType<t
   })
   // A cover is not called skipped for what operators have had no time to say.
   return isStarting && scopes.size < quorum ? { ...derived, skipped: [] } : derived
+}
+
+async function findRefused(
+  { checkSuspension }: FollowCoversDeps,
+  sold: readonly SoldWindow[],
+  feeds: ReadonlyMap<Hex, FeedSpec | string>,
+): Promise<Map<SoldWindow, string>> {
+  const refused = new Map<SoldWindow, string>()
+  for (const cover of sold) {
+    const feed = feeds.get(cover.feedId)
+    if (typeof feed !== 'object') continue
+    try {
+      const objection = await checkSuspension(feed, cover)
+      if (objection) refused.set(cover, objectionText(objection))
+    } catch (error) {
+      if (!(error instanceof NexusError)) throw error
+      refused.set(cover, `the status of its pack could not be read, and is read again: ${error.message}`)
+    }
+  }
+  return refused
 }
 
 async function feedOrReason({ readFeed }: FollowCoversDeps, feedId: Hex): Promise<FeedSpec | string> {

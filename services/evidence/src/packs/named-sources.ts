@@ -18,6 +18,8 @@ type Described = Pick<NamedSource, 'id' | 'options' | 'service'>
 const SERVER = 'server'
 /** The seller weighs a quick payout against revised values, so the description only has its default. */
 const FINAL_AFTER = 'finalAfterDays'
+/** No parser takes a longer option, and matching one can take quadratic time. */
+const MAX_OPTION_LENGTH = 2_000
 const PLACEHOLDER = /\{([a-z][a-zA-Z]*)\}/g
 
 export const namedSources = (catalogue: Datasets): readonly NamedSource[] =>
@@ -39,7 +41,10 @@ export const publisherUrl = ({ access }: DatasetEntry): string | null =>
 /** Whether an operator can get a dataset without listing it under `sources`. */
 export const needsNoSetup = (dataset: DatasetEntry): boolean =>
   dataset.service === undefined ||
-  (publisherUrl(dataset) !== null && dataset.options['address'] !== undefined && !dataset.service.login?.required)
+  (dataset.componentId === undefined &&
+    publisherUrl(dataset) !== null &&
+    dataset.options['address'] !== undefined &&
+    !dataset.service.login?.required)
 
 /**
  * The description behind a feed's source, or a plan's. Its address decides where there is one: a table of the user's can have the name of a
@@ -49,7 +54,11 @@ export function findNamedSource(
   catalogue: Datasets,
   { dataset, options }: { dataset: string; options: Params },
 ): NamedSource | null {
+  // A marketplace pack describes its own datasets only, whatever their address.
+  const ofPack = namedSources(catalogue).find(({ id, componentId }) => componentId !== undefined && id === dataset)
+  if (ofPack) return ofPack
   const candidates = namedSources(catalogue).filter(source => {
+    if (source.componentId !== undefined) return false
     const url = publisherUrl(source)
     if (hasOwnServer(source)) return dataset.startsWith(`${source.id}-at-`)
     if (url !== null && options['address'] !== undefined) return `${options['address']}`.startsWith(asFolder(url))
@@ -181,6 +190,7 @@ function readPlaceholders(template: Params, options: Params, choices: Service['c
       names.push(part)
       return option === 'address' && part !== SERVER ? '([^&/?]*?)' : '([^;]*?)'
     })
+    if (`${options[option]}`.length > MAX_OPTION_LENGTH) return null
     const match = new RegExp(`^${parts.join('')}$`).exec(`${options[option]}`)
     if (match === null) return null
     for (const [n, name] of names.entries()) {

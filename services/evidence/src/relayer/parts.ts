@@ -17,6 +17,8 @@ import { openStore } from '@nexus/runtime/sqlite'
 import { httpTransport, type Transport } from '@nexus/runtime/transport'
 import { watchUnpaid } from '@nexus/runtime/unpaid/watch'
 import type { ReceiptSigner } from '../aep/receipt.ts'
+import { withPackSources } from '../marketplace/source.ts'
+import { createSuspensionCheck } from '../marketplace/suspension.ts'
 import { loadCatalogue } from '../packs/catalogue.ts'
 import { openCollection } from '../packs/collection.ts'
 import { computeIndex } from '../packs/compute.ts'
@@ -133,7 +135,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
     packTimeoutMs: Math.max(60_000, config.attestation.peerTimeoutMs),
     mostPackBytes: config.packs.mostBytes,
   })
-  const catalogue = loadCatalogue(config.packsDir)
+  const catalogue = withPackSources(loadCatalogue(config.packsDir), config.scope?.packs)
   const parse = parseOnce()
   const compute: Compute =
     deps.compute ?? ((feed, window, inputs) => computeIndex({ catalogue, feed, window, inputs, parse }))
@@ -161,7 +163,8 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
 
   const checked = { transport, signer, log, timeoutMs: config.attestation.peerTimeoutMs }
   const signedElsewhere = new Set(config.signedElsewhere)
-  const scope = openScope({ config, catalogue, database, state, registry, unpaid, identity })
+  const checkSuspension = createSuspensionCheck({ client: chain.client, clock }, config.chain, config.scope?.packs)
+  const scope = openScope({ config, catalogue, database, state, registry, unpaid, checkSuspension, identity })
   const intake: IntakeDeps = {
     clock,
     log,

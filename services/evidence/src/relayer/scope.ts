@@ -10,8 +10,17 @@ import type { Store } from '@nexus/runtime/sqlite'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import type { UnpaidWatch } from '@nexus/runtime/unpaid/watch'
 import type { PackReport } from '../aep/build.ts'
+import type { SuspensionCheck } from '../marketplace/suspension.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
-import { budgetRemedy, feedObjections, isListed, objectionText, paysOn, windowObjection } from '../scope/rules.ts'
+import {
+  budgetRemedy,
+  feedObjections,
+  isListed,
+  objectionText,
+  packObjection,
+  paysOn,
+  windowObjection,
+} from '../scope/rules.ts'
 import { scopeOf } from '../scope/scope.ts'
 import { signStatement, statementPath } from '../scope/statement.ts'
 import type { FeedWindow } from '../scope/windows.ts'
@@ -29,6 +38,7 @@ export interface ScopeDeps {
   state: Pick<State, 'cursor' | 'setCursor'>
   registry: Pick<Registry, 'head' | 'anchor'>
   unpaid: Pick<UnpaidWatch, 'sold'>
+  checkSuspension?: SuspensionCheck
   identity: { clock: Clock; operator: Hex; privateKey: Hex | SignDigest }
 }
 
@@ -44,7 +54,8 @@ export interface RelayerScope {
 }
 
 /** Holds a relayer to the scope of its configuration, and states that scope to others. */
-export function openScope({ config, catalogue, database, state, registry, unpaid, identity }: ScopeDeps): RelayerScope {
+export function openScope(deps: ScopeDeps): RelayerScope {
+  const { config, catalogue, database, state, registry, unpaid, checkSuspension, identity } = deps
   const { clock, operator, privateKey } = identity
   const scope = scopeOf(config, catalogue)
   let signed: { hasObservatory: boolean; atMs: number; bytes: Uint8Array } | undefined
@@ -56,6 +67,17 @@ export function openScope({ config, catalogue, database, state, registry, unpaid
     if (!head)
       throw tryAgainError('covers-unknown', 'the sold covers could not be read: the chain has not answered yet')
     return (await unpaid.sold(head, to)).filter(({ pool }) => pool !== undefined)
+  }
+
+  /** One cover that is in force is reason enough to sign its window. */
+  async function findObjection(report: PackReport, feed: FeedSpec, sold: readonly SoldWindow[]) {
+    let objection = windowObjection(scope, feed, report, sold)
+    if (objection) return objection
+    for (const cover of sold.filter(one => paysOn(one, report))) {
+      objection = await checkSuspension?.(feed, cover)
+      if (!objection) break
+    }
+    return objection
   }
 
   /** Counts a pack when it arrives: its cover is no longer known once it has closed. */
@@ -81,15 +103,16 @@ export function openScope({ config, catalogue, database, state, registry, unpaid
   return {
     async admit(report, feed) {
       if (registry.anchor(report.aepRoot)) return // it is only archived, which costs no gas
-      const [unlisted] = config.scope?.catalogue === false ? feedObjections(scope, report.feedId, feed) : []
+      const [unlisted] =
+        config.scope?.catalogue === false ? feedObjections(scope, report.feedId, feed) : [packObjection(scope, feed)]
       if (unlisted) throw inputError('no-access', objectionText(unlisted), { dataset: feed.source.dataset })
       const sold = await soldCovers(report)
-      const objection = windowObjection(scope, feed, report, sold)
+      const objection = await findObjection(report, feed, sold)
       if (objection) throw inputError('window-not-allowed', objectionText(objection), { feedId: report.feedId })
       requireBudget(report, sold)
     },
     async windowObjection(report, feed) {
-      return windowObjection(scope, feed, report, await soldCovers(report))?.reason
+      return (await findObjection(report, feed, await soldCovers(report)))?.reason
     },
     async statement() {
       const nowMs = clock.nowMs()

@@ -1,6 +1,7 @@
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { hash } from '@nexus/runtime/config'
 import { z } from 'zod'
+import { addedPackSchema } from '../marketplace/added.ts'
 
 /** `nexus operator init` writes it, and an observatory assumes it of an operator that states no limit. */
 export const DEFAULT_MAX_PACKS_PER_DAY = 100
@@ -40,6 +41,8 @@ export const scopeConfigSchema = z.strictObject({
   schedules: z.array(scheduleSchema).max(MAX_SCHEDULES).default([]),
   /** False: only the datasets in `sources` are read, not those of the catalogue. */
   catalogue: z.boolean().default(true),
+  /** Marketplace packs, as `nexus pack add` writes them. */
+  packs: z.array(addedPackSchema).optional(),
   /** Packs in 24 hours outside the listed pools and schedules. Left out, there is no limit. */
   maxPacksPerDay: z.int().min(0).optional(),
 })

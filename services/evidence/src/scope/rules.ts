@@ -4,6 +4,7 @@ import { DAY, durationText, formatUtcSeconds } from '@nexus/kit/time'
 import { countWindows, hasWindow } from '@nexus/runtime/pools/windows'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import { PUBLIC_LICENCES, SIGNED_SOURCE } from '../aep/eql.ts'
+import { readPackReference } from '../marketplace/reference.ts'
 import { datasetsOf } from '../packs/feed-sources.ts'
 import type { Scope } from './scope.ts'
 import { contains, type FeedWindow, isScheduled, scheduleFor, statedWindows } from './windows.ts'
@@ -42,8 +43,31 @@ const OWN_FEED = 'A cover on other windows needs a feed of its own: give it anot
 const allowSchedule = ({ feedId, from, to }: FeedWindow) =>
   `${allow(`--feed ${feedId} --from ${formatUtcSeconds(from)} --to ${formatUtcSeconds(to)} --window-hours HOURS`)}, with the length of one reading as the cover was priced`
 
+/** A feed of a marketplace pack is measured only if the operator has added the pack, and the feed states it truly. */
+export function packObjection({ packs = [] }: Scope, feed: FeedSpec): Objection | undefined {
+  const reference = readPackReference(feed)
+  const added = packs.find(({ componentId }) => componentId === reference?.componentId)
+  if (reference && !added)
+    return {
+      reason: 'its marketplace pack is not added',
+      remedy: `Operators run: nexus pack add ${reference.componentId}`,
+    }
+  const misstated = packs.find(pack =>
+    pack === added
+      ? pack.authorBps !== reference?.authorBps
+      : datasetsOf(feed).some(({ name }) => pack.datasets.includes(name)),
+  )
+  if (!misstated) return undefined
+  return {
+    reason: `the feed uses a marketplace pack, and does not state it with its author's share of ${misstated.authorBps / 100} %`,
+    remedy: `Make the design with: nexus cover new --pack ${misstated.componentId}`,
+  }
+}
+
 /** Objections to computing a feed at all: its code, its datasets and their hosts. */
 export function feedObjections(scope: Scope, feedId: Hex, feed: FeedSpec): Objection[] {
+  const ofPack = packObjection(scope, feed)
+  if (ofPack) return [ofPack]
   const objections: Objection[] = []
   if (scope.feeds && !scope.feeds.includes(feedId))
     objections.push({ reason: 'the feed is not on the list of feeds', remedy: allow(`--feed ${feedId}`) })

@@ -2,6 +2,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { address, hash } from '@nexus/runtime/config'
 import { z } from 'zod'
+import { packDatasetName } from '../marketplace/reference.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
 import type { SourceAccess } from '../packs/fetch.ts'
 import { needsNoSetup } from '../packs/named-sources.ts'
@@ -34,6 +35,8 @@ export const scopeSchema = z.object({
   pools: z.array(hash).max(MAX_POOLS),
   schedules: z.array(scheduleSchema).max(MAX_SCHEDULES),
   maxPacksPerDay: z.int().min(0).nullable(),
+  /** Marketplace packs, with the names of their datasets. */
+  packs: z.array(z.object({ componentId: hash, authorBps: z.int(), datasets: z.array(z.string()) })).optional(),
 })
 export type Scope = z.infer<typeof scopeSchema>
 
@@ -64,8 +67,14 @@ export function scopeOf({ sources, chain, feeds, scope }: ScopeSettings, catalog
       .map(({ id, access, licence }) => ({ name: id, host: hostOf(access), licence })),
     ...Object.entries(sources).map(([name, access]) => ({ name, host: hostOf(access), licence: access.licence })),
   ]
+  const packs = scope?.packs?.map(pack => ({
+    componentId: pack.componentId,
+    authorBps: pack.authorBps,
+    datasets: [...pack.datasets, ...pack.tables].map(({ id }) => packDatasetName(id, pack.componentId)),
+  }))
   return {
     datasets,
+    ...(packs && { packs }),
     code: catalogue.packs().flatMap(pack => [...pack.models, ...pack.sources].map(({ codeHash }) => codeHash)),
     feeds: feeds ? [...feeds] : null,
     assets: chain.assets ? [...chain.assets] : null,

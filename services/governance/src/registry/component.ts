@@ -1,5 +1,6 @@
 import { componentRegistryAbi } from '@nexus/chain/abi/ComponentRegistry'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { componentStatuses } from '@nexus/chain/states'
 import { inputError } from '@nexus/kit/errors'
 import { blockTimes, type ChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
@@ -11,16 +12,7 @@ import { versionText } from './version.ts'
 /** As in ComponentKind. */
 export const componentKinds = ['pack', 'node', 'model', 'agent', 'data-source', 'template'] as const
 export type ComponentKind = (typeof componentKinds)[number]
-/** As in ComponentStatus. */
-export const componentStatuses = [
-  'none',
-  'proposed',
-  'certified',
-  'suspended',
-  'delisted',
-  'expired',
-  'withdrawn',
-] as const
+export { componentStatuses }
 export type ComponentStatus = (typeof componentStatuses)[number]
 /** As in CaseState. */
 export const caseStates = ['closed', 'open', 'urgent', 'suspended'] as const

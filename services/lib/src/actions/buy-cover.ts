@@ -37,6 +37,8 @@ export type BuyCoverErrorCode =
   | 'insufficient-balance'
   | 'plans-exceed-bonds'
   | 'not-measured'
+  | 'pack-suspended'
+  | 'author-unpaid'
   | 'bad-list'
   | 'no-distributions'
   | 'other-asset'

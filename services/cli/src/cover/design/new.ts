@@ -11,9 +11,10 @@ import type { Found } from '@nexus/cover/design/fit'
 import { type FittedRules, fitRules, suggestRules } from '@nexus/cover/design/from-history'
 import { phasesOfTable } from '@nexus/cover/design/from-table'
 import { RAIN, type WrittenDesign, type WrittenGauges, type WrittenRule } from '@nexus/cover/design/schema'
-import { type Shape, shapes, type Template, templates } from '@nexus/cover/design/templates'
+import { templates as builtInTemplates, type Shape, shapes, type Template } from '@nexus/cover/design/templates'
 import { designText } from '@nexus/cover/design/write'
 import { gridSources } from '@nexus/cover/grid/products'
+import { withDesignPack } from '@nexus/cover/marketplace/design'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { readInputFile } from '@nexus/evidence/packs/input-file'
@@ -30,11 +31,17 @@ import { type Asked, namedDesign, seriesSource, withoutSource } from './named.ts
 import type { NewOptions } from './options.ts'
 
 /** Writes a design that is ready for a backtest. */
-export async function newDesign(file: string, settings: readonly string[], options: NewOptions): Promise<void> {
+export async function newDesign(file: string, settings: readonly string[], given: NewOptions): Promise<void> {
   if (extname(file).toLowerCase() !== '.json')
     throw inputError('usage', `${file} must end in .json, such as ${basename(file, extname(file))}.json`)
   await requireAbsent(file)
-  const catalogue = loadCatalogue()
+  const builtIn = loadCatalogue()
+  // It asks a chain, which other designs need not.
+  const ofPack =
+    given.pack === undefined ? null : await (await import('./pack.ts')).choosePackTemplate(given.pack, given, builtIn)
+  const catalogue = withDesignPack(builtIn, ofPack?.design.pack)
+  const templates = ofPack ? { [ofPack.name]: ofPack.template } : builtInTemplates
+  const options = ofPack ? { ...given, template: ofPack.name, source: ofPack.template.source ?? given.source } : given
   const named = seriesSource(catalogue, options.source)
   requireEffect(named === null ? options : withoutSource(options))
   if (options.table !== undefined && settings.length > 0)
@@ -42,8 +49,14 @@ export async function newDesign(file: string, settings: readonly string[], optio
   const questions = terminalQuestions(process.stdin, process.stderr)
   try {
     const notes: string[] = []
-    const asked = { file, settings, options, questions, catalogue, notes }
-    const design = await (named === null ? designFrom(asked) : namedDesign(named, asked, designFrom))
+    const asked = { file, settings, options, questions, catalogue, templates, notes }
+    const own = await (named === null ? designFrom(asked) : namedDesign(named, asked, designFrom))
+    const design = { ...own, ...ofPack?.design }
+    if (ofPack)
+      notes.push(
+        `The pack's author gets ${ofPack.authorPercent} % of each premium`,
+        `Operators must add it: nexus pack add ${ofPack.design.pack.name}@${ofPack.design.pack.version}`,
+      )
     const text = designText(design)
     readDesign(text, file, designSources(file, catalogue)) // what is wrong with it shows now
     await writeFileDurably(file, new TextEncoder().encode(text))
@@ -97,7 +110,7 @@ function requireEffect(options: NewOptions): void {
 }
 
 async function designFrom(asked: Asked): Promise<WrittenDesign> {
-  const { file, options, questions } = asked
+  const { file, options, questions, templates } = asked
   const template =
     options.table === undefined
       ? await questions.ask(options.template, {

@@ -6,6 +6,7 @@ import { networkOptions } from '../../shared/network-options.ts'
 export const newOptions = {
   ...networkOptions,
   template: optional('name', `What the cover is against: ${Object.keys(templates).join(', ')}`),
+  pack: optional('pack', 'Take the template from a marketplace pack: NAME@VERSION, its ID, or a folder to try'),
   table: optional('file', 'Take the phases from a table with Trigger, Exit, Payout per mm and Maximum payout'),
   station: optional('file', 'File with the measurements of past years'),
   season: repeated('days', 'First and last day, such as 03-01..05-31; repeat it for several phases'),

@@ -1,6 +1,7 @@
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, isAddressEqual } from 'viem'
+import { requirePackOnSale } from '../../marketplace/sale.ts'
 import type { DistributionTerms } from '../../terms/distribution/list.ts'
 import type { Asset } from '../asset.ts'
 import { preparation } from '../distribution/calls.ts'
@@ -53,6 +54,7 @@ export async function planPurchase(sender: Sender, purchase: Purchase): Promise<
   requireAmount(sumInsuredAssets, 'sum insured')
   const asset = await assetOfPool(network, poolIdOf(coverId))
   const { offer } = await coverAt(network, coverId)
+  await requirePackOnSale(network, coverId)
   if (!beyondBonds) await requireWithinBonds(network, asset, BigInt(coverId), sumInsuredAssets)
   const { holder, calls } =
     typeof insured === 'string' ? { holder: insured, calls: [] } : await planList(network, insured, asset, offer.to)
@@ -99,6 +101,7 @@ export async function planGroupPurchase(
     )
   const sums = members.map(member => member.sumInsuredAssets)
   const sumInsuredAssets = sums.reduce((total, sum) => total + sum)
+  await requirePackOnSale(network, coverId)
   if (!beyondBonds) await requireWithinBonds(network, asset, BigInt(coverId), sumInsuredAssets)
   // Each member's premium is rounded up by itself.
   const premiumAssets = sums.reduce((total, sum) => total + premiumOf(sum, BigInt(offer.premiumPpm)), 0n)

@@ -91,9 +91,10 @@ export async function describeOffer(
   ])
   const { subsidy, disputedAssets } = ledger
   const index = pool.coverIds.findIndex(id => BigInt(id) === BigInt(coverId))
+  const feedReader = known.readFeed ?? cachedFeedReader(network)
   const [parts, sale, document] = await Promise.all([
-    describeParts(network, covered, known.readFeed ?? cachedFeedReader(network)),
-    describeSale(network, { pool, cover, subsidy, products: covered.products }),
+    describeParts(network, covered, feedReader),
+    describeSale(network, { pool, cover, subsidy, products: covered.products, covered, readFeed: feedReader }),
     describeDocument(network, pool, index, covered),
   ])
   const [{ feedId, formula, minEql, acceptsProvisional, paysAnyReading, windows, reportSeconds, untrusted }] = parts

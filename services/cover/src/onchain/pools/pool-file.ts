@@ -6,6 +6,7 @@ import { parseUtcSeconds } from '@nexus/kit/time'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address } from 'viem'
 import { z } from 'zod'
+import { addAuthorShares } from '../../marketplace/sale.ts'
 import type { PricedHistory, RehearsalSource } from '../../rehearsal/result.ts'
 import type { FeedCatalogue } from '../../terms/written.ts'
 import { type Asset, findAsset } from '../asset.ts'
@@ -164,6 +165,10 @@ export async function parsePool(network: Readable, definition: unknown, options:
       'no-bonds',
       'operators of this chain have no bonds, so a pool with maxBondPercent could never sell: use a chain with bonds, or leave out maxBondPercent',
     )
+  const planned = offers.map(offer => offer.planned)
+  const shares = await addAuthorShares(network, planned, await resolveShares(network, pool.shares))
+  if (version === 1 && shares.length > 0)
+    throw inputError('not-supported', "this chain has pools of the first version, which cannot pay a pack's author")
   return {
     version,
     terms: {
@@ -176,11 +181,11 @@ export async function parsePool(network: Readable, definition: unknown, options:
       bonds,
       maxBondPercent,
       paysDuringDispute: pool.paysDuringDispute ?? false,
-      shares: await resolveShares(network, pool.shares),
+      shares,
       offers: offers.map(({ terms }) => terms),
     },
     asset,
-    offers: offers.map(({ planned }) => planned),
+    offers: planned,
     complaintBond: pool.complaintBond,
     sources: pool.sources,
     histories: pool.histories,

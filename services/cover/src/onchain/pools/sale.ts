@@ -2,9 +2,12 @@
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { NexusError } from '@nexus/kit/errors'
 import type { Address, Hex } from 'viem'
+import { findPackSuspension, type PackSuspension, readCoverPacks } from '../../marketplace/sale.ts'
 import { type Readable, reading } from '../reading.ts'
+import type { FeedReader } from './describe-parts.ts'
 import type { PoolDescription } from './describe-pool.ts'
 import type { Subsidy } from './ledger.ts'
+import { type CoverParts, readCoverParts } from './parts.ts'
 import type { PoolCover } from './settle.ts'
 import { minOf } from './shares.ts'
 
@@ -13,9 +16,10 @@ const ONE_PPM = 1_000_000n
 
 /**
  * What stops a sale that has not closed. `no-consent`: the manager has not accepted the pool. `delisted`: the registry has withdrawn a
- * template. `no-committee`: no operators could measure it. `no-seller`: its sponsor has not named a seller.
+ * template. `no-committee`: no operators could measure it. `no-seller`: its sponsor has not named a seller. `pack-suspended`: its
+ * marketplace pack is not certified now. `author-unpaid`: the pool lacks the share of that pack's author.
  */
-export type Suspension = 'no-consent' | 'delisted' | 'no-committee' | 'no-seller'
+export type Suspension = 'no-consent' | 'delisted' | 'no-committee' | 'no-seller' | PackSuspension
 
 export interface Sale {
   sale: 'upcoming' | 'on-sale' | 'sold-out' | 'suspended' | 'closed'
@@ -32,6 +36,9 @@ interface Offered {
   subsidy: Subsidy | null
   /** The contract that has the product. */
   products: Address
+  /** What the caller has read already, to save requests. */
+  covered?: CoverParts
+  readFeed?: FeedReader
 }
 
 export async function describeSale(network: Readable, offered: Offered): Promise<Sale> {
@@ -54,7 +61,13 @@ const maxSubsidised = ({ budgetAssets, bps }: Subsidy, premiumPpm: number): bigi
 
 async function findSuspension(network: Readable, offered: Offered): Promise<Suspension | null> {
   const { pool, cover, subsidy, products } = offered
-  if (pool.version === 1) return null
+  const covered = offered.covered ?? (await readCoverParts(network, cover.offer, { version: pool.version, products }))
+  const ofPack = await findPackSuspension(
+    network,
+    await readCoverPacks(network, covered, offered.readFeed),
+    pool.shares,
+  )
+  if (ofPack || pool.version === 1) return ofPack
   if (pool.awaitsConsent) return 'no-consent'
   return (
     (await askProducts(network, products, cover.offer.productId)) ?? (subsidy?.seller === null ? 'no-seller' : null)
