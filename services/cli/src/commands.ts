@@ -218,7 +218,7 @@ export const commands: Record<string, Entry> = {
   },
   pack: {
     job: 'build',
-    summary: 'Check sector packs, sources and implementations for conformance',
+    summary: 'Make, check, publish, find and add packs',
     load: () => import('./pack/command.ts'),
   },
   feed: {

@@ -13,6 +13,7 @@ import { inputError } from '@nexus/kit/errors'
 import { feedIdOf } from '@nexus/kit/feed'
 import { DAY } from '@nexus/kit/time'
 import { httpTransport } from '@nexus/runtime/transport'
+import { withFeedPacks } from '../marketplace/rehearsal.ts'
 import type { ParsedPool } from '../onchain/pools/pool-file.ts'
 import { type Readable, reading } from '../onchain/reading.ts'
 import { defaultAccess, givenAccess, listDatasets, remoteHost } from './access.ts'
@@ -69,11 +70,14 @@ export async function rehearsePool(
   const { client, manifest } = network
   const offers = await listSoldFeeds(network, pool)
   const chainAt = Number((await reading(() => client.getBlock())).timestamp)
+  const feeds = options.localOnly ? [] : offers.flat().map(({ feed }) => feed)
+  const catalogue = await withFeedPacks(network, options.catalogue, feeds)
   const transport = httpTransport()
   try {
     const sharing = { transport, relayers: [], onRefused: () => {} }
     return await rehearseOffers({
       ...options,
+      catalogue,
       offers,
       sources: pool.sources,
       histories: pool.histories,

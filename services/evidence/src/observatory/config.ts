@@ -20,6 +20,7 @@ import {
 import { replicaSchema } from '@nexus/runtime/replica'
 import { coverContractsSchema } from '@nexus/runtime/unpaid/config'
 import { z } from 'zod'
+import type { AddedPack } from '../marketplace/added.ts'
 import { resolveSources, type Sources, sourcesSchema } from '../packs/sources-config.ts'
 import { readRelayerConfig } from '../relayer/config.ts'
 
@@ -106,6 +107,8 @@ export type ObservatoryConfig = Omit<z.infer<typeof observatorySchema>, 'sources
   clientTls?: TlsFiles | undefined
   /** False: the operator allows no dataset of the catalogue. */
   usesCatalogue?: boolean | undefined
+  /** The marketplace packs of its operator. */
+  addedPacks?: AddedPack[] | undefined
 }
 
 /** What an observatory takes from the relayer beside it. */
@@ -113,7 +116,14 @@ function fromRelayer(file: string) {
   const { listen, tls, peers, sources, scope, packsDir } = readRelayerConfig(file)
   const host = { '0.0.0.0': '127.0.0.1', '::': '::1' }[listen.host] ?? listen.host
   const own = `${tls ? 'https' : 'http'}://${host.includes(':') ? `[${host}]` : host}:${listen.port}`
-  return { relayers: [own, ...peers.map(peer => peer.url)], sources, tls, usesCatalogue: scope?.catalogue, packsDir }
+  return {
+    relayers: [own, ...peers.map(peer => peer.url)],
+    sources,
+    tls,
+    usesCatalogue: scope?.catalogue,
+    addedPacks: scope?.packs,
+    packsDir,
+  }
 }
 
 /** @throws NexusError `bad-config` */
@@ -149,7 +159,12 @@ export function readObservatoryConfig(file: string): ObservatoryConfig {
     jobs,
     relayers,
     sources: { ...operator?.sources, ...resolveSources(config.sources, at) },
-    ...(operator && { clientTls: operator.tls, usesCatalogue: operator.usesCatalogue, packsDir: operator.packsDir }),
+    ...(operator && {
+      clientTls: operator.tls,
+      usesCatalogue: operator.usesCatalogue,
+      addedPacks: operator.addedPacks,
+      packsDir: operator.packsDir,
+    }),
     ...resolveTls(config, at),
     ...resolveAlerts(config, at),
     ...(config.packsDir === undefined ? {} : { packsDir: at(config.packsDir) }),

@@ -13,6 +13,8 @@ import { createShards, replicaStatus, type Shard } from '@nexus/runtime/shard'
 import { openStore, type Store } from '@nexus/runtime/sqlite'
 import { httpTransport, type Transport } from '@nexus/runtime/transport'
 import { type UnpaidWatch, watchUnpaid } from '@nexus/runtime/unpaid/watch'
+import { withPackSources } from '../marketplace/source.ts'
+import { createSuspensionCheck } from '../marketplace/suspension.ts'
 import { type Catalogue, loadCatalogue } from '../packs/catalogue.ts'
 import { openCollection } from '../packs/collection.ts'
 import { computeIndex } from '../packs/compute.ts'
@@ -176,14 +178,15 @@ function assemble(
       const gauges = isFirst ? metrics : createMetrics('nexus_observatory') // the metrics have no label for the chain
       const unpaid = watchUnpaid({ chain, store: database, registry, looks, clock, log, metrics: gauges }, settings)
       keep('sold covers', { close: unpaid.stop })
-      const scope = scopeConfigSchema.parse({ catalogue: config.usesCatalogue })
+      const scope = scopeConfigSchema.parse({ catalogue: config.usesCatalogue, packs: config.addedPacks })
       const own = scopeOf({ sources: config.sources, chain: settings, scope }, catalogue)
       const refreshMs = Math.min(MAX_SCOPE_AGE_MS, config.sourceRetryMs)
       const scopes = operatorScopes({ transport, clock, relayers, chain: settings, refreshMs })
       const readFeed = publishedFeeds(chain, coverPools)
+      const checkSuspension = createSuspensionCheck({ client: chain.client, clock }, settings, config.addedPacks)
       return {
         unpaid,
-        follow: () => followCovers({ clock, database, registry, unpaid, readFeed, scopes, own }),
+        follow: () => followCovers({ clock, database, registry, unpaid, readFeed, scopes, own, checkSuspension }),
         async wanted() {
           const head = registry.head()
           // Passes keep the list of covers fresh, and `/ready` says if there is none.
@@ -313,7 +316,7 @@ const withChain = ({ alsoOn }: ObservatoryConfig, { chain }: ChainParts, reports
 /** One pass over all jobs: what is due is sealed and offered to the relayers once. */
 export async function observeOnce(config: ObservatoryConfig, deps: ObservatoryDeps = {}): Promise<JobReport[]> {
   const log = deps.log ?? createLog('observatory', config.logLevel)
-  const catalogue = loadCatalogue(config.packsDir)
+  const catalogue = withPackSources(loadCatalogue(config.packsDir), config.addedPacks)
   const metrics = createMetrics('nexus_observatory')
   const { reports, stop } = await startService({ log }, async ({ keep }) => {
     const chains = assemble(config, deps, { log, keep, catalogue, metrics })
@@ -349,7 +352,7 @@ export async function startObservatory(
     deps.onStep?.(step, subject)
   }
   return startService({ log, clock, random: deps.random, failures }, async ({ life, keep, serve, repeat, tell }) => {
-    const catalogue = loadCatalogue(config.packsDir)
+    const catalogue = withPackSources(loadCatalogue(config.packsDir), config.addedPacks)
     const chains = assemble(config, { ...deps, onStep }, { log, keep, catalogue, metrics })
     const passes = new Map<ChainParts, PassState>()
     const raiseAlarms = watchJobs(catalogue, log)

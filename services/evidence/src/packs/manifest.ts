@@ -74,6 +74,8 @@ export interface DatasetEntry {
   access: PinnedAccess | HttpAccess
   /** Makes it a named source: `options` then has placeholders for what the user chooses. */
   service?: Service
+  /** The marketplace pack that it comes from. No `pack.json` has this field. */
+  componentId?: Hex
 }
 
 /** A file inside an npm package, pinned by its hash. */

@@ -4,7 +4,7 @@ import { extname } from 'node:path'
 import { bindFeed, describeFeed, takesPoint } from '@nexus/cover/design/named-feed'
 import { fetchHistory } from '@nexus/cover/design/named-history'
 import { RAIN, type WrittenDesign } from '@nexus/cover/design/schema'
-import { type Template, templates } from '@nexus/cover/design/templates'
+import type { Template } from '@nexus/cover/design/templates'
 import { gridSources } from '@nexus/cover/grid/products'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
@@ -32,6 +32,7 @@ export interface Asked {
   options: NewOptions
   questions: Questions
   catalogue: Catalogue
+  templates: Readonly<Record<string, Template>>
   /** Notes about the design for the user. */
   notes: string[]
 }
@@ -148,7 +149,7 @@ export async function namedDesign(
 /** Both are null with `--table`, whose phases are of rain. */
 async function templateFor(
   { id, service }: NamedSource,
-  { options, questions }: Asked,
+  { options, questions, templates }: Asked,
 ): Promise<readonly [string, Template] | readonly [null, null]> {
   if (options.table !== undefined) return [null, null]
   const fitting = Object.entries(templates).filter(([, { variable = '' }]) =>
@@ -221,6 +222,8 @@ function withFeed(
 function notesOn(source: NamedSource, { dataset, options, choices }: Bound): string[] {
   const { id, licence, service } = source
   const waits = Number(options['finalAfterDays'] ?? 0)
+  const delay = `A result comes up to ${service.delayDays + waits} days after the season${waits > 0 ? `, of which ${waits} are for revisions (finalAfterDays=)` : ''}`
+  if (source.componentId !== undefined) return [delay, `Licence of the data: ${licence}, ${source.licencePage}`]
   const listed = {
     kind: 'http',
     baseUrl: choices['server'],
@@ -231,7 +234,7 @@ function notesOn(source: NamedSource, { dataset, options, choices }: Bound): str
     needsNoSetup(source)
       ? `Operators fetch ${id} without any configuration`
       : `Operators add to their "sources": ${printable(`"${dataset}": ${JSON.stringify(listed)}`)}`,
-    `A result comes up to ${service.delayDays + waits} days after the season${waits > 0 ? `, of which ${waits} are for revisions (finalAfterDays=)` : ''}`,
+    delay,
     `Licence: ${licence}. Read its terms and known defects: nexus source show ${id}`,
   ]
 }
