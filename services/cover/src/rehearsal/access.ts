@@ -1,4 +1,5 @@
 /** Where a rehearsal reads the datasets of a feed, and how late and forgetful they are. */
+
 import { writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { SIGNED_SOURCE } from '@nexus/evidence/aep/eql'
@@ -12,6 +13,7 @@ import type { FeedSpec } from '@nexus/kit/feed'
 import type { Params } from '@nexus/kit/observation'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { partsOf } from '../../../../oracles/shared/parts.ts'
+import { decodeIfParquet } from '../backtest/history/parquet.ts'
 import type { RehearsalSource } from './result.ts'
 
 /** One of the datasets that a feed reads. */
@@ -50,7 +52,7 @@ export const isUrl = (text: string): boolean => /^https?:\/\/\S+$/.test(text) &&
  * @throws NexusError `bad-source`
  */
 export async function givenAccess(
-  { adapter }: FeedDataset,
+  { adapter, dataset }: FeedDataset,
   source: NonNullable<RehearsalSource>,
   { folder, now }: { folder: string; now: number },
 ): Promise<SourceAccess> {
@@ -62,7 +64,7 @@ export async function givenAccess(
   if (typeof source !== 'string' && !(source instanceof Uint8Array))
     throw inputError('bad-source', 'only field stations have several URLs: give one')
   if (urls[0] !== undefined) return { kind: 'http', baseUrl: urls[0], licence }
-  const bytes = typeof source === 'string' ? new TextEncoder().encode(source) : source
+  const bytes = typeof source === 'string' ? new TextEncoder().encode(source) : await decodeIfParquet(dataset, source)
   const file = path.join(folder, sha256Hex(bytes))
   await writeFile(file, bytes)
   return { kind: 'pinned', path: file, url: 'file:rehearsal', licence, retrievedAt: formatUtcSeconds(now) }

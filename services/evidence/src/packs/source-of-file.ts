@@ -6,7 +6,7 @@ import type { SourceEntry } from './manifest.ts'
 /** A parser sees so much of a file to tell whether it is one of its own. */
 const START_BYTES = 131_072
 /** Endings of tables that have no adapter of their own. */
-const TABLES = ['.txt', '.tsv', '.tab', '.dat', '.rdb', '.xlsx', '.xlsm', '.xls']
+const TABLES = ['.txt', '.tsv', '.tab', '.dat', '.rdb', '.xlsx', '.xlsm', '.xls', '.parquet', '.pq']
 
 /** The adapter that reads a file: of those in the model's own pack the one that recognises it, else by the ending of its name. */
 export async function adapterFor(

@@ -1,5 +1,6 @@
 import { type BacktestDescription, describeBacktest } from '@nexus/cover/backtest/documents/json'
-import { type CoverData, createStudy, type LossData } from '@nexus/cover/backtest/from-data'
+import type { CoverData, LossData } from '@nexus/cover/backtest/from-data'
+import { openStudy } from '@nexus/cover/backtest/open-study'
 import { requireSinglePlace } from '@nexus/cover/backtest/run'
 import { getCatalogue } from '../catalogue.ts'
 import { requireParameters } from '../usage.ts'
@@ -13,6 +14,7 @@ export type BacktestCoverReturnType = BacktestDescription
 export type BacktestCoverErrorCode =
   | 'bad-design'
   | 'bad-param'
+  | 'bad-parquet'
   | 'doubtful-unit'
   | 'input-too-large'
   | 'missing-file'
@@ -35,5 +37,5 @@ export type BacktestCoverErrorCode =
  */
 export async function backtestCover(parameters: BacktestCoverParameters): Promise<BacktestCoverReturnType> {
   requireParameters(parameters, '{ design, history }')
-  return describeBacktest(await requireSinglePlace(createStudy(getCatalogue(), parameters)))
+  return describeBacktest(await requireSinglePlace(await openStudy(getCatalogue(), parameters)))
 }

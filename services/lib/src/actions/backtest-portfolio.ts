@@ -1,7 +1,8 @@
 import { type PortfolioBasisRisk, portfolioBasisRisk } from '@nexus/cover/backtest/basis-risk'
 import { describePlace, type PlaceDescription } from '@nexus/cover/backtest/documents/json'
-import { type CoverData, createStudy, type LossData } from '@nexus/cover/backtest/from-data'
+import type { CoverData, LossData } from '@nexus/cover/backtest/from-data'
 import { implausiblePlacesText } from '@nexus/cover/backtest/implausible'
+import { openStudy } from '@nexus/cover/backtest/open-study'
 import { aggregatePortfolio, type Portfolio } from '@nexus/cover/backtest/portfolio'
 import { backtestEveryPlace } from '@nexus/cover/backtest/run'
 import type { OnPlace } from '@nexus/cover/backtest/study'
@@ -38,7 +39,7 @@ export type BacktestPortfolioErrorCode = Exclude<BacktestCoverErrorCode, 'severa
  */
 export async function backtestPortfolio(parameters: BacktestPortfolioParameters): Promise<BacktestPortfolioReturnType> {
   requireParameters(parameters, '{ design, files }')
-  const study = createStudy(getCatalogue(), parameters)
+  const study = await openStudy(getCatalogue(), parameters)
   const places = await backtestEveryPlace(study, parameters.onProgress)
   return {
     implausible: implausiblePlacesText(places),

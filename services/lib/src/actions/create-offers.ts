@@ -1,4 +1,5 @@
-import { type CoverData, createStudy } from '@nexus/cover/backtest/from-data'
+import type { CoverData } from '@nexus/cover/backtest/from-data'
+import { openStudy } from '@nexus/cover/backtest/open-study'
 import { type DesignOffers, type OfferBasis, offerDesign } from '@nexus/cover/design/offers'
 import type { SaleOptions } from '@nexus/cover/design/sale'
 import { getCatalogue } from '../catalogue.ts'
@@ -38,7 +39,7 @@ export type CreateOffersErrorCode =
  */
 export async function createOffers(parameters: CreateOffersParameters): Promise<CreateOffersReturnType> {
   requireParameters(parameters, '{ design, history, year }')
-  const study = createStudy(getCatalogue(), parameters)
+  const study = await openStudy(getCatalogue(), parameters)
   const { implausible, offers, basis, skipped } = await offerDesign(study, parameters)
   const money = (minorUnits: bigint) => priceAmount(minorUnits, study.design.limit.decimals)
   return {

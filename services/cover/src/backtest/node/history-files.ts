@@ -10,8 +10,10 @@ import { isZip } from '@nexus/kit/tables/archive'
 import { encodingOf } from '@nexus/kit/tables/text'
 import { tableText } from '../../../../../oracles/shared/intake/table-text.ts'
 import { requireOneGrid } from '../../design/grid.ts'
+import { decodeIfParquet, isParquet } from '../history/parquet.ts'
 import { splitHistory } from '../history/station-tables.ts'
 import type { StationTable } from '../history/stations.ts'
+import { decodeHistory } from '../open-study.ts'
 import { createHistory, type History, type StationsInput } from '../study.ts'
 import { fileStore } from './file-store.ts'
 
@@ -25,7 +27,8 @@ const BLOCK = 16 * PIECE
 type Files = readonly [string, ...string[]]
 
 /** @throws NexusError `cannot-read`, `input-too-large` */
-export const readHistoryFile = async (file: string): Promise<History> => createHistory(file, await readInputFile(file))
+export const readHistoryFile = async (file: string): Promise<History> =>
+  decodeHistory(createHistory(file, await readInputFile(file)))
 
 /**
  * Tables of several years as one, in the order of the command. All need the same columns. If they are too large to be read at once, only their
@@ -39,7 +42,7 @@ export async function readHistoryFiles(files: Files): Promise<History> {
   if (more.length === 0) return readHistoryFile(file)
   let text = ''
   for await (const piece of joined(files, async function* (one) {
-    yield tableText(await readInputFile(one))
+    yield tableText(await decodeIfParquet(one, await readInputFile(one)))
   }))
     text += piece
   return createHistory(file, new TextEncoder().encode(text))
@@ -62,6 +65,12 @@ async function largeHistory(files: Files): Promise<History> {
       hash.update(piece)
     }
   const bytes = start ?? new Uint8Array()
+  if (isParquet(bytes))
+    throw inputError(
+      'input-too-large',
+      `Parquet files may have ${MAX_INPUT_BYTES} bytes together: save a larger history as CSV`,
+      { files },
+    )
   if (isZip(bytes)) return readHistoryFile(files[0]) // which says that a workbook is too large
   return { file: files[0], bytes, historyHash: hash.digest('hex'), parts: files }
 }
