@@ -22,7 +22,7 @@ export interface CoverData {
    * becomes `long-rains`. With `history`, an object needs no `station`, and its `name` then names the dataset.
    */
   design: WrittenDesign | string
-  /** The past measurements that `station` names: CSV, an Excel workbook, a GHCN-Daily file or another format of a source adapter. */
+  /** The past measurements that `station` names: CSV, Parquet, an Excel workbook, a GHCN-Daily file or another format of a source adapter. */
   history?: FileContent
   /** The other files that the design names, by those names: the history of a fallback or of each place, a table of places. */
   files?: Readonly<Record<string, FileContent>>
@@ -99,7 +99,7 @@ function parseDesign({ design, history }: CoverData, sources: DesignSources): De
 }
 
 /** One line that ends like the name of a data file. */
-const FILE_NAME = /^[^\r\n]{1,1000}\.(csv|tsv|txt|xlsx?|dly|json|nc|gz|zip)$/i
+const FILE_NAME = /^[^\r\n]{1,1000}\.(csv|tsv|txt|xlsx?|dly|json|nc|gz|zip|parquet)$/i
 
 function requireContent(what: string, content: FileContent): FileContent {
   if (typeof content !== 'string' || !FILE_NAME.test(content)) return content

@@ -1,5 +1,6 @@
 import { type BacktestDescription, describeBacktest } from '@nexus/cover/backtest/documents/json'
-import { type CoverData, createStudy } from '@nexus/cover/backtest/from-data'
+import type { CoverData } from '@nexus/cover/backtest/from-data'
+import { openStudy } from '@nexus/cover/backtest/open-study'
 import { premiumPercent, priceDoubts, requirePremium } from '@nexus/cover/backtest/price'
 import type { Report } from '@nexus/cover/backtest/report'
 import { requireSinglePlace } from '@nexus/cover/backtest/run'
@@ -48,7 +49,7 @@ export type PriceCoverErrorCode = BacktestCoverErrorCode | 'bad-loading' | 'no-r
  */
 export async function priceCover(parameters: PriceCoverParameters): Promise<PriceCoverReturnType> {
   requireParameters(parameters, '{ design, history }')
-  return describePrice(await requireSinglePlace(createStudy(getCatalogue(), parameters)))
+  return describePrice(await requireSinglePlace(await openStudy(getCatalogue(), parameters)))
 }
 
 /** @throws NexusError `no-result` */
