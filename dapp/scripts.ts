@@ -22,7 +22,7 @@ async function headlineTexts(): Promise<string> {
   const { headlineKeys } = await load('src/summary/summary.ts')
   const all: Record<string, object> = {}
   for (const language of ['en', 'fr', 'es', 'sw', 'ar']) {
-    const texts = { ...read(`src/words/${language}.json`), ...read(`src/pools/words/${language}.json`) }
+    const texts = read(`src/words/${language}.json`)
     all[language] = Object.fromEntries([...headlineKeys, 'summary.unchecked'].map(key => [key, texts[key]]))
   }
   return JSON.stringify(all)
@@ -33,17 +33,19 @@ const allowed = (code: string) => `'sha256-${createHash('sha256').update(code).d
 export const ownScripts = (target: string[]): Plugin => ({
   name: 'own-scripts',
   apply: 'build',
-  /** A browser draws nothing before it has the styles, so they are in the first answer too. */
+  /** A browser draws nothing before it has the styles, so the shared ones are in the first answer. A page loads its own. */
   async transformIndexHtml(html, { bundle: files = {} }) {
     const code = await bundle('src/summary/early.ts', target, { TEXTS: await headlineTexts() })
     const signed = await bundle('src/summary/signed.ts', target)
-    const styles = Object.values(files).find(({ fileName }) => fileName.endsWith('.css'))
+    const styles = Object.values(files).find(({ fileName }) => fileName.endsWith('.css') && html.includes(fileName))
     if (styles?.type !== 'asset') throw new Error('the build has no styles')
     delete files[styles.fileName]
+    for (const file of Object.values(files))
+      if (file.type === 'chunk') file.viteMetadata?.importedCss.delete(styles.fileName)
     return html
       .replace("script-src 'self'", `script-src 'self' ${allowed(signed)} ${allowed(code)}`)
       .replace('<title>', () => `<script>${signed}</script>\n    <title>`)
-      .replace("style-src 'self'", `style-src ${allowed(`${styles.source}`)}`)
+      .replace("style-src 'self'", `style-src 'self' ${allowed(`${styles.source}`)}`)
       .replace(/<link rel="stylesheet"[^>]*>/, () => `<style>${styles.source}</style>`)
       .replace('<noscript>', () => `<script>${code}</script>\n    <noscript>`)
   },

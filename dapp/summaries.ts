@@ -4,14 +4,14 @@ import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject,
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { settlementsIn } from '@nexus/cover/legacy/sold'
-import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
+import { coverPoolsOf, isCoverId } from '@nexus/cover/onchain/pools/read'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import { openSuite, type Suite } from './src/chain/open.ts'
 import { readConfig } from './src/config.ts'
 import { readSummary } from './src/summary/read.ts'
-import { type Summary, type SummaryFile, signedText } from './src/summary/summary.ts'
+import { hasAmount, type Summary, type SummaryFile, signedText } from './src/summary/summary.ts'
 
 /** The web server never reads half a file. */
 function write(file: string, text: string): void {
@@ -33,12 +33,17 @@ function keyIn(file: string, folder: string): KeyObject {
 
 async function payoutsOn(suite: Suite): Promise<Set<Hex>> {
   const { client, manifest, chain } = suite
-  const ofPools = manifest.contracts?.['CoverPools']
-    ? await readEvents(client, {
-        ...coverPoolsOf(manifest),
-        eventName: 'ReadingCounted',
-        fromBlock: chain.firstBlock,
-      })
+  const query = manifest.contracts?.['CoverPools'] && {
+    ...coverPoolsOf(manifest),
+    fromBlock: chain.firstBlock,
+    strict: true as const,
+  }
+  const ofPools = query
+    ? [
+        ...(await readEvents(client, { ...query, eventName: 'ReadingCounted' })),
+        ...(await readEvents(client, { ...query, eventName: 'CoverClosed' })),
+        ...(await readEvents(client, { ...query, eventName: 'Collected' })).filter(({ args }) => isCoverId(args.id)),
+      ]
     : []
   return new Set([...(await settlementsIn(suite)), ...ofPools].map(({ transactionHash }) => transactionHash))
 }
@@ -53,7 +58,7 @@ export async function writeSummaries(folder: string, keyFile: string): Promise<{
   function isSigned(tx: Hex, file: string): boolean {
     try {
       const { summary, signature }: SummaryFile = JSON.parse(readFileSync(file, 'utf8'))
-      return verify('sha256', textOf(tx, summary), signer, Buffer.from(signature, 'base64'))
+      return hasAmount(summary) && verify('sha256', textOf(tx, summary), signer, Buffer.from(signature, 'base64'))
     } catch {
       return false // it is missing, or somebody else wrote it
     }

@@ -153,10 +153,13 @@ const browsersOfTheList = {
  */
 const groups: Rolldown.CodeSplittingGroup[] = [
   { name: 'start', tags: ['$initial'] },
-  { name: 'covers', test: /src\/((legacy\/)?cover\/read|index\/phrases)\.ts$|onchain\/pools\/read\.ts$/ },
-  { name: 'parts', test: /src\/(ui\/(form|lists|live)|pictures\/key)\.tsx$/ },
-  { name: 'payout', test: /src\/payout\/page\.tsx$/ },
-  { name: 'checks', test: /src\/payout\/checks\.tsx$/ },
+  {
+    name: 'covers',
+    test: /src\/(cover\/read|report|terms\/formula|index\/phrases)\.ts$|onchain\/pools\/(read|parts|shares)\.ts$/,
+  },
+  { name: 'parts', test: /src\/(ui\/(account|form|layout|lists|live)|pictures\/key)\.tsx$/ },
+  { name: 'shared', test: /src\/(ui\/(badge|headline|name|share|stats)\.tsx|words\/page-words\.ts)$/ },
+  { name: 'payout', test: /src\/payout\/(transaction\.ts|measurement\.tsx)$/ },
   { name: 'tables', test: /oracles\/sources\/csv\/v2\/parse\.ts$/ },
   { name: 'newest-tables', test: /oracles\/sources\/csv\/v5\/parse\.ts$/ },
   { name: 'days', test: /oracles\/models\/daily\/((v2\/)?sums|fallback)\.ts$/ },
@@ -195,7 +198,6 @@ export default defineConfig({
     target,
     modulePreload: { polyfill: false },
     assetsInlineLimit: 0,
-    cssCodeSplit: false, // all styles together are smaller than the requests for their parts
     copyPublicDir: false, // it holds a nexus.json of whoever changes the pages
     reportCompressedSize: false,
     license: { fileName: 'licences.json' },

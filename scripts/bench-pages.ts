@@ -1,10 +1,9 @@
 /** How quickly the web pages answer, on the chain of a recorded run: `node scripts/bench-pages.ts`. Needs Chromium. */
-import { accounts } from '@nexus/practice/local/accounts'
-import { suite } from '@nexus/practice/local/released/suite'
+import { chainClock } from '@nexus/practice/local/clock'
 import { localRpc } from '@nexus/practice/local/rpc'
 import type { Browser, BrowserContextOptions } from 'playwright-core'
 import { launchChromium } from '../test/dapp/support/chromium.ts'
-import { type RecordedRun, startRecordedRun } from '../test/dapp/support/recorded-run.ts'
+import { type RecordedRun, startDemoRun } from '../test/dapp/support/recorded-run.ts'
 import { loadedBytes, noteWhenShown, publishSite, slowDown } from '../test/dapp/support/site.ts'
 
 const RUNS = 9
@@ -66,7 +65,7 @@ async function onSlowPhone(browser: Browser, run: RecordedRun): Promise<[string,
 export async function pageRates(): Promise<[what: string, figure: string][]> {
   const browser = await launchChromium()
   if (!browser) return []
-  const run = await startRecordedRun()
+  const run = await startDemoRun()
   try {
     const opened: number[] = []
     for (let turn = 0; turn < RUNS; turn++) {
@@ -74,22 +73,21 @@ export async function pageRates(): Promise<[what: string, figure: string][]> {
       const page = await context.newPage()
       const began = performance.now()
       await page.goto(`${run.url}/#/payout/${run.outcome.policies[0]?.settleTx}`)
-      await page.getByRole('button').first().click({ trial: true }) // it is there, and the page reacts
+      await page.locator('.payout').getByRole('button').first().click({ trial: true }) // it is there, and the page reacts
       opened.push(performance.now() - began)
       await context.close()
     }
 
-    const { deposit, pool } = suite(localRpc(run.rpcUrl), run.manifest)
-    const [depositor] = accounts.depositors
+    const clock = chainClock(localRpc(run.rpcUrl).request)
     const page = await browser.newPage({ locale: 'en-KE', ...phone })
-    await page.goto(`${run.url}/#/pool/${pool}`)
-    const capital = page.locator('h1 strong')
+    await page.goto(`${run.url}/#/pool/${run.outcome.poolId}`)
+    const newestBlock = async () => (await page.locator('.freshness').textContent())?.split('. ')[0]
     const shown: number[] = []
     for (let turn = 0; turn < RUNS; turn++) {
-      const before = await capital.textContent()
-      await deposit(depositor, 1_000_000_000n) // resolves when it is in a block
+      const before = await newestBlock()
+      await clock.moveBy(3_600) // mines a block
       const began = performance.now()
-      while ((await capital.textContent()) === before) await page.waitForTimeout(20)
+      while ((await newestBlock()) === before) await page.waitForTimeout(20)
       shown.push(performance.now() - began)
     }
     await page.close()

@@ -9,7 +9,6 @@ import { routeOf } from './route.ts'
 import '../../services/kit/data/style.css'
 import './ui/shell.css'
 import './ui/components.css'
-import './home/home.css'
 import './pictures/pictures.css'
 import { WordsProvider } from './words/words.tsx'
 

@@ -2,7 +2,7 @@ import { createServer, type Server } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { expect } from 'chai'
 import type { Page } from 'playwright-core'
-import { type Session, startSession } from './support/session.ts'
+import { type Session, startDemoSession } from './support/session.ts'
 
 /** As hosted endpoints say it. */
 const REFUSAL = { code: -32600, message: 'eth_getLogs is limited to a 25 block range' }
@@ -18,7 +18,7 @@ describe('an endpoint', () => {
   const ranges: number[] = []
 
   before(async function () {
-    session = await startSession(this)
+    session = await startDemoSession(this)
     endpoint = createServer(async (request, response) => {
       const headers = { 'access-control-allow-origin': '*', 'access-control-allow-headers': '*' }
       const body = await text(request)

@@ -58,7 +58,8 @@ describe('measurements and operators on the web pages', () => {
     await page.getByText('Final since 4 Jan 2013, 03:00').waitFor()
     expect(await verdicts()).to.deep.equal(Array(3).fill('Checked'))
     await page.getByText('It also gets 17.4 mm.').waitFor()
-    expect(await page.locator('.rows code').allTextContents()).to.have.members(rain().signers)
+    const signers = await page.locator('.signers .named').all()
+    expect(await Promise.all(signers.map(one => one.getAttribute('title')))).to.have.members(rain().signers)
     expect([await isTooWide(page), await barriers(page)]).to.deep.equal([false, []])
   })
 

@@ -1,7 +1,7 @@
 import { expect } from 'chai'
 import type { Page } from 'playwright-core'
 import { phone } from './support/screens.ts'
-import { type Session, startSession } from './support/session.ts'
+import { type Session, startDemoSession } from './support/session.ts'
 
 /** Functions that browsers got after 2022. Runs in the page, where this file's types do not hold: hence as text. */
 const WITHOUT_NEWER_FUNCTIONS = `
@@ -30,7 +30,7 @@ describe('a phone with a browser of 2022', () => {
   const errors: string[] = []
 
   before(async function () {
-    session = await startSession(this)
+    session = await startDemoSession(this)
     const context = await session.browser.newContext({ locale: 'en-KE', ...phone })
     await context.addInitScript(WITHOUT_NEWER_FUNCTIONS)
     page = await context.newPage()
@@ -39,14 +39,14 @@ describe('a phone with a browser of 2022', () => {
   after(() => page?.context().close())
 
   it('shows the pages', async () => {
-    const { url, outcome, manifest } = session.run
+    const { url, outcome } = session.run
     const payout = outcome.policies.find(({ name }) => name === 'Seattle driest 90 days')
     const pages = {
       '/': 'Recent payouts',
       '/offers': 'Buy a cover',
-      '/operators': 'signed',
+      '/operators': 'Example Operator 1',
       [`/payout/${payout?.settleTx}`]: 'From the promise to the money',
-      [`/pool/${manifest.pools['season']}`]: 'Put money in',
+      [`/pool/${outcome.poolId}`]: 'nxUSD',
       '/complaint/new': 'What happened?',
     }
     for (const [where, text] of Object.entries(pages)) {
@@ -61,6 +61,6 @@ describe('a phone with a browser of 2022', () => {
     const { url, outcome } = session.run
     await page.goto(`${url}/#/payout/${outcome.policies[0]?.settleTx}`)
     await page.locator('.checks ol:not(:has(.checking))').waitFor()
-    expect(await page.locator('.checks .verdict').allInnerTexts()).to.deep.equal(Array(6).fill('Checked'))
+    expect(await page.locator('.checks .verdict').allInnerTexts()).to.deep.equal(Array(7).fill('Checked'))
   })
 })

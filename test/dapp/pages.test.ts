@@ -6,7 +6,7 @@ import { barriers, isTooWide } from './support/barriers.ts'
 import { changeAnswers } from './support/endpoint.ts'
 import type { RecordedRun } from './support/recorded-run.ts'
 import { desktop, phone } from './support/screens.ts'
-import { startSession } from './support/session.ts'
+import { startDemoSession } from './support/session.ts'
 
 describe('the web pages', () => {
   let browser: Browser
@@ -14,7 +14,7 @@ describe('the web pages', () => {
   let page: Page
 
   before(async function () {
-    const session = await startSession(this)
+    const session = await startDemoSession(this)
     browser = session.browser
     run = session.run
   })
@@ -54,7 +54,7 @@ describe('the web pages', () => {
         .to.contain('17.4 mm')
         .and.to.contain('The cover pays below 60 mm.')
       expect(await textOf('.measured')).to.contain('5 of 7 independent operators')
-      expect(await verdicts()).to.deep.equal(Array(6).fill('Checked'))
+      expect(await verdicts()).to.deep.equal(Array(7).fill('Checked'))
     })
 
     it('does not tell who was paid', async () => {
@@ -86,12 +86,14 @@ describe('the web pages', () => {
     })
 
     it('notice data that are not those that were signed', async () => {
-      const [[name, pack] = []] = [...run.packs]
-      if (!name || !pack) throw new Error('the fixture has no pack')
+      const name = `packs/${policy('Seattle driest 90 days').aepId}.zip`
+      const pack = run.packs.get(name)
+      if (!pack) throw new Error('the fixture has no pack')
       run.packs.set(name, readFileSync(fixture('rain.zip'))) // sound, and of another reading
       try {
         await open(payoutOf('Seattle driest 90 days'))
         expect(await verdicts()).to.include('Could not be checked')
+        expect(await textOf('.checks .badge')).to.equal('Not fully checked')
       } finally {
         run.packs.set(name, pack)
       }
@@ -108,11 +110,33 @@ describe('the web pages', () => {
       await page.getByText('250,000 nxUSD').first().waitFor()
     })
 
-    it('show what a cover measured, in the language of the browser', async () => {
-      await open(`/cover/${policy('Seattle wettest day').policyId}`, { ...phone, locale: 'fr-FR' })
-      await page.getByRole('heading', { name: 'Pluie du jour le plus pluvieux 55,9 mm' }).waitFor()
-      expect(await textOf('.payout h1')).to.match(/^75.000 nxUSD ont été envoyés/)
-      expect(await barriers(page)).to.deep.equal([])
+    it('show the measurement behind a payment to a phone', async () => {
+      await open(`/r/${run.outcome.payments.household.receipt}`)
+      expect(await textOf('.receipt .measured')).to.equal('Rain in the driest 90 days 17.4 mm')
+      await page.getByText('The cover pays below 60 mm.').waitFor()
+      expect([await isTooWide(page), await barriers(page)]).to.deep.equal([false, []])
+    })
+
+    it('lead from the menu to each section, and leave the menu out in print', async () => {
+      await open('/')
+      await page.getByRole('link', { name: /^4\.4 m .* Highest level of the river/ }).waitFor()
+      const menu = page.getByRole('navigation', { name: 'Main menu' })
+      for (const name of ['Insurance', 'Invest', 'Insurers', 'Governance', 'Audit']) {
+        await menu.getByRole('link', { name }).click()
+        await menu.locator('[aria-current]', { hasText: name }).waitFor()
+      }
+      await page.locator('.section-nav').getByRole('link', { name: 'Operators' }).click()
+      await page.getByText('Example Operator 1').first().waitFor()
+      await page.emulateMedia({ media: 'print' })
+      expect(await page.getByRole('navigation').count()).to.equal(0)
+    })
+
+    it('do not report a failed search as one without results', async () => {
+      await open('/')
+      await page.getByRole('textbox').fill('Seattle')
+      await page.route(`${run.rpcUrl}/**`, route => route.abort())
+      await page.getByRole('button', { name: 'Show' }).click()
+      await page.locator('form').getByText('The blockchain does not answer').waitFor()
     })
 
     it('find covers by their place, and a payout by its code, from the first page', async () => {
@@ -127,6 +151,7 @@ describe('the web pages', () => {
       expect(links).to.include.members(
         ['Seattle wettest day', 'Seattle driest 90 days'].map(name => `#/cover/${policy(name).policyId}`),
       )
+      expect(links).to.include(`#/pool/${run.outcome.poolId}`)
       expect(links).not.to.include(`#/cover/${policyId}`)
       await page.getByRole('textbox').fill('taiwan')
       await page.getByRole('button', { name: 'Show' }).click()
@@ -156,7 +181,7 @@ describe('the web pages', () => {
       await page.getByText('Perhaps there is a new version of it').waitFor()
       await page.unroute('**/assets/page-*.js')
       await page.getByRole('button', { name: 'Try again' }).click()
-      await page.getByRole('heading', { name: 'The committee now' }).waitFor()
+      await page.getByText('Example Operator 1').first().waitFor()
     })
 
     it('find a payout once the endpoint has its block', async () => {

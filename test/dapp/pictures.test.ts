@@ -123,7 +123,7 @@ describe('the pictures of the pages', () => {
     expect(paid).to.contain('Seattle').and.not.to.contain('Japan')
     expect(measured).to.contain('Taiwan')
     await page.getByRole('link', { name: /^Last payout: .* nxUSD, on / }).waitFor()
-    expect(await page.locator('.doors h2').count()).to.equal(3)
+    expect(await page.locator('.doors h2').count()).to.equal(4)
     await isForEverybody()
   })
 

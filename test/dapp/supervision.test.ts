@@ -1,14 +1,14 @@
 import { expect } from 'chai'
 import type { Page } from 'playwright-core'
 import { barriers, isTooWide } from './support/barriers.ts'
-import { type Session, startSession } from './support/session.ts'
+import { type Session, startDemoSession } from './support/session.ts'
 
 describe('the page for supervisors', () => {
   let session: Session
   let page: Page
 
   before(async function () {
-    session = await startSession(this)
+    session = await startDemoSession(this)
     const context = await session.browser.newContext({ viewport: { width: 360, height: 740 }, locale: 'en-KE' })
     page = await context.newPage()
     await page.goto(`${session.run.url}/#/supervision`)
@@ -20,9 +20,9 @@ describe('the page for supervisors', () => {
   it('adds up what was paid since a day, and leads to the evidence', async () => {
     await page.getByLabel('Premiums, payouts').fill('2010-01-01')
     const payouts = figure('Payouts that became due')
-    await payouts.waitFor()
-    // 467,000 to the holders of policies, and 21,000 to a list of households
-    expect(await payouts.locator('strong').textContent()).to.equal('488,000\u00a0nxUSD')
+    await payouts.getByText('558,000').waitFor()
+    // 537,000 to the holders of five covers, and 21,000 to a list of households
+    expect(await payouts.locator('strong').textContent()).to.equal('558,000\u00a0nxUSD')
     await payouts.getByText('Where it comes from').click()
     await payouts.getByRole('link').first().waitFor()
   })

@@ -1,8 +1,10 @@
 import type { Hex } from 'viem'
 import { Account } from '../ui/account.tsx'
+import { Card, Page, Split } from '../ui/layout.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
+import { Timeline } from '../ui/timeline.tsx'
 import * as formats from '../words/formats.ts'
 import { Money } from './money.tsx'
 import { type Complaint, readComplaint } from './read.ts'
@@ -27,34 +29,39 @@ export function Follow({ id, query }: { id: string; query: string }) {
   ) : (
     <code>{view.subject ? `${view.subject.kind} ${formats.short(view.subject.id)}` : '–'}</code>
   )
+  const aside = (
+    <>
+      <Card>
+        <Facts
+          rows={[
+            [say('case.asks'), formats.amount(locale, view.claimedAssets, asset)],
+            [say('case.about'), about],
+            [say('case.against'), <Account key="respondent" address={view.respondent} />],
+          ]}
+        />
+      </Card>
+      <Card title={say('case.history')}>
+        <History complaint={complaint} />
+      </Card>
+    </>
+  )
   return (
-    <article>
-      <p className="source">{name}</p>
-      <h1>{title}</h1>
-      <p className="lead">{lead}</p>
-      <Money complaint={complaint} changed={changed} />
-      <Steps complaint={complaint} given={given} changed={changed} />
-      <Facts
-        rows={[
-          [say('case.asks'), formats.amount(locale, view.claimedAssets, asset)],
-          [say('case.about'), about],
-          [say('case.against'), <Account key="respondent" address={view.respondent} />],
-        ]}
-      />
-      <h2>{say('case.words')}</h2>
-      <Words packed={given.get('claim')} hash={claimHash} />
-      {answerHash && (
-        <>
-          <h2>{say('case.answer')}</h2>
-          <Words packed={given.get('answer')} hash={answerHash} />
-        </>
-      )}
-      <h2>{say('case.history')}</h2>
-      <History complaint={complaint} />
-      <div className="actions">
-        <Share title={`${name}: ${title}`} />
-      </div>
-    </article>
+    <Page eyebrow={name} title={title} lead={lead} actions={<Share title={`${name}: ${title}`} />}>
+      <Split aside={aside}>
+        <Card>
+          <Money complaint={complaint} changed={changed} />
+          <Steps complaint={complaint} given={given} changed={changed} />
+        </Card>
+        <Card title={say('case.words')}>
+          <Words packed={given.get('claim')} hash={claimHash} />
+        </Card>
+        {answerHash && (
+          <Card title={say('case.answer')}>
+            <Words packed={given.get('answer')} hash={answerHash} />
+          </Card>
+        )}
+      </Split>
+    </Page>
   )
 }
 
@@ -90,5 +97,13 @@ function History({ complaint: { view } }: { complaint: Complaint }) {
   const events = view.timeline.flatMap(({ at, event }) =>
     told.filter(name => name === event).map(name => ({ at, name })),
   )
-  return <Facts rows={events.map(({ at, name }) => [formats.day(locale, at), say(`event.${name}`)])} />
+  return (
+    <Timeline
+      steps={events.map(({ at, name }) => ({
+        title: say(`event.${name}`),
+        time: formats.day(locale, at),
+        state: 'done',
+      }))}
+    />
+  )
 }

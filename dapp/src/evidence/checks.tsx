@@ -3,12 +3,11 @@ import { callSignatures } from '@nexus/payout/reconstruct/call-signatures'
 import { committee } from '@nexus/payout/reconstruct/chain-steps'
 import { resultOf } from '@nexus/payout/reconstruct/result'
 import { useSuite } from '../chain/suite.tsx'
-import { unitOf } from '../index/catalogue.ts'
-import { indexName, indexValue } from '../index/phrases.ts'
+import { indexName, indexUnit, indexValue } from '../index/phrases.ts'
 import { Check, Source, type Verdict } from '../payout/check.tsx'
 import { PackCheck } from '../payout/pack-check.tsx'
-import { Account } from '../ui/account.tsx'
 import { messageOf } from '../ui/message.ts'
+import { Name } from '../ui/name.tsx'
 import { useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
 import { computeAgain } from './compute.ts'
@@ -21,9 +20,9 @@ import { useEvidenceWords } from './words.ts'
 export function EvidenceChecks({ evidence }: { evidence: Evidence }) {
   const { say } = useEvidenceWords()
   return (
-    <section className="checks">
+    <section className="card checks">
       <h2>{say('check.title')}</h2>
-      <p>{say('check.intro')}</p>
+      <p className="source">{say('check.intro')}</p>
       <ol>
         <PackCheck aepId={evidence.aepId} />
         <ResultCheck evidence={evidence} />
@@ -52,7 +51,7 @@ function ResultCheck({ evidence: { aepId, feed, anchor } }: { evidence: Evidence
     <Check title={say('compute.title')} verdict={verdict} why={error ? messageOf(error) : undefined}>
       {computed && <p>{say(isSame ? 'compute.same' : 'compute.differs', { value, signed })}</p>}
       {computed && (
-        <Series title={indexName(words, feed)} series={computed.series} at={computed.time} unit={unitOf(feed.model)} />
+        <Series title={indexName(words, feed)} series={computed.series} at={computed.time} unit={indexUnit(feed)} />
       )}
       {computed && feed.model === 'plan' && (
         <ul dir="ltr">
@@ -104,10 +103,10 @@ function SignatureCheck({ evidence: { aepId, state, facts, anchor, signers, oper
       <p>
         {say('signed.text', { signed: signers.length, operators })} {state !== 'void' && say('signed.each')}
       </p>
-      <ul className="rows">
+      <ul className="signers">
         {signers.map(operator => (
           <li key={operator}>
-            <Account address={operator} />
+            <Name address={operator} />
           </li>
         ))}
       </ul>

@@ -1,7 +1,9 @@
+import { isFinal } from '@nexus/chain/states'
 import { datasetTitle } from '../index/catalogue.ts'
 import { indexName, indexValue } from '../index/phrases.ts'
 import { Picture } from '../pictures/picture.tsx'
-import { Headline } from '../ui/headline.tsx'
+import { Answer } from '../ui/headline.tsx'
+import { Card, Split } from '../ui/layout.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
@@ -31,31 +33,36 @@ export function EvidencePage({ id }: { id: string }) {
     </details>
   )
   const quality = `eql.${anchor.eql}` as keyof EvidenceMessages // 0 to 4, as the contract has it
+  const actions = (
+    <>
+      <Dispute evidence={evidence} changed={changed} />
+      <Share title={`${name}: ${value}`} />
+    </>
+  )
   return (
-    <article className="payout evidence">
-      <Headline title={value} lead={name} />
-      <p className="next">
+    <article className="page payout evidence">
+      <Answer title={value} lead={name} actions={actions} />
+      <p className={`next notice tone-${isFinal(state) ? 'good' : state === 'void' ? 'bad' : 'warm'}`}>
         {say(`state.${state === 'none' || state === 'anchored' ? 'open' : state}`, {
           time: formats.moment(locale, finalAt),
         })}{' '}
         {(anchor.flags & PROVISIONAL) !== 0 && say('provisional')}
       </p>
-      <Picture feed={feed} season={anchor} formula={null} aepId={evidence.aepId} />
-      <Facts
-        rows={[
-          [say('measured.when'), formats.period(locale, anchor.from, anchor.to)],
-          [say('measured.where'), datasetTitle(feed.source.dataset)],
-          [say('fact.method'), `${feed.model} ${feed.modelVersion}`],
-          [say('fact.uncertainty'), uncertainty ?? say('fact.no-uncertainty')],
-          [say('fact.quality'), say(quality)],
-        ]}
-      />
-      <EvidenceChecks evidence={evidence} />
-      <Changes evidence={evidence} />
-      <div className="actions">
-        <Dispute evidence={evidence} changed={changed} />
-        <Share title={`${name}: ${value}`} />
-      </div>
+      <Split aside={<EvidenceChecks evidence={evidence} />}>
+        <Card>
+          <Picture feed={feed} season={anchor} formula={null} aepId={evidence.aepId} />
+          <Facts
+            rows={[
+              [say('measured.when'), formats.period(locale, anchor.from, anchor.to)],
+              [say('measured.where'), datasetTitle(feed.source.dataset)],
+              [say('fact.method'), `${feed.model} ${feed.modelVersion}`],
+              [say('fact.uncertainty'), uncertainty ?? say('fact.no-uncertainty')],
+              [say('fact.quality'), say(quality)],
+            ]}
+          />
+        </Card>
+        <Changes evidence={evidence} />
+      </Split>
     </article>
   )
 }
@@ -65,13 +72,12 @@ function Changes({ evidence: { aepId, anchor, feed, revisions, disputes } }: { e
   const { say, locale } = words
   const others = revisions.filter(one => one.aepId !== aepId)
   return (
-    <section>
-      <h2>{say('changes.title')}</h2>
+    <Card title={say('changes.title')}>
       {disputes.length + others.length === 0 && <p>{say('changes.none')}</p>}
-      <ul className="list">
+      <ul className="rows">
         {disputes.map(({ kind, at }) => (
           <li key={kind}>
-            {say(`dispute.${kind}`)} <span>{formats.moment(locale, at)}</span>
+            {say(`dispute.${kind}`)} <small>{formats.moment(locale, at)}</small>
           </li>
         ))}
         {others.map(one => (
@@ -84,6 +90,6 @@ function Changes({ evidence: { aepId, anchor, feed, revisions, disputes } }: { e
           </li>
         ))}
       </ul>
-    </section>
+    </Card>
   )
 }

@@ -1,7 +1,9 @@
 import { useSuite } from '../chain/suite.tsx'
+import { Icon } from '../ui/icon.tsx'
+import { Card } from '../ui/layout.tsx'
 import { useWords } from '../words/words.tsx'
 
-/** The ways in, for three kinds of readers. A link is left out where the deployment lacks its contracts. */
+/** The ways in, for four kinds of readers. A link is left out where the deployment lacks its contracts. */
 export function Doors() {
   const { say } = useWords()
   const { config, manifest } = useSuite()
@@ -9,6 +11,7 @@ export function Doors() {
   const doors = [
     [
       'home.households',
+      'umbrella',
       [
         ['#/offers', 'home.buy-cover', true],
         ['#/r/', 'home.receipt', fiatOrders],
@@ -17,7 +20,17 @@ export function Doors() {
       ],
     ],
     [
+      'home.insurers',
+      'sliders',
+      [
+        ['#/studio', 'home.studio', true],
+        ['#/packs', 'home.packs', true],
+        ['#/payments', 'home.payments', fiatOrders],
+      ],
+    ],
+    [
       'home.checkers',
+      'shield',
       [
         ['#/operators', 'home.operators', true],
         ['#/decisions', 'home.decisions', governance ?? rails],
@@ -26,6 +39,7 @@ export function Doors() {
     ],
     [
       'home.funders',
+      'growth',
       [
         ['#/pools', 'home.deposit', true],
         ['#/rounds', 'home.rounds', funding],
@@ -33,10 +47,13 @@ export function Doors() {
     ],
   ] as const
   return (
-    <nav className="doors">
-      {doors.map(([title, links]) => (
-        <section key={title}>
-          <h2>{say(title)}</h2>
+    <nav className="doors cards cards-4">
+      {doors.map(([title, icon, links]) => (
+        <Card key={title}>
+          <h2>
+            <Icon name={icon} />
+            {say(title)}
+          </h2>
           {links.map(
             ([href, text, isThere]) =>
               isThere && (
@@ -45,7 +62,7 @@ export function Doors() {
                 </a>
               ),
           )}
-        </section>
+        </Card>
       ))}
     </nav>
   )

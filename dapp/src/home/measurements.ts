@@ -10,7 +10,7 @@ import { atLeast } from '../chain/newest.ts'
 import type { Suite } from '../chain/open.ts'
 import { feedOf } from '../cover/read.ts'
 import { keepOnce } from '../ui/read.ts'
-import { sinceWhen } from './read.ts'
+import { sinceWhen } from './since.ts'
 
 const MAX_SHOWN = 12
 

@@ -1,5 +1,7 @@
 import { roundFactoryAbi } from '@nexus/chain/abi/RoundFactory'
+import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { dataText } from '@nexus/governance/published-text'
+import { printable } from '@nexus/kit/printable'
 import { readReceiptCode } from '@nexus/payments/fiat-bridge/receipt-code'
 import { currentCommittees } from '@nexus/payout/reconstruct/committees'
 import { type Address, getAddress, isAddress, isAddressEqual } from 'viem'
@@ -7,18 +9,22 @@ import type { Suite } from '../chain/open.ts'
 import { datasetTitle } from '../index/catalogue.ts'
 import { indexName } from '../index/phrases.ts'
 import { boughtCovers } from '../pools/activity.ts'
-import { coversOnSale } from '../pools/read.ts'
+import { coversOnSale, listPools, readOffer } from '../pools/read.ts'
 import { readRails } from '../rail/opened.ts'
 import { readReceipt } from '../receipt/read.ts'
 import { newestRounds } from '../round/newest.ts'
+import * as formats from '../words/formats.ts'
 import type { Words } from '../words/words.tsx'
-import { findCovers, sinceWhen } from './read.ts'
+import { findCovers } from './read.ts'
+import { sinceWhen } from './since.ts'
 
 export interface Named {
   href: string
   name: string
-  /** Where its data are from. */
+  /** Its place, data, period or seller. */
   about?: string
+  /** Found by these words too, which are not shown. */
+  keywords?: string
 }
 
 /** The page of an account: of a pool, a rail, a round or an operator, else of the covers that it bought. */
@@ -52,24 +58,47 @@ const MOST_COVERS = 50
 /** Without accents and in one letter case, as people type it. */
 const plain = (text: string): string => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase()
 
+/** An offer and its pool, by the name and place in its document, by what it measures, and by its seller. */
+function nameOffer({ config }: Suite, words: Words, offer: OfferDescription): Named[] {
+  const { coverId, pool, parts, untrusted, untrustedDocument: document } = offer
+  const title = document?.name ?? (untrusted && indexName(words, untrusted.feed))
+  if (!title) return []
+  const name = printable(title)
+  const place = document?.place.name ?? (untrusted && datasetTitle(untrusted.place))
+  const period = formats.period(words.locale, offer.windowStartsAt, offer.windowEndsAt)
+  const about = printable([place, period, config.names[pool.manager.toLowerCase()]].filter(Boolean).join(' · '))
+  const keywords = parts
+    .flatMap(part => (part.untrusted ? [part.untrusted.peril, indexName(words, part.untrusted.feed)] : []))
+    .join(' ')
+  return [
+    { href: `#/cover/${coverId}`, name, about, keywords },
+    { href: `#/pool/${pool.poolId}`, name: words.say('search.pool', { name }), about, keywords },
+  ]
+}
+
 /** Everything with all words of a text in its name, or with a place of that name. */
 export async function findByName(suite: Suite, words: Words, text: string): Promise<Named[]> {
   const wanted = plain(text).split(/\s+/)
-  const [onSale, bought, covers, rails, rounds] = await Promise.all([
+  const [onSale, pools, bought, covers, rails, rounds] = await Promise.all([
     coversOnSale(suite),
+    listPools(suite),
     boughtCovers(suite, { fromBlock: await sinceWhen(suite), count: MOST_COVERS }),
     findCovers(suite, undefined, MOST_COVERS),
     readRails(suite),
     suite.manifest.funding ? newestRounds(suite) : [],
   ])
-  const offered = onSale.map(({ coverId, untrusted }) => ({ coverId, feed: untrusted?.feed }))
-  const ofPools = new Map([...offered, ...bought].map(cover => [cover.coverId, cover]))
+  const known = new Set(onSale.map(({ coverId }) => coverId))
+  // A pool that sells nothing now is still found by its first offer.
+  const others = new Set([
+    ...bought.map(({ coverId }) => coverId),
+    ...pools.flatMap(({ coverIds }) => coverIds.slice(0, 1)),
+  ])
+  const offers = [
+    ...onSale,
+    ...(await Promise.all([...others].filter(id => !known.has(id)).map(id => readOffer(suite, id)))),
+  ]
   const all: Named[] = [
-    ...[...ofPools.values()].flatMap(({ coverId, feed }) =>
-      feed
-        ? [{ href: `#/cover/${coverId}`, name: indexName(words, feed), about: datasetTitle(feed.source.dataset) }]
-        : [],
-    ),
+    ...offers.flatMap(offer => nameOffer(suite, words, offer)),
     ...covers.flatMap(({ policyId, feed }) =>
       feed
         ? [{ href: `#/cover/${policyId}`, name: indexName(words, feed), about: datasetTitle(feed.source.dataset) }]
@@ -84,5 +113,6 @@ export async function findByName(suite: Suite, words: Words, text: string): Prom
   const named = accounts.map(async ([account, name]) => {
     return { href: `#${await placeOfAccount(suite, getAddress(account))}`, name }
   })
-  return [...all.filter(({ name, about = '' }) => isWanted(`${name} ${about}`)), ...(await Promise.all(named))]
+  const found = all.filter(({ name, about = '', keywords = '' }) => isWanted(`${name} ${about} ${keywords}`))
+  return [...new Map(found.map(one => [one.href, one])).values(), ...(await Promise.all(named))]
 }

@@ -1,5 +1,7 @@
 import type { Address } from 'viem'
 import { indexTitle, indexValue } from '../index/phrases.ts'
+import { Account } from '../ui/account.tsx'
+import { Card, Page } from '../ui/layout.tsx'
 import { Links } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import * as formats from '../words/formats.ts'
@@ -9,6 +11,7 @@ import { recentMeasurements } from './measurements.ts'
 import { coverItems, payoutItems } from './recent.ts'
 import { Search } from './search.tsx'
 import { World } from './world.tsx'
+import './home.css'
 
 const MAX_LISTED = 5
 
@@ -35,6 +38,7 @@ export function HomePage() {
       <div className="hero">
         <div>
           <h1>{say('home.title')}</h1>
+          <p className="page-lead">{say('home.lead')}</p>
           <p className="last">
             {last && (
               <a href={last.href}>
@@ -55,15 +59,13 @@ export function HomePage() {
         <li>{say('home.pay')}</li>
       </ol>
       <Doors />
-      <div className="columns">
-        <section>
-          <h2>{say('home.payouts')}</h2>
+      <div className="columns cards">
+        <Card title={say('home.payouts')}>
           {paid ? <Links links={paid} none={say('home.no-payouts')} /> : payouts.pending}
-        </section>
-        <section>
-          <h2>{say('home.measurements')}</h2>
+        </Card>
+        <Card title={say('home.measurements')}>
           {measured ? <Links links={measured} none={say('home.no-measurements')} /> : measurements.pending}
-        </section>
+        </Card>
       </div>
     </div>
   )
@@ -80,12 +82,8 @@ export function AccountPage({ address }: { address: Address }) {
     about: say('home.sold', { day: formats.day(locale, at) }),
   }))
   return (
-    <>
-      <h1>{say('account.title')}</h1>
-      <p>
-        <code>{address}</code>
-      </p>
-      {links ? <Links links={links} none={say('account.none')} /> : pending}
-    </>
+    <Page title={say('account.title')} lead={<Account address={address} />}>
+      <Card>{links ? <Links links={links} none={say('account.none')} /> : pending}</Card>
+    </Page>
   )
 }

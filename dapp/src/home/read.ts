@@ -7,11 +7,10 @@ import { atLeast } from '../chain/newest.ts'
 import type { Suite } from '../chain/open.ts'
 import { feedOf } from '../cover/read.ts'
 import { keepOnce } from '../ui/read.ts'
+import { sinceWhen } from './since.ts'
 import { coversOfSubgraph, payoutsOfSubgraph } from './subgraph.ts'
 
 const MOST_LISTED = 5
-/** About a month of Ethereum: older ones are found by their link. */
-const RECENT_BLOCKS = 200_000n
 
 interface Described {
   /** Null where nobody can read how it measures. */
@@ -36,12 +35,6 @@ interface Found {
   logIndex: number
 }
 const newestFirst = (a: Found, b: Found) => Number(b.blockNumber - a.blockNumber) || b.logIndex - a.logIndex
-
-export async function sinceWhen({ chain, client }: Suite): Promise<bigint> {
-  const newest = await client.getBlockNumber()
-  const recent = newest - RECENT_BLOCKS
-  return recent > chain.firstBlock ? recent : chain.firstBlock
-}
 
 /** The subject of a policy, and when something happened to it. */
 const described = (suite: Suite, policyId: bigint, blockNumber: bigint): Promise<Described> =>

@@ -17,7 +17,7 @@ export function Search() {
   const { say } = words
   const suite = useSuite()
   const { client } = suite
-  const [found, setFound] = useState<readonly Named[] | 'looking'>()
+  const [found, setFound] = useState<readonly Named[] | 'looking' | 'failed'>()
 
   async function find(text: string) {
     const [, linked] = /#(\/.+)$/.exec(text) ?? []
@@ -28,9 +28,9 @@ export function Search() {
     }
     setFound('looking')
     const { findByName, placeOfReceipt } = await import('./names.ts')
-    const receipt = await placeOfReceipt(suite, text).catch(() => null)
+    const receipt = await placeOfReceipt(suite, text)
     if (receipt) window.location.hash = receipt
-    else setFound(await findByName(suite, words, text).catch(() => []))
+    else setFound(await findByName(suite, words, text))
   }
 
   async function placeOf(text: string): Promise<string | null> {
@@ -49,7 +49,8 @@ export function Search() {
   }
 
   return (
-    <Lookup label={say('search.label')} dir="auto" find={find}>
+    <Lookup label={say('search.label')} dir="auto" find={text => find(text).catch(() => setFound('failed'))}>
+      {found === 'failed' && <p role="alert">{say('problem.unreachable')}</p>}
       {found === 'looking' && <Loading />}
       {typeof found === 'object' && (
         <Links

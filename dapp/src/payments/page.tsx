@@ -1,8 +1,10 @@
 import { useState } from 'react'
 import { useSuite } from '../chain/suite.tsx'
+import { Card, Empty, Page, Split } from '../ui/layout.tsx'
 import { Links } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { OpenFile } from '../ui/open-file.tsx'
+import { Stats } from '../ui/stats.tsx'
 import * as formats from '../words/formats.ts'
 import { Approve } from './approve.tsx'
 import { type NameOf, readNames } from './names.ts'
@@ -13,7 +15,7 @@ import './payments.css'
 
 /** For staff of a programme: where payments are, and which need somebody. */
 export function PaymentsPage() {
-  const { say } = usePaymentWords()
+  const { say, locale } = usePaymentWords()
   const { data, again, pending } = useLive('payments', readPayments)
   const [nameOf, setNameOf] = useState<NameOf | null>(null)
   if (data === undefined) return pending
@@ -22,26 +24,33 @@ export function PaymentsPage() {
     const read = readNames(text)
     setNameOf(() => read)
   }
+  if (data === null) return <Page title={say('payments.title')} lead={say('payments.none')} />
+  const tools = (
+    <Card>
+      <OpenFile
+        label={say('payments.names')}
+        types=".csv,.json,.txt"
+        opened={open}
+        explain={() => say('payments.names.bad')}
+      />
+      <Approve nameOf={nameOf} changed={again} />
+    </Card>
+  )
   return (
-    <>
-      <h1>{say('payments.title')}</h1>
-      {data === null ? (
-        <p>{say('payments.none')}</p>
-      ) : (
-        <>
-          <p>{say('payments.intro')}</p>
-          <OpenFile
-            label={say('payments.names')}
-            types=".csv,.json,.txt"
-            opened={open}
-            explain={() => say('payments.names.bad')}
-          />
-          <Approve nameOf={nameOf} changed={again} />
-          {data.every(({ orders }) => orders.length === 0) && <p>{say('payments.empty')}</p>}
-          {data.map(listed => listed.orders.length > 0 && <Payments key={listed.group} {...{ listed, nameOf }} />)}
-        </>
-      )}
-    </>
+    <Page title={say('payments.title')} lead={say('payments.intro')}>
+      <Stats
+        items={data.map(({ group, orders }) => ({
+          label: say(`payments.${group}`),
+          value: formats.number(locale, `${orders.length}`),
+        }))}
+      />
+      <Split aside={tools} isAsideFirst>
+        {data.every(({ orders }) => orders.length === 0) && <Empty>{say('payments.empty')}</Empty>}
+        {data.map(
+          listed => listed.orders.length > 0 && <Payments key={listed.group} listed={listed} nameOf={nameOf} />,
+        )}
+      </Split>
+    </Page>
   )
 }
 
@@ -60,14 +69,13 @@ function Payments({ listed, nameOf }: { listed: Listed; nameOf: NameOf | null })
     }
   })
   return (
-    <section>
-      <h2>{say(`payments.${group}`)}</h2>
+    <Card title={say(`payments.${group}`)}>
       <p>
         {say('payments.count', { count: formats.number(locale, `${orders.length}`), money: sumsText(locale, orders) })}
       </p>
       {(group === 'late' || group === 'returned') && <p>{say(`payments.${group}.next`)}</p>}
       <Links links={links} />
       {shown.length < orders.length && <p>{say('payments.more', { shown: shown.length })}</p>}
-    </section>
+    </Card>
   )
 }

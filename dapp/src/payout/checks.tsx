@@ -6,13 +6,13 @@ import { useSuite } from '../chain/suite.tsx'
 import { datasetTitle } from '../index/catalogue.ts'
 import { indexName, indexValue, triggerText } from '../index/phrases.ts'
 import { triggerOf } from '../index/trigger.ts'
-import { Copy } from '../ui/copy.tsx'
 import { messageOf } from '../ui/message.ts'
 import { useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
 import { useWords } from '../words/words.tsx'
 import { Check, Source } from './check.tsx'
 import { PackCheck } from './pack-check.tsx'
+import { ProofChecks } from './proof-checks.tsx'
 import type { Measured, Payout } from './read.ts'
 import { compareSteps } from './steps.ts'
 
@@ -25,11 +25,10 @@ export function Checks({ payout }: { payout: Payout }) {
   const linkTo = (tx: string) => config.explorerUrl?.replace('{tx}', tx)
   const counted = source.kind === 'cover' ? source.facts.settlement.counted : []
   const { hash } = source.transaction
-  const command = `nexus reconstruct ${hash}`
   return (
-    <section className="checks">
+    <section className="card checks">
       <h2>{say('checks.title')}</h2>
-      <p>{say('checks.intro')}</p>
+      <p className="source">{say('checks.intro')}</p>
       <ol>
         {measured.map((one, n) => (
           <MeasuredChecks key={one.anchor.tx} payout={payout} measured={one} part={counted[n]?.part} linkTo={linkTo} />
@@ -43,10 +42,7 @@ export function Checks({ payout }: { payout: Payout }) {
           <Source hash={hash} href={linkTo(hash)} />
         </StepCheck>
       </ol>
-      <h3>{say('checks.yourself')}</h3>
-      <p>{say('checks.yourself-text')}</p>
-      <pre>{command}</pre>
-      <Copy text={command} label={say('copy')} />
+      <ProofChecks tx={hash} />
     </section>
   )
 }

@@ -1,139 +1,111 @@
-import { unscaleDecimal } from '@nexus/kit/decimal'
 import { lazy, Suspense } from 'react'
-import type { Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
-import { datasetTitle } from '../index/catalogue.ts'
-import { indexName, indexValue, triggerText } from '../index/phrases.ts'
-import { Scale } from '../index/scale.tsx'
-import { triggerOf } from '../index/trigger.ts'
-import { Flow } from '../pictures/flow.tsx'
-import { Picture } from '../pictures/picture.tsx'
 import { SummaryCheck } from '../summary/shown.tsx'
-import { headlineOf, summaryOf } from '../summary/summary.ts'
-import { Headline } from '../ui/headline.tsx'
-import { Facts } from '../ui/lists.tsx'
+import { headlineOf, summarizeCover } from '../summary/summary.ts'
+import { Answer } from '../ui/headline.tsx'
+import { Empty, Split } from '../ui/layout.tsx'
 import { Loading } from '../ui/loading.tsx'
 import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import { Share } from '../ui/share.tsx'
+import { Stats } from '../ui/stats.tsx'
 import * as formats from '../words/formats.ts'
-import { useWords } from '../words/words.tsx'
-import { type Measured, type Payout, poolCoversIn, readPayouts } from './read.ts'
+import { ComplaintLink } from './complaint-link.tsx'
+import { Measurement } from './measurement.tsx'
+import { OfferName } from './offer-name.tsx'
+import { type CoverPayout, readPayoutTransaction } from './transaction.ts'
+import { useProofWords } from './words.ts'
 
-const PoolCoverPage = lazy(() =>
-  import('../pools/cover-page.tsx').then(({ PoolCoverPage }) => ({ default: PoolCoverPage })),
-)
-const Checks = lazy(() => import('./checks.tsx').then(({ Checks }) => ({ default: Checks })))
-
-const ProofChecks = lazy(() => import('./proof-checks.tsx').then(({ ProofChecks }) => ({ default: ProofChecks })))
+const PolicyPayoutView = lazy(async () => ({ default: (await import('./policy-view.tsx')).PolicyPayoutView }))
+const CoverChecks = lazy(async () => ({ default: (await import('./proof-checks.tsx')).CoverChecks }))
 
 export function PayoutPage({ tx }: { tx: string }) {
   const suite = useSuite()
-  const { data, error, again } = useRead(`payout ${tx}`, () => readPayouts(suite, tx))
+  const { data, error, again } = useRead(`payout ${tx}`, () => readPayoutTransaction(suite, tx))
   if (!data) return <Pending error={error} retry={again} />
   return (
-    <>
+    <div className="stack">
       <SummaryCheck tx={tx} />
-      {data.length === 0 && <OfPools tx={tx as Hex} /* it was found by its hash */ />}
-      {data.map(payout => (
-        <PayoutView key={`${payout.policyId}`} payout={payout} />
-      ))}
-      <Suspense>
-        <ProofChecks key={tx} tx={tx.toLowerCase() as Hex} isOfPools={data.length === 0} />
+      <Suspense fallback={<Loading />}>
+        {data.policies.map(payout => (
+          <PolicyPayoutView key={`${payout.policyId}`} payout={payout} />
+        ))}
       </Suspense>
+      {data.covers.map(payout => (
+        <CoverPayoutView key={payout.coverId} payout={payout} />
+      ))}
+    </div>
+  )
+}
+
+function CoverPayoutView({ payout }: { payout: CoverPayout }) {
+  const { say, locale } = useProofWords()
+  const { coverId, tx, asset, payments, readings, isShared, combine } = payout
+  const summary = summarizeCover(payout)
+  const [title, lead] = headlineOf(say, locale, summary)
+  const assets = BigInt(summary.assets)
+  const actions = (
+    <>
+      {payments.length === 0 && assets > 0n && (
+        <a className="button main" href={`#/cover/${coverId}`}>
+          {say('paid.collect')}
+        </a>
+      )}
+      <ComplaintLink
+        coverId={BigInt(coverId)}
+        tx={tx}
+        assets={assets}
+        asset={asset}
+        isShared={isShared || payments.length !== 1}
+      />
+      <Share title={`${title} ${lead}`} />
     </>
   )
-}
-
-/** The page of a cover says what all its holders are paid. */
-function OfPools({ tx }: { tx: Hex }) {
-  const suite = useSuite()
-  const { data, error, again } = useRead(`covers paid in ${tx}`, () => poolCoversIn(suite, tx))
-  if (!data) return <Pending error={error} retry={again} />
-  return (
+  const checks = (
     <Suspense fallback={<Loading />}>
-      {data.map(id => (
-        <PoolCoverPage key={id} id={id} query="" />
-      ))}
+      <CoverChecks payout={payout} />
     </Suspense>
   )
-}
-
-/** Where somebody complains who did not get this payout, or none. */
-function complaintAbout({ policyId, paidAssets, asset, isShared, source }: Payout): string {
-  const isPaid = paidAssets > 0n
-  const amount = isPaid && !isShared ? `&amount=${unscaleDecimal(paidAssets, asset.decimals)}` : ''
-  const why = isPaid ? 'not-arrived' : 'nothing'
-  return `#/complaint/new?cover=${policyId}&why=${why}${amount}&payout=${source.transaction.hash}`
-}
-
-function PayoutView({ payout }: { payout: Payout }) {
-  const words = useWords()
-  const { say } = words
-  const [title, lead] = headlineOf(say, words.locale, summaryOf(payout))
   return (
-    <article className="payout">
-      <Headline title={title} lead={lead} />
-      {payout.isShared && (
-        <p>
-          <a href="#/claim">{say('payout.shared')}</a>
-        </p>
-      )}
-      {payout.measured.map(measured => (
-        <MeasuredView key={measured.anchor.tx} measured={measured} />
-      ))}
-      <FromPool payout={payout} />
-      <div className="actions">
-        <a className="button" href={complaintAbout(payout)}>
-          {say(payout.paidAssets > 0n ? 'complaint.not-received' : 'complaint.wrong')}
-        </a>
-        <Share title={`${title} ${lead}`} />
-      </div>
-      <Suspense fallback={<Loading />}>
-        <Checks payout={payout} />
-      </Suspense>
+    <article className="page payout">
+      <Answer title={title} lead={lead} eyebrow={<OfferName coverId={coverId} />} actions={actions} />
+      {isShared && <a href="#/claim">{say('payout.shared')}</a>}
+      <Figures payout={payout} />
+      <Split aside={checks}>
+        {readings.length === 0 && <Empty>{say('paid.no-reading')}</Empty>}
+        {readings.map(reading => (
+          <Measurement
+            key={reading.part}
+            reading={reading}
+            eyebrow={
+              combine &&
+              say('paid.part', { number: reading.part + 1, share: formats.percent(locale, reading.shareWad) })
+            }
+          />
+        ))}
+      </Split>
     </article>
   )
 }
 
-/** A cover of several parts has limits of its own, and can pay several times: one payout says nothing of the rest. */
-function FromPool({ payout: { source, measured, paidAssets, asset } }: { payout: Payout }) {
-  const { say, locale } = useWords()
-  const coverAssets = measured[0]?.terms.coverAssets
-  if (source.kind !== 'policy' || coverAssets === undefined || paidAssets === 0n || paidAssets === coverAssets)
-    return null
+function Figures({ payout }: { payout: CoverPayout }) {
+  const { say, locale } = useProofWords()
+  const { asset, sumInsuredAssets, payoutWad, payoutAssets, refundAssets, outcome, readings, payments } = payout
+  const total = (assets: bigint) => ({ value: formats.amount(locale, assets, asset), hint: say('paid.all-holders') })
+  const hasResult = readings.length > 0 || payoutWad > 0n
   return (
-    <Flow
-      title={say('flow.cover', { amount: formats.amount(locale, coverAssets, asset) })}
-      asset={asset}
-      streams={[
-        { kind: 'paid', name: say('flow.people'), assets: paidAssets },
-        { kind: 'free', name: say('flow.stays'), assets: coverAssets - paidAssets },
+    <Stats
+      items={[
+        { label: say('paid.insured'), ...total(sumInsuredAssets) },
+        hasResult && {
+          label: say('paid.rate'),
+          value: formats.percent(locale, payoutWad),
+          hint: say(outcome === 'open' ? 'paid.open' : 'paid.closed'),
+        },
+        hasResult && { label: say('paid.total'), ...total(payoutAssets), tone: payoutAssets > 0n ? 'warm' : undefined },
+        refundAssets > 0n && { label: say('paid.refund'), ...total(refundAssets) },
+        payments.length > 1 && { label: say('paid.payments'), value: formats.number(locale, `${payments.length}`) },
       ]}
     />
-  )
-}
-
-function MeasuredView({ measured }: { measured: Measured }) {
-  const words = useWords()
-  const { say, locale } = words
-  const { feed, formula, anchor, terms, signed, operators } = measured
-  return (
-    <section className="measured">
-      <h2>
-        {indexName(words, feed)} <strong>{indexValue(words, feed, anchor.value)}</strong>
-      </h2>
-      <p>{triggerText(words, feed, triggerOf(formula))}</p>
-      <Picture feed={feed} season={terms} formula={formula} aepId={measured.facts.aepId} />
-      <Scale feed={feed} formula={formula} value={anchor.value} />
-      <Facts
-        rows={[
-          [say('measured.when'), formats.period(locale, terms.from, terms.to)],
-          [say('measured.where'), datasetTitle(feed.source.dataset)],
-          [say('measured.who'), say('measured.operators', { signed, operators })],
-        ]}
-      />
-      <a href={`#/evidence/${measured.facts.aepId}`}>{say('measured.more')}</a>
-    </section>
   )
 }

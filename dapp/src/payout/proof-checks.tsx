@@ -2,16 +2,19 @@ import { parseProof } from '@nexus/kit/proof-file'
 import type { CheckPayoutReturnType, PayoutStep } from '@nexus/lib/actions/check-payout'
 import { requireProofOf } from '@nexus/payout/reconstruct/proof/chain'
 import { combineVerdicts } from '@nexus/payout/reconstruct/verdict'
-import { useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import type { Hex } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
+import { Badge } from '../ui/badge.tsx'
 import { Copy } from '../ui/copy.tsx'
+import { Card } from '../ui/layout.tsx'
 import { messageOf } from '../ui/message.ts'
 import { OpenFile } from '../ui/open-file.tsx'
 import { useRead } from '../ui/read.ts'
-import * as formats from '../words/formats.ts'
-import { Check } from './check.tsx'
+import { Check, Source } from './check.tsx'
+import { describeSteps } from './step-texts.ts'
+import type { CoverPayout } from './transaction.ts'
 import { useProofWords } from './words.ts'
 
 const GROUPS = [
@@ -27,41 +30,77 @@ const GROUPS = [
 const PACK_STEPS: readonly PayoutStep['step'][] = ['root', 'inputs', 'index']
 
 /** Where the page looks for events: in the blocks of a published file, in those of the reader's file, or everywhere. */
-type Method = 'published' | 'scan' | Uint8Array
+type Method = 'published' | 'published-or-scan' | 'scan' | Uint8Array
+
+const SCAN = { published: false, 'published-or-scan': undefined, scan: true }
+const TONES = { checking: 'neutral', holds: 'good', differs: 'bad', 'not-checked': 'warm' } as const
 
 /** Each check of this visit has its own key, since two files for one payout can differ. */
 let checks = 0
 
-/**
- * Checks a payout by its proof file. For a cover of a pool it starts with the file that operators publish, and scans only when the
- * reader asks: a scan reads every purchase. The earlier books have their own checks above.
- */
-export function ProofChecks({ tx, isOfPools }: { tx: Hex; isOfPools: boolean }) {
-  const { say } = useProofWords()
+/** A scan reads every purchase since the deployment. Beyond this many blocks, it starts only when the reader asks. */
+const MAX_UNASKED_SCAN_BLOCKS = 2_000n
+
+function useMethod(tx: Hex) {
   const { chain } = useSuite()
-  const [chosen, setChosen] = useState<{ method: Method; id: number } | null>(
-    isOfPools ? { method: 'published', id: 0 } : null,
-  )
+  const [chosen, setChosen] = useState<{ method: Method; id: number }>()
   const choose = (method: Method) => setChosen({ method, id: ++checks })
   function open(_: string, bytes: Uint8Array): void {
     requireProofOf(parseProof(bytes, 'this file'), chain, tx)
     choose(bytes)
   }
+  return { chosen, open, scan: () => choose('scan') }
+}
+
+/** Checks each step of a pool's payout, with the code of `nexus reconstruct`. */
+export function CoverChecks({ payout }: { payout: CoverPayout }) {
+  const { say } = useProofWords()
+  const { chain, config } = useSuite()
+  const { tx, blockNumber } = payout
+  const { chosen, open, scan } = useMethod(tx)
+  const first = blockNumber - chain.firstBlock <= MAX_UNASKED_SCAN_BLOCKS ? 'published-or-scan' : 'published'
+  return (
+    <Card title={say('checks.title')} className="checks proof">
+      <p className="source">{say('checks.intro')}</p>
+      <Results tx={tx} payout={payout} method={chosen?.method ?? first} id={chosen?.id ?? 0} scan={scan} />
+      <Yourself tx={tx} open={open}>
+        <Source hash={tx} href={config.explorerUrl?.replace('{tx}', tx)} />
+      </Yourself>
+    </Card>
+  )
+}
+
+/** The released policy books have their own checks. A reader's proof file adds the pack's result to them. */
+export function ProofChecks({ tx }: { tx: Hex }) {
+  const { chosen, open, scan } = useMethod(tx)
+  return (
+    <div className="proof">
+      <Yourself tx={tx} open={open} />
+      {chosen && <Results tx={tx} method={chosen.method} id={chosen.id} scan={scan} />}
+    </div>
+  )
+}
+
+function Yourself({
+  tx,
+  open,
+  children,
+}: {
+  tx: Hex
+  open(text: string, bytes: Uint8Array): void
+  children?: ReactNode
+}) {
+  const { say } = useProofWords()
   const command = `nexus reconstruct ${tx}`
   return (
-    <section className="checks proof">
-      {isOfPools && <h2>{say('checks.title')}</h2>}
-      {chosen && <Results tx={tx} method={chosen.method} id={chosen.id} scan={() => choose('scan')} />}
+    <details>
+      <summary>{say('checks.yourself')}</summary>
+      <p>{say('checks.yourself-text')}</p>
+      <pre>{command}</pre>
+      <Copy text={command} label={say('copy')} />
       <OpenFile label={say('proof.open')} types=".json" opened={open} />
-      {isOfPools && (
-        <>
-          <h3>{say('checks.yourself')}</h3>
-          <p>{say('checks.yourself-text')}</p>
-          <pre>{command}</pre>
-          <Copy text={command} label={say('copy')} />
-        </>
-      )}
-    </section>
+      {children}
+    </details>
   )
 }
 
@@ -72,62 +111,64 @@ async function check(
   method: Method,
 ): Promise<CheckPayoutReturnType | null> {
   const { checkPayout } = await import('@nexus/lib/actions/check-payout')
-  const source = typeof method === 'string' ? { scan: method === 'scan' } : { proof: method }
+  const source = typeof method === 'string' ? { scan: SCAN[method] } : { proof: method }
   return checkPayout(base, { manifest, hash, packs: config.relayers, ...source }).catch(error => {
     if (error?.code === 'no-proof') return null
     throw error
   })
 }
 
-function Payments({ covers }: Pick<CheckPayoutReturnType, 'covers'>) {
-  const { say, locale } = useProofWords()
-  return covers.map(
-    ({ coverId, asset, paidAssets }) =>
-      asset &&
-      paidAssets !== null &&
-      paidAssets > 0n && (
-        <p key={coverId}>{say('check.payment-text', { amount: formats.amount(locale, paidAssets, asset) })}</p>
-      ),
-  )
+interface ResultsProps {
+  tx: Hex
+  /** Shows only this cover's steps, with what they state. */
+  payout?: CoverPayout
+  method: Method
+  id: number
+  scan(): void
 }
 
-function Results({ tx, method, id, scan }: { tx: Hex; method: Method; id: number; scan: () => void }) {
-  const { say } = useProofWords()
+function Results({ tx, payout, method, id, scan }: ResultsProps) {
+  const words = useProofWords()
+  const { say } = words
   const suite = useSuite()
   const { data, error } = useRead(`proof ${tx} ${id}`, () => check(suite, tx, method))
-  if (data === undefined)
-    return <p role="status">{error ? `${say('check.not-checked')}: ${messageOf(error)}` : say('check.checking')}</p>
-  const holds = data?.ok ?? false
-  const isFaulty = data?.steps.some(({ ok, step }) => !ok && !PACK_STEPS.includes(step)) ?? true
+  const own = data?.steps.filter(({ coverId }) => !payout || coverId === payout.coverId) ?? []
+  const texts = payout && describeSteps(words, payout)
+  const unchecked = data === undefined && !error ? 'checking' : 'not-checked'
+  const isFaulty = data === null || own.some(({ ok, step }) => !ok && !PACK_STEPS.includes(step))
+  const overall = own.length > 0 ? combineVerdicts(own.map(({ verdict }) => verdict)) : unchecked
   return (
     <>
-      {data === null && <p>{say('proof.none')}</p>}
-      {holds && method !== 'scan' && <p>{say('proof.used')}</p>}
-      <ol>
-        {GROUPS.map(([title, names]) => {
-          const steps = data?.steps.filter(({ step }) => names.some(name => name === step)) ?? []
-          return (
-            steps.length > 0 && (
-              <Check
-                key={title}
-                title={say(title)}
-                verdict={combineVerdicts(steps.map(({ verdict }) => verdict))}
-                why={steps.find(({ ok }) => !ok)?.note}
-              >
-                {data && title === 'check.payment' && <Payments covers={data.covers} />}
-              </Check>
-            )
-          )
-        })}
-      </ol>
-      {isFaulty && method !== 'scan' && (
-        <p>
-          {data && `${say('proof.doubt')} `}
+      <p role="status">
+        <Badge tone={TONES[overall]}>{say(overall === 'checking' ? 'check.checking' : `proof.${overall}`)}</Badge>
+      </p>
+      {error !== undefined && <pre>{messageOf(error)}</pre>}
+      {isFaulty && method !== 'scan' && method !== 'published-or-scan' && (
+        <>
+          <p>{say(data ? 'proof.doubt' : 'proof.none')}</p>
           <button type="button" onClick={scan}>
             {say('proof.scan')}
           </button>
-        </p>
+        </>
       )}
+      <ol>
+        {GROUPS.map(([title, names]) => {
+          const steps = own.filter(({ step }) => names.some(name => name === step))
+          if (data && steps.length === 0) return null
+          return (
+            <Check
+              key={title}
+              title={say(title)}
+              verdict={data ? combineVerdicts(steps.map(({ verdict }) => verdict)) : unchecked}
+              why={steps.find(({ ok }) => !ok)?.note.replace(/^not-checked: /, '')}
+            >
+              {[...new Set(texts?.[title])].map(text => (
+                <p key={text}>{text}</p>
+              ))}
+            </Check>
+          )
+        })}
+      </ol>
     </>
   )
 }

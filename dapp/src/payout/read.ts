@@ -1,6 +1,5 @@
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { type Asset, assetAt } from '@nexus/cover/onchain/asset'
-import { coverPoolsOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import type { Formula } from '@nexus/cover/terms/formula'
 import type { Terms } from '@nexus/cover/terms/terms'
 import { inputError } from '@nexus/kit/errors'
@@ -10,7 +9,7 @@ import type { AnchorFact } from '@nexus/payout/reconstruct/book'
 import { type ChainFacts, type PolicyChainFacts, policyChainFactsOf } from '@nexus/payout/reconstruct/chain-facts'
 import { signersOf } from '@nexus/payout/reconstruct/committee'
 import { isOfCover, type SettlementTransaction, settlementsOf } from '@nexus/payout/reconstruct/settlement'
-import { type Hex, isAddressEqual, isHash, parseEventLogs } from 'viem'
+import { type Hex, isHash, parseEventLogs } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { isList } from '../cover/is-list.ts'
 import { loadPlaces } from '../index/places.ts'
@@ -77,13 +76,6 @@ export async function readPayouts(suite: Suite, tx: string): Promise<Payout[]> {
       }
     }),
   )
-}
-
-/** Covers of pools with fixed offers that a transaction settled or paid. */
-export async function poolCoversIn({ manifest, chain }: Suite, tx: Hex): Promise<Hex[]> {
-  const { ofPools } = await settlementsOf(chain, tx)
-  const { address } = coverPoolsOf(manifest)
-  return ofPools.filter(({ book }) => isAddressEqual(book, address)).map(({ coverId }) => tokenIdText(coverId))
 }
 
 async function readMeasured(facts: ChainFacts): Promise<Measured> {

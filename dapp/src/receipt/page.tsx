@@ -1,10 +1,12 @@
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { useSuite } from '../chain/suite.tsx'
 import { linkOf } from '../complaint/draft.ts'
-import { Headline } from '../ui/headline.tsx'
+import { Answer } from '../ui/headline.tsx'
+import { Card, Split } from '../ui/layout.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { useRead } from '../ui/read.ts'
+import { Timeline, type TimelineStep } from '../ui/timeline.tsx'
 import * as formats from '../words/formats.ts'
 import type { Words } from '../words/words.tsx'
 import { EnterCode } from './enter-code.tsx'
@@ -70,35 +72,46 @@ function ReceiptView({ receipt, readAt }: { receipt: Receipt; readAt: number }) 
       await pictureOf({ amount: money, lead, rows, note, url: window.location.href }, `nexus-${code}.png`),
     )
   }
+  const timeline = steps.map(
+    ({ kind, at }): TimelineStep => ({
+      title: say(`receipt.step.${kind}`),
+      time: formats.moment(locale, at),
+      state: kind === 'returned' || kind === 'silent' ? 'failed' : 'done',
+    }),
+  )
+  const actions = (
+    <>
+      <button type="button" className="main" onClick={share}>
+        {say('receipt.share')}
+      </button>
+      {(state === 'paid' || (state === 'sent' && isLate)) && (
+        <a className="button" href={complaint}>
+          {say('complaint.not-received')}
+        </a>
+      )}
+    </>
+  )
   return (
-    <article className="payout receipt">
-      <Headline title={money} lead={lead} />
+    <article className="page payout receipt">
+      <Answer title={money} lead={lead} actions={actions} />
       {next && <p className="next">{next}</p>}
       {replacedBy && (
         <p className="next">
           <a href={`#/r/${replacedBy}`}>{say('receipt.replaced.next')}</a>
         </p>
       )}
-      <Facts rows={rows.map(([name, value]) => [name, <bdi key={name}>{value}</bdi>])} />
-      <div className="actions">
-        <button type="button" className="main" onClick={share}>
-          {say('receipt.share')}
-        </button>
-        {(state === 'paid' || (state === 'sent' && isLate)) && (
-          <a className="button" href={complaint}>
-            {say('complaint.not-received')}
-          </a>
-        )}
-      </div>
-      <Why reason={reason} />
-      <h2>{say('receipt.steps')}</h2>
-      <ol className="steps">
-        {steps.map(({ kind, tx, at }) => (
-          <li key={`${kind} ${tx}`}>
-            {say(`receipt.step.${kind}`)} <span>{formats.moment(locale, at)}</span>
-          </li>
-        ))}
-      </ol>
+      <Split
+        aside={
+          <Card title={say('receipt.steps')} className="steps">
+            <Timeline steps={timeline} />
+          </Card>
+        }
+      >
+        <Card>
+          <Facts isAmounts rows={rows.map(([name, value]) => [name, <bdi key={name}>{value}</bdi>])} />
+        </Card>
+        <Why reason={reason} />
+      </Split>
       <p className="source">{say('receipt.private')}</p>
     </article>
   )

@@ -1,6 +1,9 @@
 import { useSuite } from '../chain/suite.tsx'
-import { indexName, indexValue } from '../index/phrases.ts'
-import { readPayouts } from '../payout/read.ts'
+import { indexName, indexValue, triggerText } from '../index/phrases.ts'
+import { Scale } from '../index/scale.tsx'
+import { triggerOf } from '../index/trigger.ts'
+import { readPayoutTransaction } from '../payout/transaction.ts'
+import { Card } from '../ui/layout.tsx'
 import { Loading } from '../ui/loading.tsx'
 import { type Read, useRead } from '../ui/read.ts'
 import type { Reason } from './reason.ts'
@@ -10,8 +13,7 @@ import { useReceiptWords } from './words.ts'
 export function Why({ reason }: { reason: Read<Reason | null> }) {
   const { say } = useReceiptWords()
   return (
-    <section>
-      <h2>{say('receipt.why')}</h2>
+    <Card title={say('receipt.why')}>
       {reason.data ? (
         <Measured reason={reason.data} />
       ) : reason.data === null || reason.error ? (
@@ -19,21 +21,28 @@ export function Why({ reason }: { reason: Read<Reason | null> }) {
       ) : (
         <Loading />
       )}
-    </section>
+    </Card>
   )
 }
 
 function Measured({ reason: { tx, policyId } }: { reason: Reason }) {
   const words = useReceiptWords()
   const suite = useSuite()
-  const { data } = useRead(`payout ${tx}`, () => readPayouts(suite, tx))
-  const payout = data?.find(one => one.policyId === policyId)
+  const { data, error } = useRead(`payout ${tx}`, () => readPayoutTransaction(suite, tx))
+  const readings =
+    data?.covers.find(({ coverId }) => BigInt(coverId) === policyId)?.readings ??
+    data?.policies.find(one => one.policyId === policyId)?.measured
   return (
     <>
-      {payout?.measured.map(({ feed, anchor }) => (
-        <p key={anchor.tx} className="measured">
-          {indexName(words, feed)} <strong>{indexValue(words, feed, anchor.value)}</strong>
-        </p>
+      {!data && !error && <Loading />}
+      {readings?.map(({ feed, anchor, formula }) => (
+        <div key={`${anchor.feedId} ${anchor.header}`}>
+          <p className="measured">
+            {indexName(words, feed)} <strong>{indexValue(words, feed, anchor.value)}</strong>
+          </p>
+          <p>{triggerText(words, feed, triggerOf(formula))}</p>
+          <Scale feed={feed} formula={formula} value={anchor.value} />
+        </div>
       ))}
       <p>
         <a href={`#/payout/${tx}`}>{words.say('receipt.why.more')}</a>

@@ -2,9 +2,9 @@
 
 import { sizeOf } from '../ui/title-size.ts'
 import { fill } from '../words/fill.ts'
-import { day, percent } from '../words/formats.ts'
+import { day } from '../words/formats.ts'
 import { type Language, localeOf, preferredLanguage, showIn } from '../words/language.ts'
-import { type headlineKeys, headlineOf, type Summary } from './summary.ts'
+import { hasAmount, type headlineKeys, headlineOf, type Summary } from './summary.ts'
 
 /** From the files of texts, by `dapp/scripts.ts`. */
 declare const TEXTS: Record<Language, Record<(typeof headlineKeys)[number] | 'summary.unchecked', string>>
@@ -35,13 +35,10 @@ async function show(tx: `0x${string}`, coming: Promise<Summary | null>): Promise
   // The first date in a language takes long on a slow phone: one is made while the summary is on its way.
   day(locale, 0)
   const summary = await coming
-  if (!summary) return null
-  const [title, lead] =
-    'payoutWad' in summary
-      ? [percent(locale, BigInt(summary.payoutWad)), texts['cover.paid']]
-      : headlineOf((name, values) => fill(texts[name], values), locale, summary)
+  if (!summary || !hasAmount(summary)) return null
+  const [title, lead] = headlineOf((name, values) => fill(texts[name], values), locale, summary)
   const heading = element('h1', '', element('strong', sizeOf(title), title), ' ', lead)
-  const shown = element('article', 'summary', heading, element('p', 'source', texts['summary.unchecked']))
+  const shown = element('article', 'page summary', heading, element('p', 'source', texts['summary.unchecked']))
   showIn(language)
   document.querySelector('#shell main')?.append(shown)
   return { tx, summary, element: shown }

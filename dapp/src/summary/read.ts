@@ -1,16 +1,11 @@
 import type { Hex } from 'viem'
 import type { Suite } from '../chain/open.ts'
-import { poolCoversIn, readPayouts } from '../payout/read.ts'
+import { readPayoutTransaction } from '../payout/transaction.ts'
 import { keepOnce } from '../ui/read.ts'
-import { type Summary, summaryOf } from './summary.ts'
+import { type Summary, summarizeCover, summaryOf } from './summary.ts'
 
-/** Of the first payout in a transaction, from the chain. Null for a cover of a pool that pays nothing, or can still pay more. */
+/** The headline of the first payout in a transaction, from the chain. */
 export async function readSummary(suite: Suite, tx: Hex): Promise<Summary | null> {
-  const [payout] = await keepOnce(`payout ${tx}`, () => readPayouts(suite, tx))
-  if (payout) return summaryOf(payout)
-  const [coverId] = await poolCoversIn(suite, tx)
-  if (!coverId) return null
-  const { readOffer } = await import('../pools/read.ts')
-  const { status, payoutWad } = await readOffer(suite, coverId)
-  return status === 'paid' && payoutWad ? { payoutWad: `${payoutWad}` } : null
+  const { policies, covers } = await keepOnce(`payout ${tx}`, () => readPayoutTransaction(suite, tx))
+  return [...policies.map(summaryOf), ...covers.map(summarizeCover)][0] ?? null
 }

@@ -1,3 +1,4 @@
+import type { StatedPayout } from '@nexus/payout/reconstruct/stated-payout'
 import type { Payout } from '../payout/read.ts'
 import * as formats from '../words/formats.ts'
 import type { Say } from '../words/messages.ts'
@@ -12,10 +13,23 @@ export interface Sent {
   at: number
   /** The transfer failed. */
   isOwed: boolean
+  /** Only if a cover was settled and no money moved: holders can collect a payout or their premiums, or there is no result yet. */
+  state?: 'due' | 'refund' | 'waiting'
 }
 
-/** A cover of a pool pays the same part to all its holders. */
-export type Summary = Sent | { payoutWad: string }
+export type Summary = Sent
+
+/** Summaries of earlier releases have only a percentage. They are not shown, and `dapp/summaries.ts` replaces them. */
+export const hasAmount = (summary: object): boolean => 'assets' in summary
+
+export function summarizeCover(payout: StatedPayout): Summary {
+  const { paidAssets, payoutAssets, refundAssets, outcome, asset, settledAt } = payout
+  const facts = { symbol: asset.symbol, decimals: asset.decimals, at: settledAt, isOwed: false }
+  if (paidAssets) return { ...facts, assets: `${paidAssets}` }
+  if (payoutAssets > 0n) return { ...facts, assets: `${payoutAssets}`, state: 'due' }
+  if (refundAssets > 0n) return { ...facts, assets: `${refundAssets}`, state: 'refund' }
+  return { ...facts, assets: '0', state: outcome === 'open' ? 'waiting' : 'due' }
+}
 
 export const summaryOf = ({ paidAssets, asset: { symbol, decimals }, sentAt, isOwed }: Payout): Sent => ({
   assets: `${paidAssets}`,
@@ -40,17 +54,17 @@ export const headlineKeys = [
   'payout.owed',
   'payout.nothing',
   'payout.nothing-why',
-  'cover.paid',
+  'payout.due',
+  'payout.refund',
+  'cover.no-result',
 ] as const
 
 /** The state of a payout, in words that are true at this moment: "sent" only once the tokens moved. */
-export function headlineOf(
-  say: Say<Exclude<(typeof headlineKeys)[number], 'cover.paid'>>,
-  locale: string,
-  summary: Sent,
-): [string, string] {
+export function headlineOf(say: Say<(typeof headlineKeys)[number]>, locale: string, summary: Sent): [string, string] {
   const day = formats.day(locale, summary.at)
   const assets = BigInt(summary.assets)
+  const { state = summary.isOwed ? 'owed' : 'sent' } = summary
+  if (state === 'waiting') return [say('cover.no-result'), say('payout.nothing-why', { day })]
   if (assets === 0n) return [say('payout.nothing'), say('payout.nothing-why', { day })]
-  return [formats.amount(locale, assets, summary), say(summary.isOwed ? 'payout.owed' : 'payout.sent', { day })]
+  return [formats.amount(locale, assets, summary), say(`payout.${state}`, { day })]
 }

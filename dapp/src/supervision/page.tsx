@@ -4,6 +4,7 @@ import { useState } from 'react'
 import { useSuite } from '../chain/suite.tsx'
 import { AmountField } from '../ui/amount.tsx'
 import { Field } from '../ui/form.tsx'
+import { Page } from '../ui/layout.tsx'
 import { Pending } from '../ui/pending.tsx'
 import { useRead } from '../ui/read.ts'
 import { storage } from '../ui/storage.ts'
@@ -21,14 +22,23 @@ const MOST_DECIMALS = 18
 
 const keyOf = ({ id, token }: Figure) => `${id} ${token}`
 
-const startOfYear = () => `${new Date().getUTCFullYear()}-01-01`
+/** By the chain's clock: a practice chain can be in another year than the reader. */
+const startOfYear = (seconds: bigint) => `${new Date(Number(seconds) * 1000).getUTCFullYear()}-01-01`
 
 /** The supervisor's report, current, with a warning for each figure above a limit that the supervisor has set. */
 export function SupervisionPage() {
+  const { client } = useSuite()
+  const { data, error, again } = useRead('start of the year', async () =>
+    startOfYear((await client.getBlock()).timestamp),
+  )
+  return data ? <Figures firstDay={data} /> : <Pending error={error} retry={again} />
+}
+
+function Figures({ firstDay }: { firstDay: string }) {
   const words = useSupervisionWords()
   const { say, locale } = words
   const suite = useSuite()
-  const [since, setSince] = useState(startOfYear)
+  const [since, setSince] = useState(firstDay)
   const [limits, setLimits] = useState<Record<string, string>>(() => JSON.parse(storage.get(LIMITS) ?? '{}'))
   const period = { from: since, to: '9999-12-31' }
   const { data, error, again } = useRead(
@@ -47,9 +57,14 @@ export function SupervisionPage() {
   const above = data.figures.filter(figure => isAbove(figure, limits[keyOf(figure)]))
   const time = formats.moment(locale, Date.parse(data.lastBlock.time) / 1000)
   return (
-    <article className="supervision">
-      <h1>{title}</h1>
-      <p>{say('supervision.intro', { time })}</p>
+    <Page
+      className="supervision"
+      title={title}
+      lead={say('supervision.intro', { time })}
+      actions={
+        <Field label={say('supervision.since')} type="date" value={since} changed={day => day && setSince(day)} />
+      }
+    >
       <div role="alert">
         {above.map(figure => (
           <p key={keyOf(figure)} className="warning">
@@ -60,10 +75,9 @@ export function SupervisionPage() {
           </p>
         ))}
       </div>
-      <Field label={say('supervision.since')} type="date" value={since} changed={day => day && setSince(day)} />
-      <ul className="list">
+      <ul className="cards cards-4">
         {data.figures.map(figure => (
-          <li key={keyOf(figure)}>
+          <li key={keyOf(figure)} className={above.includes(figure) ? 'card above' : 'card'}>
             <div>{nameOf(words, figure)}</div>
             <strong>{textOf(words, figure.value, figure)}</strong>
             <details>
@@ -81,7 +95,7 @@ export function SupervisionPage() {
           </li>
         ))}
       </ul>
-    </article>
+    </Page>
   )
 }
 

@@ -11,10 +11,11 @@ export interface TimelineStep {
 export const Timeline = ({ steps }: { steps: readonly (TimelineStep | false | null | undefined)[] }) => (
   <ol className="timeline">
     {steps.map(
-      step =>
+      (step, index) =>
         step && (
           <li
-            key={`${step.title} ${step.time}`}
+            // biome-ignore lint/suspicious/noArrayIndexKey: steps can repeat, and keep their order
+            key={index}
             data-state={step.state}
             aria-current={step.state === 'current' ? 'step' : undefined}
           >

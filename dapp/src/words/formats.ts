@@ -5,6 +5,12 @@ import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 export const number = (locale: string, decimal: string): string =>
   new Intl.NumberFormat(locale, { maximumFractionDigits: 18 }).format(decimal as Intl.StringNumericLiteral)
 
+/** '4.3 m', '12 days'. @param unit as `Intl` names it */
+export const quantity = (locale: string, decimal: string, unit: string): string =>
+  new Intl.NumberFormat(locale, { style: 'unit', unit, maximumFractionDigits: 18 }).format(
+    decimal as Intl.StringNumericLiteral,
+  )
+
 /** Of a token with 6 decimals, 142000000000 is '142,000 nxUSD' and 5500000 is '5.50 nxUSD'. */
 export const amount = (locale: string, assets: bigint, { symbol, decimals }: Unit): string =>
   money(locale, trimDecimal(unscaleDecimal(assets, decimals)), symbol)

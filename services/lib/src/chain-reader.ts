@@ -14,7 +14,7 @@ import {
   getTransactionReceipt,
   readContract,
 } from 'viem/actions'
-import { requireChain, requireSameChain } from './connect.ts'
+import { requireChain, requireSameChain } from './require-chain.ts'
 import { transportFrom } from './transport.ts'
 
 type Action = (client: unknown, parameters: unknown) => unknown

@@ -1,9 +1,9 @@
 import type { Manifest } from '@nexus/chain/manifest'
 import { reading } from '@nexus/cover/onchain/reading'
-import { inputError } from '@nexus/kit/errors'
-import { confirmChain, isChainConfirmed, isChainOf } from '@nexus/runtime/chain-identity'
+import { isChainOf } from '@nexus/runtime/chain-identity'
 import { nativeCurrencyOf } from '@nexus/runtime/chain-profiles'
 import { type Chain, type Client, createPublicClient, defineChain, type PublicClient, type Transport } from 'viem'
+import { requireChain, requireSameChain } from './require-chain.ts'
 import { transportFrom } from './transport.ts'
 import { requireClientAndManifest } from './usage.ts'
 
@@ -36,33 +36,4 @@ export async function connect(client: Client, manifest: Manifest): Promise<Netwo
   requireChain(client.chain?.id ?? (await reading(() => own.getChainId())), manifest)
   await requireSameChain(client, manifest, () => reading(() => isChainOf(own, manifest)))
   return { manifest, client: own }
-}
-
-/** @throws NexusError `wrong-chain` */
-export function requireChain(chainId: number, manifest: Manifest): void {
-  if (chainId === manifest.chainId) return
-  throw inputError(
-    'wrong-chain',
-    `the client is for chain ${chainId}, but the manifest is for chain ${manifest.chainId}: check the client's chain and transport`,
-    { expected: { chainId: manifest.chainId }, actual: { chainId } },
-  )
-}
-
-/**
- * Refuses another chain with the manifest's ID, such as a local chain that was started anew. A client that has passed is not asked again.
- * @throws NexusError `wrong-chain`
- */
-export async function requireSameChain(
-  client: Client,
-  manifest: Manifest,
-  isSame: () => Promise<boolean>,
-): Promise<void> {
-  if (isChainConfirmed(client, manifest)) return
-  if (await isSame()) return confirmChain(client, manifest)
-  const { chainId, genesis } = manifest
-  throw inputError(
-    'wrong-chain',
-    `the client is for chain ${chainId}, but the manifest is for another chain with the same ID: check the manifest and the client's transport`,
-    { expected: { chainId, genesis }, actual: { chainId } },
-  )
 }

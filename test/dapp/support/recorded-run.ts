@@ -6,11 +6,10 @@ import { brotliDecompressSync } from 'node:zlib'
 import type { Manifest } from '@nexus/chain/manifest'
 import { unzipPack } from '@nexus/evidence/aep/zip'
 import type { Outcome } from '@nexus/practice/local/outcome'
+import { siteNames } from '@nexus/practice/local/site-names'
 import { buildWebApplication, serveWebApplication } from '@nexus/practice/local/web-application'
 import { spawnLocalChain } from '@nexus/runtime/localchain/spawn'
 import { createLog } from '@nexus/runtime/log'
-import { releaseNamed } from '../../releases/releases.ts'
-import { runFolderFiles } from '../../releases/run-folder.ts'
 
 export interface RecordedRun {
   /** Address of the pages. */
@@ -35,20 +34,22 @@ export function builtPages(): Promise<string> {
   return built
 }
 
-/** A run from before pools, for the pages of released policy books. */
-export function startRecordedRun(): Promise<RecordedRun> {
-  const compressed = readFileSync(path.join(import.meta.dirname, '../fixture/run.zip.br'))
-  return replay(unzipPack(new Uint8Array(brotliDecompressSync(compressed))))
+function readRecording(name: string): Map<string, Uint8Array> {
+  const compressed = readFileSync(path.join(import.meta.dirname, '../fixture', name))
+  return unzipPack(new Uint8Array(brotliDecompressSync(compressed)))
 }
 
-/** A run of `npm start` with pools, their payouts, receipts, decisions and a round. */
-export function startDemoRun(): Promise<RecordedRun> {
-  const files = [...runFolderFiles(releaseNamed('third'))]
-  return replay(new Map(files.map(([name, bytes]) => [name.replace(/^operators\/\d+\//, ''), bytes])))
-}
+/** A run from before pools, for the pages of released policy books. */
+export const startRecordedRun = (): Promise<RecordedRun> => replay(readRecording('run.zip.br'))
+
+/** A run of `npm start`, with pools, payouts, receipts, decisions and a round. `fixture/record.ts` renews it. */
+export const startDemoRun = (): Promise<RecordedRun> => replay(readRecording('demo.zip.br'), siteNames)
 
 /** The chain of a finished run, a store with its packs, and the pages that show them. */
-async function replay(files: ReadonlyMap<string, Uint8Array>): Promise<RecordedRun> {
+async function replay(
+  files: ReadonlyMap<string, Uint8Array>,
+  names: Record<string, string> = {},
+): Promise<RecordedRun> {
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-dapp-'))
   const bytesOf = (name: string) => files.get(name) ?? new Uint8Array()
   const json = (name: string) => JSON.parse(new TextDecoder().decode(bytesOf(name)))
@@ -69,7 +70,7 @@ async function replay(files: ReadonlyMap<string, Uint8Array>): Promise<RecordedR
   const web = await serveWebApplication({
     log: createLog('web pages', 'silent'),
     folder: pages,
-    config: { rpcUrls: [chain.url], manifest, relayers: [relayerUrl] },
+    config: { rpcUrls: [chain.url], manifest, relayers: [relayerUrl], names },
     listen: { host: '127.0.0.1', port: 0 },
   })
   return {

@@ -1,26 +1,37 @@
 import type { Browser } from 'playwright-core'
 import { launchChromium } from './chromium.ts'
-import { type RecordedRun, startRecordedRun } from './recorded-run.ts'
+import { type RecordedRun, startDemoRun, startRecordedRun } from './recorded-run.ts'
 
 export interface Session {
   browser: Browser
   run: RecordedRun
 }
 
-let started: Promise<Session | null> | undefined
+let launched: Promise<Browser | null> | undefined
+let released: Promise<RecordedRun> | undefined
+let demo: Promise<RecordedRun> | undefined
 
-async function start(): Promise<Session | null> {
-  const browser = await launchChromium()
-  return browser && { browser, run: await startRecordedRun() }
-}
-
-/** One browser and one chain for all files of tests; the calling suite is skipped where there is no Chromium. */
-export async function startSession(suite: Mocha.Context): Promise<Session> {
-  started ??= start()
-  const session = await started
-  if (session) return session
+/** One browser for all files of tests. The calling suite is skipped where there is no Chromium. */
+async function sharedBrowser(suite: Mocha.Context): Promise<Browser> {
+  launched ??= launchChromium()
+  const browser = await launched
+  if (browser) return browser
   console.log('skipped: the web pages need Chromium: install the Debian package chromium-headless-shell or chromium')
   return suite.skip()
+}
+
+/** The shared chain with the released policy books. */
+export async function startSession(suite: Mocha.Context): Promise<Session> {
+  const browser = await sharedBrowser(suite)
+  released ??= startRecordedRun()
+  return { browser, run: await released }
+}
+
+/** The shared chain that `npm start` leaves. Tests only read it. */
+export async function startDemoSession(suite: Mocha.Context): Promise<Session> {
+  const browser = await sharedBrowser(suite)
+  demo ??= startDemoRun()
+  return { browser, run: await demo }
 }
 
 let later: Promise<RecordedRun> | undefined
@@ -32,8 +43,6 @@ export const startLaterRun = (): Promise<RecordedRun> => {
 }
 
 after(async () => {
-  await (await later)?.stop()
-  const session = await started
-  await session?.browser.close()
-  await session?.run.stop()
+  await (await launched)?.close()
+  for (const run of [later, released, demo]) await (await run)?.stop()
 })

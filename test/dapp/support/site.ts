@@ -55,7 +55,7 @@ export const loadedBytes = (page: Page, selector?: string): Promise<number> =>
   page.evaluate(`{
     const shown = shownAt[${JSON.stringify(selector)}]
     // A payout asks for its checks while it is drawn. On a busy machine they arrive before the drawing ends, though it does not wait for them.
-    const checks = performance.getEntries().find(({ name }) => name.includes('/assets/checks-'))
+    const checks = performance.getEntries().find(({ name }) => name.includes('/assets/proof-checks-'))
     const until = shown === undefined ? Infinity : Math.min(shown, checks?.startTime ?? Infinity)
     const own = performance.getEntries().filter(({ name, responseEnd }) => name.startsWith(location.origin) && responseEnd <= until)
     // Once all is shown, the page fetches index.html for its offline copy.

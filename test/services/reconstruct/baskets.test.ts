@@ -13,7 +13,10 @@ import { openProofSource } from '@nexus/evidence/relayer/publish/proof-jobs'
 import { parseProof } from '@nexus/kit/proof-file'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import { anchoredReport } from '@nexus/payout/reconstruct/anchored-report'
+import { openChain } from '@nexus/payout/reconstruct/chain'
 import { checkByUrl, type Reconstruction, reconstruct } from '@nexus/payout/reconstruct/reconstruct'
+import { settlementsOf } from '@nexus/payout/reconstruct/settlement'
+import { readStatedPayout } from '@nexus/payout/reconstruct/stated-payout'
 import { packSource } from '@nexus/payout/reconstruct/store'
 import { renderReconstruction } from '@nexus/payout/reconstruct/text'
 import { makeReport } from '@nexus/payout/report/report'
@@ -286,6 +289,21 @@ describe('a pool with a basket, a sponsor and premium shares', () => {
       .to.contain('its holders get 680.400001 nxUSD in all')
       .and.to.contain('premiums of 10.5 nxUSD go back')
       .and.to.match(/part 2 pays 12\s?% of its limit of 30/)
+  })
+
+  it('states each payout as of its own transaction, with the reading that decides each part', async () => {
+    const chain = await openChain(world.url)
+    async function stated(hash: Hex) {
+      const [settlement = expect.fail('no settlement')] = (await settlementsOf(chain, hash)).ofPools
+      const payout = await readStatedPayout({ client: world.rpc.client, manifest, chain }, settlement)
+      return { ...payout, readings: payout.readings.map(({ part, anchor }) => `${part}: ${anchor.value}`) }
+    }
+    const basket = { payoutAssets: 680_400_001n, readings: ['0: 15', '1: 88'] }
+    expect(await stated(tx.raised)).to.deep.include({ ...basket, outcome: 'open', refundAssets: 0n, paidAssets: null })
+    expect(await stated(tx.paid)).to.deep.include({ ...basket, refundAssets: 10_500_000n, paidAssets: 493_500_000n })
+    expect(await stated(tx.chosen)).to.deep.include({ payoutAssets: 12_000_000n, readings: ['0: 88'] })
+    expect(await stated(tx.highest)).to.deep.include({ payoutAssets: 85_000_000n, readings: ['0: 15'] })
+    expect(await stated(tx.cutOff)).to.deep.include({ outcome: 'refund', refundAssets: 5_000_000n, readings: [] })
   })
 
   it('names the payment of a commission as no payout', async () => {

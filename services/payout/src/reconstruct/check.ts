@@ -5,7 +5,7 @@ import type { ProofFile } from '@nexus/kit/proof-file'
 import { type Address, toHex } from 'viem'
 import { openLegacySettlement } from '../legacy/reconstruct/settlement.ts'
 import { describePayout, type PayoutDescription, type SettledCover } from './describe.ts'
-import { describeSettlement, explainRefund } from './describe-settlement.ts'
+import { describeSettlement, explainRefund, listPayments } from './describe-settlement.ts'
 import { poolChainFactsOf } from './pool-chain-facts.ts'
 import { openOutcomes, poolStepsWith } from './pool-chain-steps.ts'
 import type { PoolSettlement } from './pool-settlement.ts'
@@ -73,14 +73,10 @@ function openPoolSettlement(
 ): SettledCover {
   const facts = poolChainFactsOf(chain, settlement, book, evidence.addPack)
   const outcomes = openOutcomes(facts)
-  const payments = settlement.events.flatMap(event =>
-    event.eventName === 'Collected' ? { to: event.args.to, assets: event.args.assets } : [],
-  )
   return {
     coverId: toHex(settlement.coverId, { size: 32 }),
     contract: settlement.book,
-    paidAssets: payments.length === 0 ? null : payments.reduce((sum, { assets }) => sum + assets, 0n),
-    payments,
+    ...listPayments(settlement),
     settlement: () => describeSettlement(facts),
     refund: () => explainRefund(facts),
     steps: () => poolStepsWith(evidence.steps, facts, transaction, outcomes),

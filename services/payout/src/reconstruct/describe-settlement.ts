@@ -3,8 +3,16 @@ import { coverOutcome } from '@nexus/cover/onchain/pools/outcome'
 import { coverStatuses } from '@nexus/cover/onchain/pools/settle'
 import { payoutOf } from '@nexus/cover/onchain/pools/shares'
 import { percentOf } from '@nexus/cover/terms/percent'
-import type { CoverSettlement } from './describe.ts'
+import type { CoverSettlement, PaidCover } from './describe.ts'
 import type { PoolChainFacts } from './pool-chain-facts.ts'
+import type { PoolEvent, PoolSettlement } from './pool-settlement.ts'
+
+export function listPayments({ events }: PoolSettlement): Pick<PaidCover, 'paidAssets' | 'payments'> {
+  const payments = events.flatMap(event =>
+    event.eventName === 'Collected' ? { to: event.args.to, assets: event.args.assets } : [],
+  )
+  return { paidAssets: payments.length === 0 ? null : payments.reduce((sum, { assets }) => sum + assets, 0n), payments }
+}
 
 /** What a transaction decided about the cover of a pool. Null if it only paid holders. */
 export async function describeSettlement({
@@ -17,13 +25,22 @@ export async function describeSettlement({
   if (events.every(({ eventName }) => eventName === 'Collected')) return null
   const readings = (await eventsUpTo((await context()).last)).filter(log => log.eventName === 'ReadingCounted')
   const payoutWad = readings.findLast(({ args }) => args.coverId === coverId)?.args.payoutWad ?? 0n
+  // Sales and cancellations end before any settlement, so the latest block has the amounts of that time.
+  const cover = await chain.ask('state of the cover', () =>
+    chain.client.readContract({ address: book, abi: coverPoolsAbi, functionName: 'coverOf', args: [coverId] }),
+  )
+  return summarizeSettlement(events, payoutWad, cover)
+}
+
+/** What a cover owes all its holders after these events. */
+export function summarizeSettlement(
+  events: readonly PoolEvent[],
+  payoutWad: bigint,
+  { soldAssets, premiumAssets }: { soldAssets: bigint; premiumAssets: bigint },
+): CoverSettlement {
   const refunded = events.find(event => event.eventName === 'PremiumRefunded')
   const closed = events.find(event => event.eventName === 'CoverClosed')
   const status = (closed && coverStatuses[closed.args.status]) ?? 'open'
-  // Sales and cancellations end before any settlement, so the latest block has the amounts of that time.
-  const { soldAssets, premiumAssets } = await chain.ask('state of the cover', () =>
-    chain.client.readContract({ address: book, abi: coverPoolsAbi, functionName: 'coverOf', args: [coverId] }),
-  )
   return {
     outcome: coverOutcome(status, payoutWad),
     payoutAssets: payoutOf(soldAssets, payoutWad),

@@ -13,7 +13,14 @@ import type { Seats } from './nvm.ts'
 import { DAY } from './scenario.ts'
 import { openShell, type Sent } from './shell.ts'
 
-const NAMES = ['Ministry of Agriculture', 'City', 'Farmers’ union', 'University', 'Weather service', 'Cooperative bank']
+export const SEAT_NAMES = [
+  'Ministry of Agriculture',
+  'City',
+  'Farmers’ union',
+  'University',
+  'Weather service',
+  'Cooperative bank',
+]
 
 export interface HandedOver {
   safe: Hex
@@ -30,7 +37,7 @@ export async function handOverPowers(deps: NetworkDeps): Promise<HandedOver> {
     version: 1,
     disputeBond: amount(BOND),
     seats: accounts.seats.map(({ address }, seat) => ({
-      name: NAMES[seat],
+      name: SEAT_NAMES[seat],
       owner: address,
       // one term ends after the other, so that there are always seats to renew them
       until: formatUtcSeconds(now + (730 + seat * 60) * DAY).slice(0, 10),

@@ -1,0 +1,57 @@
+import { unlessUnreadable } from '@nexus/cover/onchain/feed'
+import { inputError } from '@nexus/kit/errors'
+import type { FeedSpec } from '@nexus/kit/feed'
+import type { PoolSettlement } from '@nexus/payout/reconstruct/pool-settlement'
+import { settlementsOf } from '@nexus/payout/reconstruct/settlement'
+import { readStatedPayout, type StatedPayout, type StatedReading } from '@nexus/payout/reconstruct/stated-payout'
+import { type Hex, isAddressEqual, isHash } from 'viem'
+import type { Suite } from '../chain/open.ts'
+import { isList } from '../cover/is-list.ts'
+import { feedOf } from '../cover/read.ts'
+import { keepOnce } from '../ui/read.ts'
+import type { Payout } from './read.ts'
+
+export interface CoverPayout extends Omit<StatedPayout, 'readings'> {
+  tx: Hex
+  blockNumber: bigint
+  /** The only payee is a list of households. */
+  isShared: boolean
+  /** A reading of an unreadable feed is left out. */
+  readings: (StatedReading & { feed: FeedSpec })[]
+}
+
+export interface PayoutTransaction {
+  covers: CoverPayout[]
+  /** Payouts of the released policy books. */
+  policies: Payout[]
+}
+
+/** @throws NexusError `not-a-payout-id`, `no-such-transaction`, `no-settlement`, `another-book` */
+export async function readPayoutTransaction(suite: Suite, tx: string): Promise<PayoutTransaction> {
+  const hash = tx.toLowerCase()
+  if (!isHash(hash)) throw inputError('not-a-payout-id', `invalid transaction hash "${tx}"`)
+  const { settlements, ofPools } = await settlementsOf(suite.chain, hash)
+  const pools = suite.manifest.contracts?.['CoverPools']
+  // Any contract can emit these events, also within a real payout.
+  const own = ofPools.filter(({ book }) => pools && isAddressEqual(book, pools))
+  if (own.length + settlements.length === 0) throw inputError('another-book', `${hash} is a payout of another contract`)
+  return {
+    covers: await Promise.all(own.map(settlement => readCoverPayout(suite, hash, settlement))),
+    policies: settlements.length > 0 ? await (await import('./read.ts')).readPayouts(suite, hash) : [],
+  }
+}
+
+async function readCoverPayout(suite: Suite, tx: Hex, settlement: PoolSettlement): Promise<CoverPayout> {
+  const stated = await readStatedPayout(suite, settlement)
+  const [payment, ...others] = stated.payments
+  async function addFeed(reading: StatedReading) {
+    const { feedId } = reading.anchor
+    const feed = await keepOnce(`feed ${feedId}`, () => feedOf(suite, feedId).catch(unlessUnreadable))
+    return feed ? [{ ...reading, feed }] : []
+  }
+  const [readings, isShared] = await Promise.all([
+    Promise.all(stated.readings.map(addFeed)),
+    payment !== undefined && others.length === 0 && isList(suite.client, payment.to),
+  ])
+  return { ...stated, tx, blockNumber: settlement.blockNumber, isShared, readings: readings.flat() }
+}
