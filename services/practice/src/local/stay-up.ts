@@ -11,13 +11,13 @@ import { type RunLayout, runLayout } from './layout.ts'
 import { lockFolder } from './lock.ts'
 import type { Outcome } from './outcome.ts'
 import { addOwnSources, type OwnSources } from './own-sources.ts'
-import { payerNames } from './people.ts'
 import { reclaimPorts, webPort } from './ports.ts'
 import type { Progress } from './progress.ts'
 import { serveRailDocuments } from './rail-documents.ts'
 import { localRpc } from './rpc.ts'
 import { scenario as makeScenario } from './scenario.ts'
 import { type Endpoints, servingText } from './serving-text.ts'
+import { siteNames } from './site-names.ts'
 import { chainProcess, configureStack, type Stack } from './stack.ts'
 import { buildWebApplication, serveWebApplication, type WebConfig } from './web-application.ts'
 
@@ -55,7 +55,7 @@ async function webPagesOf(stack: Stack, layout: RunLayout, indexer: StartOutcome
         rpcUrls: [stack.rpcUrl],
         manifest: readManifest(layout.manifest),
         relayers: stack.relayerUrls,
-        names: payerNames,
+        names: siteNames,
         ...more,
         ...(studio && { studioNodes: [`http://127.0.0.1:${studio.listen.port}`] }),
         ...(indexer.kind === 'started' && { subgraph: indexer.graphqlUrl }),
