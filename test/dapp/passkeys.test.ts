@@ -142,7 +142,6 @@ describe('people with a passkey and no wallet', () => {
 
   it('are told before the fingerprint that a link gives the payouts to somebody else', async () => {
     await ana.open(`/cover/${pool.coverId}?amount=2000&for=${friend.address}`)
-    await ana.press('Back')
     await ana.press(CONTINUE)
     await ana.says(`somebody else gets the payouts: ${friend.address}`)
     expect(ana.signed).to.equal(1)

@@ -1,8 +1,9 @@
 import { useState } from 'react'
-import { type Address, getAddress, isAddress, isAddressEqual } from 'viem'
+import { type Address, isAddressEqual } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { useKept } from '../passkeys/kept.ts'
-import { Choices, Field } from '../ui/form.tsx'
+import { AddressField, addressIn } from '../ui/address.tsx'
+import { Choices } from '../ui/form.tsx'
 import { hasPasskeys } from '../wallet/passkey-choice.tsx'
 import { Impossible, Sending } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
@@ -27,7 +28,7 @@ export function FileIt({ draft, desk, parties, filed }: FileItProps) {
   const { holder, isShared, seller } = parties
   if (!seller) return <p>{say('draft.no-seller')}</p>
   const typed = other === null ? '' : other.trim()
-  const complainant = holder && other === null ? holder : isAddress(typed, { strict: false }) ? getAddress(typed) : null
+  const complainant = holder && other === null ? holder : addressIn(typed)
 
   const plan = (respondent: Address, to: Address) => async (account: Address) => {
     if ((await filedWith(suite, draft.claim)) !== null) {
@@ -56,7 +57,7 @@ export function FileIt({ draft, desk, parties, filed }: FileItProps) {
         isShared && <p>{say('draft.to-list')}</p>
       )}
       {(!holder || other !== null) && (
-        <Field label={say('draft.account')} isCode value={other ?? ''} changed={setOther} />
+        <AddressField label={say('draft.account')} name="complainant" initial={other ?? ''} changed={setOther} />
       )}
       {complainant && (
         <Sending

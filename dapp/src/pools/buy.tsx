@@ -2,11 +2,11 @@ import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { premiumOf, subsidyOf, WAD } from '@nexus/cover/onchain/pools/shares'
 import { useState } from 'react'
-import { type Address, getAddress, type Hex, isAddress, isAddressEqual } from 'viem'
+import { type Address, type Hex, isAddressEqual, type Log, parseEventLogs } from 'viem'
 import { sumOf, transfersIn } from '../chain/moved.ts'
 import { useSuite } from '../chain/suite.tsx'
+import { AddressField, addressIn } from '../ui/address.tsx'
 import { AmountField, assetsIn } from '../ui/amount.tsx'
-import { Field } from '../ui/form.tsx'
 import { Share } from '../ui/share.tsx'
 import type { Call } from '../wallet/send.ts'
 import { Impossible, Sending } from '../wallet/sending.tsx'
@@ -30,8 +30,11 @@ interface BuyProps {
   changed: () => void
 }
 
+/** Another link is another purchase: nothing of the last one stays. */
+export const Buy = (props: BuyProps) => <Purchase key={JSON.stringify(props.proposed)} {...props} />
+
 /** Insures a sum at the price of the pool. The price, and who gets the payouts, are said before any wallet opens. */
-export function Buy({ cover, proposed, changed }: BuyProps) {
+function Purchase({ cover, proposed, changed }: BuyProps) {
   const { say, locale } = usePoolsWords()
   const money = useMoneyWords()
   const suite = useSuite()
@@ -40,7 +43,7 @@ export function Buy({ cover, proposed, changed }: BuyProps) {
   const prepare = usePrepare()
   const { coverId, pool, capacityAssets, premiumPpm, cancelFeeBps, cancellationEndsAt, subsidy } = cover
   const { asset, manager, isManagerSeller } = pool
-  const { address } = coverPoolsOf(suite.manifest)
+  const { address, abi } = coverPoolsOf(suite.manifest)
   const amount = (assets: bigint) => formats.amount(locale, assets, asset)
   const insured = assetsIn(text, asset)
   const premium = insured === null ? null : premiumOf(insured, BigInt(premiumPpm))
@@ -48,14 +51,14 @@ export function Buy({ cover, proposed, changed }: BuyProps) {
   const sponsored =
     subsidy?.seller &&
     say('buy.subsidy', { share: formats.percent(locale, BigInt(subsidy.bps) * 10n ** 14n), seller: subsidy.seller })
-  const other = isAddress(holder, { strict: false }) ? holder : null
+  const other = addressIn(holder)
 
   async function plan(account: Address): Promise<readonly Call[]> {
     if (insured === null) throw new Impossible(money.say('pool.no-amount'))
     if (holder && !other) throw new Impossible(say('buy.no-account'))
     if (sponsored && subsidy?.seller && !isAddressEqual(account, subsidy.seller)) throw new Impossible(sponsored)
     const { preparePurchase } = await import('@nexus/lib/purchase')
-    const purchase = { coverId, sumInsuredAssets: insured, holder: getAddress(other ?? account) }
+    const purchase = { coverId, sumInsuredAssets: insured, holder: other ?? account }
     const notManager = () => say('buy.manager', { manager })
     const soldOut = () => say('buy.left', { left: amount(capacityAssets) })
     return prepare(() => preparePurchase(suite.base, { manifest: suite.manifest, account, ...purchase }), {
@@ -76,13 +79,21 @@ export function Buy({ cover, proposed, changed }: BuyProps) {
     })
   }
 
+  const isSameRequest = (logs: readonly Log[]) =>
+    parseEventLogs({ abi, eventName: 'CoverBought', logs: [...logs] }).some(
+      ({ args }) =>
+        (!proposed.holder || args.holder === addressIn(proposed.holder)) &&
+        (!proposed.amount || args.coverAssets === assetsIn(proposed.amount, asset)),
+    )
+
   return (
     <section>
       <h2>{say('buy.title')}</h2>
       {isManagerSeller && <p>{say('buy.manager', { manager })}</p>}
       {sponsored && <p>{sponsored}</p>}
       <Sending
-        name={`buy.${coverId}`}
+        name={proposed.holder ? `buy.${coverId}.${proposed.holder.toLowerCase()}` : `buy.${coverId}`}
+        isSameRequest={isSameRequest}
         plan={plan}
         warning={account =>
           other && !isAddressEqual(other, account) ? money.say('buy.for-other', { holder: other }) : null
@@ -109,29 +120,25 @@ export function Buy({ cover, proposed, changed }: BuyProps) {
         />
         <details open={proposed.holder !== ''}>
           <summary>{say('buy.for-others')}</summary>
-          <Field
-            label={say('buy.account')}
-            isCode
-            value={holder}
-            changed={typed => setHolder(typed.trim())}
-            aria-invalid={holder !== '' && !other}
-          />
+          <AddressField label={say('buy.account')} name="holder" initial={proposed.holder} changed={setHolder} />
         </details>
         {insured !== null && price !== null && (
           <p className="price">
             {say('buy.price', { price: amount(price), most: amount((insured * cover.maxPayoutWad) / WAD) })}
           </p>
         )}
-        <p>
-          {cancellationEndsAt !== null
-            ? say('buy.cancel', {
-                day: formats.day(locale, cancellationEndsAt),
-                part: formats.percent(locale, BigInt(ALL_BPS - cancelFeeBps) * 10n ** 14n),
-              })
-            : say('buy.no-cancel')}
-        </p>
-        <SellerBond coverId={coverId} />
-        <BeyondBonds />
+        <div translate="yes">
+          <p>
+            {cancellationEndsAt !== null
+              ? say('buy.cancel', {
+                  day: formats.day(locale, cancellationEndsAt),
+                  part: formats.percent(locale, BigInt(ALL_BPS - cancelFeeBps) * 10n ** 14n),
+                })
+              : say('buy.no-cancel')}
+          </p>
+          <SellerBond coverId={coverId} />
+          <BeyondBonds />
+        </div>
       </Sending>
     </section>
   )

@@ -31,7 +31,7 @@ export function Collect({ pool, coverId, account, holdings, changed }: CollectPr
   if (ready === 0n && !sentBefore(suite, name)) return null // what was just sent stays, with its result
   return (
     <section>
-      {ready > 0n && <p>{say('pool.collect-text', { amount: amount(ready) })}</p>}
+      {ready > 0n && <p key={`${ready}`}>{say('pool.collect-text', { amount: amount(ready) })}</p>}
       <Sending
         name={name}
         plan={async () => {

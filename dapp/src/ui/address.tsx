@@ -15,10 +15,12 @@ interface AddressProps {
   required?: boolean
   /** The text at first. */
   initial?: string
+  /** Gets the trimmed text. */
+  changed?(text: string): void
 }
 
 /** An account. A form is not sent with a mistyped one. It shows the name that this site knows it by. */
-export function AddressField({ initial = '', ...field }: AddressProps) {
+export function AddressField({ initial = '', changed, ...field }: AddressProps) {
   const { say } = useMoneyWords()
   const { names } = useSuite().config
   const [text, setText] = useState(initial)
@@ -28,8 +30,17 @@ export function AddressField({ initial = '', ...field }: AddressProps) {
   const problem = typed === '' || address ? '' : say(isMistyped ? 'address.checksum' : 'address.unreadable')
   const known = address && names[address.toLowerCase()]
   return (
-    <Field {...field} isCode problem={problem} value={text} changed={setText}>
-      {known && <bdi>{known}</bdi>}
+    <Field
+      {...field}
+      isCode
+      problem={problem}
+      value={text}
+      changed={next => {
+        setText(next)
+        changed?.(next.trim())
+      }}
+    >
+      {known && <bdi translate="no">{known}</bdi>}
     </Field>
   )
 }

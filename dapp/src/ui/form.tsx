@@ -7,7 +7,9 @@ export type Typed = (name: string) => string
 /** Null if a field is missing or wrong: each then says why, and the first one gets the focus. */
 export function typedIn(form: HTMLFormElement | null): Typed | null {
   if (form && !form.checkValidity()) {
-    form.querySelector<HTMLElement>('input:invalid, textarea:invalid')?.focus()
+    const wrong = form.querySelector<HTMLElement>('input:invalid, textarea:invalid')
+    wrong?.closest('details')?.setAttribute('open', '')
+    wrong?.focus()
     return null
   }
   const fields = new FormData(form ?? undefined)
@@ -58,8 +60,14 @@ export function Field({ label, hint, isCode, problem = '', changed, children, ..
   const Input = input.rows ? 'textarea' : 'input'
   return (
     <p className="field">
-      <label htmlFor={id}>{label}</label>
-      {hint && <small id={`${id}-hint`}>{hint}</small>}
+      <label htmlFor={id} key={label} translate="yes">
+        {label}
+      </label>
+      {hint && (
+        <small key={hint} translate="yes" id={`${id}-hint`}>
+          {hint}
+        </small>
+      )}
       <span>
         <Input
           id={id}
@@ -82,7 +90,7 @@ export function Field({ label, hint, isCode, problem = '', changed, children, ..
         {children}
       </span>
       {shown && (
-        <strong id={`${id}-problem`} role="alert">
+        <strong key={shown} translate="yes" id={`${id}-problem`} role="alert">
           {shown}
         </strong>
       )}
@@ -121,7 +129,9 @@ export function Choices<Value extends string | number>(props: ChoiceProps<Value>
   const { label, options, textOf, value, changed, name = id, isMany } = props
   return (
     <fieldset>
-      <legend>{label}</legend>
+      <legend key={label} translate="yes">
+        {label}
+      </legend>
       {options.map(option => (
         <label key={option}>
           <input
@@ -136,7 +146,9 @@ export function Choices<Value extends string | number>(props: ChoiceProps<Value>
               changed?.(option)
             }}
           />
-          {textOf(option)}
+          <span key={textOf(option)} translate="yes">
+            {textOf(option)}
+          </span>
         </label>
       ))}
       {isMissing && <strong role="alert">{say('field.missing')}</strong>}

@@ -1,7 +1,8 @@
-import { type ReactNode, useState } from 'react'
+import type { ReactNode } from 'react'
 import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { useMoneyWords } from '../words/money/texts.ts'
+import { useOwnAccount, useWalletState } from './account.ts'
 import { WalletButtons } from './buttons.tsx'
 import { hasPasskeys, PasskeyChoice } from './passkey-choice.tsx'
 import { connect } from './send.ts'
@@ -13,6 +14,7 @@ export function ChooseAccount({ chosen }: { chosen(account: Address | null): voi
   const wallets = useWallets()
   const isPasskeyOffered = hasPasskeys(useSuite())
   const choose = (wallet: Wallet) => connect(wallet).then(chosen, () => {})
+  if (useWalletState().wallets === null) return null
   if (wallets.length === 0 && !isPasskeyOffered) return <p>{say('pool.no-wallet')}</p>
   return (
     <>
@@ -28,10 +30,10 @@ export function ChooseAccount({ chosen }: { chosen(account: Address | null): voi
 
 /** The reader's account, once it is chosen, and what it has. */
 export function Own({ children }: { children(account: Address): ReactNode }) {
-  const [account, setAccount] = useState<Address | null>(null)
+  const [account, setAccount] = useOwnAccount()
   if (!account) return <ChooseAccount chosen={setAccount} />
   return (
-    <div className="mine">
+    <div className="mine" key={account}>
       <p>
         <code>{account}</code>
       </p>

@@ -12,9 +12,27 @@ export type Outcome =
 export const POLL_MS = 2_000
 
 /** The data by which a call is found later. @param seen a block that it builds on; the endpoint can be behind that */
-export async function traceOf({ client }: Suite, from: Address, call: Call, seen = 0): Promise<SentCall> {
-  const notUntil = Math.max(Number(await client.getBlockNumber()), seen)
-  return { from, to: call.address, dataHash: keccak256(dataOf(call)), notUntil }
+export async function traceOf(suite: Suite, from: Address, call: Call, seen = 0): Promise<SentCall> {
+  const notUntil = Math.max(Number(await suite.client.getBlockNumber()), seen)
+  const data = dataOf(call)
+  const trace = { from, to: call.address, data, dataHash: keccak256(data), notUntil }
+  if (!(await isContract(suite, from))) return trace
+  const { readSafeNonce } = await import('./contract-wallet.ts')
+  return { ...trace, isContract: true, safeNonce: await readSafeNonce(suite, from, notUntil) }
+}
+
+/** An account that only delegates its code (EIP-7702) still sends its own transactions. */
+async function isContract({ client }: Suite, address: Address): Promise<boolean> {
+  const code = await client.getCode({ address })
+  return code !== undefined && !code.startsWith('0xef0100')
+}
+
+/** If another account sent the transaction, only a part of it is ours. */
+async function ownPart(receipt: TransactionReceipt, { call, result, hash }: Sent): Promise<TransactionReceipt> {
+  const account = call?.from ?? result?.account
+  if (!account || isAddressEqual(receipt.from, account)) return receipt
+  const { findExecution } = await import('./contract-wallet.ts')
+  return findExecution(receipt, account, result?.requestHash ?? hash) ?? receipt
 }
 
 /** Sends a call that does no harm twice, such as a vote, and waits for it under whatever hash. @returns whether it succeeded */
@@ -22,7 +40,7 @@ export async function sendAndFollow(suite: Suite, wallet: Wallet, from: Address,
   const trace = await traceOf(suite, from, call)
   let sent: Sent = { call: trace, hash: await send(wallet, from, call), isLast: true }
   for (;;) {
-    const outcome = await outcomeOf(suite, sent).catch(() => null)
+    const outcome = await outcomeOf(suite, sent, wallet).catch(() => null)
     if (outcome && outcome.kind !== 'waiting') return outcome.kind === 'mined' && outcome.receipt.status === 'success'
     sent = outcome?.sent ?? sent
     await new Promise(resolve => setTimeout(resolve, POLL_MS))
@@ -33,15 +51,21 @@ export async function sendAndFollow(suite: Suite, wallet: Wallet, from: Address,
 const MOST_READ = 20
 
 /** The state of a transaction so far, under whatever hash. */
-export async function outcomeOf(suite: Suite, sent: Sent): Promise<Outcome> {
+export async function outcomeOf(suite: Suite, sent: Sent, wallet?: Wallet): Promise<Outcome> {
   if (sent.order) return (await import('../passkeys/outcome.ts')).outcomeOfOrder(suite, sent, sent.order)
   const { client } = suite
   const receiptOf = (hash: Hex) => client.getTransactionReceipt({ hash }).catch(() => null)
   const receipt = sent.hash && (await receiptOf(sent.hash))
-  if (receipt) return { kind: 'mined', receipt }
+  if (receipt) return { kind: 'mined', receipt: await ownPart(receipt, sent) }
   const pending = sent.hash && (await client.getTransaction({ hash: sent.hash }).catch(() => null))
   const isKnown = pending !== null
   if (!sent.call) return { kind: 'waiting', sent, isKnown }
+  if (pending && !isAddressEqual(pending.from, sent.call.from)) return { kind: 'waiting', sent, isKnown } // a relayer's
+  // A wallet's first transaction can be the one that deploys it.
+  if (!pending && (sent.call.isContract || (await isContract(suite, sent.call.from)))) {
+    const { findContractCall } = await import('./contract-wallet.ts')
+    return findContractCall(suite, sent, { ...sent.call, isContract: true }, wallet)
+  }
   const call = pending ? { ...sent.call, nonce: pending.nonce } : sent.call
 
   const newest = Number(await client.getBlockNumber())

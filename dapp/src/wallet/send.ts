@@ -7,29 +7,37 @@ import type { SentOrder } from './sent.ts'
 
 export { WalletChainError } from './failure.ts'
 
-/** A wallet as it announces itself (EIP-6963). */
+/** A connector of wagmi, or a passkey account. */
 export interface Wallet {
   info: { uuid: string; name: string }
   provider: Pick<EIP1193Provider, 'request'>
+  /** Left out, the provider is asked for its accounts. */
+  connect?(): Promise<Address | null>
+  disconnect?(): Promise<void>
+  /** It takes several calls as one proposal, and cannot change its chain. */
+  isSafeApp?: boolean
   /** Only a passkey account: it signs all calls as one order, and somebody else sends that. */
   order?(calls: readonly Call[]): Promise<SentOrder>
 }
 
 /** The account that the person chooses in the wallet. */
-export async function connect({ provider }: Wallet): Promise<Address | null> {
-  const [account] = await provider.request({ method: 'eth_requestAccounts' })
+export async function connect(wallet: Wallet): Promise<Address | null> {
+  if (wallet.connect) return wallet.connect()
+  const [account] = await wallet.provider.request({ method: 'eth_requestAccounts' })
   return account ?? null
 }
 
 /**
  * Wallets sign and send only for the chain that they show. One that does not know the chain is asked to add it.
+ * wagmi's `switchChain` waits for ever if a wallet agrees and stays, and fails if it adds a chain without switching to it.
  * @throws WalletChainError where the wallet stays on another one
  */
-export async function switchTo({ config, manifest }: Suite, { provider }: Wallet): Promise<void> {
+export async function switchTo({ config, manifest }: Suite, { provider, isSafeApp }: Wallet): Promise<void> {
   const chainId = numberToHex(manifest.chainId)
   const isThere = async () => Number(await provider.request({ method: 'eth_chainId' })) === manifest.chainId
   const change = () => provider.request({ method: 'wallet_switchEthereumChain', params: [{ chainId }] })
   if (await isThere()) return
+  if (isSafeApp) throw new WalletChainError(`${manifest.chainId}`)
   try {
     await change()
   } catch (unknown) {
@@ -93,6 +101,19 @@ export async function send({ provider }: Wallet, from: Address, call: Call): Pro
   const gas = call.gas === undefined ? {} : { gas: numberToHex(call.gas) }
   const transaction = { from, to: call.address, data: dataOf(call), ...gas }
   return provider.request({ method: 'eth_sendTransaction', params: [transaction] })
+}
+
+/** Proposes calls to a Safe, which executes all of them or none (EIP-5792). @returns the hash of the proposal */
+export async function sendBatch(
+  { manifest }: Suite,
+  { provider }: Wallet,
+  from: Address,
+  planned: readonly Call[],
+): Promise<Hex> {
+  const calls = planned.map(call => ({ to: call.address, data: dataOf(call) }))
+  const batch = { version: '2.0.0', chainId: numberToHex(manifest.chainId), from, calls, atomicRequired: true }
+  const { id } = await provider.request({ method: 'wallet_sendCalls', params: [batch] })
+  return id as Hex // a Safe's ID of a batch is its hash
 }
 
 const DOMAIN = [

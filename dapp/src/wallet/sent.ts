@@ -1,6 +1,7 @@
 import type { Address, Hex } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { storage } from '../ui/storage.ts'
+import type { Summary } from './summary.ts'
 
 /**
  * A request that a wallet got. The browser keeps it, so that the page finds it again after a reload and never asks for the same thing
@@ -13,7 +14,14 @@ export interface Sent {
   /** Finds it under another hash. Earlier versions of the page did not keep it. */
   call?: SentCall
   order?: SentOrder
+  /** The confirmation that was shown for it. */
+  summary?: Summary
+  /** Once it has succeeded: finds the account's part of the transaction. */
+  result?: { account: Address; requestHash: Hex | null } | undefined
 }
+
+/** Whether the page has seen it succeed, and keeps it only to show that again. */
+export const isResult = ({ call, order }: Sent): boolean => !call && !order
 
 /** An order that a passkey signed. Anyone can send it until its deadline, so only the chain can say what became of it. */
 export interface SentOrder {
@@ -33,6 +41,14 @@ export interface SentCall {
   notUntil: number
   /** Its number among the transactions of the account, once the chain has shown it. */
   nonce?: number
+  /** The call's bytes, which a contract wallet wraps in a transaction of another account. */
+  data?: Hex
+  isContract?: boolean
+  /** The nonce of a Safe at `notUntil`. */
+  safeNonce?: number | undefined
+  /** How far the events of a contract wallet were searched, and the transactions that turned out to be others. */
+  searchedUntil?: number
+  checked?: readonly Hex[]
 }
 
 const keyOf = ({ manifest }: Suite, name: string) => `nexus.sent.${manifest.genesis.slice(2, 10)}.${name}`

@@ -1,23 +1,25 @@
-import { useEffect, useState } from 'react'
+import { useEffect } from 'react'
 import { useSuite } from '../chain/suite.tsx'
+import { useWalletState } from './account.ts'
+import { loadWallets } from './load.ts'
 import { hasPasskeys } from './passkey-choice.tsx'
 import type { Wallet } from './send.ts'
 
 export type { Wallet }
 
-/** The wallets of this browser; none until they answer. */
+/** All wallets of this browser, or null while they load. */
+export function useAllWallets(): readonly Wallet[] | null {
+  const suite = useSuite()
+  useEffect(() => loadWallets(suite), [suite])
+  return useWalletState().wallets
+}
+
+/** The wallet that the reader signed in with, or else all of this browser; none while they load. */
 export function useWallets(): readonly Wallet[] {
-  const [wallets, setWallets] = useState<readonly Wallet[]>([])
-  useEffect(() => {
-    const add = (event: Event) => {
-      const { detail } = event as CustomEvent<Wallet>
-      setWallets(known => (known.some(({ info }) => info.uuid === detail.info.uuid) ? known : [...known, detail]))
-    }
-    window.addEventListener('eip6963:announceProvider', add)
-    window.dispatchEvent(new Event('eip6963:requestProvider'))
-    return () => window.removeEventListener('eip6963:announceProvider', add)
-  }, [])
-  return wallets
+  const wallets = useAllWallets() ?? []
+  const { signedInWith } = useWalletState()
+  const chosen = wallets.filter(({ info }) => info.uuid === signedInWith)
+  return chosen.length > 0 ? chosen : wallets
 }
 
 /** Whether this browser has a wallet, or can have a passkey account. */

@@ -31,10 +31,19 @@ export interface TestWallet {
   meanwhile?: () => Promise<void>
   /** Methods that were asked for, in order. */
   asked: string[]
+  /** Answers in the wallet's place, unless it gives undefined. */
+  intercept?(method: string, params: readonly unknown[]): Promise<unknown>
+  /** Sends an event of EIP-1193 to all pages. */
+  emit(event: string, value: unknown): Promise<void>
 }
 
-/** A wallet that announces itself by EIP-6963, and signs and sends without asking. */
-export async function installWallet(context: BrowserContext, rpcUrl: string, privateKey: Hex): Promise<TestWallet> {
+/** A wallet that announces itself by EIP-6963, is `window.ethereum`, and signs and sends without asking. */
+export async function installWallet(
+  context: BrowserContext,
+  rpcUrl: string,
+  privateKey: Hex,
+  { announces = true } = {},
+): Promise<TestWallet> {
   const wallet: TestWallet = {
     privateKey,
     refuses: false,
@@ -49,11 +58,17 @@ export async function installWallet(context: BrowserContext, rpcUrl: string, pri
     losesAnswer: false,
     leavesChain: false,
     asked: [],
+    async emit(event, value) {
+      for (const page of context.pages()) await page.evaluate(`emitWalletEvent(...${JSON.stringify([event, value])})`)
+    },
   }
 
   async function answer(method: string, params: readonly unknown[]): Promise<unknown> {
+    const intercepted = await wallet.intercept?.(method, params)
+    if (intercepted !== undefined) return intercepted
     const account = privateKeyToAccount(wallet.privateKey)
     switch (method) {
+      case 'eth_accounts':
       case 'eth_requestAccounts':
         return wallet.isLocked ? [] : [account.address]
       case 'eth_chainId':
@@ -61,6 +76,7 @@ export async function installWallet(context: BrowserContext, rpcUrl: string, pri
       case 'wallet_switchEthereumChain': {
         if (!wallet.knowsChain) throw Object.assign(new Error('Unrecognized chain ID'), { code: 4902 })
         wallet.chainId = Number((params[0] as { chainId: Hex }).chainId)
+        await wallet.emit('chainChanged', numberToHex(wallet.chainId))
         return null
       }
       case 'wallet_addEthereumChain':
@@ -106,7 +122,11 @@ export async function installWallet(context: BrowserContext, rpcUrl: string, pri
   })
   // Runs in the page, where this file's types do not hold: hence as text.
   await context.addInitScript(`
+    const walletListeners = {}
+    window.emitWalletEvent = (event, value) => [...(walletListeners[event] ?? [])].forEach(listener => listener(value))
     const provider = {
+      on: (event, listener) => (walletListeners[event] ??= new Set()).add(listener),
+      removeListener: (event, listener) => walletListeners[event]?.delete(listener),
       async request({ method, params }) {
         const { result, error } = await window.askWallet(method, params)
         if (error) throw Object.assign(new Error(error.message), error)
@@ -114,7 +134,8 @@ export async function installWallet(context: BrowserContext, rpcUrl: string, pri
       },
     }
     const detail = Object.freeze({ info: { uuid: '1', name: 'Test Wallet', icon: 'data:,', rdns: 'test' }, provider })
-    const announce = () => window.dispatchEvent(new CustomEvent('eip6963:announceProvider', { detail }))
+    window.ethereum = provider
+    const announce = () => ${announces} && window.dispatchEvent(new CustomEvent('eip6963:announceProvider', { detail }))
     window.addEventListener('eip6963:requestProvider', announce)
     announce()`)
   return wallet

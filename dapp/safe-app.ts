@@ -1,0 +1,27 @@
+import { fileURLToPath } from 'node:url'
+import type { Plugin } from 'vite'
+
+const manifest = {
+  name: 'Nexus',
+  description: 'Parametric insurance: publish, fund, buy and govern covers.',
+  iconPath: 'safe-icon.svg',
+}
+const icon = `<svg xmlns="http://www.w3.org/2000/svg" width="128" height="128" viewBox="0 0 32 32">
+<rect width="32" height="32" rx="7" fill="#0b5c54"/><path d="M10 23V9l12 14V9" fill="none" stroke="#fff" stroke-width="3" stroke-linejoin="round"/>
+</svg>`
+
+/** The files by which Safe knows an app. */
+export const safeApp: Plugin = {
+  name: 'safe-app',
+  apply: 'build',
+  enforce: 'pre',
+  // Safe's provider is CommonJS. It would bring a second copy of the SDK, and with that all of viem.
+  resolveId: {
+    filter: { id: /^@safe-global\/safe-apps-sdk$/ },
+    handler: id => fileURLToPath(import.meta.resolve(id)),
+  },
+  generateBundle() {
+    this.emitFile({ type: 'asset', fileName: 'manifest.json', source: JSON.stringify(manifest) })
+    this.emitFile({ type: 'asset', fileName: manifest.iconPath, source: icon })
+  },
+}

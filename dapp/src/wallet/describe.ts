@@ -1,0 +1,140 @@
+/** Describes calls from their bytes, and results from their events. Nothing here sees a form. */
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { assetAt } from '@nexus/cover/onchain/asset'
+import { assetOfPool, capitalIdsOf, coverAt, poolIdOf } from '@nexus/cover/onchain/pools/read'
+import { premiumOf, subsidyOf } from '@nexus/cover/onchain/pools/shares'
+import { readSubsidy } from '@nexus/cover/onchain/pools/subsidy'
+import {
+  type Address,
+  decodeFunctionData,
+  erc20Abi,
+  type Hex,
+  isAddressEqual,
+  type Log,
+  parseEventLogs,
+  stringify,
+  toFunctionSelector,
+  toHex,
+  zeroAddress,
+} from 'viem'
+import type { Suite } from '../chain/open.ts'
+import { type Call, dataOf } from './send.ts'
+import type { CallSummary, Fact } from './summary.ts'
+
+const MAX_ARGUMENT_LENGTH = 400
+const TOKEN_SELECTORS = ['approve', 'transfer'].map(name => toFunctionSelector(`${name}(address,uint256)`))
+
+const toId = (id: bigint) => toHex(id, { size: 32 })
+const total = (amounts: readonly bigint[]) => amounts.reduce((sum, assets) => sum + assets, 0n)
+const readUnit = (suite: Suite, id: bigint) => assetOfPool(suite, poolIdOf(toId(id)))
+const isPools = ({ manifest }: Suite, address: Address) =>
+  isAddressEqual(address, manifest.contracts?.['CoverPools'] ?? zeroAddress)
+
+function holderFact(holders: readonly Address[]): Fact {
+  const [account, another] = holders
+  return account && !another ? { label: 'holder', account } : { label: 'holders', text: `${holders.length}` }
+}
+
+export async function describeCall(suite: Suite, call: Call): Promise<CallSummary> {
+  const data = dataOf(call)
+  const known = isPools(suite, call.address)
+    ? await describePoolCall(suite, data)
+    : await describeTokenCall(suite, call.address, data)
+  return known ?? describeAnyCall(call, data)
+}
+
+async function describeTokenCall(suite: Suite, token: Address, data: Hex): Promise<CallSummary | null> {
+  if (!TOKEN_SELECTORS.some(selector => data.startsWith(selector))) return null
+  const { functionName: action, args } = decodeFunctionData({ abi: erc20Abi, data })
+  if (action !== 'approve' && action !== 'transfer') return null
+  const [account, assets] = args
+  const isApproval = action === 'approve'
+  const amount: Fact = {
+    label: isApproval ? 'limit' : 'amount',
+    assets: `${assets}`,
+    unit: await assetAt(suite, token),
+  }
+  return { action, facts: [amount, { label: isApproval ? 'spender' : 'to', account }] }
+}
+
+async function describePoolCall(suite: Suite, data: Hex): Promise<CallSummary | null> {
+  const { functionName, args } = decodeFunctionData({ abi: coverPoolsAbi, data })
+  const amount = async (label: 'amount' | 'sum', id: bigint, assets: bigint): Promise<Fact> => ({
+    label,
+    assets: `${assets}`,
+    unit: await readUnit(suite, id),
+  })
+  switch (functionName) {
+    case 'buy':
+      return describePurchase(suite, args[0], [args[1]], [args[2]])
+    case 'buyMany':
+      return describePurchase(suite, ...args)
+    case 'deposit': {
+      const [id, assets, account] = args
+      const action = capitalIdsOf(poolIdOf(toId(id))).senior === toId(id) ? 'senior' : 'junior'
+      return { action, facts: [await amount('amount', id, assets), { label: 'owner', account }] }
+    }
+    case 'cancel': {
+      const [id, assets, account] = args
+      return { action: 'cancel', facts: [await amount('sum', id, assets), { label: 'to', account }] }
+    }
+    case 'fundSubsidy': {
+      const [id, account, assets] = args
+      return { action: 'subsidy', facts: [await amount('amount', id, assets), { label: 'spender', account }] }
+    }
+    case 'collect':
+      return { action: 'collect', facts: [{ label: 'to', account: args[2] }] }
+    default:
+      return null
+  }
+}
+
+async function describePurchase(
+  suite: Suite,
+  id: bigint,
+  sums: readonly bigint[],
+  holders: readonly Address[],
+): Promise<CallSummary> {
+  const [unit, { offer }, subsidy] = await Promise.all([
+    readUnit(suite, id),
+    coverAt(suite, toId(id)),
+    readSubsidy(suite, toId(id)),
+  ])
+  const premium = total(sums.map(sum => premiumOf(sum, BigInt(offer.premiumPpm))))
+  const price = premium - subsidyOf(premium, subsidy?.bps ?? 0)
+  return {
+    action: 'buy',
+    facts: [
+      { label: 'price', assets: `${price}`, unit },
+      { label: 'sum', assets: `${total(sums)}`, unit },
+      holderFact(holders),
+    ],
+  }
+}
+
+function describeAnyCall({ address, abi }: Call, data: Hex): CallSummary {
+  const clip = (text: string) => (text.length > MAX_ARGUMENT_LENGTH ? `${text.slice(0, MAX_ARGUMENT_LENGTH)}…` : text)
+  const contract: Fact = { label: 'contract', account: address }
+  const item = abi.find(one => one.type === 'function' && data.startsWith(toFunctionSelector(one)))
+  if (item?.type !== 'function') return { action: 'other', facts: [contract], details: clip(data) }
+  const { args = [] } = decodeFunctionData({ abi: [item], data })
+  const details = item.inputs.map(({ name, type }, n) => `${name || type}: ${clip(stringify(args[n]))}`).join('\n')
+  return { action: 'other', facts: [{ label: 'function', text: item.name }, contract], details }
+}
+
+/** Who got a cover, capital or money, by the events of the pools. */
+export async function describeEvents(suite: Suite, logs: readonly Log[]): Promise<Fact[]> {
+  const events = parseEventLogs({ abi: coverPoolsAbi, logs: logs.filter(({ address }) => isPools(suite, address)) })
+  const bought = events.flatMap(event => (event.eventName === 'CoverBought' ? event.args : []))
+  if (bought[0]) {
+    const assets = `${total(bought.map(({ coverAssets }) => coverAssets))}`
+    const unit = await readUnit(suite, bought[0].coverId)
+    return [holderFact(bought.map(({ holder }) => holder)), { label: 'sum', assets, unit }]
+  }
+  for (const { eventName, args } of events) {
+    if (eventName === 'CoverCancelled') return [{ label: 'holder', account: args.holder }]
+    if (eventName === 'Collected') return [{ label: 'to', account: args.to }]
+    if (eventName === 'TransferSingle' && args.from === zeroAddress) return [{ label: 'owner', account: args.to }]
+  }
+  return []
+}

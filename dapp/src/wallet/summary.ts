@@ -1,0 +1,21 @@
+import type { Unit } from '@nexus/cover/onchain/asset'
+import type { Address } from 'viem'
+
+/** One row of a confirmation or a result. It is plain JSON, so that the browser can keep it. */
+export type Fact =
+  | { label: 'from' | 'holder' | 'owner' | 'to' | 'spender' | 'contract'; account: Address }
+  | { label: 'price' | 'sum' | 'amount' | 'limit'; assets: string; unit: Unit }
+  | { label: 'holders' | 'function'; text: string }
+
+/** One call, as its bytes say. */
+export interface CallSummary {
+  action: 'approve' | 'transfer' | 'buy' | 'junior' | 'senior' | 'cancel' | 'collect' | 'subsidy' | 'other'
+  facts: Fact[]
+  /** The arguments of a call that has no words of its own. */
+  details?: string
+}
+
+export interface Summary {
+  account: Address
+  calls: CallSummary[]
+}

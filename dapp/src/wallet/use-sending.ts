@@ -1,0 +1,256 @@
+import { useEffect, useRef, useState } from 'react'
+import { type Address, type Log, size, type TransactionReceipt } from 'viem'
+import { useSuite } from '../chain/suite.tsx'
+import type { Typed } from '../ui/form.tsx'
+import { messageOf } from '../ui/message.ts'
+import { useMoneyWords } from '../words/money/texts.ts'
+import { getWalletState } from './account.ts'
+import { failureOf, failureText, WalletChainError } from './failure.ts'
+import { outcomeOf, POLL_MS, traceOf } from './follow.ts'
+import { Impossible } from './impossible.ts'
+import type { Pending } from './pending.tsx'
+import { type Call, connect, dataOf, isAccepted, send, sendBatch, switchTo, type Wallet } from './send.ts'
+import { forget, isResult, remember, type Sent, type SentOrder, sentBefore } from './sent.ts'
+import type { Summary } from './summary.ts'
+
+export interface SendingOptions {
+  /** Tells what is sent from everything else that this browser sends. */
+  name: string
+  /** The calls that a wallet sends for this account, in order. @throws Impossible */
+  plan(account: Address, typed: Typed, wallet: Wallet): Promise<readonly Call[]>
+  /** A warning for this account before the wallet is asked, such as that somebody else gets the payouts; null: nothing. */
+  warning?(account: Address): string | null
+  /** Whether the result of an earlier visit answers this one. If not, the form is shown. */
+  isSameRequest?(logs: readonly Log[]): boolean
+  /** Something has changed on the chain. */
+  changed?(): void
+  /** The last transaction has succeeded. */
+  done?(): void
+}
+
+export type Stage =
+  | { kind: 'ready' }
+  | { kind: 'warned'; text: string; answer(goesOn: boolean): void }
+  | { kind: 'asking'; step: number; steps: number; isApproval?: boolean }
+  | ({ kind: 'sent' } & Pending)
+  /** `order` is null once it can no longer be executed. */
+  | { kind: 'ordered'; order: SentOrder | null }
+  | { kind: 'done'; logs: readonly Log[]; block: number; account: Address | undefined }
+
+const PREPARING: Stage = { kind: 'asking', step: 0, steps: 0 }
+/** Larger plans, such as several purchases for 500 members, would exceed the gas of one transaction. */
+const MAX_BATCH_BYTES = 24_000
+
+const stageOf = ({ hash, isLast, order, call }: Sent, isKnown: boolean): Stage =>
+  order ? { kind: 'ordered', order } : { kind: 'sent', hash, isLast, isKnown, isContract: call?.isContract === true }
+
+/** The calls of each request to the wallet. A Safe's owners sign an approval and its payment together. */
+function toSteps({ isSafeApp }: Wallet, calls: readonly Call[]): (readonly Call[])[] {
+  const bytes = calls.reduce((sum, call) => sum + size(dataOf(call)), 0)
+  const isBatch = isSafeApp && bytes <= MAX_BATCH_BYTES && calls.every(({ gas }) => gas === undefined)
+  return isBatch ? [calls] : calls.map(call => [call])
+}
+
+/** Plans calls, freezes them, has a wallet send each once, and finds them again after a reload. */
+export function useSending({ name, plan, warning, isSameRequest, changed, done }: SendingOptions) {
+  const { say } = useMoneyWords()
+  const suite = useSuite()
+  const [asked, setAsked] = useState<Wallet>()
+  const [stage, setStage] = useState<Stage>({ kind: 'ready' })
+  const [summary, setSummary] = useState<Summary>()
+  const [problem, setProblem] = useState('')
+  const isRunning = useRef(false)
+  const isMounted = useRef(true)
+  const logs = useRef<Log[]>([])
+  /** The newest block that has something of ours. */
+  const seen = useRef(0)
+  /** Only the last one that waits for a transaction goes on. */
+  const turns = useRef(0)
+  const poll = (sent: Sent) => outcomeOf(suite, sent, getWalletState().connection?.wallet)
+
+  /** Waits until it is mined, under whatever hash. @returns null if another transaction took its place, or the reader starts again */
+  async function waitForReceipt(first: Sent): Promise<TransactionReceipt | null> {
+    const turn = ++turns.current
+    for (let sent = first; isMounted.current && turn === turns.current; ) {
+      const outcome = await poll(sent).catch(() => null) // the next poll retries
+      if (turn !== turns.current) return null
+      if (outcome?.kind === 'mined') return outcome.receipt
+      // Another window may have got the wallet's answer, or started again. Its record must not be overwritten.
+      const stored = sentBefore(suite, name)
+      if (!stored || stored.hash !== sent.hash || stored.order?.data !== sent.order?.data) {
+        if (!resume()) setStage({ kind: 'ready' })
+        return null
+      }
+      if (outcome?.kind === 'replaced') {
+        forget(suite, name)
+        setProblem(sent.order ? '' : say('send.replaced'))
+        setStage(sent.order ? { kind: 'ordered', order: null } : { kind: 'ready' })
+        return null
+      }
+      if (outcome) {
+        sent = outcome.sent
+        remember(suite, name, sent)
+        setStage(stageOf(sent, outcome.isKnown))
+      }
+      await new Promise(resolve => setTimeout(resolve, POLL_MS))
+    }
+    return null
+  }
+
+  /** Whether it succeeded; the result of the last step is shown. */
+  async function follow(sent: Sent, isResumed = false): Promise<boolean> {
+    const { isLast } = sent
+    setSummary(sent.summary)
+    setStage(stageOf(sent, true))
+    const receipt = await waitForReceipt(sent)
+    if (!receipt) return false
+    const isGood = receipt.status === 'success'
+    const isOutdated = isResult(sent) && isSameRequest?.(receipt.logs) === false
+    seen.current = Number(receipt.blockNumber)
+    logs.current = isResumed ? receipt.logs : [...logs.current, ...receipt.logs]
+    setProblem(isGood ? '' : say('send.failed'))
+    if (isLast && isGood && !isOutdated) {
+      const account = sent.result?.account ?? sent.summary?.account
+      const result = sent.result ?? (account && { account, requestHash: sent.hash })
+      remember(suite, name, { hash: receipt.transactionHash, isLast, result })
+      setStage({ kind: 'done', logs: logs.current, block: seen.current, account })
+      changed?.()
+      done?.()
+      return true
+    }
+    // A window that only watches a step must not forget the next one.
+    if (sentBefore(suite, name)?.hash === sent.hash) forget(suite, name)
+    else if (resume()) return false
+    if (isGood && !isLast && isResumed) setProblem(say('send.unfinished'))
+    setStage(isGood && !isResumed ? PREPARING : { kind: 'ready' })
+    if (isGood) changed?.()
+    return isGood
+  }
+
+  /** Goes on with transactions that this browser sent before, here or in another window. */
+  function resume(): boolean {
+    const sent = sentBefore(suite, name)
+    if (sent) void follow(sent, true)
+    return sent !== null
+  }
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `name` says what is sent
+  useEffect(() => {
+    isMounted.current = true
+    if (!isRunning.current) resume()
+    return () => {
+      isMounted.current = false
+      turns.current++
+    }
+  }, [name])
+
+  async function isAgreed(account: Address): Promise<boolean> {
+    const text = warning?.(account)
+    if (!text) return true
+    const goesOn = await new Promise<boolean>(answer => setStage({ kind: 'warned', text, answer }))
+    setStage(goesOn ? PREPARING : { kind: 'ready' })
+    return goesOn
+  }
+
+  /** @returns whether the calls succeeded */
+  async function sendStep(wallet: Wallet, frozen: Summary, calls: readonly Call[], isLast: boolean): Promise<boolean> {
+    const { account } = frozen
+    const [first, last] = [calls[0], calls.at(-1)]
+    if (!first || !last) return false
+    if (!(await isAccepted(suite, account, first, seen.current))) throw new Impossible(say('send.not-accepted'))
+    const sent = { isLast, summary: frozen, call: await traceOf(suite, account, last, seen.current) }
+    if ((await connect(wallet)) !== account) throw new Impossible(say('send.other-account'))
+    await switchTo(suite, wallet) // another page can have moved the wallet to its own chain
+    // No wallet is asked once the confirmation has left the screen, or if another window was faster.
+    if (!isMounted.current || resume()) return false
+    remember(suite, name, { ...sent, hash: null })
+    const asking = calls.length > 1 ? sendBatch(suite, wallet, account, calls) : send(wallet, account, first)
+    const hash = await asking.catch(error => {
+      if (failureOf(error) !== 'other') forget(suite, name) // only a wallet that says why has surely sent nothing
+      throw error
+    })
+    remember(suite, name, { ...sent, hash })
+    return follow({ ...sent, hash })
+  }
+
+  async function run(wallet: Wallet, typed: Typed): Promise<void> {
+    const [account, { describeCall }] = await Promise.all([connect(wallet), import('./describe.ts')])
+    if (!account) return setProblem(say('send.refused'))
+    await switchTo(suite, wallet)
+    // The bytes are fixed here. The confirmation is decoded from them, and the wallet gets them.
+    const calls = (await plan(account, typed, wallet)).map(call => ({ ...call, data: dataOf(call) }))
+    const frozen = { account, calls: await Promise.all(calls.map(call => describeCall(suite, call))) }
+    setSummary(frozen)
+    if (!isMounted.current || !(await isAgreed(account))) return
+    if (wallet.order) {
+      const sent = { hash: null, isLast: true, summary: frozen, order: await wallet.order(calls) }
+      if (resume()) return // another window was faster
+      remember(suite, name, sent)
+      return void (await follow(sent))
+    }
+    const steps = toSteps(wallet, calls)
+    for (const [n, step] of steps.entries()) {
+      const isLast = n === steps.length - 1
+      setStage({
+        kind: 'asking',
+        step: n + 1,
+        steps: steps.length,
+        isApproval: !isLast && step[0]?.functionName === 'approve',
+      })
+      if (!(await sendStep(wallet, frozen, step, isLast))) return
+    }
+  }
+
+  function explain(error: unknown): string {
+    if (error instanceof Impossible) return error.message
+    if (error instanceof WalletChainError) return failureText(say, error)
+    const failure = failureOf(error)
+    return failure === 'other'
+      ? say('send.broken', { message: `${messageOf(error).split('\n')[0]}` })
+      : say(`send.${failure}`)
+  }
+
+  /** @param readForm gives null if a field is wrong */
+  async function start(wallet: Wallet, readForm: () => Typed | null): Promise<void> {
+    setProblem('')
+    if (isRunning.current || resume()) return
+    const typed = readForm()
+    if (!typed) return
+    isRunning.current = true
+    logs.current = []
+    setAsked(wallet)
+    setSummary(undefined)
+    setStage(PREPARING)
+    try {
+      await run(wallet, typed)
+    } catch (error) {
+      setProblem(explain(error))
+      resume() // it may have been sent all the same
+    }
+    isRunning.current = false
+    setStage(now => (now.kind === 'asking' ? { kind: 'ready' } : now))
+  }
+
+  /** Back to the form. */
+  function reset(): void {
+    const stored = sentBefore(suite, name)
+    if (stage.kind === 'done' && stored && !isResult(stored)) return void resume() // another window has asked since
+    turns.current++
+    forget(suite, name)
+    setProblem('')
+    setStage({ kind: 'ready' })
+    changed?.()
+  }
+
+  /** Gives up a request, but only after the chain has said once more that it does not have it. */
+  async function restart(): Promise<void> {
+    const sent = sentBefore(suite, name)
+    try {
+      const outcome = sent && (await poll(sent))
+      if (!outcome || (outcome.kind === 'waiting' && !outcome.isKnown)) reset()
+    } catch (error) {
+      setProblem(explain(error))
+    }
+  }
+
+  return { stage, summary, problem, asked, start, reset, restart }
+}
