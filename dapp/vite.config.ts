@@ -4,6 +4,7 @@ import { defineConfig, type Rolldown } from 'vite'
 import { browserFiles, standIn } from '../scripts/browser.ts'
 import { maps } from './maps.ts'
 import { compiledMessages } from './messages.ts'
+import { safeApp } from './safe-app.ts'
 import { ownScripts } from './scripts.ts'
 
 const { browserslist } = JSON.parse(readFileSync(new URL('package.json', import.meta.url), 'utf8')) as {
@@ -181,6 +182,7 @@ export default defineConfig({
     modelsOfPacks,
     maps,
     compiledMessages,
+    safeApp,
     ownScripts(target),
     whileChanging,
   ],
