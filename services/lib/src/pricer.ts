@@ -1,4 +1,4 @@
-import { createStudy, type FileContent } from '@nexus/cover/backtest/from-data'
+import type { FileContent } from '@nexus/cover/backtest/from-data'
 import { createMemo } from '@nexus/cover/backtest/memo'
 import { openStudy } from '@nexus/cover/backtest/open-study'
 import { requireSinglePlace } from '@nexus/cover/backtest/run'
