@@ -102,10 +102,13 @@ async function obtainOrGone(options: ObtainOptions): Promise<{ inputs: readonly 
     if (!(error instanceof NexusError) || typeof url !== 'string' || !ENDED.has(Number(status))) throw error
     const { licence } = options.access ?? accessOf(catalogue.dataset(feed.source.dataset))
     const retrievedAt = new Date(clock.nowSeconds() * 1000).toISOString()
-    const name = `${feed.source.dataset}${catalogue.source(feed.source.adapter).extension}`
+    const name = `${inputStem(feed.source)}${catalogue.source(feed.source.adapter).extension}`
     return { inputs: [{ name, bytes: new Uint8Array(), url, licence, retrievedAt, gone: error }] }
   }
 }
+
+/** A dataset can be named in any script, and a file in a pack only in ASCII. */
+const inputStem = ({ dataset }: { dataset: string }): string => dataset.replace(/\P{ASCII}/gu, '_')
 
 /** Answers that say that a document is gone, not that the service has a problem. */
 const ENDED: ReadonlySet<number> = new Set([404, 410])
@@ -120,7 +123,7 @@ async function obtainDataset(options: ObtainOptions): Promise<{ inputs: readonly
   const maxBytes = options.maxBytes ?? MAX_INPUT_BYTES
   const source = catalogue.source(feed.source.adapter, feed.source.codeHash)
   const access = options.access ?? accessOf(catalogue.dataset(feed.source.dataset))
-  const name = `${feed.source.dataset}${source.extension}`
+  const name = `${inputStem(feed.source)}${source.extension}`
   const { licence } = access
   if (access.kind === 'pinned') {
     const bytes = await readInputFile(access.path, maxBytes)
@@ -155,7 +158,7 @@ export function inputsFrom(
 ): ObtainedInput[] {
   const { extension } = catalogue.source(feed.source.adapter, feed.source.codeHash)
   return documents.map(({ suffix, url, bytes, retrievedAt }) => ({
-    name: `${feed.source.dataset}${suffix}${extension}`,
+    name: `${inputStem(feed.source)}${suffix}${extension}`,
     bytes,
     url,
     licence,
