@@ -1,3 +1,4 @@
+import { globSync } from 'node:fs'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -276,6 +277,8 @@ describe('a network that `nexus deploy` makes, used by public commands alone (lo
     const { credentials } = await look('credential', 'show', latecomer.address)
     expect(credentials).to.have.length(1)
     expect(credentials[0]).to.include({ level: 3, state: 'valid', issuer: manifest().governance?.safe })
+    const held = globSync(`credentials/${latecomer.address}-*.json`, { cwd: folder })
+    expect(await look('credential', 'verify', ...held)).to.include({ verdict: 'valid' })
   })
 
   it("hears a complaint, with a panel that drand's real number draws, and pays the compensation", async () => {

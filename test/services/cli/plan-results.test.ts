@@ -59,7 +59,16 @@ describe('a plan for results on chain', () => {
   }
 
   async function registerSites(): Promise<string[]> {
-    const credential = ['--field', 'instruments', '--until', '2026-01-01', '--reason', 'trained']
+    const credential = [
+      '--field',
+      'instruments',
+      '--until',
+      '2026-01-01',
+      '--reason',
+      'trained',
+      '--out',
+      world.file('credentials'),
+    ]
     await world.act(governor, 'credential', 'issue', checker.address, witness.address, ...credential)
     writeBridge(world.file('.'), {
       devices: SITES.map(({ name }) => ({ name })),

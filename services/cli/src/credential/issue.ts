@@ -1,5 +1,6 @@
 import { governanceOf } from '@nexus/governance/contracts'
 import {
+  competenceAt,
   fieldId,
   fieldName,
   findMissingCredentials,
@@ -8,9 +9,12 @@ import {
   readIssuerStatus,
   readMinLevel,
 } from '@nexus/governance/credentials'
+import { createCredential } from '@nexus/governance/identity/credential'
+import { toDidPkh } from '@nexus/governance/identity/did'
+import { toIssueArguments } from '@nexus/governance/identity/verify'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
-import { type Address, zeroAddress } from 'viem'
+import type { Address } from 'viem'
 import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
 import { type Input, optional, required, requiredList, withDefault } from '../shared/fields.ts'
@@ -18,13 +22,13 @@ import type { NamedCall, NamedPlan } from '../shared/named-calls.ts'
 import { type Network, openNetwork, reading } from '../shared/network.ts'
 import { emit, listed, type Row } from '../shared/output.ts'
 import { reasonHashOf } from '../shared/reason.ts'
-import { parseAddress } from '../shared/suite.ts'
 import { transact } from '../shared/transact.ts'
 import type { Deps, SentCall } from '../shared/write.ts'
+import { credentialFile, openSigningKey, writeCredential } from './files.ts'
 import { setIssuerCall } from './issuer.ts'
-import { ADDRESS, FIELDS, senderSettings, sendOptions } from './options.ts'
+import { ADDRESS, FIELDS, parseHolder, senderSettings, sendOptions } from './options.ts'
 
-const args = { accounts: requiredList('holder', 'Accounts that get the credential', parseHolder) }
+const args = { accounts: requiredList('holder', 'Who gets the credential: an address, did:pkh or did:key') }
 const fields = {
   field: withDefault(optional('name', FIELDS), 'arbitration'),
   level: optional(
@@ -33,12 +37,18 @@ const fields = {
     parseLevel,
   ),
   until: required('time', 'When it expires, in UTC, such as 2029-03-01', text => parseUtcSeconds(text)),
+  out: withDefault(optional('folder', "Folder for each holder's file and QR code"), 'credentials'),
+  site: optional('url', "Address of the network's web pages. The QR code then opens the credential there", parseSite),
+  signingKey: optional(
+    'file',
+    'Key of your did:key, created if the file is missing (default: a key for this run only)',
+  ),
   ...sendOptions,
 }
 
 export const issue = action({
   description:
-    'Issue a credential to each account that has no valid one. Only an issuer of the field can; an account with the role COMPETENCE appoints itself first. With --as-calls, the six institutions issue it.',
+    'Issue a Verifiable Credential to each account that has no valid one. Only an issuer of the field can; an account with the role COMPETENCE appoints itself first. With --as-calls, the six institutions issue it.',
   example: `${ADDRESS} --until 2029-03-01 --reason "Ten years as a mediator" ${sending}`,
   args,
   options: fields,
@@ -47,17 +57,19 @@ export const issue = action({
 
 /** An account keeps a credential that it has, so an interrupted run can be repeated. */
 async function issueCredentials(options: Input<typeof args> & Input<typeof fields>): Promise<void> {
-  const { accounts, until: expiresAt } = options
+  const { accounts, until: expiresAt, out, site } = options
   const field = fieldId(options.field)
-  const evidenceHash = await reasonHashOf(options)
+  const reasonHash = await reasonHashOf(options)
   const network = await openNetwork(options)
+  const { chainId } = network.manifest
+  const given = new Map(accounts.map(text => [parseHolder(text, chainId), text.startsWith('did:') ? text : null]))
   const { timestamp } = await reading(() => network.client.getBlock())
   if (expiresAt <= timestamp)
     throw inputError('bad-time', `--until is in the past: it is ${formatUtcSeconds(Number(timestamp))} on this chain`)
   const minLevel = await reading(() => readMinLevel(network, field))
   const level = options.level ?? minLevel
   const { missing: holders, kept } = await reading(() =>
-    findMissingCredentials(network, [...new Set(accounts)], field, level),
+    findMissingCredentials(network, [...given.keys()], field, level),
   )
   for (const one of kept)
     process.stderr.write(
@@ -67,30 +79,49 @@ async function issueCredentials(options: Input<typeof args> & Input<typeof field
     return emit(options.json === true, { effects: { holders }, sent: false }, () => 'each has this credential already')
 
   const use = knownFields.get(fieldName(field))
-  const issues = holders.map(
-    (holder): NamedCall => ({
-      contract: 'CompetenceCredentials',
-      function: 'issue',
-      args: [holder, field, level, expiresAt, evidenceHash],
-    }),
-  )
+  const { key, save } = await openSigningKey(options.signingKey)
   const plan = async (deps: Deps): Promise<NamedPlan> => {
     const issuer = options.asCalls ? governanceOf(network.manifest).safe : deps.account.address
     // a decision is carried out days later, so it brings its own appointment
     const appoints = options.asCalls || (await needsAppointment(network, issuer, options.field))
+    const claims = {
+      chainId,
+      contract: competenceAt(network.manifest).address,
+      issuer,
+      field: options.field,
+      level,
+      validFrom: Number(timestamp),
+      validUntil: expiresAt,
+      reasonHash,
+    }
+    const credentials = holders.map(holder =>
+      createCredential({ ...claims, holderDid: given.get(holder) ?? toDidPkh(chainId, holder) }, key),
+    )
+    const issues = credentials.map(
+      (one): NamedCall => ({ contract: 'CompetenceCredentials', function: 'issue', args: toIssueArguments(one) }),
+    )
+    const files = credentials.map(one => credentialFile(out, one))
+    // The files come first: the chain has only their hashes.
+    async function writeFiles(): Promise<void> {
+      await save?.()
+      for (const credential of credentials) await writeCredential(out, credential, site)
+    }
+    if (options.asCalls && !options.dryRun) await writeFiles()
     const rows: Row[] = [
       ...listed('holders', holders),
       ['field', `${options.field}: ${use ? `lets the holder ${use}` : 'counts only where a rail or gate asks for it'}`],
       ['level', level < minLevel ? `${level}: too low to be drawn for a panel, which needs ${minLevel}` : `${level}`],
       ['until', formatUtcSeconds(expiresAt)],
       ['issuer', appoints ? `${issuer}, which this appoints first` : issuer],
+      ...listed('files', files),
     ]
     return {
       title: 'Issue credentials',
       calls: appoints ? [setIssuerCall(issuer, field, true), ...issues] : issues,
-      effects: { holders, field, level, expiresAt, issuer, evidenceHash },
+      effects: { holders, field, level, expiresAt, issuer, reasonHash, files },
       rows,
-      after: async sent => issuedText(sent),
+      before: writeFiles,
+      after: async sent => `${issuedText(sent)}\nGive each holder their file or QR code from the folder ${out}.`,
     }
   }
   await transact(options, plan, senderSettings(options))
@@ -101,10 +132,10 @@ function parseLevel(text: string): number {
   throw inputError('bad-level', `invalid --level "${text}": expected a whole number from 1 to ${MAX_LEVEL}`, { text })
 }
 
-function parseHolder(text: string): Address {
-  const holder = parseAddress(text)
-  if (holder === zeroAddress) throw inputError('bad-holder', 'the zero address cannot hold a credential')
-  return holder
+function parseSite(text: string): string {
+  const url = URL.parse(text)
+  if (url && /^https?:$/.test(url.protocol)) return url.href
+  throw inputError('bad-site', `invalid --site "${text}": expected an address such as https://nexus.example.org`)
 }
 
 /** @throws NexusError `not-issuer` if the account is no issuer and cannot appoint itself */

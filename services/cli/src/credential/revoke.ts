@@ -3,21 +3,30 @@ import { action } from '../shared/define.ts'
 import { sending } from '../shared/example.ts'
 import { required } from '../shared/fields.ts'
 import type { NamedPlan } from '../shared/named-calls.ts'
-import { reading } from '../shared/network.ts'
+import { type Network, reading } from '../shared/network.ts'
 import { reasonHashOf } from '../shared/reason.ts'
 import { transact } from '../shared/transact.ts'
 import type { Deps } from '../shared/write.ts'
 import { senderSettings, sendOptions } from './options.ts'
+import { readChecked, refuseCredential } from './verify.ts'
+
+async function findNumber(network: Network, text: string): Promise<string> {
+  if (/^\d+$/.test(text)) return text
+  const checked = await readChecked(network, text)
+  if (checked.id === null) throw refuseCredential(checked)
+  return `${checked.id}`
+}
 
 export const revoke = action({
   description: 'Revoke a credential from now on. Its issuer and its holder can, and so can the role COMPETENCE.',
   example: `3 --reason "Retired" ${sending}`,
-  args: { id: required('id', 'Number of the credential, as `nexus credential show` prints it') },
+  args: { id: required('id|file', 'Number of the credential, as `nexus credential show` prints it, or its file') },
   options: sendOptions,
   async run(input) {
     const reasonHash = await reasonHashOf(input)
     async function plan(deps: Deps): Promise<NamedPlan> {
-      const credential = await reading(() => findValidCredential(deps.network, input.id))
+      const number = await findNumber(deps.network, input.id)
+      const credential = await reading(() => findValidCredential(deps.network, number))
       const { id, holder, issuer, field, level } = credential
       const name = revokeFunction(credential, input.asCalls ? null : deps.account.address)
       return {

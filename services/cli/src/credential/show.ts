@@ -3,25 +3,31 @@ import { formatUtcSeconds } from '@nexus/kit/time'
 import { optional } from '../shared/fields.ts'
 import { type Row, rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
-import { parseAddress } from '../shared/suite.ts'
-import { ADDRESS } from './options.ts'
+import { ADDRESS, parseHolder } from './options.ts'
+import { checkedJson, checkedText, readChecked } from './verify.ts'
 
 export const show = query({
-  description: 'List the issuers and all credentials, or the credentials of one account',
+  description: "List the issuers and all credentials, or those of one holder; or show a credential's file",
   example: ADDRESS,
-  args: { holder: optional('holder', 'Account whose credentials to list', parseAddress) },
-  read: ({ holder }, network) =>
-    Promise.all([listIssuers(network), listCredentials(network, holder ? { holder: [holder] } : {})]),
-  json: ([issuers, credentials]) => ({
-    issuers: issuers.map(one => ({ ...one, field: fieldName(one.field) })),
-    credentials: credentials.map(one => ({ ...one, id: `${one.id}`, field: fieldName(one.field) })),
-  }),
-  text([issuers, credentials], { holder }) {
+  args: { subject: optional('holder|file', "An address or DID, or a credential's file") },
+  async read({ subject }, network): Promise<{ document: object; text: string }> {
+    if (subject && !/^(0x\w*|did:.*)$/.test(subject)) {
+      const checked = await readChecked(network, subject)
+      return { document: checkedJson(checked), text: checkedText(checked) }
+    }
+    const filter = subject ? { holder: [parseHolder(subject, network.manifest.chainId)] } : {}
+    const [issuers, credentials] = await Promise.all([listIssuers(network), listCredentials(network, filter)])
+    const document = {
+      issuers: issuers.map(one => ({ ...one, field: fieldName(one.field) })),
+      credentials: credentials.map(one => ({ ...one, id: `${one.id}`, field: fieldName(one.field) })),
+    }
     const held = credentials.length > 0 ? rows('Credentials', credentials.map(credentialRow)) : 'No credentials found.'
-    if (holder) return held
+    if (subject) return { document, text: held }
     const issuerRows = issuers.map(({ field, issuer }): Row => [fieldName(field), issuer])
-    return `${issuerRows.length > 0 ? rows('Issuers', issuerRows) : 'No issuers found.'}\n${held}`
+    return { document, text: `${issuerRows.length > 0 ? rows('Issuers', issuerRows) : 'No issuers found.'}\n${held}` }
   },
+  json: ({ document }) => document,
+  text: ({ text }) => text,
 })
 
 function credentialRow({ id, holder, field, level, issuer, expiresAt, state }: CredentialView): Row {

@@ -4,7 +4,6 @@ import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { readCharter } from '@nexus/governance/rail/charter'
 import { assembleCharter, type CharterDeps } from '@nexus/governance/rail/rail-file'
 import { readRail } from '@nexus/governance/rail/read'
-import { printable } from '@nexus/kit/printable'
 import { group } from '../shared/define.ts'
 import { optional, required } from '../shared/fields.ts'
 import { readDocument, readJson, writeJson } from '../shared/files.ts'
@@ -55,7 +54,7 @@ const publish = transaction({
       ['hash', hash],
       ...listed(
         'clauses',
-        wording.clauses.map(clause => printable(`${clause.text} (${clause.enforcedBy})`)),
+        wording.clauses.map(clause => `${clause.text} (${clause.enforcedBy})`),
       ),
     ])
     return { calls, effects: { charterHash: hash, ...wording }, text }

@@ -1,5 +1,4 @@
 import { formatValues, type WordingDescription } from '@nexus/cover/wording/describe'
-import { printable } from '@nexus/kit/printable'
 import type { Row } from './output.ts'
 
 const PROBLEMS = { missing: 'has not been published', invalid: 'is not in the standard format' }
@@ -9,13 +8,13 @@ export function wordingRows({ hash, status, preamble, clauses }: WordingDescript
   if (status !== 'published') return [['WARNING', `the wording ${hash} ${PROBLEMS[status]}`]]
   const paragraphs = preamble?.split(/\n+/) ?? []
   return [
-    ...paragraphs.map((text, n): Row => [n === 0 ? 'preamble' : '', printable(JSON.stringify(text))]),
+    ...paragraphs.map((text, n): Row => [n === 0 ? 'preamble' : '', JSON.stringify(text)]),
     ...clauses.flatMap((clause, n): Row[] => {
       const text = `${clause.title}. ${clause.text}`
       const values = clause.parameters.map(({ name, values }) => `${name} = ${formatValues(values)}`)
       return [
-        [`clause ${n + 1}`, printable(clause.isCommon ? text : JSON.stringify(text))],
-        [clause.isCommon ? '  enforced by' : '  stated rule', printable([clause.function, ...values].join('; '))],
+        [`clause ${n + 1}`, clause.isCommon ? text : JSON.stringify(text)],
+        [clause.isCommon ? '  enforced by' : '  stated rule', [clause.function, ...values].join('; ')],
       ]
     }),
   ]

@@ -8,7 +8,12 @@ export function registryAt({ registries }: Manifest, name: 'nip' | 'component' |
   const address = registries[name]
   if (address) return address
   const what = name === 'nip' ? 'improvement proposals (NIPs)' : 'charters'
-  throw inputError('no-register', `this chain has no register of ${what}: only networks of earlier versions have one`, {
-    name,
-  })
+  const instead = name === 'nip' ? '`nexus nip submit`, `comment` and `ratify`' : '`nexus rail charter`'
+  throw inputError(
+    'no-register',
+    `this chain has no register of ${what}: only networks of earlier versions have one. Use ${instead}`,
+    {
+      name,
+    },
+  )
 }

@@ -1,0 +1,211 @@
+/** On a network with the frozen `NipRegistry`, each command that it knows goes to that registry. */
+import type { Manifest } from '@nexus/chain/manifest'
+import { planComment } from '@nexus/governance/nips/comments'
+import { readInstalledStandards } from '@nexus/governance/nips/installed'
+import { MAX_RATIFIED, MAX_TEXT_BYTES, planRatification, planSubmission } from '@nexus/governance/nips/plan'
+import { componentRegistry, findNip, listSubmissions, listVersions, REVIEW_SECONDS } from '@nexus/governance/nips/read'
+import { inputError } from '@nexus/kit/errors'
+import { durationText, formatUtcSeconds } from '@nexus/kit/time'
+import type { Command } from 'commander'
+import type { Hex } from 'viem'
+import { hasNipRegistry, nipArgument } from '../legacy/nip/options.ts'
+import * as legacy from '../legacy/nip/steps.ts'
+import { build, group } from '../shared/define.ts'
+import { optional, required, requiredList } from '../shared/fields.ts'
+import { readBytes, readDocument } from '../shared/files.ts'
+import type { NamedCall } from '../shared/named-calls.ts'
+import { type Network, reading } from '../shared/network.ts'
+import { listed, type Row, rows } from '../shared/output.ts'
+import { type ReasonOptions, reasonHashOf, reasonOptions } from '../shared/reason.ts'
+import { transaction } from '../shared/transaction.ts'
+import { type Deps, type Plan, type PlannedCall, simulate } from '../shared/write.ts'
+import { list, show, versions } from './show.ts'
+
+function requireComponents(manifest: Manifest): void {
+  if (hasNipRegistry({ manifest }))
+    throw inputError(
+      'not-supported',
+      'this network keeps proposals in the registry of an earlier release: see docs/released/nip-and-charter.md',
+    )
+}
+
+const publicReason = {
+  reason: optional('text', 'Your reason. It is published as a comment'),
+  reasonFile: optional('file', 'Read the reason from this file'),
+}
+
+async function planReason({ network, account }: Deps, componentId: Hex, { reason, reasonFile }: ReasonOptions) {
+  if (reason !== undefined && reasonFile !== undefined)
+    throw inputError('usage', 'give --reason or --reason-file, not both')
+  const text = reasonFile === undefined ? reason : await readDocument(reasonFile)
+  return text === undefined ? [] : reading(() => planComment(network, account, componentId, text))
+}
+
+/** The numbers are known only after sending: another proposal may come first. */
+function toSubmissionPlan(network: Network, componentIds: readonly Hex[], plan: Plan): Plan {
+  if (plan.calls.length === 0) return { ...plan, text: 'Submitted already: see `nexus nip list`.' }
+  async function execute() {
+    const own = (await listSubmissions(network)).filter(({ componentId }) => componentIds.includes(componentId))
+    return {
+      json: { nipIds: own.map(({ nipId }) => nipId) },
+      text: own.map(({ nipId, specName }) => `proposal ${nipId}: ${specName}`).join('\n'),
+    }
+  }
+  return { ...plan, execute }
+}
+
+const submit = transaction({
+  description: 'Propose a version of a specification, and start its public review. Anyone can do this.',
+  example: '--spec standards/report --spec-version 1.1.0 --file report.md --reason "Adds a field for the sensor"',
+  options: {
+    spec: required('name', 'Name of the specification, such as standards/report'),
+    specVersion: required('version', 'A version above the last ratified one, or 1.0.0 for a new specification'),
+    file: required('file', 'Full text of the specification'),
+    uri: optional('uri', 'Where else the text is published'),
+    activationDays: legacy.activationDays,
+    ...publicReason,
+  },
+  async plan(input, deps) {
+    const { network } = deps
+    if (hasNipRegistry(network)) return legacy.planSubmit(input)
+    if (input.activationDays > 0)
+      throw inputError(
+        'usage',
+        'on this network a version is in force once it is ratified: leave out --activation-days',
+      )
+    const { spec: specName, specVersion: version, uri = '' } = input
+    const text = await readBytes(input.file, MAX_TEXT_BYTES)
+    const author = deps.account.address
+    const { componentId, specHash, calls } = await reading(() =>
+      planSubmission(network, author, { specName, version, text, uri }),
+    )
+    return toSubmissionPlan(network, [componentId], {
+      calls: [...calls, ...(await planReason(deps, componentId, input))],
+      effects: { componentId, specName, version, specHash, uri },
+      text: rows('Submit a proposal', [
+        ['proposes', `${specName} ${version}`],
+        ['text', `${input.file}: ${text.length} bytes go on chain`],
+        ['text hash', specHash],
+        ['review', durationText(REVIEW_SECONDS)],
+      ]),
+    })
+  },
+})
+
+const submitStandards = transaction({
+  description:
+    'Propose each standard of this release as version 1.0.0, unless it has a ratified version. Anyone can do this.',
+  example: '',
+  requires: requireComponents,
+  async plan(_, { network, account }) {
+    const calls: PlannedCall[] = []
+    const proposals: { specName: string; componentId: Hex; specHash: Hex }[] = []
+    for (const draft of readInstalledStandards()) {
+      if ((await reading(() => listVersions(network, draft.specName))).length > 0) continue
+      const { calls: own, ...planned } = await reading(() => planSubmission(network, account.address, draft))
+      calls.push(...own)
+      proposals.push({ specName: draft.specName, ...planned })
+    }
+    const text = rows(
+      `Submit ${proposals.length} standards, in ${calls.length} transactions`,
+      listed(
+        'proposes',
+        proposals.map(one => one.specName),
+      ),
+    )
+    return toSubmissionPlan(
+      network,
+      proposals.map(one => one.componentId),
+      { calls, effects: { proposals }, text },
+    )
+  },
+})
+
+const comment = transaction({
+  description: 'Publish a signed comment on a proposal. Anyone can do this.',
+  example: '12 "The test vectors are missing"',
+  args: { ...nipArgument, text: required('text', 'Your comment. It stays public permanently') },
+  requires: requireComponents,
+  async plan({ nipId, text }, deps) {
+    const { componentId, specName, version } = await reading(() => findNip(deps.network, nipId))
+    const calls = await planReason(deps, componentId, { reason: text })
+    const title = calls.length > 0 ? `Comment on ${specName} ${version}` : 'This comment is published already'
+    return { calls, effects: { nipId, text }, text: rows(title, [['text', text]]) }
+  },
+})
+
+const withdraw = transaction({
+  description: 'Withdraw a proposal that is not ratified. Only its author can do this.',
+  example: '12 --reason "Replaced by proposal 13"',
+  args: nipArgument,
+  options: publicReason,
+  async plan(input, deps) {
+    const { network } = deps
+    if (hasNipRegistry(network)) return legacy.planMove('withdraw', 'Withdraw', input, network)
+    const { nipId, componentId, specName, version, state } = await reading(() => findNip(network, input.nipId))
+    const call = { ...componentRegistry(network), label: 'withdraw', functionName: 'withdraw', args: [componentId] }
+    await simulate(deps, call)
+    return {
+      calls: [call, ...(await planReason(deps, componentId, input))],
+      effects: { nipId, from: state, to: 'withdrawn' },
+      text: `Withdraw proposal ${nipId}: ${specName} ${version}`,
+    }
+  },
+})
+
+function parseRange(text: string): bigint[] {
+  const [, first, last = first] = /^([1-9]\d{0,8})(?:-([1-9]\d{0,8}))?$/.exec(text) ?? []
+  const length = Number(last) - Number(first) + 1
+  if (length >= 1 && length <= MAX_RATIFIED) return Array.from({ length }, (_, n) => BigInt(Number(first) + n))
+  throw inputError(
+    'bad-nip',
+    `invalid proposal "${text}": expected a number, or a range of up to ${MAX_RATIFIED} such as 1-40`,
+  )
+}
+
+const ratify = transaction({
+  description: 'Ratify proposals after their review, or renew them. With --as-calls, the six institutions decide it.',
+  example: '12 --reason "No objection is left"',
+  args: { ranges: requiredList('nip', 'Numbers of proposals, or ranges such as 1-40', parseRange) },
+  options: reasonOptions,
+  sender: 'role',
+  requires: requireComponents,
+  async plan(input, { network }) {
+    const reasonHash = await reasonHashOf(input)
+    const { nips, expiresAt, args } = await reading(() => planRatification(network, input.ranges.flat(), reasonHash))
+    return {
+      title: 'Ratify proposals',
+      calls: args.map((one): NamedCall => ({ contract: 'ComponentRegistry', function: 'certify', args: one })),
+      effects: { nipIds: nips.map(({ nipId }) => nipId), expiresAt, reasonHash },
+      rows: [
+        ...nips.map(
+          (nip): Row => [
+            `proposal ${nip.nipId}`,
+            `${nip.specName} ${nip.version} by ${nip.author}, text ${nip.specHash}`,
+          ],
+        ),
+        ['until', formatUtcSeconds(expiresAt)],
+      ],
+    }
+  },
+})
+
+export function command(): Command {
+  return build(
+    'nip',
+    group(
+      'Propose new versions of specifications (NIPs, Nexus improvement proposals), and see which version is in force',
+      {
+        list,
+        show,
+        versions,
+        submit,
+        'submit-standards': submitStandards,
+        comment,
+        withdraw,
+        ratify,
+        ...legacy.commands,
+      },
+    ),
+  )
+}
