@@ -5,6 +5,7 @@ import type { Network } from './contracts.ts'
 import type { DecodedCall } from './decode.ts'
 import { readUnit } from './money.ts'
 import { COMMONS_SETTINGS } from './name-arguments.ts'
+import { addNipWords } from './nips/words.ts'
 import { addRailWords } from './rail/consent.ts'
 
 export async function addCallWords(network: Network, calls: readonly DecodedCall[]): Promise<DecodedCall[]> {
@@ -14,7 +15,7 @@ export async function addCallWords(network: Network, calls: readonly DecodedCall
     const added = words ? { ...call, words } : call
     return empty && !call.warning ? { ...added, warning: `there is no contract at ${empty} now` } : added
   }
-  return Promise.all((await addRailWords(network, calls)).map(add))
+  return Promise.all((await addNipWords(network, await addRailWords(network, calls))).map(add))
 }
 
 const argumentOf = ({ args }: DecodedCall, name: string) => args.find(one => one.name === name)?.value

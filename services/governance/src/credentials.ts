@@ -72,6 +72,8 @@ export interface CredentialView {
   issuer: Address
   /** Unix seconds, exclusive. */
   expiresAt: number
+  /** The hash of its file, if it has one. */
+  evidenceHash: Hex
   state: 'valid' | 'expired' | 'revoked'
 }
 
@@ -87,10 +89,10 @@ export async function listCredentials(
     client.getBlock(),
   ])
   const revokedIds = new Set(revoked.map(({ args }) => args.credentialId))
-  return issued.map(({ args: { credentialId, holder, field, level, issuer, expiresAt } }) => {
+  return issued.map(({ args: { credentialId, holder, field, level, issuer, expiresAt, evidenceHash } }) => {
     const unlessRevoked = timestamp < expiresAt ? 'valid' : 'expired'
     const state = revokedIds.has(credentialId) ? 'revoked' : unlessRevoked
-    return { id: credentialId, holder, field, level, issuer, expiresAt, state }
+    return { id: credentialId, holder, field, level, issuer, expiresAt, evidenceHash, state }
   })
 }
 

@@ -215,7 +215,7 @@ describe('credentials and NIPs on a network that `nexus deploy` makes (long)', (
     await skipDays(14)
     expect(await decide(`nip ratify 3-${nipIds.at(-1)} --reason sound`))
       .to.include('ratification')
-      .and.include('nip:gauges')
+      .and.include(`ratify NIP 3: gauges 1.1.0, by ${office.address}`)
     expect([(await look('nip versions gauges')).inForce, await state(1)]).to.deep.equal(['1.1.0', 'superseded'])
     expect(await look('nip list --state final')).to.have.length(nipIds.length + 1)
     await run(`nip show ${(await look('nip versions standards/aep')).versions[0].nipId} --out aep.md`)

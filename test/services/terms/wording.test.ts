@@ -46,6 +46,12 @@ describe('clauses', () => {
     expect(read(forged).clauses.map(({ isCommon }) => isCommon)).to.deep.equal([false, false])
   })
 
+  it('read in English on the pages as in the standard', () => {
+    const texts = JSON.parse(readFileSync('dapp/src/clauses/words/en.json', 'utf8'))
+    for (const { id, title, text } of commonClauses)
+      expect(texts).to.include({ [`clause.${id}.title`]: title, [`clause.${id}.text`]: text.replace(/\{\w+\./g, '{') })
+  })
+
   it('are not shown from other bytes, or in another form', () => {
     const { hash } = assembleWording('cover', [])
     expect(describeWording('cover', hash, null, facts).status).to.equal('missing')

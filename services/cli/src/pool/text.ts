@@ -210,7 +210,7 @@ export function poolText(pool: GetPoolReturnType): string {
   return [summary, ...offerTexts, ...(own ? [own] : [])].join('\n')
 }
 
-export function coverText(cover: GetCoverReturnType): string {
+export function coverText(cover: Omit<GetCoverReturnType, 'wording'> & Partial<GetCoverReturnType>): string {
   const { pool, basket, subsidy, cancellationEndsAt, disputedAssets, compensationAssets, holding } = cover
   const money = (assets: bigint) => amountText(assets, pool.asset)
   const canCancel = cancellationEndsAt !== null && pool.readAt < cancellationEndsAt

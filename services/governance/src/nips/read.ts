@@ -6,6 +6,7 @@ import { DAY } from '@nexus/kit/time'
 import { blockTimes, type ChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, hexToBytes, sha256 } from 'viem'
+import type { Network } from '../contracts.ts'
 import { type ComponentStatus, componentKinds, componentStatuses } from '../registry/component.ts'
 import { registryAt } from '../registry/contracts.ts'
 import { parseVersion, versionText } from '../registry/version.ts'
@@ -49,11 +50,11 @@ export interface Nip {
   ratification: { by: Address; at: number; expiresAt: number } | null
 }
 
-export const componentRegistry = ({ manifest }: ChainReader) =>
+export const componentRegistry = ({ manifest }: Network) =>
   ({ address: registryAt(manifest, 'component'), abi: componentRegistryAbi }) as const
 
 /** Reads events only. */
-export async function listSubmissions(chain: ChainReader) {
+export async function listSubmissions(chain: Network) {
   const events = await readEvents(chain.client, {
     ...componentRegistry(chain),
     eventName: 'ComponentProposed',

@@ -1,0 +1,80 @@
+import type { ClauseDescription, ParameterValue, WordingDescription } from '@nexus/cover/wording/describe'
+import { PLACEHOLDER } from '@nexus/evidence/packs/clauses'
+import { printable } from '@nexus/kit/printable'
+import { isHash } from 'viem'
+import { Badge } from '../ui/badge.tsx'
+import { Loading } from '../ui/loading.tsx'
+import type { Read } from '../ui/read.ts'
+import { exactDuration } from '../words/exact-duration.ts'
+import { short } from '../words/formats.ts'
+import { type ClauseKey, useClauseWords } from './words.ts'
+import './clauses.css'
+
+/** Each clause beside the rule that enforces it. */
+export function Clauses({ read: { data, error } }: { read: Read<WordingDescription | null> }) {
+  const { say } = useClauseWords()
+  if (!data) return error ? <p role="alert">{say('problem.unreachable')}</p> : <Loading />
+  const { status, hash, preamble, clauses } = data
+  return (
+    <>
+      {status !== 'published' && <p>{say(`wording.${status}`)}</p>}
+      {preamble && (
+        <p className="clauses-preamble" dir="auto">
+          {preamble}
+        </p>
+      )}
+      <ol className="clauses">
+        {clauses.map((clause, n) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: two packs can use one ID, and clauses keep their order
+          <Clause key={n} clause={clause} />
+        ))}
+      </ol>
+      {clauses.some(({ isCommon }) => !isCommon) && <p>{say('wording.added-note')}</p>}
+      <p className="clauses-preamble">
+        <small>
+          {say('wording.hash')} <code>{hash}</code>
+        </small>
+      </p>
+    </>
+  )
+}
+
+function Clause({ clause }: { clause: ClauseDescription }) {
+  const { say, locale } = useClauseWords()
+  const shown = clause.parameters.map(({ name, values }): [string, string] => [
+    name,
+    values.map(value => formatValue(locale, value)).join(' / ') || say('wording.not-set'),
+  ])
+  const byLastName = Object.fromEntries(shown.map(([name, value]) => [name.split('.').at(-1), value]))
+  // A test checks that each common clause has these two texts.
+  const translate = (part: 'title' | 'text') => say(`clause.${clause.id}.${part}` as ClauseKey, byLastName)
+  const fill = () => clause.template.replace(PLACEHOLDER, (all, name) => new Map(shown).get(name) ?? all)
+  return (
+    <li>
+      <p className="clauses-text" dir="auto">
+        <strong>{clause.isCommon ? translate('title') : clause.title}</strong>
+        {clause.isCommon ? translate('text') : fill()}
+      </p>
+      <p className="clauses-rule">
+        <span>
+          {clause.isCommon ? say('wording.rule') : <Badge tone="warm">{say('wording.added')}</Badge>}{' '}
+          <code translate="no">{clause.function}</code>
+        </span>
+        {shown.map(([name, value]) => (
+          <span key={name}>
+            <code translate="no">{name}</code>: <bdi>{value}</bdi>
+          </span>
+        ))}
+      </p>
+    </li>
+  )
+}
+
+function formatValue(locale: string, { kind, value }: ParameterValue): string {
+  if (kind === 'text') return isHash(value) ? short(value) : printable(value)
+  if (kind === 'seconds') return exactDuration(locale, value)
+  if (kind === 'ppm')
+    return new Intl.NumberFormat(locale, { style: 'percent', maximumFractionDigits: 4 }).format(value / 1e6)
+  const timeStyle = value % 60 === 0 ? 'short' : 'medium'
+  return `${new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle, timeZone: 'UTC' }).format(value * 1000)} UTC`
+}
