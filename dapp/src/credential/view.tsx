@@ -23,7 +23,7 @@ export function CredentialView({ credential, code }: { credential: Credential; c
   const suite = useSuite()
   const { say, locale } = useCredentialWords()
   const nameField = useFieldName()
-  const { data, error, readAt, again } = useRead(`credential ${code}`, () => checkCredential(suite, credential), 30_000)
+  const { data, error, again } = useRead(`credential ${code}`, () => checkCredential(suite, credential), 30_000)
   if (!data) return error ? <Problem error={error} retry={again} /> : <Loading />
   const { verdict, id } = data
   const { field, level, holder, issuer, validFrom, validUntil } = credential.claims
@@ -48,7 +48,6 @@ export function CredentialView({ credential, code }: { credential: Credential; c
                 [say('credential.level'), `${level}`],
                 [say('credential.issuer'), <Account key="issuer" address={issuer} />],
                 [say('credential.period'), formats.period(locale, validFrom, validUntil)],
-                [say('credential.checked'), formats.moment(locale, Math.floor(readAt / 1000))],
               ]}
             />
             <p>{say('credential.copy')}</p>

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { standardsFindings } from '@nexus/evidence/conformance/standards'
+import { packDatasetName } from '@nexus/evidence/marketplace/reference'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
 import { bindSource, exampleChoices, namedSource } from '@nexus/evidence/packs/named-sources'
@@ -16,7 +17,13 @@ describe('the vocabulary', () => {
     vocabulary,
     models: [],
     datasets: [
-      { ...power, service: { ...power.service, variables: { [name]: { title: 't', code: 'c', ...variable } } } },
+      {
+        ...power,
+        service: {
+          ...power.service,
+          variables: { [name]: { title: 't', code: 'c', range: [0, 900] as const, ...variable } },
+        },
+      },
     ],
   })
 
@@ -58,6 +65,15 @@ describe('the vocabulary', () => {
     expect(vocabularyProblems(packWith('flow', { unit: 'm3/s' }))).to.deep.equal([])
     const level = { ...snow, term: 'level', unit: 'percent' }
     expect(vocabularyProblems(packWith('level', { unit: '%' }, [level]))).to.deep.equal([])
+  })
+
+  it('gives the feed of a marketplace pack the term of that pack', () => {
+    const pack = packWith('snow-depth', { unit: 'cm' })
+    const described = namedSource({ datasets: () => pack.datasets }, power.id)
+    const { options } = bindSource(described, exampleChoices(power.service))
+    const dataset = packDatasetName(power.id, `0x${'ab'.repeat(32)}`)
+    const feed = feedSpecFor({ ...power, dataset, options, catalogue, model: 'series', params: { operation: 'sum' } })
+    expect(findFeedTerms(feed, [pack]).map(({ id }) => id)).to.deep.equal(['grix:alps:snow-depth'])
   })
 
   it('gives a feed its terms, unless the feed only borrows their names', () => {

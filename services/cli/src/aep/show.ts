@@ -14,18 +14,19 @@ import { type Input, jsonOption, optional } from '../shared/fields.ts'
 import { levelText } from '../shared/level.ts'
 import { emit } from '../shared/output.ts'
 import { readTermsFile } from '../shared/terms-file.ts'
-import { termText } from '../vocabulary/command.ts'
+import { readMarketPack, termText } from '../vocabulary/command.ts'
 import { openVerified } from './verify.ts'
 
 export const showOptions = {
   html: optional('file', 'Also write a web page with a chart'),
   terms: optional('file', 'Insurance terms (JSON): also show what they would pay for this index'),
+  pack: optional('folder|zip', "The marketplace pack of its source: also show that pack's term for the measurements"),
   ...jsonOption,
 }
 
 export type ShowOptions = Input<typeof showOptions>
 
-export async function show(path: string, { html, terms, json }: ShowOptions): Promise<void> {
+export async function show(path: string, { html, terms, pack: marketPack, json }: ShowOptions): Promise<void> {
   const files = await openVerified(path)
   const pack = openPack(files)
   const cover = terms === undefined ? undefined : coverOf(await readTermsFile(terms), pack)
@@ -39,7 +40,7 @@ export async function show(path: string, { html, terms, json }: ShowOptions): Pr
     )
   }
   const operators = full.receipts.map(({ operator }) => operator)
-  const page: PageInput = { pack, recomputed: full.recomputed, operators, cover, ...namesOf(pack) }
+  const page: PageInput = { pack, recomputed: full.recomputed, operators, cover, ...(await namesOf(pack, marketPack)) }
   if (html !== undefined) await writeFileDurably(html, new TextEncoder().encode(renderPage(page)))
   const { 'claims.json': claims, 'inputs.json': inputs, 'model.json': model } = pack.documents
   const document = {
@@ -67,10 +68,14 @@ export async function show(path: string, { html, terms, json }: ShowOptions): Pr
 }
 
 /** Title and unit that the catalogue here has for the model; a pack of an unknown model is shown without. */
-function namesOf(pack: OpenedPack): Pick<PageInput, 'title' | 'unit' | 'vocabulary'> {
+async function namesOf(
+  pack: OpenedPack,
+  marketPack: string | undefined,
+): Promise<Pick<PageInput, 'title' | 'unit' | 'vocabulary'>> {
   const { feed } = pack.documents['claims.json']
   const catalogue = loadCatalogue()
-  const vocabulary = findFeedTerms(feed, catalogue.packs())
+  const added = marketPack === undefined ? [] : [await readMarketPack(marketPack)]
+  const vocabulary = findFeedTerms(feed, [...catalogue.packs(), ...added])
   const model = catalogue.models().find(({ id, version }) => id === feed.model && version === feed.modelVersion)
   return model === undefined
     ? { vocabulary }

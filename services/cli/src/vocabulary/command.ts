@@ -10,6 +10,11 @@ import { emit } from '../shared/output.ts'
 export const termText = ({ id, unit, definition }: Term): string =>
   printable(`${id}${unit ? ` (${unit})` : ''}: ${definition}`)
 
+export const readMarketPack = async (place: string) => ({
+  ...openPack(await readLocalZip(place), loadCatalogue()),
+  models: [],
+})
+
 export const vocabulary = action({
   description: 'List the terms of the vocabulary (GRIx) with their IDs and units',
   example: '--json',
@@ -18,9 +23,8 @@ export const vocabulary = action({
     json: flag('Print one JSON-LD document'),
   },
   async run({ pack, json }) {
-    const catalogue = loadCatalogue()
-    const added = pack === undefined ? [] : [{ ...openPack(await readLocalZip(pack), catalogue), models: [] }]
-    const document = buildVocabulary([...catalogue.packs(), ...added])
+    const added = pack === undefined ? [] : [await readMarketPack(pack)]
+    const document = buildVocabulary([...loadCatalogue().packs(), ...added])
     emit(json === true, document, () => document.terms.map(termText).join('\n'))
   },
 })

@@ -130,7 +130,9 @@ export function findFeedTerms(feed: FeedSpec, packs: readonly Pack[]): Term[] {
   return [...new Set([index, measured])].filter(term => term !== undefined)
 }
 
-function findMeasuredTerm({ source }: FeedSpec, pack: Pack): Term | undefined {
+function findMeasuredTerm(feed: FeedSpec, pack: Pack): Term | undefined {
+  // The dataset of a marketplace pack ends with the start of its component's ID.
+  const source = { ...feed.source, dataset: feed.source.dataset.replace(/-[0-9a-f]{16}$/, '') }
   const named = findNamedSource({ datasets: () => pack.datasets }, source)
   const dataset =
     named ??

@@ -1,4 +1,4 @@
-import * as Base58 from 'ox/Base58'
+import { toHex as base58ToHex, fromBytes as bytesToBase58 } from 'ox/Base58'
 import { concatBytes, numberToBytes } from 'viem'
 
 /** Multicodec prefixes, and the length of the key that follows. */
@@ -9,13 +9,13 @@ const codecs = {
 } as const
 type Codec = keyof typeof codecs
 
-export const encodeMultibase = (bytes: Uint8Array): string => `z${Base58.fromBytes(bytes)}`
+export const encodeMultibase = (bytes: Uint8Array): string => `z${bytesToBase58(bytes)}`
 
 /** Null unless the text is base58btc of exactly so many bytes. */
 export function decodeMultibase(text: string, size: number): Uint8Array | null {
   if (!/^z[1-9A-HJ-NP-Za-km-z]{1,128}$/.test(text)) return null
-  // The library drops a leading zero digit of its hex text, so `Base58.toBytes` misreads one value in 16.
-  const value = BigInt(Base58.toHex(text.slice(1)))
+  // The library drops a leading zero digit of its hex text, so its `toBytes` fails for one value in 16.
+  const value = BigInt(base58ToHex(text.slice(1)))
   if (value >> BigInt(8 * size) !== 0n) return null
   const bytes = numberToBytes(value, { size })
   return encodeMultibase(bytes) === text ? bytes : null
