@@ -44,6 +44,7 @@ export const pages: { readonly [Screen in Route['screen']]: Page<Props<Screen>> 
   stop: page(async () => (await import('./stop/page.tsx')).StopPage),
   passkey: page(async () => (await import('./wallet/passkey-page.tsx')).PasskeyPage),
   me: page(async () => (await import('./passkeys/page.tsx')).PasskeyAccountPage),
+  credential: page(async () => (await import('./credential/page.tsx')).CredentialPage),
   complaint: page(async () => (await import('./complaint/page.tsx')).ComplaintPage),
   pool: page(async () => (await import('./legacy/pool/page.tsx')).PoolPage),
   round: page(async () => (await import('./round/page.tsx')).RoundPage),

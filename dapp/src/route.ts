@@ -17,7 +17,7 @@ export type Route =
   | { screen: 'newProposal'; rail: string; action: string }
   | { screen: 'account' | 'pool' | 'round'; address: Address }
   /** `code` is empty for the page that opens files. */
-  | { screen: 'offers' | 'claim'; code: string }
+  | { screen: 'offers' | 'claim' | 'credential'; code: string }
   /** A request of an AI agent, and a decision that it prepared. */
   | { screen: 'agent' | 'propose'; code: string }
   /** The code of a payment; empty for the page that asks for it. */
@@ -40,7 +40,7 @@ export function routeOf(hash: string): Route {
   if (screen === 'round' && id === 'new') return { screen: 'openRound' }
   if ((screen === 'account' || screen === 'pool' || screen === 'round') && isAddress(id, { strict: false }))
     return { screen, address: getAddress(id) }
-  if (screen === 'offers' || screen === 'claim') return { screen, code: id }
+  if (screen === 'offers' || screen === 'claim' || screen === 'credential') return { screen, code: id }
   if ((screen === 'agent' || screen === 'propose') && id) return { screen, code: id }
   if (screen === 'me') return { screen, task: id, code: rest }
   if (screen === 'r') return { screen: 'receipt', code: id } // short, for text messages

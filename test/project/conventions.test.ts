@@ -36,7 +36,7 @@ describe('the command line', () => {
     const { stdout } = await nexus(['help'])
     for (const heading of Object.values(jobs)) expect(stdout).to.include(`\n${heading}:\n`)
     expect(stdout)
-      .to.match(/\nFor earlier contracts: policy, nip, charter\n$/)
+      .to.match(/\nFor earlier contracts: policy, charter\n$/)
       .and.not.match(/^ +policy /m)
   })
 

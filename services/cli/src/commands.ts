@@ -146,6 +146,11 @@ export const commands: Record<string, Entry> = {
     summary: 'Propose, certify, suspend and look up models and data sources',
     load: () => import('./registry/command.ts'),
   },
+  nip: {
+    job: 'govern',
+    summary: 'Propose, review and ratify changes to the standards (NIPs)',
+    load: () => import('./nip/command.ts'),
+  },
   dispute: {
     job: 'govern',
     summary: 'Dispute false evidence before anything is paid on it',
@@ -158,7 +163,7 @@ export const commands: Record<string, Entry> = {
   },
   credential: {
     job: 'govern',
-    summary: 'Issue and revoke the credentials of arbiters, and appoint issuers',
+    summary: 'Issue, verify and revoke the credentials of arbiters and inspectors',
     load: () => import('./credential/command.ts'),
   },
   reconstruct: {
@@ -230,11 +235,6 @@ export const commands: Record<string, Entry> = {
     job: 'legacy',
     summary: 'Policies of earlier versions: publish terms, sign quotes, buy, settle and close them',
     load: () => import('./legacy/policy/command.ts'),
-  },
-  nip: {
-    job: 'legacy',
-    summary: 'Improvement proposals (NIPs) of earlier networks: submit them, and see which specification is in force',
-    load: () => import('./legacy/nip/command.ts'),
   },
   charter: {
     job: 'legacy',
