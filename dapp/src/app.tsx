@@ -7,6 +7,7 @@ import { Frame } from './ui/frame.tsx'
 import { Freshness } from './ui/freshness.tsx'
 import { Loading } from './ui/loading.tsx'
 import { SectionNavigation, SiteNavigation } from './ui/menu.tsx'
+import { AccountButton } from './wallet/account-button.tsx'
 import { type Language, languages, useWords } from './words/words.tsx'
 
 export function App() {
@@ -30,6 +31,7 @@ export function App() {
             </option>
           ))}
         </select>
+        <AccountButton label={say('nav.sign-in')} />
       </header>
       <SectionNavigation />
       <Frame route={route}>

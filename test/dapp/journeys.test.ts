@@ -141,7 +141,8 @@ const acting: Record<string, (visit: PreparedVisit) => Promise<void>> = {
   async 'a farmer collects a payout'({ reader, world, wallet }) {
     wallet.privateKey = farmer.privateKey
     const before = await world.place.balanceOf(farmer.address)
-    await reader.press(`#/cover/${world.paid.coverId}`)
+    await reader.press('home.last')
+    await reader.press('paid.collect')
     await reader.press('pool.show-mine')
     await reader.press('send.with')
     await reader.reads('pool.collected')

@@ -42,7 +42,7 @@ describe('the receipt of a payment to a phone', () => {
     expect(await why.getAttribute('href')).to.equal(
       `#/payout/${session.run.outcome.policies.find(({ name }) => name === 'Seattle driest 90 days')?.settleTx}`,
     )
-    await page.getByText('17.4 mm').waitFor()
+    await page.locator('.measured').getByText('17.4 mm').waitFor()
     const text = await show(code)
     expect(text).to.contain('FromRelief <b>Fund</b>').and.to.contain('Sent byExample Money')
     expect(text).to.contain('500 nxUSD').and.to.contain('1 nxUSD = 129.001 KES')
@@ -68,7 +68,7 @@ describe('the receipt of a payment to a phone', () => {
     await page.getByRole('link', { name: 'See the new payment' }).click()
     await page.getByText('arrived. This was confirmed on').waitFor()
     expect(page.url()).to.match(new RegExp(`#/r/${second}$`))
-    await page.getByText('17.4 mm').waitFor() // the reason is that of the first order
+    await page.locator('.measured').getByText('17.4 mm').waitFor() // the reason is that of the first order
     const complaint = page.getByRole('link', { name: 'I did not get it' })
     expect(await complaint.getAttribute('href')).to.match(/^#\/complaint\/new\?cover=\d+&why=not-arrived&amount=500&/)
   })
