@@ -26,7 +26,7 @@ export const browserFiles = {
 }
 
 /** An import of Node that no code in the bundle uses is dropped. `findNodeImports` reports the others. */
-const nodeModules: Plugin = {
+export const nodeModules: Plugin = {
   name: 'node-modules',
   resolveId(id) {
     if (id === 'node:crypto') return standIn('crypto')

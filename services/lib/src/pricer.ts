@@ -1,6 +1,6 @@
-import type { FileContent } from '@nexus/cover/backtest/from-data'
+import { createStudy, type FileContent } from '@nexus/cover/backtest/from-data'
+import { decodeIfParquet } from '@nexus/cover/backtest/history/parquet'
 import { createMemo } from '@nexus/cover/backtest/memo'
-import { openStudy } from '@nexus/cover/backtest/open-study'
 import { requireSinglePlace } from '@nexus/cover/backtest/run'
 import type { WrittenDesign } from '@nexus/cover/design/schema'
 import { describePrice, type PriceCoverReturnType } from './actions/price-cover.ts'
@@ -11,6 +11,8 @@ export function createPricer(history: FileContent) {
   const memo = createMemo()
   return async (design: WrittenDesign, losses?: FileContent): Promise<PriceCoverReturnType> => {
     const data = losses === undefined ? { design, history } : { design, history, losses }
-    return describePrice(await requireSinglePlace(await openStudy(getCatalogue(), data, memo)))
+    const study = createStudy(getCatalogue(), data, memo)
+    const bytes = await memo(['decoded'], () => decodeIfParquet(study.file, study.bytes))
+    return describePrice(await requireSinglePlace({ ...study, bytes }))
   }
 }

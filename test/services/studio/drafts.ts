@@ -13,7 +13,7 @@ export const phase = (from: string, to: string, trigger: string, exit: string, l
 })
 
 export const draftFor = (id: string, changes: Partial<CoverDraft> = {}): CoverDraft => ({
-  template: { ...(templates[id] ?? expect.fail(`no template ${id}`)), id, author: null },
+  template: { ...(templates[id] ?? expect.fail(`no template ${id}`)), id, pack: null },
   needs: {},
   options: '',
   maxMissingDays: '0',

@@ -2,9 +2,11 @@ import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { templates } from '@nexus/cover/design/templates'
 import { expect } from 'chai'
 import { draftCoverPool } from '../../../dapp/src/studio/engine/pools.ts'
 import { openHistory } from '../../../dapp/src/studio/engine/pricing.ts'
+import { readMessages } from '../../dapp/support/messages.ts'
 import { nexus } from '../../support/nexus.ts'
 import { rainHistory } from '../../support/rain-history.ts'
 import { draftFor, ownFile, phase } from './drafts.ts'
@@ -81,6 +83,10 @@ describe("the studio's figures", () => {
     expect(rules).to.deep.equal([{ trigger: `${driest[4]}`, exit: `${driest[1]}` }])
   })
 
+  it('have a name for each template', () => {
+    expect(readMessages('studio/words', 'en')).to.include.keys(Object.keys(templates).map(id => `template.${id}`))
+  })
+
   it('refuse a drought cover that would pay for much rain', () =>
     assert.rejects(price(draftFor('drought', { phases: [phase('03-01', '05-31', '180', '300')] })), {
       code: 'rule-reversed',
@@ -93,17 +99,15 @@ describe("the studio's figures", () => {
     expect(expectedLoss.amount).to.equal('125.00')
   })
 
-  it("put the commission and the author's share both into the price and into the pool", async () => {
-    const [agent, sponsor, writer] = [`0x${'1'.repeat(40)}`, `0x${'2'.repeat(40)}`, `0x${'3'.repeat(40)}`] as const
-    const author = { kind: 'author', account: writer, percent: 2 } as const
-    const template = { ...draftFor('drought').template, author }
-    const draft = draftFor('drought', { template, commission: '10', subsidy: '60' })
+  it('put commission and subsidy both into the price and into the pool', async () => {
+    const [agent, sponsor] = [`0x${'1'.repeat(40)}`, `0x${'2'.repeat(40)}`] as const
+    const draft = draftFor('drought', { commission: '10', subsidy: '60' })
     const priced = await price(draft)
-    expect(Number(priced.premium.amount)).to.be.closeTo((Number(priced.expectedLoss.amount) + 10) / 0.88, 0.03)
+    expect(Number(priced.premium.amount)).to.be.closeTo((Number(priced.expectedLoss.amount) + 10) / 0.9, 0.03)
     expect(Number(priced.buyerPays)).to.be.closeTo(0.4 * Number(priced.premium.amount), 0.01)
     const sale = { year: 2027, startsAt: 1, waitingDays: 14, complaintBond: 0n, agent, sponsor }
     const { pool } = await draftCoverPool({ draft, history, priced }, sale)
-    expect(pool.shares).to.deep.equal([{ kind: 'commission', account: agent, percent: 10 }, author])
+    expect(pool.shares).to.deep.equal([{ kind: 'commission', account: agent, percent: 10 }])
     expect(pool.offers[0]).to.deep.include({
       premiumPercent: priced.premiumPercent,
       sponsor: { account: sponsor, percent: 60 },

@@ -2,7 +2,7 @@
 import { parseMoney } from '@nexus/cover/backtest/money'
 import type { WrittenDesign, WrittenFeed } from '@nexus/cover/design/schema'
 import type { Template } from '@nexus/cover/design/template'
-import type { ShareDefinition } from '@nexus/cover/onchain/pools/pool-file'
+import type { CertifiedTemplates } from '@nexus/cover/marketplace/catalogue'
 import type { Coordinates } from '@nexus/cover/terms/offer-document'
 import { inputError } from '@nexus/kit/errors'
 import type { Address } from 'viem'
@@ -26,8 +26,8 @@ export interface PhaseDraft {
 
 export interface OfferedTemplate extends Template {
   id: string
-  /** The premium share of the author of a marketplace pack. */
-  author: ShareDefinition | null
+  /** Null for a built-in template. */
+  pack: CertifiedTemplates['templates'][number] | null
 }
 
 export interface HistoryFile {
@@ -106,6 +106,7 @@ export function toDesign(draft: CoverDraft, history: HistoryFile, rules: readonl
     ...(coordinates && { coordinates }),
     ...(publisher && { source: publisher.title, feed: publisher.feed }),
     station: `${draft.dataset}${/\.\w+$/.exec(history.name)?.[0] ?? '.csv'}`,
+    ...(template.pack && { pack: template.pack.design.pack }),
     index: template.index,
     settings: readSettings(draft, history),
     limit,
@@ -122,7 +123,7 @@ export function toDesign(draft: CoverDraft, history: HistoryFile, rules: readonl
     loadings: {
       ...(!isZero(margin) && { margin: `${margin} % of limit` }),
       ...(!isZero(commission) && { commission: `${commission} % of premium` }),
-      ...(template.author && { author: `${template.author.percent} % of premium` }),
+      ...template.pack?.design.loadings,
     },
   }
 }

@@ -1,6 +1,6 @@
 /** The pool of a cover or a plan. Its manager is left open: the account that publishes it. */
 import { parseSeason, seasonDays, yearsAfter } from '@nexus/cover/backtest/season'
-import type { PoolDefinition, ShareDefinition } from '@nexus/cover/onchain/pools/pool-file'
+import type { PoolDefinition } from '@nexus/cover/onchain/pools/pool-file'
 import { totalBudgetAssets } from '@nexus/cover/plan/budget'
 import { createPlanPool } from '@nexus/cover/plan/pool'
 import { readPlan } from '@nexus/cover/plan/read'
@@ -30,15 +30,13 @@ export async function draftCoverPool(
   const { offers } = await createOffers({ design: priced.design, history: history.bytes, year, waitingDays })
   const commission = payee('commission', draft.commission, sale.agent)
   const sponsor = payee('subsidy', draft.subsidy, sale.sponsor)
-  const shares: ShareDefinition[] = []
-  if (commission) shares.push({ kind: 'commission', ...commission })
-  if (draft.template.author) shares.push(draft.template.author)
   return {
     pool: {
       asset: draft.asset,
       startsAt,
       complaintBond,
-      shares,
+      // The SDK adds the share of a pack's author.
+      shares: commission ? [{ kind: 'commission', ...commission }] : [],
       offers: offers.map(offer => (sponsor ? { ...offer, sponsor } : offer)),
     },
     seasons: history.publisher ? [] : pricedSeasons(priced),

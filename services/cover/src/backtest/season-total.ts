@@ -31,7 +31,7 @@ export function seasonTotals(
 ): (season: SeasonDays) => SeasonIndex {
   const record = readTotals(dataset)
   const lostDay = lostDayMm === 'mean' ? null : lostDayUnits(record, lostDayMm)
-  const begin = record.totals.keys().reduce((earliest, day) => Math.min(earliest, day), Number.POSITIVE_INFINITY)
+  const begin = [...record.totals.keys()].reduce((earliest, day) => Math.min(earliest, day), Number.POSITIVE_INFINITY)
   const sumOf = (first: number, end: number) => seasonOf(record, first, end)
   return indexFrom({ dataset, decimals: record.decimals, begin, lostDay, sumOf }, maxMissingDays)
 }

@@ -1,0 +1,159 @@
+import { designText } from '@nexus/cover/design/write'
+import { Field, Form } from '../../ui/form.tsx'
+import { Card, Grid, Split } from '../../ui/layout.tsx'
+import { FileField, NumberField, saveFile, TokenField } from '../parts/fields.tsx'
+import { Notes } from '../parts/task.tsx'
+import { useStudioWords } from '../words.ts'
+import { KeyFigures, PriceParts } from './figures.tsx'
+import { PhasesCard } from './phases.tsx'
+import type { StepProps } from './state.ts'
+import type { Price } from './use-price.ts'
+
+type DesignProps = StepProps & { price: Price }
+
+export function DesignStep(props: DesignProps) {
+  const { say } = useStudioWords()
+  const { history, change } = props
+  const { priced, error, isCurrent } = props.price
+  return (
+    <Form sent={() => change({ step: 'publish' })}>
+      {/* Enter in a field must not leave this step. */}
+      <button type="submit" disabled hidden />
+      <div className="stack design">
+        {priced && (
+          <div
+            className={error ? 'figures outdated' : 'figures'}
+            translate="no"
+            aria-live="polite"
+            aria-busy={!isCurrent}
+          >
+            <KeyFigures {...priced} />
+          </div>
+        )}
+        <Split aside={<PriceCard {...props} />}>
+          <PhasesCard {...props} />
+          {history?.publisher?.hasStopped && <p role="note">{say('data.stopped')}</p>}
+          {priced && !error && <Notes notes={[...priced.implausible, ...priced.doubts]} />}
+        </Split>
+        <Grid columns={2}>
+          <RiskCard {...props} />
+          <FileCard {...props} />
+        </Grid>
+      </div>
+    </Form>
+  )
+}
+
+function PriceCard({ state, change, price: { priced, error } }: DesignProps) {
+  const { say } = useStudioWords()
+  const ofPremium = say('price.of-premium')
+  return (
+    <Card title={say('price.title')} className="pricing">
+      <TokenField value={state.asset} changed={asset => change({ asset })} />
+      <NumberField
+        label={say('price.sum')}
+        unit={state.asset}
+        value={state.limit}
+        changed={limit => change({ limit })}
+      />
+      <NumberField
+        label={say('price.margin')}
+        unit={say('price.of-sum', { percent: '%' })}
+        max={100}
+        value={state.margin}
+        changed={margin => change({ margin })}
+      />
+      <NumberField
+        label={say('price.commission')}
+        unit={ofPremium}
+        max={90}
+        value={state.commission}
+        changed={commission => change({ commission })}
+      />
+      <NumberField
+        label={say('price.subsidy')}
+        unit={ofPremium}
+        max={100}
+        value={state.subsidy}
+        changed={subsidy => change({ subsidy })}
+      />
+      <div translate="no">{priced && !error && <PriceParts {...priced} />}</div>
+      <button type="submit" className="main" disabled={!priced || error !== undefined}>
+        {say('price.next')}
+      </button>
+    </Card>
+  )
+}
+
+/** Null if a word is no year. */
+function readYears(text: string): string[] | null {
+  const years = text.split(/[\s,;،]+/).filter(Boolean)
+  return years.every(year => /^(18|19|20)\d\d$/.test(year)) ? [...new Set(years)] : null
+}
+
+function RiskCard({ state: { losses, badYears }, change }: DesignProps) {
+  const { say } = useStudioWords()
+  function type(text: string): void {
+    const rows = (readYears(text) ?? []).map(year => `${year},x\n`).join('')
+    change({ badYears: text, losses: rows === '' ? null : `year,bad\n${rows}` })
+  }
+  return (
+    <Card title={say('risk.title')}>
+      {losses instanceof Uint8Array ? (
+        <button type="button" onClick={() => type('')}>
+          {say('risk.remove', { name: badYears })}
+        </button>
+      ) : (
+        <Field
+          label={say('risk.years')}
+          hint={say('risk.hint')}
+          isCode
+          problem={readYears(badYears) ? '' : say('risk.bad')}
+          value={badYears}
+          changed={type}
+        />
+      )}
+      <FileField label={say('risk.file')} opened={({ name, bytes }) => change({ badYears: name, losses: bytes })} />
+    </Card>
+  )
+}
+
+function FileCard({ state, history, change, price: { priced, error } }: DesignProps) {
+  const { say } = useStudioWords()
+  return (
+    <Card title={say('file.title')}>
+      <p lang="en" dir="ltr" translate="no">
+        <strong>{history?.publisher?.title ?? history?.name}</strong> <small>{priced?.backtest.understood}</small>
+      </p>
+      <div className="fields">
+        <NumberField
+          label={say('file.missing')}
+          decimals={0}
+          max={366}
+          value={state.maxMissingDays}
+          changed={maxMissingDays => change({ maxMissingDays })}
+        />
+        {!history?.publisher && (
+          <Field
+            label={say('file.options')}
+            rows={2}
+            isCode
+            placeholder={'unit=in\ndates=dmy'}
+            value={state.options}
+            changed={options => change({ options })}
+          />
+        )}
+      </div>
+      {priced && history && !error && (
+        <div className="tabs">
+          <button type="button" onClick={() => saveFile('design.json', designText(priced.design))}>
+            {say('file.save-design')}
+          </button>
+          <button type="button" onClick={() => saveFile(`${priced.design.station}`, history.bytes)}>
+            {say('file.save-data')}
+          </button>
+        </div>
+      )}
+    </Card>
+  )
+}

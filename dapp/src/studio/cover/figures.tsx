@@ -1,0 +1,83 @@
+import { Facts } from '../../ui/lists.tsx'
+import { Stats } from '../../ui/stats.tsx'
+import { Table } from '../../ui/table.tsx'
+import * as formats from '../../words/formats.ts'
+import type { Priced } from '../engine/pricing.ts'
+import { useStudioWords } from '../words.ts'
+
+export function KeyFigures({ backtest, premium, premiumPercent, expectedLoss, currency }: Priced) {
+  const { say, locale } = useStudioWords()
+  const { paid, counted, years, basisRisk } = backtest
+  const rounded = (value: number) => formats.number(locale, value.toFixed(2))
+  const { low, high } = backtest.expectedLoss
+  return (
+    <Stats
+      items={[
+        {
+          label: say('price.premium'),
+          value: formats.money(locale, premium.amount, currency),
+          hint: say('price.of-sum', { percent: `${formats.number(locale, `${premiumPercent}`)}\u00a0%` }),
+          tone: 'accent',
+        },
+        {
+          label: say('price.loss'),
+          value: formats.money(locale, expectedLoss.amount, currency),
+          hint: say('price.range', { low: rounded(low), high: rounded(high) }),
+        },
+        {
+          label: say('price.paid'),
+          value: say('studio.of', { part: paid, all: counted }),
+          hint: years.length > counted && say('price.left-out', { count: years.length - counted }),
+        },
+        {
+          label: say('risk.title'),
+          value: basisRisk?.compared ? say('studio.of', { part: basisRisk.unpaid, all: basisRisk.losses }) : '–',
+          hint: basisRisk?.compared ? say('risk.unpaid', { count: basisRisk.withoutLoss }) : say('risk.unknown'),
+          tone: basisRisk?.unpaid ? 'warm' : undefined,
+        },
+      ]}
+    />
+  )
+}
+
+export function PriceParts({ expectedLoss, loadings, premium, buyerPays, currency }: Priced) {
+  const { say, locale } = useStudioWords()
+  const money = (amount: string) => formats.money(locale, amount, currency)
+  const label = (name: string) => say(name === 'margin' || name === 'commission' ? `price.${name}` : 'price.author')
+  return (
+    <Facts
+      isAmounts
+      rows={[
+        [say('price.loss'), money(expectedLoss.amount)],
+        ...loadings.map(({ name, amount }) => [label(name), money(amount)] as const),
+        [say('price.premium'), money(premium.amount)],
+        buyerPays !== premium.amount && [say('price.buyer'), money(buyerPays)],
+      ]}
+    />
+  )
+}
+
+export function YearsTable({ backtest: { years, index }, currency }: Priced) {
+  const { say, locale } = useStudioWords()
+  return (
+    <Table
+      label={say('chart.table')}
+      rows={years}
+      rowKey={({ year }) => year}
+      columns={[
+        { title: say('sale.year'), cell: ({ year }) => year },
+        {
+          title: index.unit,
+          cell: ({ phases }) =>
+            phases.map(phase => (phase.index ? formats.number(locale, phase.index) : '?')).join(' · '),
+          isNumeric: true,
+        },
+        {
+          title: say('chart.payout'),
+          cell: ({ payout, reason }) => (payout ? formats.money(locale, payout.amount, currency) : reason),
+          isNumeric: true,
+        },
+      ]}
+    />
+  )
+}

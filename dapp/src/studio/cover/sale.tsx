@@ -1,0 +1,115 @@
+import { findAsset } from '@nexus/cover/onchain/asset'
+import { scaleDecimal } from '@nexus/kit/decimal'
+import { useId } from 'react'
+import { useSuite } from '../../chain/suite.tsx'
+import { AddressField, addressIn } from '../../ui/address.tsx'
+import { Field, Form, type Typed } from '../../ui/form.tsx'
+import { Card, Grid } from '../../ui/layout.tsx'
+import { compute } from '../compute.ts'
+import { isZero } from '../engine/draft.ts'
+import { DateFields, saleDates, useChainTime } from '../parts/dates.tsx'
+import { NumberField } from '../parts/fields.tsx'
+import { useTask } from '../parts/task.tsx'
+import { useStudioWords } from '../words.ts'
+import { useSources } from './sources.ts'
+import type { StepProps } from './state.ts'
+
+export function SaleStep({ state, history, change }: StepProps) {
+  const { say } = useStudioWords()
+  const suite = useSuite()
+  const stationsId = useId()
+  const { data: sources } = useSources()
+  const { data: now, pending } = useChainTime()
+  const { run, cancel, status } = useTask()
+  if (now === undefined) return pending
+  const waitingDays = Number(state.waitingDays)
+  const dates = saleDates(state, { now, from: state.phases[0]?.from ?? '', waitingDays })
+  async function check(typed: Typed) {
+    const [agent, sponsor] = [typed('agent'), typed('sponsor')]
+    const { decimals } = await findAsset(suite, state.asset)
+    const checked = await compute('checkCover', suite.config, state, {
+      year: dates.year,
+      startsAt: dates.startsAt,
+      waitingDays,
+      complaintBond: scaleDecimal(state.bond, decimals),
+      agent: addressIn(agent),
+      sponsor: addressIn(sponsor),
+    })
+    return { checked, agent, sponsor }
+  }
+  return (
+    <Form sent={typed => run(() => check(typed), change)}>
+      <div className="stack" onInput={cancel}>
+        <Grid columns={2}>
+          <Card title={say('sale.offer')}>
+            <Field
+              label={say('sale.name')}
+              required
+              maxLength={150}
+              value={state.name}
+              changed={name => change({ name })}
+            />
+            <Field
+              label={say('sale.place')}
+              required
+              maxLength={150}
+              value={state.place}
+              changed={place => change({ place })}
+            />
+            {!history?.publisher && (
+              <Field
+                label={say('sale.dataset')}
+                hint={say('sale.dataset.hint')}
+                required
+                isCode
+                list={stationsId}
+                value={state.dataset}
+                changed={dataset => change({ dataset })}
+              />
+            )}
+            <datalist id={stationsId}>
+              {sources?.stations.map(name => (
+                <option key={name} value={name} />
+              ))}
+            </datalist>
+          </Card>
+          <Card title={say('sale.title')}>
+            <div className="fields pairs">
+              <DateFields dates={dates} changed={change} />
+              <NumberField
+                label={say('sale.waiting')}
+                decimals={0}
+                max={366}
+                value={state.waitingDays}
+                changed={days => change({ waitingDays: days })}
+              />
+              <NumberField
+                label={say('sale.bond')}
+                unit={state.asset}
+                value={state.bond}
+                changed={bond => change({ bond })}
+              />
+            </div>
+            <small>{say('sale.hint')}</small>
+            {!isZero(state.commission) && (
+              <AddressField label={say('sale.agent')} name="agent" required initial={state.agent} />
+            )}
+            {!isZero(state.subsidy) && (
+              <AddressField
+                label={say('sale.sponsor')}
+                hint={say('sale.sponsor.hint')}
+                name="sponsor"
+                required
+                initial={state.sponsor}
+              />
+            )}
+          </Card>
+        </Grid>
+        <button type="submit" className="main">
+          {say('check.start')}
+        </button>
+        {status}
+      </div>
+    </Form>
+  )
+}

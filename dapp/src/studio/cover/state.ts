@@ -1,0 +1,76 @@
+import { templates } from '@nexus/cover/design/templates'
+import type { CoverDraft, HistoryFile, OfferedTemplate, PhaseDraft } from '../engine/draft.ts'
+import type { CheckedPool } from '../engine/publishing.ts'
+import type { TypedDates } from '../parts/dates.tsx'
+
+export const STEPS = ['data', 'design', 'publish'] as const
+
+export interface CoverState extends CoverDraft, TypedDates {
+  step: (typeof STEPS)[number]
+  /** As typed, or the name of the file that `losses` is from. */
+  badYears: string
+  waitingDays: string
+  bond: string
+  agent: string
+  sponsor: string
+  /** Any other change clears it. */
+  checked: CheckedPool | null
+}
+
+export interface StepProps {
+  state: CoverState
+  history: HistoryFile | null
+  change(changes: Partial<CoverState>): void
+}
+
+export const builtInTemplates = Object.entries(templates).map(
+  ([id, template]): OfferedTemplate => ({ ...template, id, pack: null }),
+)
+
+export function newCover(asset: string): CoverState {
+  const [template] = builtInTemplates
+  if (template === undefined) throw new Error('there is no template')
+  return {
+    step: 'data',
+    template,
+    needs: {},
+    options: '',
+    maxMissingDays: '0',
+    dataset: '',
+    name: '',
+    place: '',
+    coordinates: null,
+    asset,
+    limit: '200',
+    phases: [{ name: '', from: '03-01', to: '05-31', limit: '', rule: null }],
+    losses: null,
+    badYears: '',
+    margin: '5',
+    commission: '0',
+    subsidy: '0',
+    year: null,
+    startsOn: null,
+    waitingDays: '14',
+    bond: '100',
+    agent: '',
+    sponsor: '',
+    checked: null,
+  }
+}
+
+export const withoutRules = (phases: readonly PhaseDraft[]): PhaseDraft[] =>
+  phases.map(phase => ({ ...phase, rule: null }))
+
+const dayAfter = (monthDay: string, days: number) =>
+  new Date(Date.parse(`2001-${monthDay === '02-29' ? '02-28' : monthDay}`) + days * 86_400_000)
+    .toISOString()
+    .slice(5, 10)
+
+/** The 30 days after a phase. */
+export const nextPhase = ({ to, limit }: PhaseDraft): PhaseDraft => ({
+  name: '',
+  from: dayAfter(to, 1),
+  to: dayAfter(to, 30),
+  limit,
+  rule: null,
+})

@@ -1,0 +1,92 @@
+import type { Unit } from '@nexus/cover/onchain/asset'
+import { MAX_MEMBERS, type Member } from '@nexus/cover/onchain/pools/buy'
+import { requireMeasured } from '@nexus/cover/onchain/pools/measurement'
+import { readMembers } from '@nexus/cover/onchain/pools/members-table'
+import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
+import { readList } from '@nexus/cover/terms/distribution/list'
+import { inputError } from '@nexus/kit/errors'
+import { prepareBuyCover } from '@nexus/lib/actions/buy-cover'
+import { prepareBuyForMembers } from '@nexus/lib/actions/buy-for-members'
+import { connect } from '@nexus/lib/connect'
+import { readEvents } from '@nexus/runtime/events'
+import { type Address, type Hex, keccak256, stringify, toBytes } from 'viem'
+import { clientFor, type Site } from './site.ts'
+
+/** One transaction: members who each hold their own cover, or one cover for a distribution list. */
+export type Batch = { id: Hex; count: number; sums: bigint[] } & ({ members: Member[] } | { households: unknown })
+
+export interface MembersFile {
+  name: string
+  bytes: Uint8Array
+  coverId: Hex
+  unit: Unit
+  /** Of each member of a table without sums; of a whole distribution list. */
+  assets: bigint | null
+  /** Also buys for members for whom this cover was bought before. */
+  buysAgain: boolean
+}
+
+const MAX_BATCHES = 20
+
+const hashOf = (value: unknown) => keccak256(toBytes(stringify(value)))
+
+/** Strangers can buy a tiny cover for anyone, so only a member's whole sum counts as bought. */
+async function readBought(site: Site, coverId: Hex): Promise<(member: Member) => boolean> {
+  const { client, manifest } = await connect(clientFor(site), site.manifest)
+  const filter = {
+    ...coverPoolsOf(manifest),
+    args: { coverId: BigInt(coverId) },
+    fromBlock: BigInt(manifest.deployedAtBlock),
+    strict: true,
+  } as const
+  const held = new Map<Address, bigint>()
+  const add = (holder: Address, assets: bigint) => held.set(holder, (held.get(holder) ?? 0n) + assets)
+  for (const { args } of await readEvents(client, { ...filter, eventName: 'CoverBought' }))
+    add(args.holder, args.coverAssets)
+  for (const { args } of await readEvents(client, { ...filter, eventName: 'CoverCancelled' }))
+    add(args.holder, -args.coverAssets)
+  return ({ holder, sumInsuredAssets }) => (held.get(holder) ?? 0n) >= sumInsuredAssets
+}
+
+/** @throws Refusal for a wrong row; NexusError `bad-list`, `bad-amount`, `bad-members` */
+export async function readBatches(site: Site, file: MembersFile): Promise<{ batches: Batch[]; insured: number }> {
+  const { name, bytes, unit, assets } = file
+  if (/\.json$/i.test(name)) {
+    const households: unknown = JSON.parse(new TextDecoder().decode(bytes))
+    const { terms, entries } = readList(households)
+    if (assets === null)
+      throw inputError('bad-amount', 'a distribution list has no sums: enter the sum of the whole list')
+    return { batches: [{ id: hashOf([terms, assets]), count: entries.length, sums: [assets], households }], insured: 0 }
+  }
+  const all = readMembers(bytes, unit, assets ?? undefined)
+  if (all.length > MAX_BATCHES * MAX_MEMBERS)
+    throw inputError(
+      'bad-members',
+      `${name} has more than ${MAX_BATCHES * MAX_MEMBERS} members: split it, or use a distribution list`,
+    )
+  const isBought = await readBought(site, file.coverId)
+  const wanted = all.filter(member => file.buysAgain || !isBought(member))
+  const batches = Array.from({ length: Math.ceil(wanted.length / MAX_MEMBERS) }, (_, n) => {
+    const members = wanted.slice(n * MAX_MEMBERS, (n + 1) * MAX_MEMBERS)
+    return { id: hashOf(members), count: members.length, sums: members.map(one => one.sumInsuredAssets), members }
+  })
+  return { batches, insured: all.filter(isBought).length }
+}
+
+/** @throws NexusError as `buyForMembers` */
+export async function prepareBatch(
+  site: Site,
+  batch: Batch,
+  purchase: { account: Address; coverId: Hex; beyondBonds: boolean },
+) {
+  const parameters = { ...purchase, manifest: site.manifest }
+  const { calls, measurement } = await ('members' in batch
+    ? prepareBuyForMembers(clientFor(site), { ...parameters, members: batch.members })
+    : prepareBuyCover(clientFor(site), {
+        ...parameters,
+        households: batch.households,
+        sumInsuredAssets: batch.sums[0] ?? 0n,
+      }))
+  requireMeasured(measurement, 'this cover')
+  return calls
+}

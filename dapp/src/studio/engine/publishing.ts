@@ -1,0 +1,67 @@
+import { type Measurement, requireMeasured } from '@nexus/cover/onchain/pools/measurement'
+import { planOpening } from '@nexus/cover/onchain/pools/open'
+import { type ParsedPool, parsePool } from '@nexus/cover/onchain/pools/pool-file'
+import { type Rehearsal, requireNoFailure, wouldHavePaidLines } from '@nexus/cover/rehearsal/result'
+import { listSoldFeeds } from '@nexus/cover/rehearsal/sold-feeds'
+import { compareSeasons, rehearseOnNode } from '@nexus/cover/studio/rehearse'
+import { createFeedCatalogue } from '@nexus/cover/terms/complete-feed'
+import { decodeDocument, type OfferDocument } from '@nexus/cover/terms/offer-document'
+import { getCatalogue } from '@nexus/lib/catalogue'
+import { connect } from '@nexus/lib/connect'
+import { prepareRehearsedOpening } from '@nexus/lib/opening'
+import type { Address } from 'viem'
+import type { PoolDraft } from './pools.ts'
+import { clientFor, type Site } from './site.ts'
+
+export interface CheckedPool extends PoolDraft {
+  asset: ParsedPool['asset']
+  shares: ParsedPool['terms']['shares']
+  /** One for each offer; none if the site has no node. */
+  rehearsals: Rehearsal[]
+  /** Seasons in which the operators' data give the back-test's index. Null if there is no file to compare. */
+  sharedSeasons: number | null
+  measurements: Measurement[]
+  documents: OfferDocument[]
+  warnings: string[]
+}
+
+/** A pool is checked before a wallet is connected, and no check depends on its manager. */
+const ANY_MANAGER = '0x0000000000000000000000000000000000000001'
+
+/** @throws NexusError `too-late`, `rehearsal-failed`, `history-differs`, and as `parsePool` and `askNode` */
+export async function checkPool(site: Site, draft: PoolDraft): Promise<CheckedPool> {
+  const { studioNodes } = site
+  const network = await connect(clientFor(site), site.manifest)
+  const catalogue = createFeedCatalogue(getCatalogue())
+  const pool = await parsePool(network, draft.pool, { catalogue, sender: ANY_MANAGER })
+  const { tooLate, offers } = await planOpening(network, pool)
+  if (tooLate) throw tooLate
+  const sold = studioNodes.length > 0 ? await listSoldFeeds(network, pool) : []
+  const rehearsals = sold.length > 0 ? await rehearseOnNode(studioNodes, sold) : []
+  requireNoFailure(rehearsals, 'the rehearsal failed:')
+  const shared: number[] = []
+  for (const [n, { feed }] of sold.flat().entries()) {
+    const seasons = draft.seasons[n]
+    if (seasons) shared.push(await compareSeasons(studioNodes, feed, seasons))
+  }
+  return {
+    ...draft,
+    asset: pool.asset,
+    shares: pool.terms.shares,
+    rehearsals,
+    sharedSeasons: shared.length > 0 ? Math.min(...shared) : null,
+    measurements: offers.map(({ measurement }) => measurement),
+    documents: pool.offers.flatMap(
+      ({ publicDocument }) => (publicDocument && decodeDocument(publicDocument.bytes)) ?? [],
+    ),
+    warnings: wouldHavePaidLines(rehearsals),
+  }
+}
+
+/** The calls that are still missing; none if this account has opened the pool. @throws NexusError as `openPool` */
+export async function preparePool(site: Site, { pool, rehearsals }: CheckedPool, account: Address) {
+  const parameters = { manifest: site.manifest, account, pool }
+  const { calls, poolId, offers } = await prepareRehearsedOpening(clientFor(site), parameters, async () => rehearsals)
+  if (calls.length > 0) for (const [n, { measurement }] of offers.entries()) requireMeasured(measurement, `offer ${n}`)
+  return { calls, poolId }
+}

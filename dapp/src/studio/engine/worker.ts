@@ -1,0 +1,15 @@
+import './polyfills.ts' // before everything that uses them
+import { createEngine, type Job, type Reply } from './engine.ts'
+
+const engine = createEngine()
+
+async function run({ id, name, args }: Job): Promise<Reply> {
+  try {
+    return { id, result: await Reflect.apply(engine[name], engine, args) }
+  } catch (error) {
+    const { code = 'bug', message = `${error}` } = Object(error)
+    return { id, error: { code: `${code}`, message } }
+  }
+}
+
+self.addEventListener('message', async ({ data }: MessageEvent<Job>) => self.postMessage(await run(data)))

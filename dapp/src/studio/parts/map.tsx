@@ -1,0 +1,131 @@
+import { tiles as cityTiles } from 'map:cities'
+import { tiles as coastTiles } from 'map:coasts'
+import { land } from 'map:world'
+import type { Coordinates } from '@nexus/cover/terms/offer-document'
+import { geoEqualEarth } from 'd3-geo'
+import { type MouseEvent, useState } from 'react'
+import { addCities, citiesNear } from '../../index/places.ts'
+import { onWorld, type Point, percent, tilesAround, UNITS_PER_DEGREE, WORLD } from '../../pictures/projection.ts'
+import { useRead } from '../../ui/read.ts'
+import { useStudioWords } from '../words.ts'
+import { NumberField } from './fields.tsx'
+
+/** The size of the close view, in degrees. */
+const HEIGHT = 10
+const WIDTH = (HEIGHT * WORLD.width) / WORLD.height
+const REACH_KM = 1_300
+
+const wrap = (longitude: number) => ((longitude + 540) % 360) - 180
+const inRegion = (centre: Point, { lat, lon }: Point) => ({
+  x: 0.5 + wrap(lon - centre.lon) / WIDTH,
+  y: 0.5 - (lat - centre.lat) / HEIGHT,
+})
+
+/** `x` and `y` are from 0 to 1. @param centre null for the whole world */
+function pointAt(centre: Point | null, x: number, y: number): Point {
+  if (centre) return { lat: centre.lat + (0.5 - y) * HEIGHT, lon: wrap(centre.lon + (x - 0.5) * WIDTH) }
+  const projection = geoEqualEarth().scale(WORLD.scale).translate([WORLD.x, WORLD.y])
+  const [lon, lat] = projection.invert?.([x * WORLD.width, y * WORLD.height]) ?? [Number.NaN, Number.NaN]
+  return { lat, lon }
+}
+
+const loadRegion = (centre: Point) =>
+  Promise.all(
+    tilesAround(centre, REACH_KM).map(async ({ name, turns }) => {
+      const [coast, cities] = await Promise.all([coastTiles[name]?.(), cityTiles[name]?.()])
+      addCities(cities?.text ?? '')
+      return { key: `${name} ${turns}`, path: coast?.text, turns }
+    }),
+  )
+
+function Region({ centre }: { centre: Point }) {
+  const { data: coasts } = useRead(`studio map ${centre.lat} ${centre.lon}`, () => loadRegion(centre))
+  const box = [180 + centre.lon - WIDTH / 2, 90 - centre.lat - HEIGHT / 2, WIDTH, HEIGHT]
+  const named: { name: string; x: number; y: number }[] = []
+  for (const city of citiesNear(centre, REACH_KM)) {
+    const { x, y } = inRegion(centre, city)
+    const isFree = named.every(other => Math.abs(other.y - y) > 0.1 || Math.abs(other.x - x) > 0.25)
+    if (isFree && x > 0 && x < 0.85 && y > 0.05 && y < 0.95) named.push({ name: city.name, x, y })
+  }
+  return (
+    <>
+      <svg viewBox={box.map(degrees => degrees * UNITS_PER_DEGREE).join(' ')} aria-hidden="true">
+        {coasts?.map(({ key, path, turns }) => (
+          <path key={key} className="land" d={path} transform={`translate(${turns * 360 * UNITS_PER_DEGREE})`} />
+        ))}
+      </svg>
+      {named.map(({ name, x, y }) => (
+        <svg key={`${x} ${y}`} x={percent(x)} y={percent(y)} aria-hidden="true">
+          <circle className="city" r="3" />
+          <text className="place" x="8" dy="0.35em">
+            {name}
+          </text>
+        </svg>
+      ))}
+    </>
+  )
+}
+
+/** A first click zooms in, and later ones move the pin. The fields do the same for a keyboard. */
+export function PlacePicker({ value, changed }: { value: Coordinates | null; changed(place: Coordinates): void }) {
+  const { say } = useStudioWords()
+  const point = value && { lat: value.latitude, lon: value.longitude }
+  const [centre, setCentre] = useState(point)
+  const [typed, setTyped] = useState({ lat: `${point?.lat ?? ''}`, lon: `${point?.lon ?? ''}` })
+  function choose(texts: typeof typed, isCentred: boolean): void {
+    setTyped(texts)
+    if (texts.lat === '' || texts.lon === '') return
+    const [lat, lon] = [Number(texts.lat), Number(texts.lon)]
+    changed({ latitude: lat, longitude: lon })
+    if (isCentred) setCentre({ lat, lon })
+  }
+  function pick({ currentTarget, clientX, clientY }: MouseEvent): void {
+    const { left, top, width, height } = currentTarget.getBoundingClientRect()
+    const [x, y] = [(clientX - left) / width, (clientY - top) / height]
+    const { lat, lon } = pointAt(centre, x, y)
+    const isAtEdge = Math.max(Math.abs(x - 0.5), Math.abs(y - 0.5)) > 0.4
+    if (Math.abs(lat) <= 90 && Math.abs(lon) <= 180)
+      choose({ lat: lat.toFixed(2), lon: lon.toFixed(2) }, centre === null || isAtEdge)
+  }
+  const pin = point && (centre ? inRegion(centre, point) : onWorld(point))
+  return (
+    <>
+      <figure className="picker">
+        <svg role="img" aria-label={say('map.label')} onMouseUp={pick}>
+          {centre ? (
+            <Region centre={centre} />
+          ) : (
+            <svg viewBox={`0 0 ${WORLD.width} ${WORLD.height}`} aria-hidden="true">
+              <path className="land" d={land} />
+            </svg>
+          )}
+          {pin && <circle className="dot warm" cx={percent(pin.x)} cy={percent(pin.y)} r="8" />}
+        </svg>
+        {centre && (
+          <button type="button" onClick={() => setCentre(null)}>
+            {say('map.world')}
+          </button>
+        )}
+        <figcaption>{say('map.label')}</figcaption>
+      </figure>
+      <div className="fields">
+        <NumberField
+          label={say('map.latitude')}
+          min={-90}
+          max={90}
+          decimals={6}
+          value={typed.lat}
+          changed={lat => choose({ ...typed, lat }, true)}
+        />
+        <NumberField
+          label={say('map.longitude')}
+          min={-180}
+          max={180}
+          decimals={6}
+          value={typed.lon}
+          changed={lon => choose({ ...typed, lon }, true)}
+        />
+      </div>
+    </>
+  )
+}

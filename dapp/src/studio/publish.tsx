@@ -1,0 +1,186 @@
+/** The last step of a cover or a plan: what was checked, what will be published, and the wallet. */
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import type { Measurement } from '@nexus/cover/onchain/pools/measurement'
+import { coverIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
+import type { FeedRehearsal } from '@nexus/cover/rehearsal/result'
+import { useEffect, useRef, useState } from 'react'
+import { type Address, type Hex, keccak256, parseEventLogs, stringify, toBytes } from 'viem'
+import { useSuite } from '../chain/suite.tsx'
+import { Account } from '../ui/account.tsx'
+import { Copy } from '../ui/copy.tsx'
+import { Card, Split } from '../ui/layout.tsx'
+import { Facts } from '../ui/lists.tsx'
+import { Timeline, type TimelineStep } from '../ui/timeline.tsx'
+import { Impossible, Sending } from '../wallet/sending.tsx'
+import * as formats from '../words/formats.ts'
+import { compute } from './compute.ts'
+import type { CheckedPool } from './engine/publishing.ts'
+import { coverUrl } from './offers.ts'
+import { explained } from './parts/explained.ts'
+import { Notes } from './parts/task.tsx'
+import { rememberPool } from './saved.ts'
+import { useStudioWords } from './words.ts'
+
+export function Publish({ checked, back }: { checked: CheckedPool; back(): void }) {
+  const { say } = useStudioWords()
+  const { config } = useSuite()
+  const [openPoolId, setOpenPoolId] = useState<Hex>()
+  const start = useRef<HTMLDivElement>(null)
+  useEffect(() => start.current?.focus(), [])
+  const isPlan = checked.budgets.length > 0
+  async function plan(account: Address) {
+    const { calls, poolId } = await explained(compute('preparePool', config, checked, account))
+    rememberPool(poolId, checked.budgets)
+    if (calls.length > 0) return calls
+    setOpenPoolId(poolId)
+    throw new Impossible(say('publish.done'))
+  }
+  const change = (
+    <button type="button" onClick={back}>
+      {say('publish.change')}
+    </button>
+  )
+  const wallet = checked.measurements.some(({ verdict }) => verdict === 'no') ? (
+    <>
+      <p role="alert">{say('check.measured.no')}</p>
+      {change}
+    </>
+  ) : (
+    <Sending
+      name={`studio open ${keccak256(toBytes(stringify(checked.pool)))}`}
+      only="wallets"
+      plan={plan}
+      idle={change}
+      result={logs =>
+        parseEventLogs({ abi: coverPoolsAbi, eventName: 'PoolOpened', logs: [...logs] }).map(({ args }) => (
+          <Published key={`${args.poolId}`} poolId={tokenIdText(args.poolId)} isPlan={isPlan} />
+        ))
+      }
+    >
+      <p>{say('publish.final')}</p>
+    </Sending>
+  )
+  return (
+    <div ref={start} tabIndex={-1}>
+      <Split
+        aside={
+          <Card title={say('step.publish')}>
+            {openPoolId ? <Published poolId={openPoolId} isPlan={isPlan} /> : wallet}
+          </Card>
+        }
+      >
+        <Notes notes={checked.warnings} />
+        <Checks {...checked} />
+        <Terms {...checked} />
+      </Split>
+    </div>
+  )
+}
+
+function Checks({ rehearsals, sharedSeasons, measurements, documents }: CheckedPool) {
+  const { say, locale } = useStudioWords()
+  const rehearsed = (feed: FeedRehearsal, offer: number): TimelineStep => {
+    const time = documents[offer]?.parts[feed.part]?.name
+    if (feed.status !== 'passed')
+      return { title: say('check.not-rehearsed'), time, detail: feed.reason, state: 'upcoming' }
+    const period = formats.period(locale, feed.windowStartsAt, feed.windowEndsAt)
+    const detail = say('check.agree', { value: formats.number(locale, feed.value), period })
+    return { title: say('check.rehearsed'), time, detail, state: 'done' }
+  }
+  const measured = ({ verdict, objections }: Measurement, offer: number): TimelineStep => ({
+    title: say(`check.measured.${verdict}`),
+    time: documents.length > 1 ? documents[offer]?.name : undefined,
+    detail: verdict !== 'yes' && <Notes notes={objections.map(({ reason, remedy }) => `${reason}. ${remedy}`)} />,
+    state: ({ yes: 'done', unknown: 'upcoming', no: 'failed' } as const)[verdict],
+  })
+  return (
+    <Card title={say('check.heading')}>
+      <Timeline
+        steps={[
+          rehearsals.length === 0 && {
+            title: say('check.not-rehearsed'),
+            detail: say('studio.no-node'),
+            state: 'upcoming',
+          },
+          ...rehearsals.flatMap(({ feeds }, offer) => feeds.map(feed => rehearsed(feed, offer))),
+          sharedSeasons !== null && {
+            title: say('check.seasons', { count: sharedSeasons }),
+            state: sharedSeasons > 0 ? 'done' : 'upcoming',
+          },
+          ...measurements.map(measured),
+        ]}
+      />
+    </Card>
+  )
+}
+
+/** From the pool that is sent, and not from the form. */
+function Terms({ pool, asset, shares, documents, budgets }: CheckedPool) {
+  const { say, locale } = useStudioWords()
+  const percent = (value: number | string) => `${formats.number(locale, `${value}`)}\u00a0%`
+  const paidTo = (value: number | string, account: string) => (
+    <>
+      {percent(value)} <Account address={account} />
+    </>
+  )
+  const bond = BigInt(pool.complaintBond ?? 0)
+  return documents.map(({ name, place, parts, wording }, n) => {
+    const [offer, budget] = [pool.offers[n], budgets[n]]
+    const times = parts.flatMap(({ from, to }) => [from, to]).map(time => Date.parse(time) / 1_000)
+    return (
+      <Card key={name} title={<bdi>{name}</bdi>}>
+        <Facts
+          isAmounts
+          rows={[
+            [say('sale.place'), place.name],
+            [say('season.period'), formats.period(locale, Math.min(...times), Math.max(...times))],
+            [say('sale.starts'), formats.utcDay(locale, Number(pool.startsAt))],
+            budget === undefined
+              ? offer && [say('price.premium'), say('price.of-sum', { percent: percent(offer.premiumPercent) })]
+              : [say('plan.budget'), formats.amount(locale, budget, asset)],
+            ...shares.map(
+              ({ kind, bps, account }) =>
+                [say(kind === 'author' ? 'price.author' : 'price.commission'), paidTo(bps / 100, account)] as const,
+            ),
+            offer?.sponsor && [say('price.subsidy'), paidTo(offer.sponsor.percent, offer.sponsor.account)],
+            bond > 0n && [say('sale.bond'), formats.amount(locale, bond, asset)],
+          ]}
+        />
+        <details>
+          <summary>{say('publish.wording')}</summary>
+          {wording.map(text => (
+            <p key={text} lang="en" dir="ltr">
+              {text}
+            </p>
+          ))}
+        </details>
+      </Card>
+    )
+  })
+}
+
+function Published({ poolId, isPlan }: { poolId: Hex; isPlan: boolean }) {
+  const { say } = useStudioWords()
+  const coverId = coverIdOf(poolId, 0)
+  return (
+    <>
+      <p>{say('publish.done')}</p>
+      {!isPlan && (
+        <a href={`#/cover/${coverId}`}>
+          <code>{coverUrl(coverId)}</code>
+        </a>
+      )}
+      <div className="actions">
+        <a className="button main" href={`#/studio/pool/${poolId}`}>
+          {say('publish.next')}
+        </a>
+        {!isPlan && (
+          <a className="button" href={`#/studio/poster/${coverId}`}>
+            {say('poster.title')}
+          </a>
+        )}
+        {!isPlan && <Copy text={coverUrl(coverId)} label={say('share.copy')} />}
+      </div>
+    </>
+  )
+}
