@@ -1,4 +1,5 @@
 import type { Hex } from '@nexus/kit/canonical'
+import { concatBytes } from 'viem'
 import { MAX_STATEMENT_BYTES, readStatement, type Statement, statementPath } from './statement.ts'
 
 const TIMEOUT_MS = 10_000
@@ -17,7 +18,7 @@ async function download(url: string): Promise<Uint8Array | undefined> {
       if (length > MAX_STATEMENT_BYTES) return undefined
       parts.push(part)
     }
-    return Buffer.concat(parts)
+    return concatBytes(parts)
   } catch {
     return undefined
   }
