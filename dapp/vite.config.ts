@@ -6,6 +6,7 @@ import { maps } from './maps.ts'
 import { compiledMessages } from './messages.ts'
 import { safeApp } from './safe-app.ts'
 import { ownScripts } from './scripts.ts'
+import { studioWorker } from './studio-worker.ts'
 
 const { browserslist } = JSON.parse(readFileSync(new URL('package.json', import.meta.url), 'utf8')) as {
   browserslist: string[]
@@ -186,6 +187,7 @@ export default defineConfig({
     ownScripts(target),
     whileChanging,
   ],
+  worker: studioWorker,
   resolve: {
     alias: [
       // Preact runs the same components, and is a tenth of React's size.

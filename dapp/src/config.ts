@@ -10,6 +10,8 @@ export interface Config {
   relayers: readonly string[]
   /** Signed offers of covers that everybody may buy. */
   offers: readonly string[]
+  /** Observatories that rehearse and fetch for the studio. */
+  studioNodes: readonly string[]
   /** The subgraph of this deployment: it makes lists faster. */
   subgraph: string | null
   /** Where people write who cannot complain by themselves. */
@@ -44,6 +46,7 @@ export function readConfig(json: unknown): Config {
     manifest,
     relayers = [],
     offers = [],
+    studioNodes = [],
     subgraph = null,
     helpEmail = null,
     explorerUrl = null,
@@ -57,6 +60,7 @@ export function readConfig(json: unknown): Config {
   if (!isList(rpcUrls) || rpcUrls.length === 0) throw new ConfigError('"rpcUrls" must be a list of URLs')
   if (!isList(relayers)) throw new ConfigError('"relayers" must be a list of URLs')
   if (!isList(offers)) throw new ConfigError('"offers" must be a list of URLs')
+  if (!isList(studioNodes)) throw new ConfigError('"studioNodes" must be a list of URLs')
   if (subgraph !== null && !URL.canParse(subgraph)) throw new ConfigError('"subgraph" must be a URL')
   if (!manifest?.genesis || !(manifest.registry ?? manifest.policyBook))
     throw new ConfigError('"manifest" must be the manifest of the deployment')
@@ -83,6 +87,7 @@ export function readConfig(json: unknown): Config {
     ...{ rpcUrls, manifest, offers, subgraph, helpEmail, explorerUrl, names: known },
     relayers: [...stores],
     passkeys,
+    studioNodes,
     safeOrigin,
     shops: shops.map(url => url.replace(/\/+$/, '')),
     localCurrency,

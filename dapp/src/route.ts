@@ -22,6 +22,8 @@ export type Route =
   | { screen: 'agent' | 'propose'; code: string }
   /** The code of a payment; empty for the page that asks for it. */
   | { screen: 'receipt'; code: string }
+  /** `task` is empty for the studio's first page. */
+  | { screen: 'studio'; task: string; id: string }
   /** The reader's passkey account. `task` is empty for the account itself. */
   | { screen: 'me'; task: string; code: string }
   /** The query stays in the browser, as all of the address after the `#` does. */
@@ -42,6 +44,7 @@ export function routeOf(hash: string): Route {
     return { screen, address: getAddress(id) }
   if (screen === 'offers' || screen === 'claim' || screen === 'credential') return { screen, code: id }
   if ((screen === 'agent' || screen === 'propose') && id) return { screen, code: id }
+  if (screen === 'studio') return { screen, task: id, id: rest }
   if (screen === 'me') return { screen, task: id, code: rest }
   if (screen === 'r') return { screen: 'receipt', code: id } // short, for text messages
   if ((screen === 'complaint' || screen === 'decision') && id) return { screen, id, query }

@@ -16,6 +16,7 @@ export interface WebConfig {
   manifest: Manifest
   relayers: readonly string[]
   names?: Readonly<Record<string, string>>
+  studioNodes?: readonly string[]
   subgraph?: string
   safeOrigin?: string
   shops?: readonly string[]
