@@ -22,6 +22,7 @@ import { eRC7913P256VerifierAbi } from './abi/ERC7913P256Verifier.ts'
 import { eRC7913RSAVerifierAbi } from './abi/ERC7913RSAVerifier.ts'
 import { effectsGuardAbi } from './abi/EffectsGuard.ts'
 import { evidenceBondsAbi } from './abi/EvidenceBonds.ts'
+import { evidenceGatewayAbi } from './abi/EvidenceGateway.ts'
 import { evidenceGuardAbi } from './abi/EvidenceGuard.ts'
 import { evidenceHearingsAbi } from './abi/EvidenceHearings.ts'
 import { evidenceRegistryAbi } from './abi/EvidenceRegistry.ts'
@@ -92,6 +93,7 @@ export const abis = {
   ERC7913RSAVerifier: eRC7913RSAVerifierAbi,
   EffectsGuard: effectsGuardAbi,
   EvidenceBonds: evidenceBondsAbi,
+  EvidenceGateway: evidenceGatewayAbi,
   EvidenceGuard: evidenceGuardAbi,
   EvidenceHearings: evidenceHearingsAbi,
   EvidenceRegistry: evidenceRegistryAbi,

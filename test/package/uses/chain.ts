@@ -11,6 +11,7 @@ import { parseAbi } from 'viem'
 import { releaseNamed } from '../../releases/releases.ts'
 import { layRunFolder, runFolderFiles } from '../../releases/run-folder.ts'
 import { storedRun } from '../../releases/stored-run.ts'
+import { duckdb } from '../../services/formats/peers.ts'
 import { startPlainNode } from '../../support/plain-node.ts'
 import { getJson } from '../../support/process.ts'
 import type { Use, User } from './use.ts'
@@ -77,6 +78,20 @@ export const withChains: readonly Use[] = [
       write('calls.json', [{ contract: 'EvidenceRegistry', function: 'pause', args: [3_600] }])
       await nexus(`nvm break-glass pause.json --calls calls.json ${chain}`)
       expect(read('pause.json')).to.contain(JSON.parse(read('manifest.json')).registry)
+    },
+  },
+  {
+    title: 'writes and reads Parquet',
+    loads: ['hyparquet', 'hyparquet-writer'],
+    async run(user) {
+      const { at, nexus } = user
+      await nexus(`report parquet --out tables ${await startRelease('second', user)}`)
+      expect(await duckdb(`SELECT sum(assets) > 0 FROM '${at('tables/payouts.parquet')}'`)).to.deep.equal([[true]])
+      await duckdb(
+        `COPY (SELECT DATE '2001-01-01' + range::INT AS date, 2.5 AS rain_mm FROM range(31)) TO '${at('rain.parquet')}'`,
+      )
+      const cover = '--season 01-01..01-31 --pays "under 60 mm: 100 %" --limit "200 USD"'
+      expect(await nexus(`cover backtest rain.parquet ${cover} --json`)).to.contain('"77.5"')
     },
   },
   {

@@ -4,6 +4,7 @@ import { endBudget } from './fees/end.ts'
 import { fund } from './fees/fund.ts'
 import { fees } from './fees/list.ts'
 import { collect, pay } from './fees/pay.ts'
+import { deliver, gateway } from './gateway.ts'
 import { open } from './open.ts'
 import { show } from './show.ts'
 
@@ -13,6 +14,8 @@ export const command = (): Command =>
     group('Let other contracts read an index, as they read price feeds, and pay the operators who sign it', {
       open,
       show,
+      gateway,
+      deliver,
       fund,
       fees,
       pay,

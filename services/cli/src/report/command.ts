@@ -4,6 +4,8 @@ import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { printable } from '@nexus/kit/printable'
+import { toIati } from '@nexus/payout/exports/iati'
+import { parseIatiActivity } from '@nexus/payout/exports/iati-activity'
 import type { Audience } from '@nexus/payout/report/figures'
 import { reportFiles } from '@nexus/payout/report/page'
 import { reasonLines } from '@nexus/payout/report/reasons'
@@ -14,6 +16,8 @@ import { type Input, optional, optionalList, required } from '../shared/fields.t
 import { readDocument, readJson, requireAbsent } from '../shared/files.ts'
 import { type LookOptions, look, lookOptions } from '../shared/look.ts'
 import { emit, rows } from '../shared/output.ts'
+import { oscal, parquet, stix } from './exports.ts'
+import { notice, verifyNotice } from './notice.ts'
 
 const makeOptions = {
   ...lookOptions,
@@ -22,6 +26,11 @@ const makeOptions = {
   pool: optionalList('pool', 'Only these pools: names, or IDs as `nexus pool audit` shows them (default: all)'),
   pages: optional('url', 'Address of the web pages, to link each payout and its evidence'),
   out: optional('folder', 'Write the report there: a page, JSON, and tables for spreadsheets'),
+}
+
+const donorOptions = {
+  ...makeOptions,
+  iati: optional('file', 'Also write iati.xml (IATI 2.03) for the activity in this file: see docs/formats.md'),
 }
 
 // These are no `query`: they check their files before they open a chain.
@@ -41,7 +50,12 @@ export function command(): Command {
         'supervisor',
         'Report capital, covers in force, the largest possible loss, payouts, disputes and complaints',
       ),
-      donor: reportFor('donor', 'Report where money in pools went: to how many people, why, and how fast'),
+      donor: action({
+        description: 'Report where money in pools went: to how many people, why, and how fast',
+        example: '--from 2026-01-01 --to 2027-01-01 --out report',
+        options: donorOptions,
+        run: input => make('donor', input),
+      }),
       climate: reportFor(
         'climate',
         'Report what is insured against climate risks, as annual reports disclose it (IFRS S2)',
@@ -53,6 +67,11 @@ export function command(): Command {
         options: lookOptions,
         run: input => verify(input.folder, input),
       }),
+      parquet,
+      stix,
+      oscal,
+      notice,
+      'verify-notice': verifyNotice,
     }),
   )
 }
@@ -68,8 +87,10 @@ function textOf({ figures, tables, period, lastBlock }: Report): string {
   ].join('\n')
 }
 
-async function make(audience: Audience, options: Input<typeof makeOptions>): Promise<void> {
-  const { from, to, pool, pages, out } = options
+async function make(audience: Audience, options: Input<typeof donorOptions>): Promise<void> {
+  const { from, to, pool, pages, out, iati } = options
+  if (iati !== undefined && !out) throw inputError('usage', '--iati needs --out: the folder that gets iati.xml')
+  const activity = iati === undefined ? undefined : parseIatiActivity(await readJson(iati), iati)
   if (out) await requireAbsent(out)
   if (pages !== undefined && !reportSchema.shape.pages.safeParse(pages).success)
     throw inputError('bad-url', `invalid --pages "${pages}": expected an address such as https://nexus.example`, {
@@ -78,8 +99,10 @@ async function make(audience: Audience, options: Input<typeof makeOptions>): Pro
   const request = { audience, period: { from, to }, pools: pool ?? null, pages: pages ?? null }
   const report = await look(options, network => makeReport(network, request))
   if (out) {
+    const files = reportFiles(report)
+    if (activity) files.set('iati.xml', toIati(report, activity))
     await mkdir(out, { recursive: true })
-    for (const [name, text] of reportFiles(report)) await writeFileDurably(path.join(out, name), Buffer.from(text))
+    for (const [name, text] of files) await writeFileDurably(path.join(out, name), Buffer.from(text))
   }
   emit(options.json === true, report, () =>
     out ? `${textOf(report)}\n\nread ${path.join(out, 'report.html')}` : textOf(report),

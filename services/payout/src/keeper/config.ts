@@ -3,6 +3,7 @@ import { address, chainSchema, payingServiceSchema, readPayingConfig, resolveFro
 import { replicaSchema } from '@nexus/runtime/replica'
 import { coverContractsSchema } from '@nexus/runtime/unpaid/config'
 import { z } from 'zod'
+import { resolveSubscriptions, subscriptionsSchema } from '../subscriptions/config.ts'
 
 const gasPerDay = z.int().min(0)
 
@@ -14,6 +15,8 @@ const gasSchema = z.strictObject({
   minTokens: z.number().min(0).max(1e9).default(0.1),
   /** Pools that have a daily budget of their own, by ID. */
   pools: z.record(z.string().regex(/^0x[0-9a-f]{60}0000$/, 'the ID of a pool, in lower case'), gasPerDay).default({}),
+  /** Contracts whose deliveries of evidence have a daily budget of their own, by address. */
+  recipients: z.record(address, gasPerDay).optional(),
 })
 
 export const keeperSchema = payingServiceSchema.extend({
@@ -29,6 +32,8 @@ export const keeperSchema = payingServiceSchema.extend({
     seasonPools: z.array(address).optional(),
     /** IndexRounds contracts, each of one feed, in which final evidence is recorded. */
     indexRounds: z.array(address).optional(),
+    /** EvidenceGateway contracts, beside the one that follows from `registry` and `bonds`. */
+    gateways: z.array(address).optional(),
     /** The DistributionFactory, for the lists in `listsDir`. */
     distributions: address.optional(),
     /** The FiatOrders contract, for lists whose households are paid by bank or phone. */
@@ -64,6 +69,8 @@ export const keeperSchema = payingServiceSchema.extend({
       packs: z.array(z.string().min(1)).min(1),
     })
     .optional(),
+  /** Sends events to subscribers. */
+  subscriptions: subscriptionsSchema.optional(),
   /** Its share of the work, among several keepers. */
   replica: replicaSchema.optional(),
   /** Who is told of alarms, and how. */
@@ -88,6 +95,7 @@ export function readKeeperConfig(file: string): KeeperConfig {
     ...config,
     ...resolveAlerts(config, at),
     ...(config.officers && { officers: Object.fromEntries(officers) }),
+    ...(config.subscriptions && { subscriptions: resolveSubscriptions(config.subscriptions, at) }),
     listsDir: at(config.listsDir ?? 'lists'),
   }
 }

@@ -2,6 +2,8 @@ import type { Hex } from '@nexus/kit/canonical'
 import { examineCommon, payingNeeds } from '@nexus/runtime/doctor/examine'
 import type { SharedChecks } from '@nexus/runtime/doctor/shared'
 import { bad, type Finding, good, unknown } from '@nexus/runtime/finding'
+import { readSubscriptions } from '../subscriptions/files.ts'
+import { readOwnManifest } from '../subscriptions/start.ts'
 import type { KeeperConfig } from './config.ts'
 import { openListFiles } from './jobs/list-files.ts'
 import type { Skipped } from './tasks/job.ts'
@@ -16,6 +18,7 @@ export async function examineKeeper(config: KeeperConfig, shared?: SharedChecks)
     // Strangers can cause these, so they do not fail the check.
     ...skipped.map(({ what, why, command }) => unknown('skipped', `${what}, because ${why}. Run: ${command}`)),
     ...checkLists(config),
+    ...checkSubscriptions(config),
   ]
 }
 
@@ -36,8 +39,18 @@ function contractsOf(chain: KeeperConfig['chain']): Record<string, Hex | undefin
     disputeBond: chain.disputeBond,
     ...Object.fromEntries(Object.entries(chain.grievance ?? {}).map(([name, at]) => [`grievance.${name}`, at])),
     ...Object.fromEntries(seasonPools.map((at, n) => [`seasonPools.${n}`, at])),
+    ...Object.fromEntries((chain.gateways ?? []).map((at, n) => [`gateways.${n}`, at])),
     ...Object.fromEntries(indexRounds.map((at, n) => [`indexRounds.${n}`, at])),
   }
+}
+
+/** @throws NexusError if the manifest is unreadable, or of another network */
+function checkSubscriptions(config: KeeperConfig): Finding[] {
+  if (!config.subscriptions) return []
+  readOwnManifest(config, config.subscriptions)
+  const { subscriptions, alarms } = readSubscriptions(config.subscriptions)
+  const refused = alarms.map(({ message }): Finding => ({ check: 'subscriptions', state: 'bad', found: message }))
+  return [good('subscriptions', `${subscriptions.length} in ${config.subscriptions.dir}`), ...refused]
 }
 
 /** Whether each list can be read, and whether somebody hears when its officers are needed. */

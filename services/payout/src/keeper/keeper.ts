@@ -31,6 +31,8 @@ import { formatEther } from 'viem'
 import { createNextChange } from '../legacy/keeper/next-change.ts'
 import { bookMigration, createBook, emptyBook, poolsMigration } from '../legacy/keeper/policies.ts'
 import { isFinalAnswer, work } from '../legacy/keeper/work.ts'
+import type { OpenSmsGateway } from '../subscriptions/channels.ts'
+import { subscriptionsMigration } from '../subscriptions/tables.ts'
 import { accusationsMigration } from './accusations.ts'
 import { type Chores, createChores } from './chores.ts'
 import type { KeeperConfig } from './config.ts'
@@ -52,6 +54,8 @@ export interface KeeperDeps {
   chain?: Chain
   /** For funding rounds whose match is posted. Left out, the keeper shows their payouts as skipped. */
   postedResultOf?: PostedResultOf
+  /** For subscriptions by SMS. */
+  openSmsGateway?: OpenSmsGateway
   /** Called after each step that must survive a kill. */
   onStep?: (step: SenderStep, subject: string) => void
 }
@@ -77,6 +81,7 @@ export const migrations = [
   unpaidMigration,
   tasksMigration,
   poolPartsMigration,
+  subscriptionsMigration,
 ]
 
 /** Names what contracts refuse with. */
@@ -205,6 +210,21 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
       config.chain,
     )
     life.add('unpaid covers', unpaid.stop)
+    const subscriptionsDeps = {
+      keeper: config,
+      chain,
+      store: database,
+      clock,
+      log,
+      life,
+      repeat,
+      idleMs: passes.idleMs,
+      isDoubted: () => missing().length > 0,
+      openSmsGateway: deps.openSmsGateway,
+    }
+    const waitingMessages =
+      config.subscriptions &&
+      (await import('../subscriptions/start.ts')).startSubscriptions(subscriptionsDeps, config.subscriptions)
     const problemsOf = watchChain(chain, passes.looks, clock)
     const server = createServer(log, metrics, {
       tls: config.tls,
@@ -222,6 +242,7 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
           covers: chores.activeCovers(),
           ...unpaid.status(),
           ...jobs.status(),
+          subscriptions: waitingMessages?.(),
           missing: missing(),
           endpoints: chain.endpoints?.status() ?? [],
         }

@@ -3,7 +3,13 @@ import { requireRestored } from '@nexus/runtime/backup/restored'
 import type { SharedChecks } from '@nexus/runtime/doctor/shared'
 import type { Role } from '@nexus/runtime/node/role'
 
-const files: FileRules = { ...payingServiceFiles, listsDir: { kind: 'input', default: 'lists' } }
+const files: FileRules = {
+  ...payingServiceFiles,
+  listsDir: { kind: 'input', default: 'lists' },
+  'subscriptions.manifestFile': 'fixed',
+  // Subscriptions hold signing secrets and addresses.
+  'subscriptions.dir': 'secret',
+}
 
 export const keeper = {
   command: ['keeper'],

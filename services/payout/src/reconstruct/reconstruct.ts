@@ -57,7 +57,14 @@ export async function checkByUrl(options: ReconstructOptions): Promise<CheckedPa
  * @returns no proof if a step could not be made
  */
 export async function prove(options: ReconstructOptions): Promise<CheckedPayout & { proof?: ProofFile }> {
-  const payout = await openPayout(options)
+  return provePayout(await openPayout(options), options)
+}
+
+/** Does what `prove` does, on a chain that the caller has opened. */
+export async function provePayout(
+  payout: Payout,
+  options: Pick<ReconstructOptions, 'proof' | 'scan'> = {},
+): Promise<CheckedPayout & { proof?: ProofFile }> {
   const { chain, transaction } = payout
   async function check(reader: ReturnType<typeof hintedChain>) {
     const used = new Map<string, Uint8Array>()

@@ -24,6 +24,8 @@ export interface CoverFact extends Subject {
   to: number
   /** How many accounts hold it; each is a cover of its own for the holder. */
   holders: number
+  /** Of all holders. Absent for earlier contracts. */
+  sumInsuredAssets?: bigint | undefined
   /** The most that it can still pay; 0 once it is closed. */
   atRiskAssets: bigint
 }

@@ -91,6 +91,7 @@ export async function factsOfOffers(chain: Chain, { first, last }: Blocks): Prom
             pool,
             asset,
             holders,
+            sumInsuredAssets: cover.soldAssets,
             ...found,
           }))
         }),

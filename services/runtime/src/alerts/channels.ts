@@ -21,52 +21,81 @@ export const channelsOf = (
   about = 'Field stations',
 ): Channel[] => [...(mail ? [mailChannel(mail, about)] : []), ...(webhook ? [webhookChannel(webhook)] : [])]
 
-function mailChannel({ host, port, user, passwordFile, from, to }: MailConfig, about: string): Channel {
+/** @returns a function that sends one e-mail, and gives the reason if the server did not take it */
+export function createMailer({ host, port, user, passwordFile, from }: Omit<MailConfig, 'to'>) {
   const pass = passwordFile && readFileSync(passwordFile, 'utf8').trim()
   const transport = createTransport({
-    ...{ host, port, secure: port === 465, connectionTimeout: TIMEOUT_MS, socketTimeout: TIMEOUT_MS },
+    host,
+    port,
+    secure: port === 465,
+    connectionTimeout: TIMEOUT_MS,
+    socketTimeout: TIMEOUT_MS,
     ...(user ? { auth: { user, pass: pass ?? '' }, requireTLS: true } : {}),
   })
+  return ({
+    id,
+    to,
+    subject,
+    text,
+  }: {
+    id: string
+    to: string[]
+    subject: string
+    text: string
+  }): Promise<string | undefined> =>
+    transport.sendMail({ from, to, subject, text, messageId: `<${id}@nexus>` }).then(
+      () => undefined,
+      // the server's own words can contain addresses
+      (error: { code?: string; responseCode?: number }) => [error.code, error.responseCode].filter(Boolean).join(' '),
+    )
+}
+
+/** Follows no redirect. @returns the reason if the receiver did not take it */
+export async function postWebhook(
+  { url, secret }: WebhookConfig,
+  id: string,
+  body: string,
+): Promise<string | undefined> {
+  const timestamp = Math.floor(Date.now() / 1_000)
+  const headers = {
+    'content-type': 'application/json',
+    'webhook-id': id,
+    'webhook-timestamp': `${timestamp}`,
+    ...(secret ? { 'webhook-signature': signatureOf(secret, id, timestamp, body) } : {}),
+  }
+  try {
+    const signal = AbortSignal.timeout(TIMEOUT_MS)
+    const answer = await fetch(url, { method: 'POST', headers, body, signal, redirect: 'manual' })
+    await answer.body?.cancel()
+    return answer.ok ? undefined : `${answer.status}`
+  } catch {
+    return 'no answer'
+  }
+}
+
+function mailChannel(config: MailConfig, about: string): Channel {
+  const { host, to } = config
+  const sendMail = createMailer(config)
   return {
     name: 'mail',
     async send(notices, id) {
-      const message = {
-        from,
-        to,
-        subject: `${about}: ${subjectOf(notices)}`,
-        text: textOf(notices),
-        messageId: `<${id}@nexus>`,
-      }
-      await transport.sendMail(message).catch((error: { code?: string; responseCode?: number }) => {
-        // the server's own words can contain addresses
-        const reason = [error.code, error.responseCode].filter(Boolean).join(' ')
+      const reason = await sendMail({ id, to, subject: `${about}: ${subjectOf(notices)}`, text: textOf(notices) })
+      if (reason !== undefined)
         throw tryAgainError('not-told', `${host} did not take an alert by e-mail: ${reason}`, { host })
-      })
     },
   }
 }
 
-function webhookChannel({ url, secret }: WebhookConfig): Channel {
-  const { host } = new URL(url)
+function webhookChannel(config: WebhookConfig): Channel {
+  const { host } = new URL(config.url)
   return {
     name: 'webhook',
     async send(notices, id) {
       const body = JSON.stringify({
         alerts: notices.map(({ id: _, ...one }) => ({ ...one, at: formatUtcSeconds(one.at) })),
       })
-      const timestamp = Math.floor(Date.now() / 1_000)
-      const headers = {
-        ...{ 'content-type': 'application/json', 'webhook-id': id, 'webhook-timestamp': `${timestamp}` },
-        ...(secret ? { 'webhook-signature': signatureOf(secret, id, timestamp, body) } : {}),
-      }
-      const signal = AbortSignal.timeout(TIMEOUT_MS)
-      const answer = await fetch(url, { method: 'POST', headers, body, signal, redirect: 'error' }).catch(
-        () => undefined,
-      )
-      if (!answer?.ok)
-        throw tryAgainError('not-told', `${host} did not take an alert: ${answer ? answer.status : 'no answer'}`, {
-          host,
-        })
+      const reason = await postWebhook(config, id, body)
+      if (reason !== undefined) throw tryAgainError('not-told', `${host} did not take an alert: ${reason}`, { host })
     },
   }
 }

@@ -1,15 +1,18 @@
 import path from 'node:path'
 import { commonsFundAbi } from '@nexus/chain/abi/CommonsFund'
 import { distributionAbi } from '@nexus/chain/abi/Distribution'
+import { evidenceGatewayAbi } from '@nexus/chain/abi/EvidenceGateway'
 import { fiatOrdersAbi } from '@nexus/chain/abi/FiatOrders'
 import { grievanceLedgerAbi } from '@nexus/chain/abi/GrievanceLedger'
 import { grievanceOrdersAbi } from '@nexus/chain/abi/GrievanceOrders'
 import { grievanceRailAbi } from '@nexus/chain/abi/GrievanceRail'
 import { quadraticRoundAbi } from '@nexus/chain/abi/QuadraticRound'
+import { locateGateway } from '@nexus/cover/onchain/gateway'
 import type { Hex } from '@nexus/kit/canonical'
 import { createBatchReader } from '@nexus/runtime/batch-reader'
 import type { Calls } from '@nexus/runtime/calls'
 import type { Chain, Head } from '@nexus/runtime/chain'
+import { address } from '@nexus/runtime/config'
 import type { Log } from '@nexus/runtime/log'
 import { openPoolsContract } from '@nexus/runtime/pools/terms'
 import type { Shard } from '@nexus/runtime/shard'
@@ -28,6 +31,7 @@ import { createRunner } from '../tasks/runner.ts'
 import { openTasks } from '../tasks/tables.ts'
 import { createCompensationJob } from './compensation.ts'
 import { createComplaintsJob } from './complaints.ts'
+import { createDeliveriesJob } from './deliveries.ts'
 import { createDisputeBondsJob } from './dispute-bonds.ts'
 import { createDraws } from './draws.ts'
 import { createRoundsJob, type PostedResult } from './funding-rounds.ts'
@@ -74,6 +78,7 @@ export interface JobsDeps {
 export const jobErrors = [
   commonsFundAbi,
   distributionAbi,
+  evidenceGatewayAbi,
   fiatOrdersAbi,
   grievanceLedgerAbi,
   grievanceOrdersAbi,
@@ -91,7 +96,8 @@ export function createJobs(deps: JobsDeps) {
   const { gas } = config
   const tasks = openTasks(store)
   const follower = createSharedFollower(chain, store, { fromBlock, tasks, isDoubted, log })
-  const budgets = openBudgets(store, name => gas.pools[name] ?? gas.maxPerDay)
+  const ownBudgets: Record<string, number> = { ...gas.pools, ...gas.recipients }
+  const budgets = openBudgets(store, name => ownBudgets[name] ?? gas.maxPerDay)
   const budgetOf = (poolId: bigint) => (idText(poolId) in gas.pools ? idText(poolId) : 'covers')
   const queue = openQueue({ ...deps, tasks, budgets })
   const tokens = createTokens(config.chain.assets, gas.minTokens)
@@ -150,6 +156,11 @@ export function createJobs(deps: JobsDeps) {
   if (bonds && book && pools)
     jobs.push(createLossesJob({ client: chain.client, store, bonds, book, pools, coverIds: () => tasks.ids(HOLDERS) }))
   if (bonds) jobs.push(createCompensationJob(bonds))
+  const gateways = [...(config.chain.gateways ?? [])]
+  const gatewayBonds = bonds ?? config.accuse?.bonds
+  if (gatewayBonds) gateways.push(address.parse(locateGateway(config.chain.registry, gatewayBonds).address))
+  if (gateways.length > 0)
+    jobs.push(createDeliveriesJob({ gateways, store, tasks, queue, listed: Object.keys(gas.recipients ?? {}) }))
   const runner = createRunner({ chain, store, tasks, queue, follower, log }, jobs)
   const setFileAlarms = createAlarmSet(log)
 

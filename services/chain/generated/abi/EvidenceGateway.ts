@@ -1,0 +1,20 @@
+// Written by scripts/build.ts from contracts/evidence/EvidenceGateway.sol.
+export const evidenceGatewayAbi = [
+  {"inputs":[{"internalType":"contract IEvidenceRegistry","name":"registry_","type":"address"},{"internalType":"contract IFalseEvidence","name":"bonds_","type":"address"}],"stateMutability":"nonpayable","type":"constructor"},
+  {"inputs":[{"internalType":"uint256","name":"minEql","type":"uint256"}],"name":"Gateway_EqlOutOfRange","type":"error"},
+  {"inputs":[{"internalType":"uint256","name":"gasLimit","type":"uint256"},{"internalType":"uint256","name":"max","type":"uint256"}],"name":"Gateway_GasLimitOutOfRange","type":"error"},
+  {"inputs":[{"internalType":"uint256","name":"gasLimit","type":"uint256"}],"name":"Gateway_InsufficientGas","type":"error"},
+  {"inputs":[{"internalType":"enum IEvidenceGateway.Status","name":"status","type":"uint8"}],"name":"Gateway_NotDue","type":"error"},
+  {"inputs":[{"internalType":"bytes","name":"reason","type":"bytes"}],"name":"Gateway_RecipientReverted","type":"error"},
+  {"inputs":[{"internalType":"bytes4","name":"returned","type":"bytes4"}],"name":"Gateway_SelectorMismatch","type":"error"},
+  {"anonymous":false,"inputs":[{"indexed":true,"internalType":"address","name":"recipient","type":"address"},{"indexed":true,"internalType":"AepId","name":"aepId","type":"bytes32"},{"indexed":false,"internalType":"bytes32","name":"receiveId","type":"bytes32"}],"name":"EvidenceDelivered","type":"event"},
+  {"anonymous":false,"inputs":[{"indexed":true,"internalType":"address","name":"recipient","type":"address"},{"indexed":true,"internalType":"FeedId","name":"feedId","type":"bytes32"},{"indexed":false,"internalType":"uint40","name":"since","type":"uint40"},{"indexed":false,"internalType":"uint8","name":"minEql","type":"uint8"},{"indexed":false,"internalType":"uint32","name":"gasLimit","type":"uint32"}],"name":"Subscribed","type":"event"},
+  {"anonymous":false,"inputs":[{"indexed":true,"internalType":"address","name":"recipient","type":"address"},{"indexed":true,"internalType":"FeedId","name":"feedId","type":"bytes32"}],"name":"Unsubscribed","type":"event"},
+  {"inputs":[],"name":"bonds","outputs":[{"internalType":"contract IFalseEvidence","name":"","type":"address"}],"stateMutability":"view","type":"function"},
+  {"inputs":[{"internalType":"address","name":"recipient","type":"address"},{"internalType":"AepId","name":"aepId","type":"bytes32"}],"name":"deliver","outputs":[],"stateMutability":"nonpayable","type":"function"},
+  {"inputs":[],"name":"registry","outputs":[{"internalType":"contract IEvidenceRegistry","name":"","type":"address"}],"stateMutability":"view","type":"function"},
+  {"inputs":[{"internalType":"address","name":"recipient","type":"address"},{"internalType":"AepId","name":"aepId","type":"bytes32"}],"name":"statusOf","outputs":[{"internalType":"enum IEvidenceGateway.Status","name":"","type":"uint8"},{"internalType":"uint40","name":"","type":"uint40"}],"stateMutability":"view","type":"function"},
+  {"inputs":[{"internalType":"FeedId","name":"feedId","type":"bytes32"},{"internalType":"uint40","name":"since","type":"uint40"},{"internalType":"uint8","name":"minEql","type":"uint8"},{"internalType":"uint32","name":"gasLimit","type":"uint32"}],"name":"subscribe","outputs":[],"stateMutability":"nonpayable","type":"function"},
+  {"inputs":[{"internalType":"address","name":"recipient","type":"address"},{"internalType":"FeedId","name":"feedId","type":"bytes32"}],"name":"subscriptionOf","outputs":[{"components":[{"internalType":"uint40","name":"since","type":"uint40"},{"internalType":"uint32","name":"gasLimit","type":"uint32"},{"internalType":"uint8","name":"minEql","type":"uint8"}],"internalType":"struct IEvidenceGateway.Subscription","name":"","type":"tuple"}],"stateMutability":"view","type":"function"},
+  {"inputs":[{"internalType":"FeedId","name":"feedId","type":"bytes32"}],"name":"unsubscribe","outputs":[],"stateMutability":"nonpayable","type":"function"},
+] as const

@@ -1,0 +1,135 @@
+/** Turns a log of a final block into events. */
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { anchorStateOf, isFinal } from '@nexus/chain/states'
+import { readFeed } from '@nexus/cover/onchain/pools/describe-offer'
+import { coverOutcome } from '@nexus/cover/onchain/pools/outcome'
+import { tokenIdText } from '@nexus/cover/onchain/pools/read'
+import { coverStatuses } from '@nexus/cover/onchain/pools/settle'
+import { payoutOf } from '@nexus/cover/onchain/pools/shares'
+import type { Readable } from '@nexus/cover/onchain/reading'
+import { unitOfFeed } from '@nexus/evidence/packs/units'
+import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import { ReportFlag } from '@nexus/kit/report'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import type { Store } from '@nexus/runtime/sqlite'
+import type { Hex } from 'viem'
+import { findCover, findCoversOnFeed, recordPool, withRails } from './covers.ts'
+import type { EventData, EventType } from './event.ts'
+import { findLogs, type WatchedLog } from './logs.ts'
+
+export interface DescribeDeps {
+  network: Readable
+  store: Store
+  /** The newest final block. */
+  final: { number: number; timestamp: number }
+}
+
+export interface Described {
+  /** Type and key make the event's ID. `at` is for an event that happens after its log. */
+  events: { type: EventType; key: string; data: EventData; at?: number }[]
+  /** The log causes another event at this time. */
+  dueAt?: number
+}
+
+const EVIDENCE_TYPES: Partial<Record<WatchedLog['eventName'], EventType>> = {
+  AepAnchored: 'evidence.anchored',
+  AepDisputed: 'evidence.disputed',
+  AepVoided: 'evidence.voided',
+  EvidenceProvedFalse: 'evidence.proved_false',
+}
+
+export async function describeLog(deps: DescribeDeps, log: WatchedLog): Promise<Described> {
+  if (log.eventName === 'PoolOpened') {
+    const covers = withRails(deps.store, await recordPool(deps.network, deps.store, log), log.block)
+    return {
+      events: covers.map(cover => ({
+        type: 'cover.offered',
+        key: cover.coverId,
+        data: { transaction: log.tx, covers: [cover] },
+      })),
+    }
+  }
+  if (log.eventName === 'Collected') return describeCoverLog(deps, log, log.args.id)
+  if ('coverId' in log.args) return describeCoverLog(deps, log, log.args.coverId)
+  return 'aepId' in log.args ? describeEvidenceLog(deps, log, log.args.aepId) : { events: [] }
+}
+
+async function describeCoverLog({ network, store }: DescribeDeps, log: WatchedLog, id: bigint): Promise<Described> {
+  const cover = findCover(store, tokenIdText(id))
+  if (!cover) return { events: [] } // capital, premium shares, or a stranger's token
+  const { decimals, symbol } = cover.asset
+  const event = (
+    type: EventType,
+    assets: bigint,
+    more: Partial<EventData> = {},
+    key = `${log.tx} ${log.index}`,
+  ): Described => {
+    const amount = { assets: `${assets}`, value: trimDecimal(unscaleDecimal(assets, decimals)), token: symbol }
+    return {
+      events: [
+        { type, key, data: { transaction: log.tx, covers: withRails(store, [cover], log.block), amount, ...more } },
+      ],
+    }
+  }
+  // Sales end before any settlement, so the latest block has the amounts of that time.
+  const readState = () =>
+    network.client.readContract({ address: log.address, abi: coverPoolsAbi, functionName: 'coverOf', args: [id] })
+
+  if (log.eventName === 'CoverBought') return event('cover.bought', log.args.coverAssets)
+  if (log.eventName === 'Collected' && log.args.assets > 0n) return event('cover.paid', log.args.assets)
+  if (log.eventName === 'CoverClosed') {
+    const { soldAssets, payoutWad } = await readState()
+    const outcome = coverOutcome(coverStatuses[log.args.status] ?? 'open', payoutWad)
+    return event('cover.closed', payoutOf(soldAssets, payoutWad), { outcome })
+  }
+  if (log.eventName !== 'ReadingCounted' || log.args.payoutWad === 0n) return { events: [] }
+  const { payoutWad } = log.args
+  const { soldAssets } = await readState()
+  if (soldAssets === 0n) return { events: [] }
+  const isDuringDispute = findLogs(store, ['PaidDuringDispute'], log.block, log.block).some(
+    ({ tx, args }) => tx === log.tx && 'coverId' in args && args.coverId === id,
+  )
+  const details = { payoutPercent: trimDecimal(unscaleDecimal(payoutWad, 16)), isDuringDispute }
+  // A reading that does not raise the payout has the same key, and so is no new event.
+  return event('cover.triggered', payoutOf(soldAssets, payoutWad), details, `${cover.coverId} ${payoutWad}`)
+}
+
+async function describeEvidenceLog(
+  { network, store, final }: DescribeDeps,
+  log: WatchedLog,
+  aepId: Hex,
+): Promise<Described> {
+  const registry = { address: network.manifest.registry, abi: evidenceRegistryAbi } as const
+  const [feedId, anchor, stateNumber] = await network.client.readContract({
+    ...registry,
+    functionName: 'evidenceOf',
+    args: [aepId],
+  })
+  const { value, from, to, eql, flags, finalAt } = anchor
+  const feed = await readFeed(network, feedId)
+  const data: EventData = {
+    covers: withRails(store, findCoversOnFeed(store, feedId, from, to), log.block),
+    reading: {
+      aepId,
+      feedId,
+      value: feed && unscaleDecimal(value, feed.decimals),
+      from: formatUtcSeconds(from),
+      to: formatUtcSeconds(to),
+      eql,
+      isProvisional: (flags & ReportFlag.provisional) !== 0,
+      untrusted: { dataset: feed?.source.dataset ?? null, unit: feed && unitOfFeed(feed) },
+    },
+  }
+  const type = EVIDENCE_TYPES[log.eventName]
+  const events: Described['events'] = type ? [{ type, key: aepId, data: { transaction: log.tx, ...data } }] : []
+
+  // Evidence becomes final by time, with no log of its own. A ruling to void it counts only once its block is final.
+  const isWithdrawn = findLogs(store, ['AepVoided', 'EvidenceProvedFalse'], log.block, final.number).some(
+    ({ args }) => 'aepId' in args && args.aepId === aepId,
+  )
+  if (isWithdrawn) return { events }
+  if (!isFinal(anchorStateOf(stateNumber)) || finalAt > final.timestamp)
+    return { events, dueAt: Math.max(finalAt, final.timestamp + 1) }
+  return { events: [...events, { type: 'evidence.final', key: aepId, data, at: finalAt }] }
+}
