@@ -34,9 +34,12 @@ function OpenList() {
     <>
       <h1>{say('home.claim')}</h1>
       <p>{say('claim.intro')}</p>
-      <p>{say('claim.no-wallet-needed')}</p>
       <OpenFile label={say('claim.file')} opened={open} explain={error => `${say('claim.bad')} ${messageOf(error)}`} />
       {file && <Households file={file} />}
+      <details>
+        <summary>{say('claim.how')}</summary>
+        <p>{say('claim.no-wallet-needed')}</p>
+      </details>
     </>
   )
 }

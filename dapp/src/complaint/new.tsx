@@ -49,7 +49,7 @@ function Questions({ draft, desk }: { draft: Draft; desk: Desk }) {
     const reason = reasons.find(one => one === field('why')) ?? 'other'
     const text = `${reason === 'other' ? '' : opening(reason)}${field('words')}`
     const asked = { reason, amount: trimDecimal(amount), claim: seal(text) }
-    window.location.hash = linkOf({ ...draft, ...asked, cover: draft.cover || field('cover') })
+    window.location.hash = linkOf({ ...draft, ...asked, cover: draft.cover || `${BigInt(field('cover'))}` })
   }
 
   return (
@@ -63,7 +63,14 @@ function Questions({ draft, desk }: { draft: Draft; desk: Desk }) {
       )}
       <p>{say('new.about')}</p>
       {!draft.cover && (
-        <Field label={say('new.cover')} name="cover" required isCode inputMode="numeric" pattern="[1-9][0-9]{0,77}" />
+        <Field
+          label={say('new.cover')}
+          name="cover"
+          required
+          isCode
+          inputMode="numeric"
+          pattern="[1-9][0-9]{0,77}|0x[0-9a-fA-F]{64}"
+        />
       )}
       <Choices
         label={say('new.what')}

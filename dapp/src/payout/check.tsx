@@ -24,7 +24,9 @@ export function Check({ title, verdict, why, children }: CheckProps) {
   return (
     <li className={verdict}>
       <h3>{title}</h3>
-      <p className="verdict">{say(verdicts[verdict])}</p>
+      <p key={verdict} className="verdict">
+        {say(verdicts[verdict])}
+      </p>
       {children}
       {why && <pre>{why}</pre>}
     </li>

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { textKey } from './text-key.ts'
 
 type Fact = readonly [name: string, value: ReactNode]
 
@@ -17,7 +18,7 @@ export const Facts = ({
           // biome-ignore lint/suspicious/noArrayIndexKey: names can repeat, and rows keep their order
           <div key={n}>
             <dt>{row[0]}</dt>
-            <dd>{row[1]}</dd>
+            <dd key={textKey(row[1])}>{row[1]}</dd>
           </div>
         ),
     )}

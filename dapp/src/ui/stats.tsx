@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import type { Tone } from './badge.tsx'
+import { textKey } from './text-key.ts'
 
 export interface Stat {
   label: string
@@ -17,7 +18,7 @@ export const Stats = ({ items }: { items: readonly (Stat | false | null | undefi
           <div key={item.label} className={item.tone && `tone-${item.tone}`}>
             <dt>{item.label}</dt>
             <dd>
-              <strong>{item.value}</strong> {item.hint && <small>{item.hint}</small>}
+              <strong key={textKey(item.value)}>{item.value}</strong> {item.hint && <small>{item.hint}</small>}
             </dd>
           </div>
         ),

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { textKey } from './text-key.ts'
 
 export interface Column<Row> {
   title: string
@@ -15,6 +16,8 @@ interface TableProps<Row> {
 }
 
 const MAX_PHONE_COLUMNS = 3
+
+const Value = ({ children }: { children: ReactNode }) => <div key={textKey(children)}>{children}</div>
 
 /** The first column names its row. On a phone, each row of a wide table becomes a block of labelled values. */
 export function Table<Row>({ label, columns, rows, rowKey }: TableProps<Row>) {
@@ -39,7 +42,7 @@ export function Table<Row>({ label, columns, rows, rowKey }: TableProps<Row>) {
                 </th>
               ) : (
                 <td key={title} data-label={title} className={isNumeric ? 'numeric' : ''}>
-                  <div>{cell(row)}</div>
+                  <Value>{cell(row)}</Value>
                 </td>
               ),
             )}
