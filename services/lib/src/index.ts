@@ -142,3 +142,4 @@ export { type CutGridErrorCode, type CutGridParameters, type CutGridReturnType, 
 export const openFork: OpenFork = source => openLocalFork(source)
 
 export * from './actions.ts'
+export * from './formats.ts'
