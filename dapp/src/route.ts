@@ -14,6 +14,7 @@ export type Route =
   | { screen: 'evidence' | 'rail'; id: string }
   | { screen: 'proposal'; rail: string; id: string }
   /** `action` is empty for the list of actions. */
+  | { screen: 'newDecision'; action: string }
   | { screen: 'newProposal'; rail: string; action: string }
   | { screen: 'account' | 'pool' | 'round'; address: Address }
   /** `code` is empty for the page that opens files. */
@@ -37,6 +38,7 @@ export function routeOf(hash: string): Route {
   if (screen === 'pool' && isHash(id)) return { screen: 'offerPool', id }
   if (screen === 'cover' && isHash(id)) return { screen: 'poolCover', id, query }
   if ((screen === 'cover' || screen === 'evidence' || screen === 'rail') && id) return { screen, id }
+  if (screen === 'decision' && id === 'new') return { screen: 'newDecision', action: rest }
   if (screen === 'proposal' && rest === 'new') return { screen: 'newProposal', rail: id, action }
   if (screen === 'proposal' && rest) return { screen, rail: id, id: rest }
   if (screen === 'round' && id === 'new') return { screen: 'openRound' }
