@@ -25,7 +25,9 @@ const between = (least: number, most: number) => z.int().min(least).max(most)
 /** The limits are those of the contracts: what they would refuse in seven days is refused here at once. */
 export const firstVersionSchema = z.strictObject({
   version: z.literal(1),
-  name: z.string().refine(text => text !== '' && Buffer.byteLength(text) <= 31, 'a name of 1 to 31 bytes'),
+  name: z
+    .string()
+    .refine(text => text !== '' && new TextEncoder().encode(text).length <= 31, 'a name of 1 to 31 bytes'),
   metadataURI: z.string().min(1),
   /** Absent: one member, one vote. */
   votes: address.optional(),

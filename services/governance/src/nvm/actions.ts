@@ -1,0 +1,82 @@
+/** The ready-made decisions of the NVM, as calls. */
+import type { ChainReader } from '@nexus/runtime/chain-reader'
+import type { Address, Hex } from 'viem'
+import type { Call } from '../call.ts'
+import { type CallInput, encodeCalls, parseCalls } from '../calls-file.ts'
+import { type SettingName, settings } from '../commons/fund.ts'
+import { contractsOf } from '../contracts.ts'
+import { prepareRuling } from '../disputes/ruling.ts'
+import { hearingsOf } from '../grievance/hearing.ts'
+import { assembleCharter, planRailOpening, type RailFileDeps } from '../rail/rail-file.ts'
+import { hashRationale } from './rationale.ts'
+
+/** The steps of a case against a component: services/governance/src/registry/README.md. */
+export const caseSteps = ['suspendUrgently', 'openCase', 'confirm', 'suspend', 'dismiss', 'delist'] as const
+
+/** Times are unix seconds. */
+export type DecisionAction =
+  | { kind: 'grant'; asset: Address; to: Address; assets: bigint }
+  | { kind: 'setLimit'; asset: Address; setting: SettingName; assets: bigint }
+  | { kind: 'listPool'; poolId: Hex }
+  | { kind: 'pause'; seconds: number }
+  | { kind: 'extendDispute'; aepId: Hex }
+  | { kind: 'rule'; aepId: Hex; isVoid: boolean }
+  | { kind: 'certify'; componentId: Hex; conformanceLevel: number; eql: number; expiresAt: number }
+  | { kind: 'supervise'; componentId: Hex; step: (typeof caseSteps)[number] }
+  | { kind: 'renewSeat'; seatId: number; termEndsAt: number }
+  | { kind: 'replaceSeat'; seatId: number; owner: Address; termEndsAt: number }
+  /** `terms` has the fields of a rail file (docs/rails.md), with the charter's text in place of its file name, and no packs. */
+  | { kind: 'openRail'; terms: object }
+  /** The content of a calls file. */
+  | { kind: 'calls'; json: unknown }
+
+const INLINE_CHARTER: RailFileDeps = { readText: async text => text, findModels: async () => [], findClauses: () => [] }
+
+/** The document that an action names by its hash. The proposer publishes it first. */
+export const actionDocument = async (action: DecisionAction): Promise<Uint8Array | null> =>
+  action.kind === 'openRail' ? (await assembleCharter(action.terms, INLINE_CHARTER)).bytes : null
+
+/**
+ * Where a contract records a reason, it gets the hash of the decision's rationale.
+ * @throws NexusError `no-rationale`, `bad-calls`, `no-such-contract`, and those of `prepareRuling` and `planRailOpening`
+ */
+export async function planDecisionAction(chain: ChainReader, action: DecisionAction, reason: string): Promise<Call[]> {
+  const contracts = contractsOf(chain.manifest)
+  const reasonHash = hashRationale(reason)
+  const encode = (input: CallInput) => encodeCalls([input], contracts)
+  const call = (contract: string, name: string, ...args: unknown[]) => encode({ contract, function: name, args })
+  switch (action.kind) {
+    case 'grant': {
+      const { asset, to, assets } = action
+      return call('CommonsFund', 'grant', { decision: reasonHash, part: 0, asset, to, assets })
+    }
+    case 'setLimit':
+      return call('CommonsFund', 'announce', action.asset, settings.indexOf(action.setting), action.assets, reasonHash)
+    case 'listPool':
+      return call('PoolCompensation', 'listPool', BigInt(action.poolId))
+    case 'pause':
+      return call('EvidenceRegistry', 'pause', action.seconds)
+    case 'extendDispute': {
+      const contract = (await hearingsOf(chain)) ? 'EvidenceHearings' : 'EvidenceRegistry'
+      return call(contract, 'extendDispute', action.aepId, reasonHash)
+    }
+    case 'rule':
+      return encode((await prepareRuling(chain, { aepId: action.aepId, isVoid: action.isVoid, reasonHash })).call)
+    case 'certify': {
+      const { componentId, conformanceLevel, eql, expiresAt } = action
+      return call('ComponentRegistry', 'certify', componentId, conformanceLevel, eql, expiresAt, reasonHash)
+    }
+    case 'supervise':
+      return call('ComponentRegistry', action.step, action.componentId, reasonHash)
+    case 'renewSeat':
+      return call('NexusValidationModule', 'renewSeat', action.seatId, action.termEndsAt)
+    case 'replaceSeat':
+      return call('NexusValidationModule', 'replaceSeat', action.seatId, action.owner, action.owner, action.termEndsAt)
+    case 'openRail': {
+      const terms = { ...action.terms, version: 2, reason, packs: [] }
+      return [await planRailOpening(chain, terms, INLINE_CHARTER)]
+    }
+    case 'calls':
+      return parseCalls(action.json, contracts)
+  }
+}
