@@ -70,7 +70,7 @@ describe('the page of a decision', () => {
     await says('2,500 nxUSD')
     await says('Yes votes still needed: 4')
     await says('The well needs a pump. <img src=x onerror=alert(1)>')
-    expect(await page.locator('.decision dl').textContent()).to.match(/Seat 1\s*no/)
+    expect(await page.locator('tr', { hasText: 'Seat 1' }).textContent()).to.match(/Seat 1\s*no$/)
   })
 
   it('shows who could be harmed before the buttons to vote, and only as it was when the decision was made', async () => {
@@ -135,7 +135,7 @@ describe('the page of a decision', () => {
     await page.setViewportSize(desktop.viewport)
     await page.goto(`${session.run.url}/#/`)
     await page.getByRole('link', { name: 'Open decisions' }).click()
-    await page.getByRole('link', { name: 'Pay a grant NVM' }).click()
+    await page.getByRole('link', { name: 'Pay a grant' }).first().click()
     wallet.privateKey = accounts.seats[3]?.privateKey ?? '0x'
     await voteYes()
     await says('Signed, and not sent yet.')
@@ -223,7 +223,7 @@ describe('the page of a decision', () => {
     const seen = await context.newPage()
     await seen.goto(`${session.run.url}/#/decision/${id}`)
     expect(await seen.locator('.money').textContent()).to.match(
-      new RegExp(`^5\\snxUSD can be taken at any time by ${spender}$`),
+      new RegExp(`^5\\snxUSD can be taken at any time by\\s+${spender}$`),
     )
     expect(await seen.locator('.effects li').allTextContents()).to.deep.equal([
       `It lets ${spender} take 5\u00a0nxUSD from Safe, at any time.`,
@@ -237,6 +237,7 @@ describe('the page of a decision', () => {
     const { id } = await nvm.open(3, 'a small thing', [{ to: accounts.keeper.address, value: 0n, data: '0x12345678' }])
     await page.goto(`${session.run.url}/#/decision/${id}`)
     await page.locator('.effects').getByRole('alert').getByText('Nexus cannot explain call 1').waitFor()
+    expect(await page.locator('main .main:visible').allTextContents()).to.deep.equal(['Veto'])
     await page.getByRole('button', { name: 'Yes', exact: true }).click()
     await page.locator('dialog[open]').getByText('Nexus cannot explain call 1').waitFor()
     await page.getByRole('button', { name: 'Close' }).click()

@@ -22,8 +22,8 @@ describe('the pages of a round that has lapsed', () => {
       await town.rpc.send(accounts.sponsor, { ...town.on(round), functionName: 'lapse', args: [] })
 
       await page.goto(`${run.url}/#/rounds`)
-      await page.getByRole('link', { name: 'No result was final in time' }).click()
-      await page.locator('p.next', { hasText: 'the projects get no share' }).waitFor()
+      await page.locator('.card', { hasText: 'No result was final in time' }).click()
+      await page.locator('.page-lead', { hasText: 'the projects get no share' }).waitFor()
       const share = await page.locator('.projects .amounts dd').last().textContent()
       expect(share).to.match(/0/).and.not.to.match(/[1-9]/)
     } finally {

@@ -103,14 +103,14 @@ if (isDeep)
       const measure = async ({ tx, poolId }: { tx: Hex; poolId: Hex }) => ({
         first: await read('/', '.columns:not(:has(.loading))'),
         payout: await read(`/payout/${tx}`, 'main:not(:has(.loading)) .payout'),
-        pool: await read(`/pool/${poolId}`, '.payout .list'),
+        pool: await read(`/pool/${poolId}`, '.pool-page .list'),
         warning: await read(`/pool/${poolId}`, '[role=note]'), // about all open covers
       })
 
       try {
         const small = await season(1, 10)
         const few = await measure(small)
-        const ofTenOffers = await read(`/pool/${(await pools.open(undefined, 10)).poolId}`, '.payout .list')
+        const ofTenOffers = await read(`/pool/${(await pools.open(undefined, 10)).poolId}`, '.pool-page .list')
         let last = small
         for (let pool = 0; pool < 5; pool++) last = await season(20, OFFERS)
         const many = await measure(last)

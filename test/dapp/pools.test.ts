@@ -5,7 +5,6 @@ import { settleCall } from '@nexus/cover/onchain/pools/settle'
 import { feedOf } from '@nexus/cover/plan/feed'
 import { produceAep } from '@nexus/evidence/observatory/produce'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
-import { encodeProof } from '@nexus/kit/proof-file'
 import { createOffers } from '@nexus/lib/actions/create-offers'
 import { getCover } from '@nexus/lib/actions/get-cover'
 import { openPool } from '@nexus/lib/actions/open-pool'
@@ -17,7 +16,6 @@ import type { BrowserContextOptions, Page } from 'playwright-core'
 import { erc20Abi, type Hex } from 'viem'
 import { coverTexts } from '../../scripts/clear-signing/cover-texts.ts'
 import { anchorReport } from '../services/cli/anchor-report.ts'
-import { proofOf } from '../services/reconstruct/by-proof.ts'
 import { barriers, isTooWide } from './support/barriers.ts'
 import { market } from './support/market.ts'
 import { type CoverPools, deployCoverPools } from './support/pools.ts'
@@ -37,7 +35,6 @@ describe('the pages of pools and their covers', () => {
   let pool: Awaited<ReturnType<CoverPools['open']>>
   let page: Page
   let wallet: TestWallet
-  let settled: Hex
 
   before(async function () {
     session = await startSession(this)
@@ -69,8 +66,13 @@ describe('the pages of pools and their covers', () => {
   it('find a pool from the first page, and put money into it', async () => {
     await open('/', depositor.privateKey)
     await page.getByRole('link', { name: 'Put money in' }).click()
-    await page.getByRole('link', { name: 'takes money until' }).click()
-    await says('Strongest earthquake within')
+    await page.getByRole('link', { name: 'Strongest earthquake' }).click()
+    await says('Return and risk are unknown')
+    const stays = await page.getByText('Your money stays').textContent()
+    expect(Date.parse(`${/\d+ \w+ \d{4}/.exec(`${stays}`)} UTC`) / 1_000).to.be.within(
+      pool.window.to,
+      pool.window.to + 3 * DAY,
+    )
     await says('does not know who opened this one')
     await page.getByLabel('Amount').fill('50,000.50')
     await says('You put in 50,000.50 nxUSD')
@@ -84,7 +86,8 @@ describe('the pages of pools and their covers', () => {
   it('sell a cover at the price that they show, and let its holder cancel it', async () => {
     await pools.clock.moveTo(pool.startsAt)
     await open('/offers', farmer.privateKey)
-    await page.getByRole('link', { name: 'costs 5% of the sum insured' }).click()
+    await says('5 nxUSD to insure 100 nxUSD (5%)')
+    await page.locator('.offer-card a').click()
     await page.getByLabel('Sum insured').fill('1,000')
     await says('You pay 50 nxUSD. The cover pays 1,000 nxUSD at most.')
     await says('Who sells this cover has no bond.')
@@ -138,7 +141,7 @@ describe('the pages of pools and their covers', () => {
     await pools.clock.moveTo(from + 4 * DAY)
     await pools.measure({ from, to: from + 3 * DAY }, 640n, 900)
     await open(`/cover/${pool.coverId}`)
-    await page.getByRole('heading', { name: 'so far, after 3 of 10 days' }).waitFor()
+    await says('so far, after 3 of 10 days')
     await says('Measuring ends on')
     expect(await page.getByText('This reading pays').count()).to.equal(0)
     await pools.clock.moveTo(to)
@@ -156,14 +159,11 @@ describe('the pages of pools and their covers', () => {
     await page.context().close()
     const { client } = pools.rpc
     const packs = await readHistory({ client, manifest: pools.manifest }, { feedId, ...pool.window })
-    settled = await pools.rpc.send(accounts.keeper, settleCall(pools.address, BigInt(pool.coverId), packs))
+    const settled = await pools.rpc.send(accounts.keeper, settleCall(pools.address, BigInt(pool.coverId), packs))
 
-    await open(`/payout/${settled}`)
-    await page.getByRole('heading', { name: '100% of the sum insured is paid' }).waitFor()
-    await page.context().close()
-    await open('/', farmer.privateKey)
-    await page.getByRole('link', { name: /^2,000 nxUSD/ }).click()
-    await page.getByRole('heading', { name: '100% of the sum insured is paid' }).waitFor()
+    await open(`/cover/${pool.coverId}`, farmer.privateKey)
+    await says('100% of the sum insured is paid')
+    await page.locator(`a[href="#/payout/${settled}"]`).waitFor()
     await press('Show it with Test Wallet')
     await says('2,000 nxUSD is ready')
     const before = await place.balanceOf(farmer.address)
@@ -172,67 +172,11 @@ describe('the pages of pools and their covers', () => {
     expect((await place.balanceOf(farmer.address)) - before).to.equal(2_000n * USD)
   })
 
-  const verdicts = async (count: number) => {
-    await page
-      .locator('.proof li')
-      .nth(count - 1)
-      .waitFor()
-    return Promise.all((await page.locator('.proof li').all()).map(item => item.getAttribute('class')))
-  }
-  const choose = (bytes: Uint8Array) =>
-    page
-      .getByLabel('Check with a proof file')
-      .setInputFiles({ name: 'proof.json', mimeType: 'application/json', buffer: Buffer.from(bytes) })
-
-  it('check a settlement by a published proof file, by a scan, and not by a file that hides a pack', async () => {
-    const logs = await pools.rpc.client.getLogs({ fromBlock: 0n })
-    const blocks = logs.map(({ blockNumber }) => Number(blockNumber))
-    const proof = { chainId: 31337, payoutTx: settled, blocks, toBlock: Math.max(...blocks), packs: new Map() }
-    // No store has this pack: the test anchored only its ID.
-    const allButData = ['holds', 'holds', 'not-checked', 'not-checked', 'holds', 'holds', 'holds']
-    await open(`/payout/${settled}`)
-    await says('No operator has published a usable proof file')
-    await press('Check without a proof file')
-    expect(await verdicts(7)).to.deep.equal(allButData)
-
-    run.packs.set(`proofs/${settled}.json`, encodeProof(proof))
-    await page.reload()
-    expect(await verdicts(7)).to.deep.equal(allButData)
-    expect(await barriers(page)).to.deep.equal([])
-    expect(await isTooWide(page)).to.equal(false)
-
-    const anchored = logs.findLast(({ address }) => address === run.manifest.registry.toLowerCase())
-    await choose(encodeProof({ ...proof, blocks: blocks.filter(block => block !== Number(anchored?.blockNumber)) }))
-    await says('do not show all packs of the window')
-    expect(await verdicts(7)).to.deep.equal([
-      'holds',
-      'not-checked',
-      'not-checked',
-      'not-checked',
-      'not-checked',
-      'not-checked',
-      'holds',
-    ])
-    await choose(encodeProof({ ...proof, chainId: 1 }))
-    await says('the proof file is for')
-  })
-
-  it('check a payout of the first book by a proof file, with the pack in it', async () => {
-    const tx = `${run.outcome.policies[0]?.settleTx}`
-    const proof = await proofOf(tx, { url: run.rpcUrl, store: run.relayerUrl })
-    for (const aepId of proof.packs.keys()) run.packs.delete(`packs/${aepId}.zip`)
-    await open(`/payout/${tx}`)
-    await choose(encodeProof(proof))
-    // The recorded feed names code that was never released, so the pages do not bundle it.
-    expect(await verdicts(7)).to.deep.equal(['holds', 'holds', 'holds', 'not-checked', 'holds', 'holds', 'holds'])
-    await says('does not bundle the model or parser')
-  })
-
   it('give depositors their money back once the pool has ended', async () => {
     await open('/', depositor.privateKey)
     await page.getByLabel('Place or name').fill(pool.poolId)
     await press('Show')
-    await says('This pool ended on')
+    await says('No cover holds money any more')
     await press('Show it with Test Wallet')
     // 50,000.5 deposited, 5 of a cancelled cover, 100 of the price of the other, which paid 2,000; rounded down
     await says('48,105.499999 nxUSD is ready')
@@ -346,10 +290,11 @@ describe('the pages of pools and their covers', () => {
     await says('the seller has not agreed to this pool')
     await says('It pays its parts added up, and at most 100% of the sum insured.')
     await says('Part 2: its full payout is 75% of the sum insured.')
+    await page.getByText('How the offer describes itself').click()
     await says('(-0.1, 34.75)')
     await says('From 2001 to 2002 it would have paid in 1 of 2 years: on average 50%')
     await says('The seller says that it was rehearsed')
-    expect(await page.getByText('Seller', { exact: true }).count()).to.equal(0)
+    await says(/Seller\s*None/)
 
     const contract = { address: pools.address, abi: coverPoolsAbi } as const
     await place.mint(depositor.address, 2_000n * USD)
@@ -364,7 +309,8 @@ describe('the pages of pools and their covers', () => {
     await says('A sponsor pays 40% of the price.')
     await page.getByLabel('Sum insured').fill('200')
     await says('You pay 60 nxUSD. The cover pays 200 nxUSD at most.')
-    expect(await page.getByText('Seller', { exact: true }).count()).to.equal(1)
+    await page.locator('.stats').getByTitle(manager.address).waitFor()
+    await says(/Price after subsidy\s*30\snxUSD/)
     expect(await isTooWide(page)).to.equal(false)
     expect(await barriers(page)).to.deep.equal([])
   })

@@ -267,9 +267,9 @@ describe('the pages on which a rail is run (long)', () => {
     await page.getByRole('link', { name: /The members of the rail “.River Town.” endorse this pool/ }).click()
     await says('Endorsed. The rail has deposited 800 nxUSD.')
     await says('The rail pays 25% of each premium. It has paid 0 nxUSD, and 50 nxUSD is left.')
-    await says('Money of the rail 3,899.495 nxUSD')
-    await says('Left of the budget 2,150 nxUSD')
-    await says('Fee on premiums 5%')
+    await says(/Money of the rail\s*3,899.495\snxUSD/)
+    await says(/Left of the budget\s*2,150\snxUSD/)
+    await says(/Fee on premiums\s*5%/)
     await isUsable()
   })
 

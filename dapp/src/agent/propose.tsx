@@ -1,4 +1,5 @@
 import { parseCalls } from '@nexus/governance/calls-file'
+import { needsCaution } from '@nexus/governance/effects/caution'
 import { readDraft } from '@nexus/governance/nvm/effects'
 import type { Address } from 'viem'
 import type { Suite } from '../chain/open.ts'
@@ -6,6 +7,8 @@ import { useSuite } from '../chain/suite.tsx'
 import { Changes, Exact } from '../decision/changes.tsx'
 import { decisionIn, proposeCalls } from '../decision/propose.ts'
 import { simulating } from '../decision/simulating.ts'
+import { titleOf } from '../rail/titles.ts'
+import { useRailWords } from '../rail/words.ts'
 import type { Typed } from '../ui/form.tsx'
 import { Field } from '../ui/form.tsx'
 import { fromLink } from '../ui/link.ts'
@@ -24,6 +27,7 @@ async function readPrepared(suite: Suite, code: string) {
 export function ProposePage({ code }: { code: string }) {
   const words = useAgentWords()
   const { say } = words
+  const railWords = useRailWords()
   const suite = useSuite()
   const { data, error, again } = useRead(`prepared ${code}`, () => readPrepared(suite, code))
   if (!data) return <Pending error={error} retry={again} />
@@ -34,10 +38,11 @@ export function ProposePage({ code }: { code: string }) {
     return proposing
   }
   return (
-    <article className="decision">
+    <article className={needsCaution({ calls: decoded, effects }) ? 'decision cautious' : 'decision'}>
+      <h1>{titleOf(railWords, decoded)}</h1>
       <Changes calls={decoded} money={money} effects={effects} />
       <p>{say('agent.decision')}</p>
-      <Exact calls={decoded} cited={[]} />
+      <Exact calls={decoded} cited={[]} effects={effects} />
       <Sending
         name={`propose.${code.slice(0, 40)}`}
         plan={plan}

@@ -1,13 +1,16 @@
 import { callLines, type DecodedCall } from '@nexus/governance/decode'
 import type { CallEffects, Change } from '@nexus/governance/effects/effect'
+import { statementsOf } from '@nexus/governance/effects/text'
 import type { Transfer } from '@nexus/governance/money'
 import { lazy, Suspense } from 'react'
-import { titlesOf } from '../rail/titles.ts'
+import { titleOf, titlesOf } from '../rail/titles.ts'
 import { useRailWords } from '../rail/words.ts'
+import { Account } from '../ui/account.tsx'
 import { Loading } from '../ui/loading.tsx'
 import * as formats from '../words/formats.ts'
 import { EffectList } from './effects.tsx'
 import type { Power } from './power-warnings.tsx'
+import './decision.css'
 
 interface ChangesProps {
   calls: readonly DecodedCall[]
@@ -15,16 +18,15 @@ interface ChangesProps {
   effects: CallEffects
 }
 
-/** What calls do, in a sentence each, the money that they move, and their simulated effects. */
+/** What calls do beside their title, the money that they move, and their simulated effects. */
 export function Changes({ calls, money, effects }: ChangesProps) {
   const words = useRailWords()
   const { say, locale } = words
-  const [title = say('act.nothing')] = titlesOf(words, calls)
+  const title = titleOf(words, calls)
   const withoutWords = calls.filter(({ sentence }) => !sentence)
   const others = titlesOf(words, withoutWords).filter(sentence => sentence !== title)
   return (
     <>
-      <h1>{title}</h1>
       {others.map(sentence => (
         <p key={sentence}>{sentence}</p>
       ))}
@@ -33,11 +35,14 @@ export function Changes({ calls, money, effects }: ChangesProps) {
           <Sentences calls={calls} />
         </Suspense>
       )}
+      <Suspense fallback={<Loading />}>
+        <Subjects calls={calls} />
+      </Suspense>
       <Warnings effects={effects} />
       {money.map(({ to, assets, token, isAllowance }) => (
         <p key={`${to}${assets}`} className="money">
           <strong>{formats.amount(locale, assets, token)}</strong>{' '}
-          {say(isAllowance ? 'decision.allowance' : 'decision.to')} <code>{to}</code>
+          {say(isAllowance ? 'decision.allowance' : 'decision.to')} <Account address={to} />
         </p>
       ))}
       <EffectList effects={effects} />
@@ -50,12 +55,14 @@ const hasWords = ({ sentence, warning, consentsTo, carries = [] }: DecodedCall):
 
 /** Apart, because it reads pools and rounds for their names. */
 const Sentences = lazy(() => import('../rail/sentences/sentences.tsx').then(one => ({ default: one.Sentences })))
+const Subjects = lazy(() => import('./subjects.tsx').then(one => ({ default: one.Subjects })))
 
 /** Apart, because few decisions give somebody a power. */
 const PowerWarnings = lazy(() => import('./power-warnings.tsx').then(one => ({ default: one.PowerWarnings })))
 
 function powerIn(change: Change): Power[] {
   if (change.kind === 'role') return [{ kind: 'role', to: change.account.address, role: change.role }]
+  if (change.kind === 'open-function') return [{ kind: 'everyone', to: change.contract.address, role: '' }]
   if (change.kind === 'seat') return [{ kind: 'seat', to: change.account.address, role: '' }]
   return change.kind === 'control' ? [{ kind: 'everything', to: change.account.address, role: '' }] : []
 }
@@ -74,15 +81,21 @@ export function Warnings({ effects }: { effects: CallEffects }) {
 interface ExactProps {
   calls: readonly DecodedCall[]
   cited: readonly { aepId: string; state: string }[]
+  /** For the contracts' own errors, which the warnings put into plain words. */
+  effects?: CallEffects
 }
 
 /** For who wants to know exactly. */
-export function Exact({ calls, cited }: ExactProps) {
+export function Exact({ calls, cited, effects }: ExactProps) {
+  const errors = (effects ? statementsOf(effects).warnings : []).flatMap(warning =>
+    warning.kind === 'reverts' ? warning.reason : warning.kind === 'constitution' ? warning.condition : [],
+  )
   const { say } = useRailWords()
   return (
     <details>
       <summary>{say('decision.calls')}</summary>
       <pre>{callLines(calls).join('\n')}</pre>
+      {errors.length > 0 && <pre>{errors.join('\n')}</pre>}
       {cited.map(({ aepId, state }) => (
         <p key={aepId}>
           {say('decision.cites')} <code>{aepId}</code> ({state})

@@ -1,5 +1,7 @@
+import { conditionTopic, isDangerous, revertCause } from '@nexus/governance/effects/caution'
 import type { CallEffects } from '@nexus/governance/effects/effect'
 import { type Statement, statementsOf, valuesOf } from '@nexus/governance/effects/text'
+import { useSuite } from '../chain/suite.tsx'
 import * as formats from '../words/formats.ts'
 import { textsIn, usePageWords } from '../words/page-words.ts'
 import type en from './words/en.json'
@@ -8,16 +10,22 @@ type EffectMessages = typeof en
 
 const load = textsIn<keyof EffectMessages>(language => import(`./words/${language}.json`))
 
-/** The sentences of commands and e-mails, in the reader's language. */
+/** The sentences of commands and e-mails, in the reader's language, with names for accounts and plain words for errors. */
 function useSentences(effects: CallEffects) {
   const { say, locale } = usePageWords(load)
-  const sentenceOf = (statement: Statement) =>
-    say(
-      statement.kind,
-      valuesOf(statement, ({ assets, token }) => formats.amount(locale, assets, token)),
-    )
+  const { names } = useSuite().config
+  function sentenceOf(statement: Statement): string {
+    const values = valuesOf(statement, ({ assets, token }) => formats.amount(locale, assets, token))
+    if (values['account']) values['account'] = names[values['account'].toLowerCase()] ?? values['account']
+    if (statement.kind === 'reverts') values['reason'] = say(`cause.${revertCause(statement.reason)}`)
+    if (statement.kind === 'constitution') values['condition'] = say(`condition.${conditionTopic(statement.condition)}`)
+    return say(statement.kind, values)
+  }
   const { warnings, changes } = statementsOf(effects)
-  return { warnings: warnings.map(sentenceOf), changes: changes.map(sentenceOf) }
+  return {
+    warnings: [...changes.filter(isDangerous), ...warnings].map(sentenceOf),
+    changes: changes.filter(change => !isDangerous(change)).map(sentenceOf),
+  }
 }
 
 function Sentences({ sentences }: { sentences: readonly string[] }) {
@@ -35,7 +43,7 @@ export function EffectWarnings({ effects }: { effects: CallEffects }) {
   const { warnings } = useSentences(effects)
   if (warnings.length === 0) return null
   return (
-    <div role="alert">
+    <div role="alert" className="warning">
       <Sentences sentences={warnings} />
     </div>
   )

@@ -1,15 +1,20 @@
-import { shortId } from '@nexus/governance/decision'
+import { type ChoiceName, shortId } from '@nexus/governance/decision'
+import { needsCaution } from '@nexus/governance/effects/caution'
 import { printable } from '@nexus/kit/printable'
 import { lazy, Suspense } from 'react'
+import { titleOf } from '../rail/titles.ts'
 import { useRailWords } from '../rail/words.ts'
-import { Facts } from '../ui/lists.tsx'
+import { Card, Page, Split } from '../ui/layout.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
 import { printableLines } from '../ui/untrusted.ts'
 import * as formats from '../words/formats.ts'
 import { Changes, Exact } from './changes.tsx'
+import { DecisionEvents } from './events.tsx'
 import { ExecuteDecision } from './next-step.tsx'
 import { type Decision, readDecisionPage } from './read.ts'
+import { Ballots } from './seats.tsx'
+import { StateBadge, Tally } from './tally.tsx'
 import { Vote } from './vote.tsx'
 
 /** Apart, because few decisions have one. */
@@ -22,84 +27,138 @@ const GivenVote = lazy(() => import('./given-vote.tsx').then(({ GivenVote }) => 
 function standing({ say, locale }: ReturnType<typeof useRailWords>, { state, next, now }: Decision): string[] {
   if (!next) return [say(state === 'executed' || state === 'killed' ? `decision.${state}` : 'decision.expired')]
   const left = formats.duration(locale, next.endsAt - now)
-  const vetoes = next.vetoesToKill === null ? [] : [say('decision.vetoes', { vetoes: next.vetoesToKill })]
   switch (next.kind) {
     case 'vote':
-      return [say('decision.left', { left }), say('decision.open', { yes: next.yesNeeded }), ...vetoes]
+      return [say('decision.open', { yes: next.yesNeeded }), say('decision.left', { left })]
     case 'wait':
-      return [say('decision.passed', { left }), ...vetoes]
+      return [say('decision.passed', { left })]
     case 'execute':
-      return [say('decision.ready'), say('decision.left', { left }), ...vetoes]
+      return [say('decision.ready'), say('decision.left', { left })]
   }
 }
 
+const MAX_EVENTS = 40
+
 export function DecisionPage({ id, query }: { id: string; query: string }) {
   const words = useRailWords()
-  const { say } = words
+  const { say, locale } = words
   const { data: decision, again: voted, pending } = useLive(`decision ${id}`, suite => readDecisionPage(suite, id))
   if (!decision) return pending
-  const given = new URLSearchParams(query).get('vote') // a signed vote
-  const { calls, money, next, ballots, cited } = decision
-  const { rationale, rationaleUrl, assessment } = decision.untrusted
-  const canStop = next !== null && next.vetoesToKill !== null
+  const { calls, money, effects, next, cited } = decision
+  const { assessment } = decision.untrusted
   return (
-    <article className="decision">
-      <Changes calls={calls} money={money} effects={decision.effects} />
-      {decision.isAssessmentMissing && <p role="alert">{say('decision.assessment-missing')}</p>}
-      {assessment && (
-        <Suspense>
-          <AssessmentView assessment={assessment} />
-        </Suspense>
-      )}
+    <Page
+      className="decision"
+      eyebrow={
+        <>
+          <a href="#/decisions">{say('board.title')}</a> {say(`class.${decision.class}`)}{' '}
+          <StateBadge state={decision.state} />
+        </>
+      }
+      title={titleOf(words, calls)}
+      actions={<Share />}
+    >
+      <Split
+        aside={
+          <>
+            <Voting decision={decision} given={new URLSearchParams(query).get('vote')} voted={voted} />
+            {/* Seats change hands, so a past decision names its voters in the timeline only. */}
+            {next && <Ballots decision={decision} />}
+          </>
+        }
+      >
+        <Card title={say('decision.effects')}>
+          <Changes calls={calls} money={money} effects={effects} />
+          {decision.isAssessmentMissing && (
+            <div role="alert" className="warning">
+              {say('decision.assessment-missing')}
+            </div>
+          )}
+          {assessment && (
+            <Suspense>
+              <AssessmentView assessment={assessment} />
+            </Suspense>
+          )}
+          <h2>{say('decision.why')}</h2>
+          <Rationale decision={decision} />
+          <Exact calls={calls} cited={cited} effects={effects} />
+        </Card>
+        <DecisionEvents
+          max={MAX_EVENTS}
+          decisionId={decision.decisionId}
+          next={
+            next && { title: say(`deadline.${next.kind}`), time: formats.moment(locale, next.endsAt), state: 'current' }
+          }
+        />
+      </Split>
+    </Page>
+  )
+}
+
+function Rationale({ decision }: { decision: Decision }) {
+  const { say } = useRailWords()
+  const { rationale, rationaleUrl } = decision.untrusted
+  if (rationale) return <blockquote dir="auto">{printableLines(rationale)}</blockquote>
+  if (rationaleUrl?.startsWith('https://'))
+    return (
+      <a href={rationaleUrl} rel="noreferrer">
+        {printable(rationaleUrl)}
+      </a>
+    )
+  return (
+    <p>
+      {say('decision.no-reason')} {rationaleUrl && <code>{printable(rationaleUrl)}</code>}
+    </p>
+  )
+}
+
+interface VotingProps {
+  decision: Decision
+  /** A signed vote that the link brings. */
+  given: string | null
+  voted: () => void
+}
+
+/** Yes never stands out. Under a warning, the veto does. */
+function Voting({ decision, given, voted }: VotingProps) {
+  const words = useRailWords()
+  const { say } = words
+  const { next } = decision
+  const isCautious = needsCaution(decision) || decision.isAssessmentMissing
+  const vote = (choice: ChoiceName) => (
+    <Vote decision={decision} choice={choice} isCautious={isCautious} voted={voted} />
+  )
+  const isOpen = next?.kind === 'vote'
+  return (
+    <Card title={say('proposal.votes')}>
+      <Tally decision={decision} seatCount={decision.seats.length} />
       <ul className="standing">
         {standing(words, decision).map(sentence => (
           <li key={sentence}>{sentence}</li>
         ))}
-        <li>{say('decision.code', { code: shortId(decision.decisionId) })}</li>
       </ul>
       {given && (
         <Suspense>
           <GivenVote decision={decision} coded={given} voted={voted} />
         </Suspense>
       )}
-      <div className="actions">
-        {next?.kind === 'vote' && <Vote decision={decision} choice="yes" voted={voted} />}
-        {canStop && <Vote decision={decision} choice="veto" voted={voted} />}
+      {next && isCautious && <p role="note">{say('vote.caution')}</p>}
+      <div className="actions ballot">
+        {isOpen && vote('yes')}
+        {isOpen && vote('no')}
+        {next && next.vetoesToKill !== null && vote('veto')}
         {next?.kind === 'execute' && <ExecuteDecision decision={decision} changed={voted} />}
-        <Share />
       </div>
-      {next?.kind === 'vote' && (
+      {isOpen && (
         <details>
           <summary>{say('vote.others')}</summary>
           <div className="actions">
-            {(['no', 'abstain', 'recuse'] as const).map(choice => (
-              <Vote key={choice} decision={decision} choice={choice} voted={voted} />
-            ))}
+            {vote('abstain')}
+            {vote('recuse')}
           </div>
         </details>
       )}
-      <h2>{say('decision.why')}</h2>
-      {rationale && <blockquote dir="auto">{printableLines(rationale)}</blockquote>}
-      {rationaleUrl?.startsWith('https://') ? (
-        <a href={rationaleUrl} rel="noreferrer">
-          {printable(rationaleUrl)}
-        </a>
-      ) : (
-        !rationale && (
-          <p>
-            {say('decision.no-reason')} {rationaleUrl && <code>{printable(rationaleUrl)}</code>}
-          </p>
-        )
-      )}
-      <h2>{say('decision.answers')}</h2>
-      {ballots.length === 0 && <p>{say('decision.no-answers')}</p>}
-      <Facts
-        rows={ballots.map(({ seatId, choice, counts }) => [
-          say('decision.seat', { seat: seatId }),
-          `${say(`choice.${choice}`)} ${counts ? '' : say('decision.not-counted')}`,
-        ])}
-      />
-      <Exact calls={calls} cited={cited} />
-    </article>
+      <p className="source">{say('decision.code', { code: shortId(decision.decisionId) })}</p>
+    </Card>
   )
 }

@@ -15,7 +15,8 @@ const COMMONS = /^(CommonsFund|Grievance|Arbiter|RespondentBonds)/
 const NO_MONEY = /^(Nip|Charter|Competence|Rail)/
 
 export interface Power {
-  kind: 'everything' | 'seat' | 'role'
+  /** `everyone`: anyone can call a function of the contract `to`. */
+  kind: 'everything' | 'seat' | 'role' | 'everyone'
   to: Address
   /** Empty for the other kinds. */
   role: string
@@ -33,21 +34,21 @@ async function reachOf(suite: Suite, given: Power): Promise<Reach> {
   const { manifest, config } = suite
   const { to, kind } = given
   const role = kind === 'role' ? roles.find(({ name }) => name === given.role) : undefined
-  const contracts = Object.keys(role?.functions ?? {})
+  const contract = contractsOf(manifest).find(({ address }) => isAddressEqual(address, to))?.name
+  const contracts = kind === 'everyone' ? [contract ?? to] : Object.keys(role?.functions ?? {})
   const isAll = kind === 'everything' || (kind === 'role' && !role)
   const pools = [...Object.values(manifest.pools), manifest.contracts?.['CoverPools']]
   const holders = [
     ...(isAll || contracts.some(name => !COMMONS.test(name) && !NO_MONEY.test(name)) ? pools : []),
     ...(isAll || contracts.some(name => COMMONS.test(name)) ? [manifest.commons] : []),
   ].filter(holder => holder !== undefined)
-  const name =
-    contractsOf(manifest).find(({ address }) => isAddressEqual(address, to))?.name ?? config.names[to.toLowerCase()]
+  const name = contract ?? config.names[to.toLowerCase()]
   const isSeat = async () =>
     manifest.governance !== undefined && (await readSeats(suite)).some(({ owner }) => isAddressEqual(owner, to))
   return {
     kind,
     role: given.role,
-    to: name ? `${name} (${to})` : to,
+    to: contract ?? (name ? `${name} (${to})` : to),
     isKnown: name !== undefined || (await isSeat()),
     money: await Promise.all(Object.values(manifest.assets).map(asset => heldBy(suite, holders, asset))),
   }

@@ -13,11 +13,12 @@ const supports = { no: 'against', yes: 'for' } as const
 interface ProposalVoteProps {
   proposal: Proposal
   choice: keyof typeof supports
+  isMain?: boolean
   voted: () => void
 }
 
 /** A member's vote is a transaction of the member's own wallet. */
-export function ProposalVote({ proposal, choice, voted }: ProposalVoteProps) {
+export function ProposalVote({ proposal, choice, isMain = false, voted }: ProposalVoteProps) {
   const { say } = useRailWords()
   const suite = useSuite()
 
@@ -32,7 +33,7 @@ export function ProposalVote({ proposal, choice, voted }: ProposalVoteProps) {
     <Action
       button={say(`vote.${choice}`)}
       title={say(`vote.${choice}-title`)}
-      isMain={choice === 'yes'}
+      isMain={isMain}
       only="wallets"
       name={`vote.${choice}.${proposal.proposalId}`}
       plan={plan}

@@ -35,6 +35,7 @@ const acts: Readonly<Record<string, MessageKey>> = {
   'CommonsFund.stream': 'act.grant',
   'CommonsFund.pledge': 'act.grant',
   'CommonsFund.revoke': 'act.revoke',
+  'Asset.transfer': 'act.money',
   'RailTreasury.pay': 'act.grant',
   'AccessManager.grantRole': 'act.power',
   'AccessManager.revokeRole': 'act.power',
@@ -58,8 +59,9 @@ export function summaryOf(
       const act = `${contract?.split(':')[0]}.${name}`
       const known = acts[act]
       if (name === 'setTargetFunctionRole' && args[2]?.value === PUBLIC_ROLE) return say('act.everyone')
-      if (known) return say(known)
-      if (contract && name) return titleOf?.(act) ?? say('act.other', { function: name, contract })
+      const title = titleOf?.(act) ?? (known && say(known))
+      if (title) return title
+      if (contract && name) return say('act.other', { function: name, contract })
       return say(data === '0x' ? 'act.money' : 'act.unknown')
     })
   const givesControl = powersGiven(calls).some(({ kind }) => kind === 'everything')

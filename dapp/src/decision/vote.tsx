@@ -36,12 +36,14 @@ type Step =
 interface VoteProps {
   decision: Decision
   choice: ChoiceName
+  /** The decision has a warning. */
+  isCautious: boolean
   /** The decision has changed. */
   voted: () => void
 }
 
 /** Signs a vote with whatever key the seat has, then has a wallet carry it. A vote is signed once and sent once. */
-export function Vote({ decision, choice, voted }: VoteProps) {
+export function Vote({ decision, choice, isCautious, voted }: VoteProps) {
   const words = useRailWords()
   const { say } = words
   const suite = useSuite()
@@ -105,44 +107,50 @@ export function Vote({ decision, choice, voted }: VoteProps) {
     })
 
   return (
-    <Dialog button={say(`vote.${choice}`)} title={say(`vote.${choice}-title`)} isMain={choice === 'yes'}>
-      {choice === 'yes' && <Warnings effects={decision.effects} />}
-      {choice === 'yes' && <EffectWarnings effects={decision.effects} />}
-      {step.kind === 'write' && (
-        <Form form={form}>
-          <Field label={say('vote.reason')} name="reason" required rows={3} />
-          <div className="actions">
-            <WalletButtons wallets={wallets} label={wallet => say('vote.sign-with', { wallet })} chosen={withWallet} />
-            {passkeys.map(seat => (
-              <button key={seat.seatId} type="button" onClick={() => withPasskey(seat)}>
-                {say('vote.passkey', { seat: seat.seatId })}
-              </button>
-            ))}
-          </div>
-          {wallets.length + passkeys.length === 0 && <p>{say('vote.no-wallet')}</p>}
-        </Form>
-      )}
-      {step.kind === 'signed' && (
-        <>
-          <p>{say('vote.signed')}</p>
-          <div className="actions">
-            <WalletButtons
-              wallets={wallets}
-              label={wallet => say('vote.send-with', { wallet })}
-              chosen={wallet => sendWith(wallet, step.ballot)}
-            />
-            <Share url={ballotLink(step.ballot)} />
-            <a
-              download={`ballot-seat-${step.ballot.seatId}.json`}
-              href={`data:application/json,${encodeURIComponent(ballotFile(step.ballot))}`}
-            >
-              {say('vote.save')}
-            </a>
-          </div>
-        </>
-      )}
-      <p role="status">{step.kind === 'busy' ? say(step.says) : step.kind === 'done' && say('vote.counted')}</p>
-      {problem && <p role="alert">{problem}</p>}
+    <Dialog button={say(`vote.${choice}`)} title={say(`vote.${choice}-title`)} isMain={isCautious && choice === 'veto'}>
+      <div className={isCautious && choice === 'yes' ? 'cautious' : ''}>
+        {choice === 'yes' && <Warnings effects={decision.effects} />}
+        {choice === 'yes' && <EffectWarnings effects={decision.effects} />}
+        {step.kind === 'write' && (
+          <Form form={form}>
+            <Field label={say('vote.reason')} name="reason" required rows={3} />
+            <div className="actions">
+              <WalletButtons
+                wallets={wallets}
+                label={wallet => say('vote.sign-with', { wallet })}
+                chosen={withWallet}
+              />
+              {passkeys.map(seat => (
+                <button key={seat.seatId} type="button" onClick={() => withPasskey(seat)}>
+                  {say('vote.passkey', { seat: seat.seatId })}
+                </button>
+              ))}
+            </div>
+            {wallets.length + passkeys.length === 0 && <p>{say('vote.no-wallet')}</p>}
+          </Form>
+        )}
+        {step.kind === 'signed' && (
+          <>
+            <p>{say('vote.signed')}</p>
+            <div className="actions">
+              <WalletButtons
+                wallets={wallets}
+                label={wallet => say('vote.send-with', { wallet })}
+                chosen={wallet => sendWith(wallet, step.ballot)}
+              />
+              <Share url={ballotLink(step.ballot)} />
+              <a
+                download={`ballot-seat-${step.ballot.seatId}.json`}
+                href={`data:application/json,${encodeURIComponent(ballotFile(step.ballot))}`}
+              >
+                {say('vote.save')}
+              </a>
+            </div>
+          </>
+        )}
+        <p role="status">{step.kind === 'busy' ? say(step.says) : step.kind === 'done' && say('vote.counted')}</p>
+        {problem && <p role="alert">{problem}</p>}
+      </div>
     </Dialog>
   )
 }

@@ -5,8 +5,12 @@ import type { Address } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { BeyondBonds } from '../pools/beyond-bonds.tsx'
 import { Account } from '../ui/account.tsx'
+import { Badge } from '../ui/badge.tsx'
+import { Bar } from '../ui/bar.tsx'
+import { Card, Empty, Grid, Page } from '../ui/layout.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
+import { Name } from '../ui/name.tsx'
 import * as formats from '../words/formats.ts'
 import { Refusals } from './refusals.tsx'
 import { recordsOfSubgraph } from './subgraph.ts'
@@ -37,22 +41,20 @@ export function OperatorsPage() {
     committees.some(({ members }) => members.some(member => member.operator === operator))
   const former = records.filter(({ operator }) => !isMember(operator))
   return (
-    <article className="operators">
-      <h1>{say('operators.title')}</h1>
-      <p>{say('operators.intro')}</p>
+    <Page className="operators" title={say('operators.title')} lead={say('operators.intro')}>
       <BeyondBonds />
-      {committees.length + former.length === 0 && <p>{say('operators.none')}</p>}
+      {committees.length + former.length === 0 && <Empty>{say('operators.none')}</Empty>}
       {committees.map(committee => (
         <Committee key={committee.configVersion} committee={committee} known={data} />
       ))}
       {former.length > 0 && (
-        <section>
+        <section className="stack">
           <h2>{say('operators.former')}</h2>
           <List members={former.map(({ operator }) => ({ operator }))} known={data} />
         </section>
       )}
       <Refusals />
-    </article>
+    </Page>
   )
 }
 
@@ -61,7 +63,7 @@ function Committee({ committee, known }: { committee: CommitteeView; known: Oper
   const { isInForce, quorum, members, activeFrom } = committee
   const time = formats.moment(locale, activeFrom)
   return (
-    <section>
+    <section className="stack">
       <h2>{say(isInForce ? 'operators.now' : 'operators.next')}</h2>
       <p>
         {say(isInForce ? 'operators.quorum' : 'operators.from', { quorum, operators: members.length, time })}{' '}
@@ -72,56 +74,66 @@ function Committee({ committee, known }: { committee: CommitteeView; known: Oper
   )
 }
 
-/** `bond` only for members of a committee that counts. */
-function List({ members, known }: { members: readonly (Omit<Member, 'bond'> & Partial<Member>)[]; known: Operators }) {
+/** Only members of a committee that counts have a `bond`. */
+type Listed = Pick<Member, 'operator'> & Partial<Member>
+
+const List = ({ members, known }: { members: readonly Listed[]; known: Operators }) => (
+  <Grid columns={4}>
+    {members.map(member => (
+      <Operator key={member.operator} member={member} known={known} />
+    ))}
+  </Grid>
+)
+
+function Operator({ member: { operator, bond }, known }: { member: Listed; known: Operators }) {
   const { say, locale } = useOperatorWords()
-  const { records, bond: size } = known
-  const amount = size ? formats.amount(locale, size.assets, size.asset) : ''
+  const record = known.records.find(one => one.operator === operator)
+  const amount = known.bond ? formats.amount(locale, known.bond.assets, known.bond.asset) : ''
   const count = (value: number) => formats.number(locale, `${value}`)
-  function factsOf({
-    since,
-    servedSeconds,
-    signed,
-    missed,
-    takenOver,
-    disputed,
-    voided,
-    slashedBonds,
-  }: OperatorRecord) {
-    const days = Math.floor(servedSeconds / DAY_SECONDS)
-    return [
-      [say('operators.served'), say('operators.served-days', { days, day: formats.day(locale, since) })],
-      [say('operators.signed'), count(signed)],
-      [say('operators.missed'), count(missed)],
-      [say('operators.taken-over'), count(takenOver)],
-      [say('operators.disputed'), count(disputed)],
-      [say('operators.voided'), count(voided)],
-      size && ([say('operators.slashed'), count(slashedBonds)] as const),
-    ] as const
-  }
+  const fault = (value: number) => (value > 0 ? <Badge tone="bad">{count(value)}</Badge> : count(value))
   return (
-    <ul className="rows">
-      {members.map(({ operator, bond }) => {
-        const record = records.find(one => one.operator === operator)
-        return (
-          <li key={operator}>
-            <Account address={operator} />
-            {bond && <p>{`${say('operators.bond')}: ${say(`operators.bond.${bond}`, { amount })}`}</p>}
-            {record && (
-              <details>
-                <summary>
-                  {say('operators.record', {
-                    signed: count(record.signed),
-                    all: count(record.signed + record.missed),
-                    wrong: count(record.voided),
-                  })}
-                </summary>
-                <Facts isAmounts rows={factsOf(record)} />
-              </details>
-            )}
-          </li>
-        )
-      })}
-    </ul>
+    <Card level={3} title={<Name address={operator} />}>
+      {record && <Signatures record={record} />}
+      <Facts
+        isAmounts
+        rows={[
+          bond && [
+            say('operators.bond'),
+            <Badge key="bond" tone={bond === 'posted' ? 'good' : 'warm'}>
+              {say(`operators.bond.${bond}`, { amount })}
+            </Badge>,
+          ],
+          record && [say('operators.voided'), fault(record.voided)],
+          record && known.bond && [say('operators.slashed'), fault(record.slashedBonds)],
+        ]}
+      />
+      <details>
+        <summary>{say('operators.more')}</summary>
+        <Account address={operator} />
+        {record && (
+          <Facts
+            isAmounts
+            rows={[
+              [
+                say('operators.served'),
+                say('operators.served-days', {
+                  days: Math.floor(record.servedSeconds / DAY_SECONDS),
+                  day: formats.day(locale, record.since),
+                }),
+              ],
+              [say('operators.missed'), count(record.missed)],
+              [say('operators.taken-over'), count(record.takenOver)],
+              [say('operators.disputed'), count(record.disputed)],
+            ]}
+          />
+        )}
+      </details>
+    </Card>
   )
+}
+
+function Signatures({ record: { signed, missed } }: { record: OperatorRecord }) {
+  const { say } = useOperatorWords()
+  const label = say('operators.record', { signed, all: signed + missed })
+  return <Bar label={label} segments={[{ value: signed, tone: 'accent', label }]} max={signed + missed} />
 }

@@ -3,6 +3,7 @@ import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
 import { feedOf } from '../cover/read.ts'
 import { indexName, indexValue } from '../index/phrases.ts'
+import { Card } from '../ui/layout.tsx'
 import { useLive } from '../ui/live.tsx'
 import * as formats from '../words/formats.ts'
 import { useOperatorWords } from './words.ts'
@@ -50,8 +51,7 @@ export function Refusals() {
   const { data } = useLive('refusals', readRefusals)
   if (!data || suite.config.relayers.length === 0) return null
   return (
-    <section>
-      <h2>{say('refusals.title')}</h2>
+    <Card title={say('refusals.title')}>
       <p>{say(data.length === 0 ? 'refusals.none' : 'refusals.text')}</p>
       <ul className="rows">
         {data.slice(0, MAX_SHOWN).map(({ feed, feedId, from, to, value, operators }) => (
@@ -61,6 +61,6 @@ export function Refusals() {
           </li>
         ))}
       </ul>
-    </section>
+    </Card>
   )
 }

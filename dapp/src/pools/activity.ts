@@ -1,6 +1,5 @@
 import type { Asset } from '@nexus/cover/onchain/asset'
 import { coverPoolsOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
-import { payoutOf } from '@nexus/cover/onchain/pools/shares'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
@@ -51,32 +50,4 @@ export async function boughtCovers(
       assets: args.coverAssets,
     })),
   )
-}
-
-/** Covers that paid their holders, newest first. */
-export async function paidCovers(suite: Suite, fromBlock: bigint, count: number): Promise<PoolItem[]> {
-  if (!suite.manifest.contracts?.['CoverPools']) return []
-  const pools = coverPoolsOf(suite.manifest)
-  const paying = await atLeast(suite, { since: fromBlock, count }, async from => {
-    const counted = await readEvents(suite.client, {
-      ...pools,
-      eventName: 'ReadingCounted',
-      strict: true,
-      fromBlock: from,
-    })
-    const paid = counted.filter(({ args }) => args.payoutWad > 0n)
-    return [...new Map(paid.map(({ args, blockNumber }) => [args.coverId, blockNumber]))]
-  })
-  const newest = paying.reverse().slice(0, count)
-  const items = await Promise.all(
-    newest.map(async ([id, blockNumber]) => {
-      const { soldAssets, payoutWad } = await suite.client.readContract({
-        ...pools,
-        functionName: 'coverOf',
-        args: [id],
-      } as const)
-      return { ...(await described(suite, tokenIdText(id), blockNumber)), assets: payoutOf(soldAssets, payoutWad) }
-    }),
-  )
-  return items.filter(({ assets }) => assets > 0n) // anybody can settle covers that nobody bought
 }

@@ -1,21 +1,28 @@
 import { type CoverDescription, describeCover } from '@nexus/cover/onchain/pools/describe-cover'
-import type { PoolHolding } from '@nexus/cover/onchain/pools/read'
+import { coverPoolsOf, type PoolHolding } from '@nexus/cover/onchain/pools/read'
+import { findPayout } from '@nexus/payout/reconstruct/find-payout'
 import type { Address, Hex } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { progressText } from '../cover/part.tsx'
-import { indexName, indexValue, triggerText } from '../index/phrases.ts'
-import { triggerOf } from '../index/trigger.ts'
-import { Headline } from '../ui/headline.tsx'
+import { datasetTitle } from '../index/catalogue.ts'
+import { indexValue } from '../index/phrases.ts'
+import { Card, Page, Split } from '../ui/layout.tsx'
+import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
+import { type Stat, Stats } from '../ui/stats.tsx'
 import * as formats from '../words/formats.ts'
 import { Buy } from './buy.tsx'
 import { Cancel } from './cancel.tsx'
+import { CoverBadge, Seller, useOfferStats } from './cover-card.tsx'
 import { DocumentProblem, OfferDocument } from './document.tsx'
+import { History } from './history.tsx'
 import { Mine } from './mine.tsx'
 import { Parts, toPart } from './parts.tsx'
+import { Payouts } from './payout-table.tsx'
 import { PremiumShares } from './premium-shares.tsx'
 import { cachedFeeds, keepingTerms } from './read.ts'
+import { offersPlace, offersTitle } from './titles.ts'
 import { UnknownToken } from './unknown-token.tsx'
 import { usePoolsWords } from './words.ts'
 
@@ -26,70 +33,168 @@ const readCover = (suite: Suite, coverId: Hex) =>
 
 const STEP_TEXTS = {
   'sale-starts': 'cover.sale',
-  'window-starts': 'next.begins',
   'window-ends': 'next.ends',
   'reporting-ends': 'next.waits',
   'becomes-final': 'next.final',
 } as const
 
 function nextText({ say, locale }: Words, { next, partReadings }: CoverDescription): string | null {
-  if (!next || next.kind === 'collect') return null // the headline says it
+  if (!next || next.kind === 'collect' || next.kind === 'window-starts') return null // the result and the period say it
+  if (partReadings.some(reading => reading?.isDisputed) && next.kind !== 'window-ends') return null // so does the warning
   const hasResult = partReadings.some(reading => reading !== null && reading.payoutWad !== null)
   if (next.kind === 'settle') return say(hasResult ? 'next.settles' : 'cover.refunded')
   if (next.kind === 'becomes-final' && !hasResult) return null
   return say(STEP_TEXTS[next.kind], { day: formats.day(locale, next.at) })
 }
 
-/** The result, how far the measuring is, or what is insured. */
-function headline(words: Words, cover: CoverDescription): [string, string] {
+/** The result, or how far the measuring is. */
+function resultStat(words: Words, cover: CoverDescription): Stat | null {
   const { say, locale } = words
   const { status, payoutWad } = cover
-  const { terms, formula, reading } = toPart(cover)
+  const { terms, reading } = toPart(cover)
   const feed = cover.untrusted?.feed
-  if (status === 'refunded') return [say('payout.nothing'), say('cover.refunded')]
-  if (payoutWad !== null && payoutWad > 0n)
-    return [formats.percent(locale, payoutWad), say(status === 'paid' ? 'cover.paid' : 'cover.paid-so-far')]
-  if (status === 'paid') return [say('payout.nothing'), say('cover.nothing')]
-  if (cover.basket) return [say('basket.title'), formats.period(locale, terms.from, terms.to)]
-  if (!feed) return [say('index.other', { model: '?' }), formats.period(locale, terms.from, terms.to)]
-  if (reading && !reading.isWhole) return [indexValue(words, feed, reading.value), progressText(words, terms, reading)]
-  const trigger = triggerText(words, feed, triggerOf(formula))
-  return [indexName(words, feed), say('cover.time', { period: formats.period(locale, terms.from, terms.to), trigger })]
+  const label = say('stat.result')
+  if (payoutWad) {
+    const hint = say(status === 'paid' ? 'cover.paid' : 'cover.paid-so-far')
+    return { label, value: formats.percent(locale, payoutWad), hint, tone: 'warm' }
+  }
+  if (status !== 'open')
+    return { label, value: say('payout.nothing'), hint: say(status === 'paid' ? 'cover.nothing' : 'cover.refunded') }
+  if (!feed || !reading) return null
+  const hint = !reading.isWhole && progressText(words, terms, reading)
+  return { label: say('stat.measured'), value: indexValue(words, feed, reading.value), hint, tone: 'accent' }
 }
 
 /** A cover of a pool: people buy it here, follow it, and collect what it pays. */
 export function PoolCoverPage({ id, query }: { id: Hex; query: string }) {
+  const { data: cover, again, pending } = useLive(`pool cover ${id}`, suite => readCover(suite, id))
+  return cover ? <CoverView cover={cover} query={query} changed={again} /> : pending
+}
+
+function CoverView({ cover, query, changed }: { cover: CoverDescription; query: string; changed: () => void }) {
   const words = usePoolsWords()
   const { say, locale } = words
-  const { data: cover, again: changed, pending } = useLive(`pool cover ${id}`, suite => readCover(suite, id))
-  if (!cover) return pending
+  const stats = useOfferStats(cover)
   const given = new URLSearchParams(query)
   const proposed = { amount: given.get('amount') ?? '', holder: given.get('for') ?? '' }
-  const { coverId, pool, sale, suspension, basket } = cover
-  const [title, lead] = headline(words, cover)
-  return (
-    <article className="payout">
-      <Headline title={title} lead={lead} />
-      <p className="next">{nextText(words, cover)}</p>
-      {cover.status === 'paid' && cover.refundAssets > 0n && <p>{say('basket.refund')}</p>}
-      <UnknownToken pool={pool} />
-      {suspension && <p>{say(`sale.${suspension}`)}</p>}
-      {basket && <p>{say(`basket.${basket.combine}`, { most: formats.percent(locale, cover.maxPayoutWad) })}</p>}
-      <DocumentProblem offer={cover} />
-      {(sale === 'on-sale' || sale === 'sold-out') && <Buy cover={cover} proposed={proposed} changed={changed} />}
-      <Parts cover={cover} />
-      <OfferDocument offer={cover} />
-      <PremiumShares pool={pool} />
-      <h2>{say('mine.title')}</h2>
+  const { coverId, pool, sale, suspension } = cover
+  const title = offersTitle(words, [cover])
+  const place = offersPlace([cover])
+  const isClosed = sale === 'closed'
+  const mine = (
+    <Card title={say('mine.title')}>
       <Mine pool={pool} coverId={coverId} changed={changed}>
         {(holding, account, moved) => <Held cover={cover} holding={holding} account={account} changed={moved} />}
       </Mine>
-      <p className="actions">
+    </Card>
+  )
+  return (
+    <Page
+      className="pool-page"
+      eyebrow={
+        <>
+          <a href="#/offers">{say('offers.all')}</a> <CoverBadge offer={cover} />
+        </>
+      }
+      title={<bdi>{title}</bdi>}
+      lead={
+        <>
+          {place && (
+            <>
+              <bdi>{place}</bdi> ·{' '}
+            </>
+          )}
+          {formats.period(locale, cover.windowStartsAt, cover.windowEndsAt)}
+          <br />
+          {nextText(words, cover)}
+        </>
+      }
+      actions={
+        <>
+          {cover.payoutWad !== null && <PayoutLink coverId={coverId} />}
+          <Share title={title} />
+        </>
+      }
+    >
+      <Disputes cover={cover} />
+      <Stats
+        items={[
+          resultStat(words, cover),
+          ...stats,
+          { label: say('document.seller'), value: <Seller pool={pool} /> },
+          !isClosed && { label: say('stat.until'), value: formats.day(locale, cover.saleEndsAt) },
+        ]}
+      />
+      {cover.status === 'paid' && cover.refundAssets > 0n && <p role="note">{say('basket.refund')}</p>}
+      <UnknownToken pool={pool} />
+      {suspension && <p role="note">{say(`sale.${suspension}`)}</p>}
+      <DocumentProblem offer={cover} />
+      <Split
+        aside={
+          <>
+            {(sale === 'on-sale' || sale === 'sold-out') && (
+              <Card>
+                <Buy cover={cover} proposed={proposed} changed={changed} />
+              </Card>
+            )}
+            {isClosed ? <History offer={cover} /> : mine}
+            <About cover={cover} />
+          </>
+        }
+      >
+        {isClosed && mine}
+        <Parts cover={cover} />
+        <Payouts offer={cover} />
+        {!isClosed && <History offer={cover} />}
+      </Split>
+    </Page>
+  )
+}
+
+function Disputes({ cover: { partReadings, pool } }: { cover: CoverDescription }) {
+  const { say } = usePoolsWords()
+  const aepIds = new Set(partReadings.flatMap(reading => (reading?.isDisputed ? reading.aepId : [])))
+  const isResult = partReadings.some(reading => reading?.isDisputed && reading.payoutWad !== null)
+  return [...aepIds].map(aepId => (
+    <p key={aepId} role="note">
+      <strong>{say('dispute.title')}</strong>{' '}
+      {isResult && say(pool.paysDuringDispute ? 'dispute.pays' : 'dispute.waits')}{' '}
+      <a href={`#/evidence/${aepId}`}>{say('dispute.see')}</a>
+    </p>
+  ))
+}
+
+function PayoutLink({ coverId }: { coverId: Hex }) {
+  const { say } = usePoolsWords()
+  const { data: tx } = useLive(`settlement of ${coverId}`, ({ chain, manifest }) =>
+    findPayout(chain, { address: coverPoolsOf(manifest).address, coverId: BigInt(coverId) }),
+  )
+  return (
+    tx && (
+      <a className="button" href={`#/payout/${tx}`}>
+        {say('cover.see-payout')}
+      </a>
+    )
+  )
+}
+
+function About({ cover }: { cover: CoverDescription }) {
+  const { say } = usePoolsWords()
+  const { coverId, pool, parts } = cover
+  const sources = new Set(
+    parts.flatMap(({ untrusted }) => (untrusted ? datasetTitle(untrusted.feed.source.dataset) : [])),
+  )
+  return (
+    <Card title={say('cover.about')}>
+      <Facts rows={[[say('measured.where'), <bdi key="sources">{[...sources].join(', ')}</bdi>]]} />
+      <PremiumShares pool={pool} />
+      <OfferDocument offer={cover} />
+      <p className="links">
         <a href={`#/pool/${pool.poolId}`}>{say('cover.pool')}</a>
+        {cover.sale === 'on-sale' && <a href={`#/studio/members/${coverId}`}>{say('cover.members')}</a>}
         <a href={`#/complaint/new?cover=${BigInt(coverId)}`}>{say('complaint.wrong')}</a>
-        <Share title={`${title} ${lead}`} />
       </p>
-    </article>
+    </Card>
   )
 }
 

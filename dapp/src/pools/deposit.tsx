@@ -1,5 +1,6 @@
 import type { Layer } from '@nexus/cover/onchain/pools/deposit'
 import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
+import type { Maturity } from '@nexus/cover/onchain/pools/maturity'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import type { Address } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
@@ -10,8 +11,14 @@ import { DepositForm } from './deposit-form.tsx'
 import { detailAssets, usePrepare } from './prepare.ts'
 import { usePoolsWords } from './words.ts'
 
+interface DepositProps {
+  pool: PoolDescription
+  maturity: Maturity | null
+  changed: () => void
+}
+
 /** Puts money into a pool that has not started. Its risk and its end are said before any wallet opens. */
-export function Deposit({ pool, changed }: { pool: PoolDescription; changed: () => void }) {
+export function Deposit({ pool, maturity, changed }: DepositProps) {
   const { say, locale } = usePoolsWords()
   const money = useMoneyWords()
   const { base, manifest } = useSuite()
@@ -33,7 +40,7 @@ export function Deposit({ pool, changed }: { pool: PoolDescription; changed: () 
     <section>
       <h2>{money.say('pool.give')}</h2>
       <p>{money.say('pool.risk')}</p>
-      <p>{say('pool.stays', { end: formats.day(locale, pool.endsAt) })}</p>
+      <p className="next">{say('pool.stays', { end: formats.day(locale, maturity?.earliestAt ?? pool.endsAt) })}</p>
       {pool.isBondLimitZero && <p role="alert">{say('pool.bond-limit-zero')}</p>}
       <DepositForm
         name={`deposit.${pool.poolId}`}

@@ -14,20 +14,22 @@ const PROBLEM_TEXTS = {
 /** Says why an offer shows no document. */
 export function DocumentProblem({ offer: { documentStatus } }: { offer: OfferDescription }) {
   const { say } = usePoolsWords()
-  return documentStatus === 'checked' ? null : <p>{say(PROBLEM_TEXTS[documentStatus])}</p>
+  return documentStatus === 'checked' ? null : (
+    <p role={documentStatus === 'none' ? undefined : 'note'}>{say(PROBLEM_TEXTS[documentStatus])}</p>
+  )
 }
 
 /** The public document of an offer. A stranger wrote it, so its text is isolated from the direction of the page. */
 export function OfferDocument({ offer: { untrustedDocument, pool } }: { offer: OfferDescription }) {
   const { say, locale } = usePoolsWords()
   if (!untrustedDocument) return null
-  const { name, place, source, wording, backtest, rehearsal } = untrustedDocument
+  const { name, place, source, wording, rehearsal } = untrustedDocument
   const point = place.coordinates && (
     <bdi dir="ltr">{`(${place.coordinates.latitude}, ${place.coordinates.longitude})`}</bdi>
   )
   return (
-    <section>
-      <h2>{say('document.title')}</h2>
+    <details>
+      <summary>{say('document.title')}</summary>
       <p>{say('document.claims')}</p>
       <Facts
         rows={[
@@ -42,18 +44,6 @@ export function OfferDocument({ offer: { untrustedDocument, pool } }: { offer: O
           pool.seller && [say('document.seller'), <Account key="seller" address={pool.seller} />],
         ]}
       />
-      {backtest && (
-        <p>
-          {say('document.past', {
-            first: `${backtest.firstYear}`,
-            last: `${backtest.lastYear}`,
-            paid: backtest.paidYears,
-            years: backtest.years,
-            loss: formats.percent(locale, BigInt(backtest.expectedLossPpm) * 10n ** 12n),
-          })}
-          {backtest.isAdjusted && ` ${say('document.adjusted')}`}
-        </p>
-      )}
       <p>
         {rehearsal
           ? say(`document.rehearsed.${rehearsal.data}`, {
@@ -62,15 +52,13 @@ export function OfferDocument({ offer: { untrustedDocument, pool } }: { offer: O
             })
           : say('document.notRehearsed')}
       </p>
-      <details>
-        <summary>{say('document.wording')}</summary>
-        {wording.map((paragraph, n) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: paragraphs can repeat, and keep their order
-          <p key={n} dir="auto">
-            {paragraph}
-          </p>
-        ))}
-      </details>
-    </section>
+      <h3>{say('document.wording')}</h3>
+      {wording.map((paragraph, n) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: paragraphs can repeat, and keep their order
+        <p key={n} dir="auto">
+          {paragraph}
+        </p>
+      ))}
+    </details>
   )
 }

@@ -1,9 +1,7 @@
 import type { CoverDescription } from '@nexus/cover/onchain/pools/describe-cover'
-import { WAD } from '@nexus/cover/onchain/pools/shares'
-import { Fragment } from 'react'
 import { PartView } from '../cover/part.tsx'
-import * as formats from '../words/formats.ts'
-import { usePoolsWords } from './words.ts'
+import { Card } from '../ui/layout.tsx'
+import '../pictures/pictures.css'
 
 type Measured = Pick<CoverDescription, 'windowStartsAt' | 'windowEndsAt' | 'formula' | 'reading'>
 
@@ -14,20 +12,17 @@ export const toPart = ({ windowStartsAt, windowEndsAt, formula, reading }: Measu
   reading: reading && { ...reading, to: reading.measuredUntilAt, isWhole: reading.payoutWad !== null },
 })
 
-/** What a cover measures: its one product, or each part of its basket with its share of the limit. */
-export function Parts({ cover: { basket, parts, partReadings } }: { cover: CoverDescription }) {
-  const { say, locale } = usePoolsWords()
-  return parts.map((part, n) => (
-    // biome-ignore lint/suspicious/noArrayIndexKey: parts can repeat, and keep their order
-    <Fragment key={n}>
-      {basket && (
-        <p className="next">
-          {say('basket.part', { number: n + 1, share: formats.percent(locale, (part.limit * WAD) / basket.limit) })}
-        </p>
-      )}
-      {part.untrusted && (
-        <PartView part={{ ...toPart({ ...part, reading: partReadings[n] ?? null }), feed: part.untrusted.feed }} />
-      )}
-    </Fragment>
-  ))
+/** What each part has measured. Before that, only an earthquake cover has something to show: its map. */
+export function Parts({ cover: { parts, partReadings } }: { cover: CoverDescription }) {
+  return parts.map((part, n) => {
+    const reading = partReadings[n] ?? null
+    const feed = part.untrusted?.feed
+    if (!feed || (!reading && feed.model !== 'quake-max-magnitude')) return null
+    return (
+      // biome-ignore lint/suspicious/noArrayIndexKey: parts can repeat, and keep their order
+      <Card key={n}>
+        <PartView part={{ ...toPart({ ...part, reading }), feed }} />
+      </Card>
+    )
+  })
 }

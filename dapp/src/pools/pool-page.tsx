@@ -1,104 +1,175 @@
+import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
+import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
 import { capitalIdsOf } from '@nexus/cover/onchain/pools/read'
+import type { PoolWithOffers } from '@nexus/cover/onchain/pools/returns'
 import type { Hex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { Flow } from '../pictures/flow.tsx'
 import { Account } from '../ui/account.tsx'
-import { Headline } from '../ui/headline.tsx'
+import { Card, Page, Split } from '../ui/layout.tsx'
 import { Facts, Links } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
+import { Stats } from '../ui/stats.tsx'
 import * as formats from '../words/formats.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { BeyondBonds } from './beyond-bonds.tsx'
-import { coverLink } from './cover-link.ts'
+import { CoverBadge, Seller } from './cover-card.tsx'
+import { PoolDates } from './dates.tsx'
 import { Deposit } from './deposit.tsx'
 import { Endorsers } from './endorsers.tsx'
 import { Mine } from './mine.tsx'
+import { FIRST_OFFERS, readPoolOutlook } from './outlook.ts'
+import { ppmToWad } from './percent.ts'
+import { PoolBadge } from './pool-card.tsx'
 import { PremiumShares } from './premium-shares.tsx'
-import { readPoolWithOffers } from './read.ts'
+import { Returns } from './returns.tsx'
+import { coverTitle, offersPlace, offersTitle } from './titles.ts'
 import { UnknownToken } from './unknown-token.tsx'
 import { usePoolsWords } from './words.ts'
-
-const STATE_TEXTS = { funding: 'pool.early', selling: 'pool.selling', ended: 'pool.over' } as const
-
-/** The page is shown with so many covers. The others follow. */
-const FIRST_COVERS = 10
+import '../pictures/pictures.css'
 
 export function OfferPoolPage({ id }: { id: Hex }) {
   const words = usePoolsWords()
   const { say, locale } = words
   const money = useMoneyWords()
-  const { config } = useSuite()
-  const first = useLive(`pool ${id}`, suite => readPoolWithOffers(suite, id, FIRST_COVERS))
-  const hasMore = (first.data?.pool.coverIds.length ?? 0) > FIRST_COVERS
-  const all = useLive(`whole pool ${id} ${hasMore}`, async suite => (hasMore ? readPoolWithOffers(suite, id) : null))
+  const { names } = useSuite().config
+  const first = useLive(`pool ${id}`, suite => readPoolOutlook(suite, id, FIRST_OFFERS))
+  const hasMore = first.data?.whole === null
+  const all = useLive(`whole pool ${id} ${hasMore}`, async suite => (hasMore ? readPoolOutlook(suite, id) : null))
   if (!first.data) return first.pending
   const { pool } = first.data
-  const { offers: covers } = all.data ?? first.data
-  const isWhole = covers.length === pool.coverIds.length
+  const { offers, whole } = all.data ?? first.data
   const changed = first.again
-  const { asset, startsAt, endsAt, seller, juniorAssets, seniorAssets, freeAssets } = pool
-  const amount = (assets: bigint) => formats.amount(locale, assets, asset)
-  const title = amount(pool.capitalAssets)
-  const name = seller && config.names[seller.toLowerCase()]
-  const paid = covers.reduce((sum, cover) => sum + (cover.payoutAssets ?? 0n), 0n)
-  const locked = covers.reduce(
-    (sum, cover) => sum + (cover.status === 'open' ? cover.sumInsuredAssets - (cover.payoutAssets ?? 0n) : 0n),
-    0n,
-  )
+  const amount = (assets: bigint) => formats.amount(locale, assets, pool.asset)
+  const isFunding = pool.state === 'funding'
   const { junior } = capitalIdsOf(pool.poolId)
   return (
-    <article className="payout">
-      <Headline title={title} lead={say('pool.in')} />
-      <p className="next">
-        {say(STATE_TEXTS[pool.state], { start: formats.day(locale, startsAt), end: formats.day(locale, endsAt) })}
-        {pool.state === 'ended' && locked > 0n && ` ${say('pool.more')}`}
-      </p>
+    <Page
+      className="pool-page"
+      eyebrow={
+        <>
+          <a href="#/pools">{say('pools.all')}</a> <PoolBadge pool={pool} />
+        </>
+      }
+      title={<bdi>{offersTitle(words, offers)}</bdi>}
+      lead={<bdi>{offersPlace(offers)}</bdi>}
+      actions={
+        <>
+          <a className="button" href={`#/studio/pool/${id}`}>
+            {say('pool.season')}
+          </a>
+          <Share />
+        </>
+      }
+    >
+      <Stats
+        items={[
+          { label: say('stat.capital'), value: amount(pool.capitalAssets) },
+          { label: say('document.seller'), value: <Seller pool={pool} /> },
+          isFunding && { label: say('stat.deposits'), value: formats.day(locale, pool.startsAt) },
+          whole?.maturity && { label: say('stat.back'), value: formats.day(locale, whole.maturity.earliestAt) },
+        ]}
+      />
       <Endorsers poolId={pool.poolId} />
       <UnknownToken pool={pool} />
+      {!pool.seller && <p role="note">{say('pool.no-seller')}</p>}
+      {pool.paysDuringDispute && <p role="note">{say('pool.disputes')}</p>}
       <BeyondBonds />
-      {isWhole && (
-        <Flow
-          title={say('flow.pool')}
-          asset={asset}
-          streams={[
-            { kind: 'paid', name: say('flow.people'), assets: paid },
-            { kind: 'kept', name: money.say('pool.locked'), assets: locked },
-            {
-              kind: 'free',
-              name: pool.state === 'ended' ? say('pool.depositors') : money.say('pool.free'),
-              assets: freeAssets,
-            },
-          ]}
-        />
-      )}
-      <h2>{say('pool.covers')}</h2>
-      <Links links={covers.map(cover => coverLink(words, cover))} />
-      {!isWhole && all.pending}
+      <Split
+        aside={
+          <>
+            {whole && <PoolDates pool={pool} maturity={whole.maturity} />}
+            {whole && isFunding && (
+              <Card>
+                {!names[`${pool.seller}`.toLowerCase()] && <p role="note">{say('pool.stranger')}</p>}
+                <Deposit pool={pool} maturity={whole.maturity} changed={changed} />
+              </Card>
+            )}
+            <Card title={money.say('pool.mine')}>
+              <Mine pool={pool} changed={changed}>
+                {({ id, units }) => (
+                  <p>{say(id === junior ? 'mine.junior' : 'mine.senior', { amount: amount(units) })}</p>
+                )}
+              </Mine>
+            </Card>
+            <Capital pool={pool} />
+          </>
+        }
+      >
+        {whole && !isFunding && (
+          <Card>
+            <Money whole={whole} />
+          </Card>
+        )}
+        {whole ? <Returns whole={whole} /> : all.pending}
+        <Covers offers={offers} />
+      </Split>
+    </Page>
+  )
+}
+
+function Covers({ offers }: { offers: readonly OfferDescription[] }) {
+  const words = usePoolsWords()
+  const { say, locale } = words
+  const links = offers.map(offer => ({
+    href: `#/cover/${offer.coverId}`,
+    main: <bdi>{coverTitle(words, offer)}</bdi>,
+    side: <CoverBadge offer={offer} />,
+    about: `${formats.period(locale, offer.windowStartsAt, offer.windowEndsAt)} · ${say('cover.costs', { price: formats.percent(locale, ppmToWad(offer.premiumPpm)) })}`,
+  }))
+  return (
+    <Card title={say('pool.covers')}>
+      <Links links={links} />
+    </Card>
+  )
+}
+
+/** Where the capital is now. */
+function Money({ whole: { pool, offers } }: { whole: PoolWithOffers }) {
+  const { say } = usePoolsWords()
+  const money = useMoneyWords()
+  const paid = offers.reduce((sum, offer) => sum + (offer.payoutAssets ?? 0n), 0n)
+  const locked = offers.reduce(
+    (sum, offer) => sum + (offer.status === 'open' ? offer.sumInsuredAssets - (offer.payoutAssets ?? 0n) : 0n),
+    0n,
+  )
+  return (
+    <Flow
+      title={say('flow.pool')}
+      asset={pool.asset}
+      streams={[
+        { kind: 'paid', name: say('flow.people'), assets: paid },
+        { kind: 'kept', name: money.say('pool.locked'), assets: locked },
+        {
+          kind: 'free',
+          name: pool.state === 'ended' ? say('pool.depositors') : money.say('pool.free'),
+          assets: pool.freeAssets,
+        },
+      ]}
+    />
+  )
+}
+
+function Capital({ pool }: { pool: PoolDescription }) {
+  const { say, locale } = usePoolsWords()
+  const { asset, juniorAssets, seniorAssets, seller } = pool
+  return (
+    <Card title={say('stat.capital')}>
       <Facts
         isAmounts
         rows={[
-          seniorAssets > 0n && [money.say('pool.senior'), amount(seniorAssets)],
-          [money.say('pool.junior'), amount(juniorAssets)],
-          seller && [say('pool.manager'), <Account key="manager" address={seller} />],
+          [say('returns.junior'), formats.amount(locale, juniorAssets, asset)],
+          seniorAssets > 0n && [say('returns.senior'), formats.amount(locale, seniorAssets, asset)],
         ]}
       />
-      {!seller && <p>{say('pool.no-seller')}</p>}
-      {pool.paysDuringDispute && <p>{say('pool.disputes')}</p>}
       <PremiumShares pool={pool} />
-      {pool.state === 'funding' && (
-        <>
-          {!name && <p>{say('pool.stranger')}</p>}
-          <Deposit pool={pool} changed={changed} />
-        </>
+      {seller && (
+        <details>
+          <summary>{say('pool.account')}</summary>
+          <Account address={seller} />
+        </details>
       )}
-      <h2>{money.say('pool.mine')}</h2>
-      <Mine pool={pool} changed={changed}>
-        {({ id, units }) => <p>{say(id === junior ? 'mine.junior' : 'mine.senior', { amount: amount(units) })}</p>}
-      </Mine>
-      <p className="actions">
-        <Share />
-      </p>
-    </article>
+    </Card>
   )
 }

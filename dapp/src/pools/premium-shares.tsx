@@ -13,7 +13,7 @@ export function PremiumShares({ pool: { shares } }: { pool: PoolDescription }) {
   })
   return (
     <section>
-      <h2>{say('shares.title')}</h2>
+      <h3>{say('shares.title')}</h3>
       <Facts isAmounts rows={rows} />
     </section>
   )

@@ -1,14 +1,15 @@
 import { railMembershipAbi } from '@nexus/chain/abi/RailMembership'
-import { useState } from 'react'
 import { type Address, isAddressEqual } from 'viem'
 import { Account } from '../ui/account.tsx'
 import { AddressField, addressIn } from '../ui/address.tsx'
 import type { Typed } from '../ui/form.tsx'
+import { useOwnAccount } from '../wallet/account.ts'
 import { Action } from '../wallet/action.tsx'
 import { ChooseAccount } from '../wallet/choose-account.tsx'
 import type { Call } from '../wallet/send.ts'
 import { Impossible } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
+import { AccountName } from './names.tsx'
 import type { RailState } from './read.ts'
 import { useRailWords } from './words.ts'
 
@@ -23,7 +24,7 @@ const MAX_OPEN = 10
 /** Who decides, with how many votes, and who votes for whom. */
 export function Members({ rail, changed }: MembersProps) {
   const { say, locale } = useRailWords()
-  const [account, setAccount] = useState<Address | null>(null)
+  const [account, setAccount] = useOwnAccount()
   const { members } = rail
   const mine = account && members.find(member => isAddressEqual(member.account, account))
   return (
@@ -33,7 +34,7 @@ export function Members({ rail, changed }: MembersProps) {
         <ul className="rows">
           {members.map(({ account, votes }) => (
             <li key={account}>
-              <Account address={account} /> <small>{say('rail.votes', { votes: votesText(locale, votes) })}</small>
+              <AccountName address={account} /> <small>{say('rail.votes', { votes: votesText(locale, votes) })}</small>
             </li>
           ))}
         </ul>

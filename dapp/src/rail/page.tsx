@@ -1,14 +1,15 @@
 import { printable } from '@nexus/kit/printable'
 import { useState } from 'react'
 import { zeroAddress } from 'viem'
+import { StateBadge } from '../decision/tally.tsx'
 import { Account } from '../ui/account.tsx'
-import { Headline } from '../ui/headline.tsx'
+import { Card, Page, Split } from '../ui/layout.tsx'
 import { Facts, Links } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
 import { exactDuration } from '../words/exact-duration.ts'
 import * as formats from '../words/formats.ts'
-import { Figures } from './figures.tsx'
+import { Figures, Packs } from './figures.tsx'
 import { Members } from './members.tsx'
 import { Pools } from './pools.tsx'
 import { type Charter, MAX_LISTED, type RailState, readRailState } from './read.ts'
@@ -37,57 +38,62 @@ export function RailPage({ id }: { id: string }) {
       ([say('rail.guardian'), <Account key="guardian" address={settings.guardian} />] as const),
   ] as const
   return (
-    <article className="payout">
-      <Headline dir="auto" title={name} lead={say('rail.is')} />
+    <Page
+      eyebrow={<a href="#/decisions">{say('board.title')}</a>}
+      title={<bdi>{name}</bdi>}
+      lead={say('rail.is')}
+      actions={
+        <>
+          <a className="button main" href={`#/proposal/${rail.id}/new`}>
+            {say('rail.propose')}
+          </a>
+          <Share title={name} />
+        </>
+      }
+    >
       <Figures rail={rail} treasury={treasury} />
-      <div className="columns">
-        <section>
-          <h2>{say('rail.proposals')}</h2>
-          <p className="actions">
-            <a className="button" href={`#/proposal/${rail.id}/new`}>
-              {say('rail.propose')}
-            </a>
-          </p>
+      <Split
+        aside={
+          <>
+            <Card title={say('rail.members')}>
+              <Members rail={rail} changed={changed} />
+            </Card>
+            <Card title={say('rail.rules')}>
+              <Facts isAmounts rows={rules} />
+              <Packs rail={rail} />
+              <details>
+                <summary>{say('rail.account')}</summary>
+                <Account address={rail.treasury} />
+              </details>
+              <a href="#/stop">{say('stop.title')}</a>
+            </Card>
+            <Card title={say('rail.charter')}>
+              {charters.length === 0 && (
+                <>
+                  <p>{say('rail.charter-elsewhere')}</p>
+                  <pre>{page.charterHash}</pre>
+                </>
+              )}
+              {charters.map(charter => (
+                <CharterView key={charter.name} charter={charter} />
+              ))}
+            </Card>
+          </>
+        }
+      >
+        <Card title={say('rail.proposals')}>
           <Proposals rail={rail} proposals={proposals} unreadable={unreadable} />
           {limit > MAX_LISTED && !more.data && more.pending}
           {proposals.length + unreadable.length < proposalCount && (
-            <p>
-              <button type="button" onClick={() => setLimit(proposalCount)}>
-                {say('rail.older')}
-              </button>
-            </p>
+            <button type="button" onClick={() => setLimit(proposalCount)}>
+              {say('rail.older')}
+            </button>
           )}
-        </section>
-        <section>
-          {!rail.isEarlierRelease && <Pools rail={rail} changed={changed} />}
-          {!rail.isEarlierRelease && <Rounds rail={rail} changed={changed} />}
-        </section>
-      </div>
-      <div className="columns">
-        <section>
-          <h2>{say('rail.members')}</h2>
-          <Members rail={rail} changed={changed} />
-        </section>
-        <section>
-          <h2>{say('rail.rules')}</h2>
-          <Facts isAmounts rows={rules} />
-          <h2>{say('rail.charter')}</h2>
-          {charters.length === 0 && (
-            <>
-              <p>{say('rail.charter-elsewhere')}</p>
-              <pre>{page.charterHash}</pre>
-            </>
-          )}
-          {charters.map(charter => (
-            <CharterView key={charter.name} charter={charter} />
-          ))}
-        </section>
-      </div>
-      <p className="actions">
-        <a href="#/stop">{say('stop.title')}</a>
-        <Share title={name} />
-      </p>
-    </article>
+        </Card>
+        {!rail.isEarlierRelease && <Rounds rail={rail} changed={changed} />}
+        {!rail.isEarlierRelease && <Pools rail={rail} changed={changed} />}
+      </Split>
+    </Page>
   )
 }
 
@@ -99,15 +105,20 @@ function Proposals({ rail, proposals, unreadable }: Pick<RailState, 'rail' | 'pr
     const described = calls.filter(({ sentence }) => sentence && sentence.key !== 'linkFeed')
     // Of several calls, a sentence would tell only one.
     const only = described.length === 1 && titles.length === 1 ? described[0] : undefined
+    const notes = [
+      state === 'active' && say('proposal.is-active', { until: formats.moment(locale, votingEndsAt) }),
+      ...new Set(cited.map(evidence => say(`evidence.is-${evidence.state}`))),
+      needsConsent && say('proposal.consent'),
+    ]
     return {
       href: `#/proposal/${rail.id}/${proposalId}`,
       main: titles.join(' · ') || say('act.nothing'),
-      side: [
-        say(`proposal.is-${state}`, { until: formats.moment(locale, votingEndsAt) }),
-        ...new Set(cited.map(evidence => say(`evidence.is-${evidence.state}`))),
-        ...(needsConsent ? [say('proposal.consent')] : []),
-      ].join(' '),
-      about: only && <Sentence call={only} />,
+      side: <StateBadge state={state} />,
+      about: (
+        <>
+          {only && <Sentence call={only} />} {notes.filter(Boolean).join(' ')}
+        </>
+      ),
     }
   })
   const unread = unreadable.map(id => ({ href: `#/proposal/${rail.id}/${id}`, main: say('decision.unreadable') }))

@@ -1,4 +1,5 @@
 /** The pools and subsidies on a rail's page. Each row reads by itself, so one that fails hides no other. */
+
 import { planCollection } from '@nexus/cover/onchain/pools/collect'
 import { describePool, readDeposits } from '@nexus/cover/onchain/pools/describe-pool'
 import { poolIdOf } from '@nexus/cover/onchain/pools/read'
@@ -6,6 +7,7 @@ import { type Funded, readFunded } from '@nexus/governance/rail/funded'
 import type { RailView } from '@nexus/governance/rail/read'
 import { type Hex, isAddressEqual } from 'viem'
 import { keepingTerms, readOffer } from '../pools/read.ts'
+import { Card } from '../ui/layout.tsx'
 import { useLive } from '../ui/live.tsx'
 import * as formats from '../words/formats.ts'
 import { FetchDue } from './fetch-due.tsx'
@@ -22,8 +24,7 @@ export function Pools({ rail, changed }: { rail: RailView; changed: () => void }
   const { data: funded, pending } = useLive(`funded by ${rail.governor}`, suite => readFunded(suite, rail))
   const poolIds = funded ? poolIdsOf(rail, funded) : []
   return (
-    <>
-      <h2>{say('rail.pools')}</h2>
+    <Card title={say('rail.pools')}>
       {!funded && pending}
       {funded && poolIds.length === 0 && <p>{say('rail.no-pools')}</p>}
       <ul className="rows">
@@ -38,7 +39,7 @@ export function Pools({ rail, changed }: { rail: RailView; changed: () => void }
           <Subsidy key={id} id={id} />
         ))}
       </ul>
-    </>
+    </Card>
   )
 }
 

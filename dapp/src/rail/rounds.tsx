@@ -7,6 +7,7 @@ import type { Suite } from '../chain/open.ts'
 import { phaseText } from '../round/phase.ts'
 import { roundsOn } from '../round/read.ts'
 import { useRoundWords } from '../round/words.ts'
+import { Card } from '../ui/layout.tsx'
 import { useLive } from '../ui/live.tsx'
 import * as formats from '../words/formats.ts'
 import { FetchDue } from './fetch-due.tsx'
@@ -17,15 +18,14 @@ import { useRailWords } from './words.ts'
 export function Rounds({ rail, changed }: { rail: RailView; changed: () => void }) {
   const { say } = useRailWords()
   return (
-    <>
-      <h2>{say('rail.rounds')}</h2>
+    <Card title={say('rail.rounds')}>
       {rail.rounds.length === 0 && <p>{say('rail.no-rounds')}</p>}
       <ul className="rows">
         {rail.rounds.toReversed().map(address => (
           <Round key={address} address={address} treasury={rail.treasury} changed={changed} />
         ))}
       </ul>
-    </>
+    </Card>
   )
 }
 

@@ -4,6 +4,19 @@ import type { RailMessages, useRailWords } from './words.ts'
 
 /** By contract and function. These texts load with the pages of rails, and not with the first page. */
 const titles: Readonly<Record<string, keyof RailMessages>> = {
+  'ComponentRegistry.suspendUrgently': 'action.suspendUrgently',
+  'ComponentRegistry.openCase': 'action.openCase',
+  'ComponentRegistry.confirm': 'action.confirm',
+  'ComponentRegistry.suspend': 'action.suspend',
+  'ComponentRegistry.dismiss': 'action.dismiss',
+  'ComponentRegistry.delist': 'action.delist',
+  'EvidenceHearings.extendDispute': 'action.extendDispute',
+  'EvidenceRegistry.extendDispute': 'action.extendDispute',
+  'NexusValidationModule.renewSeat': 'action.renewSeat',
+  'PoolCompensation.listPool': 'action.listPool',
+  'Safe.setGuard': 'action.setGuard',
+  'CommonsFund.announce': 'action.setLimit',
+  'Asset.approve': 'action.approve',
   'RailBook.enablePack': 'action.enable',
   'RailBook.disablePack': 'action.disable',
   'RailBook.endorse': 'action.endorse',
@@ -28,3 +41,7 @@ export function titlesOf(words: ReturnType<typeof useRailWords>, calls: readonly
   const main = calls.filter(call => !(isEndorsement && isBrought(call)))
   return summaryOf(words, main, act => titles[act] && words.say(titles[act]))
 }
+
+/** The most dangerous thing that calls do. */
+export const titleOf = (words: ReturnType<typeof useRailWords>, calls: readonly DecodedCall[]): string =>
+  titlesOf(words, calls)[0] ?? words.say('act.nothing')

@@ -10,8 +10,9 @@ import {
 import type { RoundOnChain } from '@nexus/funding/chain/round'
 import { plainPerson, type Resident, readResidents } from '@nexus/funding/residents'
 import { useState } from 'react'
-import { type Address, type Hex, isAddress, isAddressEqual, stringToHex } from 'viem'
+import { type Address, type Hex, isAddressEqual, stringToHex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
+import { AddressField, addressIn } from '../ui/address.tsx'
 import type { Typed } from '../ui/form.tsx'
 import { Field } from '../ui/form.tsx'
 import { OpenFile } from '../ui/open-file.tsx'
@@ -34,8 +35,8 @@ export function Attest({ round }: { round: RoundOnChain }) {
   }
 
   function oneResident(typed: Typed): Resident[] {
-    const [account, person] = [typed('resident'), typed('person')]
-    if (!isAddress(account, { strict: false }) || !person) throw new Impossible(say('run.bad-resident'))
+    const [account, person] = [addressIn(typed('resident')), typed('person')]
+    if (!account || !person) throw new Impossible(say('run.bad-resident'))
     return [{ account, person: plainPerson(person) }]
   }
 
@@ -67,7 +68,7 @@ export function Attest({ round }: { round: RoundOnChain }) {
       plan={plan}
       result={say(table ? 'run.attested-all' : 'run.attested')}
     >
-      <Field label={say('run.resident')} name="resident" isCode />
+      <AddressField label={say('run.resident')} name="resident" />
       <Field label={say('run.person')} name="person" isCode />
       <OpenFile label={say('run.list')} opened={(_, bytes) => open(bytes)} types=".csv,.tsv,.txt,.xlsx,.ods" />
       {table && <p>{say('run.list-read', { count: table.length })}</p>}

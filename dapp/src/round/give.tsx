@@ -56,7 +56,7 @@ export function Give({ state: { round, asset, tokens }, token, gifts, changed, d
   }
   return (
     <>
-      {sum > 0n && <p>{say('give.text', { amount: amount(sum), until })}</p>}
+      {sum > 0n && <p key={amount(sum)}>{say('give.text', { amount: amount(sum), until })}</p>}
       <Sending
         name={`give.${address}`}
         plan={plan}

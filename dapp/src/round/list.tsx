@@ -1,5 +1,5 @@
 import { dataText } from '@nexus/governance/published-text'
-import { Links } from '../ui/lists.tsx'
+import { Card, Empty, Grid, Page } from '../ui/layout.tsx'
 import { useLive } from '../ui/live.tsx'
 import { newestRounds } from './newest.ts'
 import { phaseText } from './phase.ts'
@@ -9,15 +9,20 @@ export function RoundsPage() {
   const words = useRoundWords()
   const { data, pending } = useLive('rounds', async suite => (suite.manifest.funding ? newestRounds(suite) : []))
   if (!data) return pending
-  const links = data.map(round => ({
-    href: `#/round/${round.address}`,
-    main: <bdi>{dataText(round.terms.metadataURI) || words.say('round.unnamed')}</bdi>,
-    about: phaseText(words, round),
-  }))
   return (
-    <>
-      <h1>{words.say('home.rounds')}</h1>
-      <Links links={links} none={words.say('home.no-rounds')} />
-    </>
+    <Page title={words.say('home.rounds')} lead={words.say('round.how')}>
+      {data.length === 0 && <Empty>{words.say('home.no-rounds')}</Empty>}
+      <Grid>
+        {data.map(round => (
+          <Card
+            key={round.address}
+            href={`#/round/${round.address}`}
+            title={<bdi>{dataText(round.terms.metadataURI) || words.say('round.unnamed')}</bdi>}
+          >
+            <p>{phaseText(words, round)}</p>
+          </Card>
+        ))}
+      </Grid>
+    </Page>
   )
 }

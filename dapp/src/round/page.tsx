@@ -5,10 +5,12 @@ import { useDeferredValue, useMemo, useState } from 'react'
 import type { Address } from 'viem'
 import { assetsIn } from '../ui/amount.tsx'
 import { Select } from '../ui/form.tsx'
-import { Headline } from '../ui/headline.tsx'
-import { Facts } from '../ui/lists.tsx'
+import { Card, Empty, Page, Split } from '../ui/layout.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Share } from '../ui/share.tsx'
+import { Stats } from '../ui/stats.tsx'
+import { Timeline } from '../ui/timeline.tsx'
+import { useOwnAccount } from '../wallet/account.ts'
 import * as formats from '../words/formats.ts'
 import { Apply } from './apply.tsx'
 import { Computed } from './computed.tsx'
@@ -37,7 +39,7 @@ function RoundScreen({ state, changed }: { state: RoundState; changed: () => voi
   const { terms, projects, poolAssets, phase } = round
   const [token, setToken] = useState(0)
   const [typed, setTyped] = useState<Typed>({})
-  const [account, setAccount] = useState<Address | null>(null)
+  const [account, setAccount] = useOwnAccount()
   const gifts = useMemo(() => giftsIn(typed, state, token), [typed, state, token])
   const counted = useDeferredValue(gifts) // a large round takes longer to compute than a key press
   const estimates = useMemo(() => {
@@ -47,93 +49,106 @@ function RoundScreen({ state, changed }: { state: RoundState; changed: () => voi
       .map(([projectId, assets]) => ({ projectId, token, assets }))
     return estimateMatch({ round: description, donations, mode: 'add', account: account ?? undefined }).projects
   }, [counted, token, account, description])
-  const title = formats.amount(locale, poolAssets, asset)
-  const name = dataText(terms.metadataURI)
+  const title = dataText(terms.metadataURI) || say('round.unnamed')
+  const givenAssets = projects.reduce((sum, one) => sum + (one.status === 'accepted' ? one.contributed : 0n), 0n)
   const isOpen = phase === 'contribution'
   return (
-    <article className="payout round">
-      <Headline title={title} lead={say('round.pool')} />
-      <p className="next">{phaseText(words, round)}</p>
-      {name && (
-        <p className="name" dir="auto">
-          {name}
-        </p>
-      )}
-      <p>
-        {say('round.how')}{' '}
-        {terms.metadataURI.startsWith('https://') && (
-          <a href={terms.metadataURI} rel="noreferrer">
-            {say('round.about')}
-          </a>
-        )}
-      </p>
-      <h2>{say('projects.title')}</h2>
-      {projects.length === 0 && <p>{say('projects.none')}</p>}
-      {round.phase === 'application' && round.timestamp < terms.applyUntil && (
-        <div className="actions">
-          <Apply round={round} changed={changed} />
-        </div>
-      )}
-      {isOpen && projects.length > 0 && <p>{say('give.choose')}</p>}
-      {isOpen && tokens.length > 1 && (
-        <Select
-          label={say('give.token')}
-          options={[...tokens.keys()]}
-          textOf={n => tokens[n]?.symbol ?? ''}
-          value={token}
-          changed={setToken}
-        />
-      )}
-      <ul className="projects">
-        {projects.map(project => (
-          <Project
-            key={project.projectId}
-            state={state}
-            project={project}
-            estimate={estimates[project.projectId]}
-            giftAsset={tokens[token] ?? asset}
-            {...(isOpen && {
-              typed: typed[project.projectId] ?? '',
-              type: text => setTyped({ ...typed, [project.projectId]: text }),
-            })}
-          />
-        ))}
-      </ul>
-      {isOpen && projects.length > 0 && (
+    <Page
+      className="round"
+      eyebrow={<a href="#/rounds">{say('home.rounds')}</a>}
+      title={<bdi>{title}</bdi>}
+      lead={phaseText(words, round)}
+      actions={
         <>
-          <h2>{say('give.title')}</h2>
-          <Give state={state} token={token} gifts={gifts} changed={changed} done={() => setTyped({})} />
-          <h2>{say('mine.title')}</h2>
-          <Mine state={state} account={account} chosen={setAccount} changed={changed} />
+          {terms.metadataURI.startsWith('https://') && (
+            <a href={terms.metadataURI} rel="noreferrer">
+              {say('round.about')}
+            </a>
+          )}
+          <Share title={title} />
         </>
-      )}
-      <Rules round={round} />
-      <Computed state={state} />
-      <Run state={state} changed={changed} />
-      <p className="actions">
-        <Share title={`${title} ${say('round.pool')}`} />
-      </p>
-    </article>
+      }
+    >
+      <Stats
+        items={[
+          { label: say('round.match'), value: formats.amount(locale, poolAssets, asset), hint: say('round.pool') },
+          { label: say('project.given'), value: formats.amount(locale, givenAssets, asset) },
+          { label: say('rules.cap'), value: formats.percent(locale, BigInt(terms.capBps) * 10n ** 14n) },
+        ]}
+      />
+      <Split
+        aside={
+          <>
+            {isOpen && projects.length > 0 && (
+              <Card title={say('give.title')}>
+                <Give state={state} token={token} gifts={gifts} changed={changed} done={() => setTyped({})} />
+                <h2>{say('mine.title')}</h2>
+                <Mine state={state} account={account} chosen={setAccount} changed={changed} />
+              </Card>
+            )}
+            <Card title={say('rules.title')}>
+              <p>{say('round.how')}</p>
+              <Dates round={round} />
+              <Computed state={state} />
+              <Run state={state} changed={changed} />
+            </Card>
+          </>
+        }
+      >
+        <h2 className="visually-hidden">{say('projects.title')}</h2>
+        {projects.length === 0 && <Empty>{say('projects.none')}</Empty>}
+        {round.phase === 'application' && round.timestamp < terms.applyUntil && (
+          <div className="actions">
+            <Apply round={round} changed={changed} />
+          </div>
+        )}
+        {isOpen && projects.length > 0 && <p>{say('give.choose')}</p>}
+        {isOpen && tokens.length > 1 && (
+          <Select
+            label={say('give.token')}
+            options={[...tokens.keys()]}
+            textOf={n => tokens[n]?.symbol ?? ''}
+            value={token}
+            changed={setToken}
+          />
+        )}
+        <ul className="projects cards">
+          {projects.map(project => (
+            <Project
+              key={project.projectId}
+              state={state}
+              project={project}
+              estimate={estimates[project.projectId]}
+              giftAsset={tokens[token] ?? asset}
+              {...(isOpen && {
+                typed: typed[project.projectId] ?? '',
+                type: text => setTyped({ ...typed, [project.projectId]: text }),
+              })}
+            />
+          ))}
+        </ul>
+      </Split>
+    </Page>
   )
 }
 
-function Rules({ round: { terms } }: { round: RoundState['round'] }) {
+function Dates({ round: { terms, timestamp, status } }: { round: RoundState['round'] }) {
   const { say, locale } = useRoundWords()
   const time = (seconds: number) => formats.moment(locale, seconds)
+  function step(title: string, from: number, until: number, text = time(until)) {
+    const isCurrent = timestamp >= from && status !== 'cancelled'
+    return { title, time: text, state: timestamp >= until ? 'done' : isCurrent ? 'current' : 'upcoming' } as const
+  }
+  const { applyUntil, contributeFrom, contributeUntil, reviewUntil, payoutUntil } = terms
   return (
-    <>
-      <h2>{say('rules.title')}</h2>
-      <Facts
-        isAmounts
-        rows={[
-          [say('rules.apply'), time(terms.applyUntil)],
-          [say('rules.give'), `${time(terms.contributeFrom)} – ${time(terms.contributeUntil)}`],
-          [say('rules.review'), time(terms.reviewUntil)],
-          [say('rules.payout'), time(terms.payoutUntil)],
-          [say('rules.cap'), formats.percent(locale, BigInt(terms.capBps) * 10n ** 14n)],
-        ]}
-      />
-    </>
+    <Timeline
+      steps={[
+        step(say('rules.apply'), 0, applyUntil),
+        step(say('rules.give'), contributeFrom, contributeUntil, `${time(contributeFrom)} – ${time(contributeUntil)}`),
+        step(say('rules.review'), contributeUntil, reviewUntil),
+        step(say('rules.payout'), reviewUntil, payoutUntil),
+      ]}
+    />
   )
 }
 

@@ -2,6 +2,7 @@ import type { Asset } from '@nexus/cover/onchain/asset'
 import type { ProjectEstimate } from '@nexus/funding/chain/estimate'
 import type { ProjectOnChain } from '@nexus/funding/chain/round'
 import { AmountField } from '../ui/amount.tsx'
+import { Bar } from '../ui/bar.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useRead } from '../ui/read.ts'
 import * as formats from '../words/formats.ts'
@@ -37,7 +38,7 @@ export function Project({ state: { round, asset }, project, estimate, typed = ''
   const isFinal = round.status === 'matched'
   const { matchedAssets: matched = 0n, changeAssets = 0n } = estimate ?? {}
   return (
-    <li>
+    <li className="card">
       <h3>{title}</h3>
       {uri.startsWith('https://') && (
         <a href={uri} rel="noreferrer">
@@ -49,6 +50,7 @@ export function Project({ state: { round, asset }, project, estimate, typed = ''
       ) : (
         <>
           <Facts
+            key={`${matched} ${contributed}`}
             isAmounts
             rows={[
               [say('project.given'), amount(contributed)],
@@ -58,7 +60,11 @@ export function Project({ state: { round, asset }, project, estimate, typed = ''
                 : [say('project.estimate'), formats.about(locale, matched, asset)],
             ]}
           />
-          <Bar part={matched} of={round.poolAssets} />
+          <Bar
+            label={say('round.match')}
+            segments={[{ value: Number(matched), tone: 'accent' }]}
+            max={Number(round.poolAssets)}
+          />
           {type && (
             <>
               <AmountField
@@ -68,7 +74,11 @@ export function Project({ state: { round, asset }, project, estimate, typed = ''
                 changed={type}
               />
               <p role="status">
-                {changeAssets > 0n && say('project.through-you', { more: formats.about(locale, changeAssets, asset) })}
+                {changeAssets > 0n && (
+                  <span key={`${changeAssets}`}>
+                    {say('project.through-you', { more: formats.about(locale, changeAssets, asset) })}
+                  </span>
+                )}
               </p>
             </>
           )}
@@ -78,10 +88,3 @@ export function Project({ state: { round, asset }, project, estimate, typed = ''
     </li>
   )
 }
-
-/** The numbers beside it say the same. */
-const Bar = ({ part, of }: { part: bigint; of: bigint }) => (
-  <svg viewBox="0 0 1000 10" preserveAspectRatio="none" aria-hidden="true">
-    <rect width={of === 0n ? 0 : Number((part * 1000n) / of)} height="10" />
-  </svg>
-)

@@ -1,4 +1,6 @@
 import { useRailWords } from '../rail/words.ts'
+import { Badge } from '../ui/badge.tsx'
+import { Card, Grid, Page } from '../ui/layout.tsx'
 import { Links } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import * as formats from '../words/formats.ts'
@@ -20,15 +22,16 @@ export function StopPage() {
     }
   })
   return (
-    <>
-      <h1>{say('stop.title')}</h1>
-      <p>{say('stop.text')}</p>
-      {parts.map(part => (
-        <PartView key={part.name} part={part} changed={again} />
-      ))}
-      <h2>{say('stop.past')}</h2>
-      <Links links={links} none={say('stop.none')} />
-    </>
+    <Page eyebrow={<a href="#/decisions">{say('board.title')}</a>} title={say('stop.title')} lead={say('stop.text')}>
+      <Grid columns={2}>
+        {parts.map(part => (
+          <PartView key={part.name} part={part} changed={again} />
+        ))}
+        <Card title={say('stop.past')}>
+          <Links links={links} none={say('stop.none')} />
+        </Card>
+      </Grid>
+    </Page>
   )
 }
 
@@ -36,12 +39,17 @@ function PartView({ part, changed }: { part: Part; changed: () => void }) {
   const { say, locale } = useRailWords()
   const { name, pausedUntil } = part
   return (
-    <section>
-      <h2>{say(`stop.${name}`)}</h2>
-      <p>
-        {pausedUntil === null ? say('stop.runs') : say('stop.until', { until: formats.moment(locale, pausedUntil) })}
-      </p>
+    <Card
+      title={say(`stop.${name}`)}
+      side={
+        pausedUntil === null ? (
+          <Badge tone="good">{say('stop.runs')}</Badge>
+        ) : (
+          <Badge tone="bad">{say('stop.until', { until: formats.moment(locale, pausedUntil) })}</Badge>
+        )
+      }
+    >
       <Stop part={part} changed={changed} />
-    </section>
+    </Card>
   )
 }

@@ -1,10 +1,15 @@
 import { NexusError } from '@nexus/kit/errors'
+import { useState } from 'react'
 import { isHash } from 'viem'
 import type { Suite } from '../../chain/open.ts'
+import { useSuite } from '../../chain/suite.tsx'
 import { indexName } from '../../index/phrases.ts'
-import { coverLink } from '../../pools/cover-link.ts'
+import { CoverCard } from '../../pools/cover-card.tsx'
 import { coversOnSale } from '../../pools/read.ts'
+import { coverTitle } from '../../pools/titles.ts'
 import { usePoolsWords } from '../../pools/words.ts'
+import { Field } from '../../ui/form.tsx'
+import { Card, Empty, Grid, Page } from '../../ui/layout.tsx'
 import { fromLink, inLink } from '../../ui/link.ts'
 import type { Link } from '../../ui/lists.tsx'
 import { Links } from '../../ui/lists.tsx'
@@ -35,24 +40,48 @@ async function readAll(suite: Suite) {
   return { ofPools, missing, offers: [...offers, ...others.filter(({ hash }) => !priced.has(hash))] }
 }
 
+/** A longer list gets a search field. */
+const MAX_UNSEARCHED = 3
+
+const searchable = (text: string) => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase()
+
 function AllOffers() {
   const words = useMoneyWords()
   const { say } = words
   const pools = usePoolsWords()
   const { data, pending } = useLive('offers', readAll)
-  const links = data && [
-    ...data.ofPools.map(cover => coverLink(pools, cover)),
-    ...data.offers.map(offer => offerLink(words, offer)),
-  ]
+  // Only the earlier books sell signed offers.
+  const hasQuotes = Object.keys(useSuite().manifest.pools).length > 0
+  const [search, setSearch] = useState('')
+  const { ofPools = [], offers = [], missing = 0 } = data ?? {}
+  const terms = searchable(search).split(/\s+/)
+  const found = ofPools.filter(offer => terms.every(term => searchable(coverTitle(pools, offer)).includes(term)))
   return (
-    <>
-      <h1>{say('home.buy-cover')}</h1>
-      {links ? <Links links={links} none={data.missing > 0 ? '' : say('offers.none')} /> : pending}
-      {data && data.missing > 0 && <p>{say('offers.missing', { missing: data.missing })}</p>}
-      <h2>{say('offers.file')}</h2>
-      <p>{say('offers.intro')}</p>
-      <OpenFile label={say('offers.file')} opened={openOffer} />
-    </>
+    <Page title={say('home.buy-cover')} lead={pools.say('offers.lead')}>
+      {(ofPools.length > MAX_UNSEARCHED || search) && (
+        <Field label={pools.say('offers.search')} type="search" changed={setSearch} />
+      )}
+      {data
+        ? found.length + offers.length + missing === 0 && (
+            <Empty>{search ? pools.say('offers.no-match') : say('offers.none')}</Empty>
+          )
+        : pending}
+      <Grid>
+        {found.map(offer => (
+          <CoverCard key={offer.coverId} offer={offer} />
+        ))}
+      </Grid>
+      <Card>
+        <Links links={offers.map(offer => offerLink(words, offer))} />
+      </Card>
+      {missing > 0 && <p>{say('offers.missing', { missing })}</p>}
+      {hasQuotes && (
+        <Card title={say('offers.file')}>
+          <p>{say('offers.intro')}</p>
+          <OpenFile label={say('offers.file')} opened={openOffer} />
+        </Card>
+      )}
+    </Page>
   )
 }
 

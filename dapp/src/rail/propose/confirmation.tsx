@@ -1,4 +1,5 @@
 import { railGovernorAbi } from '@nexus/chain/abi/RailGovernor'
+import { needsCaution } from '@nexus/governance/effects/caution'
 import type { RailView } from '@nexus/governance/rail/read'
 import { NexusError } from '@nexus/kit/errors'
 import { isRevert } from '@nexus/lib/errors'
@@ -7,6 +8,7 @@ import { useSuite } from '../../chain/suite.tsx'
 import { Changes, Exact } from '../../decision/changes.tsx'
 import { printableLines } from '../../ui/untrusted.ts'
 import { Impossible, Sending } from '../../wallet/sending.tsx'
+import { titleOf } from '../titles.ts'
 import { useRailWords } from '../words.ts'
 import { type Draft, planDraft } from './draft.ts'
 import { refusalText } from './refusals.ts'
@@ -33,7 +35,8 @@ export function Confirmation({ rail, draft, edit }: { rail: RailView; draft: Dra
     return <p>{created && <a href={`#/proposal/${rail.id}/${created.args.proposalId}`}>{say('confirm.done')}</a>}</p>
   }
   return (
-    <>
+    <div className={needsCaution({ calls: content.calls, effects }) ? 'cautious' : ''}>
+      <h1>{titleOf(railWords, content.calls)}</h1>
       <Changes calls={content.calls} money={money} effects={effects} />
       {content.track === 'rail alone' ? (
         <p>{say('confirm.alone')}</p>
@@ -44,7 +47,7 @@ export function Confirmation({ rail, draft, edit }: { rail: RailView; draft: Dra
       )}
       <h2>{railWords.say('decision.why')}</h2>
       <blockquote dir="auto">{printableLines(proposal.description)}</blockquote>
-      <Exact calls={content.calls} cited={content.cited} />
+      <Exact calls={content.calls} cited={content.cited} effects={effects} />
       <Sending
         name={`propose.${rail.governor}.${proposalId}`}
         only="wallets"
@@ -56,6 +59,6 @@ export function Confirmation({ rail, draft, edit }: { rail: RailView; draft: Dra
           </button>
         }
       />
-    </>
+    </div>
   )
 }

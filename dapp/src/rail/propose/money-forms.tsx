@@ -1,12 +1,10 @@
-import { assetAt } from '@nexus/cover/onchain/asset'
 import { feeSchema, MAX_PERIOD_DAYS, parseBudget } from '@nexus/governance/rail/rail-file'
 import { useState } from 'react'
 import { getAddress } from 'viem'
 import { useSuite } from '../../chain/suite.tsx'
+import { useTokenAmount } from '../../decision/builder/token-amount.tsx'
 import { AddressField } from '../../ui/address.tsx'
-import { AmountField } from '../../ui/amount.tsx'
-import { Field, Select } from '../../ui/form.tsx'
-import { useLive } from '../../ui/live.tsx'
+import { Field } from '../../ui/form.tsx'
 import { readDecimal } from '../../words/read-decimal.ts'
 import { ActionForm, type FormProps } from './action-form.tsx'
 import { useBudgetAmount } from './budget-amount.tsx'
@@ -26,32 +24,17 @@ export function SpendForm(props: FormProps) {
 export function BudgetForm(props: FormProps) {
   const { say } = useProposeWords()
   const suite = useSuite()
-  const symbols = Object.keys(suite.manifest.assets)
-  const { data: assets, pending } = useLive('assets', ({ manifest }) =>
-    Promise.all(Object.values(manifest.assets).map(token => assetAt(suite, token))),
-  )
-  const [chosen, setChosen] = useState(Math.max(0, symbols.indexOf(props.rail.budget?.asset.symbol ?? '')))
-  const [text, setText] = useState('')
-  const asset = assets?.[chosen]
+  const amount = useTokenAmount(say('form.amount'), props.rail.budget?.asset.symbol)
   return (
     <ActionForm
       {...props}
-      instead={!assets && pending}
+      instead={amount.pending}
       action={async typed => ({
         kind: 'setBudget',
-        budget: await parseBudget(suite, `${text} ${symbols[chosen]}`, Number(typed('days'))),
+        budget: await parseBudget(suite, amount.written, Number(typed('days'))),
       })}
     >
-      {symbols.length > 1 && (
-        <Select
-          label={say('form.token')}
-          options={[...symbols.keys()]}
-          textOf={n => symbols[n] ?? ''}
-          value={chosen}
-          changed={setChosen}
-        />
-      )}
-      {asset && <AmountField label={say('form.amount')} asset={asset} value={text} changed={setText} required />}
+      {amount.fields}
       <Field label={say('form.days')} hint={say('form.once')} name="days" type="number" min={1} max={MAX_PERIOD_DAYS} />
     </ActionForm>
   )

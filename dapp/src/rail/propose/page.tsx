@@ -1,8 +1,9 @@
 import type { RailAction } from '@nexus/governance/rail/actions/action'
 import { findRail, type RailView, readRail } from '@nexus/governance/rail/read'
 import { printable } from '@nexus/kit/printable'
-import type { ComponentType } from 'react'
-import { Links } from '../../ui/lists.tsx'
+import type { ComponentType, ReactNode } from 'react'
+import { ActionList } from '../../decision/builder/action-list.tsx'
+import { Page } from '../../ui/layout.tsx'
 import { useLive } from '../../ui/live.tsx'
 import { useRailWords } from '../words.ts'
 import type { FormProps } from './action-form.tsx'
@@ -41,41 +42,32 @@ export function NewProposalPage({ rail: id, action }: { rail: string; action: st
     readRail(suite, await findRail(suite, id)),
   )
   if (!rail) return pending
-  const kind = isKind(action) ? action : null
-  const Form = kind && actions[kind].Form
+  const home = <a href={`#/rail/${rail.id}`}>{say('rail.link', { rail: printable(rail.name) })}</a>
+  if (!isKind(action)) return <Actions rail={rail} home={home} />
+  const { Form } = actions[action]
   return (
-    <article className="decision">
-      <p className="links">
-        <a href={`#/rail/${rail.id}`}>{say('rail.link', { rail: printable(rail.name) })}</a>
-        {kind && <a href={`#/proposal/${rail.id}/new`}>{say('rail.propose')}</a>}
-      </p>
-      {kind && Form ? <Form rail={rail} kind={kind} /> : <Actions rail={rail} />}
+    <article>
+      <p className="eyebrow">{home}</p>
+      <Form key={action} rail={rail} kind={action} />
     </article>
   )
 }
 
-function Actions({ rail }: { rail: RailView }) {
+function Actions({ rail, home }: { rail: RailView; home: ReactNode }) {
   const { say } = useProposeWords()
   const titles = useRailWords()
-  const linksOf = (group: string) =>
-    Object.keys(actions)
-      .filter(isKind)
-      .filter(kind => actions[kind].group === group)
-      .map(kind => ({
-        href: `#/proposal/${rail.id}/new/${kind}`,
-        main: titles.say(`action.${kind}`),
-        about: say(`about.${kind}`),
-      }))
+  const links = Object.keys(actions)
+    .filter(isKind)
+    .map(kind => ({
+      group: say(`group.${actions[kind].group}`),
+      href: `#/proposal/${rail.id}/new/${kind}`,
+      main: titles.say(`action.${kind}`),
+      about: say(`about.${kind}`),
+    }))
   return (
-    <>
-      <h1>{titles.say('rail.propose')}</h1>
+    <Page eyebrow={home} title={titles.say('rail.propose')} lead={say('builder.lead')}>
       {rail.isEarlierRelease && <p role="note">{say('refused.earlier-rail')}</p>}
-      {(['money', 'covers', 'rounds'] as const).map(group => (
-        <section key={group}>
-          <h2>{say(`group.${group}`)}</h2>
-          <Links links={linksOf(group)} />
-        </section>
-      ))}
-    </>
+      <ActionList actions={links} />
+    </Page>
   )
 }

@@ -20,7 +20,7 @@ const MAX_OFFERS = 60
 const OTHER = 'other'
 
 /** An offer that cannot be read is left out: its ID can still be pasted. */
-async function readOffers(suite: Suite, coverIds: readonly Hex[]): Promise<OfferDescription[]> {
+export async function readOffers(suite: Suite, coverIds: readonly Hex[]): Promise<OfferDescription[]> {
   const read = await Promise.allSettled([...new Set(coverIds)].slice(0, MAX_OFFERS).map(id => readOffer(suite, id)))
   return read.flatMap(one => (one.status === 'fulfilled' ? [one.value] : []))
 }
@@ -44,7 +44,7 @@ async function readSponsored(suite: Suite, rail: RailView): Promise<OfferDescrip
 /** The ID in a text, which can be the link of its page. */
 const findId = (text: string) => /(?:^|\/)(0x[0-9a-f]{64})(?:\?.*)?$/i.exec(text.trim())?.[1] as Hex | undefined
 
-const idIn = (typed: Typed): Hex => findId(typed('id')) ?? findId(typed('pasted')) ?? '0x'
+export const idIn = (typed: Typed): Hex => findId(typed('id')) ?? findId(typed('pasted')) ?? '0x'
 
 interface PickProps {
   of: 'pool' | 'cover'
@@ -52,7 +52,7 @@ interface PickProps {
 }
 
 /** Chooses a pool or a cover by its name. One that is not listed is pasted. */
-function Pick({ of, offers }: PickProps) {
+export function Pick({ of, offers }: PickProps) {
   const { say, locale } = useProposeWords()
   const words = usePoolsWords()
   const [isOther, setOther] = useState(false)

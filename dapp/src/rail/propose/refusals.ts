@@ -2,7 +2,7 @@ import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { Impossible } from '../../wallet/sending.tsx'
 import type { useProposeWords } from './words.ts'
 
-/** The refusals of `planAction` that the forms can lead to. */
+/** The refusals of `planAction` and `planDecisionAction` that the forms can lead to. */
 const TRANSLATED = [
   'earlier-rail',
   'no-budget',
@@ -18,6 +18,10 @@ const TRANSLATED = [
   'no-seller',
   'bad-seller',
   'bad-terms',
+  'bad-calls',
+  'no-such-contract',
+  'no-rationale',
+  'for-a-panel',
 ] as const
 
 /** Why there is no proposal, in the reader's language. */

@@ -1,0 +1,57 @@
+import { assessmentHash } from '@nexus/governance/assessment'
+import type { DecisionAction } from '@nexus/governance/nvm/actions'
+import { type ReactNode, useState } from 'react'
+import type { Hex } from 'viem'
+import { useSuite } from '../../chain/suite.tsx'
+import { useProposeWords } from '../../rail/propose/words.ts'
+import { Field, type Typed } from '../../ui/form.tsx'
+import { OpenFile } from '../../ui/open-file.tsx'
+import { Impossible } from '../../wallet/sending.tsx'
+import { draftDecision } from './draft.ts'
+import { DraftForm } from './draft-form.tsx'
+import { Review } from './review.tsx'
+
+interface DecisionFormProps {
+  kind: DecisionAction['kind']
+  /** @throws Impossible */
+  action(typed: Typed): DecisionAction
+  instead?: ReactNode
+  /** Asks for a human-rights assessment. */
+  hasAssessment?: true
+  children: ReactNode
+}
+
+/** The form of one action of the NVM. */
+export function DecisionForm({ kind, action, instead, hasAssessment, children }: DecisionFormProps) {
+  const { say } = useProposeWords()
+  const suite = useSuite()
+  const [hash, setHash] = useState<Hex>()
+  function assessmentIn(url: string) {
+    if (url === '' && !hash) return undefined
+    if (!hash || !/^https:\/\/\S+$/.test(url)) throw new Impossible(say('form.bad-assessment'))
+    return { url, hash }
+  }
+  return (
+    <DraftForm
+      title={say(`nvm.${kind}`)}
+      about={say(`nvm.${kind}.about`)}
+      listHref="#/decision/new"
+      instead={instead}
+      read={typed => draftDecision(suite, action(typed), typed('reason'), assessmentIn(typed('assessment')))}
+      review={(draft, edit) => <Review draft={draft} edit={edit} />}
+    >
+      {children}
+      {hasAssessment && (
+        <>
+          <Field label={say('form.assessment')} name="assessment" isCode />
+          <OpenFile
+            label={say('form.assessment-file')}
+            types=".md,.txt"
+            opened={(_, bytes) => setHash(assessmentHash(bytes))}
+          />
+          <p role="status">{hash && say('form.file-read')}</p>
+        </>
+      )}
+    </DraftForm>
+  )
+}

@@ -1,0 +1,105 @@
+import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { refusalText } from '../../rail/propose/refusals.ts'
+import { useProposeWords } from '../../rail/propose/words.ts'
+import { Field, Form, type Typed } from '../../ui/form.tsx'
+import { Loading } from '../../ui/loading.tsx'
+import { messageOf } from '../../ui/message.ts'
+import { Impossible } from '../../wallet/sending.tsx'
+
+interface DraftFormProps<Draft> {
+  title: string
+  about: string
+  /** The list of actions. */
+  listHref: string
+  /** Builds and simulates the proposal. @throws Impossible */
+  read(typed: Typed): Promise<Draft>
+  review(draft: Draft, edit: () => void): ReactNode
+  /** Stands in the place of the form: that its choices are loading, or that there are none. */
+  instead?: ReactNode
+  /** A step that the reader must take first. It follows the refusal. */
+  remedy?: ReactNode
+  children: ReactNode
+}
+
+/** A builder's form with its reason, and then the review. The form keeps its values meanwhile. The NVM and rails share it. */
+export function DraftForm<Draft>({
+  title,
+  about,
+  listHref,
+  read,
+  review,
+  instead,
+  remedy,
+  children,
+}: DraftFormProps<Draft>) {
+  const words = useProposeWords()
+  const { say } = words
+  const [draft, setDraft] = useState<Draft | null>(null)
+  const [isReading, setReading] = useState(false)
+  const [error, setError] = useState<unknown>(null)
+  const top = useRef<HTMLDivElement>(null)
+
+  async function preview(typed: Typed): Promise<void> {
+    if (isReading) return
+    setReading(true)
+    setError(null)
+    try {
+      setDraft(await read(typed))
+    } catch (thrown) {
+      setError(thrown)
+    }
+    setReading(false)
+  }
+
+  // The button that was pressed is gone then, so the keyboard goes on at the top.
+  const shown = useRef(draft)
+  useEffect(() => {
+    if (shown.current === draft) return
+    shown.current = draft
+    top.current?.closest('main')?.focus({ preventScroll: true })
+    window.scrollTo(0, 0)
+  }, [draft])
+
+  return (
+    <div ref={top} className="decision builder">
+      <ol className="builder-steps">
+        <li>
+          <a href={listHref}>{say('builder.choose')}</a>
+        </li>
+        <li aria-current={draft ? undefined : 'step'}>{say('builder.fill')}</li>
+        <li aria-current={draft ? 'step' : undefined}>{say('builder.review')}</li>
+      </ol>
+      {draft && review(draft, () => setDraft(null))}
+      <div hidden={draft !== null}>
+        <h1>{title}</h1>
+        <p>{about}</p>
+        {instead || (
+          <Form sent={preview}>
+            {children}
+            <Field label={say('form.reason')} hint={say('form.public')} name="reason" required rows={3} />
+            <p className="actions">
+              <button type="submit" className="main">
+                {say('form.preview')}
+              </button>
+            </p>
+          </Form>
+        )}
+        {isReading && <Loading />}
+        {error !== null && (
+          <div role="alert" className="warning">
+            <p>{refusalText(words, error)}</p>
+            {!(error instanceof Impossible) && (
+              <details>
+                <summary>{say('builder.detail')}</summary>
+                <p className="source" lang="en" dir="ltr">
+                  {messageOf(error).split('\n')[0]}
+                </p>
+              </details>
+            )}
+          </div>
+        )}
+        {remedy}
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,29 @@
+import { type Assessment, needsAssessment } from '@nexus/governance/assessment'
+import { actionDocument, type DecisionAction, planDecisionAction } from '@nexus/governance/nvm/actions'
+import { readDraft } from '@nexus/governance/nvm/effects'
+import { encodeRationale } from '@nexus/governance/nvm/rationale'
+import { connect } from '@nexus/lib/connect'
+import { keccak256, stringify, stringToHex } from 'viem'
+import type { Suite } from '../../chain/open.ts'
+
+/** Encodes and simulates a decision. `proposal` is what is sent, and all else is decoded from it. */
+export async function draftDecision(
+  suite: Suite,
+  action: DecisionAction,
+  rationale: string,
+  assessment: Assessment | undefined,
+) {
+  const network = await connect(suite.base, suite.manifest)
+  const proposal = { calls: await planDecisionAction(network, action, rationale), rationale, assessment }
+  const hash = keccak256(stringToHex(stringify([proposal.calls, encodeRationale(proposal)])))
+  const decoded = await readDraft(network, proposal.calls)
+  return {
+    ...decoded,
+    proposal,
+    hash,
+    document: await actionDocument(action),
+    isAssessmentMissing: !assessment && needsAssessment(decoded.calls),
+  }
+}
+
+export type DecisionDraft = Awaited<ReturnType<typeof draftDecision>>

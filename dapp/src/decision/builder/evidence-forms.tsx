@@ -1,0 +1,140 @@
+import { listDisputes } from '@nexus/governance/disputes/list'
+import { caseSteps } from '@nexus/governance/nvm/actions'
+import { listComponents } from '@nexus/governance/registry/component'
+import type { ReactNode } from 'react'
+import type { Hex } from 'viem'
+import type { Suite } from '../../chain/open.ts'
+import { readEvidence } from '../../evidence/read.ts'
+import { useProposeWords } from '../../rail/propose/words.ts'
+import { useRailWords } from '../../rail/words.ts'
+import { Choices, Field, type Typed } from '../../ui/form.tsx'
+import { Empty } from '../../ui/layout.tsx'
+import { useLive } from '../../ui/live.tsx'
+import * as formats from '../../words/formats.ts'
+import { componentName, evidenceName } from '../subjects.tsx'
+import { DecisionForm } from './decision-form.tsx'
+import { chosenOf, dayStart } from './fields.ts'
+
+const HOUR = 3_600
+
+/** A choice of one ID by its name, or what to show while there is none. */
+function idChoice(label: string, entries: [Hex, string][] | undefined, pending: ReactNode, none: string) {
+  const names = new Map(entries)
+  return {
+    instead: entries ? names.size === 0 && <Empty>{none}</Empty> : pending,
+    field: <Choices label={label} name="id" options={[...names.keys()]} textOf={id => names.get(id) ?? id} />,
+    read: (typed: Typed) => chosenOf(names.keys(), typed('id')),
+  }
+}
+
+/** Evidence that cannot be read is still offered, by its ID. */
+async function readDisputed(suite: Suite) {
+  const open = (await listDisputes(suite)).filter(({ state }) => state === 'disputed')
+  return Promise.all(
+    open.map(async ({ aepId }) => ({ aepId, evidence: await readEvidence(suite, aepId).catch(() => null) })),
+  )
+}
+
+function useDisputeChoice() {
+  const { say } = useProposeWords()
+  const words = useRailWords()
+  const { data, pending } = useLive('open disputes', readDisputed)
+  const entries = data?.map(({ aepId, evidence }): [Hex, string] => [aepId, evidenceName(words, aepId, evidence)])
+  return idChoice(words.say('subject.aepId'), entries, pending, say('none.dispute'))
+}
+
+function useComponentChoice() {
+  const { say } = useProposeWords()
+  const words = useRailWords()
+  const { data, pending } = useLive('components', listComponents)
+  const entries = data?.toReversed().map((one): [Hex, string] => [one.componentId, componentName(one)])
+  return idChoice(words.say('subject.componentId'), entries, pending, say('none.component'))
+}
+
+export function PauseForm() {
+  const { say, locale } = useRailWords()
+  return (
+    <DecisionForm kind="pause" action={typed => ({ kind: 'pause', seconds: Number(typed('hours')) * HOUR })}>
+      <Choices
+        label={say('stop.hours')}
+        name="hours"
+        options={[6, 24, 72]}
+        value={24}
+        textOf={hours => formats.hours(locale, hours)}
+      />
+    </DecisionForm>
+  )
+}
+
+export function ExtendDisputeForm() {
+  const { instead, field, read } = useDisputeChoice()
+  return (
+    <DecisionForm
+      kind="extendDispute"
+      instead={instead}
+      action={typed => ({ kind: 'extendDispute', aepId: read(typed) })}
+    >
+      {field}
+    </DecisionForm>
+  )
+}
+
+export function RulingForm() {
+  const { say } = useRailWords()
+  const { instead, field, read } = useDisputeChoice()
+  return (
+    <DecisionForm
+      kind="rule"
+      instead={instead}
+      action={typed => ({ kind: 'rule', aepId: read(typed), isVoid: typed('ruling') === 'void' })}
+    >
+      {field}
+      <Choices
+        label={say('subject.ruling')}
+        name="ruling"
+        options={['upheld', 'void'] as const}
+        textOf={one => say(`subject.${one}`)}
+      />
+    </DecisionForm>
+  )
+}
+
+export function CertifyForm() {
+  const { say } = useRailWords()
+  const { instead, field, read } = useComponentChoice()
+  return (
+    <DecisionForm
+      kind="certify"
+      instead={instead}
+      hasAssessment
+      action={typed => ({
+        kind: 'certify',
+        componentId: read(typed),
+        conformanceLevel: Number(typed('level')),
+        eql: Number(typed('eql')),
+        expiresAt: dayStart(typed('until')),
+      })}
+    >
+      {field}
+      <Field label={say('subject.conformanceLevel')} name="level" type="number" min={1} max={4} required />
+      <Field label={say('subject.eql')} name="eql" type="number" min={1} max={4} required />
+      <Field label={say('subject.expiresAt')} name="until" type="date" required />
+    </DecisionForm>
+  )
+}
+
+export function SuperviseForm() {
+  const { say } = useProposeWords()
+  const words = useRailWords()
+  const { instead, field, read } = useComponentChoice()
+  return (
+    <DecisionForm
+      kind="supervise"
+      instead={instead}
+      action={typed => ({ kind: 'supervise', componentId: read(typed), step: chosenOf(caseSteps, typed('step')) })}
+    >
+      {field}
+      <Choices label={say('form.step')} name="step" options={caseSteps} textOf={step => words.say(`action.${step}`)} />
+    </DecisionForm>
+  )
+}

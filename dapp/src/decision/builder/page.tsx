@@ -1,0 +1,55 @@
+import type { DecisionAction } from '@nexus/governance/nvm/actions'
+import type { ReactNode } from 'react'
+import { useSuite } from '../../chain/suite.tsx'
+import { useProposeWords } from '../../rail/propose/words.ts'
+import { useRailWords } from '../../rail/words.ts'
+import { Page } from '../../ui/layout.tsx'
+import { ActionList } from './action-list.tsx'
+import { CertifyForm, ExtendDisputeForm, PauseForm, RulingForm, SuperviseForm } from './evidence-forms.tsx'
+import { GrantForm, LimitForm, ListPoolForm } from './money-forms.tsx'
+import { CallsForm, OpenRailForm, SeatForm } from './network-forms.tsx'
+
+type Kind = DecisionAction['kind']
+
+/** Each action has a form, or this does not compile. They are listed in this order. */
+const actions: Record<Kind, { group: 'money' | 'evidence' | 'network'; form: ReactNode }> = {
+  grant: { group: 'money', form: <GrantForm /> },
+  setLimit: { group: 'money', form: <LimitForm /> },
+  listPool: { group: 'money', form: <ListPoolForm /> },
+  rule: { group: 'evidence', form: <RulingForm /> },
+  extendDispute: { group: 'evidence', form: <ExtendDisputeForm /> },
+  certify: { group: 'evidence', form: <CertifyForm /> },
+  supervise: { group: 'evidence', form: <SuperviseForm /> },
+  pause: { group: 'evidence', form: <PauseForm /> },
+  openRail: { group: 'network', form: <OpenRailForm /> },
+  renewSeat: { group: 'network', form: <SeatForm kind="renewSeat" /> },
+  replaceSeat: { group: 'network', form: <SeatForm kind="replaceSeat" /> },
+  calls: { group: 'network', form: <CallsForm /> },
+}
+
+const isKind = (text: string): text is Kind => Object.hasOwn(actions, text)
+
+/** The ready-made decisions of the NVM, or the form of one. */
+export function NewDecisionPage({ action }: { action: string }) {
+  const { say } = useProposeWords()
+  const words = useRailWords()
+  const hasNvm = useSuite().manifest.governance !== undefined
+  if (hasNvm && isKind(action)) return <article key={action}>{actions[action].form}</article>
+  const links = Object.keys(actions)
+    .filter(isKind)
+    .map(kind => ({
+      group: say(`group.${actions[kind].group}`),
+      href: `#/decision/new/${kind}`,
+      main: say(`nvm.${kind}`),
+      about: say(`nvm.${kind}.about`),
+    }))
+  return (
+    <Page
+      eyebrow={<a href="#/decisions">{words.say('board.title')}</a>}
+      title={words.say('board.propose')}
+      lead={hasNvm ? say('builder.lead') : words.say('board.no-nvm')}
+    >
+      {hasNvm && <ActionList actions={links} />}
+    </Page>
+  )
+}

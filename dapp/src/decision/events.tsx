@@ -1,0 +1,44 @@
+import { type DecisionEvent, readTimeline } from '@nexus/governance/nvm/timeline'
+import type { Hex } from 'viem'
+import { useSuite } from '../chain/suite.tsx'
+import { useRailWords } from '../rail/words.ts'
+import { Card } from '../ui/layout.tsx'
+import { useLive } from '../ui/live.tsx'
+import { Timeline, type TimelineStep } from '../ui/timeline.tsx'
+import * as formats from '../words/formats.ts'
+
+interface EventsProps {
+  max: number
+  /** Without it, the events of all decisions. */
+  decisionId?: Hex
+  /** Of the decisions to link to. */
+  titles?: ReadonlyMap<Hex, string>
+  next?: TimelineStep | null
+}
+
+/** Who did what, and when. */
+export function DecisionEvents({ max, decisionId, titles, next }: EventsProps) {
+  const { say, locale } = useRailWords()
+  const { names } = useSuite().config
+  const { data, pending } = useLive(`timeline ${decisionId}`, suite => readTimeline(suite, max, decisionId))
+  function textOf({ kind, seat }: DecisionEvent): string {
+    const who = seat ? (names[`${seat.owner}`.toLowerCase()] ?? say('decision.seat', { seat: seat.seatId })) : ''
+    if (kind === 'passed' || kind === 'executed' || kind === 'killed') return say(`state.${kind}`)
+    return kind === 'opened' || kind === 'withdrawn'
+      ? say(`event.${kind}`, { who })
+      : `${who}: ${say(`choice.${kind}`)}`
+  }
+  const steps = data?.map(
+    (event): TimelineStep => ({
+      title: textOf(event),
+      time: formats.moment(locale, event.at),
+      detail: titles?.has(event.decisionId) && (
+        <a className="source" href={`#/decision/${event.decisionId}`}>
+          {titles.get(event.decisionId)}
+        </a>
+      ),
+      state: ['no', 'veto', 'killed'].includes(event.kind) ? 'failed' : 'done',
+    }),
+  )
+  return <Card title={say('event.title')}>{steps ? <Timeline steps={[...steps, next]} /> : pending}</Card>
+}

@@ -1,0 +1,105 @@
+/** Names what the calls of a decision are about. Their simulated effects only say that a contract records an event. */
+
+import { tokenIdText } from '@nexus/cover/onchain/pools/read'
+import { settings } from '@nexus/governance/commons/fund'
+import type { DecodedCall } from '@nexus/governance/decode'
+import { withCarried } from '@nexus/governance/effects/from-arguments'
+import { readUnit } from '@nexus/governance/money'
+import { type Listed, listComponents } from '@nexus/governance/registry/component'
+import { readSeat } from '@nexus/governance/seats'
+import type { ReactNode } from 'react'
+import { getAddress } from 'viem'
+import { type Evidence, readEvidence } from '../evidence/read.ts'
+import { indexTitle, indexValue } from '../index/phrases.ts'
+import { nameWithId, PoolName } from '../rail/names.tsx'
+import { useRailWords } from '../rail/words.ts'
+import { Facts } from '../ui/lists.tsx'
+import { useLive } from '../ui/live.tsx'
+import { exactDuration } from '../words/exact-duration.ts'
+import * as formats from '../words/formats.ts'
+import type { Words } from '../words/words.tsx'
+import { SeatName } from './seats.tsx'
+
+const CONTRACTS = /^(Evidence(Registry|Hearings)|ComponentRegistry|NexusValidationModule|PoolCompensation|CommonsFund)$/
+
+export function Subjects({ calls }: { calls: readonly DecodedCall[] }) {
+  const { say, locale } = useRailWords()
+  function factOf(call: DecodedCall, name: string, value: string): [string, ReactNode] | null {
+    switch (name) {
+      case 'aepId':
+        return [
+          say('subject.aepId'),
+          <a key={name} href={`#/evidence/${value}`}>
+            <Measurement id={value} />
+          </a>,
+        ]
+      case 'poolId': {
+        const id = tokenIdText(BigInt(value))
+        return [
+          say('subject.poolId'),
+          <a key={name} href={`#/pool/${id}`}>
+            <PoolName id={id} />
+          </a>,
+        ]
+      }
+      case 'componentId':
+        return [say('subject.componentId'), <Component key={name} id={value} />]
+      case 'seatId':
+        return [say('subject.seatId'), <Seat key={name} id={Number(value)} />]
+      case 'upheld':
+        return [say('subject.ruling'), say(value === 'true' ? 'subject.upheld' : 'subject.void')]
+      case 'durationSeconds':
+        return [say('stop.hours'), exactDuration(locale, Number(value))]
+      case 'termEndsAt':
+      case 'expiresAt':
+        return [say(`subject.${name}`), formats.utcDay(locale, Number(value))]
+      case 'conformanceLevel':
+      case 'eql':
+        return [say(`subject.${name}`), formats.number(locale, value)]
+      case 'setting': {
+        const setting = settings[Number(value)]
+        return setting ? [say(`subject.${setting}`), <Limit key={name} call={call} />] : null
+      }
+      default:
+        return null
+    }
+  }
+  const rows = calls
+    .flatMap(withCarried)
+    .filter(({ contract }) => CONTRACTS.test(`${contract}`))
+    .flatMap(call => call.args.map(({ name, value }) => factOf(call, name, `${value}`)))
+  return rows.some(Boolean) && <Facts isAmounts rows={rows} />
+}
+
+export const evidenceName = (words: Words, aepId: string, evidence: Evidence | null | undefined): string =>
+  nameWithId(
+    evidence && `${indexValue(words, evidence.feed, evidence.anchor.value)}: ${indexTitle(words, evidence.feed)}`,
+    aepId,
+  )
+
+function Measurement({ id }: { id: string }) {
+  const { data } = useLive(`subject ${id}`, suite => readEvidence(suite, id))
+  return evidenceName(useRailWords(), id, data)
+}
+
+export const componentName = ({ name, version, componentId }: Listed): string =>
+  nameWithId(`“${name}” ${version}`, componentId)
+
+function Component({ id }: { id: string }) {
+  const found = useLive('components', listComponents).data?.find(({ componentId }) => componentId === id)
+  return found ? componentName(found) : nameWithId(null, id)
+}
+
+function Seat({ id }: { id: number }) {
+  const { data: seat } = useLive(`seat ${id}`, suite => readSeat(suite, id))
+  return seat ? <SeatName seat={seat} /> : id
+}
+
+function Limit({ call }: { call: DecodedCall }) {
+  const { locale } = useRailWords()
+  const argument = (name: string) => `${call.args.find(one => one.name === name)?.value}`
+  const { data: unit, pending } = useLive(`unit ${argument('asset')}`, suite =>
+    readUnit(suite, getAddress(argument('asset'))),
+  )
+  return unit ? formats.amount(locale, BigInt(argument('assets')), unit) : pending
+}

@@ -1,0 +1,84 @@
+import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
+import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
+import { premiumOf, subsidyOf, WAD } from '@nexus/cover/onchain/pools/shares'
+import { indexName, triggerText } from '../index/phrases.ts'
+import { triggerOf } from '../index/trigger.ts'
+import { Badge } from '../ui/badge.tsx'
+import { Card } from '../ui/layout.tsx'
+import { Name } from '../ui/name.tsx'
+import { type Stat, Stats } from '../ui/stats.tsx'
+import * as formats from '../words/formats.ts'
+import { useExample } from './example.ts'
+import { coverTitle } from './titles.ts'
+import { usePoolsWords } from './words.ts'
+import './pools.css'
+
+export function CoverBadge({ offer: { status, sale, payoutWad } }: { offer: OfferDescription }) {
+  const { say } = usePoolsWords()
+  if (payoutWad) return <Badge tone="warm">{say('badge.pays')}</Badge>
+  if (status !== 'open') return <Badge>{say('badge.over')}</Badge>
+  return <Badge tone={sale === 'on-sale' ? 'good' : 'neutral'}>{say(`badge.${sale}`)}</Badge>
+}
+
+export function Seller({ pool: { seller } }: { pool: PoolDescription }) {
+  const { say } = usePoolsWords()
+  return seller ? <Name address={seller} /> : say('pool.nobody')
+}
+
+/** The price of an offer, and how often it would have paid. */
+export function useOfferStats(offer: OfferDescription): (Stat | null)[] {
+  const { say, locale } = usePoolsWords()
+  const { insuredAssets, money } = useExample(offer)
+  const premium = premiumOf(insuredAssets, BigInt(offer.premiumPpm))
+  const price = premium - subsidyOf(premium, offer.subsidy?.bps ?? 0)
+  const past = offer.untrustedDocument?.backtest
+  return [
+    {
+      label: say(offer.subsidy ? 'stat.subsidised' : 'stat.price'),
+      value: money(price),
+      hint: say('stat.price-for', {
+        amount: money(insuredAssets),
+        percent: formats.percent(locale, (price * WAD) / insuredAssets),
+      }),
+    },
+    past
+      ? {
+          label: say('stat.past'),
+          value: say('stat.years', { paid: past.paidYears, years: past.years }),
+          hint: say('stat.claim'),
+        }
+      : null,
+  ]
+}
+
+/** An offer in the list of covers on sale. */
+export function CoverCard({ offer }: { offer: OfferDescription }) {
+  const words = usePoolsWords()
+  const { say, locale } = words
+  const stats = useOfferStats(offer)
+  const { pool, sale, basket, untrusted } = offer
+  const isUpcoming = sale === 'upcoming'
+  return (
+    <Card
+      className="offer-card"
+      href={`#/cover/${offer.coverId}`}
+      title={<bdi>{coverTitle(words, offer)}</bdi>}
+      side={<CoverBadge offer={offer} />}
+    >
+      <p>{formats.period(locale, offer.windowStartsAt, offer.windowEndsAt)}</p>
+      <p className="source">
+        {basket
+          ? say('basket.title')
+          : untrusted &&
+            `${indexName(words, untrusted.feed)}. ${triggerText(words, untrusted.feed, triggerOf(offer.formula))}`}
+      </p>
+      <Stats items={stats} />
+      <p className="source">
+        {say('document.seller')}: <Seller pool={pool} /> ·{' '}
+        {say(isUpcoming ? 'cover.from' : 'cover.until', {
+          day: formats.day(locale, isUpcoming ? pool.startsAt : offer.saleEndsAt),
+        })}
+      </p>
+    </Card>
+  )
+}

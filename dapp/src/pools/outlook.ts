@@ -1,0 +1,25 @@
+import { readClock } from '@nexus/cover/onchain/history'
+import { poolMaturity } from '@nexus/cover/onchain/pools/maturity'
+import { readOpening } from '@nexus/cover/onchain/pools/read'
+import type { Hex } from 'viem'
+import type { Suite } from '../chain/open.ts'
+import { keepOnce } from '../ui/read.ts'
+import { keepingTerms, readPoolWithOffers } from './read.ts'
+
+/** A pool is first shown with this many offers. */
+export const FIRST_OFFERS = 10
+
+/** `whole` is null unless all offers were read: returns and dates from some of them would be wrong. */
+export async function readPoolOutlook(suite: Suite, poolId: Hex, max?: number) {
+  const [{ pool, offers }, { terms }, challengeSeconds] = await Promise.all([
+    readPoolWithOffers(suite, poolId, max),
+    readOpening(keepingTerms(suite), poolId),
+    keepOnce('challenge window', async () => (await readClock(suite)).challengeSeconds),
+  ])
+  const isWhole = offers.length === pool.coverIds.length
+  return {
+    pool,
+    offers,
+    whole: isWhole ? { pool, offers, terms, maturity: poolMaturity(offers, challengeSeconds) } : null,
+  }
+}

@@ -1,0 +1,144 @@
+/** A network of `nexus deploy` with four bonded operators and six seats, its pages, and a phone with a wallet. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
+import { readManifest } from '@nexus/chain/manifest'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import { type Account, accounts } from '@nexus/practice/local/accounts'
+import { chainClock } from '@nexus/practice/local/clock'
+import { localRpc } from '@nexus/practice/local/rpc'
+import { serveWebApplication } from '@nexus/practice/local/web-application'
+import { unlockKeystore } from '@nexus/runtime/keystore'
+import { createLog } from '@nexus/runtime/log'
+import { expect } from 'chai'
+import type { Browser } from 'playwright-core'
+import { type Address, erc20Abi } from 'viem'
+import { barriers, isTooWide } from '../../dapp/support/barriers.ts'
+import { builtPages } from '../../dapp/support/recorded-run.ts'
+import { desktop, phone } from '../../dapp/support/screens.ts'
+import { installWallet } from '../../dapp/support/wallet.ts'
+import { nexus } from '../../support/nexus.ts'
+import { startPlainNode } from '../../support/plain-node.ts'
+
+export const SEAT_NAMES = [
+  'Insurance regulator',
+  'Farmers’ union',
+  'University',
+  'Development bank',
+  'Relief agency',
+  'Reinsurer',
+]
+const OPERATOR_NAMES = ['Weather service', 'Water authority', 'Research station', 'Survey office']
+const { sponsor: deployer, underwriter, keeper, holders, seats } = accounts
+
+export type GovernedSite = Awaited<ReturnType<typeof startGovernedSite>>
+
+/** Its clock starts on 1 January 2024. */
+export async function startGovernedSite(browser: Browser) {
+  const folder = mkdtempSync(path.join(tmpdir(), 'nexus-governed-'))
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
+  const at = (...names: string[]) => path.join(folder, ...names)
+  const rich = [deployer, underwriter, keeper, ...holders, ...seats].map(({ address }) => address)
+  const chain = await startPlainNode({ rich, blockTime: 3_600, startsAt: Date.UTC(2024, 0, 1) / 1_000 })
+  await chain.request('evm_setIntervalMining', 0)
+  await chain.request('evm_setAutomine', true)
+  const rpc = localRpc(chain.url)
+  const clock = chainClock(rpc.request)
+
+  async function run({ privateKey: KEY }: Account, ...args: string[]): Promise<string> {
+    const env = { ...process.env, KEY, NEXUS_KEY_ENV: 'KEY', NEXUS_RPC: chain.url, NEXUS_MANIFEST: 'manifest.json' }
+    const { status, stdout, stderr } = await nexus(args, { cwd: folder, env })
+    expect(status, `nexus ${args.join(' ')}: ${stderr}`).to.equal(0)
+    return stdout
+  }
+  function save(name: string, json: object): string {
+    writeFileSync(at(name), JSON.stringify(json))
+    return name
+  }
+  const parameters = { version: 2, preset: 'testnet', challengeWindow: '2 days', operatorBond: '10000 nxUSD' }
+  await run(deployer, 'deploy', '--parameters', save('parameters.json', parameters), '--yes')
+
+  const operators = []
+  for (const [n, name] of OPERATOR_NAMES.entries()) {
+    const dir = `operator-${n}`
+    await run(deployer, 'operator', 'init', '--dir', dir, '--url', `https://127.0.0.1:${7_421 + n}`)
+    const key = await unlockKeystore({ keystoreFile: at(dir, 'keystore.json'), passphraseFile: at(dir, 'passphrase') })
+    operators.push({ name, address: key.account.address, privateKey: key.privateKey, file: `${dir}/operator.json` })
+  }
+  operators.sort((a, b) => Number(BigInt(a.address) - BigInt(b.address)))
+  const activeFrom = (await clock.nowSeconds()) + 3 * 86_400
+  const committee = [...operators.map(({ file }) => file), '--active-from', formatUtcSeconds(activeFrom), '--yes']
+  for (const { address } of operators) await run(deployer, 'operator', 'bond', ...committee, '--operator', address)
+  await run(deployer, 'deploy', 'operators', ...committee)
+  const institutions = SEAT_NAMES.map((name, n) => ({
+    name,
+    owner: `${seats[n]?.address}`,
+    until: `2025-0${n + 1}-15`,
+  }))
+  await run(
+    deployer,
+    'deploy',
+    'hand-over',
+    save('seats.json', { version: 1, disputeBond: '500 nxUSD', seats: institutions }),
+    '--yes',
+  )
+  await clock.moveTo(activeFrom)
+
+  const manifest = readManifest(at('manifest.json'))
+  const names = Object.fromEntries([
+    ...institutions.map(({ owner, name }) => [owner, name]),
+    ...operators.map(({ address, name }) => [address, name]),
+    [underwriter.address, 'Lake Mutual'],
+    [holders[0].address, 'North ward'],
+    [holders[1].address, 'South ward'],
+  ])
+  const web = await serveWebApplication({
+    log: createLog('web pages', 'silent'),
+    folder: await builtPages(),
+    config: {
+      rpcUrls: [chain.url],
+      manifest,
+      relayers: [],
+      names,
+      localCurrency: { currency: 'KES', rates: { nxUSD: '130' } },
+    },
+    listen: { host: '127.0.0.1', port: 0 },
+  })
+  const context = await browser.newContext({ viewport: phone.viewport, locale: 'en-KE', timezoneId: 'UTC' })
+  const wallet = await installWallet(context, chain.url, deployer.privateKey)
+  const page = await context.newPage()
+  const token = manifest.assets['nxUSD'] ?? '0x'
+  return {
+    rpc,
+    clock,
+    manifest,
+    operators,
+    page,
+    wallet,
+    run,
+    save,
+    mint: (to: Address, assets: bigint) =>
+      rpc.send(deployer, { address: token, abi: testStablecoinAbi, functionName: 'mint', args: [to, assets] }),
+    balance: (account: Address) =>
+      rpc.client.readContract({ address: token, abi: erc20Abi, functionName: 'balanceOf', args: [account] }),
+    /** Loads a page anew, on this person's own device. */
+    async open(place: string, who: Account = deployer): Promise<void> {
+      if (page.url() !== 'about:blank') await page.evaluate('localStorage.clear()')
+      wallet.privateKey = who.privateKey
+      await page.goto('about:blank')
+      await page.goto(`${web.url}/#${place}`)
+    },
+    /** Checks the page with axe on a desktop and a phone. It saves both pictures into the folder NEXUS_SCREENSHOTS, if that is set. */
+    async inspect(name: string): Promise<void> {
+      await page.locator('main:has(h1):not(:has(.loading))').waitFor()
+      const pictures = process.env['NEXUS_SCREENSHOTS']
+      for (const [screen, { viewport }] of Object.entries({ desktop, phone })) {
+        await page.setViewportSize(viewport)
+        if (pictures) await page.screenshot({ path: path.join(pictures, `${name}-${screen}.png`), fullPage: true })
+        expect([await isTooWide(page), await barriers(page)], `${name} on a ${screen}`).to.deep.equal([false, []])
+      }
+    },
+    stop: () => Promise.all([web.stop(), chain.stop()]),
+  }
+}
