@@ -3,8 +3,10 @@ import { readRecords } from '@nexus/kit/tables/records'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { tableText } from '@nexus/kit/tables/table-text'
 import type { Store } from '@nexus/runtime/sqlite'
+import { isHeldByCell } from './cash/answers.ts'
 import { type Change, hear, sourceOf } from './heard.ts'
-import { type Payment, plainText } from './ledger.ts'
+import { importOf, type Payment, plainText } from './ledger.ts'
+import { paysCash } from './template.ts'
 
 const COLUMNS = ['payment', 'result', 'reason', 'by', 'approved by']
 
@@ -28,9 +30,15 @@ export interface Decided {
 /**
  * Takes over what two people found out about payments that no answer settles. A row counts once: to change a decision, add another row.
  * @param reasonOf how much of a reason the ledger may keep: it can name the person who is paid
+ * @param paymentFor finds a payment that a row names by its account
  * @throws Refusal if the file is no such table
  */
-export function takeDecisions(store: Store, bytes: Uint8Array, reasonOf = (reason: string): string => reason): Decided {
+export function takeDecisions(
+  store: Store,
+  bytes: Uint8Array,
+  reasonOf = (reason: string): string => reason,
+  paymentFor?: (account: string) => string | undefined,
+): Decided {
   const text = tableText(bytes, 'windows-1252') // the names of staff are only compared
   const dialect = dialectOf(text, names => COLUMNS.every(name => names.includes(name)))
   if (!dialect) throw new Refusal('no-column', `decisions need the columns ${COLUMNS.join(', ')}`)
@@ -42,7 +50,8 @@ export function takeDecisions(store: Store, bytes: Uint8Array, reasonOf = (reaso
       return
     }
     const cells = COLUMNS.map(name => (fields[names?.indexOf(name) ?? -1] ?? '').trim())
-    const [payment = '', result = '', reason = '', by = '', approvedBy = ''] = cells
+    const [named = '', result = '', reason = '', by = '', approvedBy = ''] = cells
+    const payment = paymentFor?.(named) ?? named
     const source = sourceOf(new TextEncoder().encode(JSON.stringify(cells)))
     const change = decide(store, { payment, result, reason, by, approvedBy }, source, reasonOf)
     if (typeof change === 'string') {
@@ -77,6 +86,8 @@ export function decide(
   if (!reason) return 'the reason is missing'
   if (!by || !approvedBy || plainText(by) === plainText(approvedBy))
     return 'it takes two different people, in "by" and "approved by"'
+  if (result === 'unpaid' && paysCash(importOf(store, payment.import).layout) && isHeldByCell(store, payment.id))
+    return 'its cell can still pay this voucher: have it handed back, or close the cell first'
   const said = result === 'paid' ? 'found paid' : 'found unpaid'
   const change = hear(store, payment.id, { said, source, reason: reasonOf(`${reason} (${by}, ${approvedBy})`) })
   return { ...change, import: payment.import }

@@ -12,7 +12,7 @@ import type { PeopleRead, Person, Problem } from './people.ts'
 import { personal } from './personal.ts'
 import { requireNotErased } from './records.ts'
 import { carryHits } from './sanctions/earlier-hits.ts'
-import { isBank, type Template } from './template.ts'
+import { isBank, paysCash, paysVouchers, type Template } from './template.ts'
 import { keepWaves, planWaves, type Wave, wavesOf } from './waves.ts'
 
 export interface ImportRequest extends PeopleRead {
@@ -64,6 +64,10 @@ export function importPeople(store: Store, request: ImportRequest): Imported {
   const { template, file, by, at } = request
   const purpose = knownPurpose(store, request.purpose)
   requireNotErased(store, purpose)
+  if (paysVouchers(template))
+    throw inputError('wrong-template', 'this template is for `nexus fiat`: use --provider cash')
+  if (paysCash(template) && request.firstDay !== undefined)
+    throw inputError('bad-option', 'cash has no waves: leave out --first-day, and release each cell on its day')
   if (isBank(template)) {
     requireLatin(purpose)
     requireValidDebtor(template.debtor.account)

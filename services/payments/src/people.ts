@@ -1,5 +1,6 @@
 import type { DecimalMark } from '@nexus/kit/tables/numbers'
 import { Refusal } from '@nexus/kit/tables/refusal'
+import { readVoucherAccount } from './cash/account.ts'
 import { type Contact, contactOf } from './contact.ts'
 import { type Destination, readAccount, readPhone } from './destination.ts'
 import { type Payee, type PayeeProblem, readPayee } from './iso20022/payee.ts'
@@ -12,8 +13,8 @@ import { indexByKey } from './lists/key-index.ts'
 import { hasLostLetters, isPlaceholder, latinDigits } from './lists/letters.ts'
 import { readSheet, type SheetChoices } from './lists/sheets.ts'
 import { type Cell, readTable, type Table, type TableChoices, type TableRow } from './people-table.ts'
-import { personKey, targetKey } from './same-person.ts'
-import { isBank, paysPhones, type Template, usesValue } from './template.ts'
+import { cashDestination, personKey, plainText, targetKey } from './same-person.ts'
+import { isBank, paysCash, paysPhones, paysVouchers, type Template, usesValue } from './template.ts'
 
 export interface Person extends Contact {
   /** Of the spreadsheet, as it numbers them. */
@@ -109,7 +110,7 @@ export function readList(
 
 /** The column that says where the money goes. */
 export const targetColumn = (template: Template): Column =>
-  !isBank(template) && paysPhones(template) ? 'phone' : 'account'
+  paysCash(template) ? 'place' : !isBank(template) && paysPhones(template) ? 'phone' : 'account'
 
 function rowReader(
   table: Table,
@@ -118,7 +119,7 @@ function rowReader(
 ): (row: TableRow) => Person | Omit<Problem, 'row'> {
   const readAmount = listAmounts(table, template, choices)
   const checkCell = cellChecker(template)
-  const required = (['person', 'name', 'bank'] as const).filter(column => columnsOf(template).includes(column))
+  const required = (['person', 'name', 'bank', 'place'] as const).filter(column => columnsOf(template).includes(column))
   const usesPhoneCompany = !isBank(template) && usesValue(template, 'network')
   return ({ row, cell, cells, held }) => {
     if (held) return held
@@ -151,6 +152,7 @@ function rowReader(
     const bank = usesPhoneCompany ? cell('network') : required.includes('bank') ? cell('bank') : ''
     // One object after the other in one form takes half the memory of one that is put together from several.
     const one: Person = { row, person, name, bank, amount, to: destination.to }
+    if (paysCash(template)) one.bank = plainText(cell('place'))
     if ('name' in destination) Object.assign(one, destination)
     return Object.assign(
       one,
@@ -196,6 +198,11 @@ function listAmounts({ eachRow }: Table, template: Template, { amount, decimalMa
 }
 
 function destinationOf(cell: Cell, template: Template): Destination | Payee | PayeeProblem {
+  if (paysCash(template)) return { to: cashDestination(cell('place'), cell('person')) }
+  if (paysVouchers(template))
+    return readVoucherAccount(cell('account'))
+      ? { to: cell('account') }
+      : { problem: 'the account is no voucher: take the table of `nexus pay cash escrow`' }
   if (!isBank(template))
     return paysPhones(template)
       ? readPhone(cell('phone'), template.country)

@@ -22,5 +22,9 @@ export const personalColumns: Record<string, readonly string[]> = {
   desk_lists: ['bytes', 'answers'],
   desk_imports: ['changes'],
   desk_decisions: ['reason'],
+  cash_office: ['secret'],
+  cash_cells: ['reason'],
+  cash_lists: ['reason'],
+  cash_complaints: ['reason'],
   ledger_identity: ['identity'],
 }

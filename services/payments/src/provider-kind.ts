@@ -1,9 +1,9 @@
 import { inputError } from '@nexus/kit/errors'
 import { plainName } from '@nexus/kit/tables/dialect'
-import { isBank, type Template } from './template.ts'
+import { isBank, paysCash, type Template } from './template.ts'
 
-/** `files`: a bank or provider that takes our files as they are. The others have an API of their own. */
-export type ProviderKind = 'pawapay' | 'stellar' | 'token' | 'files'
+/** `files`: a bank or provider that takes our files as they are. `cash` has no connection. The others have an API of their own. */
+export type ProviderKind = 'pawapay' | 'stellar' | 'token' | 'cash' | 'files'
 
 /** The columns that each connection reads from our file, and its word for "paid". */
 const FORMS = [
@@ -15,6 +15,7 @@ const FORMS = [
 /** Whom a template is for. A ledger keeps a copy of the template and not its name, so its form must tell. */
 export function providerKind(template: Template): ProviderKind {
   if (isBank(template)) return 'files'
+  if (paysCash(template)) return 'cash'
   const names = template.file.columns.map(({ name }) => plainName(name))
   const form = FORMS.find(
     ({ columns, paid }) => columns.every(name => names.includes(name)) && template.results.paid.includes(paid),
@@ -22,7 +23,7 @@ export function providerKind(template: Template): ProviderKind {
   return form?.kind ?? 'files'
 }
 
-type Kinds = Partial<Record<Exclude<ProviderKind, 'files'>, unknown>>
+type Kinds = Partial<Record<Exclude<ProviderKind, 'files' | 'cash'>, unknown>>
 
 export const connectionKind = ({ pawapay, stellar, token }: Kinds): ProviderKind =>
   stellar ? 'stellar' : token ? 'token' : pawapay ? 'pawapay' : 'files'

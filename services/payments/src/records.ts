@@ -1,5 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
+import { VOUCHER_SUFFIX } from './cash/tables.ts'
 import { contradictionsIn } from './heard.ts'
 import { ledgerTables } from './ledger-tables.ts'
 import { TEXT_SUFFIX } from './paid-texts.ts'
@@ -46,7 +47,8 @@ const OPEN = "('approved', 'sent', 'unknown')"
 /** Deletes a payout's rows in every table but `imports`. */
 function erasePayout(store: Store, purpose: string): void {
   const tables = (by: string) => ledgerTables().filter(({ name, owner }) => owner === by && name !== 'imports')
-  store.run(`DELETE FROM sms WHERE id IN (SELECT id || '${TEXT_SUFFIX}' FROM ${PAYMENTS})`, purpose)
+  for (const suffix of [TEXT_SUFFIX, VOUCHER_SUFFIX])
+    store.run(`DELETE FROM sms WHERE id IN (SELECT id || '${suffix}' FROM ${PAYMENTS})`, purpose)
   for (const { name } of tables('payment'))
     store.run(`DELETE FROM ${name} WHERE payment IN (SELECT id FROM ${PAYMENTS})`, purpose)
   for (const { name } of tables('import'))

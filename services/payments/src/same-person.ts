@@ -35,7 +35,12 @@ export function isSameAccount(stated: string, approved: string): boolean {
 }
 
 /** `+254…5001`, `DE23…0010`, to compare with a list on paper: the check digits of an IBAN change with each of its characters. */
-export const maskAccount = (to: string): string => `${to.length > 8 ? to.slice(0, 4) : ''}…${to.slice(-4)}`
+export const maskAccount = (to: string): string =>
+  /^(cash at [^:]*):/.exec(to)?.[1] ?? `${to.length > 8 ? to.slice(0, 4) : ''}…${to.slice(-4)}`
+
+/** Stands for the account of a person who is paid in cash. Another cell is another account. */
+export const cashDestination = (cell: string, person: string): string =>
+  `cash at ${plainText(cell)}: ${personKey(person)}`
 
 /** Makes names comparable that people typed. */
 export const plainText = (name: string): string => name.normalize('NFKC').trim().replace(/\s+/g, ' ').toLowerCase()

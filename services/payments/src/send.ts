@@ -6,7 +6,7 @@ import { refuseReplaced } from './approval.ts'
 import { currencyDecimals } from './currency.ts'
 import { transfersText } from './iso20022/transfers.ts'
 import { eachPayment, type ImportRow, importOf, type Payment, paymentsOf } from './ledger.ts'
-import { type ColumnValue, isBank, type TableTemplate } from './template.ts'
+import { type ColumnValue, isBank, paysCash, type TableTemplate } from './template.ts'
 import { daysOf } from './waves.ts'
 
 export { approve, markApproved } from './approval.ts'
@@ -35,7 +35,14 @@ export interface ProviderFile {
  * INV-PAY-2: marks the payments as sent, and gives the provider's files. Write them only after this is durable: if the program stops in between, sending
  * again gives the same bytes, and nobody is left out or paid twice.
  */
-export function send(
+export function send(store: Store, number: number, at: string): ReturnType<typeof markSent> {
+  if (paysCash(importOf(store, number).layout))
+    throw inputError('paid-in-cash', `import ${number} is paid in cash: nexus pay cash issue ${number}`, { number })
+  return markSent(store, number, at)
+}
+
+/** The same for any provider. Cash leaves as sealed lists, and never as these files. */
+export function markSent(
   store: Store,
   number: number,
   at: string,
@@ -119,11 +126,17 @@ function rowsBy<K>(store: Store, number: number, groupOf: (payment: Payment) => 
   return groups
 }
 
-/** A provider can pay after it said "refused". The payment that was to replace that one is then not sent. */
+/** A provider can pay after it said "refused". No later attempt is then sent. */
 function leaveOutPaid(store: Store, number: number): void {
   store.run(
     `UPDATE payments SET state = 'refused', reason = 'not sent: the earlier payment was not refused after all'
-     WHERE import = ? AND replaces IN (SELECT id FROM payments WHERE state <> 'refused')`,
+     WHERE id IN (
+       WITH RECURSIVE attempts (newest, earlier) AS (
+         SELECT id, replaces FROM payments WHERE import = ? AND replaces IS NOT NULL
+         UNION ALL SELECT newest, replaces FROM attempts JOIN payments ON id = earlier WHERE replaces IS NOT NULL
+       )
+       SELECT newest FROM attempts JOIN payments ON id = earlier WHERE state <> 'refused'
+     )`,
     number,
   )
 }
@@ -136,7 +149,9 @@ export function fileText({ file, currency }: TableTemplate, purpose: string, pay
     phone: ({ destination }) => destination.replace('+', ''),
     internationalPhone: ({ destination }) => destination,
     account: ({ destination }) => destination,
+    voucher: ({ destination }) => destination,
     bank: ({ bank }) => bank,
+    cell: ({ bank }) => bank,
     network: ({ bank }) => bank,
     name: ({ name }) => name,
     amount: ({ amount }) => unscaleDecimal(BigInt(amount), decimals),

@@ -13,6 +13,7 @@ import { type BankSettings, bankSettings } from './iso20022/settings.ts'
 
 const FOLDER = fileURLToPath(new URL('../providers', import.meta.url))
 
+const DESTINATIONS = ['phone', 'internationalPhone', 'account', 'cell', 'voucher']
 const name = z.string().min(1)
 const column = z.union([
   z.strictObject({
@@ -29,6 +30,8 @@ const column = z.union([
       'currency',
       'purpose',
       'person',
+      'cell',
+      'voucher',
     ]),
   }),
   z.strictObject({ name, text: z.string() }),
@@ -51,9 +54,7 @@ const schema = z.strictObject({
       .refine(all => all.some(one => 'value' in one && one.value === 'reference'), 'one column must be the reference')
       .refine(all => all.some(one => 'value' in one && one.value === 'amount'), 'one column must be the amount')
       .refine(
-        all =>
-          all.filter(one => 'value' in one && ['phone', 'internationalPhone', 'account'].includes(one.value)).length ===
-          1,
+        all => all.filter(one => 'value' in one && DESTINATIONS.includes(one.value)).length === 1,
         'one column must be the phone or the account',
       ),
   }),
@@ -79,6 +80,11 @@ export const isBank = (template: Template): template is BankSettings => 'kind' i
 
 export const paysPhones = (template: TableTemplate): boolean =>
   usesValue(template, 'phone') || usesValue(template, 'internationalPhone')
+
+export const paysCash = (template: Template): boolean => !isBank(template) && usesValue(template, 'cell')
+
+/** For payment orders whose account is a cash voucher. */
+export const paysVouchers = (template: Template): boolean => !isBank(template) && usesValue(template, 'voucher')
 
 export const usesValue = ({ file }: TableTemplate, value: ColumnValue): boolean =>
   file.columns.some(one => 'value' in one && one.value === value)

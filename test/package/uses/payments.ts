@@ -1,5 +1,7 @@
 import { generateKeyPairSync } from 'node:crypto'
-import { readdirSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
+import { addList, makeReport, newPhone, pay, scan, unsealList } from '@nexus/payments/cash/phone'
+import { printedCodes } from '@nexus/practice/local/cut-off/field'
 import { servePawaPay } from '@nexus/practice/sandbox/pawapay'
 import { expect } from 'chai'
 import { strToU8, zipSync } from 'fflate'
@@ -85,6 +87,30 @@ export const withProviders: readonly Use[] = [
       await nexus('pay approve 1 --by manager --connection pawapay.json --ledger ledger')
       expect(await nexus('pay sync --connection pawapay.json --ledger ledger')).to.contain('Import 1: 1 paid')
       expect(server.wallet.entries.map(({ cents }) => cents)).to.deep.equal([-30_000])
+    },
+  },
+  {
+    title: "writes the cashier's app, and pays a voucher in cash",
+    loads: ['@noble/hashes', 'qr'],
+    async run({ at, nexus, read, write }) {
+      await nexus('pay cash app site')
+      const [script = 'none'] = /index-[\w-]+\.js/.exec(read('site/index.html')) ?? []
+      expect(read('site/worker.js')).to.contain(script)
+      expect(read(`site/${script}`)).to.contain('Record payment')
+      const office = (line: string) => nexus(`pay ${line} --ledger ledger`)
+      const phone = await newPhone()
+      write('phone.txt', phone.enrolment)
+      write('flood.csv', 'id,name,place,amount\nF-1,Household 1,Garsen,300\n')
+      await office('import flood.csv --provider cash --by officer')
+      await office('approve 1 --by manager')
+      await office('cash cell Garsen phone.txt --by officer')
+      await office('cash issue 1 --expires 2099-01-01 --by officer')
+      await office('cash vouchers 1 --payer Relief --ask 0800 --out .')
+      const book = addList(phone, await unsealList(phone, readFileSync(at('Garsen-1.age'))))
+      scan(phone, await office('cash release 1 --reason flood --by officer --approved-by manager'), Date.now())
+      for (const code of printedCodes(at('Garsen-1-vouchers.html'))) pay(phone, code, Date.now())
+      write('report.txt', makeReport(phone, book))
+      expect(await office('cash read report.txt')).to.contain('300 KES = 300 KES paid out')
     },
   },
   {

@@ -76,7 +76,7 @@ describe('nexus pay', () => {
     const missing = await run('pay', 'approve', '1', '--by', 'manager')
     expect([missing.status, JSON.parse(missing.stderr).code]).to.deep.equal([2, 'no-ledger'])
     const unknown = await run('pay', 'import', 'list.csv', '--provider', 'other', '--by', 'officer')
-    expect(JSON.parse(unknown.stderr).message).to.contain('bank, mobile-money')
+    expect(JSON.parse(unknown.stderr).message).to.contain('bank, cash, mobile-money')
   })
 
   it('approves on a page, and not by name alone, once somebody has a login (INV-PAY-8)', async () => {

@@ -1,12 +1,13 @@
 import path from 'node:path'
 import type { Hex } from '@nexus/kit/canonical'
+import { voucherRail } from '@nexus/payments/cash/rail'
 import { addOrder, applyEvent, orderOfPayment } from '@nexus/payments/fiat-bridge/book'
 import { bridgeMigrations } from '@nexus/payments/fiat-bridge/bridge'
 import { fileRail } from '@nexus/payments/fiat-bridge/files'
 import { currencyHex, type Order, railHex } from '@nexus/payments/fiat-bridge/order'
 import { type PayDeps, payOrders, type Step } from '@nexus/payments/fiat-bridge/pay'
 import { openVault } from '@nexus/payments/fiat-bridge/vault'
-import type { Template } from '@nexus/payments/template'
+import { paysVouchers, type Template } from '@nexus/payments/template'
 import { silentLog } from '@nexus/runtime/log'
 import { openStore, type Store } from '@nexus/runtime/sqlite'
 import { settings } from '../payments/iso20022/bank-world.ts'
@@ -40,7 +41,8 @@ export function openWorld(
 ) {
   const vault = openVault(path.join(folder, 'payees'), path.join(folder, 'key'))
   const accountOf = (payment: string) => vault.get(orderOfPayment(store, payment)?.order.payee ?? '0x')?.to
-  const rail = fileRail(store, { template, purpose: 'flood', folder: bankFolder(folder), accountOf })
+  const openRail = paysVouchers(template) ? voucherRail : fileRail
+  const rail = openRail(store, { template, purpose: 'flood', folder: bankFolder(folder), accountOf })
   const calls: string[] = []
   const options: Partial<Pick<PayDeps, 'screen' | 'fresh' | 'isCalled' | 'bondSeconds'>> = {}
   const events = {

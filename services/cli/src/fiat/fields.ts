@@ -41,6 +41,7 @@ export const orderOptions = {
   rate: required('number', 'Agreed rate: how much of the currency one token is worth, such as 0.92'),
   out: required('file', 'New file for the orders. It names no person'),
   asset: assetField,
+  unpaidVouchers: optional('file', 'Cash vouchers that were not paid, from `nexus pay cash escrow --unpaid`'),
   sendDays: withDefault(optional('days', 'Days in which the provider can take the orders'), '7'),
   answerDays: withDefault(optional('days', 'Days after that in which it must answer'), '21'),
   wholeUnits: flag(

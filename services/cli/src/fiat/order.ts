@@ -3,13 +3,14 @@ import { readDueOrders } from '@nexus/cover/terms/distribution/fiat'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
+import { liveVouchers } from '@nexus/payments/cash/account'
 import { moneyText } from '@nexus/payments/currency'
 import { orderFileText } from '@nexus/payments/fiat-bridge/order-file'
 import { signOwedOrders } from '@nexus/payments/fiat-bridge/sign-orders'
 import { readTemplate } from '@nexus/payments/template'
 import { count, lines, people, writePrivate } from '../pay/shared.ts'
 import type { Input } from '../shared/fields.ts'
-import { readJson, requireAbsent } from '../shared/files.ts'
+import { readDocument, readJson, requireAbsent } from '../shared/files.ts'
 import { openNetwork } from '../shared/network.ts'
 import { emit } from '../shared/output.ts'
 import { signerOf } from '../shared/signer.ts'
@@ -37,8 +38,14 @@ export async function signOrders(options: OrderOptions): Promise<void> {
   const [network, account] = await Promise.all([openNetwork(options), signerOf(options)])
   const asset = await tokenOf(network, options.asset ?? due?.asset)
   const vault = vaultOf(options)
-  const { file, refusedBefore, notInVault } = await signOwedOrders(network, account, {
-    people: newestOf(vault).map(({ person, payee }) => ({ payee, id: vault.recipientKey(person) })),
+  const vouchers = liveVouchers(vault.all(), options.unpaidVouchers ? await readDocument(options.unpaidVouchers) : '')
+  const { file, refusedBefore, belowVoucher, heldForVoucher, notInVault } = await signOwedOrders(network, account, {
+    people: newestOf(vault).map(({ person, payee, to }) => ({
+      payee,
+      to,
+      id: vault.recipientKey(person),
+      liveVoucher: vouchers.get(person)?.payee,
+    })),
     approver: parseAddress(named),
     provider: parseAddress(options.provider),
     template,
@@ -59,6 +66,8 @@ export async function signOrders(options: OrderOptions): Promise<void> {
     amount: sum('amount'),
     currency,
     refusedBefore,
+    ...(belowVoucher > 0 && { belowVoucher }),
+    ...(heldForVoucher > 0 && { heldForVoucher }),
     ...(due && { notInVault }),
     dryRun,
   }
@@ -67,6 +76,9 @@ export async function signOrders(options: OrderOptions): Promise<void> {
       `${people(file.orders.length)}, ${moneyText(sum('amount'), currency)} for ${amountText(sum('assets'), asset)}`,
       refusedBefore > 0 &&
         `${count(refusedBefore, 'payment')} refused before: correct the account and import it again, or add --retry`,
+      belowVoucher > 0 && `${people(belowVoucher)} owed less than their voucher at this rate: no order`,
+      heldForVoucher > 0 &&
+        `${people(heldForVoucher)} with a cash voucher that may be paid: no order without --unpaid-vouchers`,
       notInVault > 0 &&
         `${people(notInVault)} of ${options.due} not in this vault: import them, or name another --vault`,
       isWritten ? `Next, by the approver: nexus fiat approve ${out}` : 'Nothing was written',

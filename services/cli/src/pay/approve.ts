@@ -10,10 +10,12 @@ import {
   requirePassed,
 } from '@nexus/payments/approval'
 import { currencyDecimals, moneyText } from '@nexus/payments/currency'
+import { importOf } from '@nexus/payments/ledger'
 import { needsLimitCheck } from '@nexus/payments/limit-findings'
 import { listingTable, overviewOf } from '@nexus/payments/listing'
 import { rateText } from '@nexus/payments/rates'
 import { hitsWarning } from '@nexus/payments/sanctions/hits'
+import { paysCash } from '@nexus/payments/template'
 import { requireAbsent } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
 import {
@@ -48,6 +50,7 @@ export async function approveImport(
     return {
       ...overviewOf(store, number, MAX_SHOWN),
       check,
+      nextStep: paysCash(importOf(store, number).layout) ? `cash issue ${number} --expires DATE` : `send ${number}`,
       hits: hitsWarning(store, number),
       isUnchecked: !options.connection && needsLimitCheck(store, number),
       table: out && listingTable(store, number),
@@ -81,7 +84,7 @@ export async function approveImport(
         `${isApproved ? 'Approved' : dryRun ? 'Would approve' : 'Not approved'}: ${whom}`,
         !isAsking && namesLine,
         isApproved || dryRun
-          ? `Next: nexus pay ${options.connection ? `sync ${number} --connection FILE` : `send ${number}`}`
+          ? `Next: nexus pay ${options.connection ? `sync ${number} --connection FILE` : seen.nextStep}`
           : 'Nothing was changed',
       ),
   )

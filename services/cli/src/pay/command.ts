@@ -9,6 +9,7 @@ import {
   requiredList,
   withDefault,
 } from '../shared/fields.ts'
+import { cashCommands } from './cash/command.ts'
 import { checkNames } from './check.ts'
 import { encrypt, encryptOptions } from './encrypt.ts'
 import { exchangeFiles } from './exchange.ts'
@@ -121,6 +122,7 @@ const commands = {
     options: { out: withDefault(optional('folder', 'Folder for the files'), '.'), ...trialOptions },
     run: ({ number, ...options }) => sendImport(number, options),
   }),
+  cash: cashCommands,
   results: action({
     description: 'Read what the provider answered: who was paid, who was refused, and whose payment is unknown',
     example: '7 results.csv',

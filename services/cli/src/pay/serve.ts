@@ -8,6 +8,7 @@ import { isPostgresUrl } from '@nexus/runtime/postgres'
 import { addressOf } from '../shared/address.ts'
 import type { Input } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
+import { loadApp } from './cash/app.ts'
 import { keyNotice } from './encrypt.ts'
 import type { inviteOptions, serveOptions } from './fields.ts'
 import { folderOf, lines, now, openLedgerOf, using, withLedgerOf } from './shared.ts'
@@ -45,6 +46,8 @@ export async function servePage(options: ServeOptions): Promise<void> {
   const withLedger = shareLedger(() => openLedgerOf(options))
   const onError = (error: unknown) => log.error(errorFields(error), 'following payments failed')
   const background = addDesk(server, { withLedger, now, settings, onError })
+  const { addCashRoutes } = await import('@nexus/payments/cash/routes')
+  addCashRoutes(server, { withLedger, now, loadApp })
   const url = await server.listen({ host, port }).catch(cause => {
     throw inputError(
       'not-started',

@@ -22,8 +22,8 @@ const up = action({
     resume: flag('Serve the chain and evidence packs of the last run again, without a new run'),
     story: optional(
       'name',
-      'Tell another story, and stop. early-action: people are paid before a flood. city: a city runs its own rail',
-      oneOf(['early-action', 'city']),
+      'Tell another story, and stop. early-action: people are paid before a flood. city: a city runs its own rail. cut-off: cells pay cash without a network',
+      oneOf(['early-action', 'city', 'cut-off']),
     ),
     source: repeated(
       'name=file',
@@ -48,6 +48,13 @@ const up = action({
       const { cityText } = await import('@nexus/practice/local/city/report')
       const outcome = await runCity({ folder, progress })
       emit(json === true, outcome, () => cityText(outcome, dirOption(folder)))
+      if (!outcome.ok) process.exitCode = ExitCode.verification
+      return
+    }
+    if (story === 'cut-off') {
+      const { cutOffText, runCutOff } = await import('@nexus/practice/local/cut-off/story')
+      const outcome = await runCutOff({ folder, progress })
+      emit(json === true, outcome, () => cutOffText(outcome))
       if (!outcome.ok) process.exitCode = ExitCode.verification
       return
     }

@@ -18,6 +18,7 @@ import { createServer } from '@nexus/runtime/server'
 import { createSubmit } from '@nexus/runtime/submit'
 import { httpTransport } from '@nexus/runtime/transport'
 import { encodeFunctionData, isHash } from 'viem'
+import { voucherRail } from '../cash/rail.ts'
 import { paymentFeesMigration } from '../fees.ts'
 import { heardDetailsMigration, heardMigration } from '../heard.ts'
 import { ledgerHistory } from '../history.ts'
@@ -28,7 +29,7 @@ import { salesMigration } from '../premiums/sales.ts'
 import { startSeller } from '../premiums/seller.ts'
 import { openScreening } from '../screening.ts'
 import { outboxMigrations } from '../sms/outbox.ts'
-import { readTemplate } from '../template.ts'
+import { paysVouchers, readTemplate } from '../template.ts'
 import type { Answers } from './answers.ts'
 import { batchesMigration, createBatches } from './batches.ts'
 import { bookMigration, countsOf, createBook, orderOfPayment } from './book.ts'
@@ -91,7 +92,8 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
       const known = orderOfPayment(store, payment)
       return known && vault.get(known.order.payee)?.to
     }
-    const rail = fileRail(store, { template, purpose: config.purpose, folder, accountOf })
+    const openRail = paysVouchers(template) ? voucherRail : fileRail
+    const rail = openRail(store, { template, purpose: config.purpose, folder, accountOf })
     const screening = template.screening === undefined ? undefined : openScreening(template.screening)
     life.add('screening', () => screening?.close())
     const screen = screening && createScreen(store, screening, () => clock.nowMs())

@@ -9,7 +9,7 @@ import { readPayee } from '../iso20022/payee.ts'
 import { transfersText } from '../iso20022/transfers.ts'
 import { importOf, type Payment } from '../ledger.ts'
 import { fileText } from '../send.ts'
-import { isBank, paysPhones, type Template } from '../template.ts'
+import { isBank, paysPhones, paysVouchers, type Template } from '../template.ts'
 import { type Exchange, lastPart, providerAnswers } from './provider-answers.ts'
 import type { Rail, Transfer } from './rail.ts'
 import type { Payee } from './vault.ts'
@@ -27,7 +27,8 @@ export {
 export const answerFolderMigration = 'CREATE TABLE answer_folder (id TEXT PRIMARY KEY) STRICT'
 
 /** As orders name it. */
-export const railOf = (template: Template): string => (isBank(template) ? 'iso20022' : 'spreadsheet')
+export const railOf = (template: Template): string =>
+  isBank(template) ? 'iso20022' : paysVouchers(template) ? 'cash' : 'spreadsheet'
 
 const FOLDER_ID = '.folder-id'
 

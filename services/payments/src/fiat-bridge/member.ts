@@ -13,11 +13,12 @@ import { createMetrics } from '@nexus/runtime/metrics'
 import { createRegistry, registryMigration } from '@nexus/runtime/registry'
 import { createServer } from '@nexus/runtime/server'
 import type { Store } from '@nexus/runtime/sqlite'
+import { voucherRail } from '../cash/rail.ts'
 import { currencyDecimals } from '../currency.ts'
 import { heardDetailsMigration, heardMigration } from '../heard.ts'
 import { wholeFileMigration } from '../iso20022/whole-file.ts'
 import { ledgerMigrations } from '../ledger.ts'
-import { readTemplate } from '../template.ts'
+import { paysVouchers, readTemplate } from '../template.ts'
 import { type Answers, aepIdOf, answersSchema, reportOf } from './answers.ts'
 import { bookMigration, createBook, orderOf } from './book.ts'
 import type { Running } from './bridge.ts'
@@ -102,10 +103,12 @@ export async function startMember(config: MemberConfig, deps: { log?: Log } = {}
     const book = createBook(chain, store, { address: fiatOrders, fromBlock, providers })
     const seen = new Map(
       config.providers.map(({ address, payments }) => {
-        const { template, folder } = payments
+        const { folder } = payments
+        const template = readTemplate(payments.template)
         const delivery = openDelivery(payments, log)
         life.add('delivery', () => delivery.close())
-        const answers = providerAnswers(store, { template: readTemplate(template), purpose: 'checked', folder })
+        const openAnswers = paysVouchers(template) ? voucherRail : providerAnswers
+        const answers = openAnswers(store, { template, purpose: 'checked', folder })
         return [feedOf(chainId, fiatOrders, address), { answers, delivery, folder }]
       }),
     )

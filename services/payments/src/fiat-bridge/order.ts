@@ -76,10 +76,17 @@ export const railName = (rail: Hex): string => hexToString(rail, { size: 32 })
  * The money that a person gets for tokens at a rate, and the tokens that it takes: whole cents for the person, and what they do not need stays owed.
  * @param rateWad of the currency for one token, times 10^18
  */
-export function exchange(owed: bigint, rateWad: bigint, assetDecimals: number, currencyDecimals: number) {
+export function exchange(
+  owed: bigint,
+  rateWad: bigint,
+  assetDecimals: number,
+  currencyDecimals: number,
+  maxAmount?: bigint,
+) {
   const [tokens, money] = [10n ** BigInt(assetDecimals + 18), rateWad * 10n ** BigInt(currencyDecimals)]
   if (money === 0n) return { amount: 0n, assets: 0n }
-  const amount = (owed * money) / tokens
+  const worth = (owed * money) / tokens
+  const amount = maxAmount !== undefined && maxAmount < worth ? maxAmount : worth
   return { amount, assets: (amount * tokens + money - 1n) / money }
 }
 

@@ -76,6 +76,7 @@ async function take(deps: PayDeps, known: OpenedOrder, isFresh = false): Promise
     call('giveBack', known)
   } else if (screened === 'unknown') log.warn({ order: orderId }, 'the sanctions check gave no clear answer')
   else if (screened === 'question') log.debug({ order: orderId }, 'a hit of the sanctions check waits for a person')
+  else if (deps.rail.isReady?.(order) === false) log.debug({ order: orderId }, "the voucher's list is not in out/ yet")
   else if (payee) call('markSent', known)
   else log.debug({ order: orderId }, 'the payee is not in the vault yet') // there is time until `sendBy`
 }
@@ -87,7 +88,7 @@ function problemOf({ rail, accepts, nowSeconds }: PayDeps, known: OpenedOrder, p
     return `this provider pays ${rail.currency} by ${rail.name}`
   if (order.answerBy - nowSeconds() < MIN_ANSWER_SECONDS) return 'the time to answer is too short'
   if (!isWorth(order, rail.currency, accepts)) return 'the amount is above the agreed rate'
-  return payee && rail.check(payee)
+  return payee && (rail.check(payee) ?? rail.checkOrder?.(order, payee) ?? null)
 }
 
 /** Whether the escrow is worth what is to be paid. Compares whole numbers, so nothing is rounded. */

@@ -31,6 +31,8 @@ export interface Exchange {
   folder: string
   /** The approved account of a payment, to compare it with that on a statement. The database has none. */
   accountOf?: (payment: string) => string | undefined
+  /** Finds a payment that a decision names by its account. */
+  paymentFor?: (account: string) => string | undefined
 }
 
 export interface ProviderAnswers {
@@ -50,7 +52,10 @@ export const lastPart = (store: Store): number =>
   store.get<{ last: number | null }>('SELECT max(part) AS last FROM payments')?.last ?? 0
 
 /** A provider's answers, in a ledger without names and account numbers. */
-export function providerAnswers(store: Store, { template, purpose, folder, accountOf }: Exchange): ProviderAnswers {
+export function providerAnswers(
+  store: Store,
+  { template, purpose, folder, accountOf, paymentFor }: Exchange,
+): ProviderAnswers {
   const layout = canonicalJson(template)
   const importNumber = (): number => {
     const found = store.get<{ number: number }>('SELECT number FROM imports WHERE template = ?', layout)
@@ -126,7 +131,7 @@ export function providerAnswers(store: Store, { template, purpose, folder, accou
       }
       const decisions = path.join(folder, 'decisions.csv')
       if (existsSync(decisions))
-        problems += reading(() => takeDecisions(store, readFileSync(decisions), codeOf).problems.length)
+        problems += reading(() => takeDecisions(store, readFileSync(decisions), codeOf, paymentFor).problems.length)
       return problems + contradictionsIn(store).length
     },
     ask(id) {

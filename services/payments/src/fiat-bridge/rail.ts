@@ -1,3 +1,4 @@
+import type { Order } from './order.ts'
 import type { Payee } from './vault.ts'
 
 export type RailAnswer =
@@ -25,6 +26,10 @@ export interface Rail {
   currency: string
   /** The error in a payee's data, or null. It never repeats names or numbers. */
   check(payee: Payee): string | null
+  /** Why it cannot take this order, or null. */
+  checkOrder?(order: Order, payee: Payee): string | null
+  /** False while it lacks something for this order, which then waits. */
+  isReady?(order: Order): boolean
   /** Hands payments over. Doing it again sends the same bytes. */
   send(transfers: readonly Transfer[]): Promise<void>
   /** Payments that it had, and may have lost with a computer: they must be sent again. Each is named once. */

@@ -6,7 +6,7 @@ import { usedHeaders } from '../import-list.ts'
 import { columnsOf } from '../lists/columns.ts'
 import type { Mapping } from '../lists/header.ts'
 import { type ListChoices, readList } from '../people.ts'
-import type { Template } from '../template.ts'
+import { paysCash, type Template } from '../template.ts'
 
 /**
  * Reads a list of people for a vault, whose folder keeps the chosen columns as a ledger does.
@@ -14,6 +14,8 @@ import type { Template } from '../template.ts'
  * @throws Refusal
  */
 export function readPayees(folder: string, bytes: Uint8Array, template: Template, choices: ListChoices) {
+  if (paysCash(template))
+    throw inputError('wrong-template', 'for cash, import the table of `nexus pay cash escrow` with --template voucher')
   const file = path.join(folder, 'columns.json')
   const kept = readMappings(file)
   const { read, table, sheet } = readList(bytes, template, { ...choices, kept })

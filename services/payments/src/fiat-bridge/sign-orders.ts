@@ -3,8 +3,9 @@ import { reading } from '@nexus/cover/onchain/reading'
 import type { DueOrders } from '@nexus/cover/terms/distribution/fiat'
 import { inputError } from '@nexus/kit/errors'
 import { type Address, type Hex, type LocalAccount, zeroHash } from 'viem'
+import { REPORT_DAYS, readVoucherAccount, type VoucherTerms } from '../cash/account.ts'
 import { currencyDecimals } from '../currency.ts'
-import type { Template } from '../template.ts'
+import { paysVouchers, type Template } from '../template.ts'
 import { ordersAt, readOwed } from './contract.ts'
 import { railOf } from './files.ts'
 import { knownOrders, type Network } from './known-orders.ts'
@@ -12,8 +13,8 @@ import { currencyHex, exchange, type Order, orderIdOf, orderTypedData, railHex, 
 import type { OrderFile } from './order-file.ts'
 
 export interface OrderRequest {
-  /** The newest payee of each person in the vault, with the person's `recipientKey`. */
-  people: readonly { payee: Hex; id: Hex }[]
+  /** The newest payee of each person in the vault, with the person's `recipientKey` and the payee of a cash voucher that may be paid. */
+  people: readonly { payee: Hex; id: Hex; to?: string; liveVoucher?: Hex | undefined }[]
   approver: Address
   provider: Address
   template: Template
@@ -37,6 +38,10 @@ export interface SignedOrders {
   refusedBefore: number
   /** People of the keeper's list who are not in the vault. */
   notInVault: number
+  /** People without an order because they are owed less than their voucher is worth. */
+  belowVoucher: number
+  /** People without an order because a cash voucher may have paid them. */
+  heldForVoucher: number
 }
 
 /** Signs an order for each person who is owed money. @throws NexusError `same-person`, `other-orders` */
@@ -57,21 +62,39 @@ export async function signOwedOrders(
   const sendBy = Number(timestamp) + request.sendSeconds
   const wanted = due && new Set(due.owed.map(({ recipientId }) => recipientId))
   const chosen = request.people
-    .map(({ payee, id }) => {
+    .map(({ payee, id, to = '', liveVoucher }) => {
       const recipient = { initiator: initiator.address, approver, id }
-      return { payee, recipient, recipientId: recipientIdOf(recipient) }
+      return { payee, liveVoucher, voucher: readVoucherAccount(to), recipient, recipientId: recipientIdOf(recipient) }
     })
     .filter(({ recipientId }) => wanted?.has(recipientId) ?? true)
   const file: OrderFile = { chainId, contract, orders: [] }
   const decimals = currencyDecimals(template.currency)
-  const paidDecimals = request.wholeUnits ? 0 : decimals
+  const paidDecimals = request.wholeUnits && !paysVouchers(template) ? 0 : decimals
   let refusedBefore = 0
-  for (const { payee, recipient, recipientId } of chosen) {
+  let belowVoucher = 0
+  let heldForVoucher = 0
+  for (const { payee, liveVoucher, voucher, recipient, recipientId } of chosen) {
+    if (paysVouchers(template) !== (voucher !== null)) continue
     const owed = await readOwed(network, recipientId, asset.address)
-    const { assets, amount: steps } = exchange(owed, request.rateWad, asset.decimals, paidDecimals)
+    const { assets, amount: steps } = exchange(owed, request.rateWad, asset.decimals, paidDecimals, voucher?.amount)
     const amount = steps * 10n ** BigInt(decimals - paidDecimals)
-    if (amount === 0n) continue
-    const last = (await reading(() => knownOrders(network, recipientId))).at(-1)
+    if (amount === 0n && !voucher) continue
+    const earlier = await reading(() => knownOrders(network, recipientId))
+    const hasOrder = (some: Hex) => earlier.some(({ order, state }) => order.payee === some && state !== 'returned')
+    // INV-CASH-6: an order also returns when its cell stays silent, and that proves nothing.
+    if (!voucher && liveVoucher && !hasOrder(liveVoucher)) {
+      heldForVoucher++
+      continue
+    }
+    if (voucher) {
+      if (hasOrder(payee)) continue
+      requireOutlasted(voucher, sendBy + request.answerSeconds, template.currency)
+      if (amount < voucher.amount) {
+        belowVoucher++
+        continue
+      }
+    }
+    const last = earlier.at(-1)
     const isReturned = last?.state === 'returned'
     if (isReturned && last.order.payee === payee && !request.retry) {
       refusedBefore++
@@ -93,7 +116,20 @@ export async function signOwedOrders(
     const signature = await initiator.signTypedData(orderTypedData(chainId, contract, order))
     file.orders.push({ orderId: orderIdOf(chainId, contract, order), recipient, order, signature })
   }
-  return { file, refusedBefore, notInVault: wanted ? wanted.size - chosen.length : 0 }
+  return { file, refusedBefore, belowVoucher, heldForVoucher, notInVault: wanted ? wanted.size - chosen.length : 0 }
+}
+
+/** INV-CASH-5 @throws NexusError `wrong-template`, `voucher-outlasts-order` */
+function requireOutlasted(voucher: VoucherTerms, answerBy: number, currency: string): void {
+  if (voucher.currency !== currency)
+    throw inputError('wrong-template', `the vouchers are in ${voucher.currency}: use a template with that currency`)
+  if (answerBy >= voucher.minAnswerBy) return
+  const days = Math.ceil((voucher.minAnswerBy - answerBy) / 86_400)
+  throw inputError(
+    'voucher-outlasts-order',
+    `the orders must last ${REPORT_DAYS} days longer than their vouchers, which expire on ${voucher.expires}: raise --answer-days by ${days}, or order later. An order lasts at most 90 days`,
+    { days },
+  )
 }
 
 /** @throws NexusError `other-orders` if the keeper prepared them for another network, token or officer */

@@ -4,6 +4,7 @@ import path from 'node:path'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { canonicalBytes, fromHex, type Hex, sha256Hex, toHex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
+import { readVoucherAccount } from '../cash/account.ts'
 import { createKeyFile, readKeyFile } from '../key-file.ts'
 import type { NameCheck } from '../name-check.ts'
 import type { Decision } from '../sanctions/decision.ts'
@@ -78,6 +79,11 @@ const DETAILS = ['phone', 'language', 'birthDate', 'nationality'] as const
 export const commitmentOf = ({ salt, name, to, bank, town, country }: Payee & { salt: Hex }): Hex =>
   sha256Hex(fromHex(salt), canonicalBytes([name, to, bank, town, country]))
 
+/** A voucher's account names nobody, and the committee must find its order. So it has no salt. */
+const NO_SALT: Hex = `0x${'00'.repeat(32)}`
+export const voucherPayee = (to: string): Hex =>
+  commitmentOf({ salt: NO_SALT, name: '', to, bank: '', town: '', country: '' })
+
 /** Makes the key of a new vault. @throws NexusError `file-exists` */
 export function createVaultKey(keyFile: string): void {
   try {
@@ -132,7 +138,8 @@ export function openVault(folder: string, keyFile: string): Vault {
       const found = own.findLast(one => contentOf(one) === contentOf(entry))
       const nameCheck = found?.nameCheck && { nameCheck: found.nameCheck }
       const sanctions = found?.sanctions && { sanctions: found.sanctions }
-      const whole = { ...entry, ...nameCheck, ...sanctions, salt: found?.salt ?? toHex(randomBytes(32)) }
+      const salt = found?.salt ?? (readVoucherAccount(entry.to) ? NO_SALT : toHex(randomBytes(32)))
+      const whole = { ...entry, ...nameCheck, ...sanctions, salt }
       const payee = commitmentOf(whole)
       // An account that counts again, after another one, becomes the newest.
       const isSame = DETAILS.every(detail => found?.[detail] === entry[detail])

@@ -1,6 +1,6 @@
 import { readRecords } from '@nexus/kit/tables/records'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
-import { isBank, paysPhones, type Template, usesValue } from '../template.ts'
+import { isBank, paysCash, paysPhones, type Template, usesValue } from '../template.ts'
 import { splitAmount } from './amounts.ts'
 import { readCountry } from './countries.ts'
 import { findCurrencies, isWord, readCurrency } from './currencies.ts'
@@ -82,7 +82,10 @@ export function cellChecker(
   template: Template,
 ): (column: 'currency' | 'country', text: string, row: number) => string | null {
   // In ISO 20022 the country is the payee's residence, and an address on a chain has none.
-  const country = !isBank(template) && (paysPhones(template) || usesValue(template, 'bank')) ? template.country : null
+  const country =
+    !isBank(template) && (paysPhones(template) || paysCash(template) || usesValue(template, 'bank'))
+      ? template.country
+      : null
   const agreeing = { currency: new Set(['']), country: new Set(['']) }
   return (column, text, row) => {
     const own = column === 'currency' ? template.currency : country

@@ -4,13 +4,14 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { currencyDecimals } from '../currency.ts'
 import { isBic } from '../iso20022/iban.ts'
 import { eachPayment, importOf, type Payment } from '../ledger.ts'
-import { isBank, paysPhones, type Template } from '../template.ts'
+import { isBank, paysCash, paysPhones, type Template } from '../template.ts'
 
 /** By header. */
 type Cells = Record<string, (payment: Payment) => string | undefined>
 
 function destinationCells(layout: Template): Cells {
   if (!isBank(layout) && paysPhones(layout)) return { phone: one => one.destination, network: one => one.bank }
+  if (paysCash(layout)) return { place: one => one.bank, phone: one => one.phone }
   const common: Cells = { account: one => one.destination, phone: one => one.phone }
   if (!isBank(layout)) return { ...common, 'bank code': one => one.bank }
   return {

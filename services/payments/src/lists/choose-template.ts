@@ -1,5 +1,5 @@
 import { inputError } from '@nexus/kit/errors'
-import { isBank, paysPhones, readTemplate, type Template, usesValue } from '../template.ts'
+import { isBank, paysCash, paysPhones, readTemplate, type Template, usesValue } from '../template.ts'
 
 /** The code of any other currency begins with its country's. */
 const SHARED: Readonly<Record<string, string>> = {
@@ -23,7 +23,7 @@ export function chooseTemplate(provider: string, changes: NonNullable<Parameters
   const { country } = changes
   if (country === undefined || changes.currency !== undefined || isBank(template)) return template
   const { currency } = template
-  const isOnChain = !paysPhones(template) && !usesValue(template, 'bank')
+  const isOnChain = !paysCash(template) && !paysPhones(template) && !usesValue(template, 'bank')
   const own = readTemplate(provider)
   if (isOnChain || usesCurrency(country, currency) || (!isBank(own) && own.country === country)) return template
   throw inputError(

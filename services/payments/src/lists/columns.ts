@@ -1,4 +1,4 @@
-import { isBank, paysPhones, type Template, usesValue } from '../template.ts'
+import { isBank, paysCash, paysPhones, type Template, usesValue } from '../template.ts'
 import { findCurrencies } from './currencies.ts'
 import { plainWords, wordSet } from './letters.ts'
 
@@ -58,7 +58,7 @@ export const columnsOf = (template: Template): Column[] =>
     ? ['person', 'account', 'amount', 'name']
     : [
         'person',
-        paysPhones(template) ? 'phone' : 'account',
+        paysCash(template) ? 'place' : paysPhones(template) ? 'phone' : 'account',
         'amount',
         ...(['name', 'bank'] as const).filter(value => usesValue(template, value)),
       ]

@@ -39,14 +39,19 @@ export function planPayments(
   const taken = new Map<number, string>()
   /** The IDs that have left the list, and whether a payment to each stands. */
   const unlisted = new Map<string, boolean>()
+  const leftToEscrow = new Set(
+    store.all<{ payment: string }>('SELECT payment FROM cash_left_to_escrow').map(row => row.payment),
+  )
   for (const { number, currency } of imports)
     for (const payment of eachPayment(store, number, { columns: COLUMNS })) {
       const [key, target] = [personKey(payment.person), targetKey(payment.destination, payment.bank)]
       const [place, owner] = [byPerson(key), byTarget(target)]
       const person = people[place]
-      const isRefused = payment.state === 'refused'
+      const isRefused = payment.state === 'refused' && !leftToEscrow.has(payment.id)
       if (!isRefused && owner >= 0 && owner !== place) taken.set(owner, `row ${payment.row} of import ${number}`)
       if (!person) unlisted.set(key, !isRefused || unlisted.get(key) === true)
+      else if (leftToEscrow.has(payment.id))
+        changes[place] = 'this voucher was left to the escrow: pay it with `nexus fiat`'
       else if (isRefused)
         refusals.set(place, { id: payment.id, isSameNumber: targetKey(person.to, person.bank) === target })
       else changes[place] ??= describeChange(payment, currency, person, template.currency)
@@ -84,7 +89,7 @@ function describeChange(payment: Earlier, paidIn: string, { amount, to, bank }: 
     return `the amount was ${moneyText(BigInt(payment.amount), paidIn)} and is ${moneyText(amount, currency)} now: ${stays}`
   return targetKey(payment.destination, payment.bank) === targetKey(to, bank)
     ? ''
-    : `the number is another one now: ${stays}`
+    : `the ${payment.destination.startsWith('cash at ') ? 'cell or provider' : 'number'} is another one now: ${stays}`
 }
 
 /** How many of these people are in the imports, by their number or ID, and the last import of the first of them. */

@@ -1,6 +1,6 @@
 import { readRecords } from '@nexus/kit/tables/records'
 import { excerpt } from '@nexus/kit/tables/refusal'
-import { isBank, paysPhones, type Template, usesValue } from '../template.ts'
+import { isBank, paysCash, paysPhones, type Template, usesValue } from '../template.ts'
 import { type Column, columnsOf, resembles, usualHeader, wordOf } from './columns.ts'
 import { type Header, NAME_PARTS } from './header.ts'
 import { latinDigits } from './letters.ts'
@@ -33,7 +33,8 @@ export const usedColumns = (template: Template): Column[] => [
 function takesSeveral(column: Column, template: Template): boolean {
   if (column === 'phone') return isBank(template) || !paysPhones(template)
   if (column === 'country') return !isBank(template)
-  return ['currency', 'status', 'language', 'place', 'network', 'clearing'].includes(column)
+  if (column === 'place') return !paysCash(template)
+  return ['currency', 'status', 'language', 'network', 'clearing'].includes(column)
 }
 
 interface Doubt {

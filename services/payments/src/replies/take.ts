@@ -1,9 +1,10 @@
-import { excerpt } from '@nexus/kit/tables/refusal'
+import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import type { Store } from '@nexus/runtime/sqlite'
 import { moneyText } from '../currency.ts'
 import { keepFee } from '../fees.ts'
 import { hear } from '../heard.ts'
-import type { Payment } from '../ledger.ts'
+import { importOf, type Payment } from '../ledger.ts'
+import { paysCash, paysVouchers } from '../template.ts'
 import { amountReader } from './amounts.ts'
 import { doubtFinder, refusesCopy } from './doubts.ts'
 import { otherReceipt, takeRepeated } from './paid-twice.ts'
@@ -41,6 +42,9 @@ const ROWS_AT_ONCE = 2_000
 /** INV-PAY-3: keeps no rows. It reads them to choose each payment's row, and again to record it. */
 export function takeReply(store: Store, reply: Reply): Taken {
   const { currency, eachRow, amounts, match, source, reasonOf = reason => reason } = reply
+  const { layout } = importOf(store, reply.number)
+  if (paysCash(layout) || paysVouchers(layout))
+    throw new Refusal('paid-in-cash', "only a cell's signed report answers for cash: nexus pay cash read FILE")
   const statusOf = statusReader(reply.words)
   const left: Record<'unmatched' | 'earlier' | 'ambiguous', number[]> = { unmatched: [], earlier: [], ambiguous: [] }
   const unknownWords = new Set<string>()

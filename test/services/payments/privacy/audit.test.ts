@@ -137,6 +137,9 @@ describe('INV-PAY-20: after a whole payout', () => {
 const WITHOUT_PEOPLE = [
   'access_log',
   'approvers',
+  'cash_cells',
+  'cash_office',
+  'cash_parts',
   'column_mappings',
   'fetched_answers',
   'ledger_identity',

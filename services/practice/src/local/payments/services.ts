@@ -17,7 +17,7 @@ const SERVICES = fileURLToPath(import.meta.resolve('./run-services.ts'))
 
 /** Pays people of a programme. */
 export interface Provider {
-  name: 'bank' | 'phones'
+  name: 'bank' | 'phones' | 'cash'
   account: Account
   /** Name or file of the template. */
   template: string
@@ -101,7 +101,7 @@ export async function paymentServices(
       return { url, config }
     }),
   )
-  const banks = providers.map(provider => ({ ...take(), provider }))
+  const banks = providers.filter(({ name }) => name !== 'cash').map(provider => ({ ...take(), provider }))
   const services: Services = {
     banks: banks.map(({ port, provider }) => ({
       folder: layout.payments(provider.name),

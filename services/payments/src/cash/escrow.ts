@@ -1,0 +1,63 @@
+/** What the office hands on so that an escrow can reimburse the provider. */
+
+import { canonicalJson } from '@nexus/kit/canonical'
+import { csvText } from '@nexus/kit/csv'
+import { unscaleDecimal } from '@nexus/kit/decimal'
+import type { Store } from '@nexus/runtime/sqlite'
+import { importOf, type Payment } from '../ledger.ts'
+import { personKey } from '../same-person.ts'
+import { voucherAccount } from './account.ts'
+import { documentId } from './documents.ts'
+import { listPayments, requireLists } from './office.ts'
+import { storedReports } from './reports.ts'
+
+/** The table for `nexus fiat import`: each household with its voucher as the account. */
+export const payeesTable = (store: Store, number: number): string =>
+  csvText([
+    ['id', 'account', 'amount', 'currency'],
+    ...requireLists(store, number).flatMap(({ id, list }) =>
+      listPayments(store, id).flatMap(({ person, amount, state }, index) =>
+        state === 'refused'
+          ? []
+          : [
+              [
+                person,
+                voucherAccount(id, list, index + 1),
+                unscaleDecimal(BigInt(amount), list.decimals),
+                list.currency,
+              ],
+            ],
+      ),
+    ),
+  ])
+
+/** The signed lists and reports, for the bridge and the payment committee. They name no payee, and have no unused code. */
+export const proofFiles = (store: Store, number: number): { name: string; text: string }[] =>
+  requireLists(store, number)
+    .flatMap(({ id, list }) => [list, ...storedReports(store, id)])
+    .map(document => ({
+      name: `${'log' in document ? 'report' : 'list'}-${documentId(document).slice(0, 16)}.json`,
+      text: canonicalJson(document),
+    }))
+
+/**
+ * INV-CASH-6: leaves the households that are still owed to `nexus fiat`. This ledger never retries them afterwards. Safe to repeat.
+ * @returns the accounts of their vouchers
+ */
+export function leaveUnpaidToEscrow(store: Store, number: number): string[] {
+  return store.atomically(() => {
+    const standing = store.all<Pick<Payment, 'person'>>(
+      "SELECT person FROM payments JOIN imports ON number = import WHERE purpose = ? AND state <> 'refused'",
+      importOf(store, number).purpose,
+    )
+    const served = new Set(standing.map(({ person }) => personKey(person)))
+    const accounts: string[] = []
+    for (const { id, list } of requireLists(store, number))
+      for (const [index, payment] of listPayments(store, id).entries()) {
+        if (served.has(personKey(payment.person))) continue
+        store.run('INSERT OR IGNORE INTO cash_left_to_escrow (payment) VALUES (?)', payment.id)
+        accounts.push(voucherAccount(id, list, index + 1))
+      }
+    return accounts
+  })
+}

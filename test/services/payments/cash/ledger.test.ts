@@ -1,0 +1,203 @@
+import { takeComplaint } from '@nexus/payments/cash/complaints'
+import { leaveUnpaidToEscrow } from '@nexus/payments/cash/escrow'
+import { addCell } from '@nexus/payments/cash/office'
+import { addList, makeReport, record } from '@nexus/payments/cash/phone'
+import { splitDocument } from '@nexus/payments/cash/qr-parts'
+import { closeCell, takeFiles } from '@nexus/payments/cash/reports'
+import { textVouchers } from '@nexus/payments/cash/vouchers'
+import { attempt, openLedger, paymentsOf } from '@nexus/payments/ledger'
+import { eraseBefore } from '@nexus/payments/records'
+import { applyResults } from '@nexus/payments/results'
+import { send } from '@nexus/payments/send'
+import type { Deliver } from '@nexus/payments/sms/gateway'
+import { expect } from 'chai'
+import { startPostgres } from '../../../support/postgres.ts'
+import { AT, act, NOW, type Office, openOffice, phones, wording } from './world.ts'
+
+const permutations = <T>(all: T[]): T[][] =>
+  all.length < 2 ? [all] : all.flatMap((one, n) => permutations(all.toSpliced(n, 1)).map(rest => [one, ...rest]))
+
+describe('cash in the ledger', () => {
+  let office: Office
+  let north: ReturnType<Office['cashier']>
+  beforeEach(() => {
+    office = openOffice()
+    office.issue()
+    north = office.cashier().release()
+  })
+  afterEach(() => office.store.close())
+  const refusal = (number: number) =>
+    Buffer.from(
+      `Reference,paymentID,Status,Amount\n${`${paymentsOf(office.store, number)[0]?.id},`.repeat(2)}Failed,100`,
+    )
+
+  it('INV-CASH-3: gives the same states for late, repeated and forked reports in every order', () => {
+    const clone = office.cashier().release()
+    north.pay(0)
+    const early = north.report()
+    north.pay(1)
+    north.end(100)
+    clone.pay(0, NOW + 1)
+    const cases = [
+      { reports: [early, north.report()], states: 'paid paid refused sent', paidOut: '200.00' },
+      { reports: [early, north.report(), clone.report()], states: 'paid paid unknown sent', paidOut: '300.00' },
+    ]
+    for (const { reports, states, paidOut } of cases)
+      for (const order of permutations(reports))
+        attempt(office.store, true, () => {
+          office.read(...order, ...order)
+          expect([office.states(), office.status().cash.paidOut]).to.deep.equal([states, paidOut])
+        })
+  })
+
+  it('frees nobody while the cash is short by a voucher, as after a restored phone', () => {
+    north.end(200)
+    office.read(north.report())
+    expect([office.states(), office.importList('mobile-money')]).to.deep.equal(['unknown unknown unknown sent', 0])
+    north.end(201)
+    office.read(north.report())
+    expect(office.states()).to.equal('refused refused refused sent')
+    expect(office.status().problems.join()).to.contain('99 KES short')
+  })
+
+  it('believes no payment without its voucher, no other phone and no changed report', () => {
+    north.pay(0)
+    expect(() => office.read(makeReport(phones.South, north.book))).to.throw('did not sign')
+    north.book.log.push({ kind: 'pay', at: NOW, number: 2, code: '0'.repeat(28) })
+    const text = JSON.stringify(north.report())
+    const texts = [text.replace('"number":2', '"number":3'), text.slice(0, 99), text]
+    const { refused } = takeFiles(
+      office.store,
+      texts.map((text, n) => ({ name: `${n}`, text })),
+      AT,
+    )
+    expect(refused.map(({ source }) => source)).to.deep.equal(['0', '1'])
+    expect(office.states()).to.equal('paid unknown unknown sent')
+  })
+
+  it('INV-CASH-4: lets no expiry, table, decision or other provider take a voucher from its cell', () => {
+    expect(office.status('2027-03-01').stage).to.equal('overdue')
+    expect(() => send(office.store, 1, AT)).to.throw('paid in cash')
+    expect(() => applyResults(office.store, 1, refusal(1))).to.throw('signed report')
+    expect(office.decide(0, 'unpaid')).to.contain('can still pay')
+    expect(() => office.issue({ expires: '2027-02-20' })).to.throw('cannot change')
+    expect(() => addCell(office.store, 'north', JSON.stringify(phones.South.enrolment), act)).to.throw('another phone')
+    expect([office.importList('mobile-money'), office.importList('cash', ['South'])]).to.deep.equal([0, 0])
+  })
+
+  it('INV-CASH-1: moves a household once its cell has handed it back', () => {
+    north.pay(1)
+    const handBack = (number: number) => record(north.book, { kind: 'hand-back', at: NOW, number })
+    expect([handBack(1), handBack(2), north.pay(0)]).to.deep.equal([null, 'already-paid', 'handed-back'])
+    office.read(north.report())
+    expect(office.importList('cash', ['South', 'South', 'South'])).to.equal(1)
+    office.issue({ number: 2 })
+    const south = office.cashier('South', 2).release()
+    expect([south.pay(north.vouchers[0]), south.pay(0)]).to.deep.equal(['unknown-code', 'pay'])
+    office.read(south.report())
+    expect([office.states(), office.states(2)]).to.deep.equal(['refused paid sent sent', 'paid'])
+  })
+
+  it('INV-CASH-4: lets a closed cell prove payments, and free nobody', () => {
+    north.pay(0)
+    north.end(200)
+    closeCell(office.store, 'North', act)
+    expect(office.states()).to.equal('unknown unknown unknown sent')
+    expect(() => north.release()).to.throw('closed')
+    office.read(north.report())
+    expect([office.states(), office.importList('mobile-money')]).to.deep.equal(['paid unknown unknown sent', 0])
+  })
+
+  it('stops a second retry when a late report shows the payment, and names a retry that has left', () => {
+    north.pay(0)
+    north.pay(1)
+    closeCell(office.store, 'North', act)
+    for (const index of [0, 1]) office.decide(index, 'unpaid')
+    office.importList('mobile-money')
+    send(office.store, 2, AT)
+    applyResults(office.store, 2, refusal(2))
+    expect(office.importList('mobile-money')).to.equal(1)
+    expect(office.read(north.report()).join()).to.contain('may have the money twice')
+    expect(send(office.store, 3, AT).payments).to.deep.equal([])
+    expect(office.status().problems).to.have.length(1)
+  })
+
+  it('INV-CASH-6: retries a household itself or leaves it to the escrow, never both', () => {
+    north.pay(2)
+    north.end(200)
+    office.read(north.report())
+    closeCell(office.store, 'South', act)
+    office.importList('mobile-money', ['North'])
+    expect(leaveUnpaidToEscrow(office.store, 1).map(account => account.split('-')[2])).to.deep.equal(['2'])
+    expect([office.importList('mobile-money'), office.importList('cash')]).to.deep.equal([0, 0])
+  })
+
+  it('keeps a complaint open until two people decide, and no later report overrules them', () => {
+    north.pay(0)
+    office.read(north.report())
+    expect(takeComplaint(office.store, `${north.vouchers[0]}`, act)).to.include({
+      person: 'HH-0',
+      state: 'paid',
+      recordedAt: AT,
+    })
+    expect(office.status().problems.join()).to.contain('complaint')
+    office.decide(0, 'unpaid')
+    north.pay(1)
+    office.read(north.report())
+    expect([office.states(), office.status().problems]).to.deep.equal(['refused paid sent sent', []])
+  })
+
+  it('issues the same list after a restore, and the phone refuses a different one', () => {
+    const restored = openOffice()
+    const forgotten = (expires: string) =>
+      attempt(restored.store, true, () => {
+        restored.issue({ expires })
+        return restored.cashier().release()
+      })
+    const cashier = forgotten('2027-01-31')
+    cashier.pay(0)
+    expect(() => restored.read(cashier.report())).to.throw('restored')
+    expect(() => addList(cashier.phone, forgotten('2027-02-28').book.list)).to.throw('these vouchers')
+    restored.issue({ at: '2027-01-20T00:00:00Z', by: 'another officer' })
+    restored.read(cashier.report())
+    expect([restored.states(), restored.status().stage]).to.deep.equal(['paid sent sent sent', 'released'])
+  })
+
+  async function textCarryAndErase({ store, issued, cashier, states, status, decide }: Office) {
+    const own = cashier().release()
+    const texts: string[] = []
+    const deliver: Deliver = async ({ text }) => {
+      texts.push(text)
+      return 'sent'
+    }
+    for (const _ of [1, 2]) await textVouchers(store, [issued('North')], { wording, deliver, knowsCopies: false })
+    expect(texts.map(text => own.pay(text))).to.deep.equal(['pay', 'pay', 'pay'])
+    const [first = '', ...others] = splitDocument(own.report())
+    const bring = (text: string) => takeFiles(store, [{ name: 'scanned', text }], AT)
+    expect(bring(others.join('\r\n')).incomplete[0]?.missing).to.deep.equal([1])
+    expect(bring(first.slice(0, -40)).refused).to.have.length(1)
+    expect([bring(first).taken.length, bring(first).incomplete]).to.deep.equal([1, []])
+    takeComplaint(store, `${texts[0]}`, act)
+    closeCell(store, 'South', act)
+    expect([states(), status().problems.length]).to.deep.equal(['paid paid paid unknown', 1])
+    decide(3, 'unpaid')
+    eraseBefore(store, '2030', '2030-01-01')
+    for (const table of ['sms', 'cash_lists', 'cash_vouchers', 'cash_reports', 'cash_parts', 'cash_complaints'])
+      expect(store.all(`SELECT * FROM ${table}`), table).to.deep.equal([])
+  }
+
+  it('texts each voucher once, joins QR codes of several trips, and erases it all', () => textCarryAndErase(office))
+
+  it('does the same in PostgreSQL (long)', async () => {
+    const database = await startPostgres()
+    const store = openLedger(database.url)
+    try {
+      const shared = openOffice(store)
+      shared.issue()
+      await textCarryAndErase(shared)
+    } finally {
+      store.close()
+      await database.stop()
+    }
+  })
+})
