@@ -103,11 +103,11 @@ describe('measurements and operators on the web pages', () => {
       await route.fulfill({ json: { ...config, names: { [named]: 'Weather <b>Office</b>' } } })
     })
     await page.reload()
-    await page.locator('li', { hasText: named }).getByText('Weather <b>Office</b>').waitFor()
+    await page.locator('.card', { hasText: named }).getByRole('heading', { name: 'Weather <b>Office</b>' }).waitFor()
     const { aeps } = session.run.outcome
     for (const operator of rain().signers) {
-      const facts = await page.locator('li', { hasText: operator }).textContent()
-      const [, signed] = /Signed(\d+)/.exec(`${facts}`) ?? []
+      const facts = await page.locator('.card', { hasText: operator }).textContent()
+      const [, signed] = /Signed (\d+)/.exec(`${facts}`) ?? []
       const least = aeps.filter(({ signers }) => (signers as string[]).includes(operator)).length
       expect(Number(signed), operator).to.be.within(least, least + 1) // and the one that was disputed
     }
