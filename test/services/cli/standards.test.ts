@@ -11,6 +11,7 @@ import { addProof, createSigningKey } from '@nexus/governance/identity/proof'
 import { planComment } from '@nexus/governance/nips/comments'
 import { planSubmission } from '@nexus/governance/nips/plan'
 import { DAY, formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
+import { localRpc } from '@nexus/practice/local/rpc'
 import { expect } from 'chai'
 import { createWalletClient, http, keccak256, stringToBytes, stringToHex, toHex, zeroHash } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
@@ -35,7 +36,7 @@ describe('credentials and NIPs on a network that `nexus deploy` makes (long)', (
   let node: PlainNode
   const file = (name: string) => path.join(folder, name)
   const readJson = (name: string) => JSON.parse(readFileSync(file(name), 'utf8'))
-  const network = () => ({ client: node.client, manifest: readManifest(file('manifest.json')) })
+  const network = () => ({ client: localRpc(node.url).client, manifest: readManifest(file('manifest.json')) })
   function save(name: string, content: unknown): string {
     writeFileSync(file(name), typeof content === 'string' ? content : JSON.stringify(content))
     return name

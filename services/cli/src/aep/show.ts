@@ -20,13 +20,16 @@ import { openVerified } from './verify.ts'
 export const showOptions = {
   html: optional('file', 'Also write a web page with a chart'),
   terms: optional('file', 'Insurance terms (JSON): also show what they would pay for this index'),
-  pack: optional('folder|zip', "The marketplace pack of its source: also show that pack's term for the measurements"),
+  marketPack: optional(
+    'folder|zip',
+    "The marketplace pack of its source: also show that pack's term for the measurements",
+  ),
   ...jsonOption,
 }
 
 export type ShowOptions = Input<typeof showOptions>
 
-export async function show(path: string, { html, terms, pack: marketPack, json }: ShowOptions): Promise<void> {
+export async function show(path: string, { html, terms, marketPack, json }: ShowOptions): Promise<void> {
   const files = await openVerified(path)
   const pack = openPack(files)
   const cover = terms === undefined ? undefined : coverOf(await readTermsFile(terms), pack)

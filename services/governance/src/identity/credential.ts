@@ -57,7 +57,9 @@ export function createCredential(
   return parseCredential(addProof(document, key, document.validFrom))
 }
 
-const time = z.iso.datetime({ offset: true }).transform(text => Math.floor(Date.parse(text) / 1000))
+const time = z.iso
+  .datetime({ offset: true, error: 'a time such as 2030-03-01T00:00:00Z' })
+  .transform(text => Math.floor(Date.parse(text) / 1000))
 const did = z.string().regex(/^did:[\w:.%-]{1,200}$/, 'a DID')
 
 const schema = z.object({
