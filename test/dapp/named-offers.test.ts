@@ -73,5 +73,9 @@ describe('an offer with a name and a place', () => {
     await page.getByRole('link', { name: '<b>Long rains</b> · Kisumu, Kenya' }).waitFor()
     await page.getByText('Every step matches').waitFor()
     expect(await page.getByText('Payout rate').count()).to.equal(0)
+
+    await page.goto(`${run.url}/#/account/${underwriter.address}`)
+    await page.getByRole('link', { name: '<b>Long rains</b>, Kisumu, Kenya' }).waitFor()
+    expect(await page.locator('.stats strong').allTextContents()).to.deep.equal(['200\u00a0nxUSD', '100\u00a0nxUSD'])
   })
 })

@@ -61,6 +61,12 @@ describe('the page of a payout', () => {
       await says('Every step matches')
     })
 
+    it("is reached from its holder's list of covers", async () => {
+      await open(`account/${session.run.outcome.policies[0]?.holder}`)
+      await page.locator('.stats dd', { hasText: '142,000' }).getByRole('link').click()
+      expect(await textOf('.payout h1')).to.equal('142,000 nxUSD sent on 4 January 2013')
+    })
+
     it('marks a payment that is one unit too high', async () => {
       const word = (assets: bigint) => toHex(assets, { size: 32 })
       await changeAnswers(page, session.run.rpcUrl, (_, result) =>
