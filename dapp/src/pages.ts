@@ -32,7 +32,7 @@ export const pages: { readonly [Screen in Route['screen']]: Page<Props<Screen>> 
   poolCover: page(async () => (await import('./pools/cover-page.tsx')).PoolCoverPage),
   offers: page(async () => (await import('./legacy/offers/page.tsx')).OffersPage),
   claim: page(async () => (await import('./claim/page.tsx')).ClaimPage),
-  account: page(async () => (await import('./home/page.tsx')).AccountPage),
+  account: page(async () => (await import('./home/account.tsx')).AccountPage),
   evidence: page(async () => (await import('./evidence/page.tsx')).EvidencePage),
   operators: page(async () => (await import('./operators/page.tsx')).OperatorsPage),
   supervision: page(async () => (await import('./supervision/page.tsx')).SupervisionPage),
