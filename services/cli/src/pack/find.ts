@@ -3,6 +3,7 @@ import type { PackDescription } from '@nexus/cover/marketplace/catalogue'
 import { namesVersion } from '@nexus/cover/marketplace/registry'
 import type { PackUsage } from '@nexus/cover/marketplace/usage'
 import { amountText } from '@nexus/cover/onchain/asset'
+import { poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { listHosts } from '@nexus/evidence/marketplace/source'
 import { tryAgainError, verificationError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
@@ -35,6 +36,7 @@ function packText(pack: PackDescription, isDetailed: boolean): string {
   const details: Row[] = [
     ['download', pack.uri],
     ['SHA-256', pack.contentHash],
+    ...listed('pools', [...new Set(usage.covers.map(({ coverId }) => poolIdOf(coverId)))]),
     ...listed(
       'covers',
       usage.covers.map(({ coverId, outcome }) => `${coverId} ${outcome}`),

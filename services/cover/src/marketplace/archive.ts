@@ -40,8 +40,11 @@ export function badPack(...found: string[]): NexusError {
 export const tooLarge = (): NexusError =>
   badPack(`the pack is too large: the max is ${MAX_PACK_FILES} files and ${MAX_PACK_BYTES} bytes`)
 
-/** @throws NexusError `bad-pack` */
-export function openPack(zip: Uint8Array, catalogue: Catalogue): Pack {
+/**
+ * @param catalogue null checks the format only, for a reader that shows the pack and does not use it
+ * @throws NexusError `bad-pack`
+ */
+export function openPack(zip: Uint8Array, catalogue: Catalogue | null): Pack {
   if (zip.length > MAX_PACK_BYTES) throw tooLarge()
   const texts = readTexts(zip)
   const readText = (file: string): string => {

@@ -19,7 +19,7 @@ export interface PackContent {
 
 export type PackDescription = ListedPack & PackContent & { usage: PackUsage }
 
-export async function readContent(pack: ListedPack, catalogue: Catalogue): Promise<PackContent> {
+export async function readContent(pack: ListedPack, catalogue: Catalogue | null): Promise<PackContent> {
   try {
     return { untrustedContent: await loadPack(pack, catalogue), problem: null }
   } catch (error) {

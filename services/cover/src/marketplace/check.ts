@@ -19,11 +19,13 @@ import { Refusal } from '../../../../oracles/shared/refusal.ts'
 import { bindFeed } from '../design/named-feed.ts'
 import type { Pack, PackTemplate } from './archive.ts'
 
-export function findProblems(pack: Pack, catalogue: Catalogue): string[] {
+export function findProblems(pack: Pack, catalogue: Catalogue | null): string[] {
+  const ofTables = pack.tables.flatMap(table => attempt(`template ${table.id}`, () => checkTable(table, pack)))
+  if (catalogue === null) return ofTables
   const ofStandards = standardsFindings({ ...pack, models: [], sources: [], terms: [] }, catalogue)
   return [
     ...ofStandards.flatMap(({ state, found }) => (state === 'bad' ? found : [])),
-    ...pack.tables.flatMap(table => attempt(`template ${table.id}`, () => checkTable(table, pack))),
+    ...ofTables,
     ...pack.datasets.flatMap(source => attempt(`source ${source.id}`, () => checkSource(source, pack, catalogue))),
     ...Object.entries(pack.templates).flatMap(([name, template]) =>
       attempt(`template ${name}`, () => {

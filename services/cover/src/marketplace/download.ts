@@ -15,7 +15,7 @@ type Expected = Pick<PackRelease, 'name' | 'version' | 'contentHash' | 'uri'>
  * @param copy its bytes, if they come from another place
  * @throws NexusError `bad-uri`, `pack-differs`, `bad-pack`; `pack-unavailable`, retryable
  */
-export async function loadPack(release: Expected, catalogue: Catalogue, copy?: Uint8Array): Promise<Pack> {
+export async function loadPack(release: Expected, catalogue: Catalogue | null, copy?: Uint8Array): Promise<Pack> {
   const { name, version, contentHash, uri } = release
   const zip = copy ?? (await downloadZip(uri))
   const actual = sha256Hex(zip)

@@ -16,7 +16,7 @@ export const PACK_KIND = 0
 export interface PackStanding {
   /** It gets the author's share. */
   publisher: Address
-  status: (typeof componentStatuses)[number]
+  status: Exclude<(typeof componentStatuses)[number], 'none'>
   /** 1 to 4; 0 if it was never certified. */
   conformanceLevel: number
   /** The highest evidence level that its covers may ask for. */

@@ -1,6 +1,7 @@
 /** Operators measure no cover that was sold only while its pack was suspended. Events decide, so all of them agree. */
 import { componentRegistryAbi } from '@nexus/chain/abi/ComponentRegistry'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { tryAgainError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { readChain } from '@nexus/runtime/chain'
 import { readEvents } from '@nexus/runtime/events'
@@ -44,6 +45,8 @@ export function createSuspensionCheck(
     const purchases = await Promise.all(
       poolContractsOf(chain).map(address => readEvents(client, { ...bought, address, fromBlock, strict: true })),
     )
+    if (purchases.flat().length === 0)
+      throw tryAgainError('covers-unknown', `the endpoint has no purchase of the sold cover ${coverId}`, { coverId })
     // A suspension only ends with time, so the last purchase after each change decides.
     const lastBlocks = new Map<Change | undefined, bigint>()
     for (const { blockNumber } of purchases.flat())

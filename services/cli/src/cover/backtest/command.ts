@@ -51,7 +51,7 @@ const create = action({
   options: newOptions,
   async run({ file, settings = [], season, place, ...options }, self) {
     const forChain = ['rpc', 'manifest'].find(name => self.getOptionValueSource(name) === 'cli')
-    if (forChain !== undefined && options.source !== 'stations')
+    if (forChain !== undefined && options.source !== 'stations' && options.pack === undefined)
       throw inputError('usage', `--${forChain} has no effect without --source stations: leave it out`)
     const { newDesign } = await import('../design/new.ts')
     return newDesign(file, settings, {
