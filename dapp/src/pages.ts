@@ -34,6 +34,7 @@ export const pages: { readonly [Screen in Route['screen']]: Page<Props<Screen>> 
   claim: page(async () => (await import('./claim/page.tsx')).ClaimPage),
   account: page(async () => (await import('./home/account.tsx')).AccountPage),
   evidence: page(async () => (await import('./evidence/page.tsx')).EvidencePage),
+  packs: page(async () => (await import('./packs/page.tsx')).PacksPage),
   operators: page(async () => (await import('./operators/page.tsx')).OperatorsPage),
   supervision: page(async () => (await import('./supervision/page.tsx')).SupervisionPage),
   decision: page(async () => (await import('./decision/page.tsx')).DecisionPage),

@@ -12,6 +12,8 @@ export type Route =
   | { screen: 'offerPool'; id: Hex }
   | { screen: 'poolCover'; id: Hex; query: string }
   | { screen: 'evidence' | 'rail'; id: string }
+  /** `id` is empty for the catalogue. */
+  | { screen: 'packs'; id: string }
   | { screen: 'proposal'; rail: string; id: string }
   /** `action` is empty for the list of actions. */
   | { screen: 'newDecision'; action: string }
@@ -47,6 +49,7 @@ export function routeOf(hash: string): Route {
   if (screen === 'offers' || screen === 'claim' || screen === 'credential') return { screen, code: id }
   if ((screen === 'agent' || screen === 'propose') && id) return { screen, code: id }
   if (screen === 'studio') return { screen, task: id, id: rest }
+  if (screen === 'packs') return { screen, id }
   if (screen === 'me') return { screen, task: id, code: rest }
   if (screen === 'r') return { screen: 'receipt', code: id } // short, for text messages
   if ((screen === 'complaint' || screen === 'decision') && id) return { screen, id, query }

@@ -159,6 +159,8 @@ export {
   type GetDonorReturnType,
   getDonor,
 } from './actions/get-donor.ts'
+export * from './actions/get-pack-templates.ts'
+export * from './actions/get-packs.ts'
 export { type GetPoolErrorCode, type GetPoolParameters, type GetPoolReturnType, getPool } from './actions/get-pool.ts'
 export {
   type GetPoolsErrorCode,
