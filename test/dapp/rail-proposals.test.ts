@@ -340,6 +340,7 @@ describe('the pages on which a rail is run (long)', () => {
     await page.getByLabel('A dyke').check()
     await preview()
     await says('Release the next milestone of project 0 “A dyke”')
+    await page.getByText('Technical records').click()
     await says('QuadraticRound records: MilestoneReleased.')
     await says('the calls succeed')
 

@@ -340,6 +340,7 @@ describe('the pages of a network of `nexus deploy`', () => {
     await fill('Days for each vote', '1')
     await preview()
     await says('the calls succeed')
+    await says(/Budget\s*1,000\snxUSD/)
     await site.inspect('review-rail')
     await ratify(await submit())
     expect(await site.run(north, 'rail', 'charter', 'show', '1')).to.include('Each ward has one vote.')

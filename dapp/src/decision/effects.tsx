@@ -1,4 +1,4 @@
-import { conditionTopic, isDangerous, revertCause } from '@nexus/governance/effects/caution'
+import { conditionTopic, isDangerous, isTechnical, revertCause } from '@nexus/governance/effects/caution'
 import type { CallEffects } from '@nexus/governance/effects/effect'
 import { type Statement, statementsOf, valuesOf } from '@nexus/governance/effects/text'
 import { useSuite } from '../chain/suite.tsx'
@@ -24,7 +24,8 @@ function useSentences(effects: CallEffects) {
   const { warnings, changes } = statementsOf(effects)
   return {
     warnings: [...changes.filter(isDangerous), ...warnings].map(sentenceOf),
-    changes: changes.filter(change => !isDangerous(change)).map(sentenceOf),
+    changes: changes.filter(change => !isDangerous(change) && !isTechnical(change, changes)).map(sentenceOf),
+    technical: changes.filter(change => isTechnical(change, changes)).map(sentenceOf),
   }
 }
 
@@ -50,11 +51,18 @@ export function EffectWarnings({ effects }: { effects: CallEffects }) {
 }
 
 export function EffectList({ effects }: { effects: CallEffects }) {
-  const { changes } = useSentences(effects)
+  const { say } = usePageWords(load)
+  const { changes, technical } = useSentences(effects)
   return (
     <div className="effects">
       <EffectWarnings effects={effects} />
       {changes.length > 0 && <Sentences sentences={changes} />}
+      {technical.length > 0 && (
+        <details>
+          <summary>{say('technical', { count: technical.length })}</summary>
+          <Sentences sentences={technical} />
+        </details>
+      )}
     </div>
   )
 }

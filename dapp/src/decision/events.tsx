@@ -29,10 +29,10 @@ export function DecisionEvents({ max, decisionId, titles, next }: EventsProps) {
       : `${who}: ${say(`choice.${kind}`)}`
   }
   const steps = data?.map(
-    (event): TimelineStep => ({
+    (event, n): TimelineStep => ({
       title: textOf(event),
       time: formats.moment(locale, event.at),
-      detail: titles?.has(event.decisionId) && (
+      detail: titles?.has(event.decisionId) && event.decisionId !== data[n - 1]?.decisionId && (
         <a className="source" href={`#/decision/${event.decisionId}`}>
           {titles.get(event.decisionId)}
         </a>

@@ -4,7 +4,6 @@ import { tokenIdText } from '@nexus/cover/onchain/pools/read'
 import { settings } from '@nexus/governance/commons/fund'
 import type { DecodedCall } from '@nexus/governance/decode'
 import { withCarried } from '@nexus/governance/effects/from-arguments'
-import { readUnit } from '@nexus/governance/money'
 import { type Listed, listComponents } from '@nexus/governance/registry/component'
 import { readSeat } from '@nexus/governance/seats'
 import type { ReactNode } from 'react'
@@ -18,6 +17,7 @@ import { useLive } from '../ui/live.tsx'
 import { exactDuration } from '../words/exact-duration.ts'
 import * as formats from '../words/formats.ts'
 import type { Words } from '../words/words.tsx'
+import { NewRail, opensRail, TokenAmount } from './rail-terms.tsx'
 import { SeatName } from './seats.tsx'
 
 const CONTRACTS = /^(Evidence(Registry|Hearings)|ComponentRegistry|NexusValidationModule|PoolCompensation|CommonsFund)$/
@@ -57,18 +57,28 @@ export function Subjects({ calls }: { calls: readonly DecodedCall[] }) {
       case 'eql':
         return [say(`subject.${name}`), formats.number(locale, value)]
       case 'setting': {
+        if (!call.function?.startsWith('announce(')) return null
         const setting = settings[Number(value)]
-        return setting ? [say(`subject.${setting}`), <Limit key={name} call={call} />] : null
+        const argument = (wanted: string) => `${call.args.find(one => one.name === wanted)?.value}`
+        const amount = <TokenAmount asset={getAddress(argument('asset'))} assets={BigInt(argument('assets'))} />
+        return setting ? [say(`subject.${setting}`), amount] : null
       }
       default:
         return null
     }
   }
-  const rows = calls
-    .flatMap(withCarried)
+  const all = calls.flatMap(withCarried)
+  const rows = all
     .filter(({ contract }) => CONTRACTS.test(`${contract}`))
     .flatMap(call => call.args.map(({ name, value }) => factOf(call, name, `${value}`)))
-  return rows.some(Boolean) && <Facts isAmounts rows={rows} />
+  return (
+    <>
+      {rows.some(Boolean) && <Facts isAmounts rows={rows} />}
+      {all.filter(opensRail).map(call => (
+        <NewRail key={call.data} call={call} />
+      ))}
+    </>
+  )
 }
 
 export const evidenceName = (words: Words, aepId: string, evidence: Evidence | null | undefined): string =>
@@ -93,13 +103,4 @@ function Component({ id }: { id: string }) {
 function Seat({ id }: { id: number }) {
   const { data: seat } = useLive(`seat ${id}`, suite => readSeat(suite, id))
   return seat ? <SeatName seat={seat} /> : id
-}
-
-function Limit({ call }: { call: DecodedCall }) {
-  const { locale } = useRailWords()
-  const argument = (name: string) => `${call.args.find(one => one.name === name)?.value}`
-  const { data: unit, pending } = useLive(`unit ${argument('asset')}`, suite =>
-    readUnit(suite, getAddress(argument('asset'))),
-  )
-  return unit ? formats.amount(locale, BigInt(argument('assets')), unit) : pending
 }

@@ -3,6 +3,7 @@ import { coverPoolsOf, type PoolHolding } from '@nexus/cover/onchain/pools/read'
 import { findPayout } from '@nexus/payout/reconstruct/find-payout'
 import type { Address, Hex } from 'viem'
 import type { Suite } from '../chain/open.ts'
+import { CoverWording } from '../clauses/cover-wording.tsx'
 import { progressText } from '../cover/part.tsx'
 import { datasetTitle } from '../index/catalogue.ts'
 import { indexValue } from '../index/phrases.ts'
@@ -147,6 +148,7 @@ function CoverView({ cover, query, changed }: { cover: CoverDescription; query: 
         <Payouts offer={cover} />
         {!isClosed && <History offer={cover} />}
       </Split>
+      <CoverWording offer={cover} />
     </Page>
   )
 }

@@ -1,6 +1,7 @@
 import { printable } from '@nexus/kit/printable'
 import { useState } from 'react'
 import { zeroAddress } from 'viem'
+import { RailCharter } from '../clauses/rail-charter.tsx'
 import { StateBadge } from '../decision/tally.tsx'
 import { Account } from '../ui/account.tsx'
 import { Card, Page, Split } from '../ui/layout.tsx'
@@ -28,7 +29,7 @@ export function RailPage({ id }: { id: string }) {
   if (!first.data) return first.pending
   const { rail, proposals, unreadable, proposalCount, treasury, charters } = more.data ?? first.data
   const changed = first.again
-  const { settings, page } = rail
+  const { settings } = rail
   const name = printable(rail.name)
   const rules = [
     [say('rail.vote-takes'), exactDuration(locale, settings.votingPeriodSeconds)],
@@ -67,17 +68,6 @@ export function RailPage({ id }: { id: string }) {
               </details>
               <a href="#/stop">{say('stop.title')}</a>
             </Card>
-            <Card title={say('rail.charter')}>
-              {charters.length === 0 && (
-                <>
-                  <p>{say('rail.charter-elsewhere')}</p>
-                  <pre>{page.charterHash}</pre>
-                </>
-              )}
-              {charters.map(charter => (
-                <CharterView key={charter.name} charter={charter} />
-              ))}
-            </Card>
           </>
         }
       >
@@ -92,6 +82,12 @@ export function RailPage({ id }: { id: string }) {
         </Card>
         {!rail.isEarlierRelease && <Rounds rail={rail} changed={changed} />}
         {!rail.isEarlierRelease && <Pools rail={rail} changed={changed} />}
+        <Card title={say('rail.charter')}>
+          {charters.length === 0 && <RailCharter rail={rail} />}
+          {charters.map(charter => (
+            <CharterView key={charter.name} charter={charter} />
+          ))}
+        </Card>
       </Split>
     </Page>
   )
@@ -116,7 +112,12 @@ function Proposals({ rail, proposals, unreadable }: Pick<RailState, 'rail' | 'pr
       side: <StateBadge state={state} />,
       about: (
         <>
-          {only && <Sentence call={only} />} {notes.filter(Boolean).join(' ')}
+          {only && (
+            <span className="proposal-summary">
+              <Sentence call={only} />
+            </span>
+          )}{' '}
+          {notes.filter(Boolean).join(' ')}
         </>
       ),
     }

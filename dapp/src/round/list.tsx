@@ -10,7 +10,7 @@ export function RoundsPage() {
   const { data, pending } = useLive('rounds', async suite => (suite.manifest.funding ? newestRounds(suite) : []))
   if (!data) return pending
   return (
-    <Page title={words.say('home.rounds')} lead={words.say('round.how')}>
+    <Page title={words.say('home.rounds')} lead={words.say('rounds.lead')}>
       {data.length === 0 && <Empty>{words.say('home.no-rounds')}</Empty>}
       <Grid>
         {data.map(round => (

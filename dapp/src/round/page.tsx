@@ -87,7 +87,7 @@ function RoundScreen({ state, changed }: { state: RoundState; changed: () => voi
               </Card>
             )}
             <Card title={say('rules.title')}>
-              <p>{say('round.how')}</p>
+              <p>{say('rounds.lead')}</p>
               <Dates round={round} />
               <Computed state={state} />
               <Run state={state} changed={changed} />

@@ -20,11 +20,16 @@ const DANGEROUS: ReadonlySet<Statement['kind']> = new Set<Change['kind']>([
   'allowance-all',
   'allowance',
   'promised-allowance',
-  'unread-events',
 ])
 
-/** Whether a change moves power, lets an account take money later, or cannot be read. */
+/** Whether a change moves power, or lets an account take money later. */
 export const isDangerous = ({ kind }: Statement): boolean => DANGEROUS.has(kind)
+
+/** Whether a change moves neither power nor anything that exists now: events, new contracts, and the first tokens of those. */
+export function isTechnical(change: Statement, all: readonly Statement[]): boolean {
+  if (change.kind !== 'gain') return ['created', 'events', 'unread-events'].includes(change.kind)
+  return all.some(one => one.kind === 'created' && change.amount.token.symbol.startsWith(`× ${one.contract.address} #`))
+}
 
 const hasWarning = ({ warning, carries = [], consentsTo = [] }: DecodedCall): boolean =>
   warning !== undefined || [...carries, ...consentsTo].some(hasWarning)
