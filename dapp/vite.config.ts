@@ -16,12 +16,16 @@ const target = browserslist.map(browser => browser.replace(' ', ''))
 
 const here = (file: string) => fileURLToPath(new URL(file, import.meta.url))
 
+/** The pages explain the errors of these contracts, such as why a proposal would fail. */
+const WITH_ERRORS =
+  /NexusValidationModule|SeasonPool|Constitution|CommonsFund|ComponentRegistry|EvidenceHearings|PoolCompensation|Rail(Book|Treasury|Timelock)|EffectsGuard|TestStablecoin/
+
 /** The pages only read. Errors and Solidity's own names of types are a third of the ABIs. */
 const readingAbis = {
   name: 'reading-abis',
   enforce: 'pre' as const, // one entry a line, as scripts/build.ts writes them
   transform: {
-    filter: { id: { include: /generated\/abi\//, exclude: /NexusValidationModule|SeasonPool/ } }, // of these, refusals are read
+    filter: { id: { include: /generated\/abi\//, exclude: WITH_ERRORS } },
     handler: (code: string) => code.replace(/^.*"type":"error".*\n/gm, '').replace(/"internalType":"[^"]*",/g, ''),
   },
 }
