@@ -1,14 +1,12 @@
-import type { Address } from 'viem'
 import { indexTitle, indexValue } from '../index/phrases.ts'
-import { Account } from '../ui/account.tsx'
-import { Card, Page } from '../ui/layout.tsx'
+import { Card } from '../ui/layout.tsx'
 import { Links } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import * as formats from '../words/formats.ts'
 import { useWords } from '../words/words.tsx'
 import { Doors } from './doors.tsx'
 import { recentMeasurements } from './measurements.ts'
-import { coverItems, payoutItems } from './recent.ts'
+import { payoutItems } from './recent.ts'
 import { Search } from './search.tsx'
 import { World } from './world.tsx'
 import './home.css'
@@ -68,22 +66,5 @@ export function HomePage() {
         </Card>
       </div>
     </div>
-  )
-}
-
-export function AccountPage({ address }: { address: Address }) {
-  const words = useWords()
-  const { say, locale } = words
-  const { data, pending } = useLive(`covers of ${address}`, suite => coverItems(suite, address))
-  const links = data?.map(({ href, assets, asset, feed, at }) => ({
-    href,
-    main: indexTitle(words, feed),
-    side: say('home.up-to', { amount: formats.amount(locale, assets, asset) }),
-    about: say('home.sold', { day: formats.day(locale, at) }),
-  }))
-  return (
-    <Page title={say('account.title')} lead={<Account address={address} />}>
-      <Card>{links ? <Links links={links} none={say('account.none')} /> : pending}</Card>
-    </Page>
   )
 }

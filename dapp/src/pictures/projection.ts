@@ -21,6 +21,14 @@ export function onWorld({ lat, lon }: Point): { x: number; y: number } {
   return { x: (WORLD.x + east * WORLD.scale) / WORLD.width, y: (WORLD.y - north * WORLD.scale) / WORLD.height }
 }
 
+/** The inverse of `onWorld`. It uses the raw projection, since d3's full one would add to the first page. */
+export function fromWorld(x: number, y: number): Point {
+  const east = (x * WORLD.width - WORLD.x) / WORLD.scale
+  const north = (WORLD.y - y * WORLD.height) / WORLD.scale
+  const [lon, lat] = geoEqualEarthRaw.invert?.(east, north) ?? [Number.NaN, Number.NaN]
+  return { lat: lat / radians(1), lon: ((lon / radians(1) + 540) % 360) - 180 }
+}
+
 /** How far a point lies from a centre, for maps of some hundred kilometres. */
 export const kmFrom = (centre: Point, { lat, lon }: Point): { east: number; north: number } => ({
   east: (((lon - centre.lon + 540) % 360) - 180) * Math.cos(radians(centre.lat)) * KM_PER_DEGREE,

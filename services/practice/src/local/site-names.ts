@@ -8,5 +8,6 @@ export const siteNames: Readonly<Record<string, string>> = {
   ...Object.fromEntries(accounts.seats.map(({ address }, seat) => [address, SEAT_NAMES[seat] ?? `Seat ${seat}`])),
   ...payerNames,
   [accounts.underwriter.address]: 'Example Insurance',
+  [accounts.reviewer.address]: 'Example Review Board',
   [accounts.city.address]: 'Example City',
 }
