@@ -15,10 +15,10 @@ export const safeApp: Plugin = {
   name: 'safe-app',
   apply: 'build',
   enforce: 'pre',
-  // Safe's provider is CommonJS. It would bring a second copy of the SDK, and with that all of viem.
+  // The provider's build is CommonJS, and its `require` would put all of viem into the first page. Its sources are ES modules.
   resolveId: {
-    filter: { id: /^@safe-global\/safe-apps-sdk$/ },
-    handler: id => fileURLToPath(import.meta.resolve(id)),
+    filter: { id: /^@safe-global\/safe-apps-provider$/ },
+    handler: id => fileURLToPath(import.meta.resolve(`${id}/src/index.ts`)),
   },
   generateBundle() {
     this.emitFile({ type: 'asset', fileName: 'manifest.json', source: JSON.stringify(manifest) })

@@ -2,10 +2,17 @@ import { tiles as cityTiles } from 'map:cities'
 import { tiles as coastTiles } from 'map:coasts'
 import { land } from 'map:world'
 import type { Coordinates } from '@nexus/cover/terms/offer-document'
-import { geoEqualEarth } from 'd3-geo'
 import { type MouseEvent, useState } from 'react'
 import { addCities, citiesNear } from '../../index/places.ts'
-import { onWorld, type Point, percent, tilesAround, UNITS_PER_DEGREE, WORLD } from '../../pictures/projection.ts'
+import {
+  fromWorld,
+  onWorld,
+  type Point,
+  percent,
+  tilesAround,
+  UNITS_PER_DEGREE,
+  WORLD,
+} from '../../pictures/projection.ts'
 import { useRead } from '../../ui/read.ts'
 import { useStudioWords } from '../words.ts'
 import { NumberField } from './fields.tsx'
@@ -24,9 +31,7 @@ const inRegion = (centre: Point, { lat, lon }: Point) => ({
 /** `x` and `y` are from 0 to 1. @param centre null for the whole world */
 function pointAt(centre: Point | null, x: number, y: number): Point {
   if (centre) return { lat: centre.lat + (0.5 - y) * HEIGHT, lon: wrap(centre.lon + (x - 0.5) * WIDTH) }
-  const projection = geoEqualEarth().scale(WORLD.scale).translate([WORLD.x, WORLD.y])
-  const [lon, lat] = projection.invert?.([x * WORLD.width, y * WORLD.height]) ?? [Number.NaN, Number.NaN]
-  return { lat, lon }
+  return fromWorld(x, y)
 }
 
 const loadRegion = (centre: Point) =>
