@@ -1,4 +1,4 @@
-import type { Pack } from '@nexus/cover/marketplace/archive'
+import type { Pack } from '@nexus/cover/marketplace/manifest'
 import { readReleases, withStanding } from '@nexus/cover/marketplace/registry'
 import { createUsageReader, type PackUsage } from '@nexus/cover/marketplace/usage'
 import { listHosts } from '@nexus/evidence/marketplace/source'

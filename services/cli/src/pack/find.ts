@@ -1,5 +1,5 @@
-import type { Pack } from '@nexus/cover/marketplace/archive'
 import type { PackDescription } from '@nexus/cover/marketplace/catalogue'
+import type { Pack } from '@nexus/cover/marketplace/manifest'
 import { namesVersion } from '@nexus/cover/marketplace/registry'
 import type { PackUsage } from '@nexus/cover/marketplace/usage'
 import { amountText } from '@nexus/cover/onchain/asset'

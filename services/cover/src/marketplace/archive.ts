@@ -1,15 +1,13 @@
 /** Reads a stranger's pack in memory. Nothing is decompressed, written or run. */
 import { unzipPack } from '@nexus/evidence/aep/zip'
-import type { PackTable } from '@nexus/evidence/marketplace/source'
 import type { Catalogue } from '@nexus/evidence/packs/create-catalogue'
 import { NexusError, verificationError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
 import { printable } from '@nexus/kit/printable'
 import { decodeText } from '@nexus/kit/tables/text'
 import { readJsonText } from '../design/json-text.ts'
-import type { Template } from '../design/template.ts'
 import { findProblems } from './check.ts'
-import { type MarketManifest, manifestSchema } from './manifest.ts'
+import { type MarketManifest, manifestSchema, type Pack } from './manifest.ts'
 
 export const MANIFEST_FILE = 'pack.json'
 export const MAX_PACK_BYTES = 2_000_000
@@ -18,19 +16,6 @@ const MAX_MANIFEST_BYTES = 200_000
 /** A feed is published in one transaction, and nodes pass on none above 128 kB. */
 const MAX_SETTINGS_BYTES = 120_000
 const DATA_FILE = /\.(json|csv|md|txt)$|^LICEN[CS]E$/i
-
-export interface PackTemplate extends Template {
-  /** A source of its pack, or a built-in one. Without it, the insurer chooses. */
-  source?: string
-}
-
-/** A checked pack, with the files that it names filled in. Its texts are a stranger's. */
-export interface Pack extends Omit<MarketManifest, 'templates'> {
-  templates: Record<string, PackTemplate>
-  tables: PackTable[]
-  authorBps: number
-  playbookText: string
-}
 
 export function badPack(...found: string[]): NexusError {
   const problems = found.slice(0, 20).map(problem => printable(problem.slice(0, 500)))

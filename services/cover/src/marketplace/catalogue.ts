@@ -2,9 +2,9 @@
 import type { Catalogue } from '@nexus/evidence/packs/create-catalogue'
 import { NexusError } from '@nexus/kit/errors'
 import type { Readable } from '../onchain/reading.ts'
-import type { Pack } from './archive.ts'
 import { listTemplates, type OfferedTemplate } from './design.ts'
 import { loadPack } from './download.ts'
+import type { Pack } from './manifest.ts'
 import { findPack, type ListedPack, namesVersion, readReleases, withStanding } from './registry.ts'
 import { createUsageReader, type PackUsage } from './usage.ts'
 

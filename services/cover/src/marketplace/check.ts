@@ -17,7 +17,7 @@ import { zeroHash } from 'viem'
 import { readCoefficients } from '../../../../oracles/models/learned/coefficients.ts'
 import { Refusal } from '../../../../oracles/shared/refusal.ts'
 import { bindFeed } from '../design/named-feed.ts'
-import type { Pack, PackTemplate } from './archive.ts'
+import type { Pack, PackTemplate } from './manifest.ts'
 
 export function findProblems(pack: Pack, catalogue: Catalogue | null): string[] {
   const ofTables = pack.tables.flatMap(table => attempt(`template ${table.id}`, () => checkTable(table, pack)))

@@ -7,7 +7,7 @@ import type { Catalogue } from '@nexus/evidence/packs/create-catalogue'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { z } from 'zod'
-import type { Pack, PackTemplate } from './archive.ts'
+import type { Pack, PackTemplate } from './manifest.ts'
 
 /** The ID of a pack that its author tries from a folder. */
 export const UNPUBLISHED: Hex = `0x${'00'.repeat(32)}`

@@ -2,7 +2,8 @@ import { isSecureUrl } from '@nexus/evidence/marketplace/fields'
 import type { Catalogue } from '@nexus/evidence/packs/create-catalogue'
 import { sha256Hex } from '@nexus/kit/canonical'
 import { inputError, NexusError, tryAgainError, verificationError } from '@nexus/kit/errors'
-import { badPack, MAX_PACK_BYTES, openPack, type Pack, tooLarge } from './archive.ts'
+import { badPack, MAX_PACK_BYTES, openPack, tooLarge } from './archive.ts'
+import type { Pack } from './manifest.ts'
 import type { PackRelease } from './registry.ts'
 
 const TIMEOUT_MS = 30_000

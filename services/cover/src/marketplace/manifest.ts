@@ -1,8 +1,9 @@
 /** The `pack.json` of a marketplace pack. standards/packs.md explains its fields. */
 import { boundedRecord, line, MAX_AUTHOR_BPS, name, version } from '@nexus/evidence/marketplace/fields'
-import { packSourceSchema } from '@nexus/evidence/marketplace/source'
+import { type PackTable, packSourceSchema } from '@nexus/evidence/marketplace/source'
 import { packClausesSchema } from '@nexus/evidence/packs/clauses'
 import { z } from 'zod'
+import type { Template } from '../design/template.ts'
 
 const settingName = z.string().regex(/^[a-z][a-zA-Z0-9]{0,39}$/, 'the name of a parameter')
 const noCode = z
@@ -52,3 +53,16 @@ export const manifestSchema = z.strictObject({
 })
 
 export type MarketManifest = z.infer<typeof manifestSchema>
+
+export interface PackTemplate extends Template {
+  /** A source of its pack, or a built-in one. Without it, the insurer chooses. */
+  source?: string
+}
+
+/** A checked pack, with the files that it names filled in. Its texts are a stranger's. */
+export interface Pack extends Omit<MarketManifest, 'templates'> {
+  templates: Record<string, PackTemplate>
+  tables: PackTable[]
+  authorBps: number
+  playbookText: string
+}
