@@ -7,6 +7,8 @@ import { createServer, type IncomingHttpHeaders } from 'node:http'
 import type { AddressInfo } from 'node:net'
 
 const DAY_MS = 86_400_000
+/** The reach that GEOGLOWS finds for any place. */
+export const NEAREST_RIVER = 441_156_692
 export const dayNumber = (text: string): number =>
   Date.parse(text.replace(/^(\d{4})(\d\d)(\d\d)$/, '$1-$2-$3')) / DAY_MS
 export const dayText = (day: number): string => new Date(day * DAY_MS).toISOString().slice(0, 10)
@@ -91,9 +93,14 @@ function openMeteo({ query, today, isEmpty }: Request): Reply {
 /** Lists side by side, with '' for no value. Member 52 is hourly and ends early, so the others have gaps. An empty table is an error. */
 function geoglows({ url, query, today, isEmpty }: Request): Reply {
   const [product, river = ''] = url.pathname.split('/').slice(-2)
+  if (product === 'getriverid') return { body: { river_id: NEAREST_RIVER } }
   if (Number(river) <= 110_000_000)
     return { status: 400, body: { error: 'Invalid request: river_id must be a 9 digit integer of a valid river ID' } }
   const metadata = { river_id: Number(river), series: [], units: { name: 'streamflow', short: 'cms' } }
+  if (product === 'returnperiods')
+    return {
+      body: { return_periods: { 2: 2000, 5: 2500.25, 10: 3100.5 }, river_id: Number(river), units: metadata.units },
+    }
   const timeAt = (hour: number) => `${new Date(hour * 3_600_000).toISOString().slice(0, 19)}+00:00`
   if (product === 'retrospectivedaily') {
     const days = range(dayNumber(query('start_date')), Math.min(dayNumber(query('end_date')), today - 9))

@@ -10,6 +10,7 @@ import { compute } from './compute.ts'
 import { moneyIn } from './engine/draft.ts'
 import type { CheckedPool } from './engine/publishing.ts'
 import { DateFields, saleDates, type TypedDates, useChainTime } from './parts/dates.tsx'
+import { Discard } from './parts/discard.tsx'
 import { DayField, NumberField, saveFile, TokenField } from './parts/fields.tsx'
 import { PlacePicker } from './parts/map.tsx'
 import { useTask } from './parts/task.tsx'
@@ -78,9 +79,7 @@ export function PlanStudio() {
             <button type="button" onClick={() => saveFile('plan.json', written.text)}>
               {say('plan.save')}
             </button>
-            <button type="button" onClick={() => confirm(say('studio.discard.sure')) && change(newPlan(asset))}>
-              {say('studio.discard')}
-            </button>
+            <Discard confirmed={() => change(newPlan(asset))} />
           </>
         )
       }

@@ -17,6 +17,7 @@ import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Name } from '../ui/name.tsx'
 import { Stats } from '../ui/stats.tsx'
+import { isFramed } from '../wallet/account.ts'
 import * as formats from '../words/formats.ts'
 import { coverUrl, offerName } from './offers.ts'
 import { NumberField } from './parts/fields.tsx'
@@ -26,6 +27,9 @@ export function PosterPage({ coverId }: { coverId: Hex }) {
   const { data: offer, pending } = useLive(`poster ${coverId}`, suite => readOffer(suite, coverId))
   return offer ? <Poster offer={offer} /> : pending
 }
+
+/** A sandboxed frame, such as a Safe App's, cannot print. */
+const printPoster = () => (isFramed() ? window.open(location.href, '_blank', 'noopener') : window.print())
 
 /** One sheet, from the terms on chain. */
 function Poster({ offer }: { offer: OfferDescription }) {
@@ -51,7 +55,7 @@ function Poster({ offer }: { offer: OfferDescription }) {
           value={example}
           changed={setExample}
         />
-        <button type="button" className="main" onClick={() => print()}>
+        <button type="button" className="main" onClick={printPoster}>
           {say('poster.print')}
         </button>
         <a className="button" href={`#/studio/pool/${pool.poolId}`}>
@@ -130,7 +134,7 @@ function samplePoints({ knots }: PartDescription['formula']): bigint[] {
     [below === at ? [] : x - 1n, x, above === at ? [] : x + 1n].flat(),
   )
   const [first = 0n, last = 0n] = points
-  return points.length === 2 && last - first > 1n ? [first, (first + last) / 2n, last] : points
+  return points.length === 2 && (last - first) % 2n === 0n ? [first, (first + last) / 2n, last] : points
 }
 
 function QrCode({ text, label }: { text: string; label: string }) {

@@ -80,7 +80,8 @@ export function Publish({ checked, back }: { checked: CheckedPool; back(): void 
 function Checks({ rehearsals, sharedSeasons, measurements, documents }: CheckedPool) {
   const { say, locale } = useStudioWords()
   const rehearsed = (feed: FeedRehearsal, offer: number): TimelineStep => {
-    const time = documents[offer]?.parts[feed.part]?.name
+    const time =
+      documents.flatMap(({ parts }) => parts).length > 1 ? documents[offer]?.parts[feed.part]?.name : undefined
     if (feed.status !== 'passed')
       return { title: say('check.not-rehearsed'), time, detail: feed.reason, state: 'upcoming' }
     const period = formats.period(locale, feed.windowStartsAt, feed.windowEndsAt)
@@ -115,7 +116,7 @@ function Checks({ rehearsals, sharedSeasons, measurements, documents }: CheckedP
 }
 
 /** From the pool that is sent, and not from the form. */
-function Terms({ pool, asset, shares, documents, budgets }: CheckedPool) {
+function Terms({ pool, asset, shares, documents, budgets, unit }: CheckedPool) {
   const { say, locale } = useStudioWords()
   const percent = (value: number | string) => `${formats.number(locale, `${value}`)}\u00a0%`
   const paidTo = (value: number | string, account: string) => (
@@ -126,14 +127,22 @@ function Terms({ pool, asset, shares, documents, budgets }: CheckedPool) {
   const bond = BigInt(pool.complaintBond ?? 0)
   return documents.map(({ name, place, parts, wording }, n) => {
     const [offer, budget] = [pool.offers[n], budgets[n]]
-    const times = parts.flatMap(({ from, to }) => [from, to]).map(time => Date.parse(time) / 1_000)
     return (
       <Card key={name} title={<bdi>{name}</bdi>}>
         <Facts
           isAmounts
           rows={[
             [say('sale.place'), place.name],
-            [say('season.period'), formats.period(locale, Math.min(...times), Math.max(...times))],
+            ...parts.flatMap(({ from, to, curve }) => [
+              [say('season.period'), formats.period(locale, Date.parse(from) / 1_000, Date.parse(to) / 1_000)] as const,
+              ...(budget === undefined ? curve.knots.toSorted((a, b) => Number(a.at) - Number(b.at)) : []).map(
+                ({ x, at }) =>
+                  [
+                    say(at === '0' ? 'rule.trigger' : 'rule.exit'),
+                    `${formats.scaled(locale, BigInt(x), curve.xDecimals)} ${unit}`,
+                  ] as const,
+              ),
+            ]),
             [say('sale.starts'), formats.utcDay(locale, Number(pool.startsAt))],
             budget === undefined
               ? offer && [say('price.premium'), say('price.of-sum', { percent: percent(offer.premiumPercent) })]

@@ -1,5 +1,5 @@
 import type { Template } from '@nexus/cover/design/template'
-import { type KeyboardEvent, type PointerEvent, useRef, useState } from 'react'
+import { type KeyboardEvent, useRef, useState } from 'react'
 import { percent } from '../../pictures/projection.ts'
 import * as formats from '../../words/formats.ts'
 import type { Rule } from '../engine/draft.ts'
@@ -38,7 +38,7 @@ export function SeasonChart({ backtest, phase, rule, side, changed }: ChartProps
   const { years, index } = backtest
   const plot = useRef<HTMLDivElement>(null)
   // The axis must not move under the pointer.
-  const [drag, setDrag] = useState<{ scale: Scale; offset: number } | null>(null)
+  const [drag, setDrag] = useState<{ scale: Scale; value: number; clientY: number } | null>(null)
   const seasons = years.map(({ year, phases }) => ({
     year,
     value: phases[phase]?.index,
@@ -49,10 +49,7 @@ export function SeasonChart({ backtest, phase, rule, side, changed }: ChartProps
   const y = (value: string | number) => fromTop(scale, Number(value))
   const withUnit = (value: string) => `${formats.number(locale, value)} ${index.unit}`
 
-  function valueAt({ clientY }: PointerEvent): number {
-    const { top = 0, height = 1 } = plot.current?.getBoundingClientRect() ?? {}
-    return scale.max - ((clientY - top) / height) * (scale.max - scale.min)
-  }
+  const perPixel = () => (scale.max - scale.min) / (plot.current?.clientHeight ?? 1)
 
   function slider(handle: keyof Rule) {
     const value = Number(rule[handle])
@@ -85,9 +82,9 @@ export function SeasonChart({ backtest, phase, rule, side, changed }: ChartProps
         onKeyDown={press}
         onPointerDown={event => {
           event.currentTarget.setPointerCapture(event.pointerId)
-          setDrag({ scale, offset: value - valueAt(event) })
+          setDrag({ scale, value, clientY: event.clientY })
         }}
-        onPointerMove={event => drag && move(valueAt(event) + drag.offset)}
+        onPointerMove={event => drag && move(drag.value + (drag.clientY - event.clientY) * perPixel())}
         onPointerUp={() => setDrag(null)}
         onPointerCancel={() => setDrag(null)}
       >

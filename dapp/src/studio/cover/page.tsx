@@ -3,6 +3,7 @@ import { useSuite } from '../../chain/suite.tsx'
 import { Page } from '../../ui/layout.tsx'
 import { Loading } from '../../ui/loading.tsx'
 import type { HistoryFile } from '../engine/draft.ts'
+import { Discard } from '../parts/discard.tsx'
 import { Publish } from '../publish.tsx'
 import { useSaved } from '../saved.ts'
 import { useStudioWords } from '../words.ts'
@@ -24,7 +25,6 @@ export function CoverStudio() {
     if (changes.step) steps.current?.focus()
   }
   function discard(): void {
-    if (!confirm(say('studio.discard.sure'))) return
     setHistory(() => null)
     change(newCover(asset))
   }
@@ -33,13 +33,7 @@ export function CoverStudio() {
       className="studio"
       eyebrow={<a href="#/studio">{say('studio.title')}</a>}
       title={say('task.cover')}
-      actions={
-        history && (
-          <button type="button" onClick={discard}>
-            {say('studio.discard')}
-          </button>
-        )
-      }
+      actions={history && <Discard confirmed={discard} />}
     >
       <ol className="steps" ref={steps} tabIndex={-1}>
         {STEPS.map((step, n) => (

@@ -13,7 +13,10 @@ import { type Address, type Hex, keccak256, stringify, toBytes } from 'viem'
 import { clientFor, type Site } from './site.ts'
 
 /** One transaction: members who each hold their own cover, or one cover for a distribution list. */
-export type Batch = { id: Hex; count: number; sums: bigint[] } & ({ members: Member[] } | { households: unknown })
+export type Batch = { id: Hex; count: number; sums: bigint[] } & (
+  | { members: Member[]; buysAgain: boolean }
+  | { households: unknown }
+)
 
 export interface MembersFile {
   name: string
@@ -68,7 +71,13 @@ export async function readBatches(site: Site, file: MembersFile): Promise<{ batc
   const wanted = all.filter(member => file.buysAgain || !isBought(member))
   const batches = Array.from({ length: Math.ceil(wanted.length / MAX_MEMBERS) }, (_, n) => {
     const members = wanted.slice(n * MAX_MEMBERS, (n + 1) * MAX_MEMBERS)
-    return { id: hashOf(members), count: members.length, sums: members.map(one => one.sumInsuredAssets), members }
+    return {
+      id: hashOf(members),
+      count: members.length,
+      sums: members.map(one => one.sumInsuredAssets),
+      members,
+      buysAgain: file.buysAgain,
+    }
   })
   return { batches, insured: all.filter(isBought).length }
 }
@@ -79,6 +88,8 @@ export async function prepareBatch(
   batch: Batch,
   purchase: { account: Address; coverId: Hex; beyondBonds: boolean },
 ) {
+  if ('members' in batch && !batch.buysAgain && batch.members.some(await readBought(site, purchase.coverId)))
+    throw inputError('bad-members', 'some of these members have got this cover since the file was read: open it again')
   const parameters = { ...purchase, manifest: site.manifest }
   const { calls, measurement } = await ('members' in batch
     ? prepareBuyForMembers(clientFor(site), { ...parameters, members: batch.members })

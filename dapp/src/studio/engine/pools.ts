@@ -17,6 +17,8 @@ export interface PoolDraft {
   pool: PoolDefinition
   /** For a cover that was priced on the user's file: the past seasons of each phase. */
   seasons: PricedSeason[][]
+  /** Of a cover's index. */
+  unit: string
   /** For a plan: the budget of each phase, in base units. */
   budgets: bigint[]
 }
@@ -40,6 +42,7 @@ export async function draftCoverPool(
       offers: offers.map(offer => (sponsor ? { ...offer, sponsor } : offer)),
     },
     seasons: history.publisher ? [] : pricedSeasons(priced),
+    unit: priced.backtest.index.unit,
     budgets: [],
   }
 }
@@ -83,6 +86,7 @@ export function draftPlanPool(text: string, { year, startsAt, asset, isTrial }: 
   return {
     pool: { ...pool, version: 1, manager: undefined, startsAt, maxBondPercent, offers },
     seasons: [],
+    unit: '',
     budgets: plan.phases.map(phase => totalBudgetAssets([phase], asset.decimals)),
   }
 }
