@@ -1,145 +1,71 @@
-import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
-import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import { premiumOf, subsidyOf, WAD } from '@nexus/cover/onchain/pools/shares'
-import { useState } from 'react'
-import { type Address, type Hex, isAddressEqual, type Log, parseEventLogs } from 'viem'
-import { sumOf, transfersIn } from '../chain/moved.ts'
+import { lazy, Suspense, useState } from 'react'
 import { useSuite } from '../chain/suite.tsx'
-import { AddressField, addressIn } from '../ui/address.tsx'
-import { AmountField, assetsIn } from '../ui/amount.tsx'
-import { Share } from '../ui/share.tsx'
-import type { Call } from '../wallet/send.ts'
-import { Impossible, Sending } from '../wallet/sending.tsx'
-import * as formats from '../words/formats.ts'
+import { useLocalMoney } from '../shop/local-money.ts'
+import { storedOrder } from '../shop/orders.ts'
+import { useShop } from '../shop/use-shop.ts'
+import { type BuyProps, BuyWithTokens, purchaseName } from '../shop/with-tokens.tsx'
+import { assetsIn } from '../ui/amount.tsx'
+import { Choices } from '../ui/form.tsx'
+import { Loading } from '../ui/loading.tsx'
+import { isFramed } from '../wallet/account.ts'
+import { sentBefore } from '../wallet/sent.ts'
 import { useMoneyWords } from '../words/money/texts.ts'
 import { BeyondBonds } from './beyond-bonds.tsx'
-import { detailAssets, usePrepare } from './prepare.ts'
 import { SellerBond } from './seller-bond.tsx'
 import { usePoolsWords } from './words.ts'
 
-const ALL_BPS = 10_000
+const MobileMoney = lazy(async () => ({ default: (await import('../shop/mobile-money.tsx')).MobileMoney }))
 
-/** Opens this page with a sum and a holder, for whoever pays. */
-const linkFor = (coverId: Hex, amount: string, holder: string): string =>
-  new URL(`#/cover/${coverId}?${new URLSearchParams({ amount, for: holder })}`, window.location.href).href
+const methods = ['phone', 'tokens'] as const
 
-interface BuyProps {
-  cover: OfferDescription
-  /** Values that a link proposes. */
-  proposed: { amount: string; holder: string }
-  changed: () => void
-}
-
-/** Another link is another purchase: nothing of the last one stays. */
-export const Buy = (props: BuyProps) => <Purchase key={JSON.stringify(props.proposed)} {...props} />
-
-/** Insures a sum at the price of the pool. The price, and who gets the payouts, are said before any wallet opens. */
-function Purchase({ cover, proposed, changed }: BuyProps) {
-  const { say, locale } = usePoolsWords()
-  const money = useMoneyWords()
-  const suite = useSuite()
-  const [text, setText] = useState(proposed.amount)
-  const [holder, setHolder] = useState(proposed.holder)
-  const prepare = usePrepare()
-  const { coverId, pool, capacityAssets, premiumPpm, cancelFeeBps, cancellationEndsAt, subsidy } = cover
-  const { asset, manager, isManagerSeller } = pool
-  const { address, abi } = coverPoolsOf(suite.manifest)
-  const amount = (assets: bigint) => formats.amount(locale, assets, asset)
-  const insured = assetsIn(text, asset)
-  const premium = insured === null ? null : premiumOf(insured, BigInt(premiumPpm))
-  const price = premium === null ? null : premium - subsidyOf(premium, subsidy?.bps ?? 0)
-  const sponsored =
-    subsidy?.seller &&
-    say('buy.subsidy', { share: formats.percent(locale, BigInt(subsidy.bps) * 10n ** 14n), seller: subsidy.seller })
-  const other = addressIn(holder)
-
-  async function plan(account: Address): Promise<readonly Call[]> {
-    if (insured === null) throw new Impossible(money.say('pool.no-amount'))
-    if (holder && !other) throw new Impossible(say('buy.no-account'))
-    if (sponsored && subsidy?.seller && !isAddressEqual(account, subsidy.seller)) throw new Impossible(sponsored)
-    const { preparePurchase } = await import('@nexus/lib/purchase')
-    const purchase = { coverId, sumInsuredAssets: insured, holder: other ?? account }
-    const notManager = () => say('buy.manager', { manager })
-    const soldOut = () => say('buy.left', { left: amount(capacityAssets) })
-    return prepare(() => preparePurchase(suite.base, { manifest: suite.manifest, account, ...purchase }), {
-      Pools_NotManager: notManager,
-      Pools_SoldOut: soldOut,
-      'bad-amount': soldOut,
-      'bad-address': () => say('buy.no-account'),
-      'insufficient-balance': ({ balanceAssets, neededAssets }) =>
-        money.say('buy.too-little', {
-          balance: amount(detailAssets(balanceAssets)),
-          price: amount(detailAssets(neededAssets)),
-        }),
-      'plans-exceed-bonds': ({ openAssets, bondAssets }) =>
-        say('plan.bonds', {
-          most: amount(detailAssets(openAssets) + insured),
-          bonds: amount(detailAssets(bondAssets)),
-        }),
-    })
-  }
-
-  const isSameRequest = (logs: readonly Log[]) =>
-    parseEventLogs({ abi, eventName: 'CoverBought', logs: [...logs] }).some(
-      ({ args }) =>
-        (!proposed.holder || args.holder === addressIn(proposed.holder)) &&
-        (!proposed.amount || args.coverAssets === assetsIn(proposed.amount, asset)),
-    )
-
+/** The buy form. Another link is another purchase: nothing of the last one stays. */
+export function Buy(props: BuyProps) {
+  const { say } = usePoolsWords()
+  const { isLoading } = useShop(props.cover.coverId)
   return (
     <section>
       <h2>{say('buy.title')}</h2>
-      {isManagerSeller && <p>{say('buy.manager', { manager })}</p>}
-      {sponsored && <p>{sponsored}</p>}
-      <Sending
-        name={proposed.holder ? `buy.${coverId}.${proposed.holder.toLowerCase()}` : `buy.${coverId}`}
-        isSameRequest={isSameRequest}
-        plan={plan}
-        warning={account =>
-          other && !isAddressEqual(other, account) ? money.say('buy.for-other', { holder: other }) : null
-        }
-        changed={changed}
-        result={logs => {
-          const paid = sumOf(transfersIn(logs, { token: asset.address, to: [address] }))
-          return money.say('buy.done', { price: amount(paid) })
-        }}
-        without={
-          <>
-            <p>{say('buy.send')}</p>
-            <Share url={linkFor(coverId, text, holder)} />
-          </>
-        }
-      >
-        <AmountField
-          label={say('buy.sum')}
-          asset={asset}
-          value={text}
-          changed={setText}
-          most={capacityAssets}
-          required
-        />
-        <details open={proposed.holder !== ''}>
-          <summary>{say('buy.for-others')}</summary>
-          <AddressField label={say('buy.account')} name="holder" initial={proposed.holder} changed={setHolder} />
-        </details>
-        {insured !== null && price !== null && (
-          <p className="price">
-            {say('buy.price', { price: amount(price), most: amount((insured * cover.maxPayoutWad) / WAD) })}
-          </p>
-        )}
-        <div translate="yes">
-          <p>
-            {cancellationEndsAt !== null
-              ? say('buy.cancel', {
-                  day: formats.day(locale, cancellationEndsAt),
-                  part: formats.percent(locale, BigInt(ALL_BPS - cancelFeeBps) * 10n ** 14n),
-                })
-              : say('buy.no-cancel')}
-          </p>
-          <SellerBond coverId={coverId} />
-          <BeyondBonds />
-        </div>
-      </Sending>
+      {isLoading ? <Loading /> : <Purchase key={JSON.stringify(props.proposed)} {...props} />}
     </section>
+  )
+}
+
+function Purchase(props: BuyProps) {
+  const { cover, proposed } = props
+  const { coverId, pool } = cover
+  const { say } = useMoneyWords()
+  const suite = useSuite()
+  const local = useLocalMoney(pool.asset, coverId)
+  const listed = useShop(coverId)
+  // A shop insures a phone, so it cannot answer a link that names an account.
+  const shop = proposed.holder || isFramed() ? null : (listed.shop ?? storedOrder(coverId)?.shop)
+  const [method, setMethod] = useState<(typeof methods)[number]>(() =>
+    shop && (storedOrder(coverId) || !sentBefore(suite, purchaseName(props))) ? 'phone' : 'tokens',
+  )
+  const proposedAssets = assetsIn(proposed.amount, pool.asset)
+  const initialSum = proposedAssets !== null && local ? local.decimal(proposedAssets) : ''
+  return (
+    <>
+      {shop && (
+        <Choices
+          label={say('method.title')}
+          options={methods}
+          textOf={one => say(`method.${one}`)}
+          value={method}
+          changed={setMethod}
+        />
+      )}
+      {!shop && listed.isUnreachable && <p>{say('method.unreachable')}</p>}
+      {shop && method === 'phone' ? (
+        <Suspense fallback={<Loading />}>
+          <MobileMoney cover={cover} shop={shop} initialSum={initialSum}>
+            <SellerBond coverId={coverId} />
+            <BeyondBonds />
+          </MobileMoney>
+        </Suspense>
+      ) : (
+        <BuyWithTokens {...props} />
+      )}
+    </>
   )
 }

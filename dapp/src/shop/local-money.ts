@@ -4,6 +4,7 @@ import { type Hex, isAddressEqual } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import * as formats from '../words/formats.ts'
 import { useWords } from '../words/words.tsx'
+import { useShop } from './use-shop.ts'
 
 export interface LocalMoney {
   currency: string
@@ -15,14 +16,15 @@ export interface LocalMoney {
   text(assets: bigint): string
 }
 
-/** The readers' currency, at the rate of this site. Null if it has none. */
-export function useLocalMoney(asset: Asset, _coverId?: Hex): LocalMoney | null {
+/** The readers' currency, at the rate of the cover's shop, or else of this site. Null if there is neither. */
+export function useLocalMoney(asset: Asset, coverId?: Hex): LocalMoney | null {
   const { locale } = useWords()
   const { config, manifest } = useSuite()
   // By address: a stranger's token can have any symbol.
   const [token = ''] = Object.entries(manifest.assets).find(([, at]) => isAddressEqual(at, asset.address)) ?? []
-  const currency = config.localCurrency?.currency
-  const rate = config.localCurrency?.rates[token]
+  const { shop } = useShop(coverId)
+  const currency = shop?.currency ?? config.localCurrency?.currency
+  const rate = shop?.rate ?? config.localCurrency?.rates[token]
   if (!currency || !rate) return null
   const decimal = (assets: bigint) => {
     const exact = assets * scaleDecimal(rate, 18)

@@ -5,7 +5,7 @@ import type { Address } from 'viem'
 export type Fact =
   | { label: 'from' | 'holder' | 'owner' | 'to' | 'spender' | 'contract'; account: Address }
   | { label: 'price' | 'sum' | 'amount' | 'limit'; assets: string; unit: Unit }
-  | { label: 'holders' | 'function'; text: string }
+  | { label: 'holders' | 'function' | 'phone' | 'seller'; text: string }
 
 /** One call, as its bytes say. */
 export interface CallSummary {

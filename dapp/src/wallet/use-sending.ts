@@ -73,7 +73,7 @@ export function useSending({ name, plan, warning, isSameRequest, changed, done }
     const turn = ++turns.current
     for (let sent = first; isMounted.current && turn === turns.current; ) {
       const outcome = await poll(sent).catch(() => null) // the next poll retries
-      if (turn !== turns.current) return null
+      if (!isMounted.current || turn !== turns.current) return null
       if (outcome?.kind === 'mined') return outcome.receipt
       // Another window may have got the wallet's answer, or started again. Its record must not be overwritten.
       const stored = sentBefore(suite, name)
@@ -138,8 +138,7 @@ export function useSending({ name, plan, warning, isSameRequest, changed, done }
     isMounted.current = true
     if (!isRunning.current) resume()
     return () => {
-      isMounted.current = false
-      turns.current++
+      isMounted.current = false // also while the page is suspended, so a wait that outlasts that goes on
     }
   }, [name])
 

@@ -1,7 +1,7 @@
 /** The digits that people type in our languages: Arabic has two more sets of them. */
 const ZEROS = { latn: '0', arab: '٠', arabext: '۰' } as const
 
-function inLatin(text: string): { digits: string; numbering: keyof typeof ZEROS } {
+export function inLatin(text: string): { digits: string; numbering: keyof typeof ZEROS } {
   let numbering: keyof typeof ZEROS = 'latn'
   const digits = text.replace(/[٠-٩۰-۹]/g, digit => {
     numbering = digit < ZEROS.arabext ? 'arab' : 'arabext'

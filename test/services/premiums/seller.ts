@@ -53,10 +53,14 @@ interface SellerOptions {
   rpcUrl: string
   offers: { cover: Hex; name: string; rate: string }[]
   times?: { confirmMs?: number; buyMs?: number; lateMs?: number }
+  shop?: { maxOrdersPerHour?: number }
 }
 
 /** A seller's bridge as a process of its own, with pawaPay's sandbox and a gateway for SMS. */
-export async function openSeller(world: RecordsWorld, { name, rpcUrl, offers, times }: SellerOptions) {
+export async function openSeller(
+  world: Pick<RecordsWorld, 'file' | 'manifest' | 'manifestFile'>,
+  { name, rpcUrl, offers, times, shop }: SellerOptions,
+) {
   const folder = world.file(name)
   const file = (name: string) => path.join(folder, name)
   const write = (name: string, content: string | object) =>
@@ -95,6 +99,7 @@ export async function openSeller(world: RecordsWorld, { name, rpcUrl, offers, ti
       initiator: accounts.officer.address,
       approver: accounts.manager.address,
       sms: { gateway: 'gateway.json', pages: 'https://cover.example.org', seller: 'Shamba Coop', ask: '0800 720 600' },
+      shop,
       confirmMs: 200,
       ...times,
     },

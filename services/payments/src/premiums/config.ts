@@ -31,6 +31,8 @@ export const premiumsSchema = z
       ask: z.string().trim().min(1).max(30),
       language: z.enum(smsLanguages).default('en'),
     }),
+    /** Lets anyone order from the web pages. */
+    shop: z.strictObject({ maxOrdersPerHour: z.number().int().min(1).max(10_000).default(120) }).optional(),
     /** Between two reports of the provider that must agree. */
     confirmMs: milliseconds.default(10_000),
     /** A request that has not reached the provider after this long is given up. */

@@ -27,6 +27,12 @@ export interface Conversion {
 
 const divideUp = (a: bigint, b: bigint) => (a + b - 1n) / b
 
+/** The buyer's part of the premium in the currency, rounded up to a multiple of `step`. */
+export function priceInAmount(offer: Priced, sumAmount: bigint, step: bigint): bigint {
+  const share = BigInt(offer.premiumPpm) * (ONE_BPS - BigInt(offer.subsidy?.bps ?? 0))
+  return divideUp(sumAmount * share, ONE_PPM * ONE_BPS * step) * step
+}
+
 /**
  * INV-PREM-2. The price is the buyer's part of the premium of the sum that she named, rounded up to the provider's step. The sum in tokens
  * is rounded up to their base unit, at the seller's cost: 5 % of 10,000 must be 500 at every rate.
@@ -34,7 +40,6 @@ const divideUp = (a: bigint, b: bigint) => (a + b - 1n) / b
 export function quote(offer: Priced, sumAmount: bigint, { currency, rate, assetDecimals, step }: Conversion) {
   const amountPerToken = scaleDecimal(rate, 18) * 10n ** BigInt(currencyDecimals(currency))
   const sumAssets = divideUp(sumAmount * 10n ** BigInt(assetDecimals + 18), amountPerToken)
-  const share = BigInt(offer.premiumPpm) * (ONE_BPS - BigInt(offer.subsidy?.bps ?? 0))
-  const priceAmount = divideUp(sumAmount * share, ONE_PPM * ONE_BPS * step) * step
+  const priceAmount = priceInAmount(offer, sumAmount, step)
   return { sumAssets, priceAssets: priceInAssets(offer, sumAssets), priceAmount }
 }

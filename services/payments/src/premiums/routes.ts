@@ -17,6 +17,10 @@ export const START_TIMEOUT_MS = 120_000
 const PAGE = 1_000
 
 const text = z.string().trim().min(1).max(200)
+export const moneyAmount = z
+  .string()
+  .regex(/^[1-9]\d{0,17}$/, "an amount in the currency's smallest unit")
+  .transform(BigInt)
 const salesRequest = z.strictObject({
   cover: hash.optional(),
   buyers: z
@@ -26,10 +30,7 @@ const salesRequest = z.strictObject({
         phone: text,
         network: text.optional(),
         language: text.optional(),
-        sumAmount: z
-          .string()
-          .regex(/^[1-9]\d{0,17}$/, "an amount in the currency's smallest unit")
-          .transform(BigInt),
+        sumAmount: moneyAmount,
       }),
     )
     .max(MAX_BUYERS),
@@ -52,7 +53,7 @@ export type ListedSale = Record<
   string
 >
 
-function parse<T>(schema: z.ZodType<T>, body: unknown): T {
+export function parse<T>(schema: z.ZodType<T>, body: unknown): T {
   const parsed = schema.safeParse(body)
   if (parsed.success) return parsed.data
   // Without the values, which can be names and numbers.
@@ -62,10 +63,27 @@ function parse<T>(schema: z.ZodType<T>, body: unknown): T {
 
 const digest = (value: string) => createHash('sha256').update(value).digest()
 
-/** The routes of a seller. All need its token, because they make phones ring and name people. */
-export function serveSales(server: FastifyInstance, deps: SellerDeps, token: string, onStarted: () => void): void {
-  const { store, buyers, clock, country, currency, log } = deps
+export type Enqueue = <T>(work: () => Promise<T>) => Promise<T>
+
+/** Starts sales one request after another, whether they come from the command or the shop. */
+export function createQueue(): Enqueue {
   let last: Promise<unknown> = Promise.resolve()
+  return work => {
+    const running = last.then(work)
+    last = Promise.allSettled([running])
+    return running
+  }
+}
+
+/** The routes of a seller. All need its token, because they make phones ring and name people. */
+export function serveSales(
+  server: FastifyInstance,
+  deps: SellerDeps,
+  token: string,
+  enqueue: Enqueue,
+  onStarted: () => void,
+): void {
+  const { store, buyers, clock, country, currency, log } = deps
 
   server.register(async routes => {
     routes.addHook('onRequest', async ({ headers }, reply) => {
@@ -77,9 +95,7 @@ export function serveSales(server: FastifyInstance, deps: SellerDeps, token: str
     routes.post('/sales', { bodyLimit: 256 * 1_024 }, async ({ body, socket }) => {
       const request = parse(salesRequest, body)
       socket.setTimeout(START_TIMEOUT_MS)
-      const running = last.then(() => startSales(deps, request))
-      last = running.catch(() => {})
-      const outcomes = await running
+      const outcomes = await enqueue(() => startSales(deps, request))
       onStarted()
       return outcomes.map(one => ('problem' in one ? one : { ...one, priceAmount: `${one.priceAmount}` }))
     })

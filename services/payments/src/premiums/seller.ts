@@ -23,8 +23,9 @@ import type { SellerDeps } from './deps.ts'
 import { followMoney } from './money.ts'
 import { createOffers } from './offer.ts'
 import { createPurchaseFollower } from './purchases.ts'
-import { serveSales } from './routes.ts'
+import { createQueue, serveSales } from './routes.ts'
 import { countSales } from './sales.ts'
+import { serveShop } from './shop-routes.ts'
 import { textBuyers } from './texts.ts'
 
 /** What the bridge shares with its seller. */
@@ -101,7 +102,9 @@ export function startSeller(
     if (failures.length > 0) throw failures[0]
     return undefined
   })
-  serveSales(server, deps, token, covers.wake)
+  const enqueue = createQueue()
+  serveSales(server, deps, token, enqueue, covers.wake)
+  if (config.shop) serveShop(server, deps, config.shop.maxOrdersPerHour, enqueue, covers.wake)
 
   repeat('texts', config.confirmMs, async () => {
     const { left, refused, unknown } = await textBuyers(deps, deliver, gateway.knowsCopies)

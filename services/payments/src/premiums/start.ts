@@ -124,12 +124,14 @@ function chooseOffer(offers: readonly SoldOffer[], cover: Hex | undefined): Sold
   throw inputError('which-cover', `name one of the covers in premiums.offers of the bridge: ${known}`)
 }
 
+export const phoneKeyOf = (buyers: SellerDeps['buyers'], phone: string): Hex => buyers.recipientKey(`\0phone ${phone}`)
+
 /** Compares a buyer with the earlier sales. @returns the outcome if they settle it, or else what identifies a new sale */
 function compare(deps: SellerDeps, { retry }: SalesRequest, buyer: Buyer, cover: Hex) {
   const { store, buyers, config } = deps
   const { initiator, approver } = config
   const recipientId = recipientIdOf({ initiator, approver, id: buyers.recipientKey(buyer.person) })
-  const phoneKey = buyers.recipientKey(`\0phone ${buyer.phone}`)
+  const phoneKey = phoneKeyOf(buyers, buyer.phone)
   const own = findSales(store, 'recipientId = ? ORDER BY attempt', recipientId)
   const attempts = own.filter(sale => sale.cover === cover)
   const same = attempts.findLast(sale => sale.phoneKey === phoneKey && sale.sumAmount === buyer.sumAmount)

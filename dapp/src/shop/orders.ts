@@ -1,0 +1,29 @@
+import type { Hex } from 'viem'
+import { storage } from '../ui/storage.ts'
+import type { Shop } from './client.ts'
+
+/** What the buyer confirms, and the shop gets. Amounts are in the currency's smallest unit. */
+export interface OrderRequest {
+  ticket: Hex
+  cover: Hex
+  phone: string
+  sumAmount: string
+  priceAmount: string
+  language: string
+}
+
+/** The browser keeps it from before it is sent, so that a reload finds its sale. */
+export interface Order {
+  shop: Shop
+  request: OrderRequest
+}
+
+const keyOf = (coverId: Hex) => `nexus.order.${coverId}`
+
+export function storedOrder(coverId: Hex): Order | null {
+  const stored = storage.get(keyOf(coverId))
+  return stored === null ? null : (JSON.parse(stored) as Order) // only this module writes it
+}
+
+export const storeOrder = (order: Order): void => storage.set(keyOf(order.request.cover), JSON.stringify(order))
+export const forgetOrder = (coverId: Hex): void => storage.remove(keyOf(coverId))

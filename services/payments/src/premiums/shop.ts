@@ -1,0 +1,94 @@
+import { createHash } from 'node:crypto'
+import { maxOf } from '@nexus/cover/onchain/pools/shares'
+import { ExitCode, NexusError, tryAgainError } from '@nexus/kit/errors'
+import type { Hex } from 'viem'
+import { readPhone } from '../destination.ts'
+import { recipientIdOf } from '../fiat-bridge/order.ts'
+import type { SellerDeps } from './deps.ts'
+import { whyNotAsk } from './offer.ts'
+import { quote } from './price.ts'
+import { findSales } from './sales.ts'
+import type { ShopQuote, ShopRefusal, ShopSale } from './shop-api.ts'
+import { phoneKeyOf, startSales } from './start.ts'
+
+/** Anyone can type any number. One that has let so many requests pass unpaid within a day gets no more. */
+const MAX_UNPAID = 3
+const DAY_MS = 86_400_000
+
+export interface QuoteRequest {
+  cover: Hex
+  phone: string
+  sumAmount: bigint
+}
+
+export interface Order extends QuoteRequest {
+  /** A secret of the buyer's browser. It identifies the order, and only it can read the sale. */
+  ticket: string
+  /** The price that she confirmed. */
+  priceAmount: bigint
+  language: string
+}
+
+export const refusal = (reason: ShopRefusal['reason']): ShopRefusal => ({ kind: 'refused', reason })
+
+/** Each order is a new person of the vault, so a stranger can change nobody's number. */
+const personOf = (ticket: string) => `web-${createHash('sha256').update(ticket).digest('hex').slice(0, 24)}`
+
+/** The price for a number. It reads no sale, so it tells nothing of who is insured. */
+export async function quoteOrder(deps: SellerDeps, { cover, phone, sumAmount }: QuoteRequest): Promise<ShopQuote> {
+  const { config, country, currency, offers, provider } = deps
+  const number = readPhone(phone, country)
+  if ('problem' in number) return refusal('phone')
+  const sold = config.offers.find(offer => offer.cover === cover)
+  if (!sold) return refusal('closed')
+  const offer = await offers.read(cover)
+  if (whyNotAsk(offer, deps.account)) return refusal('closed')
+  const wallet = await provider.findWallet(number.to, '')
+  if (typeof wallet === 'string') return refusal('phone')
+  const { deposit, refund, payout } = wallet
+  const step = maxOf(deposit.step, refund.step)
+  const conversion = { currency, rate: sold.rate, assetDecimals: offer.pool.asset.decimals, step }
+  const { priceAmount, sumAssets } = quote(offer, sumAmount, conversion)
+  if (priceAmount < maxOf(deposit.min, refund.min)) return refusal('too-small')
+  if (
+    priceAmount > deposit.max ||
+    priceAmount > refund.max ||
+    sumAmount > payout.max ||
+    sumAssets > offer.capacityAssets
+  )
+    return refusal('too-large')
+  return { kind: 'quote', phone: number.to, priceAmount: `${priceAmount}` }
+}
+
+export function findOrder({ config, buyers, store }: SellerDeps, ticket: string): ShopSale | null {
+  const { initiator, approver } = config
+  const recipientId = recipientIdOf({ initiator, approver, id: buyers.recipientKey(personOf(ticket)) })
+  const [sale] = findSales(store, 'recipientId = ?', recipientId)
+  return sale ? { kind: 'sale', sale: sale.id, state: sale.state, holder: sale.holder } : null
+}
+
+/**
+ * Starts the sale of a new ticket, at the price that the buyer confirmed or not at all. It must not overlap with other sales.
+ * @throws NexusError, retryable, if the provider or the chain gave no answer
+ */
+export async function placeOrder(deps: SellerDeps, order: Order): Promise<ShopSale> {
+  const { store, buyers, clock, log } = deps
+  const { cover, ticket, sumAmount, language } = order
+  const quoted = await quoteOrder(deps, order)
+  if (quoted.kind === 'refused') return quoted
+  if (BigInt(quoted.priceAmount) !== order.priceAmount) return refusal('price-changed')
+  const { phone } = quoted
+  const unpaid = "phoneKey = ? AND state IN ('new', 'asked', 'declined') AND sinceMs > ?"
+  if (findSales(store, unpaid, phoneKeyOf(buyers, phone), clock.nowMs() - DAY_MS).length >= MAX_UNPAID)
+    return refusal('unavailable')
+  const buyer = { person: personOf(ticket), phone, sumAmount, language }
+  try {
+    const [outcome] = await startSales(deps, { cover, buyers: [buyer], consent: 'agreed in the web form', by: 'shop' })
+    if (outcome?.kind === 'unknown') throw tryAgainError('no-answer', outcome.problem)
+  } catch (error) {
+    if (!(error instanceof NexusError) || error.exitCode === ExitCode.tryAgain) throw error
+    log.warn({ cover, code: error.code }, 'the shop cannot sell this cover')
+    return refusal('closed')
+  }
+  return findOrder(deps, ticket) ?? refusal('unavailable')
+}
