@@ -55,7 +55,7 @@ describe('paying on the web pages', () => {
     view.locator(within).getByText(text).filter({ visible: true }).first().waitFor()
   const press = (name: string) => view.getByRole('button', { name, exact: true }).first().click()
   const sumField = () => view.locator('.sending input[inputmode=decimal]').first()
-  const textOf = async (selector: string) => (await view.locator(selector).innerText()).replace(/\s+/g, ' ')
+  const textOf = async (selector: string) => (await view.locator(selector).allInnerTexts()).join().replace(/\s+/g, ' ')
   const insured = async (account: Address) => Number((await site.units(account, site.coverId)) / USD)
   const sent = () => wallet.asked.filter(method => method === 'eth_sendTransaction').length
   /** Presses the wallet's button, and leaves its first request open. @returns the function that confirms it */

@@ -74,7 +74,7 @@ describe('a shop that sells covers for mobile money', () => {
       await reader.press('send.go-on')
       await reader.reads('shop.terms')
       await inspect(page, `shop-confirmation-${language}`)
-      expect(await page.locator('.call-summary').innerText())
+      expect(await page.locator('.call-summary').textContent())
         .to.match(/(501|٥٠١)\sKES/)
         .and.include(number)
       expect(seller.movesOn(number)).to.deep.equal([])
@@ -82,7 +82,7 @@ describe('a shop that sells covers for mobile money', () => {
       await reader.reads('shop.covered')
       await inspect(page, `shop-result-${language}`)
       await page.reload()
-      const holder = getAddress(await page.locator('.sending .done code').innerText())
+      const holder = getAddress(`${await page.locator('.sending .done code').textContent()}`)
       expect([seller.movesOn(number), await site.units(holder, site.coverId)]).to.deep.equal([
         [-50_100n],
         (10_010n * USD) / 125n,

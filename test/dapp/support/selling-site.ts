@@ -29,7 +29,7 @@ export async function startSellingSite() {
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-selling-'))
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
   const file = (name: string) => path.join(folder, name)
-  const rich = [governor, sponsor, providers.phones, ...holders].map(({ address }) => address)
+  const rich = [governor, sponsor, providers.phones, ...holders, ...operators].map(({ address }) => address)
   const chain = await startPlainNode({ rich, blockTime: 3_600, startsAt: seconds('2017-12-01') })
   await chain.request('evm_setIntervalMining', 0)
   await chain.request('evm_setAutomine', true)
