@@ -103,9 +103,7 @@ describe('paying on the web pages', () => {
     await inspect(page, 'confirmation')
     await page.evaluate(TRANSLATE)
     expect(await sumField().isDisabled()).to.equal(true)
-    expect(await textOf('.call-summary')).to.include(
-      `Price 500 nxUSD Sum insured 10,000 nxUSD Policyholder Amina ${buyer.address}`,
-    )
+    expect(await textOf('.call-summary')).to.include('Price 500 nxUSD Sum insured 10,000 nxUSD Policyholder Amina')
     confirm()
     await says('You paid 500 nxUSD')
     expect(before - (await site.balance(buyer.address))).to.equal(500n * USD)
@@ -161,10 +159,13 @@ describe('paying on the web pages', () => {
     await says(buyer.address, '.mine')
     await page.getByLabel('Sum insured in KES').fill('10,000')
     await says('You pay ≈ 500 KES (4 nxUSD)')
+    await press(PAY)
+    await says('You paid ≈ 500 KES (4 nxUSD)')
 
     wallet.privateKey = neighbour.privateKey
     await wallet.emit('accountsChanged', [neighbour.address.toLowerCase()])
     await says(neighbour.address, '.mine')
+    await page.locator('.sending .done').waitFor({ state: 'detached' })
     wallet.chainId = 1
     await wallet.emit('chainChanged', '0x1')
     await page.getByRole('button', { name: '⚠' }).click()

@@ -23,6 +23,7 @@ describe('a shop that sells covers for mobile money', () => {
   before(async () => {
     browser = (await launchChromium()) ?? expect.fail('install Chromium')
     site = await startSellingSite()
+    await site.mineEachSecond() // the bridge waits for confirmations
     const offers = [{ cover: site.coverId, name: 'Maize', rate: '125' }]
     seller = await openSeller(site, {
       name: 'seller',
@@ -84,7 +85,7 @@ describe('a shop that sells covers for mobile money', () => {
       await page.reload()
       const holder = getAddress(`${await page.locator('.sending .done code').textContent()}`)
       expect([seller.movesOn(number), await site.units(holder, site.coverId)]).to.deep.equal([
-        [-50_100n],
+        [-50_100],
         (10_010n * USD) / 125n,
       ])
       await eventually('her SMS', async () => seller.texts().find(({ to }) => to === `+${number}`))
@@ -125,7 +126,7 @@ describe('a shop that sells covers for mobile money', () => {
     expect(await ask('orders', other)).to.deep.equal({ kind: 'refused', reason: 'unavailable' })
     expect(await ask('status', { ticket: other.ticket })).to.deep.equal({ kind: 'refused', reason: 'unknown' })
     await ask('orders', { ...order, phone: '0712000650' })
-    expect([seller.movesOn('254712000550'), seller.movesOn('254712000650')]).to.deep.equal([[-50_000n], []])
+    expect([seller.movesOn('254712000550'), seller.movesOn('254712000650')]).to.deep.equal([[-50_000], []])
     expect((await post('sales', {})).status).to.equal(401)
   })
 

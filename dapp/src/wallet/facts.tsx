@@ -6,7 +6,7 @@ import { useMoneyWords } from '../words/money/texts.ts'
 import type { Fact, Summary } from './summary.ts'
 import './wallet.css'
 
-/** An account in full, after its name on this site or in the manifest. */
+/** An account by its name on this site or in the manifest, or else in full. */
 export function AccountValue({ address }: { address: Address }) {
   const { config, manifest } = useSuite()
   const key = address.toLowerCase()
@@ -14,7 +14,7 @@ export function AccountValue({ address }: { address: Address }) {
   const name = config.names[key] ?? contract
   return (
     <>
-      {name && <bdi>{name}</bdi>} <code>{address}</code>
+      {name && <bdi>{name}</bdi>} <code title={address}>{name ? formats.short(address) : address}</code>
     </>
   )
 }

@@ -3,7 +3,7 @@ import type { Log } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { Form, typedIn } from '../ui/form.tsx'
 import { useMoneyWords } from '../words/money/texts.ts'
-import { PASSKEY, useWalletState } from './account.ts'
+import { PASSKEY, useOwnAccount, useWalletState } from './account.ts'
 import { WalletButtons } from './buttons.tsx'
 import { DoneAt } from './done-at.tsx'
 import { Confirmation, ResultFacts } from './facts.tsx'
@@ -15,6 +15,8 @@ import { useWallets, type Wallet } from './wallets.ts'
 export { Impossible } from './impossible.ts'
 
 const Ordered = lazy(async () => ({ default: (await import('../passkeys/ordered.tsx')).Ordered }))
+
+const focus = (element: HTMLElement | null) => element?.focus()
 
 export interface SendingProps extends SendingOptions {
   /** The result of the transactions, from their receipts; after a reload, only of the last one. */
@@ -58,7 +60,14 @@ export function Sending(props: SendingProps) {
       status.current?.focus()
   }, [asked, stage.kind])
 
-  const isChoosing = isLoaded && (stage.kind === 'ready' || stage.kind === 'asking')
+  // On a shared phone, the next person to sign in must not take the last one's tick for their own.
+  const [own] = useOwnAccount()
+  const isForeign = stage.kind === 'done' && own && stage.account && own !== stage.account
+  useEffect(() => {
+    if (isForeign && (!asked || asked.info.uuid === state.signedInWith)) reset()
+  })
+
+  const isChoosing = isLoaded && (stage.kind === 'ready' || (stage.kind === 'asking' && !summary))
   // After a reload the form does not hold what was sent, so only the confirmation is shown.
   const isPending = stage.kind === 'sent' || stage.kind === 'ordered'
   const outcome = stage.kind === 'done' && (typeof result === 'function' ? result(stage.logs) : result)
@@ -101,7 +110,7 @@ export function Sending(props: SendingProps) {
         (without === undefined ? !isPasskeyOffered && <p>{say('send.no-wallet')}</p> : without)}
       {stage.kind === 'ready' && idle}
       {stage.kind === 'warned' && (
-        <div role="alert" className="warning">
+        <div role="alert" className="warning" tabIndex={-1} ref={focus}>
           <p>{stage.text}</p>
           <div className="actions">
             <button type="button" className="main" onClick={() => stage.answer(true)}>
