@@ -17,13 +17,14 @@ describe('a shop that sells covers for mobile money', () => {
   let browser: Browser
   let site: SellingSite
   let seller: Seller
+  let miner: NodeJS.Timeout
   let url: string
   let page: Page
 
   before(async () => {
     browser = (await launchChromium()) ?? expect.fail('install Chromium')
     site = await startSellingSite()
-    await site.mineEachSecond() // the bridge waits for confirmations
+    miner = setInterval(() => site.mine(8), 1_000) // the bridge waits for finality
     const offers = [{ cover: site.coverId, name: 'Maize', rate: '125' }]
     seller = await openSeller(site, {
       name: 'seller',
@@ -34,7 +35,11 @@ describe('a shop that sells covers for mobile money', () => {
     await seller.start()
     url = await site.serve({ shops: [`${seller.url()}/gone`, `${seller.url()}/shop`] })
   })
-  after(() => Promise.all([browser?.close(), seller?.close(), site?.stop()]))
+  after(async () => {
+    clearInterval(miner)
+    await Promise.all([browser?.close(), seller?.close()])
+    await site?.stop()
+  })
   afterEach(() => page?.context().close())
 
   async function open(language: string) {

@@ -27,6 +27,8 @@ const TOKEN_SELECTORS = ['approve', 'transfer'].map(name => toFunctionSelector(`
 const toId = (id: bigint) => toHex(id, { size: 32 })
 const total = (amounts: readonly bigint[]) => amounts.reduce((sum, assets) => sum + assets, 0n)
 const readUnit = (suite: Suite, id: bigint) => assetOfPool(suite, poolIdOf(toId(id)))
+/** Shares of the premium are minted too. */
+const isCapital = (id: bigint) => Object.values(capitalIdsOf(poolIdOf(toId(id)))).includes(toId(id))
 const isPools = ({ manifest }: Suite, address: Address) =>
   isAddressEqual(address, manifest.contracts?.['CoverPools'] ?? zeroAddress)
 
@@ -134,7 +136,8 @@ export async function describeEvents(suite: Suite, logs: readonly Log[]): Promis
   for (const { eventName, args } of events) {
     if (eventName === 'CoverCancelled') return [{ label: 'holder', account: args.holder }]
     if (eventName === 'Collected') return [{ label: 'to', account: args.to }]
-    if (eventName === 'TransferSingle' && args.from === zeroAddress) return [{ label: 'owner', account: args.to }]
+    if (eventName === 'TransferSingle' && args.from === zeroAddress && isCapital(args.id))
+      return [{ label: 'owner', account: args.to }]
   }
   return []
 }

@@ -86,7 +86,7 @@ export async function startSellingSite() {
     token,
     pools,
     mint,
-    mineEachSecond: () => chain.request('evm_setIntervalMining', 1),
+    mine: (blocks: number) => chain.request('anvil_mine', blocks),
     poolId,
     coverId: selling.coverIds[0] ?? '0x',
     units: (account: Address, id: Hex) =>
