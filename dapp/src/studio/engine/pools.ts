@@ -17,6 +17,8 @@ export interface PoolDraft {
   pool: PoolDefinition
   /** For a cover that was priced on the user's file: the past seasons of each phase. */
   seasons: PricedSeason[][]
+  /** Reasons not to publish it, a sentence each. */
+  warnings: string[]
   /** Of a cover's index. */
   unit: string
   /** For a plan: the budget of each phase, in base units. */
@@ -43,6 +45,7 @@ export async function draftCoverPool(
     },
     seasons: history.publisher ? [] : pricedSeasons(priced),
     unit: priced.backtest.index.unit,
+    warnings: [...priced.implausible, ...priced.doubts],
     budgets: [],
   }
 }
@@ -87,6 +90,7 @@ export function draftPlanPool(text: string, { year, startsAt, asset, isTrial }: 
     pool: { ...pool, version: 1, manager: undefined, startsAt, maxBondPercent, offers },
     seasons: [],
     unit: '',
+    warnings: [],
     budgets: plan.phases.map(phase => totalBudgetAssets([phase], asset.decimals)),
   }
 }

@@ -22,7 +22,6 @@ export interface CheckedPool extends PoolDraft {
   sharedSeasons: number | null
   measurements: Measurement[]
   documents: OfferDocument[]
-  warnings: string[]
 }
 
 /** A pool is checked before a wallet is connected, and no check depends on its manager. */
@@ -54,7 +53,7 @@ export async function checkPool(site: Site, draft: PoolDraft): Promise<CheckedPo
     documents: pool.offers.flatMap(
       ({ publicDocument }) => (publicDocument && decodeDocument(publicDocument.bytes)) ?? [],
     ),
-    warnings: wouldHavePaidLines(rehearsals),
+    warnings: [...draft.warnings, ...wouldHavePaidLines(rehearsals)],
   }
 }
 

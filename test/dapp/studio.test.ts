@@ -1,0 +1,126 @@
+/** The studio's worker in a browser. test/deep/studio.test.ts has the whole journey. */
+import { priceCover } from '@nexus/lib/actions/price-cover'
+import { expect } from 'chai'
+import { strToU8, zipSync } from 'fflate'
+import { parquetWriteBuffer } from 'hyparquet-writer'
+import type { Page } from 'playwright-core'
+import { rainHistory } from '../support/rain-history.ts'
+import { barriers } from './support/barriers.ts'
+import { desktop } from './support/screens.ts'
+import { startDemoSession } from './support/session.ts'
+
+const { csv } = rainHistory(2018, 2025)
+const rows = csv
+  .trim()
+  .split('\n')
+  .map(line => line.split(','))
+
+function workbook(): Uint8Array {
+  const cells = (row: string[]) => row.map(text => `<c t="inlineStr"><is><t>${text}</t></is></c>`).join('')
+  const sheet = rows.map((row, n) => `<row r="${n + 1}">${cells(row)}</row>`).join('')
+  return zipSync({
+    'xl/workbook.xml': strToU8('<workbook><sheets><sheet name="Rain" sheetId="1" r:id="r1"/></sheets></workbook>'),
+    'xl/_rels/workbook.xml.rels': strToU8(
+      '<Relationships><Relationship Id="r1" Target="worksheets/sheet1.xml"/></Relationships>',
+    ),
+    'xl/worksheets/sheet1.xml': strToU8(`<worksheet><sheetData>${sheet}</sheetData></worksheet>`),
+  })
+}
+
+function parquet(): Uint8Array {
+  const [header = [], ...values] = rows
+  return new Uint8Array(
+    parquetWriteBuffer({ columnData: header.map((name, n) => ({ name, data: values.map(row => row[n]) })) }),
+  )
+}
+
+describe('the studio', () => {
+  let page: Page
+  let expected: string[] = []
+  const button = (name: string) => page.getByRole('button', { name, exact: true })
+  async function open(name: string, bytes: Uint8Array): Promise<void> {
+    if (await button('Data').isVisible()) await button('Data').click()
+    const file = { name, mimeType: 'application/octet-stream', buffer: Buffer.from(bytes) }
+    await page.getByLabel('Past measurements').setInputFiles(file)
+  }
+  async function amounts(): Promise<string[]> {
+    await page.locator('.figures[aria-busy=false]').waitFor()
+    return (await page.locator('.figures strong').allInnerTexts()).slice(0, 2)
+  }
+
+  before(async function () {
+    const { browser, run } = await startDemoSession(this)
+    page = await browser.newPage({ locale: 'en', ...desktop })
+    await page.goto(`${run.url}/#/studio/cover`)
+    const design = {
+      name: 'Rain',
+      season: '03-01..05-31',
+      pays: 'trigger 400.5 mm, exit 101 mm',
+      limit: '200 nxUSD',
+      loadings: { margin: '5 % of limit' },
+    }
+    const { premium, expectedLoss } = await priceCover({ design, history: csv })
+    expected = [premium, expectedLoss].map(({ amount }) => `${amount}\u00a0nxUSD`)
+  })
+  after(() => page?.close())
+
+  it('says why it cannot read a file, and shows no price', async () => {
+    await open('rain.csv', Buffer.from(csv.replace('2018-01-03', '2018-13-03')))
+    expect(await page.getByRole('alert').textContent()).to.include('line 4')
+    expect([await page.locator('.figures').count(), await button('Continue to publish').isDisabled()]).to.deep.equal([
+      0,
+      true,
+    ])
+  })
+
+  const files = {
+    'rain.xlsx': workbook,
+    'rain.parquet': parquet,
+    'UTF-16 with semicolons.CSV': () =>
+      Buffer.from(
+        `\ufeffKisumu\n\n${csv}`.replaceAll(',', ';').replaceAll('.', ',').replaceAll('\n', '\r\n'),
+        'utf16le',
+      ),
+  }
+  for (const [name, content] of Object.entries(files))
+    it(`prices ${name} as Node prices the plain table`, async () => {
+      await open(name, content())
+      await page.getByRole('textbox', { name: 'Trigger' }).fill('400.5')
+      await page.getByRole('textbox', { name: 'Exit' }).fill('101')
+      expect(await amounts()).to.deep.equal(expected)
+    })
+
+  it('does not go on with a number that it cannot read', async () => {
+    await page.getByLabel('Sum insured').fill('0,500')
+    await button('Continue to publish').click()
+    expect(await page.locator('[aria-current=step]').textContent()).to.equal('Design')
+    expect(await barriers(page)).to.deep.equal([])
+  })
+
+  it('keeps the draft and its file over a reload', async () => {
+    await page.reload()
+    expect(await amounts()).to.deep.equal(expected)
+  })
+
+  it('never lets the exit pass the trigger', async () => {
+    const exit = page.getByRole('slider', { name: 'Exit' })
+    await exit.press('End')
+    expect(Number(await exit.getAttribute('aria-valuenow'))).to.be.within(399, 400)
+  })
+
+  it('says that a cover is not rehearsed on a site without a node', async () => {
+    await button('Continue to publish').click()
+    await page.getByLabel('Name', { exact: true }).fill('<b>Rain</b>')
+    await page.getByLabel('Place').fill('Kisumu')
+    await button('Rehearse and review').click()
+    expect(await page.locator('.timeline, [role=alert]').first().textContent()).to.include('Not rehearsed')
+    expect(await page.locator('h2').allInnerTexts()).to.include('<b>Rain</b>')
+  })
+
+  it('forgets the file with a new draft', async () => {
+    await button('New draft').click()
+    await button('Remove it').click()
+    await page.getByLabel('Past measurements').waitFor()
+    expect(await page.getByRole('button', { name: 'Continue with' }).count()).to.equal(0)
+  })
+})
