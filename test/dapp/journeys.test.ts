@@ -109,7 +109,7 @@ const reading = {
   },
   async 'a judge looks up who measures'({ reader }) {
     await reader.press('home.operators')
-    await reader.reads(accounts.operators[0]?.address ?? 'no operator')
+    await reader.reads(accounts.operators[0]?.address.slice(0, 6) ?? 'no operator')
   },
 } satisfies Record<string, (visit: Visit) => Promise<void>>
 
