@@ -1,8 +1,7 @@
 import { decodeOrder, digestOf } from '@nexus/payments/passkeys/order'
 import { readEvents } from '@nexus/runtime/events'
 import type { Suite } from '../chain/open.ts'
-import type { Outcome } from '../wallet/follow.ts'
-import type { Sent, SentOrder } from '../wallet/sent.ts'
+import type { Outcome, Sent, SentOrder } from '../wallet/sent.ts'
 import { contractOf, readAccount } from './state.ts'
 
 /** A reorganisation can put an order into a block with an earlier number. */

@@ -89,7 +89,11 @@ export function OrderStatus({ cover, order, isNew, back }: OrderStatusProps) {
   )
 }
 
-export const focus = (element: HTMLElement | null) => element?.focus()
+/** Moves to a step, with room for its buttons below it. */
+export function focus(element: HTMLElement | null): void {
+  element?.focus()
+  element?.scrollIntoView({ block: 'center' })
+}
 
 /** The seller's word is not enough for a tick: the chain must have the cover. */
 function Covered({ cover: { coverId, pool }, holder }: { cover: OfferDescription; holder: Address }) {

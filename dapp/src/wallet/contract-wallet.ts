@@ -18,9 +18,8 @@ import {
   withTimeout,
 } from 'viem'
 import type { Suite } from '../chain/open.ts'
-import type { Outcome } from './follow.ts'
 import type { Wallet } from './send.ts'
-import type { Sent, SentCall } from './sent.ts'
+import type { Outcome, Sent, SentCall } from './sent.ts'
 
 const SAFE_SUCCESS = toEventSelector('ExecutionSuccess(bytes32,uint256)')
 const SAFE_FAILURE = toEventSelector('ExecutionFailure(bytes32,uint256)')

@@ -1,13 +1,7 @@
 import { type Address, type Hex, isAddressEqual, keccak256, type TransactionReceipt } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { type Call, dataOf, send, type Wallet } from './send.ts'
-import type { Sent, SentCall } from './sent.ts'
-
-export type Outcome =
-  | { kind: 'mined'; receipt: TransactionReceipt }
-  /** It can never be mined: another one has its number, or it was an order and has expired. */
-  | { kind: 'replaced' }
-  | { kind: 'waiting'; sent: Sent /** Whether the chain knows it, so that it can still be mined. */; isKnown: boolean }
+import type { Outcome, Sent, SentCall } from './sent.ts'
 
 export const POLL_MS = 2_000
 

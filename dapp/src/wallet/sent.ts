@@ -1,4 +1,4 @@
-import type { Address, Hex } from 'viem'
+import type { Address, Hex, TransactionReceipt } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { storage } from '../ui/storage.ts'
 import type { Summary } from './summary.ts'
@@ -50,6 +50,12 @@ export interface SentCall {
   searchedUntil?: number
   checked?: readonly Hex[]
 }
+
+export type Outcome =
+  | { kind: 'mined'; receipt: TransactionReceipt }
+  /** It can never be mined: another one has its number, or it was an order and has expired. */
+  | { kind: 'replaced' }
+  | { kind: 'waiting'; sent: Sent /** Whether the chain knows it, so that it can still be mined. */; isKnown: boolean }
 
 const keyOf = ({ manifest }: Suite, name: string) => `nexus.sent.${manifest.genesis.slice(2, 10)}.${name}`
 
