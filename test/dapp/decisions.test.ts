@@ -9,7 +9,17 @@ import { type OpenDecision, type Seats, seats } from '@nexus/practice/local/nvm'
 import { localRpc } from '@nexus/practice/local/rpc'
 import { expect } from 'chai'
 import type { BrowserContext, Page } from 'playwright-core'
-import { concat, createWalletClient, encodeFunctionData, erc20Abi, type Hex, http, publicActions } from 'viem'
+import {
+  concat,
+  createWalletClient,
+  encodeFunctionData,
+  erc20Abi,
+  type Hex,
+  http,
+  publicActions,
+  slice,
+  toHex,
+} from 'viem'
 import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts'
 import { desktop, phone } from './support/screens.ts'
 import { type Session, startSession } from './support/session.ts'
@@ -241,6 +251,17 @@ describe('the page of a decision', () => {
     await page.getByRole('button', { name: 'Yes', exact: true }).click()
     await page.locator('dialog[open]').getByText('Nexus cannot explain call 1').waitFor()
     await page.getByRole('button', { name: 'Close' }).click()
+  })
+
+  it('stays usable if a call has a date that no calendar has', async () => {
+    const valid = encodeFunctionData({ abi: nexusValidationModuleAbi, functionName: 'renewSeat', args: [1, 0] })
+    const data = concat([slice(valid, 0, 36), toHex(10n ** 15n, { size: 32 })])
+    const { id } = await nvm.open(3, 'a long term', [
+      { to: session.run.manifest.governance?.nvm ?? '0x', value: 0n, data },
+    ])
+    await page.goto(`${session.run.url}/#/decision/${id}`)
+    await says(/The term ends on\s*1000000000000000/)
+    await page.getByRole('button', { name: 'Veto' }).waitFor()
   })
 
   it('warns who would get which power over which money, also beside the button to vote', async () => {

@@ -147,7 +147,11 @@ function Voting({ decision, given, voted }: VotingProps) {
         {isOpen && vote('yes')}
         {isOpen && vote('no')}
         {next && next.vetoesToKill !== null && vote('veto')}
-        {next?.kind === 'execute' && <ExecuteDecision decision={decision} changed={voted} />}
+        {next?.kind === 'execute' && (
+          <div className={isCautious ? 'cautious' : ''}>
+            <ExecuteDecision decision={decision} changed={voted} />
+          </div>
+        )}
       </div>
       {isOpen && (
         <details>

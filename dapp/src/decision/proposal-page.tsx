@@ -92,7 +92,11 @@ export function ProposalPage({ rail: railId, id }: { rail: string; id: string })
               {proposal.needsConsent && <Consent proposal={proposal} />}
               {canVote && isCautious && <p role="note">{say('vote.caution')}</p>}
               <div className="actions">
-                {canVote && <ProposalVote proposal={proposal} choice="yes" voted={voted} />}
+                {canVote && (
+                  <div className={isCautious ? 'cautious' : ''}>
+                    <ProposalVote proposal={proposal} choice="yes" voted={voted} />
+                  </div>
+                )}
                 {canVote && <ProposalVote proposal={proposal} choice="no" isMain={isCautious} voted={voted} />}
                 <ProposalSteps proposal={proposal} changed={voted} />
               </div>

@@ -22,6 +22,9 @@ import { SeatName } from './seats.tsx'
 
 const CONTRACTS = /^(Evidence(Registry|Hearings)|ComponentRegistry|NexusValidationModule|PoolCompensation|CommonsFund)$/
 
+/** A proposer can encode a larger time than its type holds. Formatting that would throw, and hide the veto. */
+const MAX_TIME = 2 ** 40
+
 export function Subjects({ calls }: { calls: readonly DecodedCall[] }) {
   const { say, locale } = useRailWords()
   function factOf(call: DecodedCall, name: string, value: string): [string, ReactNode] | null {
@@ -52,7 +55,7 @@ export function Subjects({ calls }: { calls: readonly DecodedCall[] }) {
         return [say('stop.hours'), exactDuration(locale, Number(value))]
       case 'termEndsAt':
       case 'expiresAt':
-        return [say(`subject.${name}`), formats.utcDay(locale, Number(value))]
+        return [say(`subject.${name}`), Number(value) < MAX_TIME ? formats.utcDay(locale, Number(value)) : value]
       case 'conformanceLevel':
       case 'eql':
         return [say(`subject.${name}`), formats.number(locale, value)]

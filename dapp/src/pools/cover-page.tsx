@@ -7,6 +7,7 @@ import { CoverWording } from '../clauses/cover-wording.tsx'
 import { progressText } from '../cover/part.tsx'
 import { datasetTitle } from '../index/catalogue.ts'
 import { indexValue } from '../index/phrases.ts'
+import { useLocalMoney } from '../shop/local-money.ts'
 import { Card, Page, Split } from '../ui/layout.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
@@ -209,11 +210,16 @@ interface HeldProps {
 
 function Held({ cover, holding, account, changed }: HeldProps) {
   const { say, locale } = usePoolsWords()
+  const local = useLocalMoney(cover.pool.asset, cover.coverId)
   const canCancel = cover.cancellationEndsAt !== null && cover.pool.readAt < cover.cancellationEndsAt
   return (
     <>
       {holding.units > 0n && (
-        <p>{say('mine.insured', { amount: formats.amount(locale, holding.units, cover.pool.asset) })}</p>
+        <p>
+          {say('mine.insured', {
+            amount: local?.text(holding.units) ?? formats.amount(locale, holding.units, cover.pool.asset),
+          })}
+        </p>
       )}
       {canCancel && <Cancel cover={cover} holding={holding} account={account} changed={changed} />}
     </>

@@ -44,6 +44,13 @@ export function OfferPoolPage({ id }: { id: Hex }) {
   const amount = (assets: bigint) => formats.amount(locale, assets, pool.asset)
   const isFunding = pool.state === 'funding'
   const { junior } = capitalIdsOf(pool.poolId)
+  const mine = (
+    <Card title={money.say('pool.mine')}>
+      <Mine pool={pool} changed={changed}>
+        {({ id, units }) => <p>{say(id === junior ? 'mine.junior' : 'mine.senior', { amount: amount(units) })}</p>}
+      </Mine>
+    </Card>
+  )
   return (
     <Page
       className="pool-page"
@@ -86,13 +93,7 @@ export function OfferPoolPage({ id }: { id: Hex }) {
                 <Deposit pool={pool} maturity={whole.maturity} changed={changed} />
               </Card>
             )}
-            <Card title={money.say('pool.mine')}>
-              <Mine pool={pool} changed={changed}>
-                {({ id, units }) => (
-                  <p>{say(id === junior ? 'mine.junior' : 'mine.senior', { amount: amount(units) })}</p>
-                )}
-              </Mine>
-            </Card>
+            {pool.state !== 'ended' && mine}
             <Capital pool={pool} />
           </>
         }
@@ -102,6 +103,7 @@ export function OfferPoolPage({ id }: { id: Hex }) {
             <Money whole={whole} />
           </Card>
         )}
+        {pool.state === 'ended' && mine}
         {whole ? <Returns whole={whole} /> : all.pending}
         <Covers offers={offers} />
       </Split>

@@ -22,6 +22,7 @@ export function Returns({ whole }: { whole: PoolWithOffers }) {
   const portfolio = soldOutPortfolio(whole, mix === 'full')
   const layers = replayYears(portfolio)
   if (portfolio.covers.every(cover => cover.sumInsuredAssets === 0n)) return null
+  if (layers.length === 0 && pool.state !== 'funding') return null
   if (layers.length === 0)
     return (
       <Card title={say('returns.title')}>

@@ -7,6 +7,7 @@ import type { usePoolsWords } from './words.ts'
 type Words = ReturnType<typeof usePoolsWords>
 
 const MAX_NAMES = 3
+const MAX_TITLE = 60
 
 /** What the chain says is insured. */
 const insuredText = (words: Words, offer: OfferDescription): string =>
@@ -28,8 +29,15 @@ function listed(names: readonly string[]): string {
 }
 
 /** A pool has no name of its own: it goes by its offers. */
-export const offersTitle = (words: Words, offers: readonly OfferDescription[]): string =>
-  listed(offers.map(offer => offer.untrustedDocument?.name ?? insuredText(words, offer))) || words.say('pool.unnamed')
+export function offersTitle(words: Words, offers: readonly OfferDescription[]): string {
+  const [first] = offers
+  if (!first) return words.say('pool.unnamed')
+  const names = new Set(offers.map(offer => offer.untrustedDocument?.name ?? insuredText(words, offer)))
+  const title = listed([...names])
+  return names.size > 1 && title.length > MAX_TITLE
+    ? words.say('pool.of-covers', { count: first.pool.coverIds.length })
+    : title
+}
 
 /** Empty if no offer names its place. */
 export const offersPlace = (offers: readonly OfferDescription[]): string =>
