@@ -200,6 +200,11 @@ describe('nexus aep', () => {
     expect((await nexus('show', 'doubted.zip')).stdout).to.include(`${statement}. If the value is wrong, dispute it`)
   })
 
+  it('names the term of its index', async () => {
+    await nexus('build', ...BUILD, '--out', 'termed.zip')
+    expect((await nexus('show', 'termed.zip')).stdout).to.match(/^term +grix:magnitude \(magnitude\)/m)
+  })
+
   const wrong: [what: string, code: string, args: string[]][] = [
     ['a pack that is not there', 'not-found', ['verify', 'nothing.zip']],
     [

@@ -68,6 +68,27 @@ describe("an offer's document", () => {
     })
   })
 
+  it('has yearly payouts that agree with its back-test', () => {
+    const past = {
+      firstYear: 2001,
+      lastYear: 2003,
+      years: 2,
+      paidYears: 1,
+      expectedLossPpm: 250_000,
+      isAdjusted: false,
+    }
+    const encode = (payoutsPpm: (number | null)[]) => () =>
+      encodeOfferDocument({ ...draft, backtest: { ...past, historyHash: documentHash, payoutsPpm } }, facts)
+    expect(encode([0, null, 500_000])).not.to.throw()
+    for (const other of [
+      [0, 500_000],
+      [0, 0, 500_000],
+      [250_000, null, 250_000],
+      [0, null, 900_000],
+    ])
+      expect(encode(other)).to.throw('backtest differs')
+  })
+
   it('is not shown if it is absent, or other bytes are given', () => {
     expect(checkOfferDocument(null, bytes, facts).status).to.equal('none')
     expect(checkOfferDocument(documentHash, null, facts).status).to.equal('missing')

@@ -27,10 +27,10 @@ export async function openCityRail(deps: CityDeps): Promise<Address> {
   shell.write(railFile.charter, CHARTER)
   const calls = shell.relative(layout.files('calls.json'))
   const terms = shell.write('rail.json', railFile)
+  await shell.send(cast.CLERK, 'rail charter publish', { terms })
   await shell.run('rail open', { terms, out: calls })
   const opener = accounts.seats[CITY_SEAT]
   if (!opener) throw new Error(`there is no seat ${CITY_SEAT}`)
-  await shell.send(opener, 'rail charter publish', { terms })
   const opened = await shell.send<Sent<{ decisionId: Hex }>>(opener, 'nvm open', {
     seat: CITY_SEAT,
     calls,
