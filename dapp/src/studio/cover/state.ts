@@ -27,6 +27,12 @@ export const builtInTemplates = Object.entries(templates).map(
   ([id, template]): OfferedTemplate => ({ ...template, id, pack: null }),
 )
 
+/** Yields and earthquakes have no season within the year. */
+export function firstPhase({ index }: OfferedTemplate): PhaseDraft {
+  const [from, to] = index === 'area-yield' || index === 'quake-max-magnitude' ? ['01-01', '12-31'] : ['03-01', '05-31']
+  return { name: '', from, to, limit: '', rule: null }
+}
+
 export function newCover(asset: string): CoverState {
   const [template] = builtInTemplates
   if (template === undefined) throw new Error('there is no template')
@@ -42,7 +48,7 @@ export function newCover(asset: string): CoverState {
     coordinates: null,
     asset,
     limit: '200',
-    phases: [{ name: '', from: '03-01', to: '05-31', limit: '', rule: null }],
+    phases: [firstPhase(template)],
     losses: null,
     badYears: '',
     margin: '5',

@@ -3,7 +3,7 @@ import { RAIN, type WrittenDesign } from '@nexus/cover/design/schema'
 import type { Template } from '@nexus/cover/design/template'
 import { suggestPays } from '@nexus/cover/design/templates'
 import { subsidyOf } from '@nexus/cover/onchain/pools/shares'
-import { scaleDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import type { PriceCoverReturnType } from '@nexus/lib/actions/price-cover'
 import { getCatalogue } from '@nexus/lib/catalogue'
@@ -50,17 +50,18 @@ function requireDirection({ trigger, exit }: Rule, side: Template['side']): void
 
 function suggestRule({ years, index }: Priced['backtest'], phase: number, side: Template['side']): Rule {
   const values = years.flatMap(year => year.phases[phase]?.index ?? [])
+  const scaled = values.map(value => scaleDecimal(value, index.decimals))
   try {
-    const scaled = values.map(value => scaleDecimal(value, index.decimals))
     const [trigger = '', exit = ''] = Object.keys(suggestPays(scaled, index, 'ramp', side)).map(at => at.split(' ')[0])
     return { trigger, exit }
   } catch (error) {
     if (!(error instanceof NexusError) || error.code !== 'too-few-years') throw error
     // Only a place to start dragging from: the worst quarter of the range.
-    const [min, max] = [Math.floor(Math.min(...values.map(Number))), Math.ceil(Math.max(...values.map(Number)))]
+    const [min, max] = [Math.min(...scaled.map(Number)), Math.max(...scaled.map(Number))]
     const quarter = Math.max(1, Math.round((max - min) / 4))
+    const text = (units: number) => trimDecimal(unscaleDecimal(BigInt(units), index.decimals))
     return side === 'less'
-      ? { trigger: `${min + quarter}`, exit: `${min}` }
-      : { trigger: `${Math.max(min, max - quarter)}`, exit: `${Math.max(min + quarter, max)}` }
+      ? { trigger: text(min + quarter), exit: text(min) }
+      : { trigger: text(Math.max(min, max - quarter)), exit: text(Math.max(min + quarter, max)) }
   }
 }
