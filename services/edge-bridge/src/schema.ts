@@ -1,5 +1,6 @@
 import { alertsMigration } from '@nexus/runtime/alerts/journal'
 import { fileStatesMigration, filesMigration } from './files/states.ts'
+import { lastValuesMigration } from './files/unit-steps.ts'
 import { heldMigration, heldUntilMigration } from './held.ts'
 import { fieldsMigration } from './lorawan/fields.ts'
 import { framesMigration } from './lorawan/frames.ts'
@@ -34,4 +35,5 @@ export const schema = [
   fieldsMigration,
   cursorsMigration,
   lossesMigration,
+  lastValuesMigration,
 ]

@@ -128,6 +128,14 @@ describe('Alerts of a bridge', () => {
     }))
   const kinds = (readings: Reading[], limit?: number) => findingsIn('ahero', readings, limit).map(({ kind }) => kind)
 
+  it('find a frozen power or flow, but not a pump that rests', () => {
+    for (const metric of ['power', 'flow'] as const) {
+      const steady = (value: string) =>
+        Array.from({ length: 37 }, (_, i) => ({ sequence: i + 1, at: START + 600 * i, metric, value, unit: '' }))
+      expect([kinds(steady('12.345')), kinds(steady('0'))]).to.deep.equal([['frozen'], []])
+    }
+  })
+
   it('find out afterwards that the clock of a sender has jumped', () => {
     const store = openStore(':memory:', schema)
     const spool = openSpool(store)

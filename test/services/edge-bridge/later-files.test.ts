@@ -98,6 +98,55 @@ describe('A gateway that follows a folder', () => {
       expect([sum(), alarm()]).to.deep.equal([120, ''])
     })
 
+  describe('whose files name no unit', () => {
+    const save = (name: string, value: (hour: number) => number, from: number, to: number) =>
+      write(name, csv('Value', value, hours(from, to)))
+    async function follow(metric: string, unit: string) {
+      const [columns, units] = [{ [metric]: 'Value' }, { any: unit }]
+      const { config } = await proposeMapping({ folder, device: 'ahero', stamp: 'end', columns, units }, NOW)
+      await look(config)
+      return config
+    }
+
+    for (const [metric, unit, before, other, after] of [
+      ['level', 'm', 2, 'ft', 6.6],
+      ['level', 'mm', 2000, 'm', 2],
+      ['temperature', 'Cel', 5, '°F', 41],
+      ['energy', 'kWh', 97, 'Wh', 98_000],
+    ] as const)
+      it(`sets aside a change from ${unit} to ${other}, until it is imported so`, async () => {
+        save('a.csv', () => before, 0, 24)
+        const config = await follow(metric, unit)
+        rmSync(path.join(folder, 'a.csv'))
+        save('b.csv', () => after, 25, 48)
+        expect(await look(config)).to.equal(0)
+        expect(alarm()).to.include(`only if it is in ${other}.`)
+        await follow(metric, other)
+        expect([signed.size, alarm()]).to.deep.equal([49, ''])
+      })
+
+    it('holds later files until an export in another unit is mended', async () => {
+      save('a.csv', () => 2, 0, 24)
+      const config = await follow('level', 'm')
+      save('a.csv', () => 6.56, 0, 48)
+      expect(await look(config)).to.equal(0)
+      save('b.csv', () => 3, 49, 72)
+      expect(await look(config)).to.equal(0)
+      save('a.csv', () => 2, 0, 48)
+      expect([await look(config, NOW + 600), alarm()]).to.deep.equal([48, ''])
+    })
+
+    it('signs a flood in a file that grows, and one that keeps rising in a new file', async () => {
+      save('a.csv', () => 1, 0, 24)
+      const config = await follow('level', 'm')
+      save('a.csv', hour => (hour === 25 ? 3.3 : 1), 0, 25)
+      await look(config)
+      save('b.csv', hour => hour - 15, 26, 30)
+      await look(config)
+      expect([signed.size, alarm()]).to.deep.equal([31, ''])
+    })
+  })
+
   const EARLIER: Record<string, [text: string, value: object, signed: number]> = {
     'a level without a unit': [semicolons('Level', () => '1.500', [0]), { metric: 'level', column: 'Level' }, 1.5],
     'a scale for feet': [solinst('ft', () => 10, [0]), { metric: 'level', column: 'LEVEL', scale: 0.3048 }, 3.048],

@@ -12,7 +12,7 @@ const JUMP_SECONDS = 3_600
 /** More than nature does in ten minutes. Longer pauses allow as much more. */
 const MAX_CHANGE: Partial<Record<string, number>> = { rain: 40, temperature: 10, level: 1 }
 /** A river can stay at one level for days. */
-const CHANGING = ['rain', 'temperature']
+const CHANGING = ['rain', 'temperature', 'power', 'flow']
 /** Batteries with less are of another kind, whose limit has to be set. */
 const MIN_TWELVE_VOLT = 9
 
@@ -46,7 +46,7 @@ function isFrozen(readings: readonly Reading[], metric: string): boolean {
     readings.length >= MIN_FROZEN_READINGS &&
     (last?.at ?? 0) - (first?.at ?? 0) >= LOOK_BACK_SECONDS * 0.9 &&
     readings.every(({ value }) => Number(value) === Number(last?.value)) &&
-    !(metric === 'rain' && Number(last?.value) === 0)
+    (metric === 'temperature' || Number(last?.value) !== 0)
   )
 }
 

@@ -12,7 +12,7 @@ const columnSchema = z
     ...conversionFields,
     /** Of the number after scale and offset. Left out: as the file says. */
     unit: z.string().optional(),
-    /** The files name no unit of rain. One whose numbers look like the other of mm and inches is set aside. */
+    /** The files name no unit. One whose numbers look like another unit is set aside. */
     watchUnit: z.boolean().optional(),
     /** What stands before the decimals. It settles numbers such as 18.200. */
     decimal: z.enum(['point', 'comma']).optional(),

@@ -10,6 +10,7 @@ import type { Totals } from '../totals.ts'
 import type { FolderConfig } from './config.ts'
 import { addProblem, type NewValue, scanFolder } from './scan.ts'
 import { type FileState, saveState } from './states.ts'
+import { saveLastValues } from './unit-steps.ts'
 
 export { filesMigration } from './states.ts'
 
@@ -52,7 +53,7 @@ export async function takeFolder(
 ): Promise<{ count: number; problems: string[] }> {
   const { store, commit, has, clock = systemClock } = deps
   const now = Math.floor(clock.nowMs() / 1_000)
-  const { states, changed, values, hasOtherValues } = await scanFolder(store, config, now)
+  const { states, changed, values, hasOtherValues, lastValues } = await scanFolder(store, config, now)
   if (hasOtherValues) await commit(() => deps.totals.forget(config.device)) // two different counters have no difference
   const times = [...Map.groupBy(values, ({ at }) => at)].filter(([at]) => !has(config.device, at))
   const late: FileState[] = []
@@ -67,6 +68,7 @@ export async function takeFolder(
   if (changed.length > 0)
     await commit(() => {
       for (const file of changed) saveState(store, file)
+      saveLastValues(store, lastValues)
     })
   const problems = states.flatMap(({ path: file, problem }) =>
     problem === null ? [] : [`${path.relative(config.folder, file)}: ${problem}`],

@@ -3,7 +3,7 @@ import type { InstrumentTable } from '@nexus/evidence/stations/instrument'
 import { doubtAboutName, isAverage, windowIn } from '@nexus/evidence/stations/instrument-kinds'
 import { columnsNamed, columnsOf, isEventLog, seriesOf, tipsIn } from '@nexus/evidence/stations/instrument-readings'
 import { placeOfValue, type TimedRows, timedRows, usualInterval } from '@nexus/evidence/stations/instrument-times'
-import { statedUnit, whichUnit } from '@nexus/evidence/stations/instrument-units'
+import { statedFactor, statedUnit, whichUnit } from '@nexus/evidence/stations/instrument-units'
 import { type ColumnOfValue, decimalOfColumn, unitOfColumn } from '@nexus/evidence/stations/instrument-values'
 import { MAX_AHEAD_SECONDS } from '@nexus/evidence/stations/signed/batch'
 import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
@@ -17,6 +17,7 @@ import { contentOf, isAboutFile, stationIn, tableIn } from './read.ts'
 import { headerOf, type Series } from './series.ts'
 import { listFiles } from './states.ts'
 import { findUnitChange } from './unit-change.ts'
+import { showsUnitSteps } from './unit-steps.ts'
 
 /** What a person has said about the files. The rest is read from them. */
 export interface MappingHints
@@ -189,10 +190,17 @@ function mappingOfColumn(
   const stated = statedUnit(table, place, metric)
   if (stated.kind === 'counts' && scale === undefined)
     throw inputError('which-scale', `"${header}" counts tips: how much ${metric} is one? Add --scale 0.2, for 0.2 mm`)
+  const factor = statedFactor(header, metric)
+  if (factor !== undefined && scale === undefined)
+    throw inputError(
+      'which-unit',
+      `"${header}" names the factor "${factor}". ${isMain ? 'Add' : `Import it alone with --${metric}, and add`} --unit and --scale: 0.1 if the numbers are tenths of that unit, 10 if tens, 1 if they need no factor`,
+    )
   const unit = unitOfColumn(table, place, value).name
   const readCells = () => seriesOf(table, rows, place, value).cells
   const isBareRain = metric === 'rain' && stated.kind === 'none' && scale === undefined
-  const watchUnit = (isBareRain && !findUnitChange(readCells(), { ...value, unit })) || undefined
+  const isBareOther = showsUnitSteps(metric) && stated.kind === 'none'
+  const watchUnit = isBareOther || (isBareRain && !findUnitChange(readCells(), { ...value, unit })) || undefined
   if (given !== undefined || metric === 'running') return { ...value, unit, watchUnit }
   if (stated.kind === 'known' && stated.unit.name !== unit)
     throw whichUnit(metric, header, `is in ${stated.unit.name}, which is converted without --scale`)

@@ -8,7 +8,7 @@ const MAX_NAMED = 8
 /** A rise so many times as fast as nine in ten others is worth a look. */
 const JUMP = 10
 const NUMBER = /^-?\d+(?:[.,]\d+)*$/
-const NO_MEASURE = /^(?:\d?$|#|record\b|ms$|date|time|[dt]$|(?:year|month|day|hour|minute|second)$|wsi_)/i
+const NO_MEASURE = /^(?:\d?$|#|record\b|ms$|date|datum|time|[dt]$|(?:year|month|day|hour|minute|second)$|wsi_)/i
 
 const some = (all: readonly string[]): string =>
   `${all.slice(0, MAX_NAMED).join(', ')}${all.length > MAX_NAMED ? `, and ${all.length - MAX_NAMED} more` : ''}`

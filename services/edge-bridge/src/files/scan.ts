@@ -7,6 +7,7 @@ import type { Store } from '@nexus/runtime/sqlite'
 import type { ColumnConfig, FolderConfig } from './config.ts'
 import { contentOf, type FileContent, isAboutFile, requireKind, tableIn } from './read.ts'
 import { type FileState, listFiles, stateOf } from './states.ts'
+import { type LastValues, withoutUnitSteps } from './unit-steps.ts'
 
 /** A value of a row that has not been taken yet. */
 export interface NewValue extends Cell {
@@ -23,6 +24,8 @@ export interface Scan {
   values: NewValue[]
   /** Columns, units or scales have been changed since the last scan. */
   hasOtherValues: boolean
+  /** To be saved with the states. */
+  lastValues: LastValues
 }
 
 interface Read extends FileContent {
@@ -54,7 +57,8 @@ export async function scanFolder(store: Store, config: FolderConfig, now: number
       setAside(file, error)
     }
   }
-  const taken = withoutOverlaps(reads, states)
+  const { fitting, lastValues } = withoutUnitSteps({ store, device: config.device, states, now }, reads)
+  const taken = withoutOverlaps(fitting, states)
   const values = merged(taken)
   try {
     // files of one row each show their kind only together
@@ -63,14 +67,14 @@ export async function scanFolder(store: Store, config: FolderConfig, now: number
         requireKind({ name: column.header ?? column.column, config: column, cells })
   } catch (error) {
     for (const { file } of taken) setAside(file, error)
-    return { states, changed, values: [], hasOtherValues }
+    return { states, changed, values: [], hasOtherValues, lastValues: new Map() }
   }
   for (const { file, series, notes, retryAt } of taken) {
     file.until = Math.max(file.until, ...series.map(({ cells }) => cells.at(-1)?.at ?? 0))
     file.retryAt = retryAt
     for (const note of notes) addProblem(file, note)
   }
-  return { states, changed, values, hasOtherValues }
+  return { states, changed, values, hasOtherValues, lastValues }
 }
 
 const hashOf = (value: unknown): string => sha256Hex(Buffer.from(JSON.stringify(value))).slice(2, 18)

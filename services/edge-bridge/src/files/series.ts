@@ -54,7 +54,7 @@ export function seriesIn(
   const name = table.columns[place] ?? ''
   const unit = unitOfColumn(table, place, config)
   const { cells: written, faults } = seriesOf(table, rows, place, config)
-  const change = config.watchUnit && findUnitChange(written, config)
+  const change = config.watchUnit && config.metric === 'rain' && findUnitChange(written, config)
   if (change)
     throw inputError(
       'which-unit',

@@ -147,7 +147,8 @@ export function createUplink(deps: UplinkDeps, receiver: ReceiverConfig): Uplink
         if (refusal === undefined) markTaken(device)
         else report(device, refusal)
       })
-      const isAsBefore = line.shown.state !== 'absent' && before > 0 && countWaiting() >= before
+      const isIdle = line.shown.state === 'up' && line.shown.carried === 0 && !line.shown.undated
+      const isAsBefore = isIdle || (line.shown.state !== 'absent' && before > 0 && countWaiting() >= before)
       showStick(line, isAsBefore ? line.shown : { state: 'unused' })
     } catch (error) {
       showStick(line, { state: 'down', problem: causeOf(error) })

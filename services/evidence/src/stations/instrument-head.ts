@@ -8,6 +8,13 @@ const UNIT_LINE = /^(?:units?|einheit|unit[ée]|unidade?) ?[:=] ?(.+)$/i
 export const unitInLine = (cells: readonly string[]): string | undefined =>
   UNIT_LINE.exec(cells.join(' ').trim())?.[1]?.trim()
 
+/** Solinst writes `Location:`, and the name below it. */
+export function locationAbove(above: readonly string[][]): string | undefined {
+  const lines = above.map(cells => cells.join(' ').trim())
+  const at = lines.indexOf('Location:')
+  return at >= 0 && lines.includes('Serial_number:') ? lines[at + 1] : undefined
+}
+
 /** Devices are called units, too. */
 export const isUnit = (text: string): boolean =>
   (Object.keys(METRICS) as Metric[]).some(metric => unitOf(metric, text) !== undefined) // its keys are metrics

@@ -51,6 +51,14 @@ export function statedUnit(table: InstrumentTable, place: number, metric: Metric
   return first('foreign') ?? first('known') ?? first('counts') ?? bracketed[0] ?? { kind: 'none' }
 }
 
+/** A factor in the name of a column, such as `0.1 mm` or `x10`. It can mean a resolution, a product or a quotient. */
+export function statedFactor(column: string, metric: Metric): string | undefined {
+  const name = column.normalize('NFKC').replaceAll('_', ' ')
+  const [times] = /(?:(?<!\p{L})x|[×*]) ?(?:10+|0[.,]0*1)\b|\b(?:tenths|hundredths)\b/iu.exec(name) ?? []
+  const beforeUnits = [...name.matchAll(/\b(?:0[.,]\d+|1\/10+|10+) ?([\p{L}°][^\s)\],]*)/gu)]
+  return times ?? beforeUnits.find(([, unit = '']) => unitIn(metric, unit))?.[0]
+}
+
 /** As files spell units: `in.`, `"`, `Deg C`, and `mm/day` for the rain of a day. */
 export function unitIn(metric: Metric, text: string): Unit | undefined {
   const plain = text

@@ -84,8 +84,10 @@ export function cellsOfColumn(
   const { delimiter } = table
   // Mappings of earlier releases go on with a decimal point, unless their scale says that the numbers are large.
   const keepsPoint = header === undefined && Number(scale) > 0.01
-  const mayGroup = (delimiter === ';' && !keepsPoint) || (delimiter !== undefined && isRegister(metric))
   const numbers = rows.map(({ line }, i) => ({ line, value: parts[i]?.[1] ?? '' }))
+  // between commas, a point is decimal unless the column also has numbers such as 980 or "1,5"
+  const isOpen = delimiter !== ',' || numbers.some(({ value }) => /^[1-9]\d\d$|,/.test(value))
+  const mayGroup = delimiter !== undefined && (isRegister(metric) || (isOpen && !keepsPoint))
   const mark = markOf(numbers, decimal, mayGroup)
   const isOwnUnit = (text?: string) =>
     text === undefined ||

@@ -2,7 +2,7 @@ import { inputError } from '@nexus/kit/errors'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { tableText } from '@nexus/kit/tables/table-text'
-import { isUnit, unitInLine, unitsAbove } from './instrument-head.ts'
+import { isUnit, locationAbove, unitInLine, unitsAbove } from './instrument-head.ts'
 
 /** A file as an instrument writes it: columns with names, whatever their form. */
 export interface InstrumentTable {
@@ -170,7 +170,7 @@ function delimitedIn(lines: readonly string[]): InstrumentTable | null {
   const isWis2box = columns.some(name => /^wsi[ _]local/i.test(name))
   const { rows, brokenLines } = rowsIn(lines, body, above, names)
   return {
-    station: (isToa5 ? above[0]?.[1] : (tag ?? title))?.trim() || null,
+    station: (isToa5 ? above[0]?.[1] : (tag ?? title ?? locationAbove(above)))?.trim() || null,
     columns,
     rows,
     zone: isWis2box ? '+00:00' : zoneIn(columns),

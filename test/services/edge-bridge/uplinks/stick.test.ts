@@ -48,6 +48,16 @@ describe('A USB stick', () => {
     expect([hand.waiting(), stick.files()]).to.deep.equal([[0], []])
   })
 
+  it('stays up between rounds while nothing waits', async () => {
+    const county = await field.receiver('county')
+    const receivers = [{ name: 'county', key: county.key, paths: [{ stick: field.mount }] }]
+    const hand = (await field.gateway('ahero', receivers, [county])).byHand()
+    mkdirSync(path.join(field.mount, 'nexus-readings'))
+    await hand.send()
+    await hand.uplinks[0]?.collect()
+    expect(hand.paths()).to.deep.equal(['up'])
+  })
+
   it('is not written while a network works, and never where it is not mounted', async () => {
     const { county, line, hand, stick } = await station()
     hand.measure([1])
