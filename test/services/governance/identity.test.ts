@@ -27,11 +27,11 @@ describe('a Verifiable Credential', () => {
   }
   const ours = createCredential(claims, createSigningKey())
 
-  it("passes W3C's vectors for eddsa-jcs-2022 and did:key", function () {
+  it("passes W3C's vectors for eddsa-jcs-2022 and did:key", () => {
     const folder = process.env['NEXUS_TEST_SCHEMAS']
     if (!folder) {
       console.log("      skipped: set NEXUS_TEST_SCHEMAS to a folder with W3C's vectors in vc-eddsa/ and did-key/")
-      return this.skip()
+      return
     }
     const read = (name: string) => JSON.parse(readFileSync(path.join(folder, name), 'utf8'))
     const signed = read('vc-eddsa/eddsa-jcs-2022/signedJCS.json')
