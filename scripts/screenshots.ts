@@ -41,7 +41,7 @@ try {
     page.setDefaultTimeout(PAGE_TIMEOUT_MS)
     await page.goto(`${url}/#/${route}`)
     await page.locator(ready).first().waitFor()
-    await page.waitForFunction('!document.querySelector(".loading")')
+    await page.locator('main:not(:has(.loading))').waitFor()
     await page.waitForLoadState('networkidle')
     await page.screenshot({ path: `docs/images/${name}.png` })
     console.error(`screenshots: docs/images/${name}.png written`)
