@@ -12,6 +12,7 @@ const NO_PARAMETERS = [
   'readManifest',
   'checkPack',
   'openFork',
+  'exportOscal',
 ]
 
 describe('the SDK, called from JavaScript with wrong parameters', () => {

@@ -132,7 +132,9 @@ describe('access to the desk', () => {
     expect([await statusAfter(29), await statusAfter(29), await statusAfter(31)]).to.deep.equal([200, 200, 401])
     const guesses = await Promise.all(['1', '2', '3', '4', '5', '6'].map(signIn))
     expect([...guesses.sort(), await signIn(PASSWORD)]).to.deep.equal([401, 401, 401, 401, 401, 429, 429])
-    desk.clock.ms += 15 * MINUTE_MS
+    desk.clock.ms += 14 * MINUTE_MS
+    expect(await signIn(PASSWORD), 'after 14 minutes').to.equal(429)
+    desk.clock.ms += MINUTE_MS
     expect(await signIn(PASSWORD)).to.equal(200)
     for (let n = 0; n < 24; n++) expect(await statusAfter(29.9)).to.equal(200)
     expect(await statusAfter(5), 'after twelve hours').to.equal(401)

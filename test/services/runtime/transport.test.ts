@@ -1,5 +1,6 @@
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { get as getHttps } from 'node:https'
 import { type AddressInfo, connect, createServer as createTcpServer, type Server } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -185,11 +186,13 @@ describe('messages between processes', () => {
     const slow = connect(Number(port), '127.0.0.1')
     slow.on('error', () => {})
     slow.write('POST /echo HTTP/1.1\r\nhost: x\r\ncontent-type: application/json\r\ncontent-length: 500\r\n\r\n')
+    const headerBytes = slow.bytesWritten
     const timer = setInterval(() => slow.write(' '), 50)
     closing.push(() => clearInterval(timer))
     const closed = new Promise(resolve => slow.on('close', resolve))
     expect((await get(transport(), `${url}/health`)).status).to.equal(200)
     await closed
+    expect(slow.bytesWritten - headerBytes, 'before the body is complete').to.be.below(500)
   })
 
   it('lets few callers at a time into what is costly, and all of them in the end', async () => {
@@ -246,7 +249,10 @@ describe('messages between processes', () => {
     it('does not serve a stranger, nor one without a certificate', async () => {
       const { url } = await serve(tlsOf('one'))
       expect(await codeOf(get(transport(tlsOf('stranger')), `${url}/health`))).to.equal('peer-unreachable')
-      expect(await codeOf(get(transport(), `${url}/health`))).to.equal('peer-unreachable')
+      // This caller trusts the server, so only the server can refuse.
+      const anonymous = getHttps(`${url}/health`, { ca: readFileSync(file('ca.pem')), agent: false })
+      expect(await codeOf(once(anonymous, 'response'))).to.match(/CERTIFICATE_REQUIRED|ECONNRESET/)
+      expect(await codeOf(get(transport(tlsOf('two')), `${url}/health`))).to.equal('none')
     })
 
     it('does not talk to a server that is a stranger', async () => {

@@ -11,12 +11,13 @@ export interface Control {
 }
 
 /** Update this with the list: OSCAL readers tell versions apart by it. */
-export const CONTROLS_MODIFIED = '2026-12-28T00:00:00Z'
+export const CONTROLS_MODIFIED = '2026-12-28T10:00:00Z'
 
 export const controls: readonly Control[] = [
   {
     id: 'ac-2',
-    claim: 'On the payment desk, an administrator cannot create and use a second login alone.',
+    claim:
+      'After the first, a login made on the payment desk works only once a login other than its inviter confirms it. Ending a login ends its access.',
     invariants: ['INV-PAY-30'],
     tests: [
       {
@@ -24,12 +25,12 @@ export const controls: readonly Control[] = [
         title: 'keeps an administrator from using a second login alone (INV-PAY-30)',
       },
     ],
-    duty: 'Decide who gets each role. Review the logins regularly, and remove those of people who leave.',
+    duty: 'Check that each login is a different person: the first invitation, and those made in the terminal, need no confirmation. Decide who gets each role. Review the logins regularly, and remove those of people who leave.',
   },
   {
     id: 'ac-3',
     claim:
-      'Each route of the payment desk opens only to its roles. A passkey account makes only calls that its passkey signed.',
+      'Apart from joining, signing in and out, and the style sheet, each route of the payment desk opens only to its roles. A passkey account makes only calls that its passkey signed.',
     invariants: ['INV-PAY-31', 'INV-KEY-1'],
     tests: [
       {
@@ -53,7 +54,7 @@ export const controls: readonly Control[] = [
         title: 'ends sessions, and pauses after five wrong passwords',
       },
     ],
-    duty: 'Check that these fixed limits meet your policy, and limit logon attempts on the hosts.',
+    duty: 'Require passwords: they are optional for logins made in the terminal. Check that these fixed limits meet your policy, and limit logon attempts on the hosts.',
   },
   {
     id: 'au-9',
@@ -94,7 +95,7 @@ export const controls: readonly Control[] = [
   {
     id: 'cm-8',
     claim:
-      'The bill of materials of a release lists the libraries in the package. Its generator fails if it cannot name one.',
+      "The generator of a release's bill of materials lists the libraries that the build reports, and fails if it cannot name one.",
     invariants: [],
     tests: [
       {
@@ -107,7 +108,8 @@ export const controls: readonly Control[] = [
   },
   {
     id: 'cp-9',
-    claim: "A node's backup leaves out passphrases and passwords. A backup with a changed or missing file is refused.",
+    claim:
+      "A node's backup leaves out the secret files that its configuration names, and copies of them. A backup with a changed or missing file is refused.",
     invariants: [],
     tests: [
       {
@@ -116,12 +118,12 @@ export const controls: readonly Control[] = [
       },
       { file: 'test/services/backup/backup.test.ts', title: 'are refused if any file has changed or is missing' },
     ],
-    duty: 'Schedule backups, encrypt them and keep them off site. Keep the secrets separately.',
+    duty: 'Schedule backups, encrypt them, protect them against deliberate changes and keep them off site. Keep the secrets separately.',
   },
   {
     id: 'cp-10',
     claim:
-      "A node's keys, data and databases can be restored after the loss of its disk. A relayer notices a database that lacks an anchor which it signed.",
+      "A node's keys, data and databases can be restored from a backup, and the restore lists the secrets, sources and bridge state that it lacks. A relayer notices a database that lacks an anchor which it signed.",
     invariants: ['INV-REL-16'],
     tests: [
       {
@@ -149,7 +151,7 @@ export const controls: readonly Control[] = [
   },
   {
     id: 'ia-11',
-    claim: 'A session of the payment desk ends after 30 idle minutes, or after 12 hours.',
+    claim: 'On the payment desk, the session of a login with a password ends after 30 idle minutes, or after 12 hours.',
     invariants: [],
     tests: [
       {
@@ -157,7 +159,7 @@ export const controls: readonly Control[] = [
         title: 'ends sessions, and pauses after five wrong passwords',
       },
     ],
-    duty: 'Check that these fixed limits meet your policy, and lock unattended devices.',
+    duty: 'Require passwords: they are optional for logins made in the terminal. Check that these fixed limits meet your policy, and lock unattended devices.',
   },
   {
     id: 'sc-5',
@@ -193,7 +195,7 @@ export const controls: readonly Control[] = [
   {
     id: 'sc-12',
     claim:
-      "Account keys are stored in encrypted keystores, and secret files that all users can read are refused. A payment ledger's key is kept outside its folder.",
+      "Nexus writes standard encrypted keystores, and refuses a passphrase or ML-DSA key file that all users can read. By default, a payment ledger's key is kept outside its folder.",
     invariants: ['INV-PAY-20'],
     tests: [
       { file: 'test/services/runtime/keystore.test.ts', title: 'writes a keystore that another library unlocks' },
@@ -203,7 +205,7 @@ export const controls: readonly Control[] = [
         title: 'is encrypted from the start, with a private key outside its folder',
       },
     ],
-    duty: 'Define how keys are held, rotated and destroyed.',
+    duty: 'Define how keys are held, rotated and destroyed. Protect those that Nexus does not encrypt: ML-DSA, TLS and ledger keys, and keys in environment variables.',
   },
   {
     id: 'sc-13',
@@ -226,18 +228,18 @@ export const controls: readonly Control[] = [
   {
     id: 'sc-39',
     claim:
-      'The code of an evidence pack runs only after the pack is verified, and is stopped if it exceeds its time or memory.',
+      'The code of an evidence pack runs only after the pack is verified, and is stopped if it exceeds its time or its JavaScript heap.',
     invariants: ['INV-AEP-6'],
     tests: [
       { file: 'test/services/aep/recompute.test.ts', title: 'does not run code of a pack that is not in order' },
       { file: 'test/services/aep/recompute.test.ts', title: 'when it never ends' },
       { file: 'test/services/aep/recompute.test.ts', title: 'when it takes all memory' },
     ],
-    duty: 'Run each service as its own user or container, and keep Node.js patched.',
+    duty: 'Run each service as its own user or container with a memory limit, and keep Node.js patched.',
   },
   {
     id: 'si-12',
-    claim: 'The files of an encrypted ledger show no payee, and erasing leaves no row of them.',
+    claim: 'The files of an encrypted ledger show no payee, and erasing a finished payout leaves no row of its payees.',
     invariants: ['INV-PAY-20'],
     tests: [
       {
