@@ -68,6 +68,26 @@ describe('Parquet as a history', () => {
     expect(await lines(Buffer.from('PAR1,date\n1,2'))).to.deep.equal(['PAR1,date', '1,2'])
   })
 
+  it('refuses local midnights whose UTC date is the day before', async () => {
+    const read = async (times: string[], type = 'TIMESTAMPTZ') =>
+      lines(await write(`SELECT unnest(['${times.join("','")}'])::${type} AS date`))
+    const refused = {
+      Nairobi: ['1969-03-01 00:00:00+03', '2020-03-02 00:00:00+03'],
+      Kathmandu: ['2020-03-01 00:00:00+05:45', '2020-03-02 00:00:00+05:45'],
+      London: ['2020-03-29 00:00:00+00', '2020-03-30 00:00:00+01'],
+    }
+    for (const [place, times] of Object.entries(refused))
+      expect(await failure(read(times)), place).to.equal('bad-parquet')
+    const accepted = {
+      UTC: ['2020-03-01 00:00:00+00', '2020-03-02 00:00:00+00'],
+      Lima: ['2020-03-01 00:00:00-05', '2020-03-02 00:00:00-05'],
+      hours: ['2020-03-01 21:00:00+00', '2020-03-01 22:00:00+00'],
+      earthquakes: ['2020-03-01 21:03:11+00', '2020-03-02 21:40:02+00'],
+    }
+    for (const [kind, times] of Object.entries(accepted)) expect((await read(times))[1], kind).to.include('2020-03-01')
+    expect(await read(['2020-03-01 21:00', '2020-03-02 21:00'], 'TIMESTAMP')).to.include('2020-03-01T21:00:00')
+  })
+
   it('is back-tested under the hash of its file', async () => {
     const history = await write(rain())
     const result = await backtestCover({ design, history })

@@ -2,7 +2,24 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import type { SchemaElement } from 'hyparquet'
 
-const DAY_MS = 86_400_000
+const HOUR_MS = 3_600_000
+const DAY_MS = 24 * HOUR_MS
+
+const isLocalTime = ({ logical_type }: SchemaElement) =>
+  logical_type?.type === 'TIMESTAMP' && !logical_type.isAdjustedToUTC
+
+/** Parquet keeps no time zone. Midnights east of Greenwich, up to UTC+14, have the UTC date of the day before. */
+export function mayBeEasternMidnights(column: SchemaElement, values: readonly unknown[]): boolean {
+  if (isLocalTime(column)) return false
+  const instants = [...new Set(values.filter(value => value instanceof Date).map(Number))]
+  const timesOfDay = [...new Set(instants.map(ms => ((ms % DAY_MS) + DAY_MS) % DAY_MS || DAY_MS))]
+  const isMidnightSomewhere = (ms: number) => ms >= 10 * HOUR_MS && ms % (HOUR_MS / 4) === 0
+  if (instants.length < 2 || !timesOfDay.every(isMidnightSomewhere)) return false
+  const isDaily = new Set(instants.map(ms => Math.ceil(ms / DAY_MS))).size === instants.length
+  const earliest = Math.min(...timesOfDay)
+  // Summer time and changes of a country's zone move midnight.
+  return isDaily && earliest < DAY_MS && Math.max(...timesOfDay) - earliest <= 2 * HOUR_MS
+}
 
 /** The decimal places of a DECIMAL column; undefined for any other. */
 export function decimalScale({ converted_type, logical_type, scale = 0 }: SchemaElement): number | undefined {
@@ -15,7 +32,6 @@ export function createCellPrinter(column: SchemaElement, values: readonly unknow
   const scale = decimalScale(column)
   // pandas stores days as timestamps.
   const hasOnlyDays = values.every(value => !(value instanceof Date) || value.getTime() % DAY_MS === 0)
-  const isLocalTime = column.logical_type?.type === 'TIMESTAMP' && !column.logical_type.isAdjustedToUTC
   const decoder = new TextDecoder()
   return value => {
     if (value === null || value === undefined || Number.isNaN(value)) return ''
@@ -24,7 +40,7 @@ export function createCellPrinter(column: SchemaElement, values: readonly unknow
     if (value instanceof Date) {
       const time = value.toISOString().replace('.000Z', 'Z')
       if (hasOnlyDays) return time.slice(0, 10)
-      return isLocalTime ? time.slice(0, -1) : time
+      return isLocalTime(column) ? time.slice(0, -1) : time
     }
     if (typeof value === 'number') return withoutExponent(column.type === 'FLOAT' ? shortestFloat(value) : value)
     return value instanceof Uint8Array ? decoder.decode(value) : String(value)

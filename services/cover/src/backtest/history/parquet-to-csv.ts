@@ -3,7 +3,7 @@ import { quoted } from '@nexus/kit/csv'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { type FileMetaData, parquetMetadata, parquetRead, parquetSchema, type SchemaElement } from 'hyparquet'
-import { createCellPrinter, decimalScale } from './parquet-cells.ts'
+import { createCellPrinter, decimalScale, mayBeEasternMidnights } from './parquet-cells.ts'
 import { compressors } from './parquet-codecs.ts'
 
 /** A small file can hold very many equal values, so its size limits nothing. */
@@ -11,6 +11,13 @@ const MAX_CELLS = 8_000_000
 
 const tooLarge = (file: string, what: string) =>
   inputError('input-too-large', `${file} has ${what}: select fewer columns or stations, or save it as CSV`, { file })
+
+const ambiguousDays = (file: string, column: string) =>
+  inputError(
+    'bad-parquet',
+    `column "${printable(column)}" of ${file} may hold local midnights as UTC times, which would move each value a day back: write it as a DATE, or as a timestamp without a time zone`,
+    { file, column },
+  )
 
 /** The flat columns of a Parquet file, with a header. Null and NaN are empty. @throws NexusError `bad-parquet`, `input-too-large` */
 export async function parquetToCsv(file: string, bytes: Uint8Array): Promise<string> {
@@ -41,12 +48,11 @@ async function convert(file: string, buffer: ArrayBuffer): Promise<string> {
       rows = all
     },
   })
-  const printers = columns.map((column, n) =>
-    createCellPrinter(
-      column,
-      rows.map(row => row[n]),
-    ),
-  )
+  const printers = columns.map((column, n) => {
+    const values = rows.map(row => row[n])
+    if (mayBeEasternMidnights(column, values)) throw ambiguousDays(file, column.name)
+    return createCellPrinter(column, values)
+  })
   const lines = [names.map(quoted).join(',')]
   let length = 0
   for (const row of rows) {
