@@ -9,11 +9,12 @@ const WORLD = 0o007
  * @throws NexusError `secret-readable`
  */
 export function requirePrivate(file: string): void {
-  const { mode } = statSync(file)
+  const stats = statSync(file)
+  const { mode } = stats
+  const advice = stats.isDirectory() ? 'chmod 700 it' : 'chmod 600 it, or mount it with mode 440'
   if (process.platform !== 'win32' && (mode & WORLD) !== 0)
-    throw inputError(
-      'secret-readable',
-      `${file} holds a secret and others may read it: chmod 600 it, or mount it with mode 440`,
-      { file, mode: (mode & 0o777).toString(8) },
-    )
+    throw inputError('secret-readable', `${file} holds a secret and others may read it: ${advice}`, {
+      file,
+      mode: (mode & 0o777).toString(8),
+    })
 }

@@ -323,7 +323,9 @@ describe('an outage cover in the formats of others (long)', () => {
     sign(text.replace('it pays 50', 'it pays 90'))
     expect(await refusal(VERIFY), 'a signed lie').to.equal('wrong-notice')
     sign(text)
-    await w.run(VERIFY)
+    await w.run('report verify-notice notice/notice.txt --agreement agreement.json')
+    w.write('notice/proof.json', `${w.read('notice/proof.json')}\r\n`)
+    expect((await w.attempt(VERIFY)).stderr).to.include('the proof file is not the one that was signed')
     w.write('notice/proof.json', { ...readJsonFile(w.file('notice/proof.json')), packs: {} })
     expect(await refusal(VERIFY)).to.equal('not-proved')
   })
@@ -366,7 +368,10 @@ describe('an outage cover in the formats of others (long)', () => {
     await w.run('report parquet --out tables')
     const [, query = ''] = /```sql([^`]*)```/.exec(readFileSync('docs/formats.md', 'utf8')) ?? []
     const ask = (sql: string) => duckdb(`SET file_search_path = '${w.file('')}'; ${sql}`)
-    expect(await ask(query)).to.deep.equal([[NAME, '12.000000000', 'hours', `${PAYOUT}`, 'nxUSD']])
+    expect(await ask(query)).to.deep.equal([[NAME, '12.000000000', 'hours', `${PAYOUT}`, '6', 'nxUSD']])
+    expect(await ask(`SELECT typeof(due_at) FROM 'tables/payouts.parquet'`)).to.deep.equal([
+      ['TIMESTAMP WITH TIME ZONE'],
+    ])
     expect(await ask(`SELECT state FROM 'tables/readings.parquet'`)).to.deep.equal([['final'], ['void']])
     expect(
       await ask(`SELECT epoch(starts_at) FROM 'tables/covers.parquet' WHERE sum_insured_assets = ${2n * PAYOUT}`),

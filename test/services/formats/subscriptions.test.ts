@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
@@ -12,6 +12,7 @@ import { openOutbox } from '@nexus/payout/subscriptions/outbox'
 import { parseSubscription, selectEvent } from '@nexus/payout/subscriptions/subscription'
 import { subscriptionsMigration } from '@nexus/payout/subscriptions/tables'
 import { mailText, smsText } from '@nexus/payout/subscriptions/text'
+import { requirePrivate } from '@nexus/runtime/private-file'
 import { openStore, type Store } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
 import { Interface } from 'ethers'
@@ -65,8 +66,8 @@ describe('subscriptions', () => {
     })
   const hook = (url = `${receiver.url}/hooks/a`) => ({ webhook: { url, secret } })
   const parse = (json: object) => parseSubscription('osh', json, config())
-  const outboxWith = (send: Send) =>
-    openOutbox({ store, send, clock: { nowMs: () => nowMs }, retryMs: 1_000, maxMessagesPerDay: 2 })
+  const outboxWith = (send: Send, warn: (fields: unknown) => void = () => {}) =>
+    openOutbox({ store, send, log: { warn }, clock: { nowMs: () => nowMs }, retryMs: 1_000, maxMessagesPerDay: 2 })
   function publish(...ids: string[]) {
     for (const id of ids)
       store.run('INSERT INTO published_events (id, at, event) VALUES (?, 100, ?)', id, JSON.stringify(eventWith(id)))
@@ -168,6 +169,22 @@ describe('subscriptions', () => {
     expect(receiver.requests.map(({ id, status }) => `${id} ${status}`)).to.deep.equal(['a 500', 'b 200', 'a 200'])
     expect(receiver.requests[2]?.event).to.deep.equal(eventWith('a'))
     expect(outbox.alarms(subscription, 'webhook')).to.deep.equal([])
+  })
+
+  it('log why a receiver fails, once for each absence', async () => {
+    const subscription = parse(hook())
+    const warnings: unknown[] = []
+    const outbox = outboxWith(openChannels(config(), undefined), fields => warnings.push(fields))
+    publish('a', 'b', 'c', 'd')
+    outbox.enqueue(subscription, 0)
+    receiver.answer = (_, { id }) => (id === 'c' ? 200 : 401)
+    for (let n = 0; n < 4; n++) await outbox.sendNext(subscription, 'webhook')
+    expect(warnings).to.deep.equal(Array(2).fill({ destination: 'osh webhook', problem: '401' }))
+  })
+
+  it('advise a mode that keeps their folder usable', () => {
+    chmodSync(dir, 0o755)
+    expect(() => requirePrivate(dir)).to.throw('chmod 700')
   })
 
   it('hold texts beyond the daily limit for the next day', async () => {

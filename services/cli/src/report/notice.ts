@@ -67,8 +67,10 @@ export const verifyNotice = action({
   options: { agreement: agreementField, ...lookOptions },
   async run(options) {
     const agreement = await readAgreement(options.agreement)
-    const text = await readDocument(path.join(options.folder, NOTICE_FILE))
-    const proof = await readBytes(path.join(options.folder, PROOF_FILE), MAX_PROOF_BYTES)
+    const { base, dir } = path.parse(options.folder)
+    const folder = [NOTICE_FILE, PROOF_FILE].includes(base) ? dir : options.folder
+    const text = await readDocument(path.join(folder, NOTICE_FILE))
+    const proof = await readBytes(path.join(folder, PROOF_FILE), MAX_PROOF_BYTES)
     const checked = await look(options, ({ client, manifest }) =>
       checkTriggerNotice(client, { manifest, agreement, notice: text, proof }),
     )

@@ -12,7 +12,11 @@ const TYPES = {
   boolean: { type: 'BOOLEAN' },
   integer: { type: 'INT64' },
   /** From unix seconds. */
-  time: { type: 'INT64', converted_type: 'TIMESTAMP_MILLIS' },
+  time: {
+    type: 'INT64',
+    converted_type: 'TIMESTAMP_MILLIS',
+    logical_type: { type: 'TIMESTAMP', isAdjustedToUTC: true, unit: 'MILLIS' },
+  },
   /** Base units of a token. */
   assets: decimal(0),
   /** From units of 10^-9. */

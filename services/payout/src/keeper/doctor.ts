@@ -18,7 +18,8 @@ export async function examineKeeper(config: KeeperConfig, shared?: SharedChecks)
     // Strangers can cause these, so they do not fail the check.
     ...skipped.map(({ what, why, command }) => unknown('skipped', `${what}, because ${why}. Run: ${command}`)),
     ...checkLists(config),
-    ...checkSubscriptions(config),
+    // A running keeper has reported the refused files already.
+    ...checkSubscriptions(config).filter(({ found }) => !findings.some(one => one.found === found)),
   ]
 }
 

@@ -21,7 +21,15 @@ import { provePayout } from '../reconstruct/reconstruct.ts'
 import { type SettlementTransaction, settlementsOf } from '../reconstruct/settlement.ts'
 import type { PackSource } from '../reconstruct/store.ts'
 import type { LoanAgreement } from './agreement.ts'
-import { deriveNoticeId, exactPercent, type MetTrigger, noticeText, PERCENT_DECIMALS, splitSignature } from './text.ts'
+import {
+  deriveNoticeId,
+  exactPercent,
+  type MetTrigger,
+  noticeText,
+  PERCENT_DECIMALS,
+  proofLine,
+  splitSignature,
+} from './text.ts'
 
 export interface NoticeDeps {
   client: PublicClient
@@ -87,6 +95,12 @@ export async function verifyNotice(
   if (text === expected) return trigger
   const stated = text.split('\n')
   const missing = expected.split('\n').filter(line => !stated.includes(line))
+  if (missing.length === 1 && missing[0] === proofLine(proofBytes))
+    throw verificationError(
+      'wrong-notice',
+      'the proof file is not the one that was signed: ask for both files in a zip, because mail can change line ends',
+      { missing },
+    )
   const problem = missing.length > 0 ? `it should say "${missing.join('", "')}"` : 'lines were added or moved'
   throw verificationError(
     'wrong-notice',

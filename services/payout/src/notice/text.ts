@@ -28,6 +28,8 @@ export const exactPercent = (wad: bigint): string => `${trimDecimal(unscaleDecim
 /** All notices under one agreement have one ID, so that a lender honours only one. */
 export const deriveNoticeId = (agreement: LoanAgreement): Hex => sha256Hex(canonicalBytes({ ...agreement }))
 
+export const proofLine = (proof: Uint8Array): string => `Proof file (SHA-256): ${sha256Hex(proof).slice(2)}`
+
 export const noticeText = (agreement: LoanAgreement, trigger: MetTrigger, proof: Uint8Array): string =>
   [
     'Notice that a trigger was met (Nexus, version 1)',
@@ -49,7 +51,7 @@ export const noticeText = (agreement: LoanAgreement, trigger: MetTrigger, proof:
     `Cover: ${agreement.coverId}`,
     `Contract: ${trigger.contract} on chain ${agreement.chainId}`,
     `Transaction: ${trigger.hash}`,
-    `Proof file (SHA-256): ${sha256Hex(proof).slice(2)}`,
+    proofLine(proof),
     `Signer: ${agreement.signer}`,
   ].join('\n')
 

@@ -1,6 +1,7 @@
 import { DAY_MS } from '@nexus/kit/time'
 import type { Alarm } from '@nexus/runtime/alarms'
 import type { Clock } from '@nexus/runtime/clock'
+import type { Log } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Send } from './channels.ts'
 import { type ChannelName, channelNames, type Subscription, selectEvent } from './subscription.ts'
@@ -11,6 +12,7 @@ const MAX_EVENTS = 1_000
 export interface OutboxDeps {
   store: Store
   clock: Pick<Clock, 'nowMs'>
+  log: Pick<Log, 'warn'>
   send: Send
   /** The first backoff. It doubles up to an hour. */
   retryMs: number
@@ -18,7 +20,16 @@ export interface OutboxDeps {
 }
 
 /** INV-NOTE-2: a message stays here until its receiver has taken it. */
-export function openOutbox({ store, clock, send, retryMs, maxMessagesPerDay }: OutboxDeps) {
+export function openOutbox({ store, clock, log, send, retryMs, maxMessagesPerDay }: OutboxDeps) {
+  const lastProblems = new Map<string, string | null>()
+
+  /** A receiver that stays away is logged once. */
+  function logIfNew(destination: string, problem: string | null): void {
+    if (problem !== null && problem !== lastProblems.get(destination))
+      log.warn({ destination, problem }, 'a subscriber did not take a message')
+    lastProblems.set(destination, problem)
+  }
+
   function isAtLimit(name: string, channel: ChannelName): boolean {
     if (channel === 'webhook') return false
     const sent = store.all(
@@ -76,12 +87,14 @@ export function openOutbox({ store, clock, send, retryMs, maxMessagesPerDay }: O
         return true
       }
       const outcome = await send(subscription, channel, event)
+      const problem = outcome.kind === 'sent' ? null : outcome.problem
+      logIfNew(`${name} ${channel}`, problem)
       store.run(
         `UPDATE subscriber_outbox SET attempts = attempts + 1, retry_ms = ?, done_ms = ?, problem = ?
          WHERE name = ? AND channel = ? AND seq = ?`,
         clock.nowMs() + Math.min(HOUR_MS, retryMs * 2 ** row.attempts),
         outcome.kind === 'retry' ? null : clock.nowMs(),
-        outcome.kind === 'sent' ? null : outcome.problem,
+        problem,
         name,
         channel,
         row.seq,

@@ -47,6 +47,7 @@ export function startSubscriptions(deps: SubscriptionsDeps, config: Subscription
   const outbox = openOutbox({
     store,
     clock,
+    log,
     send,
     retryMs: keeper.retryMs,
     maxMessagesPerDay: config.maxMessagesPerDay,

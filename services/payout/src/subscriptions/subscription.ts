@@ -16,8 +16,8 @@ const filter = <T extends z.ZodType>(item: T) => z.array(item).min(1).max(500).o
 const schema = z
   .strictObject({
     types: filter(z.enum(Object.keys(headlines) as EventType[])), // its own keys
-    covers: filter(hash.refine(id => isCoverId(BigInt(id)), 'the ID of a cover')),
-    pools: filter(hash.refine(isPoolId, 'the ID of a pool')),
+    covers: filter(hash.refine(id => isCoverId(BigInt(id)), 'not the ID of a cover: list pools under "pools"')),
+    pools: filter(hash.refine(isPoolId, 'not the ID of a pool: list covers under "covers"')),
     places: filter(z.string().min(1).transform(foldPlace)),
     rails: filter(z.int().min(1)),
     since: z
