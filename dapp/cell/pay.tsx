@@ -1,6 +1,6 @@
 import { inputError } from '@nexus/kit/errors'
 import { replay, voucherUnits } from '@nexus/payments/cash/log'
-import { type Book, pay, type Scanned, scan } from '@nexus/payments/cash/phone'
+import { type Book, bookTitle, pay, type Scanned, scan } from '@nexus/payments/cash/phone'
 import { useState } from 'react'
 import { useCell } from './context.ts'
 import { CodeInput } from './inputs.tsx'
@@ -67,7 +67,7 @@ function Verdict({ found }: { found: Scanned }) {
       {found.kind === 'pay' && <b aria-hidden>✓</b>}
       <strong>{found.kind === 'pay' ? say('pay', { amount }) : amount}</strong>
       <p>{say(found.kind === 'pay' ? 'recorded' : 'not-recorded', { number: found.number })}</p>
-      <p>{found.book.list.purpose}</p>
+      <p>{bookTitle(found.book)}</p>
     </>
   )
 }
@@ -80,7 +80,7 @@ function Standing({ book }: { book: Book }) {
   const last = log.findLast(entry => entry.kind === 'pay')
   return (
     <section>
-      <h2>{list.purpose}</h2>
+      <h2>{bookTitle(book)}</h2>
       <p className={`badge ${state}`}>{say(`state.${state}`, { amount: cash(list.local?.limit ?? 0n, list) })}</p>
       <progress max={list.vouchers.length} value={paidAt.size} aria-hidden />
       <p>{say('progress', { paid: paidAt.size, all: list.vouchers.length })}</p>

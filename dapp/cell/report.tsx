@@ -1,7 +1,7 @@
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { replay } from '@nexus/payments/cash/log'
-import { type Book, makeReport, record } from '@nexus/payments/cash/phone'
+import { type Book, bookTitle, makeReport, record } from '@nexus/payments/cash/phone'
 import { readDecimal } from '../src/words/read-decimal.ts'
 import { Carry } from './carry.tsx'
 import { inBook, useCell } from './context.ts'
@@ -35,21 +35,22 @@ function ListReport({ book }: { book: Book }) {
       throw inputError('bad-number', 'this is no clear number')
     return scaleDecimal(decimal, decimals)
   }
+  const ask = (question: string) => confirm(`${bookTitle(book)}\n${question}`)
   async function handBack(text: string) {
-    const number = Number(readNumber(text, 0))
-    if (confirm(say('back.confirm', { number })))
+    const number = Number(readNumber(text.replace(/^\s*#/, ''), 0))
+    if (ask(say('back.confirm', { number })))
       await change(inBook(id, stored => record(stored, { kind: 'hand-back', at: Date.now(), number })))
   }
   async function end(text: string) {
     const units = readNumber(text, list.decimals)
-    if (confirm(say('end.confirm', { amount: cash(units, list) })))
+    if (ask(say('end.confirm', { amount: cash(units, list) })))
       await change(inBook(id, stored => record(stored, { kind: 'end', at: Date.now(), counted: `${units}` })))
   }
   // From the storage: another window may have paid since.
   const report = () => change(stored => makeReport(stored, stored.books.find(one => one.id === id) ?? book))
   return (
     <section>
-      <h2>{list.purpose}</h2>
+      <h2>{bookTitle(book)}</h2>
       <p>{say('progress', { paid: paidAt.size, all: list.vouchers.length })}</p>
       {counted !== null && (
         <p className="badge">

@@ -180,7 +180,7 @@ describe('500 households at three cells, in Chromium without a network', functio
     await phone.press('Report')
     await phone.save(at('bridge-early.txt'))
     await phone.page.getByText('A household has moved').click()
-    await phone.enter('Number of its voucher', '167')
+    await phone.enter('Number of its voucher', '#167')
     await phone.see('Handed back: 167')
     await end('Bridge')
     await phone.press('Send now')
@@ -273,7 +273,7 @@ describe('500 households at three cells, in Chromium without a network', functio
       const left = cell === 'Market' ? { counted: null, unaccounted: rest } : { counted: rest, unaccounted: '0.00' }
       expect(lists[n]).to.deep.include({
         problems: [],
-        cash: { given: `${given}.00`, paidOut: `${paidOut}.00`, ...left },
+        cash: { given: `${given}.00`, paidOut: `${paidOut}.00`, repeated: '0.00', overruled: '0.00', ...left },
       })
     }
     const { paid, owed, unknown } = (await office('report 1')).totals[0].figures

@@ -3,7 +3,7 @@ import { readRecords } from '@nexus/kit/tables/records'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { tableText } from '@nexus/kit/tables/table-text'
 import type { Store } from '@nexus/runtime/sqlite'
-import { isHeldByCell } from './cash/answers.ts'
+import { isHeldByCell, overrulesProof } from './cash/answers.ts'
 import { type Change, hear, sourceOf } from './heard.ts'
 import { importOf, type Payment, plainText } from './ledger.ts'
 import { paysCash } from './template.ts'
@@ -86,8 +86,12 @@ export function decide(
   if (!reason) return 'the reason is missing'
   if (!by || !approvedBy || plainText(by) === plainText(approvedBy))
     return 'it takes two different people, in "by" and "approved by"'
-  if (result === 'unpaid' && paysCash(importOf(store, payment.import).layout) && isHeldByCell(store, payment.id))
-    return 'its cell can still pay this voucher: have it handed back, or close the cell first'
+  if (result === 'unpaid' && paysCash(importOf(store, payment.import).layout)) {
+    if (isHeldByCell(store, payment.id))
+      return 'its cell can still pay this voucher: have it handed back, or close the cell first'
+    if (overrulesProof(store, payment.id, source))
+      return `its cell has reported this voucher as paid. If the household still disputes that, first run: nexus pay cash complain ${payment.id} --reason TEXT`
+  }
   const said = result === 'paid' ? 'found paid' : 'found unpaid'
   const change = hear(store, payment.id, { said, source, reason: reasonOf(`${reason} (${by}, ${approvedBy})`) })
   return { ...change, import: payment.import }

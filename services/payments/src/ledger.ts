@@ -5,7 +5,7 @@ import { isPostgresUrl, openPostgres } from '@nexus/runtime/postgres'
 import { openStore, type Store } from '@nexus/runtime/sqlite'
 import { agentsMigration } from './agent-drafts.ts'
 import { approversMigration } from './approvers.ts'
-import { cashMigration } from './cash/tables.ts'
+import { cashMigration, missingListsMigration } from './cash/tables.ts'
 import { deskMigration } from './desk/tables.ts'
 import { convert } from './encryption/convert.ts'
 import { chosenKeyFile, keyMigration, readKeyRecord } from './encryption/key.ts'
@@ -150,6 +150,7 @@ export const migrations = [
   statedFeesMigration,
   deskMigration,
   cashMigration,
+  missingListsMigration,
 ]
 
 const FILE = 'payments.db'

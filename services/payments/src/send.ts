@@ -3,6 +3,7 @@ import { unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
 import { refuseReplaced } from './approval.ts'
+import { requireNoMissingList, retriesVouchers } from './cash/missing-lists.ts'
 import { currencyDecimals } from './currency.ts'
 import { transfersText } from './iso20022/transfers.ts'
 import { eachPayment, type ImportRow, importOf, type Payment, paymentsOf } from './ledger.ts'
@@ -36,8 +37,10 @@ export interface ProviderFile {
  * again gives the same bytes, and nobody is left out or paid twice.
  */
 export function send(store: Store, number: number, at: string): ReturnType<typeof markSent> {
-  if (paysCash(importOf(store, number).layout))
+  const { layout, sentAt } = importOf(store, number)
+  if (paysCash(layout))
     throw inputError('paid-in-cash', `import ${number} is paid in cash: nexus pay cash issue ${number}`, { number })
+  if (sentAt === null && retriesVouchers(store, number)) requireNoMissingList(store)
   return markSent(store, number, at)
 }
 

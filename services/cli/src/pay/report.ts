@@ -1,6 +1,6 @@
 import { mkdir } from 'node:fs/promises'
 import path from 'node:path'
-import { describeLedger, type LedgerReport } from '@nexus/payments/report/describe'
+import type { LedgerReport } from '@nexus/payments/report/describe'
 import { ledgerReportFiles } from '@nexus/payments/report/files'
 import { amountText, paidTwiceFacts, reportSections, reportTitle, UNKNOWN } from '@nexus/payments/report/lines'
 import { type Input, optional } from '../shared/fields.ts'
@@ -29,6 +29,7 @@ export async function writeReport(number: string | undefined, options: Input<typ
     currency,
     at: now(),
   }
+  const { describeLedger } = await import('@nexus/payments/report/describe') // on demand: cash needs curves
   const report = withLedgerOf(options, store => describeLedger(store, request))
   if (out) {
     await mkdir(out, { recursive: true })
@@ -59,6 +60,7 @@ function totalText(report: LedgerReport, out: string | undefined): string {
     ['People paid', peoplePaid?.toLocaleString('en') ?? UNKNOWN],
     ...paidTwiceFacts(report.paidTwice),
     ...figures,
+    ...report.cashNotes.map(note => ['Cash', note] as const),
     ...advice.map(command => ['To state', command] as const),
     ...(out ? [['Written', path.join(out, 'report.html')] as const] : []),
   ])

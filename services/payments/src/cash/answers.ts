@@ -18,6 +18,17 @@ export function recordOutcome(store: Store, payment: string, outcome: Outcome): 
   return last?.said === said && last.reason === reason ? null : hear(store, payment, { said, source, reason })
 }
 
+/**
+ * Whether "unpaid" would overrule a cashier's proof that nobody has disputed. It may have been decided before the report came.
+ * @param decision its source: one that the ledger has already changes nothing
+ */
+export function overrulesProof(store: Store, payment: string, decision: string): boolean {
+  const heard = heardOf(store, payment)
+  const proof = heard.findIndex(({ said }) => said === 'settled')
+  if (proof < 0 || heard.some(({ source }) => source === decision)) return false
+  return !store.get('SELECT 1 FROM cash_complaints WHERE payment = ? AND answers > ?', payment, proof)
+}
+
 /** INV-CASH-4: whether a cell's phone would still pay this voucher, as far as the ledger knows. */
 export function isHeldByCell(store: Store, payment: string): boolean {
   const last = heardOf(store, payment).findLast(({ source }) => source.startsWith(SOURCE))

@@ -30,6 +30,9 @@ export const grouped = (code: string): string => code.replace(/(.{4})(?!$)/g, '$
 /** Enough of a hash for people to compare. */
 export const shortId = (hash: string): string => grouped(hash.slice(0, 16).toUpperCase())
 
+/** Tells apart the lists of one phone, each of which has a voucher 1. */
+export const listTag = (id: string): string => id.slice(0, 4).toUpperCase()
+
 /** Reads a code as people type it, or from a whole SMS. @returns null if it is mistyped */
 export function readCode(text: string): string | null {
   if (text.length > MAX_TEXT) return null

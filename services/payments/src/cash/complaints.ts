@@ -2,6 +2,7 @@ import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
 import { moneyText } from '../currency.ts'
 import { heardOf } from '../heard.ts'
+import { paymentIdsIn } from '../history.ts'
 import type { Payment } from '../ledger.ts'
 import { personal } from '../personal.ts'
 import { hashCode, readCode } from './codes.ts'
@@ -9,14 +10,21 @@ import { type Act, findLists, requireReason } from './office.ts'
 
 /**
  * Records that the holder of a voucher says it was not paid. That changes no state, because a copy could complain too.
+ * @param voucher its code, or its payment's ID if the household no longer has it
  * @throws NexusError `bad-voucher`, `no-such-voucher`
  */
 export function takeComplaint(store: Store, voucher: string, { by, at, reason }: Act & { reason: string }) {
   const code = readCode(voucher)
-  if (code === null) throw inputError('bad-voucher', 'the code is mistyped: a voucher has 7 groups of 4 characters')
+  const [paymentId] = paymentIdsIn(voucher.toUpperCase())
+  if (code === null && !paymentId)
+    throw inputError(
+      'bad-voucher',
+      'the code is mistyped: a voucher has 7 groups of 4 characters. Without it, give the Payment from `nexus pay cash show --out FILE`',
+    )
   const found = store.get<Payment & { list: string; serial: number }>(
-    'SELECT payments.*, list, serial FROM cash_vouchers JOIN payments ON id = payment WHERE hash = ?',
-    hashCode(code),
+    'SELECT payments.*, list, serial FROM cash_vouchers JOIN payments ON id = payment WHERE hash = ? OR id = ?',
+    code === null ? '' : hashCode(code),
+    paymentId ?? '',
   )
   const [issued] = found ? findLists(store, 'id', found.list) : []
   if (!found || !issued)

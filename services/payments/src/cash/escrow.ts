@@ -8,6 +8,7 @@ import { importOf, type Payment } from '../ledger.ts'
 import { personKey } from '../same-person.ts'
 import { voucherAccount } from './account.ts'
 import { documentId } from './documents.ts'
+import { requireNoMissingList } from './missing-lists.ts'
 import { listPayments, requireLists } from './office.ts'
 import { storedReports } from './reports.ts'
 
@@ -46,6 +47,7 @@ export const proofFiles = (store: Store, number: number): { name: string; text: 
  */
 export function leaveUnpaidToEscrow(store: Store, number: number): string[] {
   return store.atomically(() => {
+    requireNoMissingList(store)
     const standing = store.all<Pick<Payment, 'person'>>(
       "SELECT person FROM payments JOIN imports ON number = import WHERE purpose = ? AND state <> 'refused'",
       importOf(store, number).purpose,

@@ -1,4 +1,5 @@
 /** Gives each cell its part of an import, and later the code that releases it. */
+
 import { canonicalBytes, canonicalJson } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { parseConfig } from '@nexus/runtime/config'
@@ -14,6 +15,7 @@ import { paysCash } from '../template.ts'
 import { grouped, hashCode } from './codes.ts'
 import { type CashList, documentId, expiryMs, listSchema, MAX_VOUCHERS, sign } from './documents.ts'
 import type { LocalPlan } from './local-rules.ts'
+import { clearReissuedLists, requireNoMissingList, retriesVouchers } from './missing-lists.ts'
 import {
   type Act,
   type Cell,
@@ -25,6 +27,7 @@ import {
   requireLists,
   requireReason,
 } from './office.ts'
+import { duplicateWarnings } from './retries.ts'
 
 export interface IssueRequest extends Act {
   number: number
@@ -86,6 +89,7 @@ export function issueLists(store: Store, request: IssueRequest): Issued[] {
           hash,
         )
     }
+    if (!clearReissuedLists(store) && retriesVouchers(store, number)) requireNoMissingList(store)
     return findLists(store, 'import', number)
   })
 }
@@ -183,7 +187,10 @@ export interface ReleaseRequest extends Act {
 }
 
 /** Records the release before anyone sees its code. It cannot be taken back. @throws NexusError `same-person`, `cell-closed` */
-export function releaseLists(store: Store, request: ReleaseRequest): { cell: string; code: string }[] {
+export function releaseLists(
+  store: Store,
+  request: ReleaseRequest,
+): { cell: string; code: string; warnings: string[] }[] {
   const { number, cells, by, approvedBy, at } = request
   const reason = requireReason(request.reason)
   if (['', plainText(by)].includes(plainText(approvedBy)))
@@ -194,7 +201,8 @@ export function releaseLists(store: Store, request: ReleaseRequest): { cell: str
     const closed = named.find(({ closedAt }) => closedAt !== null)
     if (closed && (cells.length > 0 || open.length === 0))
       throw inputError('cell-closed', `${closed.list.cell} is closed, so its list gets no code: decide its payments`)
-    return open.map(({ id, list }) => {
+    return open.map(issued => {
+      const { id, list } = issued
       store.run(
         'UPDATE cash_lists SET releasedBy = ?, releasedAt = ?, reason = ? WHERE id = ? AND releasedAt IS NULL',
         `${by}, ${approvedBy}`,
@@ -202,7 +210,11 @@ export function releaseLists(store: Store, request: ReleaseRequest): { cell: str
         personal(store, reason),
         id,
       )
-      return { cell: list.cell, code: grouped(officeCodes(store).release(list.vouchers)) }
+      return {
+        cell: list.cell,
+        code: grouped(officeCodes(store).release(list.vouchers)),
+        warnings: duplicateWarnings(store, issued),
+      }
     })
   })
 }

@@ -2,7 +2,7 @@
 import { inputError } from '@nexus/kit/errors'
 import { Decrypter, generateHybridIdentity, identityToRecipient } from 'age-encryption'
 import { z } from 'zod'
-import { hashCode, readCode } from './codes.ts'
+import { hashCode, listTag, readCode } from './codes.ts'
 import {
   batchSchema,
   type CashList,
@@ -26,6 +26,9 @@ export interface Book {
   list: CashList
   log: Entry[]
 }
+
+/** As on the list's vouchers. */
+export const bookTitle = ({ id, list }: Book): string => `${list.purpose} ${listTag(id)}`
 
 /** Keys and logs are one value: storage that loses the logs loses the keys too. */
 export interface Phone {

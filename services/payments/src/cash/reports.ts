@@ -1,4 +1,5 @@
 /** Takes the cells' reports into the ledger, and closes cells that will send none. */
+
 import { canonicalJson } from '@nexus/kit/canonical'
 import { inputError, NexusError, verificationError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
@@ -6,6 +7,7 @@ import { personal } from '../personal.ts'
 import { recordOutcome } from './answers.ts'
 import { shortId } from './codes.ts'
 import { type CashDocument, documentId, type Report, readDocument } from './documents.ts'
+import { noteMissingList } from './missing-lists.ts'
 import { type Act, findCell, findLists, type Issued, listPayments, requireReason } from './office.ts'
 import { findParts, joinParts, type Part } from './qr-parts.ts'
 import { latestReports, type Outcome, reconcileList } from './reconcile.ts'
@@ -30,6 +32,7 @@ export interface Taken {
 export function takeReport(store: Store, report: CashDocument, at: string): Taken {
   if (report.format !== 'nexus-cash-report/1')
     throw inputError('bad-document', 'this is no report: give the file that the app saves under "Report"')
+  noteMissingList(store, report) // outside the transaction, which the refusal undoes
   return store.atomically(() => {
     const [issued] = findLists(store, 'id', report.list)
     if (!issued)
@@ -118,7 +121,7 @@ export function takeFiles(store: Store, files: readonly { name: string; text: st
   const done: Delivered = { taken: [], incomplete: [], refused: [] }
   const trying = (source: string, work: () => void) => {
     try {
-      store.atomically(work)
+      work()
     } catch (error) {
       if (!(error instanceof NexusError)) throw error
       done.refused.push({ source, problem: error.message })

@@ -1,4 +1,5 @@
 /** Where each list stands, and whether its cash adds up. */
+
 import { csvText } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import type { Store } from '@nexus/runtime/sqlite'
@@ -10,6 +11,7 @@ import { DAY_MS, expiryMs } from './documents.ts'
 import { findLists, type Issued, listPayments, requireLists } from './office.ts'
 import { reconcileList } from './reconcile.ts'
 import { storedReports } from './reports.ts'
+import { duplicateWarnings, retryImports } from './retries.ts'
 
 /** The lists of one import, or all. */
 export const issuedLists = (store: Store, number?: number): Issued[] =>
@@ -46,12 +48,18 @@ export function describeList(store: Store, issued: Issued, at: string) {
     problems.push("the phone's clock is ahead: do not rely on its times")
   for (const payment of openComplaints(store, id))
     problems.push(`${payment}: a complaint waits for two people to decide`)
-  for (const { earlier, later, state } of replacedInVain(store, id))
-    problems.push(
-      `${earlier} is ${state} after all, and ${later} replaced it: stop that one if you can, or the household may be paid twice`,
-    )
+  for (const { earlier, later, state, laterState } of replacedInVain(store, id)) {
+    const advice =
+      laterState === 'paid'
+        ? 'that one is paid, so ask the household what it got'
+        : 'stop that one if you can, or the household may be paid twice'
+    problems.push(`${earlier} is ${state} after all, and ${later} replaced it: ${advice}`)
+  }
+  problems.push(...duplicateWarnings(store, issued))
   for (const { payment, state } of leftInVain(store, id))
     problems.push(`${payment} is ${state} after all, and was left to the escrow: stop its new order if you can`)
+  const recorded = payments.filter((_, index) => outcomes[index]?.kind === 'paid')
+  const retries = retryImports(store, id)
   return {
     import: issued.import,
     cell: list.cell,
@@ -63,11 +71,15 @@ export function describeList(store: Store, issued: Issued, at: string) {
     reportedAt,
     paid: tally('paid'),
     unpaid: tally('refused'),
+    /** How many of the unpaid households are in a later import. */
+    retried: payments.filter(one => one.state === 'refused' && retries.has(one.id)).length,
     unknown: tally('unknown'),
     open: tally('sent'),
     cash: {
       given: decimal(BigInt(list.limit)),
       paidOut: decimal(paidOut),
+      repeated: decimal(paidOut - totalOf(recorded)),
+      overruled: decimal(totalOf(recorded.filter(({ state }) => state === 'refused'))),
       counted: counted === null ? null : decimal(counted),
       unaccounted: decimal(BigInt(list.limit) - paidOut - (counted ?? 0n)),
     },
@@ -89,13 +101,13 @@ const min = (a: bigint, b: bigint): bigint => (a < b ? a : b)
 
 /** Vouchers that a late report took out of "refused" after another payment had left in their place. */
 const replacedInVain = (store: Store, list: string) =>
-  store.all<{ earlier: string; later: string; state: string }>(
+  store.all<{ earlier: string; later: string; state: string; laterState: string }>(
     `WITH RECURSIVE attempts (earlier, later, standing) AS (
        SELECT id, id, state FROM cash_vouchers JOIN payments ON id = payment
        WHERE list = ? AND state <> 'refused' AND id IN (SELECT replaces FROM payments)
        UNION ALL SELECT earlier, id, standing FROM attempts JOIN payments ON replaces = later
      )
-     SELECT earlier, later, standing AS state FROM attempts JOIN payments ON id = later
+     SELECT earlier, later, standing AS state, payments.state AS laterState FROM attempts JOIN payments ON id = later
      WHERE later <> earlier AND part IS NOT NULL AND payments.state <> 'refused' ORDER BY earlier`,
     list,
   )
@@ -107,14 +119,15 @@ const leftInVain = (store: Store, list: string) =>
     list,
   )
 
-const HEADER = ['Cell', 'Voucher', 'ID', 'Name', 'Amount', 'State', 'Reason', 'Payment', 'Account']
+const HEADER = ['Cell', 'Voucher', 'ID', 'Name', 'Amount', 'State', 'Reason', 'Payment', 'Account', 'Retried in import']
 
 /** Names the household of each voucher. It has no codes. */
 export const householdsTable = (store: Store, lists: readonly Issued[]): string =>
   csvText([
     HEADER,
-    ...lists.flatMap(({ id, list }) =>
-      listPayments(store, id).map((payment, index) => [
+    ...lists.flatMap(({ id, list }) => {
+      const retries = retryImports(store, id)
+      return listPayments(store, id).map((payment, index) => [
         list.cell,
         `${index + 1}`,
         payment.person,
@@ -124,6 +137,7 @@ export const householdsTable = (store: Store, lists: readonly Issued[]): string 
         payment.reason,
         payment.id,
         voucherAccount(id, list, index + 1),
-      ]),
-    ),
+        `${retries.get(payment.id) ?? ''}`,
+      ])
+    }),
   ])

@@ -22,5 +22,8 @@ export const cashMigration = `
     PRIMARY KEY (payment, answers)
   ) STRICT`
 
+export const missingListsMigration =
+  'CREATE TABLE cash_missing_lists (list TEXT NOT NULL, phone TEXT NOT NULL, PRIMARY KEY (list, phone)) STRICT'
+
 /** Follows the payment's ID in the ID of the SMS with its voucher. */
 export const VOUCHER_SUFFIX = ':voucher'

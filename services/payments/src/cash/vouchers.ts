@@ -1,4 +1,5 @@
 /** Vouchers as households get them: on paper, or by SMS. Neither has personal data. */
+
 import { inputError } from '@nexus/kit/errors'
 import { escapeHtml } from '@nexus/kit/markup'
 import type { Store } from '@nexus/runtime/sqlite'
@@ -7,8 +8,9 @@ import { moneyText } from '../currency.ts'
 import type { TextRequest, Wording } from '../paid-texts.ts'
 import { sendAll } from '../sms/outbox.ts'
 import { languageOf } from '../sms/text.ts'
-import { grouped } from './codes.ts'
+import { grouped, listTag } from './codes.ts'
 import { type Issued, listPayments, officeCodes } from './office.ts'
+import { duplicateVouchers } from './retries.ts'
 import { VOUCHER_SUFFIX } from './tables.ts'
 
 /** Model-written. All but Arabic use only letters of GSM. */
@@ -28,14 +30,16 @@ function openVouchers(store: Store, { id, list }: Issued, { payer, ask, language
     throw inputError('bad-wording', `unknown language "${language}": use one of ${Object.keys(TEXTS).join(', ')}`)
   const codes = officeCodes(store)
   const values: Record<string, string> = { cell: list.cell, day: list.expires, ask }
+  const duplicates = new Set(duplicateVouchers(store, id))
   return listPayments(store, id).flatMap((payment, index) => {
-    if (payment.state !== 'sent') return []
+    if (payment.state !== 'sent' || duplicates.has(index + 1)) return []
     const text = TEXTS[languageOf(payment.language ?? '') ?? ''] ?? fallback
     // Without isolation, the groups of a date or phone number swap places in Arabic.
     const fill = (_: string, name: string) => (text === TEXTS['ar'] ? `\u2068${values[name]}\u2069` : `${values[name]}`)
     return {
       payment,
       number: index + 1,
+      tag: listTag(id),
       money: moneyText(BigInt(payment.amount), list.currency),
       code: grouped(codes.voucher(list.phone, payment.id)),
       advice: text.replace(/\{(\w+)\}/g, fill),
@@ -68,8 +72,8 @@ export function slipsPage(name: string, slips: readonly Slip[]): string {
 }
 
 export const voucherSlips = (store: Store, issued: Issued, wording: Wording): Slip[] =>
-  openVouchers(store, issued, wording).map(({ number, money, advice, code }) => ({
-    heading: `#${number} · ${wording.payer} · ${issued.list.purpose}`,
+  openVouchers(store, issued, wording).map(({ number, tag, money, advice, code }) => ({
+    heading: `#${number} · ${wording.payer} · ${issued.list.purpose} ${tag}`,
     title: money,
     advice,
     code,
@@ -88,8 +92,10 @@ export const cardSlips = (store: Store, { list }: Issued): Slip[] =>
 export async function textVouchers(store: Store, lists: readonly Issued[], request: Omit<TextRequest, 'max'>) {
   const { wording, deliver, knowsCopies, again } = request
   const vouchers = lists.flatMap(issued => openVouchers(store, issued, wording))
-  const messages = vouchers.flatMap(({ payment: { id, phone }, number, money, code, advice }) =>
-    phone ? { id: id + VOUCHER_SUFFIX, phone, text: `${wording.payer} #${number} ${money}\n${code}\n${advice}` } : [],
+  const messages = vouchers.flatMap(({ payment: { id, phone }, number, tag, money, code, advice }) =>
+    phone
+      ? { id: id + VOUCHER_SUFFIX, phone, text: `${wording.payer} ${tag} #${number} ${money}\n${code}\n${advice}` }
+      : [],
   )
   if (again) for (const { id } of messages) store.run("DELETE FROM sms WHERE id = ? AND state <> 'sent'", id)
   const { sent: sentNow } = await sendAll(store, messages, deliver, knowsCopies)

@@ -9,6 +9,7 @@ import { eachPayment, type ImportRow, importOf, plainText } from '../ledger.ts'
 import { type Converter, openConverter, type Rate } from '../rates.ts'
 import { type AdoptedRules, rulesHistory } from '../rules/adopt.ts'
 import { personKey } from '../same-person.ts'
+import { cashNotes } from './cash.ts'
 import { type ScreeningRecord, screeningRecord } from './screening.ts'
 import { FIGURES, type FigureName, paidTwiceIn, tallyImport } from './tally.ts'
 
@@ -81,6 +82,8 @@ export interface LedgerReport {
   peoplePaid: number | null
   /** The IDs of payments that replaced another, where both were paid. */
   paidTwice: { payment: string; earlier: string }[]
+  /** Cash that cells paid twice or cannot account for, and open complaints. */
+  cashNotes: string[]
   /** One for each currency. */
   totals: Total[]
   /** In the donor's currency. Null without one. */
@@ -121,6 +124,7 @@ export function describeLedger(store: Store, request: ReportRequest): LedgerRepo
       rounding: ROUNDING,
       peoplePaid: countPeoplePaid(store, imports),
       paidTwice: imports.flatMap(({ number }) => paidTwiceIn(store, number)),
+      cashNotes: imports.flatMap(({ number }) => cashNotes(store, number, request.at)),
       totals: totalsByCurrency(imports, converted),
       converted: currency === null ? null : byName([...FIGURES, 'fees'], name => converted(name, imports)),
       imports,

@@ -81,6 +81,7 @@ function totalSection({
   currency: donor,
   peoplePaid,
   paidTwice,
+  cashNotes,
   rates,
   rounding,
   imports,
@@ -102,6 +103,7 @@ function totalSection({
     facts: [
       ['People paid', peoplePaid === null ? UNKNOWN : `${peoplePaid}`],
       ...paidTwiceFacts(paidTwice),
+      ...cashNotes.map(note => ['Cash', note] as const),
       ...rates.map(rate => ['Rate', rateText(rate)] as const),
       ...(donor ? [['Rounding', rounding] as const] : []),
     ],

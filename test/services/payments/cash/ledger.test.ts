@@ -1,12 +1,16 @@
 import { takeComplaint } from '@nexus/payments/cash/complaints'
+import { newSecret, type Report } from '@nexus/payments/cash/documents'
 import { leaveUnpaidToEscrow } from '@nexus/payments/cash/escrow'
+import { releaseLists } from '@nexus/payments/cash/issue'
 import { addCell } from '@nexus/payments/cash/office'
-import { addList, makeReport, record } from '@nexus/payments/cash/phone'
+import { addList, bookTitle, makeReport, record } from '@nexus/payments/cash/phone'
 import { splitDocument } from '@nexus/payments/cash/qr-parts'
 import { closeCell, takeFiles } from '@nexus/payments/cash/reports'
-import { textVouchers } from '@nexus/payments/cash/vouchers'
+import { textVouchers, voucherSlips } from '@nexus/payments/cash/vouchers'
 import { attempt, openLedger, paymentsOf } from '@nexus/payments/ledger'
 import { eraseBefore } from '@nexus/payments/records'
+import { describeLedger } from '@nexus/payments/report/describe'
+import { ledgerReportFiles } from '@nexus/payments/report/files'
 import { applyResults } from '@nexus/payments/results'
 import { send } from '@nexus/payments/send'
 import type { Deliver } from '@nexus/payments/sms/gateway'
@@ -163,6 +167,100 @@ describe('cash in the ledger', () => {
     expect([restored.states(), restored.status().stage]).to.deep.equal(['paid sent sent sent', 'released'])
   })
 
+  it('hands out no voucher for a household that a late report shows as paid, and tells its new cell', () => {
+    north.pay(1)
+    closeCell(office.store, 'North', act)
+    for (const index of [0, 1]) office.decide(index, 'unpaid')
+    office.importList('cash', ['South', 'South'])
+    office.issue({ number: 2 })
+    const south = office.cashier('South', 2)
+    expect(office.status().retried).to.equal(2)
+    office.read(north.report())
+    const slips = voucherSlips(office.store, office.issued('South', 2), wording)
+    expect(slips.map(({ heading }) => heading)).to.deep.equal([`#1 · Relief · ${bookTitle(south.book)}`])
+    expect(bookTitle(south.book)).to.equal(`flood ${south.book.id.slice(0, 4).toUpperCase()}`)
+    const warnings = () =>
+      releaseLists(office.store, { ...act, number: 2, cells: [], approvedBy: 'manager' })[0]?.warnings
+    expect(warnings()?.join()).to.contain('South must hand back voucher 2')
+    record(south.book, { kind: 'hand-back', at: NOW, number: 2 })
+    office.read(south.report())
+    expect([warnings(), office.importList('mobile-money')]).to.deep.equal([[], 0])
+  })
+
+  it('lets no decision overrule a report that the household has not disputed since', () => {
+    const complain = () => takeComplaint(office.store, `${paymentsOf(office.store, 1)[0]?.id}`, act)
+    north.pay(0)
+    north.pay(1)
+    closeCell(office.store, 'North', act)
+    complain()
+    office.decide(1, 'unpaid')
+    office.read(north.report())
+    expect(office.decide(0, 'unpaid')).to.contain('reported this voucher as paid')
+    expect(office.decide(1, 'unpaid')).to.include({ hasMoved: false, state: 'paid' })
+    complain()
+    expect(office.decide(0, 'unpaid')).to.include({ state: 'refused' })
+  })
+
+  function restoreBeforeMove({ store, cashier, read, importList, issue, states }: Office) {
+    const first = cashier()
+    first.end(300)
+    read(first.report())
+    // PostgreSQL skips the numbers of imports that were undone.
+    const newest = () => store.get<{ last: number }>('SELECT max(number) AS last FROM imports')?.last ?? 0
+    const move = (cell: string) => {
+      importList('cash', [cell])
+      issue({ number: newest() })
+    }
+    const south = attempt(store, true, () => {
+      move('South')
+      return cashier('South', newest()).release()
+    })
+    south.pay(0)
+    const bring = (report: Report) => takeFiles(store, [{ name: 'report', text: JSON.stringify(report) }], AT)
+    const byPhone = () =>
+      attempt(store, true, () => {
+        importList('mobile-money')
+        return send(store, newest(), AT)
+      })
+    bring(makeReport({ ...south.phone, secret: newSecret() }, south.book))
+    expect(byPhone, "a stranger's report").not.to.throw()
+    expect(bring(south.report()).refused).to.have.length(1)
+    for (const retry of [byPhone, () => move('North'), () => leaveUnpaidToEscrow(store, 1)])
+      expect(() => attempt<unknown>(store, true, retry)).to.throw('which this ledger lacks')
+    attempt(store, true, () => {
+      closeCell(store, 'South', act)
+      expect(byPhone, 'a closed cell').not.to.throw()
+    })
+    move('South')
+    bring(south.report())
+    expect([states(newest()), leaveUnpaidToEscrow(store, 1).length]).to.deep.equal(['paid', 2])
+  }
+
+  it('retries no voucher while a cell has a list that a restored ledger lacks', () => restoreBeforeMove(office))
+
+  it('tells the donor of cash that is short, paid twice or disputed', () => {
+    const clone = office.cashier().release()
+    const notes = () =>
+      ledgerReportFiles(describeLedger(office.store, { at: AT }))
+        .get('report.html')
+        ?.match(/(?<=North, import 1: )[^<]+/g)
+    north.pay(0)
+    north.pay(1)
+    office.read(north.report())
+    expect(notes()).to.equal(null)
+    north.end(70)
+    office.read(north.report())
+    takeComplaint(office.store, `${north.vouchers[1]}`, act)
+    expect(notes()).to.deep.equal(['30 KES short at the final count', '1 open complaint'])
+    office.decide(1, 'unpaid')
+    clone.pay(0, NOW + 1)
+    office.read(clone.report())
+    expect(notes()).to.deep.equal([
+      '100 KES paid again for vouchers that were paid already',
+      '100 KES recorded by the cashier, and found unpaid',
+    ])
+  })
+
   async function textCarryAndErase({ store, issued, cashier, states, status, decide }: Office) {
     const own = cashier().release()
     const texts: string[] = []
@@ -194,6 +292,7 @@ describe('cash in the ledger', () => {
     try {
       const shared = openOffice(store)
       shared.issue()
+      attempt(store, true, () => restoreBeforeMove(shared))
       await textCarryAndErase(shared)
     } finally {
       store.close()

@@ -138,6 +138,7 @@ const WITHOUT_PEOPLE = [
   'access_log',
   'approvers',
   'cash_cells',
+  'cash_missing_lists',
   'cash_office',
   'cash_parts',
   'column_mappings',

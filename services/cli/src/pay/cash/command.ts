@@ -81,7 +81,7 @@ export const cashCommands = group('Pay cash against vouchers where the network i
   complain: action({
     description: 'Record the complaint of a household that shows its voucher, and say what the ledger knows',
     example: 'CODE --reason "the cashier gave nothing"',
-    args: { voucher: requiredList('voucher', 'The code on the voucher') },
+    args: { voucher: requiredList('voucher', "The code on the voucher, or its payment's ID") },
     options: reasonOptions,
     run: async ({ voucher, ...options }) => (await follow()).complain(voucher.join(' '), options),
   }),

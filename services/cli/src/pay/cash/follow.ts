@@ -1,10 +1,12 @@
 /** The officer's steps once the cells pay. */
+
 import path from 'node:path'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { takeComplaint } from '@nexus/payments/cash/complaints'
 import { leaveUnpaidToEscrow, payeesTable, proofFiles } from '@nexus/payments/cash/escrow'
 import { closeCell, type Delivered, takeFiles } from '@nexus/payments/cash/reports'
+import { duplicateVouchers } from '@nexus/payments/cash/retries'
 import { describeList, householdsTable, issuedLists, type ListStatus } from '@nexus/payments/cash/status'
 import { currencyDecimals, moneyText } from '@nexus/payments/currency'
 import { attempt, type PaymentState } from '@nexus/payments/ledger'
@@ -17,9 +19,20 @@ import type { escrowOptions, reasonOptions, showOptions } from './fields.ts'
 function statusText(status: ListStatus): string {
   const { currency, cash, local } = status
   const money = (amount: string) => moneyText(scaleDecimal(amount, currencyDecimals(currency)), currency)
+  const notes = {
+    paid: '',
+    unpaid: status.retried > 0 ? `; ${status.retried} retried in a later import` : '',
+    unknown: status.stage === 'closed' ? '; two people must decide' : '',
+    open: '',
+  }
   const states = (['paid', 'unpaid', 'unknown', 'open'] as const)
     .filter(state => status[state].households > 0)
-    .map((state): Row => [state, `${count(status[state].households, 'household')}, ${money(status[state].amount)}`])
+    .map(
+      (state): Row => [
+        state,
+        `${count(status[state].households, 'household')}, ${money(status[state].amount)}${notes[state]}`,
+      ],
+    )
   const parts = [`${money(cash.paidOut)} paid out`]
   if (cash.counted !== null) parts.push(`${money(cash.counted)} counted`)
   if (Number(cash.unaccounted) !== 0)
@@ -32,6 +45,10 @@ function statusText(status: ListStatus): string {
   return rows(`${status.cell}, import ${status.import}, until ${status.expires}: ${status.stage}`, [
     ...states,
     ['cash', `${money(cash.given)} = ${parts.join(' + ')}`],
+    ...listed(
+      'overruled',
+      Number(cash.overruled) > 0 ? [`${money(cash.overruled)} of what was paid out, found unpaid`] : [],
+    ),
     ...listed('local', released),
     ...listed('look at', status.problems),
   ])
@@ -52,7 +69,11 @@ export async function readReports(names: readonly string[], options: TrialOption
     attempt(store, dryRun, () => {
       const { taken, incomplete, refused } = takeFiles(store, files, now())
       const lists = issuedLists(store)
-        .filter(issued => taken.some(one => one.import === issued.import && one.cell === issued.list.cell))
+        .filter(
+          issued =>
+            duplicateVouchers(store, issued.id).length > 0 ||
+            taken.some(one => one.import === issued.import && one.cell === issued.list.cell),
+        )
         .map(issued => describeList(store, issued, now()))
       return { taken, incomplete, refused: [...unreadable, ...refused], lists, dryRun }
     }),
@@ -111,7 +132,7 @@ export function close(name: string, options: ReasonOptions & TrialOptions): void
 
 const DECIDE = 'two people look into it, and record paid or unpaid in decisions.csv'
 const NEXT: Partial<Record<PaymentState, string>> = {
-  sent: `no report has it yet, so the household can try its cell. After the cell's report, ${DECIDE}`,
+  sent: 'no report has it yet, so the household can try its cell. If a report then calls it paid, record the complaint again',
   refused: 'this voucher pays no more. If nothing has replaced it, import the household again with --retry',
 }
 

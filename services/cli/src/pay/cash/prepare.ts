@@ -1,4 +1,5 @@
 /** The officer's steps until the cells can pay. */
+
 import path from 'node:path'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { ExitCode, inputError } from '@nexus/kit/errors'
@@ -6,6 +7,7 @@ import { shortId } from '@nexus/payments/cash/codes'
 import { issueLists, releaseLists, sealForPhone } from '@nexus/payments/cash/issue'
 import { readLocalPlan } from '@nexus/payments/cash/local-rules'
 import { addCell, type Issued, requireLists } from '@nexus/payments/cash/office'
+import { duplicateWarnings } from '@nexus/payments/cash/retries'
 import { householdsTable } from '@nexus/payments/cash/status'
 import { cardSlips, slipsPage, textVouchers, voucherSlips } from '@nexus/payments/cash/vouchers'
 import { moneyText } from '@nexus/payments/currency'
@@ -81,9 +83,11 @@ export async function handOutVouchers(number: number, options: VoucherOptions): 
     const lists = requireLists(store, number, options.cell)
     const files = out === undefined ? [] : await print(store, lists, out, options)
     const texts = gateway === undefined ? null : await text(store, lists, gateway, options)
-    emit(options.json === true, { files, texts }, () =>
+    const warnings = lists.flatMap(issued => duplicateWarnings(store, issued))
+    emit(options.json === true, { files, texts, warnings }, () =>
       lines(
         ...files,
+        ...warnings.map(warning => `Left out one voucher. ${warning}`),
         files.length > 0 &&
           'Print the pages, and delete them: each code is worth its amount. The tables say who gets which number',
         texts !== null &&
@@ -136,11 +140,19 @@ export async function release(number: number, options: Input<typeof releaseOptio
   if (out) await requireAbsent(out)
   const request = { number, cells, approvedBy, reason, by: nameOf(options.by), at: now() }
   const codes = withLedgerOf(options, store => releaseLists(store, request))
-  const slips = codes.map(({ cell, code }) => ({ heading: 'Release code', title: cell, advice: reason, code }))
+  const slips = codes.map(({ cell, code, warnings }) => ({
+    heading: 'Release code',
+    title: cell,
+    advice: [reason, ...warnings].join('. '),
+    code,
+  }))
   if (out) await writePrivate(out, slipsPage('Release codes', slips))
   emit(options.json === true, { number, codes }, () =>
     lines(
-      ...codes.map(({ cell, code }) => `${cell}: ${code}`),
+      ...codes.flatMap(({ cell, code, warnings }) => [
+        `${cell}: ${code}`,
+        ...warnings.map(warning => `Send with it: ${warning}`),
+      ]),
       'Send each cashier their code by SMS, radio or on paper',
     ),
   )
