@@ -13,7 +13,8 @@ import { type RouteName, routes, type StudioAnswer, type StudioRequest } from '.
 import { describeSources, fetchPlaceHistory, fetchRiver } from './publishers.ts'
 import { indexSeasons, type ReadingDeps, readProgress, rehearseListed } from './readings.ts'
 
-const MAX_BODY_BYTES = 65_536
+/** The feed of a learned model can have 100 kB. */
+const MAX_BODY_BYTES = 262_144
 const MAX_CONCURRENT = 4
 
 /** @throws NexusError `bad-config` */
