@@ -3,6 +3,7 @@ import { SuiteProvider } from './chain/suite.tsx'
 import { pages } from './pages.ts'
 import { type Route, useRoute } from './route.ts'
 import { Boundary } from './ui/boundary.tsx'
+import { hasWrongChecksum } from './ui/checksum.ts'
 import { Frame } from './ui/frame.tsx'
 import { Freshness } from './ui/freshness.tsx'
 import { Loading } from './ui/loading.tsx'
@@ -13,6 +14,7 @@ import { type Language, languages, useWords } from './words/words.tsx'
 export function App() {
   const { say, language, choose } = useWords()
   const route = useRoute()
+  const isMistyped = window.location.hash.split(/[/?]/).some(hasWrongChecksum)
   return (
     <>
       <header>
@@ -35,9 +37,7 @@ export function App() {
       </header>
       <SectionNavigation />
       <Frame route={route}>
-        <SuiteProvider>
-          <Screen {...route} />
-        </SuiteProvider>
+        <SuiteProvider>{isMistyped ? <h1>{say('address.checksum')}</h1> : <Screen {...route} />}</SuiteProvider>
       </Frame>
       <footer>
         <SuiteProvider isQuiet>

@@ -225,6 +225,22 @@ describe('the page of a decision', () => {
     expect((await nvm.decisionOf(third.id)).abstain).to.equal(1 << 5)
   })
 
+  it('takes the votes of three seats without a reload', async () => {
+    const { id } = await nvm.open(2, 'at one table', decision.calls)
+    await page.goto(`${session.run.url}/#/decision/${id}`)
+    await says('at one table')
+    for (const seat of accounts.seats.slice(0, 3)) {
+      wallet.privateKey = seat.privateKey
+      await voteYes()
+      await says('Signed, and not sent yet.')
+      wallet.privateKey = accounts.sponsor.privateKey
+      await page.getByRole('button', { name: 'Send with Test Wallet' }).click()
+      await says('Your vote is on the chain and counts.')
+      await page.getByRole('button', { name: 'Close' }).click()
+    }
+    expect((await nvm.decisionOf(id)).yes).to.equal(0b111)
+  })
+
   it('shows an allowance as money, and writes out the bidi controls of the rationale', async () => {
     const { nxUSD = '0x' } = session.run.manifest.assets
     const spender = accounts.keeper.address

@@ -148,6 +148,9 @@ describe('the pages about money', () => {
       const before = await balances()
       await open('/claim', phone, accounts.sponsor.privateKey)
       await choose('list.json', listText(list))
+      await page.getByRole('textbox').fill('0x976EA74026E726554dB657fA54763abd0C3a0aa8')
+      await press('Show')
+      await says('its checksum is wrong')
       await page.getByRole('textbox').fill(getAddress(list.entries[1]?.account ?? '0x'))
       await press('Show')
       await press('Continue with Test Wallet')
@@ -173,7 +176,7 @@ describe('the pages about money', () => {
       await open(`/pool/${session.run.manifest.pools['season']}`, phone, depositor.privateKey)
       await page.getByRole('radio', { name: /Junior/ }).check()
       await page.getByRole('textbox').fill('5000')
-      await says('You put in 5,000 nxUSD')
+      await says('You will put in 5,000 nxUSD')
       let late = 1 // the endpoint lags: at first it does not know the transaction
       await changeAnswers(page, session.run.rpcUrl, ({ method }, result) =>
         method === 'eth_getTransactionReceipt' && late-- > 0 ? null : result,

@@ -118,6 +118,27 @@ describe('paying on the web pages', () => {
     expect(sent()).to.equal(1)
   })
 
+  it('refuses a wrong checksum in a link and in the search, and takes capitals', async () => {
+    const mistyped = '0x976EA74026E726554dB657fA54763abd0C3a0aa8'
+    await open(`${url}/#/account/${mistyped}`)
+    await says('its checksum is wrong')
+    await page.goto(`${url}/#/`)
+    const search = page.getByLabel('Place or name')
+    await search.fill(mistyped)
+    await search.press('Enter')
+    await says('its checksum is wrong', '.hero')
+    await search.fill(`0x${buyer.address.slice(2).toUpperCase()}`)
+    await search.press('Enter')
+    await page.waitForURL(`${url}/#/account/${buyer.address}`)
+  })
+
+  it('gives a deadline with its time of day, where the reader is', async () => {
+    page = await browser.newPage({ locale: 'en-KE', timezoneId: 'Africa/Nairobi', ...phone })
+    view = page
+    await page.goto(`${url}/#/pool/${site.poolId}`)
+    await says('1 Feb 2018, 03:00', '.stats')
+  })
+
   it('refuses a wrong checksum and "0,500" at their fields, and offers window.ethereum', async () => {
     const mistyped = '0x976EA74026E726554dB657fA54763abd0C3a0aa8'
     await open(cover(`amount=100&for=${mistyped}`), { announces: false })

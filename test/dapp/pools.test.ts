@@ -75,7 +75,7 @@ describe('the pages of pools and their covers', () => {
     )
     await says('does not know who opened this one')
     await page.getByLabel('Amount').fill('50,000.50')
-    await says('You put in 50,000.50 nxUSD')
+    await says('You will put in 50,000.50 nxUSD')
     await press('Continue with Test Wallet')
     await says('Your 50,000.50 nxUSD arrived in the pool.')
     expect(await unitsOf(pool.poolId, depositor.address)).to.equal(50_000_500_000n)

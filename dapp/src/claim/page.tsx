@@ -2,6 +2,7 @@ import { claimText, readClaim } from '@nexus/cover/terms/distribution/list'
 import { useState } from 'react'
 import { isAddress } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
+import { hasWrongChecksum } from '../ui/checksum.ts'
 import { Lookup } from '../ui/form.tsx'
 import { Headline } from '../ui/headline.tsx'
 import { fromLink, inLink } from '../ui/link.ts'
@@ -47,17 +48,18 @@ function OpenList() {
 /** One household by its account, or all of them. */
 function Households({ file }: { file: ClaimFile }) {
   const { say } = useMoneyWords()
-  const [isUnknown, setUnknown] = useState(false)
+  const [problem, setProblem] = useState<'address.checksum' | 'claim.not-in-list'>()
   const claims = allClaims(file)
   const find = (account: string) => {
+    if (hasWrongChecksum(account)) return setProblem('address.checksum')
     const claim = isAddress(account, { strict: false }) ? claimFor(file, account) : null
-    setUnknown(!claim)
+    setProblem(claim ? undefined : 'claim.not-in-list')
     if (claim) window.location.hash = `/claim/${inLink(claimText(claim))}`
   }
   return (
     <>
       <Lookup label={say('claim.account')} find={find}>
-        {isUnknown && <p>{say('claim.not-in-list')}</p>}
+        {problem && <p key={problem}>{say(problem)}</p>}
       </Lookup>
       <h2>{say('claim.all', { households: householdsIn(claims) })}</h2>
       <Pay claims={claims} />
@@ -87,7 +89,7 @@ function SharePage({ code }: { code: string }) {
       <Facts
         rows={[
           [say('claim.to'), <code key="account">{account}</code>],
-          !isOver && [say('claim.until'), formats.day(locale, claimsEndAt)],
+          !isOver && [say('claim.until'), formats.moment(locale, claimsEndAt)],
         ]}
       />
       {(dueAssets > 0n || sentBefore(suite, payName([claim])) !== null) && (

@@ -107,7 +107,12 @@ export function Vote({ decision, choice, isCautious, voted }: VoteProps) {
     })
 
   return (
-    <Dialog button={say(`vote.${choice}`)} title={say(`vote.${choice}-title`)} isMain={isCautious && choice === 'veto'}>
+    <Dialog
+      button={say(`vote.${choice}`)}
+      title={say(`vote.${choice}-title`)}
+      isMain={isCautious && choice === 'veto'}
+      closed={() => setStep(now => (now.kind === 'done' ? { kind: 'write' } : now))}
+    >
       <div className={isCautious && choice === 'yes' ? 'cautious' : ''}>
         {choice === 'yes' && <Warnings effects={decision.effects} />}
         {choice === 'yes' && <EffectWarnings effects={decision.effects} />}

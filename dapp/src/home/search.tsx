@@ -5,6 +5,7 @@ import { useState } from 'react'
 import { getAddress, type Hex, isAddress, isHash } from 'viem'
 import type { Suite } from '../chain/open.ts'
 import { useSuite } from '../chain/suite.tsx'
+import { hasWrongChecksum } from '../ui/checksum.ts'
 import { Lookup } from '../ui/form.tsx'
 import { Links } from '../ui/lists.tsx'
 import { Loading } from '../ui/loading.tsx'
@@ -17,9 +18,10 @@ export function Search() {
   const { say } = words
   const suite = useSuite()
   const { client } = suite
-  const [found, setFound] = useState<readonly Named[] | 'looking' | 'failed'>()
+  const [found, setFound] = useState<readonly Named[] | 'looking' | 'failed' | 'mistyped'>()
 
   async function find(text: string) {
+    if (hasWrongChecksum(text)) return setFound('mistyped')
     const [, linked] = /#(\/.+)$/.exec(text) ?? []
     const place = linked ?? (await placeOf(text))
     if (place) {
@@ -51,6 +53,7 @@ export function Search() {
   return (
     <Lookup label={say('search.label')} dir="auto" find={text => find(text).catch(() => setFound('failed'))}>
       {found === 'failed' && <p role="alert">{say('problem.unreachable')}</p>}
+      {found === 'mistyped' && <p role="alert">{say('address.checksum')}</p>}
       {found === 'looking' && <Loading />}
       {typeof found === 'object' && (
         <Links

@@ -76,7 +76,7 @@ export function CoverCard({ offer }: { offer: OfferDescription }) {
       <p className="source">
         {say('document.seller')}: <Seller pool={pool} /> ·{' '}
         {say(isUpcoming ? 'cover.from' : 'cover.until', {
-          day: formats.day(locale, isUpcoming ? pool.startsAt : offer.saleEndsAt),
+          day: formats.moment(locale, isUpcoming ? pool.startsAt : offer.saleEndsAt),
         })}
       </p>
     </Card>

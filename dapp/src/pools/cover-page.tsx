@@ -124,7 +124,7 @@ function CoverView({ cover, query, changed }: { cover: CoverDescription; query: 
           resultStat(words, cover),
           ...stats,
           { label: say('document.seller'), value: <Seller pool={pool} /> },
-          !isClosed && { label: say('stat.until'), value: formats.day(locale, cover.saleEndsAt) },
+          !isClosed && { label: say('stat.until'), value: formats.moment(locale, cover.saleEndsAt) },
         ]}
       />
       {cover.status === 'paid' && cover.refundAssets > 0n && <p role="note">{say('basket.refund')}</p>}

@@ -10,7 +10,7 @@ export function PoolDates({ pool, maturity }: { pool: PoolDescription; maturity:
   const { say, locale } = usePoolsWords()
   const day = (at: number) => formats.day(locale, at)
   const step = (title: string, at: number) =>
-    ({ title, time: day(at), state: at <= pool.readAt ? 'done' : 'upcoming' }) as const
+    ({ title, time: formats.moment(locale, at), state: at <= pool.readAt ? 'done' : 'upcoming' }) as const
   return (
     <Card title={say('dates.title')}>
       <Timeline

@@ -43,7 +43,7 @@ export function PoolCard({ pool }: { pool: PoolDescription }) {
         rows={[
           [say('stat.capital'), formats.amount(locale, pool.capitalAssets, pool.asset)],
           [say('document.seller'), <Seller key="seller" pool={pool} />],
-          isFunding && [say('stat.deposits'), formats.day(locale, pool.startsAt)],
+          isFunding && [say('stat.deposits'), formats.moment(locale, pool.startsAt)],
           whole?.maturity && [say('stat.back'), formats.day(locale, whole.maturity.earliestAt)],
         ]}
       />

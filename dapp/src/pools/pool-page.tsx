@@ -74,7 +74,7 @@ export function OfferPoolPage({ id }: { id: Hex }) {
         items={[
           { label: say('stat.capital'), value: amount(pool.capitalAssets) },
           { label: say('document.seller'), value: <Seller pool={pool} /> },
-          isFunding && { label: say('stat.deposits'), value: formats.day(locale, pool.startsAt) },
+          isFunding && { label: say('stat.deposits'), value: formats.moment(locale, pool.startsAt) },
           whole?.maturity && { label: say('stat.back'), value: formats.day(locale, whole.maturity.earliestAt) },
         ]}
       />

@@ -137,7 +137,7 @@ export function BuyWithTokens({ cover, proposed, changed }: BuyProps) {
           <p>
             {cancellationEndsAt !== null
               ? say('buy.cancel', {
-                  day: formats.day(locale, cancellationEndsAt),
+                  day: formats.moment(locale, cancellationEndsAt),
                   part: formats.percent(locale, BigInt(ALL_BPS - cancelFeeBps) * 10n ** 14n),
                 })
               : say('buy.no-cancel')}

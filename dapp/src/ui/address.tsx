@@ -2,11 +2,12 @@ import { useState } from 'react'
 import { type Address, getAddress, isAddress, zeroAddress } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { useMoneyWords } from '../words/money/texts.ts'
+import { hasWrongChecksum } from './checksum.ts'
 import { Field } from './form.tsx'
 
 /** @returns null for what is no address, has a wrong checksum, or is the zero address */
 export const addressIn = (text: string): Address | null =>
-  isAddress(text) && text !== zeroAddress ? getAddress(text) : null
+  isAddress(text, { strict: false }) && !hasWrongChecksum(text) && text !== zeroAddress ? getAddress(text) : null
 
 interface AddressProps {
   label: string
@@ -26,8 +27,8 @@ export function AddressField({ initial = '', changed, ...field }: AddressProps) 
   const [text, setText] = useState(initial)
   const typed = text.trim()
   const address = addressIn(typed)
-  const isMistyped = typed !== zeroAddress && isAddress(typed, { strict: false })
-  const problem = typed === '' || address ? '' : say(isMistyped ? 'address.checksum' : 'address.unreadable')
+  const problem =
+    typed === '' || address ? '' : say(hasWrongChecksum(typed) ? 'address.checksum' : 'address.unreadable')
   const known = address && names[address.toLowerCase()]
   return (
     <Field

@@ -8,11 +8,12 @@ export interface DialogProps {
   title?: string
   /** Whether it is what most people come for. */
   isMain?: boolean
+  closed?(): void
   children: ReactNode
 }
 
 /** A button that opens a dialog. The heading gets the focus, so that people begin to read at the top. */
-export function Dialog({ button, title = button, isMain = false, children }: DialogProps) {
+export function Dialog({ button, title = button, isMain = false, closed, children }: DialogProps) {
   const { say } = useWords()
   const id = useId()
   const dialog = useRef<HTMLDialogElement>(null)
@@ -21,7 +22,7 @@ export function Dialog({ button, title = button, isMain = false, children }: Dia
       <button type="button" className={isMain ? 'main' : ''} onClick={() => dialog.current?.showModal()}>
         {button}
       </button>
-      <dialog ref={dialog} aria-labelledby={id}>
+      <dialog ref={dialog} aria-labelledby={id} onClose={closed}>
         <h2 id={id} tabIndex={-1} ref={heading => heading?.setAttribute('autofocus', '')}>
           {title}
         </h2>

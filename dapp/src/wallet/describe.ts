@@ -1,5 +1,7 @@
 /** Describes calls from their bytes, and results from their events. Nothing here sees a form. */
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { grievanceLedgerAbi } from '@nexus/chain/abi/GrievanceLedger'
+import { respondentBondsAbi } from '@nexus/chain/abi/RespondentBonds'
 import { assetAt } from '@nexus/cover/onchain/asset'
 import { assetOfPool, capitalIdsOf, coverAt, poolIdOf } from '@nexus/cover/onchain/pools/read'
 import { premiumOf, subsidyOf } from '@nexus/cover/onchain/pools/shares'
@@ -39,10 +41,25 @@ function holderFact(holders: readonly Address[]): Fact {
 
 export async function describeCall(suite: Suite, call: Call): Promise<CallSummary> {
   const data = dataOf(call)
-  const known = isPools(suite, call.address)
-    ? await describePoolCall(suite, data)
-    : await describeTokenCall(suite, call.address, data)
-  return known ?? describeAnyCall(call, data)
+  return (await describeKnownCall(suite, call.address, data)) ?? describeAnyCall(suite, call, data)
+}
+
+function describeKnownCall(suite: Suite, address: Address, data: Hex): Promise<CallSummary | null> {
+  const { grievance } = suite.manifest
+  if (isPools(suite, address)) return describePoolCall(suite, data)
+  if (grievance && isAddressEqual(address, grievance.respondents))
+    return describeBondCall(suite, grievance.ledger, data)
+  return describeTokenCall(suite, address, data)
+}
+
+async function describeBondCall(suite: Suite, ledger: Address, data: Hex): Promise<CallSummary | null> {
+  const { functionName, args } = decodeFunctionData({ abi: respondentBondsAbi, data })
+  if (functionName === 'commit') return { action: 'commit', facts: [{ label: 'until', at: args[0] }] }
+  if (functionName !== 'bondFor') return null
+  const [account, assets] = args
+  const token = await suite.client.readContract({ address: ledger, abi: grievanceLedgerAbi, functionName: 'asset' })
+  const amount: Fact = { label: 'amount', assets: `${assets}`, unit: await assetAt(suite, token) }
+  return { action: 'bond', facts: [amount, { label: 'spender', account }] }
 }
 
 async function describeTokenCall(suite: Suite, token: Address, data: Hex): Promise<CallSummary | null> {
@@ -114,13 +131,28 @@ async function describePurchase(
   }
 }
 
-function describeAnyCall({ address, abi }: Call, data: Hex): CallSummary {
+/** A function of the same name in another contract gets no words. */
+function publishingStep({ manifest }: Suite, address: Address, functionName: string) {
+  const products = manifest.contracts?.['CoverProducts']
+  const steps = [
+    ['feed', manifest.termsStore, 'publishFeed'],
+    ['formula', manifest.termsStore, 'publishFormula'],
+    ['product', products, 'publish'],
+    ['document', products, 'publishDocument'],
+    ['pool', manifest.contracts?.['CoverPools'], 'openPool'],
+  ] as const
+  return steps.find(([, at, name]) => name === functionName && at && isAddressEqual(at, address))?.[0]
+}
+
+function describeAnyCall(suite: Suite, { address, abi }: Call, data: Hex): CallSummary {
   const clip = (text: string) => (text.length > MAX_ARGUMENT_LENGTH ? `${text.slice(0, MAX_ARGUMENT_LENGTH)}…` : text)
   const contract: Fact = { label: 'contract', account: address }
   const item = abi.find(one => one.type === 'function' && data.startsWith(toFunctionSelector(one)))
   if (item?.type !== 'function') return { action: 'other', facts: [contract], details: clip(data) }
   const { args = [] } = decodeFunctionData({ abi: [item], data })
   const details = item.inputs.map(({ name, type }, n) => `${name || type}: ${clip(stringify(args[n]))}`).join('\n')
+  const action = publishingStep(suite, address, item.name)
+  if (action) return { action, facts: [], details }
   return { action: 'other', facts: [{ label: 'function', text: item.name }, contract], details }
 }
 

@@ -30,6 +30,7 @@ export function Facts({ facts }: { facts: readonly Fact[] }) {
           <dd translate="no">
             {'account' in fact && <AccountValue address={fact.account} />}
             {'assets' in fact && <bdi>{formats.amount(locale, BigInt(fact.assets), fact.unit)}</bdi>}
+            {'at' in fact && <bdi>{formats.moment(locale, fact.at)}</bdi>}
             {'text' in fact && <bdi>{fact.text}</bdi>}
           </dd>
         </div>
@@ -49,7 +50,7 @@ export function Confirmation({ summary: { account, calls } }: { summary: Summary
         {steps.map(({ step, action, facts, details }) => (
           <li key={step}>
             {say(`confirm.${action}`)}
-            <Facts facts={facts} />
+            {facts.length > 0 && <Facts facts={facts} />}
             {details && (
               <details>
                 <summary>{say('confirm.details')}</summary>

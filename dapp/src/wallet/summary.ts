@@ -6,12 +6,29 @@ export type Fact =
   | { label: 'from' | 'holder' | 'owner' | 'to' | 'spender' | 'contract'; account: Address }
   | { label: 'price' | 'sum' | 'amount' | 'limit'; assets: string; unit: Unit }
   | { label: 'holders' | 'function' | 'phone' | 'seller'; text: string }
+  | { label: 'until'; at: number }
 
 /** One call, as its bytes say. */
 export interface CallSummary {
-  action: 'approve' | 'transfer' | 'buy' | 'junior' | 'senior' | 'cancel' | 'collect' | 'subsidy' | 'other'
+  action:
+    | 'approve'
+    | 'transfer'
+    | 'buy'
+    | 'junior'
+    | 'senior'
+    | 'cancel'
+    | 'collect'
+    | 'subsidy'
+    | 'bond'
+    | 'commit'
+    | 'feed'
+    | 'formula'
+    | 'product'
+    | 'document'
+    | 'pool'
+    | 'other'
   facts: Fact[]
-  /** The arguments of a call that has no words of its own. */
+  /** The arguments of a call whose facts do not say them. */
   details?: string
 }
 

@@ -42,6 +42,7 @@ const date = (seconds: number) => new Date(seconds * 1000)
 export const day = (locale: string, seconds: number): string =>
   new Intl.DateTimeFormat(locale, { dateStyle: 'long' }).format(date(seconds))
 
+/** Use it for deadlines: people take a day alone to include its evening. */
 export const moment = (locale: string, seconds: number): string =>
   new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' }).format(date(seconds))
 

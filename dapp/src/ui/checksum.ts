@@ -1,0 +1,5 @@
+import { getAddress, isAddress } from 'viem'
+
+/** Only an address in mixed case has a checksum (EIP-55). */
+export const hasWrongChecksum = (text: string): boolean =>
+  isAddress(text, { strict: false }) && /[a-f]/.test(text) && /[A-F]/.test(text) && getAddress(text) !== text
