@@ -17,7 +17,7 @@ import { Table } from '../ui/table.tsx'
 import { Sending } from '../wallet/sending.tsx'
 import * as formats from '../words/formats.ts'
 import { compute } from './compute.ts'
-import type { Batch } from './engine/members.ts'
+import type { Batch, MembersTable } from './engine/members.ts'
 import { isPlan, offerName } from './offers.ts'
 import { explained } from './parts/explained.ts'
 import { FileField, type OpenedFile } from './parts/fields.tsx'
@@ -90,7 +90,7 @@ export function MembersPage({ coverId }: { coverId: Hex }) {
   const { config } = useSuite()
   const { data: offer, pending, again } = useLive(`members ${coverId}`, suite => readOffer(suite, coverId))
   const [input, setInput] = useState<Input>({ file: null, sum: '', buysAgain: false })
-  const [table, setTable] = useState<{ batches: Batch[]; insured: number }>()
+  const [table, setTable] = useState<MembersTable>()
   const { run, status } = useTask()
   if (!offer) return pending
   const { pool } = offer
@@ -136,9 +136,12 @@ export function MembersPage({ coverId }: { coverId: Hex }) {
             value={input.sum}
             changed={sum => change({ sum })}
           />
-          {(input.buysAgain || Boolean(table?.insured)) && (
+          {(input.buysAgain || Boolean(table?.insured || table?.partlyInsured)) && (
             <div className="warning">
-              {table && <p key={table.insured}>{say('members.insured', { count: table.insured })}</p>}
+              {table && table.insured > 0 && <p>{say('members.insured', { count: table.insured })}</p>}
+              {table && table.partlyInsured > 0 && !input.buysAgain && (
+                <p>{say('members.partly', { count: table.partlyInsured })}</p>
+              )}
               <label className="tick">
                 <input
                   type="checkbox"
@@ -190,6 +193,11 @@ function Purchase({ offer, batch, changed }: { offer: OfferDescription; batch: B
           { label: say('poster.pay'), value: amount(premium - subsidyOf(premium, subsidy?.bps ?? 0)), tone: 'accent' },
         ]}
       />
+      {total(batch.sums) > offer.capacityAssets && (
+        <p role="note" key={`${offer.capacityAssets}`}>
+          {say('members.too-much', { amount: amount(offer.capacityAssets) })}
+        </p>
+      )}
       {beyondBonds && <p role="note">{say('plan.trial')}</p>}
       {'members' in batch && (
         <details>

@@ -29,7 +29,9 @@ export function Publish({ checked, back }: { checked: CheckedPool; back(): void 
   useEffect(() => start.current?.focus(), [])
   const isPlan = checked.budgets.length > 0
   async function plan(account: Address) {
-    const { calls, poolId } = await explained(compute('preparePool', config, checked, account))
+    const { calls, poolId } = await explained(compute('preparePool', config, checked, account), {
+      'too-late': say('failure.too-late'),
+    })
     rememberPool(poolId, checked.budgets)
     if (calls.length > 0) return calls
     setOpenPoolId(poolId)

@@ -8,7 +8,8 @@ import { useStudioWords } from '../words.ts'
 export function KeyFigures({ backtest, premium, premiumPercent, expectedLoss, currency }: Priced) {
   const { say, locale } = useStudioWords()
   const { paid, counted, years, basisRisk } = backtest
-  const rounded = (value: number) => formats.number(locale, value.toFixed(2))
+  // Rounds down, as the command does. The spare digits absorb the error of a float.
+  const rounded = (value: number) => formats.number(locale, value.toFixed(backtest.limit.decimals + 6).slice(0, -6))
   const { low, high } = backtest.expectedLoss
   return (
     <Stats
@@ -32,7 +33,9 @@ export function KeyFigures({ backtest, premium, premiumPercent, expectedLoss, cu
         {
           label: say('risk.title'),
           value: basisRisk?.compared ? say('studio.of', { part: basisRisk.unpaid, all: basisRisk.losses }) : '–',
-          hint: basisRisk?.compared ? say('risk.unpaid', { count: basisRisk.withoutLoss }) : say('risk.unknown'),
+          hint: basisRisk?.compared
+            ? say('risk.unpaid', { count: basisRisk.withoutLoss, seasons: basisRisk.compared })
+            : say('risk.unknown'),
           tone: basisRisk?.unpaid ? 'warm' : undefined,
         },
       ]}

@@ -12,9 +12,12 @@ import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, keccak256, stringify, toBytes } from 'viem'
 import { clientFor, type Site } from './site.ts'
 
-/** One transaction: members who each hold their own cover, or one cover for a distribution list. */
+/**
+ * One transaction: members who each hold their own cover, or one cover for a distribution list.
+ * `rows` have the sums of the table, and `members` what is bought.
+ */
 export type Batch = { id: Hex; count: number; sums: bigint[] } & (
-  | { members: Member[]; buysAgain: boolean }
+  | { rows: Member[]; members: Member[]; buysAgain: boolean }
   | { households: unknown }
 )
 
@@ -29,12 +32,19 @@ export interface MembersFile {
   buysAgain: boolean
 }
 
+export interface MembersTable {
+  batches: Batch[]
+  /** How many members have their whole sum already, and how many a part of it. */
+  insured: number
+  partlyInsured: number
+}
+
 const MAX_BATCHES = 20
 
 const hashOf = (value: unknown) => keccak256(toBytes(stringify(value)))
 
-/** Strangers can buy a tiny cover for anyone, so only a member's whole sum counts as bought. */
-async function readBought(site: Site, coverId: Hex): Promise<(member: Member) => boolean> {
+/** The part of a member's sum that nobody has bought yet. */
+async function readMissing(site: Site, coverId: Hex): Promise<(member: Member) => bigint> {
   const { client, manifest } = await connect(clientFor(site), site.manifest)
   const filter = {
     ...coverPoolsOf(manifest),
@@ -48,18 +58,26 @@ async function readBought(site: Site, coverId: Hex): Promise<(member: Member) =>
     add(args.holder, args.coverAssets)
   for (const { args } of await readEvents(client, { ...filter, eventName: 'CoverCancelled' }))
     add(args.holder, -args.coverAssets)
-  return ({ holder, sumInsuredAssets }) => (held.get(holder) ?? 0n) >= sumInsuredAssets
+  return ({ holder, sumInsuredAssets }) => {
+    const bought = held.get(holder) ?? 0n
+    if (bought >= sumInsuredAssets) return 0n
+    return bought > 0n ? sumInsuredAssets - bought : sumInsuredAssets
+  }
 }
 
 /** @throws Refusal for a wrong row; NexusError `bad-list`, `bad-amount`, `bad-members` */
-export async function readBatches(site: Site, file: MembersFile): Promise<{ batches: Batch[]; insured: number }> {
+export async function readBatches(site: Site, file: MembersFile): Promise<MembersTable> {
   const { name, bytes, unit, assets } = file
   if (/\.json$/i.test(name)) {
     const households: unknown = JSON.parse(new TextDecoder().decode(bytes))
     const { terms, entries } = readList(households)
     if (assets === null)
       throw inputError('bad-amount', 'a distribution list has no sums: enter the sum of the whole list')
-    return { batches: [{ id: hashOf([terms, assets]), count: entries.length, sums: [assets], households }], insured: 0 }
+    return {
+      batches: [{ id: hashOf([terms, assets]), count: entries.length, sums: [assets], households }],
+      insured: 0,
+      partlyInsured: 0,
+    }
   }
   const all = readMembers(bytes, unit, assets ?? undefined)
   if (all.length > MAX_BATCHES * MAX_MEMBERS)
@@ -67,19 +85,22 @@ export async function readBatches(site: Site, file: MembersFile): Promise<{ batc
       'bad-members',
       `${name} has more than ${MAX_BATCHES * MAX_MEMBERS} members: split it, or use a distribution list`,
     )
-  const isBought = await readBought(site, file.coverId)
-  const wanted = all.filter(member => file.buysAgain || !isBought(member))
+  const missing = await readMissing(site, file.coverId)
+  const wanted = all.filter(member => file.buysAgain || missing(member) > 0n)
   const batches = Array.from({ length: Math.ceil(wanted.length / MAX_MEMBERS) }, (_, n) => {
-    const members = wanted.slice(n * MAX_MEMBERS, (n + 1) * MAX_MEMBERS)
+    const rows = wanted.slice(n * MAX_MEMBERS, (n + 1) * MAX_MEMBERS)
+    const members = file.buysAgain ? rows : rows.map(row => ({ ...row, sumInsuredAssets: missing(row) }))
     return {
-      id: hashOf(members),
+      id: hashOf(rows),
       count: members.length,
       sums: members.map(one => one.sumInsuredAssets),
+      rows,
       members,
       buysAgain: file.buysAgain,
     }
   })
-  return { batches, insured: all.filter(isBought).length }
+  const insured = all.filter(one => missing(one) === 0n).length
+  return { batches, insured, partlyInsured: all.filter(one => missing(one) < one.sumInsuredAssets).length - insured }
 }
 
 /** @throws NexusError as `buyForMembers` */
@@ -88,8 +109,14 @@ export async function prepareBatch(
   batch: Batch,
   purchase: { account: Address; coverId: Hex; beyondBonds: boolean },
 ) {
-  if ('members' in batch && !batch.buysAgain && batch.members.some(await readBought(site, purchase.coverId)))
-    throw inputError('bad-members', 'some of these members have got this cover since the file was read: open it again')
+  if ('members' in batch && !batch.buysAgain) {
+    const missing = await readMissing(site, purchase.coverId)
+    if (batch.rows.some((row, n) => missing(row) !== batch.sums[n]))
+      throw inputError(
+        'bad-members',
+        'some of these members have got this cover since the file was read: open it again',
+      )
+  }
   const parameters = { ...purchase, manifest: site.manifest }
   const { calls, measurement } = await ('members' in batch
     ? prepareBuyForMembers(clientFor(site), { ...parameters, members: batch.members })
