@@ -22,7 +22,25 @@ def export(model, rows, features, trained_on):
         **_read_model(model),
         "checks": [{"features": row, "prediction": prediction} for row, prediction in pairs],
     }
+    _require_reproduced(coefficients)
     return json.dumps(coefficients, separators=(",", ":"), allow_nan=False)
+
+
+def _require_reproduced(coefficients):
+    """A rough check that names the cause early. Nexus makes the exact one."""
+    number = np.float64 if coefficients["arithmetic"] == "float64" else np.float32
+    is_xgboost = coefficients["arithmetic"] == "xgboost"
+    for check in coefficients["checks"]:
+        row = [float(number(value)) for value in check["features"]]
+        total = coefficients["intercept"] + sum(w * x for w, x in zip(coefficients.get("weights", []), row))
+        for node in coefficients.get("trees", []):
+            while isinstance(node, list):
+                feature, threshold, left, right = node
+                goes_left = row[feature] < float(number(threshold)) if is_xgboost else row[feature] <= threshold
+                node = left if goes_left else right
+            total += node
+        if not np.isclose(total, check["prediction"], rtol=1e-3, atol=1e-3 * max(1, abs(coefficients["intercept"]))):
+            raise TypeError("cannot export a model that is not the sum of its terms: train without a link function (Poisson, gamma, logistic)")
 
 
 def _read_model(model):

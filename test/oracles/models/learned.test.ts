@@ -3,6 +3,7 @@ import { readCoefficients } from '../../../oracles/models/learned/coefficients.t
 import { run } from '../../../oracles/models/learned/index.ts'
 import { predict } from '../../../oracles/models/learned/predict.ts'
 import { merge, parse } from '../../../oracles/sources/series/v4/parse.ts'
+import { request } from '../../../oracles/sources/series/v4/request.ts'
 import trained from './learned/trained.json' with { type: 'json' }
 
 const MODEL = {
@@ -52,6 +53,15 @@ describe('the model learned', () => {
     expect([late.index.value, late.waitingFor.length]).to.deep.equal([null, 1])
     const absent = compute(WIDE, { features: [{ variable: 'Rain', maxMissing: 9, missingAs: 0 }, MODEL.features[1]] })
     expect([absent.index.value, absent.quality.flags]).to.deep.equal([null, ['no values of the variable "Rain"']])
+  })
+
+  it('asks far enough for the next value of a sparse variable, also on a chain that is ahead of the clock', () => {
+    const options = { variables: VARIABLES, address: 'https://fields.test/{first}/{last}' }
+    const input = { params: {}, options, window: WINDOW, baseUrl: options.address }
+    const lastAskedOn = (day: string) => request({ ...input, nowSeconds: Date.parse(day) / 1_000 }).url.slice(-10)
+    expect(lastAskedOn('2024-03-25')).to.equal('2024-03-24')
+    expect(lastAskedOn('2024-09-01')).to.equal('2024-05-05')
+    expect(lastAskedOn('2024-01-01')).to.equal('2024-05-05')
   })
 
   const deep = Array.from({ length: 40 }).reduce(tree => [0, 1, tree, 0], 0)
