@@ -46,6 +46,7 @@ export function PackPage({ id }: { id: string }) {
       className="packs"
     >
       {!isCertified && <div className="warning">{say(pack.wasCertified ? 'packs.stopped' : 'packs.unreviewed')}</div>}
+      {pack.firstPublisher !== pack.publisher && <div className="warning">{say('packs.other-publisher')}</div>}
       <Details pack={pack} />
     </Page>
   )

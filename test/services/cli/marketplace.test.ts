@@ -112,6 +112,8 @@ describe('the marketplace (long)', function () {
   it("adds each certified version with the operator's consent to its host, whoever else takes its name", async () => {
     await certify('lakes@1.0.0')
     await publish('false.zip', manifest => Object.assign(manifest, { authorPercent: 20 }), stranger)
+    const warnings = (await attempt('pack find lakes')).stdout.match(/had this name first.*/g)
+    expect(warnings).to.deep.equal([`had this name first, and gets no share: ${author.address}`])
     await publish('next.zip', manifest => Object.assign(manifest, { version: '2.0.0', authorPercent: 5 }))
     await certify('lakes@2.0.0')
     const allow = `--allow-host ${new URL(web.url).host}`
@@ -162,7 +164,7 @@ describe('the marketplace (long)', function () {
 
   it('stops new sales during a suspension, and measures only covers with a purchase outside it', async () => {
     const { componentId } = read('lake.json').pack
-    await run(`registry suspend-urgently ${componentId} --reason wrong`, governor)
+    await run('registry suspend-urgently lakes@1.0.0 --reason wrong', governor)
     expect(await describeCover(cover(0))).to.include({ sale: 'suspended', suspension: 'pack-suspended' })
     expect(await refusal(`pool buy ${poolId} --offer 0 --amount "1 nxUSD"`, seller)).to.equal('pack-suspended')
     expect(await refusal('pool create cheap.json', seller)).to.equal('pack-not-certified')

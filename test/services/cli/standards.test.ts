@@ -174,6 +174,7 @@ describe('credentials and NIPs on a network that `nexus deploy` makes (long)', (
     expect((await send(ana, `${submit('1.0.0', 'Read daily.')} --reason first`)).nipIds).to.deep.equal(['1'])
     expect((await send(ana, submit('1.0.0', 'Read daily.'))).sent).to.equal(false)
     expect(await refusal(ana, submit('1.0.0', 'Read never.'))).to.include('above 1.0.0')
+    expect(await refusal(ana, submit('1.0.1', 'PK\u0003\u0004\u0000'))).to.include('not UTF-8 text')
     await send(ben, 'nip comment 1 vague')
     const { componentId } = await look('nip show 1 --out read.md')
     expect(readFileSync(file('read.md'), 'utf8')).to.equal('Read daily.')

@@ -5,6 +5,7 @@ import { requireCertified } from '@nexus/cover/marketplace/standing'
 import { addPack } from '@nexus/evidence/marketplace/add'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { registryAt } from '@nexus/governance/registry/contracts'
+import { inputError } from '@nexus/kit/errors'
 import { configOptions } from '../operator/options.ts'
 import { flag, optional, optionalList, required } from '../shared/fields.ts'
 import { listed, rows } from '../shared/output.ts'
@@ -24,7 +25,13 @@ export const add = query({
   async read({ pack: text, allowHost = [], from, forSoldCovers, config }, network) {
     const found = await findPack(network, text)
     const { name, version, componentId, contentHash, publisher, status } = found
-    if (!(forSoldCovers && found.wasCertified)) requireCertified(`${name}@${version}`, found)
+    if (!found.wasCertified) requireCertified(`${name}@${version}`, found)
+    if (status !== 'certified' && !forSoldCovers)
+      throw inputError(
+        'pack-not-certified',
+        `the pack ${name}@${version} is ${status}: to measure its covers that are in force, add --for-sold-covers`,
+        { status },
+      )
     const copy = from === undefined ? undefined : await (/^https?:/.test(from) ? downloadZip(from) : readLocalZip(from))
     const { authorBps, datasets, tables } = await loadPack(found, loadCatalogue(), copy)
     const registry = registryAt(network.manifest, 'component')

@@ -6,6 +6,7 @@ import { MANIFEST_FILE, openPack } from '@nexus/cover/marketplace/archive'
 import { UNPUBLISHED } from '@nexus/cover/marketplace/design'
 import { readLocalZip } from '@nexus/cover/marketplace/folder'
 import type { Pack } from '@nexus/cover/marketplace/manifest'
+import { checkLiveTable, reviewTexts } from '@nexus/cover/marketplace/review'
 import { EXAMPLE_HOST } from '@nexus/cover/marketplace/starter'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { checkDrift } from '@nexus/evidence/conformance/drift'
@@ -50,7 +51,7 @@ export async function checkMarketPack(
     const zip = await readLocalZip(place)
     const pack = openPack(zip, catalogue)
     const asked = live ? await askSources(pack, catalogue, options) : []
-    const findings = [...describe(pack), ...asked.flatMap(one => one.findings)]
+    const findings = [...describe(pack), ...reviewTexts(pack, catalogue), ...asked.flatMap(one => one.findings)]
     const isComplete = asked.every(one => one.isComplete)
     if (!isComplete || findings.some(({ state }) => state === 'bad')) return { findings, isComplete }
     if (out !== undefined)
@@ -87,8 +88,8 @@ function describeSource(source: PackSource): Finding {
   return good('source', found)
 }
 
-async function askSources({ datasets }: Pack, builtIn: Catalogue, { login }: Options) {
-  if (listHosts({ datasets }).includes(EXAMPLE_HOST))
+async function askSources({ datasets, tables, templates }: Pack, builtIn: Catalogue, { login }: Options) {
+  if (listHosts({ datasets, tables }).includes(EXAMPLE_HOST))
     throw inputError('usage', `${EXAMPLE_HOST} is only an example: write the publisher's address into ${MANIFEST_FILE}`)
   if (login !== undefined && listHosts({ datasets: datasets.filter(({ service }) => service.login) }).length !== 1)
     throw inputError('usage', '--login needs a pack in which exactly one host takes a login')
@@ -97,6 +98,10 @@ async function askSources({ datasets }: Pack, builtIn: Catalogue, { login }: Opt
   for (const source of datasets) {
     const asking = askingOf(catalogue, login !== undefined && source.service.login ? { login } : {})
     results.push(await checkDrift(toNamedSource(source, UNPUBLISHED), {}, asking))
+  }
+  for (const table of tables) {
+    const template = templates[table.id]
+    if (template) results.push(await checkLiveTable(table, template, askingOf(builtIn, {})))
   }
   return results
 }

@@ -50,6 +50,7 @@ function packText(pack: PackDescription, isDetailed: boolean): string {
   return rows(`${name}@${version}${content ? `: ${content.title}` : ''}`, [
     ['id', pack.componentId],
     ['publisher', `${pack.publisher}${content ? `, who signs as "${content.author}"` : ''}`],
+    ...firstPublisherRows(pack.publisher, pack.firstPublisher),
     ['status', pack.status],
     ['level', pack.wasCertified ? level : 'none yet'],
     ...listed('problem', problem?.message.split('\n') ?? []),
@@ -58,6 +59,9 @@ function packText(pack: PackDescription, isDetailed: boolean): string {
     ...(isDetailed ? details : []),
   ])
 }
+
+export const firstPublisherRows = (publisher: string, first = publisher): Row[] =>
+  first === publisher ? [] : [['warning', `another account had this name first, and gets no share: ${first}`]]
 
 const contentRows = ({ description, authorPercent, templates, datasets, tables }: Pack): Row[] => [
   ['about', description],
@@ -84,7 +88,7 @@ function usageRows({ offers, covers, totals, isComplete }: PackUsage): Row[] {
   ]
 }
 
-const detailRows = ({ licence, datasets, tables, clauses, playbookText }: Pack): Row[] => [
+const detailRows = ({ licence, datasets, tables, templates, clauses, vocabulary, playbookText }: Pack): Row[] => [
   ['licence', licence],
   ...datasets.flatMap(source =>
     listed('source', [
@@ -105,7 +109,22 @@ const detailRows = ({ licence, datasets, tables, clauses, playbookText }: Pack):
     'clauses',
     clauses.map(({ title, text, enforcedBy }) => `${title} (${enforcedBy}): ${text}`),
   ),
+  ...listed(
+    'indexes',
+    Object.entries(templates).map(([name, { index, settings }]) => {
+      const shown = Object.entries(settings).map(([key, value]) => `${key}=${shorten(`${value}`)}`)
+      return [`${name}: ${index}`, ...shown].join('; ')
+    }),
+  ),
+  ...listed(
+    'vocabulary',
+    vocabulary.map(({ term, unit, definition }) => `${term}${unit ? ` (${unit})` : ''}: ${definition}`),
+  ),
   ...listed('playbook', playbookText.trim().split(/\r?\n/, MAX_PLAYBOOK_LINES)),
 ]
 
 const MAX_PLAYBOOK_LINES = 500
+const MAX_SETTING_LENGTH = 300
+
+const shorten = (text: string): string =>
+  text.length > MAX_SETTING_LENGTH ? `(${text.length} characters: see --json)` : text

@@ -13,6 +13,7 @@ import { inputError, NexusError } from '@nexus/kit/errors'
 import { registryCall } from '../registry/plan.ts'
 import { required } from '../shared/fields.ts'
 import { transaction } from '../shared/transaction.ts'
+import { firstPublisherRows } from './find.ts'
 
 export const publish = transaction({
   description:
@@ -29,7 +30,8 @@ export const publish = transaction({
     const contentHash = sha256Hex(zip)
     const componentId = componentIdOf('pack', publisher, name, parseVersion(version))
     const effects = { componentId, name, version, publisher, contentHash, uri }
-    const earlier = (await readReleases(network)).find(one => one.componentId === componentId)
+    const releases = await readReleases(network)
+    const earlier = releases.find(one => one.componentId === componentId)
     if (earlier?.contentHash === contentHash && earlier.uri === uri)
       return { calls: [], effects, text: `${name}@${version} is already published; nothing to do` }
     if (earlier)
@@ -51,6 +53,7 @@ export const publish = transaction({
         ['pack', `${name}@${version}`],
         ['id', componentId],
         ['publisher', `${publisher}, who gets ${authorPercent} % of each premium`],
+        ...firstPublisherRows(publisher, releases.find(one => one.name === name)?.firstPublisher),
         ['SHA-256', contentHash],
         ['download', uri],
       ],

@@ -26,10 +26,14 @@ interface ComponentCall {
   also?: readonly NamedCall[]
 }
 
+/** A stranger's proposal of the same name and version must not hold these up. */
+const TAKEDOWN = ['suspendUrgently', 'openCase', 'suspend', 'confirm', 'dismiss', 'delist']
+
 /** Plans a call about one component, and shows its name and its present status. */
 export async function planOnComponent(network: Network, text: string, call: ComponentCall): Promise<NamedPlan> {
   const { title, args = [], effects = {}, rows = [], also = [] } = call
-  const found = await reading(() => findComponent(network, text))
+  const preferCertified = TAKEDOWN.includes(call.function)
+  const found = await reading(() => findComponent(network, text, { preferCertified }))
   const { status, mostEql, feeds } = await reading(() => viewComponent(network, found))
   const { componentId, kind, name, version } = found
   return {
@@ -39,6 +43,7 @@ export async function planOnComponent(network: Network, text: string, call: Comp
     rows: [
       ['component', `${kind} ${name}@${version}`],
       ['id', componentId],
+      ['publisher', found.publisher],
       ['status now', `${status}${feeds.length ? `, linked feeds: ${feeds.length}` : ''}`],
       ...rows,
     ],

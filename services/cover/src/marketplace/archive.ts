@@ -67,7 +67,9 @@ function unzip(zip: Uint8Array): Map<string, Uint8Array> {
     return unzipPack(zip)
   } catch (error) {
     if (!(error instanceof NexusError)) throw error
-    throw badPack(`${error.message}. Write the zip with: nexus pack check FOLDER --out FILE`)
+    throw badPack(
+      `Nexus reads only zips that it wrote: unpack this one, and run nexus pack check FOLDER --out FILE (${error.message})`,
+    )
   }
 }
 

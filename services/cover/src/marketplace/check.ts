@@ -16,6 +16,7 @@ import { explainIssues } from '@nexus/kit/issues'
 import { zeroHash } from 'viem'
 import { readCoefficients } from '../../../../oracles/models/learned/coefficients.ts'
 import { Refusal } from '../../../../oracles/shared/refusal.ts'
+import { readVariables } from '../../../../oracles/sources/series/v4/variables.ts'
 import { bindFeed } from '../design/named-feed.ts'
 import type { Pack, PackTemplate } from './manifest.ts'
 
@@ -88,7 +89,16 @@ function checkSettings({ index, settings, needs }: PackTemplate, catalogue: Cata
     Object.fromEntries(Object.entries(settings).filter(([name]) => isParam(name))),
     'settings',
   )
-  if (index === 'learned' && 'coefficients' in settings) readCoefficients(`${settings['coefficients']}`)
+  if (index === 'learned' && 'coefficients' in settings) checkFeatures(settings)
+}
+
+function checkFeatures({ coefficients, variables }: PackTemplate['settings']): void {
+  const { features } = readCoefficients(`${coefficients}`)
+  if (variables === undefined) return
+  const names = readVariables(`${variables}`, {}).map(([name]) => name)
+  const lacking = features.find(({ variable }) => !names.includes(variable))
+  if (lacking)
+    throw refuse(`a feature needs the variable "${lacking.variable}", and variables has: ${names.join(', ')}`)
 }
 
 /** The source must give what the index needs, in its unit. */

@@ -17,6 +17,8 @@ export interface PackRelease {
   contentHash: Hex
   uri: string
   wasCertified: boolean
+  /** Who had this name first: among certified packs, if there is one. Another publisher may have copied that work. */
+  firstPublisher: Address
 }
 
 export type ListedPack = PackRelease & PackStanding
@@ -40,7 +42,7 @@ export async function readReleases({ client, manifest }: Readable): Promise<Pack
     ]),
   )
   const certified = new Set(certificates.map(({ args }) => args.componentId))
-  return proposed
+  const releases = proposed
     .filter(({ args }) => args.kind === PACK_KIND && PACK_NAME.test(args.release.name))
     .map(({ args: { componentId, publisher, release } }) => ({
       componentId,
@@ -51,6 +53,11 @@ export async function readReleases({ client, manifest }: Readable): Promise<Pack
       uri: release.uri.slice(0, MAX_URI_LENGTH),
       wasCertified: certified.has(componentId),
     }))
+  const firstPublishers = new Map<string, Address>()
+  for (const { name, publisher } of [...releases.filter(one => one.wasCertified), ...releases])
+    if (!firstPublishers.has(name)) firstPublishers.set(name, publisher)
+  return releases
+    .map(one => ({ ...one, firstPublisher: firstPublishers.get(one.name) ?? one.publisher }))
     .reverse()
     .sort((a, b) => Number(b.wasCertified) - Number(a.wasCertified))
 }

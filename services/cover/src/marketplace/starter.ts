@@ -6,7 +6,9 @@ import type { manifestSchema } from './manifest.ts'
 /** `nexus pack publish` refuses a source that is still here. */
 export const EXAMPLE_HOST = 'data.example.org'
 
-const PLAYBOOK = `# Playbook
+export const EXAMPLE_AUTHOR = 'Your name'
+
+export const EXAMPLE_PLAYBOOK = `# Playbook
 
 **For whom.** Say whose loss the covers follow.
 
@@ -25,7 +27,7 @@ export function starterFiles(id: string, today: string): Record<string, string> 
     version: '1.0.0',
     title: 'Low lake levels',
     description: 'Covers for fishers and ferries when a lake falls.',
-    author: 'Your name',
+    author: EXAMPLE_AUTHOR,
     licence: 'CC-BY-4.0',
     authorPercent: 2,
     playbook: 'PLAYBOOK.md',
@@ -70,5 +72,5 @@ export function starterFiles(id: string, today: string): Record<string, string> 
       },
     },
   }
-  return { [MANIFEST_FILE]: `${JSON.stringify(manifest, null, 2)}\n`, [manifest.playbook]: PLAYBOOK }
+  return { [MANIFEST_FILE]: `${JSON.stringify(manifest, null, 2)}\n`, [manifest.playbook]: EXAMPLE_PLAYBOOK }
 }

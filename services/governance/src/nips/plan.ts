@@ -46,6 +46,11 @@ export async function planSubmission(chain: ChainReader, author: Address, draft:
     )
   if (text.length === 0 || text.length > MAX_TEXT_BYTES)
     throw inputError('bad-nip', `the text of ${specName} has ${text.length} bytes: expected 1 to ${MAX_TEXT_BYTES}`)
+  if (text.includes(0) || new TextDecoder().decode(text).includes('\ufffd'))
+    throw inputError(
+      'bad-nip',
+      `the file of ${specName} is not UTF-8 text: save it as Markdown, JSON or plain text in UTF-8`,
+    )
   const release = {
     name: NIP_PREFIX + specName,
     version: parseVersion(draft.version),

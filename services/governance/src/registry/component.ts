@@ -101,7 +101,7 @@ async function withStanding({ client, manifest }: Network, proposed: Proposed): 
 export async function findComponent(
   chain: ChainReader,
   text: string,
-  { latest = false }: { latest?: boolean } = {},
+  { latest = false, preferCertified = false }: { latest?: boolean; preferCertified?: boolean } = {},
 ): Promise<Proposed> {
   const all = await proposedComponents(chain)
   const [name = '', version] = text.split('@')
@@ -109,10 +109,14 @@ export async function findComponent(
     ? all.filter(({ componentId }) => componentId === text.toLowerCase())
     : all.filter(one => one.name === name && (version === undefined || one.version === version))
   const several = latest ? new Set(found.map(({ lineageId }) => lineageId)).size : found.length
+  if (several > 1 && preferCertified && version !== undefined) {
+    const [only, other] = await keepEverCertified(chain, found)
+    if (only && !other) return only
+  }
   if (several > 1)
     throw inputError(
       'ambiguous-component',
-      `several components are called "${text}"; use NAME@VERSION or an id from \`nexus registry list\``,
+      `several components are called "${text}"; use ${version === undefined ? 'NAME@VERSION or ' : ''}an id from \`nexus registry list\``,
       {
         text,
         known: found.map(({ componentId, kind, publisher, version }) => ({ componentId, kind, publisher, version })),
@@ -124,6 +128,18 @@ export async function findComponent(
     text,
     known: all.map(one => `${one.name}@${one.version}`),
   })
+}
+
+async function keepEverCertified({ client, manifest }: Network, components: Proposed[]): Promise<Proposed[]> {
+  const logs = await readEvents(client, {
+    address: registryAt(manifest, 'component'),
+    abi: componentRegistryAbi,
+    eventName: 'ComponentCertified',
+    fromBlock: BigInt(manifest.deployedAtBlock),
+    strict: true,
+  } as const)
+  const certified = new Set(logs.map(({ args }) => args.componentId))
+  return components.filter(({ componentId }) => certified.has(componentId))
 }
 
 export interface LinkedFeed {

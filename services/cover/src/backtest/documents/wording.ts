@@ -178,7 +178,7 @@ function settingsOf({ design, code }: Report): [name: string, text: string][] {
   return Object.entries(code.params).flatMap(([name, value]) => {
     const description = properties[name]?.['description']
     const text = name === 'coefficients' ? `SHA-256 ${sha256Hex(new TextEncoder().encode(`${value}`))}` : `${value}`
-    return typeof description === 'string' ? [[description.replace(/\.$/, ''), text]] : []
+    return typeof description === 'string' ? [[description.replace(/\.(?: Default: [^.]*\.)?$/, ''), text]] : []
   })
 }
 
