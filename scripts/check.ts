@@ -130,9 +130,12 @@ function long(name: string, ...globs: string[]): Step {
   return { ...step, run: [...run, '--fgrep', LONG], tests: tests.filter(hasLong) }
 }
 /** Files of test/more that take minutes each, and that the CI leaves to `npm run test:deep`. */
-const LONGEST = 'agents|hardhat|kill|large-list|seven-operators|two-chains'
+const LONGEST = 'agents|hardhat|kill|large-list|plan-installed|seven-operators|two-chains'
+/** The same for the long tests in these files of test/services. */
+const LONGEST_OF_SERVICES = 'committee-of-seven|premiums'
 const deep: Step[] = [
   mocha('test: longest runs', `test/more/@(${LONGEST}).test.ts`),
+  long('test: longest tests of services', `test/services/!(cli|keeper)/**/@(${LONGEST_OF_SERVICES}).test.ts`),
   mocha('test: Kubernetes, S3, scale', 'test/deep/**/*.test.ts'),
   { name: 'coverage of contracts', run: ['scripts/coverage.ts'] },
   mocha('test: subgraph beside a chain, early action', 'test/e2e/{early-action,subgraph}.test.ts'),
@@ -140,9 +143,13 @@ const deep: Step[] = [
 /** The longest come first, so that no processor is idle at the end. */
 const more: Step[] = [
   ...(values.changed ? [] : [invariants]),
-  long('test: long tests of services', 'test/oracles/**/*.test.ts', 'test/services/!(cli|keeper)/**/*.test.ts'),
+  long(
+    'test: long tests of services',
+    'test/oracles/**/*.test.ts',
+    `test/services/!(cli|keeper)/**/!(${LONGEST_OF_SERVICES}).test.ts`,
+  ),
   mocha('test: whole runs', `test/more/!(*-installed|${LONGEST}).test.ts`),
-  mocha('test: main job with the installed package', 'test/more/*-installed.test.ts'),
+  mocha('test: main job with the installed package', 'test/more/!(plan)-installed.test.ts'),
   mocha('test: subgraph', 'test/e2e/{indexer,subgraph-*}.test.ts'),
   ...(values.changed ? [] : [pages]),
   mocha('test: end to end', 'test/e2e/!(early-action|main-job|indexer|subgraph*).test.ts'),
