@@ -11,6 +11,7 @@ import { documentId } from './documents.ts'
 import { requireNoMissingList } from './missing-lists.ts'
 import { listPayments, requireLists } from './office.ts'
 import { storedReports } from './reports.ts'
+import { retryImports } from './retries.ts'
 
 /** The table for `nexus fiat import`: each household with its voucher as the account. */
 export const payeesTable = (store: Store, number: number): string =>
@@ -61,5 +62,18 @@ export function leaveUnpaidToEscrow(store: Store, number: number): string[] {
         accounts.push(voucherAccount(id, list, index + 1))
       }
     return accounts
+  })
+}
+
+/** Names the retried vouchers that `accounts` leaves out. A restored ledger may have left them to the escrow before. */
+export function retriedWarnings(store: Store, number: number, accounts: readonly string[]): string[] {
+  const left = new Set(accounts)
+  return requireLists(store, number).flatMap(({ id, list }) => {
+    const retries = retryImports(store, id)
+    const serials = listPayments(store, id).flatMap((payment, index) =>
+      retries.has(payment.id) && !left.has(voucherAccount(id, list, index + 1)) ? [index + 1] : [],
+    )
+    if (serials.length === 0) return []
+    return `Left out, because this ledger retried them: ${list.cell}, voucher ${serials.join(', ')}. If an earlier file names them, they may be paid twice: compare with \`nexus fiat show --out FILE\``
   })
 }

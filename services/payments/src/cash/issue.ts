@@ -15,7 +15,7 @@ import { paysCash } from '../template.ts'
 import { grouped, hashCode } from './codes.ts'
 import { type CashList, documentId, expiryMs, listSchema, MAX_VOUCHERS, sign } from './documents.ts'
 import type { LocalPlan } from './local-rules.ts'
-import { clearReissuedLists, requireNoMissingList, retriesVouchers } from './missing-lists.ts'
+import { clearReissuedLists, requireMissingListFirst, requireNoMissingList, retriesVouchers } from './missing-lists.ts'
 import {
   type Act,
   type Cell,
@@ -72,6 +72,7 @@ export function issueLists(store: Store, request: IssueRequest): Issued[] {
       if (request.from === undefined && expiryMs(list) <= Date.parse(at))
         throw inputError('bad-day', `${list.expires} is over: choose a later last day`)
       const id = documentId(list)
+      requireMissingListFirst(store, id, list)
       store.run(
         'INSERT INTO cash_lists (id, import, phone, body, issuedBy) VALUES (?, ?, ?, ?, ?)',
         id,

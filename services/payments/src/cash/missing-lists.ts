@@ -2,7 +2,7 @@
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
 import { shortId } from './codes.ts'
-import type { Report } from './documents.ts'
+import type { CashList, Report } from './documents.ts'
 
 const MAX_PER_PHONE = 32
 
@@ -27,6 +27,21 @@ export function requireNoMissingList(store: Store): void {
   throw inputError(
     'missing-list',
     `${missing.name} reported list ${shortId(missing.list)}, which this ledger lacks, so these households may be paid already. Issue that list again as before the restore, or close the cell: see docs/cash.md`,
+  )
+}
+
+/**
+ * A list cannot change, so one that is repeated with other options would shut out the phone's reports permanently.
+ * @throws NexusError `missing-list`
+ */
+export function requireMissingListFirst(store: Store, id: string, { cell, phone }: CashList): void {
+  const missing = store
+    .all<{ list: string }>('SELECT list FROM cash_missing_lists WHERE phone = ? ORDER BY list', phone)
+    .map(({ list }) => list)
+  if (missing.length === 0 || missing.includes(id)) return
+  throw inputError(
+    'missing-list',
+    `${cell} reported list ${missing.map(shortId).join(' and ')}, which this ledger lacks, but this would be list ${shortId(id)}. Read a report of each list on the phone, and issue those first with their original options, or close the cell: see docs/cash.md`,
   )
 }
 

@@ -1,6 +1,6 @@
 import { takeComplaint } from '@nexus/payments/cash/complaints'
 import { newSecret, type Report } from '@nexus/payments/cash/documents'
-import { leaveUnpaidToEscrow } from '@nexus/payments/cash/escrow'
+import { leaveUnpaidToEscrow, retriedWarnings } from '@nexus/payments/cash/escrow'
 import { releaseLists } from '@nexus/payments/cash/issue'
 import { addCell } from '@nexus/payments/cash/office'
 import { addList, bookTitle, makeReport, record } from '@nexus/payments/cash/phone'
@@ -132,7 +132,9 @@ describe('cash in the ledger', () => {
     office.read(north.report())
     closeCell(office.store, 'South', act)
     office.importList('mobile-money', ['North'])
-    expect(leaveUnpaidToEscrow(office.store, 1).map(account => account.split('-')[2])).to.deep.equal(['2'])
+    const accounts = leaveUnpaidToEscrow(office.store, 1)
+    expect(accounts.map(account => account.split('-')[2])).to.deep.equal(['2'])
+    expect(retriedWarnings(office.store, 1, accounts).join()).to.contain('retried them: North, voucher 1.')
     expect([office.importList('mobile-money'), office.importList('cash')]).to.deep.equal([0, 0])
   })
 
@@ -160,8 +162,8 @@ describe('cash in the ledger', () => {
       })
     const cashier = forgotten('2027-01-31')
     cashier.pay(0)
-    expect(() => restored.read(cashier.report())).to.throw('restored')
     expect(() => addList(cashier.phone, forgotten('2027-02-28').book.list)).to.throw('these vouchers')
+    expect(() => restored.read(cashier.report())).to.throw('restored')
     restored.issue({ at: '2027-01-20T00:00:00Z', by: 'another officer' })
     restored.read(cashier.report())
     expect([restored.states(), restored.status().stage]).to.deep.equal(['paid sent sent sent', 'released'])
@@ -237,6 +239,21 @@ describe('cash in the ledger', () => {
   }
 
   it('retries no voucher while a cell has a list that a restored ledger lacks', () => restoreBeforeMove(office))
+
+  it('refuses other options for a reported list that a restored ledger lacks', () => {
+    const { store, issue, cashier, read, states } = openOffice()
+    const cell = attempt(store, true, () => {
+      issue()
+      return cashier().release()
+    })
+    cell.pay(0)
+    takeFiles(store, [{ name: 'report', text: JSON.stringify(cell.report()) }], AT)
+    expect(() => issue({ expires: '2027-02-15' })).to.throw('original options')
+    issue()
+    read(cell.report())
+    expect(states()).to.equal('paid sent sent sent')
+    store.close()
+  })
 
   it('tells the donor of cash that is short, paid twice or disputed', () => {
     const clone = office.cashier().release()

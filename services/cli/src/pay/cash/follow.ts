@@ -4,7 +4,7 @@ import path from 'node:path'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { takeComplaint } from '@nexus/payments/cash/complaints'
-import { leaveUnpaidToEscrow, payeesTable, proofFiles } from '@nexus/payments/cash/escrow'
+import { leaveUnpaidToEscrow, payeesTable, proofFiles, retriedWarnings } from '@nexus/payments/cash/escrow'
 import { closeCell, type Delivered, takeFiles } from '@nexus/payments/cash/reports'
 import { duplicateVouchers } from '@nexus/payments/cash/retries'
 import { describeList, householdsTable, issuedLists, type ListStatus } from '@nexus/payments/cash/status'
@@ -154,11 +154,16 @@ export async function writeForEscrow(number: number, options: Input<typeof escro
   if (!payees && !unpaid && !out) throw inputError('usage', 'add --payees FILE, --out FOLDER or --unpaid FILE')
   for (const file of [payees, unpaid]) if (file) await requireAbsent(file)
   const files = new Map<string, string>()
+  const warnings: string[] = []
   withLedgerOf(options, store => {
     if (payees) files.set(payees, payeesTable(store, number))
-    if (unpaid) files.set(unpaid, [...leaveUnpaidToEscrow(store, number), ''].join('\n'))
+    if (unpaid) {
+      const accounts = leaveUnpaidToEscrow(store, number)
+      files.set(unpaid, [...accounts, ''].join('\n'))
+      warnings.push(...retriedWarnings(store, number, accounts))
+    }
     if (out) for (const { name, text } of proofFiles(store, number)) files.set(path.join(out, name), text)
   })
   for (const [file, text] of files) await writePrivate(file, text)
-  emit(options.json === true, { files: [...files.keys()] }, () => lines(...files.keys()))
+  emit(options.json === true, { files: [...files.keys()], warnings }, () => lines(...files.keys(), ...warnings))
 }
