@@ -105,7 +105,7 @@ describe('complaints on the web pages', () => {
   it('are filed by somebody else, from the link, for who holds the cover', async () => {
     await office.goto(link)
     await office.getByText('File it, for yourself or for somebody else').click()
-    wallet.privateKey = accounts.keeper.privateKey
+    wallet.privateKey = keccak256(toBytes('an account that no other test funds'))
     await press(office, 'Continue with Test Wallet')
     await office.getByText('This account has too little nxUSD').waitFor()
     expect(sent()).to.equal(0)
