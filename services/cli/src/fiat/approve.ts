@@ -91,7 +91,7 @@ export const approve = transaction({
     return {
       calls,
       effects: { orders: open.length, assets: sum('assets'), amount: sum('amount'), names },
-      text: rows('Have people paid by bank', [
+      text: rows('Approve payment orders', [
         ['people', `${open.length}`],
         ['they get', moneyText(sum('amount'), currencyCode(first.order.currency))],
         ['for', amountText(sum('assets'), asset)],
