@@ -130,7 +130,7 @@ function long(name: string, ...globs: string[]): Step {
   return { ...step, run: [...run, '--fgrep', LONG], tests: tests.filter(hasLong) }
 }
 /** Files of test/more that take minutes each, and that the CI leaves to `npm run test:deep`. */
-const LONGEST = 'agents|hardhat|kill|large-list|plan-installed|seven-operators|two-chains'
+const LONGEST = 'agents|hardhat|kill|large-list|seven-operators|two-chains'
 /** The same for the long tests in these files of test/services. */
 const LONGEST_OF_SERVICES = 'committee-of-seven|premiums'
 const deep: Step[] = [
@@ -149,7 +149,7 @@ const more: Step[] = [
     `test/services/!(cli|keeper)/**/!(${LONGEST_OF_SERVICES}).test.ts`,
   ),
   mocha('test: whole runs', `test/more/!(*-installed|${LONGEST}).test.ts`),
-  mocha('test: main job with the installed package', 'test/more/!(plan)-installed.test.ts'),
+  mocha('test: main job with the installed package', 'test/more/*-installed.test.ts'),
   mocha('test: subgraph', 'test/e2e/{indexer,subgraph-*}.test.ts'),
   ...(values.changed ? [] : [pages]),
   mocha('test: end to end', 'test/e2e/!(early-action|main-job|indexer|subgraph*).test.ts'),
