@@ -1,8 +1,10 @@
+import { requireIntact } from '@nexus/kit/tables/archive'
 import { readDate } from '@nexus/kit/tables/dates'
 import { plainNumber } from '@nexus/kit/tables/numbers'
 import { tableText } from '@nexus/kit/tables/table-text'
 import { expect } from 'chai'
 import fc from 'fast-check'
+import { strToU8, zipSync } from 'fflate'
 import { readDate as readDateOfEvidence } from '../../../oracles/shared/intake/dates.ts'
 import { plainNumber as plainNumberOfEvidence } from '../../../oracles/shared/intake/numbers.ts'
 import { tableText as tableTextOfEvidence } from '../../../oracles/shared/intake/table-text.ts'
@@ -11,7 +13,8 @@ import { zipOf } from '../../oracles/support/zip.ts'
 
 const sheet = (rows: string) => ({
   'xl/workbook.xml': '<workbook><sheets><sheet name="Pay" r:id="rId1"/></sheets></workbook>',
-  'xl/styles.xml': '<styleSheet><cellXfs count="2"><xf numFmtId="0"/><xf numFmtId="14"/></cellXfs></styleSheet>',
+  'xl/styles.xml':
+    '<styleSheet><cellXfs count="4"><xf numFmtId="0"/><xf numFmtId="14"/><xf numFmtId="22"/><xf numFmtId="20"/></cellXfs></styleSheet>',
   'xl/worksheets/sheet1.xml': `<worksheet><sheetData>${rows}</sheetData></worksheet>`,
 })
 const cell = fc.oneof(
@@ -45,6 +48,36 @@ describe('The reader of tables that are no evidence', () => {
     )
     for (const text of ['2024-02-29', '2023-02-29', '29.02.2024', '3 March 1887', '19990131', '0000-01-01', 'May 2020'])
       expect(readDate(text, 'dmy'), text).to.deep.equal(readDateOfEvidence(text, 'dmy'))
+  })
+
+  it('keeps times of day, and writes midnight only among them', () => {
+    const row = (moment: number, day: number, time: number) =>
+      `<row><c s="2"><v>${moment}</v></c><c s="2"><v>${day}</v></c><c s="3"><v>${time}</v></c></row>`
+    const rows = row(45292, 45292, 0) + row(45292.00694444444, 45293, 0.75) + row(45292.99999999999, 45294, 1)
+    expect(tableText(zipOf(sheet(rows))).split('\n')).to.deep.equal([
+      '2024-01-01 00:00:00\t2024-01-01\t00:00:00',
+      '2024-01-01 00:10:00\t2024-01-02\t18:00:00',
+      '2024-01-02 00:00:00\t2024-01-03\t24:00:00',
+    ])
+  })
+
+  it('gives no other value for a flipped bit in any byte of a workbook', () => {
+    const files = sheet('<row><c><v>90000</v></c><c s="1"><v>45292</v></c></row>')
+    const parts = Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)]))
+    const readSealed = (bytes: Uint8Array) => {
+      requireIntact(bytes)
+      return tableTextOfEvidence(bytes)
+    }
+    const outcomes = new Set<string>()
+    for (const book of [zipOf(files), zipSync(parts, { level: 0, mtime: '2024-01-01' })])
+      for (const [at, byte] of book.entries())
+        for (const read of [tableText, readSealed])
+          try {
+            outcomes.add(read(book.with(at, byte ^ (1 << (at % 8)))))
+          } catch (error) {
+            outcomes.add(error instanceof Error ? error.name : 'no error')
+          }
+    expect([...outcomes]).to.have.members(['Refusal', '90000\t2024-01-01'])
   })
 
   it('refuses archives that are damaged, or hold more than they say', () => {

@@ -1,4 +1,5 @@
-import { zipReader } from './archive.ts'
+import { DAY } from '../time.ts'
+import { DamagedArchive, zipReader } from './archive.ts'
 import { formatDay } from './days.ts'
 import { Refusal } from './refusal.ts'
 import { attribute, elements, xmlText } from './xml.ts'
@@ -14,8 +15,15 @@ const EPOCH_1900 = 25_569
 const EPOCH_1904 = 24_107
 /** Built-in number formats that are dates. */
 const isBuiltInDate = (id: number): boolean => (id >= 14 && id <= 17) || id === 22 || (id >= 27 && id <= 36)
+const isBuiltInTime = (id: number): boolean => id >= 18 && id <= 21
+/** Excel's day of 10000-01-01. */
+const END_OF_DATES = 2_958_466
 
-/** The first sheet of an Excel workbook (.xlsx) as text with tabs: line n is row n, dates are YYYY-MM-DD. @throws Refusal */
+/**
+ * The first sheet of an Excel workbook (.xlsx) as text with tabs: line n is row n. Dates are `YYYY-MM-DD`, or
+ * `YYYY-MM-DD HH:MM:SS` in a column where one has a time of day. A time alone is `HH:MM:SS`.
+ * @throws Refusal
+ */
 export const workbookText = (bytes: Uint8Array): string => workbookSheets(bytes)[0].read().text
 
 export interface Sheet {
@@ -37,7 +45,7 @@ function advising<T>(work: () => T): T {
   try {
     return work()
   } catch (cause) {
-    if (!(cause instanceof Refusal)) throw cause
+    if (!(cause instanceof Refusal) || cause instanceof DamagedArchive) throw cause
     const advice = 'open it in Excel and save the table as "CSV UTF-8"'
     throw new Refusal('bad-workbook', `this Excel workbook cannot be read (${cause.message}): ${advice}`)
   }
@@ -67,7 +75,7 @@ function openSheets(bytes: Uint8Array, isUnit: (text: string) => boolean): [Shee
       advising(() => {
         const sheet = xml(findTarget(relations, attribute(attributes, 'r:id')) ?? `xl/worksheets/sheet${place + 1}.xml`)
         if (sheet === null) throw new Refusal('bad-workbook', 'it has no sheet')
-        return readRows(sheet, (cell, inner) => cellText(cell, inner, book))
+        return readCells(sheet, book)
       }),
   })
   const [first = '', ...others] = Array.from(elements(workbook, 'sheet'), ({ attributes }) => attributes)
@@ -89,7 +97,23 @@ function findTarget(relations: string, id: string | null): string | null {
   return null
 }
 
-function readRows(sheet: string, cell: (attributes: string, inner: string) => string) {
+/** Midnight is a time only among other times. A sheet is read twice if a column begins with it. */
+function readCells(sheet: string, book: Book) {
+  const timed = new Set<number>()
+  const untimed = new Set<number>()
+  const cellText = (attributes: string, inner: string, column: number): string => {
+    const value = readCell(attributes, inner, book)
+    if (typeof value === 'string') return value
+    if (value.seconds > 0) timed.add(column)
+    if (timed.has(column)) return `${value.day} ${formatTime(value.seconds)}`
+    untimed.add(column)
+    return value.day
+  }
+  const rows = readRows(sheet, cellText)
+  return [...untimed].some(column => timed.has(column)) ? readRows(sheet, cellText) : rows
+}
+
+function readRows(sheet: string, cell: (attributes: string, inner: string, column: number) => string) {
   const lines: string[] = []
   const hiddenRows = new Set<number>()
   let length = 0
@@ -103,7 +127,7 @@ function readRows(sheet: string, cell: (attributes: string, inner: string) => st
       const column = columnOf(attribute(attributes, 'r')) ?? fields.length
       if (column >= MAX_COLUMNS) throw new Refusal('bad-workbook', `it has more than ${MAX_COLUMNS} columns`)
       while (fields.length < column) fields.push('')
-      fields[column] = cell(attributes, inner).replace(/[\t\r\n"]+/g, ' ')
+      fields[column] = cell(attributes, inner, column).replace(/[\t\r\n"]+/g, ' ')
     }
     const line = fields.join('\t')
     length += line.length
@@ -124,6 +148,7 @@ function columnOf(reference: string | null): number | null {
 
 interface Style {
   isDate: boolean
+  isTime: boolean
   unit?: string | undefined
 }
 
@@ -134,7 +159,13 @@ interface Book {
   epoch: number
 }
 
-function cellText(attributes: string, inner: string, { shared, styles, epoch }: Book): string {
+interface DateCell {
+  day: string
+  /** Since midnight. */
+  seconds: number
+}
+
+function readCell(attributes: string, inner: string, { shared, styles, epoch }: Book): string | DateCell {
   const type = attribute(attributes, 't') ?? 'n'
   if (type === 'inlineStr') return textOf(inner)
   const [value] = elements(inner, 'v')
@@ -143,10 +174,21 @@ function cellText(attributes: string, inner: string, { shared, styles, epoch }: 
   if (type !== 'n' || text === '') return text
   const number = Number(text)
   const style = styles[Number(attribute(attributes, 's') ?? -1)]
-  if (style?.isDate && number >= 1 && number < 2_958_466)
-    return formatDay(Math.floor(number) - epoch + (epoch === EPOCH_1900 && number < 60 ? 1 : 0)) // Excel has a 29 February 1900
+  if (style?.isTime && !style.isDate && number >= 0 && number <= 1) return formatTime(Math.round(number * DAY))
+  if ((style?.isDate || style?.isTime) && number >= 1 && number < END_OF_DATES) return readSerialDate(number, epoch)
   return style?.unit ? `${number} ${style.unit}` : String(number) // Excel writes 17 digits of a double: 5.7999999999999998 is what shows as 5.8
 }
+
+/** Rounds to seconds, because ten minutes are no exact fraction of a day. */
+function readSerialDate(serial: number, epoch: number): DateCell {
+  const seconds = Math.round(serial * DAY)
+  const days = Math.floor(seconds / DAY)
+  const leapDay = epoch === EPOCH_1900 && days < 60 ? 1 : 0 // Excel has a 29 February 1900
+  return { day: formatDay(days - epoch + leapDay), seconds: seconds % DAY }
+}
+
+const formatTime = (seconds: number): string =>
+  [seconds / 3_600, (seconds / 60) % 60, seconds % 60].map(part => `${Math.floor(part)}`.padStart(2, '0')).join(':')
 
 const textOf = (xml: string): string =>
   [...elements(xml, 't')]
@@ -160,14 +202,16 @@ function readStyles(styles: string, isUnit: (text: string) => boolean): readonly
     const format = attribute(attributes, 'formatCode') ?? ''
     // `[$€-407]`, `"USD"`, `\U\S\D` or a bare sign
     const texts = [...format.matchAll(/\[\$([^\]-]*)[^\]]*\]|"([^"]*)"|((?:\\.)+|\p{Sc})/gu)]
+    const codes = format.replace(/"[^"]*"|\[[^\]]*\]|\\./g, '')
     own.set(attribute(attributes, 'numFmtId'), {
-      isDate: /[dy]/i.test(format.replace(/"[^"]*"|\[[^\]]*\]|\\./g, '')),
+      isDate: /[dy]/i.test(codes),
+      isTime: /h[:.]?m/i.test(codes),
       unit: texts.map(([, a, b, c]) => (a ?? b ?? c ?? '').replaceAll('\\', '').trim()).find(isUnit),
     })
   }
   const [cellFormats] = elements(styles, 'cellXfs')
   return [...elements(cellFormats?.inner ?? '', 'xf')].map(({ attributes }) => {
     const id = attribute(attributes, 'numFmtId')
-    return own.get(id) ?? { isDate: isBuiltInDate(Number(id)) }
+    return own.get(id) ?? { isDate: isBuiltInDate(Number(id)), isTime: isBuiltInTime(Number(id)) }
   })
 }
