@@ -4,7 +4,7 @@
  * and a test can depend on a file that nothing names: the CI runs all tests.
  */
 import { spawnSync } from 'node:child_process'
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, globSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import path from 'node:path'
 
@@ -45,7 +45,12 @@ export function changedSince(root: string, commit: string): string[] {
 /** @returns the test files, or undefined if the change can reach all of them */
 export function affectedTests(root: string, changed: readonly string[]): string[] | undefined {
   if (changed.some(file => underEveryTest.test(file))) return undefined
-  const files = new Set([...git(root, 'ls-files', '--cached', '--others', '--exclude-standard'), ...changed])
+  const reExports = globSync('{dapp,deploy,services/*}/.compat/**/*.ts', { cwd: root })
+  const files = new Set([
+    ...git(root, 'ls-files', '--cached', '--others', '--exclude-standard'),
+    ...reExports,
+    ...changed,
+  ])
   /** By the file or folder that is named. */
   const namedBy = new Map<string, Set<string>>()
   const resolve = createRequire(path.join(root, 'package.json')).resolve

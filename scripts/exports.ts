@@ -1,6 +1,7 @@
 /**
  * Updates the `exports` list of each package: `npm run exports`. A package exports the paths that a release recorded, and the modules that
- * code outside it imports. With `--check`, it changes nothing and fails if a list is out of date.
+ * code outside it imports. Old paths, which services/compat/map.json lists, lead to generated re-exports.
+ * With `--check`, it changes nothing and fails if a list is out of date.
  */
 import { existsSync, globSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
@@ -25,10 +26,11 @@ const imported = globSync('{dapp,deploy,scripts,services,subgraph/scripts,test}/
 /** Some code picks an ABI by the contract's name. */
 const abis = globSync('services/chain/generated/abi/*.ts').map(file => `@nexus/chain/abi/${path.parse(file).name}`)
 
-/** Finds the module of a path that the list does not have yet. */
+const old = readJson<{ packages: object; paths: object }>('services/compat/map.json')
+
 function findModule(folder: string, subpath: string): string | undefined {
   const candidates = [`./src/${subpath}.ts`, `./generated/${subpath}.ts`, `./scripts/${subpath}.ts`, `./${subpath}.ts`]
-  return [...candidates, `./${subpath}`].find(file => existsSync(path.join(folder, file)))
+  return [...candidates, `./src/${subpath}.mjs`, `./${subpath}`].find(file => existsSync(path.join(folder, file)))
 }
 
 const specifiers = [...new Set([...released, ...imported, ...abis])].sort()
@@ -37,18 +39,22 @@ const problems: string[] = []
 
 for (const file of globSync(workspaces.map(folder => `${folder}/package.json`))) {
   const manifest = readJson<Package>(file)
-  if (!manifest.exports) continue
+  if (!manifest.exports || manifest.name in old.packages) continue
   const exports: Record<string, string> = {}
   for (const specifier of specifiers.filter(one => one.startsWith(`${manifest.name}/`))) {
+    if (specifier in old.paths) continue
     const subpath = specifier.slice(manifest.name.length + 1)
-    const target = manifest.exports[`./${subpath}`] ?? findModule(path.dirname(file), subpath)
-    if (target && existsSync(path.join(path.dirname(file), target))) exports[`./${subpath}`] = target
-    else problems.push(`${specifier} leads to no file: correct the import, or its entry in ${file}`)
+    const target = findModule(path.dirname(file), subpath)
+    if (target) exports[`./${subpath}`] = target
+    else problems.push(`${specifier} leads to no file: correct the import, or add it to services/compat/map.json`)
   }
+  if (Object.keys(old.paths).some(one => one.startsWith(`${manifest.name}/`))) exports['./*'] = './.compat/*.ts'
   if (JSON.stringify(exports) === JSON.stringify(manifest.exports)) continue
   if (process.argv.includes('--check')) problems.push(`the exports of ${file} are out of date: run \`npm run exports\``)
   else writeFileSync(file, `${JSON.stringify({ ...manifest, exports }, null, 2)}\n`)
 }
+
+await import('./compat.mjs')
 
 for (const problem of problems) console.error(`exports: ${problem}`)
 if (problems.length > 0) process.exitCode = 1

@@ -80,7 +80,7 @@ describe('the packages', () => {
       'README.md',
       'node_modules',
       'src',
-      'released',
+      '.compat',
       'generated',
       'frozen',
       'data',
@@ -101,7 +101,7 @@ describe('the packages', () => {
   it('export by list', () => {
     const { status, stderr } = node('scripts/exports.ts', '--check')
     expect(status, stderr).to.equal(0)
-    expect(grep(/"\.\/[^"]*\*/, '{services/**,dapp,deploy,subgraph}/package.json')).to.deep.equal([])
+    expect(grep(/: "\.\/(?!\.compat\/)[^"]*\*/, '{services/**,dapp,deploy,subgraph}/package.json')).to.deep.equal([])
   })
 
   it('import only lower layers', () => {
@@ -127,8 +127,15 @@ describe('the packages', () => {
 
   it('import no script, and no old name of a release', () => {
     expect(grep(/from '[./]+scripts\//, 'services/**/*.ts')).to.deep.equal([])
-    const users = grep(/from '[./]+released\//, 'services/*/src/**/*.ts', 'dapp/src/**/*.{ts,tsx}')
-    expect(users.filter(file => !file.includes('/released/'))).to.deep.equal([])
+    const { packages, paths } = JSON.parse(read('services/compat/map.json'))
+    const old = [...Object.keys(packages).map(name => `'${name}/`), ...Object.keys(paths).map(name => `'${name}'`)]
+    const sources = ['{services/*/src,dapp/src,dapp/cell,deploy}/**/*.{ts,tsx}', 'scripts/**/*.ts']
+    expect(grep(new RegExp([...old, "from '[^']*compat/"].join('|')), ...sources)).to.deep.equal([])
+  })
+
+  it('keep old names in services/compat only', () => {
+    const patterns = ['{services,dapp,deploy}/**/released/**/*.ts', 'services/*/src/**/package.json']
+    expect(globSync(patterns, { exclude: ['**/node_modules'] })).to.deep.equal([])
   })
 })
 

@@ -1,1 +1,0 @@
-export { dataText, textIn } from '@nexus/governance/published-text'

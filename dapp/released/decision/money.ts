@@ -1,1 +1,0 @@
-export { moneyOf, readMoney, type Transfer } from '@nexus/governance/money'

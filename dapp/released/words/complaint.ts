@@ -1,8 +1,0 @@
-import ar from '../../src/complaint/words/ar.json' with { type: 'json' }
-import en from '../../src/complaint/words/en.json' with { type: 'json' }
-import es from '../../src/complaint/words/es.json' with { type: 'json' }
-import fr from '../../src/complaint/words/fr.json' with { type: 'json' }
-import sw from '../../src/complaint/words/sw.json' with { type: 'json' }
-
-export { ar, en, es, fr, sw }
-export type ComplaintMessages = typeof en

@@ -1,8 +1,0 @@
-import ar from '../../src/evidence/words/ar.json' with { type: 'json' }
-import en from '../../src/evidence/words/en.json' with { type: 'json' }
-import es from '../../src/evidence/words/es.json' with { type: 'json' }
-import fr from '../../src/evidence/words/fr.json' with { type: 'json' }
-import sw from '../../src/evidence/words/sw.json' with { type: 'json' }
-
-export { ar, en, es, fr, sw }
-export type EvidenceMessages = typeof en

@@ -1,8 +1,0 @@
-import ar from '../../src/words/money/ar.json' with { type: 'json' }
-import en from '../../src/words/money/en.json' with { type: 'json' }
-import es from '../../src/words/money/es.json' with { type: 'json' }
-import fr from '../../src/words/money/fr.json' with { type: 'json' }
-import sw from '../../src/words/money/sw.json' with { type: 'json' }
-
-export { ar, en, es, fr, sw }
-export type MoneyMessages = typeof en

@@ -1,1 +1,0 @@
-export { readNamedContracts as namesOf } from '@nexus/governance/legacy/charter/names'

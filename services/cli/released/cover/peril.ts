@@ -1,1 +1,0 @@
-export { perilOf } from '@nexus/cover/terms/peril'

@@ -1,1 +1,0 @@
-export { type PlannedClaims, planClaims } from '@nexus/cover/onchain/distribution/claims'

@@ -1,1 +1,0 @@
-export { type KnownOrder, knownOrders } from '@nexus/payments/fiat-bridge/known-orders'

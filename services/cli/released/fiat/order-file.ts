@@ -1,1 +1,0 @@
-export * from '@nexus/payments/fiat-bridge/order-file'

@@ -1,2 +1,0 @@
-export { parseChoice } from '@nexus/governance/nvm/vote'
-export * from '../../src/nvm/ballot.ts'

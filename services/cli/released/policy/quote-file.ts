@@ -1,1 +1,0 @@
-export * from '@nexus/cover/legacy/policy/quote-file'

@@ -1,1 +1,0 @@
-export { readSeasonPool } from '@nexus/cover/legacy/pool/settings'

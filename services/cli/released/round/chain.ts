@@ -1,5 +1,0 @@
-export { requireFunding as fundingOf, roundsOn } from '@nexus/funding/chain/network'
-export { personAt } from '@nexus/funding/chain/person'
-export { getToken as tokenOf, type RoundTokens } from '@nexus/funding/chain/tokens'
-export { onRound, parseProject, projectOf, roundAt, tokenNamed, tokensAt } from '../../src/round/chain.ts'
-export type { RoundView } from '../../src/round/text.ts'

@@ -1,2 +1,0 @@
-export * from '../../src/shared/network.ts'
-export { withNetwork } from './network-options.ts'

@@ -1,1 +1,0 @@
-export { createWallet as commandWallet } from '@nexus/cover/onchain/send-calls'

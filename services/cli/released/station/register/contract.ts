@@ -1,1 +1,0 @@
-export * from '@nexus/evidence/stations/register/contract'

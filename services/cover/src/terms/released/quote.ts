@@ -1,1 +1,0 @@
-export * from '../../legacy/policy/quote.ts'

@@ -1,2 +1,0 @@
-export { checkChain, checkLogRange, checkRegistry } from '@nexus/runtime/doctor/chain'
-export { checkBalance, checkMembership } from '../../operator/doctor/committee.ts'

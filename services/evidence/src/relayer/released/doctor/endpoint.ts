@@ -1,1 +1,0 @@
-export { type Probe, probe } from '@nexus/runtime/doctor/endpoint'

@@ -1,2 +1,0 @@
-export * from '../../src/legacy/charter/charter.ts'
-export { roleName } from '../../src/powers/roles.ts'

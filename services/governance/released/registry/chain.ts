@@ -1,2 +1,0 @@
-export * from '@nexus/runtime/chain-reader'
-export * from '../../src/registry/contracts.ts'

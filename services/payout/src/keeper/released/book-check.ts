@@ -1,1 +1,0 @@
-export * from '../../legacy/keeper/policies-check.ts'

@@ -1,1 +1,0 @@
-export * from '../../legacy/keeper/next-change.ts'

@@ -1,1 +1,0 @@
-export * from '../../../released/reconstruct/cover-steps.ts'

@@ -1,1 +1,0 @@
-export * from '../../legacy/reconstruct/transfer.ts'
