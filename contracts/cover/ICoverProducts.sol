@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.35;
+pragma solidity ^0.8.20;
 
 import {FormulaId, ITermsStore} from "../capital/ITermsStore.sol";
 import {AepId, FeedId} from "../evidence/IEvidenceRegistry.sol";

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.35;
+pragma solidity ^0.8.20;
 
 /// @title The operators who sign evidence, and the quorum they need
 /// @notice A configuration is an ordered list of n operators and a quorum q. Configurations are numbered from 1. The

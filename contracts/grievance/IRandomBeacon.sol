@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.35;
+pragma solidity ^0.8.20;
 
 /// @title Random numbers that a network signs every few seconds
 /// @notice Each round has a fixed time and exactly one valid signature. The random number is the hash of that

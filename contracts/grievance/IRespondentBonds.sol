@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.35;
+pragma solidity ^0.8.20;
 
 /// @title Bonds of respondents, for what rulings may cost them
 /// @notice Pools, operators, insurers and others who can be held responsible deposit a bond here. If a ruling awards a

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.35;
+pragma solidity ^0.8.20;
 
 /// @title Bits of the remedies a case can ask for beside compensation.
 library Remedies {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.35;
+pragma solidity ^0.8.20;
 
 /// @title Minimal soulbound tokens (ERC-5192), interface id 0xb45a3c0e
 interface IERC5192 {

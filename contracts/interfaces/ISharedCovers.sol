@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.35;
+pragma solidity ^0.8.20;
 
 /// @title Covers that many people hold together
 /// @notice A book that sells parts of one cover to many holders implements this beside ICompensableCovers. Its `dueWithoutFalse`

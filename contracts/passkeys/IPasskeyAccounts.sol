@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.35;
+pragma solidity ^0.8.20;
 
 /// @notice The public key of a passkey: a point of P-256. Its hash is `keccak256(abi.encode(x, y))`.
 struct Passkey {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.35;
+pragma solidity ^0.8.20;
 
 /// @notice `uint16 major | uint16 minor | uint16 patch`, first field in the most significant bits: versions compare as numbers.
 type Version is uint48;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.35;
+pragma solidity ^0.8.20;
 
 /// @title A pause that ends by itself, and extends deadlines
 /// @notice `pausedSeconds` only grows. If it was `a` when a deadline was set, the deadline has moved by

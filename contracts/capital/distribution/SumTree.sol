@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.35;
+pragma solidity ^0.8.20;
 
 /// @notice `uint64 weight | 192 bits of a hash`, the weight in the most significant bits.
 type SumNode is uint256;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.35;
+pragma solidity ^0.8.20;
 
 /// @notice Sums over all projects. Capped projects take their match from the budget; the others share the rest by their
 /// `raw`.

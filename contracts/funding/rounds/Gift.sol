@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.35;
+pragma solidity ^0.8.20;
 
 /// @notice projectId 32 bits at 224 | token 8 at 112 | assets 112 at 0; all else 0
 /// A donor's new total for a project in one token; 0 takes all back. Token 0 is the asset, from 1 as

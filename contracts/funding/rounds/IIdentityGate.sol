@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.35;
+pragma solidity ^0.8.20;
 
 /// @title Decides who counts as a person
 /// @notice A round asks the gate once for each account. The gate says which person an account belongs to. The round

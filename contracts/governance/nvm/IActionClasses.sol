@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.35;
+pragma solidity ^0.8.20;
 
 /// @notice How hard a decision is to pass; 0 is the highest class. A decision with several parts has the highest class
 /// of them. Whatever is not listed is 0. A `Ruling` voids false evidence: nobody can veto it. Together with anything

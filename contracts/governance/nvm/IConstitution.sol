@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.35;
+pragma solidity ^0.8.20;
 
 /// @notice Requires that word number `word` of what `target` answers to `data` lies in `least` … `most`. The call is a
 /// staticcall with `gasCap` gas. The condition does not hold if the call reverts, the answer lacks that word, the gas

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.35;
+pragma solidity ^0.8.20;
 
 /// @notice An account and a token whose balance is checked. `token` is an ERC-20, or the zero address for the native
 /// currency.

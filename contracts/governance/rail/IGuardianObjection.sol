@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.35;
+pragma solidity ^0.8.20;
 
 /// @title How a rail replaces its guardian
 /// @notice The guardian of a rail can cancel every proposal except one whose only call is the governor's

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-pragma solidity ^0.8.35;
+pragma solidity ^0.8.20;
 
 import {IRailBook, PageTerms} from "./IRailBook.sol";
 import {Budget} from "./IRailBudget.sol";
