@@ -1,4 +1,5 @@
 import { isFinal } from '@nexus/chain/states'
+import { ReportFlag } from '@nexus/kit/report'
 import { datasetTitle } from '../index/catalogue.ts'
 import { indexName, indexValue } from '../index/phrases.ts'
 import { Picture } from '../pictures/picture.tsx'
@@ -14,8 +15,6 @@ import './evidence.css'
 import { type Evidence, readEvidence } from './read.ts'
 import type { EvidenceMessages } from './words.ts'
 import { useEvidenceWords } from './words.ts'
-
-const PROVISIONAL = 1
 
 /** Everything about one measurement: its value, who signed it, whether it is final, and the means to check it. */
 export function EvidencePage({ id }: { id: string }) {
@@ -46,7 +45,7 @@ export function EvidencePage({ id }: { id: string }) {
         {say(`state.${state === 'none' || state === 'anchored' ? 'open' : state}`, {
           time: formats.moment(locale, finalAt),
         })}{' '}
-        {(anchor.flags & PROVISIONAL) !== 0 && say('provisional')}
+        {(anchor.flags & ReportFlag.provisional) !== 0 && say('provisional')}
       </p>
       <Split aside={<EvidenceChecks evidence={evidence} />}>
         <Card>

@@ -1,11 +1,11 @@
-import { countWindow, type ListedPackState, type Rules } from '@nexus/payout/reconstruct/outcome/counted'
+import { countWindow, type ListedPack, type Rules } from '@nexus/runtime/pools/rules'
 import { expect } from 'chai'
 import { toHex } from 'viem'
 
 /** All times are in days. The challenge window is 2, the deadline 30 and the cutoff 210. */
 const DAY = 86_400
 
-const pack = (day: number, value: number, more: Partial<ListedPackState> = {}): ListedPackState => ({
+const pack = (day: number, value: number, more: Partial<ListedPack> = {}): ListedPack => ({
   aepId: toHex(value),
   value: BigInt(value),
   eql: 2,
@@ -13,18 +13,20 @@ const pack = (day: number, value: number, more: Partial<ListedPackState> = {}): 
   listedAt: day * DAY,
   finalAt: (day + 2) * DAY,
   isVoid: false,
-  dispute: null,
+  disputeSeconds: 0,
+  disputedAt: null,
   replaceBy: null,
   ...more,
 })
 const disputed = (day: number, days: number) => ({
-  dispute: { startedAt: day * DAY, seconds: days * DAY },
+  disputedAt: day * DAY,
+  disputeSeconds: days * DAY,
   finalAt: (day + days) * DAY,
 })
 
 function read(
   day: number,
-  packs: ListedPackState[],
+  packs: ListedPack[],
   { paysAnyReading = false, ...more }: Partial<Rules> & { paysAnyReading?: boolean } = {},
 ) {
   const { counted, isOver, deadline } = countWindow(

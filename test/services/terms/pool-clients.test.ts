@@ -1,9 +1,9 @@
 import { combineBasket, listWindows } from '@nexus/cover/onchain/pools/basket'
 import { readMembers } from '@nexus/cover/onchain/pools/members-table'
 import { decodePoolTerms, encodeOpening } from '@nexus/cover/onchain/pools/pool-terms'
-import { type JudgedPack, projectWindow } from '@nexus/cover/onchain/pools/projection'
 import { isCoverId } from '@nexus/cover/onchain/pools/read'
 import { readPoolsVersionAt } from '@nexus/cover/onchain/pools/version'
+import { type ListedPack, projectWindow } from '@nexus/runtime/pools/rules'
 import { expect } from 'chai'
 import { AbiCoder, keccak256 } from 'ethers'
 import { createPublicClient, custom, getAddress, type Hex, RpcRequestError, toHex, zeroAddress, zeroHash } from 'viem'
@@ -107,30 +107,31 @@ describe("the prediction of a window's result", () => {
     deadline: 30 * DAY,
     cutoffAt: 210 * DAY,
     pausedBefore: 0,
-    pausedSeconds: 0,
+    paysDuringDispute: false,
   }
-  const pack = (day: number, changes: Partial<JudgedPack> = {}): JudgedPack => ({
+  const pack = (day: number, changes: Partial<ListedPack> = {}): ListedPack => ({
     aepId: zeroHash,
     listedAt: day * DAY,
     finalAt: (day + 2) * DAY,
     value: BigInt(day),
     eql: 3,
     flags: 0,
-    state: 'final',
+    isVoid: false,
+    disputeSeconds: 0,
+    disputedAt: null,
     replaceBy: null,
     ...changes,
   })
-  const project = (...packs: JudgedPack[]) => {
-    const { counting, overAt } = projectWindow(rules, packs)
+  const project = (...packs: ListedPack[]) => {
+    const { counting, overAt } = projectWindow(rules, packs, 0)
     return [counting.map(({ value }) => Number(value)), overAt / DAY]
   }
-  const BRIEFLY_DISPUTED = 4 | 64
 
   it('follows the rules of standards/covers.md', () => {
     expect(project(pack(1), pack(2)), 'a revision').to.deep.equal([[2], 4])
     expect(project(pack(1), pack(4)), 'a late revision').to.deep.equal([[1], 3])
     expect(project(pack(31))).to.deep.equal([[], 30])
-    const voided = pack(25, { state: 'void', flags: BRIEFLY_DISPUTED })
+    const voided = pack(25, { isVoid: true, disputeSeconds: 4 * DAY })
     expect(project(voided), '25 + 14 + 2 + 4').to.deep.equal([[], 45])
     expect(project(voided, pack(44))).to.deep.equal([[44], 46])
     expect(project(pack(1, { replaceBy: 100 * DAY })), 'proved false').to.deep.equal([[], 100])

@@ -5,7 +5,7 @@ import { decodePoolTerms } from '@nexus/cover/onchain/pools/pool-terms'
 import { coverIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
-import { disputeSecondsOf } from '@nexus/runtime/pools/timeline'
+import { disputeLength } from '@nexus/runtime/pools/rules'
 import { hasWindow } from '@nexus/runtime/pools/windows'
 import type { Hex } from 'viem'
 
@@ -48,7 +48,7 @@ export async function readEarlyPayoutAt(
       if (anchor.from < from || anchor.to > to || !(await countsPack(coverIdOf(tokenIdText(args.poolId), index))))
         continue
       const challengeSeconds = await client.readContract({ ...registry, functionName: 'challengeSeconds' })
-      return anchor.finalAt - disputeSecondsOf(anchor) + challengeSeconds
+      return anchor.finalAt - disputeLength(anchor.flags) + challengeSeconds
     }
   }
   return undefined

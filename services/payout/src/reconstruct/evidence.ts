@@ -1,10 +1,9 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { ReportFlag } from '@nexus/kit/report'
 import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import type { PolicyChainFacts } from './chain-facts.ts'
 import { inChunks, isBefore, type Position } from './reader.ts'
-
-const PROVISIONAL = 1
 
 /** Why evidence did not pay under the terms when it was settled; nothing when it did. */
 export async function objectionsTo(
@@ -22,7 +21,7 @@ export async function objectionsTo(
     [evidence.feedId !== asked.feedId, 'another feed'],
     [!fits, 'another window'],
     [evidence.eql < asked.minEql, 'its level is too low'],
-    [(evidence.flags & PROVISIONAL) !== 0 && asked.evidence === 'final', 'provisional'],
+    [(evidence.flags & ReportFlag.provisional) !== 0 && asked.evidence === 'final', 'provisional'],
     [isVoid, 'void'],
     [!isUpheld && settledAt < finalAt, 'not final'],
   ]

@@ -5,6 +5,7 @@ import { anchorStateOf, isFinal } from '@nexus/chain/states'
 import type { Hex } from '@nexus/kit/canonical'
 import { type ContractFunctionReturnType, zeroAddress } from 'viem'
 import type { BatchReader } from '../batch-reader.ts'
+import { toPackFacts } from './rules.ts'
 import type { CoverTerms } from './terms.ts'
 import { type PackState, type ProductTimeline, type RegistryClock, readTimelines } from './timeline.ts'
 import { listWindows, type Period } from './windows.ts'
@@ -42,11 +43,12 @@ export function createEvidenceReader(deps: EvidenceDeps): (terms: CoverTerms) =>
   async function readPack(productsAt: Hex, { aepId, listedAt }: Listed): Promise<PackState> {
     const known = decided?.get(aepId)
     if (known) return known
-    const [[{ eql, flags, finalAt }, state], isFalse] = await Promise.all([
+    const [[anchor, stateNumber], isFalse] = await Promise.all([
       reader.read<Anchor>({ address: registry, abi: windowRegistryAbi, functionName: 'anchorOf', args: [aepId] }),
       isProvedFalse(productsAt, aepId),
     ])
-    const pack = { aepId, listedAt, state: anchorStateOf(state), isFalse, eql, flags, finalAt }
+    const state = anchorStateOf(stateNumber)
+    const pack = { ...toPackFacts(anchor, state, isFalse ? 0 : null), aepId, listedAt, value: anchor.value, state }
     if (isFinal(pack.state) || pack.state === 'void') decided?.set(aepId, pack)
     return pack
   }

@@ -4,28 +4,13 @@
  */
 import type { AnchorState } from '@nexus/chain/states'
 import type { Hex } from '@nexus/kit/canonical'
-import { DAY } from '@nexus/kit/time'
+import { deadlines, FALLBACK_SECONDS, type ListedPack, projectWindow, type WindowRules } from './rules.ts'
 import type { CoverTerms, InsuredProduct } from './terms.ts'
 import { listWindows, type Period } from './windows.ts'
 
-const MAX_DELAY_SECONDS = 180 * DAY
-const FALLBACK_SECONDS = 30 * DAY
-const REOPEN_SECONDS = 14 * DAY
-/** As AnchorFlags. */
-const Flag = { provisional: 1, disputed: 4, extended: 32, brief: 64 } as const
-
-/** A pack in the history of its window. */
-export interface PackState {
-  aepId: Hex
-  /** on the registry's running time */
-  listedAt: number
+/** A pack in the history of its window. A false one has `replaceBy` 0, a lower bound: that time moves without any event of the pack. */
+export interface PackState extends ListedPack {
   state: AnchorState
-  /** Whether the operators' bonds have a proof against it. */
-  isFalse: boolean
-  eql: number
-  flags: number
-  /** Unix seconds: when its challenge window or its dispute ends. */
-  finalAt: number
 }
 
 export interface RegistryClock {
@@ -52,65 +37,36 @@ export interface ProductTimeline {
   hasFalse: boolean
 }
 
-export const cutoffOf = ({ to, reportSeconds }: InsuredProduct): number => to + reportSeconds + MAX_DELAY_SECONDS
-
-/** The deadline before void packs extend it, on the registry's running time. For a fallback it is a lower bound. */
-export const firstDeadlineOf = ({ query }: CoverTerms, { to, reportSeconds }: InsuredProduct): number =>
-  Math.max(to + reportSeconds - query.pausedSeconds, query.minDeadline)
-
-/** From the start of a pack's dispute to its end without a ruling. */
-export function disputeSecondsOf({ flags }: Pick<PackState, 'flags'>): number {
-  if ((flags & Flag.disputed) === 0) return 0
-  return ((flags & Flag.brief) === 0 ? 14 * DAY : 4 * DAY) + ((flags & Flag.extended) === 0 ? 0 : 14 * DAY)
-}
-
-const isIgnored = ({ minEql, acceptsProvisional }: InsuredProduct, { eql, flags }: PackState): boolean =>
-  eql < minEql || (!acceptsProvisional && (flags & Flag.provisional) !== 0)
-
 /** @param historyOf the packs of one window, in order */
 export function readTimelines(
   terms: CoverTerms,
   historyOf: (feedId: Hex, window: Period) => readonly PackState[],
   { pausedSeconds, challengeSeconds }: RegistryClock,
 ): ProductTimeline[] {
-  function paysAt(product: InsuredProduct, pack: PackState, first: PackState): number {
-    const isPaidEarly = terms.query.countsDisputed && pack.state === 'disputed'
-    const countsAt = isPaidEarly ? pack.finalAt - disputeSecondsOf(pack) + challengeSeconds : pack.finalAt
-    const revisionsEndAt = product.paysAnyReading ? 0 : first.listedAt + challengeSeconds + pausedSeconds
-    return Math.max(countsAt, revisionsEndAt)
-  }
-
   function readProduct(product: InsuredProduct, before: ProductTimeline | undefined): ProductTimeline {
-    const minDeadline = before ? before.deadline + FALLBACK_SECONDS : 0
-    const base = Math.max(firstDeadlineOf(terms, product) + pausedSeconds, minDeadline)
-    const packs: PackState[] = []
-    const accepted: ProductTimeline['accepted'] = []
-    let [latest, hasFalse] = [base, before?.hasFalse ?? false]
-    for (const window of listWindows(product)) {
-      let deadline = base
-      let first: PackState | undefined
-      for (const pack of historyOf(product.feedId, window)) {
-        packs.push(pack)
-        const listedAt = pack.listedAt + pausedSeconds
-        const isRevision = first !== undefined && !product.paysAnyReading
-        const isInTime =
-          first && isRevision ? pack.listedAt < first.listedAt + challengeSeconds : listedAt < deadline || hasFalse
-        // A later pack can still count if the first one is voided, and is looked at then.
-        if (!isInTime || isIgnored(product, pack)) continue
-        if (pack.isFalse || pack.state === 'void') {
-          deadline = Math.max(deadline, listedAt + REOPEN_SECONDS) + challengeSeconds + disputeSecondsOf(pack)
-          hasFalse ||= pack.isFalse
-          continue
-        }
-        first ??= pack
-        accepted.push({ ...pack, window, paysAt: paysAt(product, pack, first) })
-      }
-      latest = Math.max(latest, deadline)
+    const { query } = terms
+    const minDeadline = before ? before.deadline - pausedSeconds + FALLBACK_SECONDS : query.minDeadline
+    const rules: WindowRules = {
+      ...deadlines(product, { pausedSeconds: query.pausedSeconds, minDeadline }),
+      product,
+      paysDuringDispute: query.countsDisputed,
+      challengeSeconds,
     }
-    const cutoffAt = cutoffOf(product)
+    const windows = listWindows(product).map(window => ({ window, packs: historyOf(product.feedId, window) }))
+    const packs = windows.flatMap(one => one.packs)
+    const hasFalse = before?.hasFalse === true || packs.some(({ replaceBy }) => replaceBy !== null)
+    // The contract takes a pack that will miss the cutoff for open until then, and a pool may pay on it meanwhile.
+    const untilCutoff = { ...rules, cutoffAt: Infinity }
+    const widest = hasFalse ? { ...untilCutoff, deadline: Infinity } : untilCutoff
+    const accepted = windows.flatMap(({ window, packs }) =>
+      projectWindow(widest, packs, pausedSeconds).accepted.map(pack => ({ ...pack, window })),
+    )
+    const extended = windows.map(one => projectWindow(untilCutoff, one.packs, pausedSeconds).deadline)
+    const deadline = Math.max(rules.deadline, ...extended) + pausedSeconds
+    const { cutoffAt } = rules
     const takesOverAt = before ? Math.min(before.deadline, before.cutoffAt) : 0
-    const expiresAt = hasFalse ? cutoffAt : Math.min(latest, cutoffAt)
-    return { product, packs, accepted, takesOverAt, deadline: latest, expiresAt, cutoffAt, hasFalse }
+    const expiresAt = hasFalse ? cutoffAt : Math.min(deadline, cutoffAt)
+    return { product, packs, accepted, takesOverAt, deadline, expiresAt, cutoffAt, hasFalse }
   }
 
   const timelines: ProductTimeline[] = []

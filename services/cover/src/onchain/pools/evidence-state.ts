@@ -2,6 +2,7 @@
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import type { AnchorState } from '@nexus/chain/states'
 import { readEvents } from '@nexus/runtime/events'
+import { deadlines, FALLBACK_SECONDS, projectWindow } from '@nexus/runtime/pools/rules'
 import type { Address } from 'viem'
 import { payoutAt } from '../../terms/formula.ts'
 import { type ReadingWithin, readingsWithin, stateOf } from '../evidence.ts'
@@ -12,7 +13,6 @@ import type { OfferDescription } from './describe-offer.ts'
 import type { PartDescription, ProductDescription } from './describe-parts.ts'
 import { judgePacks } from './judged-packs.ts'
 import { type Query, readQuery, readWindowPacks } from './packs.ts'
-import { FALLBACK_SECONDS, MAX_DELAY_SECONDS, payableAt, projectWindow } from './projection.ts'
 import { coverPoolsOf } from './read.ts'
 
 export interface ShownReading {
@@ -105,25 +105,24 @@ async function readProduct(context: Context, part: PartDescription, product: Pro
     anchored,
     minEql: product.minEql,
   })
-  const dueAt = period.to + product.reportSeconds
+  const due = { to: period.to, reportSeconds: product.reportSeconds }
   const rules = {
+    ...deadlines(due, { pausedSeconds: query.pausedSeconds, minDeadline }),
     product,
     challengeSeconds: clock.challengeSeconds,
-    deadline: Math.max(dueAt - query.pausedSeconds, minDeadline),
-    cutoffAt: dueAt + MAX_DELAY_SECONDS,
-    pausedBefore: query.pausedSeconds,
-    pausedSeconds: Math.max(clock.now, clock.pausedUntil) - clock.runningTime,
-    countsDisputed: query.countsDisputed,
+    paysDuringDispute: query.countsDisputed,
   }
+  const pausedSeconds = Math.max(clock.now, clock.pausedUntil) - clock.runningTime
   const windows = listWindows(period).map(({ from }) =>
     projectWindow(
       rules,
       packs.filter(pack => pack.from === from),
+      pausedSeconds,
     ),
   )
   const [best] = windows
     .flatMap(({ counting }) => counting)
-    .sort((a, b) => Number(payoutOf(product, b) - payoutOf(product, a)) || payableAt(rules, a) - payableAt(rules, b))
+    .sort((a, b) => Number(payoutOf(product, b) - payoutOf(product, a)) || a.paysAt - b.paysAt)
   const counted = anchored.find(({ aepId }) => aepId === best?.aepId)
   const deadline = Math.max(...windows.map(window => window.deadline))
   const overAt = Math.max(...windows.map(window => window.overAt))
@@ -132,9 +131,8 @@ async function readProduct(context: Context, part: PartDescription, product: Pro
       best && counted
         ? { reading: counted, state: best.state, product, counts: true }
         : await findProgress(network, product, anchored),
-    reportingEndsAt: Math.min(deadline + rules.pausedSeconds, rules.cutoffAt),
-    countsAt:
-      best && product.paysAnyReading ? payableAt(rules, best) : Math.max(...windows.map(({ paysAt }) => paysAt)),
+    reportingEndsAt: Math.min(deadline + pausedSeconds, rules.cutoffAt),
+    countsAt: best?.paysAt ?? overAt,
     overAt,
     deadline,
   }

@@ -1,14 +1,16 @@
 /** Adds to the packs of a history what decides whether they count: their anchors, and proofs that they are false. */
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
-import { anchorStateOf } from '@nexus/chain/states'
+import { type AnchorState, anchorStateOf } from '@nexus/chain/states'
 import { ReportFlag } from '@nexus/kit/report'
 import { readEvents } from '@nexus/runtime/events'
+import { type ListedPack, REPLACE_SECONDS, toPackFacts } from '@nexus/runtime/pools/rules'
 import { type Address, type Hex, zeroAddress } from 'viem'
 import type { ReadingWithin } from '../evidence.ts'
 import { type Readable, reading } from '../reading.ts'
 import type { WindowPack } from './packs.ts'
-import { type JudgedPack, REPLACE_SECONDS } from './projection.ts'
+
+type JudgedPack = ListedPack & { state: AnchorState }
 
 /** Up to this many packs, asking for each takes fewer requests than the events. */
 const MAX_ASKED = 2
@@ -38,15 +40,8 @@ export async function judgePacks(
       if (!known) return askPack(source, pack)
       const state = source.now >= known.finalAt ? 'final' : 'anchored'
       const flags = known.isProvisional ? ReportFlag.provisional : 0
-      return {
-        ...pack,
-        value: known.value,
-        eql: minEql,
-        flags,
-        finalAt: known.finalAt,
-        state,
-        replaceBy: null,
-      } as const
+      const facts = toPackFacts({ eql: minEql, flags, finalAt: known.finalAt }, state, null)
+      return { ...pack, ...facts, value: known.value, state } as const
     }),
   )
 }
@@ -71,13 +66,13 @@ function askPack({ network, bonds }: PackSource, pack: WindowPack): Promise<Judg
   const { client, manifest } = network
   const args = [pack.aepId] as const
   return reading(async () => {
-    const [[{ value, eql, flags, finalAt }, state], replaceBy] = await Promise.all([
+    const [[anchor, state], replaceBy] = await Promise.all([
       client.readContract({ address: manifest.registry, abi: windowRegistryAbi, functionName: 'anchorOf', args }),
       bonds === zeroAddress ? null : readReplaceBy(network, bonds, pack.aepId),
     ])
     const name = anchorStateOf(state)
     if (name === 'none') throw new Error(`${pack.aepId} is listed and not anchored`)
-    return { ...pack, value, eql, flags, finalAt, state: name, replaceBy }
+    return { ...pack, ...toPackFacts(anchor, name, replaceBy), value: anchor.value, state: name }
   })
 }
 

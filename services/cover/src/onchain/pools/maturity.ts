@@ -1,5 +1,5 @@
+import { MAX_DELAY_SECONDS } from '@nexus/runtime/pools/rules'
 import type { OfferDescription } from './describe-offer.ts'
-import { MAX_DELAY_SECONDS } from './projection.ts'
 
 /** When the last cover of a pool can be closed, which frees the last capital. Unix seconds. */
 export interface Maturity {

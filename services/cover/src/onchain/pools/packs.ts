@@ -3,13 +3,13 @@ import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { NexusError, tryAgainError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
+import { deadlines, isBeforeDeadline } from '@nexus/runtime/pools/rules'
 import { type Address, type ContractFunctionReturnType, type Hex, zeroHash } from 'viem'
 import { readingsWithin } from '../evidence.ts'
 import { readClock, readHistory } from '../history.ts'
 import { type Readable, reading } from '../reading.ts'
 import { listWindows, type Period, type WindowedPeriod } from './basket.ts'
 import { type CoverParts, type KnownDeployment, readCoverParts } from './parts.ts'
-import { MAX_DELAY_SECONDS } from './projection.ts'
 import { coverAt, coverPoolsOf } from './read.ts'
 import { highestReading, type Pack, type PoolCover, type ReadAll } from './settle.ts'
 
@@ -118,9 +118,7 @@ export async function findSettlementPacks(
   if (parts.version === 1) return findFirstVersionReading(network, cover, parts)
 
   const [query, clock] = await Promise.all([readQuery(network, coverId), reading(() => readClock(network))])
-  const dueAt = to + product.reportSeconds
-  const deadline = Math.max(dueAt - query.pausedSeconds, query.minDeadline)
-  if (clock.runningTime >= deadline || clock.now >= dueAt + MAX_DELAY_SECONDS)
+  if (!isBeforeDeadline(deadlines({ to, reportSeconds: product.reportSeconds }, query), clock))
     return (await readWindowPacks(network, [{ ...part, feedId: product.feedId }])).flat().map(toPack)
   // Before the deadline, the contract takes the one reading that pays most.
   const { payoutWad, readings } = await askOutcome(

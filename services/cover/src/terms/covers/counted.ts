@@ -1,8 +1,7 @@
+import { ReportFlag } from '@nexus/kit/report'
 import type { Hex } from 'viem'
 import { encodeAbiParameters, keccak256 } from 'viem/utils'
 import type { Terms } from '../terms.ts'
-
-const PROVISIONAL = 1
 
 /** A pack in the history of its window, with its anchor. */
 export interface ListedPack {
@@ -59,7 +58,7 @@ export function readWindow(
 const isSettled = ({ state }: ListedPack) => state === 'final' || state === 'upheld'
 
 const isAccepted = ({ minEql, evidence }: Window['accepts'], { eql, flags }: ListedPack) =>
-  eql >= minEql && (evidence === 'provisional' || (flags & PROVISIONAL) === 0)
+  eql >= minEql && (evidence === 'provisional' || (flags & ReportFlag.provisional) === 0)
 
 const entry = [{ type: 'bytes32' }, { type: 'bytes32' }, { type: 'uint40' }] as const
 

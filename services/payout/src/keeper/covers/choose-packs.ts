@@ -4,8 +4,9 @@ import type { Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
 import type { BatchReader } from '@nexus/runtime/batch-reader'
 import { askOutcome, createEvidenceReader, historyOf } from '@nexus/runtime/pools/evidence'
+import { deadlines, isBeforeDeadline } from '@nexus/runtime/pools/rules'
 import type { PoolsContract } from '@nexus/runtime/pools/terms'
-import { changesOf, firstDeadlineOf } from '@nexus/runtime/pools/timeline'
+import { changesOf } from '@nexus/runtime/pools/timeline'
 import type { Packs } from './packs.ts'
 import type { RegistryTime } from './when.ts'
 
@@ -42,8 +43,11 @@ export function createPackChooser(deps: SettlementPacksDeps, reader: BatchReader
     const lookAt = changesOf(timelines).reduce((next, at) => (at > now ? Math.min(next, at) : next), Infinity)
     const [first] = timelines
     if (terms.isBasket || !first) return { packs: historyOf(timelines), lookAt }
-    const isBeforeDeadline = now - time.pausedSeconds < firstDeadlineOf(terms, first.product) && now < first.cutoffAt
-    if (!first.product.paysAnyReading || !isBeforeDeadline) return { packs: historyOf([first]), lookAt }
+    const isEarly = isBeforeDeadline(deadlines(first.product, terms.query), {
+      now,
+      runningTime: now - time.pausedSeconds,
+    })
+    if (!first.product.paysAnyReading || !isEarly) return { packs: historyOf([first]), lookAt }
 
     // Until its deadline, an any-reading product takes the one reading that pays most. It would take one that adds nothing, too.
     if (first.accepted.length === 0) return { packs: undefined, lookAt }

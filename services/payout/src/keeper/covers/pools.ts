@@ -2,12 +2,12 @@ import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import type { PoolCover, Product } from '@nexus/cover/onchain/pools/settle'
 import type { Hex } from '@nexus/kit/canonical'
-import { ReportFlag, unpackHeader } from '@nexus/kit/report'
+import { unpackHeader } from '@nexus/kit/report'
 import { type BatchReader, createBatchReader, isChainDown } from '@nexus/runtime/batch-reader'
 import type { Chain, Head } from '@nexus/runtime/chain'
 import { errorFields, type Log as ServiceLog } from '@nexus/runtime/log'
+import { deadlines, isAccepted } from '@nexus/runtime/pools/rules'
 import { openPoolsContract, type PoolsContract } from '@nexus/runtime/pools/terms'
-import { cutoffOf, firstDeadlineOf } from '@nexus/runtime/pools/timeline'
 import type { Store } from '@nexus/runtime/sqlite'
 import { SETTLING_SECONDS } from '@nexus/runtime/unpaid/pools'
 import { getAbiItem, toHex } from 'viem'
@@ -174,7 +174,7 @@ export function createPoolCovers(chain: Chain, database: Store, options: PoolCov
   async function readTerms(reader: BatchReader, coverId: bigint, time: RegistryTime): Promise<Terms[]> {
     if ((await contract.deployment(reader)).version === 1) return readFirstVersion(reader, coverId, time)
     const terms = await contract.termsOf(reader, coverId)
-    return terms.products.map(one => ({ ...one, deadline: firstDeadlineOf(terms, one), cutoffAt: cutoffOf(one) }))
+    return terms.products.map(one => ({ ...one, ...deadlines(one, terms.query) }))
   }
 
   /** Reads the terms that the database does not have. Those that cannot be read are asked again, and hold up no others. */
@@ -221,8 +221,8 @@ export function createPoolCovers(chain: Chain, database: Store, options: PoolCov
     return packs.within(...window).filter(({ aepId }) => {
       const anchor = database.get<{ header: Hex }>('SELECT header FROM anchors WHERE aep_id = ?', aepId)
       if (!anchor) return false
-      const { eql, flags } = unpackHeader(anchor.header)
-      return eql >= terms.min_eql && (terms.accepts_provisional === 1 || (flags & ReportFlag.provisional) === 0)
+      const product = { minEql: terms.min_eql, acceptsProvisional: terms.accepts_provisional === 1 }
+      return isAccepted(product, unpackHeader(anchor.header))
     })
   }
 

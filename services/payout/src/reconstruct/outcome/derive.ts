@@ -4,16 +4,23 @@ import { combineBasket, listWindows } from '@nexus/cover/onchain/pools/basket'
 import type { CoverPart, CoverParts, PartProduct } from '@nexus/cover/onchain/pools/parts'
 import { payoutAt } from '@nexus/cover/terms/formula'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import {
+  type Counted,
+  countWindow,
+  deadlines,
+  FALLBACK_SECONDS,
+  highest,
+  isBeforeDeadline,
+  judge,
+  type Rules,
+  type Standing,
+} from '@nexus/runtime/pools/rules'
 import { type BookFacts, once, onceEach } from '../book.ts'
 import { pausedSecondsAt, pausesOf } from '../history.ts'
 import type { Position } from '../reader.ts'
-import { type Counted, countWindow, highest, judge, type Rules, type Standing } from './counted.ts'
 import { openPacks, type WindowPacks } from './packs.ts'
 import type { StatedOutcome } from './stated.ts'
 
-const DAY = 86_400
-const MAX_DELAY_SECONDS = 180 * DAY
-const FALLBACK_SECONDS = 30 * DAY
 const PARALLEL_WINDOWS = 8
 
 export interface DeriveDeps {
@@ -75,16 +82,13 @@ export function openDeriver({ known, last, cover, openedIn, paysDuringDispute }:
   async function rulesAt(at: Position, part: CoverPart, { product }: PartProduct, minDeadline: number): Promise<Rules> {
     const [{ pauses, challengeSeconds, pausedBefore }, now] = [await clock(), await timeOf(at.blockNumber)]
     const formula = await known.formulaOf(product.formulaId)
-    const dueAt = part.to + product.reportSeconds
     return {
+      ...deadlines({ to: part.to, reportSeconds: product.reportSeconds }, { pausedSeconds: pausedBefore, minDeadline }),
       product,
       paysDuringDispute,
       challengeSeconds,
-      pausedBefore,
       now,
       runningTime: now - pausedSecondsAt(pauses, now),
-      deadline: Math.max(dueAt - pausedBefore, minDeadline),
-      cutoffAt: dueAt + MAX_DELAY_SECONDS,
       payoutAt: value => payoutAt(formula, value).payoutWad,
     }
   }
@@ -154,10 +158,10 @@ export function openDeriver({ known, last, cover, openedIn, paysDuringDispute }:
     const [[part], product, [reading]] = [cover.parts, productAt(cover, stated), stated.readings]
     if (cover.isBasket || !product.product.paysAnyReading || !reading || stated.isClosed) return null
     const rules = await rulesAt(stated, part, product, await minDeadlineAt(stated))
-    if (rules.runningTime >= rules.deadline || rules.now >= rules.cutoffAt) return null
+    if (!isBeforeDeadline(rules, rules)) return null
     const [anchor, pack] = [await known.anchorOf(reading.aepId), await packs.pack(reading.aepId, stated)]
     const periods = listWindows({ from: part.from, to: part.to, windows: product.windows })
-    const standing = judge(rules, pack)
+    const standing = judge(rules, pack, rules.now)
     const objections = [
       ...(anchor.feedId === product.product.feedId ? [] : ['another feed']),
       ...(periods.some(({ from, to }) => from === anchor.from && to === anchor.to) ? [] : ['another window']),

@@ -5,15 +5,15 @@ import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import type { Period } from '@nexus/cover/onchain/pools/basket'
 import { historyHash } from '@nexus/cover/terms/covers/counted'
 import { readEvents } from '@nexus/runtime/events'
+import { type ListedPack, REPLACE_SECONDS } from '@nexus/runtime/pools/rules'
 import { type Address, type Hex, zeroAddress } from 'viem'
 import { type BookFacts, once, onceEach } from '../book.ts'
 import { readLifeEvents } from '../evidence.ts'
 import { isBefore, type Position } from '../reader.ts'
-import type { ListedPackState, PackState } from './counted.ts'
+
+type PackState = Omit<ListedPack, 'listedAt'>
 
 const DAY = 86_400
-/** The time for the next committee to replace false evidence. */
-const REPLACE_SECONDS = 28 * DAY
 /** How long the bonds wait for the successor of a closed committee. */
 const SUCCESSION_SECONDS = 180 * DAY
 
@@ -21,7 +21,7 @@ export interface WindowPacks {
   /** The registry's hash of all packs of the window, and the hash from its events: the same unless a pack is missing. */
   kept: Hex
   listed: Hex
-  packs: ListedPackState[]
+  packs: ListedPack[]
 }
 
 export interface PackReader {
@@ -57,13 +57,14 @@ export function openPacks(known: BookFacts, products: Address, last: Position): 
       log && isBefore(log, at) ? log : undefined,
     )
     const state = { aepId, value, eql, flags, isVoid: voided !== undefined, replaceBy: await replaceByAt(aepId, at) }
-    if (!disputed) return { ...state, finalAt, dispute: null }
+    if (!disputed) return { ...state, finalAt, disputeSeconds: 0, disputedAt: null }
     const { upheldAt } = (extended ?? disputed).args as { upheldAt: number } // both events have it
     const startedAt = await timeOf(disputed.blockNumber)
     return {
       ...state,
       finalAt: upheld ? await timeOf(upheld.blockNumber) : upheldAt,
-      dispute: { startedAt, seconds: upheldAt - startedAt },
+      disputeSeconds: upheldAt - startedAt,
+      disputedAt: upheld ? null : startedAt,
     }
   }
 

@@ -1,0 +1,245 @@
+/**
+ * Which evidence of a window counts (standards/covers.md). It needs no chain. The keeper, descriptions and reconstruction all use it;
+ * test/contracts/cover/rules.test.ts compares it with the contract.
+ */
+import type { AnchorState } from '@nexus/chain/states'
+import type { Hex } from '@nexus/kit/canonical'
+import { ReportFlag } from '@nexus/kit/report'
+import { DAY } from '@nexus/kit/time'
+
+/** From the due date to the cutoff. */
+export const MAX_DELAY_SECONDS = 180 * DAY
+/** The least time that a fallback has after the deadline of the product that it replaces. */
+export const FALLBACK_SECONDS = 30 * DAY
+/** The time for the next committee to replace false evidence. */
+export const REPLACE_SECONDS = 28 * DAY
+/** The least time to sign a window again after its pack was voided. */
+const REOPEN_SECONDS = 14 * DAY
+/** Also the length of an extension. */
+const DISPUTE_SECONDS = 14 * DAY
+const BRIEF_DISPUTE_SECONDS = 4 * DAY
+
+/** Those of `AnchorFlags` that describe a dispute. */
+const DisputeFlag = { disputed: 4, extended: 32, brief: 64 } as const
+
+/** A pack at one moment. Times are block time. */
+export interface PackFacts {
+  eql: number
+  flags: number
+  isVoid: boolean
+  /** The end of its challenge window or dispute, or the time of the ruling that upheld it. */
+  finalAt: number
+  /** From the start of its dispute to the timeout, with any extension. 0 without a dispute. */
+  disputeSeconds: number
+  /** When its dispute began. Null unless that dispute is open. */
+  disputedAt: number | null
+  /** Until when a replacement is awaited. Null unless the pack was proved false. */
+  replaceBy: number | null
+}
+
+export interface ListedPack extends PackFacts {
+  aepId: Hex
+  value: bigint
+  /** Running time. */
+  listedAt: number
+}
+
+export interface WindowRules {
+  product: { minEql: number; acceptsProvisional: boolean; paysAnyReading: boolean }
+  paysDuringDispute: boolean
+  challengeSeconds: number
+  /** The registry's pauses before the pool was opened. */
+  pausedBefore: number
+  /** Running time, exclusive, before any extension. */
+  deadline: number
+  /** Block time: only evidence that is final by then counts. */
+  cutoffAt: number
+}
+
+export interface Moment {
+  /** Block time. */
+  now: number
+  runningTime: number
+}
+
+/** @param query `pausedSeconds` are those before the pool was opened */
+export function deadlines(
+  { to, reportSeconds }: { to: number; reportSeconds: number },
+  { pausedSeconds, minDeadline }: { pausedSeconds: number; minDeadline: number },
+): Pick<WindowRules, 'pausedBefore' | 'deadline' | 'cutoffAt'> {
+  const dueAt = to + reportSeconds
+  return {
+    pausedBefore: pausedSeconds,
+    deadline: Math.max(dueAt - pausedSeconds, minDeadline),
+    cutoffAt: dueAt + MAX_DELAY_SECONDS,
+  }
+}
+
+/** Until then, a single any-reading product is settled on evidence that the caller chooses. */
+export const isBeforeDeadline = (rules: Pick<WindowRules, 'deadline' | 'cutoffAt'>, at: Moment): boolean =>
+  at.runningTime < rules.deadline && at.now < rules.cutoffAt
+
+/** From the start of a pack's dispute to its end without a ruling. */
+export function disputeLength(flags: number): number {
+  if (!(flags & DisputeFlag.disputed)) return 0
+  const seconds = flags & DisputeFlag.brief ? BRIEF_DISPUTE_SECONDS : DISPUTE_SECONDS
+  return flags & DisputeFlag.extended ? seconds + DISPUTE_SECONDS : seconds
+}
+
+/** Takes what the registry's `anchorOf` returns. */
+export function toPackFacts(
+  { eql, flags, finalAt }: Pick<PackFacts, 'eql' | 'flags' | 'finalAt'>,
+  state: AnchorState,
+  replaceBy: number | null,
+): PackFacts {
+  const disputeSeconds = disputeLength(flags)
+  const disputedAt = state === 'disputed' ? finalAt - disputeSeconds : null
+  return { eql, flags, isVoid: state === 'void', finalAt, disputeSeconds, disputedAt, replaceBy }
+}
+
+export const isAccepted = (
+  { minEql, acceptsProvisional }: Pick<WindowRules['product'], 'minEql' | 'acceptsProvisional'>,
+  { eql, flags }: Pick<PackFacts, 'eql' | 'flags'>,
+): boolean => eql >= minEql && (acceptsProvisional || !(flags & ReportFlag.provisional))
+
+/** When a pack is final or, in a pool that pays during disputes, a challenge window after its dispute began. */
+function payableAt({ paysDuringDispute, challengeSeconds }: WindowRules, { finalAt, disputedAt }: PackFacts): number {
+  return paysDuringDispute && disputedAt !== null ? Math.min(finalAt, disputedAt + challengeSeconds) : finalAt
+}
+
+/** `disputed`: the pool pays on it meanwhile. */
+export type Standing = 'not accepted' | 'false' | 'void' | 'not final' | 'disputed' | 'final'
+
+export function judge(rules: WindowRules, pack: PackFacts, now: number): Standing {
+  if (!isAccepted(rules.product, pack)) return 'not accepted'
+  if (pack.replaceBy !== null) return 'false'
+  if (pack.isVoid || (now >= rules.cutoffAt && pack.finalAt > rules.cutoffAt)) return 'void'
+  if (now >= pack.finalAt) return 'final'
+  return now >= payableAt(rules, pack) ? 'disputed' : 'not final'
+}
+
+const hasRevisions = ({ product }: WindowRules): boolean => !product.paysAnyReading
+
+/** The packs that came in time and can count, and how long the window waits for more. */
+function selectCandidates<P extends ListedPack>(rules: WindowRules, packs: readonly P[], now: number) {
+  const candidates: (P & { standing: Standing })[] = []
+  const dropped = new Map<Hex, string>()
+  let { deadline } = rules
+  let revisionsEnd = Infinity
+  for (const pack of packs) {
+    const standing = judge(rules, pack, now)
+    const isRevision = hasRevisions(rules) && candidates.length > 0
+    if (pack.listedAt >= (isRevision ? revisionsEnd : deadline)) {
+      dropped.set(pack.aepId, isRevision ? 'came too late to revise another' : 'came after the deadline')
+    } else if (standing === 'not accepted') {
+      dropped.set(pack.aepId, 'is not accepted')
+    } else if (standing === 'void' || standing === 'false') {
+      dropped.set(pack.aepId, `is ${standing}`)
+      deadline = Math.max(deadline, pack.listedAt + REOPEN_SECONDS) + rules.challengeSeconds + pack.disputeSeconds
+      if (pack.replaceBy !== null) deadline = Math.max(deadline, pack.replaceBy - rules.pausedBefore)
+    } else {
+      candidates.push({ ...pack, standing })
+      if (standing !== 'not final') revisionsEnd = Math.min(revisionsEnd, pack.listedAt + rules.challengeSeconds)
+    }
+  }
+  return { candidates, dropped, deadline, revisionsEnd }
+}
+
+export interface Counted {
+  aepId: Hex
+  value: bigint
+  payoutWad: bigint
+  /** It rests on a dispute that is not over. */
+  isDisputed: boolean
+}
+
+/** The reading that pays most. Of equal ones, the first that is not disputed. */
+export const highest = (readings: readonly (Counted | null)[]): Counted | null =>
+  readings.reduce((best, one) => {
+    if (!best || !one) return best ?? one
+    const isBetter =
+      one.payoutWad === best.payoutWad ? best.isDisputed && !one.isDisputed : one.payoutWad > best.payoutWad
+    return isBetter ? one : best
+  }, null)
+
+/** The rules at one settlement. */
+export interface Rules extends WindowRules, Moment {
+  payoutAt(value: bigint): bigint
+}
+
+export interface WindowResult {
+  counted: Counted | null
+  /** Only a proof of false evidence can change it. */
+  isOver: boolean
+  /** With the extensions for void and false packs. */
+  deadline: number
+  /** What became of each pack, in words. */
+  fates: string[]
+}
+
+/** @param packs all packs of the window that were listed before the settlement, in order */
+export function countWindow(rules: Rules, packs: readonly ListedPack[]): WindowResult {
+  const { now, cutoffAt, challengeSeconds } = rules
+  const { candidates, dropped, deadline, revisionsEnd } = selectCandidates(rules, packs, now)
+  const hasPassed = (end: number) => !isBeforeDeadline({ deadline: end, cutoffAt }, rules)
+  const toCounted = ({ aepId, value, standing }: (typeof candidates)[number]): Counted => ({
+    aepId,
+    value,
+    payoutWad: rules.payoutAt(value),
+    isDisputed: standing === 'disputed',
+  })
+  const [first, last] = [candidates[0], candidates.at(-1)]
+  let counted: Counted | null = null
+  let isOver = false
+  if (!hasRevisions(rules) || !first || !last) {
+    counted = highest(candidates.filter(({ standing }) => standing !== 'not final').map(toCounted))
+    isOver = hasPassed(deadline) && candidates.every(({ standing }) => standing === 'final')
+  } else if (
+    last.standing !== 'not final' &&
+    last.listedAt < first.listedAt + challengeSeconds &&
+    hasPassed(revisionsEnd)
+  ) {
+    // However the open packs end, the last one counts.
+    counted = { ...toCounted(last), isDisputed: candidates.some(({ standing }) => standing === 'disputed') }
+    isOver = !counted.isDisputed
+  }
+  const fates = packs.map(({ aepId }) => {
+    if (aepId === counted?.aepId) return counted.isDisputed ? 'counts during a dispute' : 'counts'
+    return dropped.get(aepId) ?? (counted ? 'gives way to another' : 'may count')
+  })
+  return { counted, isOver, deadline, fates }
+}
+
+export interface WindowProjection<P> {
+  /** The packs that came in time, each with the block time from which it could pay. */
+  accepted: (P & { paysAt: number })[]
+  /** Those of them that no revision replaces. */
+  counting: (P & { paysAt: number })[]
+  /** Running time, with the extensions for void and false packs. */
+  deadline: number
+  /** Block time: nothing is awaited from then on. */
+  overAt: number
+}
+
+/**
+ * Predicts which packs of a window will count, and when, if no pack, dispute, ruling or pause comes first.
+ * @param pausedSeconds all pauses of the registry, with the rest of a running one
+ */
+export function projectWindow<P extends ListedPack>(
+  rules: WindowRules,
+  packs: readonly P[],
+  pausedSeconds: number,
+): WindowProjection<P> {
+  const { candidates, deadline, revisionsEnd } = selectCandidates(rules, packs, Infinity)
+  const isRevisable = hasRevisions(rules) && candidates.length > 0
+  const toBlockTime = (runningTime: number) => Math.min(runningTime + pausedSeconds, rules.cutoffAt)
+  const revisedBy = isRevisable ? toBlockTime(revisionsEnd) : 0
+  const accepted = candidates.map(pack => ({ ...pack, paysAt: Math.max(payableAt(rules, pack), revisedBy) }))
+  const closesAt = isRevisable ? revisedBy : toBlockTime(deadline)
+  return {
+    accepted,
+    counting: isRevisable ? accepted.slice(-1) : accepted,
+    deadline,
+    overAt: accepted.reduce((at, { finalAt }) => Math.max(at, finalAt), closesAt),
+  }
+}
