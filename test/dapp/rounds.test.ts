@@ -3,6 +3,7 @@ import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { expect } from 'chai'
 import type { Page, Route } from 'playwright-core'
 import { erc20Abi, type Hex, toFunctionSelector } from 'viem'
+import { checkListCases } from '../support/list-cases.ts'
 import { barriers, isTooWide } from './support/barriers.ts'
 import { changeAnswers } from './support/endpoint.ts'
 import { city, USD } from './support/rounds.ts'
@@ -153,6 +154,15 @@ describe('the page of a funding round', () => {
     await organise('Confirm a resident')
     const dialog = office.getByRole('dialog')
     await dialog.getByRole('button', { name: 'Back' }).click()
+    await checkListCases([], async buffer => {
+      const input = dialog.locator('input[type=file]')
+      await input.setInputFiles({ name: 'none.csv', mimeType: 'text/csv', buffer: Buffer.from('account,person') })
+      await dialog.getByText('no residents').waitFor()
+      await input.setInputFiles({ name: 'list.xlsx', mimeType: 'application/octet-stream', buffer })
+      await dialog.getByText('no residents').waitFor({ state: 'detached' })
+      const said = (await dialog.textContent()) ?? ''
+      return { count: Number(/in this table: \D?(\d+)/.exec(said)?.[1]) || null, said }
+    })
     const rows = [`${resident.address};42`, `${accounts.holders[2].address};43`, `${accounts.holders[3].address};44`]
     const buffer = Buffer.from(`Account;Person\r\n${rows.join('\r\n')}\r\n`)
     await dialog.locator('input[type=file]').setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer })

@@ -9,12 +9,14 @@ import {
 } from '@nexus/funding/chain/gate'
 import type { RoundOnChain } from '@nexus/funding/chain/round'
 import { plainPerson, type Resident, readResidents } from '@nexus/funding/residents'
+import type { ListWarning } from '@nexus/kit/tables/sheets'
 import { useState } from 'react'
 import { type Address, type Hex, isAddressEqual, stringToHex } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
 import { AddressField, addressIn } from '../ui/address.tsx'
 import type { Typed } from '../ui/form.tsx'
 import { Field } from '../ui/form.tsx'
+import { ListWarnings } from '../ui/list-warnings.tsx'
 import { OpenFile } from '../ui/open-file.tsx'
 import { Action } from '../wallet/action.tsx'
 import { type Call, isAccepted } from '../wallet/send.ts'
@@ -28,10 +30,13 @@ export function Attest({ round }: { round: RoundOnChain }) {
   const { say } = useRoundWords()
   const suite = useSuite()
   const [table, setTable] = useState<readonly Resident[]>()
+  const [warnings, setWarnings] = useState<readonly ListWarning[]>([])
 
   function open(bytes: Uint8Array): void {
     setTable(undefined)
-    setTable(readResidents(bytes))
+    const found: ListWarning[] = []
+    setTable(readResidents(bytes, { onWarning: warning => found.push(warning) }))
+    setWarnings(found)
   }
 
   function oneResident(typed: Typed): Resident[] {
@@ -72,6 +77,7 @@ export function Attest({ round }: { round: RoundOnChain }) {
       <Field label={say('run.person')} name="person" isCode />
       <OpenFile label={say('run.list')} opened={(_, bytes) => open(bytes)} types=".csv,.tsv,.txt,.xlsx,.ods" />
       {table && <p>{say('run.list-read', { count: table.length })}</p>}
+      {table && <ListWarnings warnings={warnings} />}
     </Action>
   )
 }

@@ -9,6 +9,7 @@ import { UnknownToken } from '../pools/unknown-token.tsx'
 import { Account } from '../ui/account.tsx'
 import { AmountField, assetsIn } from '../ui/amount.tsx'
 import { Card, Empty, Grid, Page, Split } from '../ui/layout.tsx'
+import { ListWarnings } from '../ui/list-warnings.tsx'
 import { Facts } from '../ui/lists.tsx'
 import { useLive } from '../ui/live.tsx'
 import { Name } from '../ui/name.tsx'
@@ -152,6 +153,7 @@ export function MembersPage({ coverId }: { coverId: Hex }) {
               </label>
             </div>
           )}
+          {table && <ListWarnings warnings={table.warnings} />}
           {status}
         </Card>
         {table?.batches.map((batch, n) => (

@@ -1,9 +1,7 @@
 import { accountOf } from '@nexus/cover/terms/distribution/households'
-import { dialectOf, plainName } from '@nexus/kit/tables/dialect'
-import { readRecords } from '@nexus/kit/tables/records'
+import { type ListOptions, openList } from '@nexus/kit/tables/list'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { isSpreadsheetError } from '@nexus/kit/tables/spreadsheet-error'
-import { tableText } from '@nexus/kit/tables/table-text'
 import type { Address } from 'viem'
 
 const MAX_RESIDENTS = 100_000
@@ -23,7 +21,7 @@ export interface Resident {
   person: string
 }
 
-export interface ColumnNames {
+export interface ColumnNames extends ListOptions {
   accountColumn?: string
   personColumn?: string
 }
@@ -63,41 +61,18 @@ export function plainPerson(text: string, line?: number): string {
 }
 
 /** Residents and their accounts, from a table as offices save it. @throws Refusal */
-export function readResidents(bytes: Uint8Array, { accountColumn, personColumn }: ColumnNames = {}): Resident[] {
-  const placeOf = (names: readonly string[], known: readonly string[], wanted?: string): number => {
-    const name = wanted === undefined ? known.find(one => names.includes(one)) : plainName(wanted)
-    return name === undefined ? -1 : names.indexOf(name)
-  }
-  const text = tableText(bytes)
-  const dialect = dialectOf(text, names => placeOf(names, COLUMNS.account, accountColumn) >= 0)
-  if (!dialect)
-    throw new Refusal(
-      'no-column',
-      'no column of accounts: call it "account" in the header, or name it with --account-column',
-    )
+export function readResidents(bytes: Uint8Array, options: ColumnNames = {}): Resident[] {
+  const column = (name: keyof typeof COLUMNS, chosen: string | undefined) => ({
+    names: COLUMNS[name],
+    chosen,
+    ifMissing: `no column of ${name}s: call it "${name}" in the header, or name it with --${name}-column`,
+  })
+  const columns = { account: column('account', options.accountColumn), person: column('person', options.personColumn) }
   const residents: Resident[] = []
   const lines = { account: new Map<string, number>(), person: new Map<string, number>() }
-  let places: { account: number; person: number } | undefined
-  readRecords(text, dialect, (fields, line) => {
-    if (!places) {
-      const names = fields.map(plainName)
-      places = {
-        account: placeOf(names, COLUMNS.account, accountColumn),
-        person: placeOf(names, COLUMNS.person, personColumn),
-      }
-      if (places.person < 0)
-        throw new Refusal(
-          'no-column',
-          'no column of persons: call it "person" in the header, or name it with --person-column',
-        )
-      return
-    }
-    if (residents.length === MAX_RESIDENTS)
-      throw new Refusal('too-many-rows', `line ${line}: at most ${MAX_RESIDENTS} residents: make several lists`, {
-        line,
-      })
-    const account = accountOf((fields[places.account] ?? '').trim(), line)
-    const person = plainPerson(fields[places.person] ?? '', line)
+  openList(bytes, { noun: 'residents', maxRows: MAX_RESIDENTS, columns }, options).readRows(({ cell, line }) => {
+    const account = accountOf(cell('account'), line)
+    const person = plainPerson(cell('person'), line)
     for (const [what, value] of [
       ['account', account],
       ['person', person],
@@ -113,6 +88,5 @@ export function readResidents(bytes: Uint8Array, { accountColumn, personColumn }
     }
     residents.push({ account, person })
   })
-  if (residents.length === 0) throw new Refusal('no-rows', 'there are no residents below the header')
   return residents
 }

@@ -1,6 +1,7 @@
 import path from 'node:path'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { type ListWarning, SheetQuestion } from '@nexus/kit/tables/sheets'
 import type { Store } from '@nexus/runtime/sqlite'
 import { checkApproval } from './approval.ts'
 import { moneyText } from './currency.ts'
@@ -47,6 +48,8 @@ export interface ListImported extends Imported {
   purpose: string
   /** Null if the file has one sheet. */
   sheet: string | null
+  /** About the other sheets. */
+  warnings: ListWarning[]
   /** The header of each column that was read. */
   columns: Mapping
   /** For the first 1,000 problems. */
@@ -71,7 +74,7 @@ export function importList(ledger: Store | (() => Store), request: ListRequest):
     return readAndImport(ledger, request)
   } catch (cause) {
     const error = refusalAsInputError(cause, { file: request.file })
-    const question = cause instanceof Question ? cause.question : askPurpose(cause)
+    const question = cause instanceof Question || cause instanceof SheetQuestion ? cause.question : askPurpose(cause)
     if (question && error instanceof NexusError) return { kind: 'question', question, error }
     throw error
   }
@@ -80,7 +83,7 @@ export function importList(ledger: Store | (() => Store), request: ListRequest):
 function readAndImport(ledger: Store | (() => Store), request: ListRequest): ListImported {
   const { bytes, template, by, at, firstDay } = request
   const kept = typeof ledger === 'function' ? undefined : keptMappings(ledger)
-  const { read, table, sheet } = readList(bytes, template, { ...request, kept })
+  const { read, table, sheet, warnings } = readList(bytes, template, { ...request, kept })
   const store = typeof ledger === 'function' ? ledger() : ledger
   const { header } = table
   const file = path.basename(request.file)
@@ -104,7 +107,7 @@ function readAndImport(ledger: Store | (() => Store), request: ListRequest): Lis
     return { ...imported, breaches: check?.findings.filter(finding => finding.check === 'rule') ?? [] }
   })
   const fixes = listFixes(table, done.problems.slice(0, MAX_FIXES), template)
-  return { kind: 'imported', ...done, purpose, sheet, columns: usedHeaders(header, template), fixes }
+  return { kind: 'imported', ...done, purpose, sheet, warnings, columns: usedHeaders(header, template), fixes }
 }
 
 /** The rows as the file has them, before corrections. */

@@ -1,6 +1,6 @@
-import { tidy } from '@nexus/cover/terms/distribution/households'
-import { readRecords } from '@nexus/kit/tables/records'
+import { hasExtraCells, tidy, visitRows } from '@nexus/kit/tables/list'
 import { Refusal } from '@nexus/kit/tables/refusal'
+import { textTable } from '@nexus/kit/tables/table'
 import type { Column } from './lists/columns.ts'
 import { findHeader, type Header, NAME_PARTS } from './lists/header.ts'
 import { latinDigits, plainWords, withoutDirection } from './lists/letters.ts'
@@ -101,23 +101,25 @@ export function readTable({ text, header, hiddenRows }: ListSheet, template: Tem
   return {
     header,
     eachRow(visit) {
-      let count = 0
-      readRecords(text, header, (record, row) => {
-        if (row === header.headerLine) return
-        if (++count > MAX_PEOPLE) throw new Refusal('too-many-rows', `at most ${MAX_PEOPLE} people: make several files`)
+      visitRows(textTable(text), header, { noun: 'people', maxRows: MAX_PEOPLE }, (record, row) => {
         if (leftOut.has(row)) return
         fields = record
         corrected = corrections.get(row)
         visit({ row, cell, cells, written, held: held(row) })
       })
-      if (count === 0) throw new Refusal('no-rows', 'there is nobody below the header')
     },
   }
 }
 
 /** Finds the columns of a text by their usual names. @returns a function that visits each row @throws Refusal */
 export function openTable(text: string, template: Template): (visit: (cell: Cell, row: number) => void) => void {
-  const sheet = { name: null, text, hiddenRows: new Set<number>(), header: findHeader(text, template, {}) }
+  const sheet = {
+    name: null,
+    text,
+    hiddenRows: new Set<number>(),
+    header: findHeader(text, template, {}),
+    warnings: [],
+  }
   const { eachRow } = readTable(sheet, template, {})
   return visit => eachRow(({ cell, row }) => visit(cell, row))
 }
@@ -139,11 +141,9 @@ function joinName(cell: Cell): string {
 }
 
 /** Whether a delimiter inside a cell has split it: `4,500` without quotes would be paid as 4. */
-function isShifted(fields: readonly string[], { delimiter, names, places }: Header): boolean {
+function isShifted(fields: readonly string[], header: Header): boolean {
+  const { delimiter, names, places } = header
   if (fields.length <= names.length || (delimiter !== ',' && delimiter !== ' ')) return false
   const [place = -2] = places.amount
-  return (
-    fields.slice(names.length).some(field => field.trim() !== '') ||
-    /^\s*\d{1,3} \d{2,3}(\.\d+)?$/.test(`${fields[place]} ${fields[place + 1]}`)
-  )
+  return hasExtraCells(fields, header) || /^\s*\d{1,3} \d{2,3}(\.\d+)?$/.test(`${fields[place]} ${fields[place + 1]}`)
 }

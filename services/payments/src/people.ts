@@ -1,5 +1,7 @@
+import { printWarning } from '@nexus/kit/tables/list'
 import type { DecimalMark } from '@nexus/kit/tables/numbers'
 import { Refusal } from '@nexus/kit/tables/refusal'
+import type { ListWarning } from '@nexus/kit/tables/sheets'
 import { readVoucherAccount } from './cash/account.ts'
 import { type Contact, contactOf } from './contact.ts'
 import { type Destination, readAccount, readPhone } from './destination.ts'
@@ -67,19 +69,23 @@ export interface ListChoices extends SheetChoices, TableChoices {
 }
 
 /** The people of a spreadsheet (CSV or Excel) who can be paid, and the rows that must be corrected first. @throws Refusal */
-export const readPeople = (
+export function readPeople(
   bytes: Uint8Array,
   template: Template,
   decimalMark?: DecimalMark,
   encoding?: string,
-): PeopleRead => readList(bytes, template, { decimalMark, encoding }).read
+): PeopleRead {
+  const { read, warnings } = readList(bytes, template, { decimalMark, encoding })
+  warnings.forEach(printWarning)
+  return read
+}
 
 /** As `readPeople`, with all choices, and with the table that was read. @throws Refusal, which is a `Question` if a choice would end it */
 export function readList(
   bytes: Uint8Array,
   template: Template,
   choices: ListChoices,
-): { read: PeopleRead; table: Table; sheet: string | null } {
+): { read: PeopleRead; table: Table; sheet: string | null; warnings: ListWarning[] } {
   const sheet = readSheet(bytes, template, choices)
   const table = readTable(sheet, template, choices)
   requireHeaderAgrees(table.header, template)
@@ -105,7 +111,7 @@ export function readList(
       return new Set([...people.map(({ person }) => person), ...others])
     },
   }
-  return { read, table, sheet: sheet.name }
+  return { read, table, sheet: sheet.name, warnings: sheet.warnings }
 }
 
 /** The column that says where the money goes. */

@@ -13,6 +13,7 @@ import { expect } from 'chai'
 import { type Abi, type Hex, parseEventLogs, zeroAddress } from 'viem'
 import { releaseNamed } from '../../releases/releases.ts'
 import { layRunFolder } from '../../releases/run-folder.ts'
+import { checkListCases, commandRead, sheetOption } from '../../support/list-cases.ts'
 import { nexus } from '../../support/nexus.ts'
 
 const DAY = 86_400
@@ -91,6 +92,11 @@ describe('a funding round of the first release, with the commands of now', () =>
     }
     await act(governor, 'fund', round, '1000 nxUSD')
     const list = path.join(folder, 'residents.csv')
+    await checkListCases(['takes a sheet'], async (bytes, sheet) => {
+      writeFileSync(list, bytes)
+      const ran = await run(governor, 'attest', gate, '--list', list, ...sheetOption(sheet), '--dry-run')
+      return commandRead(ran, /"residents": ?(\d+)/)
+    })
     writeFileSync(list, `person;account\n1;${ana.address}\n2;${ben.address}\n`)
     const { attested } = await act(governor, 'attest', gate, '--list', list)
     await clock.moveTo(times.contributeFrom)

@@ -32,7 +32,9 @@ import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
 import { expect } from 'chai'
 import { getAddress, type Hex, keccak256, toHex } from 'viem'
+import { readBatches } from '../../../dapp/src/studio/engine/members.ts'
 import { offerAnswer } from '../../../services/cli/src/mcp/tools/pool-cover.ts'
+import { checkListCases, commandRead, sheetOption } from '../../support/list-cases.ts'
 import { type RecordsWorld, startRecords } from '../cli/records.ts'
 import { droughtTerms, failure, poolHelpers } from './pool-fixtures.ts'
 
@@ -256,6 +258,24 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     expect(before - (await help.balance(cooperative))).to.equal(400_000n)
     expect((await describeCover(season)).subsidy).to.include({ budgetAssets: 119_400_000n, paidAssets: 0n })
   })
+
+  it('reads a table of members as every list of people', () =>
+    checkListCases(['takes a sheet'], async (bytes, sheet) => {
+      writeFileSync(world.file('members'), bytes)
+      const options = ['--offer', '0', '--members', world.file('members'), ...sheetOption(sheet), '--dry-run']
+      const ran = await world.nexus(cooperative, 'pool', 'buy', poolId, ...options, ...world.on, '--key-env', 'THE_KEY')
+      return commandRead(ran, /(\d+) members together/)
+    }))
+
+  it('reads it so in the studio too', () =>
+    checkListCases([], bytes => {
+      const site = { rpcUrls: [`${world.on[world.on.indexOf('--rpc') + 1]}`], manifest, studioNodes: [] }
+      const unit = { symbol: 'nxUSD', decimals: 6 }
+      return readBatches(site, { name: 'list', bytes, coverId: season, unit, assets: null, buysAgain: false }).then(
+        ({ batches, warnings }) => ({ count: batches[0]?.count ?? 0, said: JSON.stringify(warnings) }),
+        error => ({ count: null, said: error.message }),
+      )
+    }))
 
   it('buys for the members of a table in one transaction', async () => {
     writeFileSync(world.file('members.csv'), `Name;Wallet;Sum insured\nA;${member(0)};200\nB;${member(1)};700,00\n`)

@@ -5,6 +5,7 @@ import { readMembers } from '@nexus/cover/onchain/pools/members-table'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { readList } from '@nexus/cover/terms/distribution/list'
 import { inputError } from '@nexus/kit/errors'
+import type { ListWarning } from '@nexus/kit/tables/sheets'
 import { prepareBuyCover } from '@nexus/lib/actions/buy-cover'
 import { prepareBuyForMembers } from '@nexus/lib/actions/buy-for-members'
 import { connect } from '@nexus/lib/connect'
@@ -37,6 +38,7 @@ export interface MembersTable {
   /** How many members have their whole sum already, and how many a part of it. */
   insured: number
   partlyInsured: number
+  warnings: ListWarning[]
 }
 
 const MAX_BATCHES = 20
@@ -77,9 +79,11 @@ export async function readBatches(site: Site, file: MembersFile): Promise<Member
       batches: [{ id: hashOf([terms, assets]), count: entries.length, sums: [assets], households }],
       insured: 0,
       partlyInsured: 0,
+      warnings: [],
     }
   }
-  const all = readMembers(bytes, unit, assets ?? undefined)
+  const warnings: ListWarning[] = []
+  const all = readMembers(bytes, unit, assets ?? undefined, { onWarning: warning => warnings.push(warning) })
   if (all.length > MAX_BATCHES * MAX_MEMBERS)
     throw inputError(
       'bad-members',
@@ -100,7 +104,12 @@ export async function readBatches(site: Site, file: MembersFile): Promise<Member
     }
   })
   const insured = all.filter(one => missing(one) === 0n).length
-  return { batches, insured, partlyInsured: all.filter(one => missing(one) < one.sumInsuredAssets).length - insured }
+  return {
+    batches,
+    insured,
+    partlyInsured: all.filter(one => missing(one) < one.sumInsuredAssets).length - insured,
+    warnings,
+  }
 }
 
 /** @throws NexusError as `buyForMembers` */

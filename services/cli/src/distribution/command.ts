@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto'
 import { createWriteStream } from 'node:fs'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
@@ -7,8 +6,7 @@ import { batchesOf } from '@nexus/cover/onchain/distribution/calls'
 import { readClaimWindow } from '@nexus/cover/onchain/distribution/claim-window'
 import { planHouseholdPayouts, planRest } from '@nexus/cover/onchain/distribution/claims'
 import { type DistributionAt, factoryOf, findDistribution, moneyOf } from '@nexus/cover/onchain/distribution/read'
-import { visitFiatRecipients } from '@nexus/cover/terms/distribution/fiat-table'
-import { type ColumnChoice, openHouseholds } from '@nexus/cover/terms/distribution/households'
+import type { ColumnChoice } from '@nexus/cover/terms/distribution/households'
 import {
   type Claim,
   claimLines,
@@ -18,15 +16,14 @@ import {
   listLines,
   readClaim,
 } from '@nexus/cover/terms/distribution/list'
-import { packedEntries, packedRecipients } from '@nexus/cover/terms/distribution/packed-entries'
-import { textTable } from '@nexus/cover/terms/distribution/table'
-import { openPlainTable } from '@nexus/cover/terms/distribution/table-file'
+import { readEntries } from '@nexus/cover/terms/distribution/read-entries'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
-import { tableText } from '@nexus/kit/tables/table-text'
+import { printWarning } from '@nexus/kit/tables/list'
+import { openPlainTable } from '@nexus/kit/tables/table-file'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
 import type { Command } from 'commander'
-import { type Address, type Hex, isAddress } from 'viem'
+import { type Address, isAddress } from 'viem'
 import { action, build, group } from '../shared/define.ts'
 import { flag, type Input, optional, required } from '../shared/fields.ts'
 import { parseJson, readBytes, requireAbsent, sizeOf } from '../shared/files.ts'
@@ -43,7 +40,6 @@ import { openList } from './claims.ts'
 const MAX_TABLE_BYTES = 128 * 1024 * 1024
 /** Up to 100,000 households, a claim reports every transfer. */
 const MAX_REPORTED_CALLS = 2_002
-const NO_SALT: Hex = `0x${'00'.repeat(32)}`
 
 const list = action({
   description:
@@ -58,6 +54,7 @@ const list = action({
     asset: optional('asset', 'symbol or address of the token (default: the only one of the deployment)'),
     out: required('file', 'file to write the list to; keep it, because claims need it'),
     proofs: optional('file', "file to write each household's own claim to, one a line"),
+    sheet: optional('name', 'sheet of the workbook, if several have households'),
     accountColumn: optional('name', 'column of the accounts, if it has an unusual name'),
     weightColumn: optional('name', 'column of the weights, if it has an unusual name'),
     equal: flag('give every household the same; no weights are read'),
@@ -70,13 +67,9 @@ const list = action({
     const claimsEndAt = parseUtcSeconds(options.claimsEnd)
     const asset = assetAddress(options)
     for (const file of [out, proofs]) if (file) await requireAbsent(file)
-    const choice = {
-      ...(accountColumn === undefined ? {} : { account: accountColumn }),
-      ...(weightColumn === undefined ? {} : { weight: weightColumn }),
-      equal: options.equal === true,
-    }
-    const saltOf = (): Hex => (options.public ? NO_SALT : `0x${randomBytes(32).toString('hex')}`)
-    const { entries, totalWeight, fiat } = await readEntries(input, choice, saltOf)
+    const choice = { account: accountColumn, weight: weightColumn, sheet: options.sheet, equal: options.equal === true }
+    const { entries, totalWeight, fiat, warnings } = await readTableFile(input, choice, options.public === true)
+    warnings.forEach(printWarning)
     const made = createList(asset, claimsEndAt, entries)
     const at = options.rpc ? await locate(await openNetwork(options), made.terms) : null
     await writeLines(out, listLines({ ...made, fiat }))
@@ -88,6 +81,7 @@ const list = action({
       claimsEndAt: formatUtcSeconds(claimsEndAt),
       holder: at?.holder ?? null,
       distribution: at?.distribution ?? null,
+      warnings,
     }
     emit(options.json === true, summary, () =>
       rows(`${out} lists ${entries.length} households`, [
@@ -113,16 +107,10 @@ async function locate(network: Network, terms: DistributionTerms): Promise<Distr
   return findDistribution(network, terms)
 }
 
-async function readEntries(file: string, choice: ColumnChoice, saltOf: () => Hex) {
+async function readTableFile(file: string, choice: ColumnChoice, isPublic: boolean) {
   try {
     await sizeOf(file) // says why a file cannot be read
-    const table = openPlainTable(file) ?? textTable(tableText(await readBytes(file, MAX_TABLE_BYTES)))
-    const households = openHouseholds(table, choice)
-    const entries = packedEntries(households.count)
-    households.visitAll(({ account, weight }) => entries.push({ account, weight, salt: saltOf() }))
-    const recipients = packedRecipients(households.count)
-    const officers = visitFiatRecipients(table, recipients.push)
-    return { entries, totalWeight: households.totalWeight, fiat: officers && { ...officers, recipients } }
+    return readEntries(openPlainTable(file) ?? (await readBytes(file, MAX_TABLE_BYTES)), choice, isPublic)
   } catch (error) {
     throw refusalAsInputError(error, { file })
   }

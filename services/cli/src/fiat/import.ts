@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { FIAT_COLUMNS } from '@nexus/cover/terms/distribution/fiat-table'
 import { csvLines } from '@nexus/kit/csv'
 import { inputError } from '@nexus/kit/errors'
+import { printWarning } from '@nexus/kit/tables/list'
 import { readInbox } from '@nexus/payments/fiat-bridge/contract'
 import { recipientIdOf } from '@nexus/payments/fiat-bridge/order'
 import { readPayees } from '@nexus/payments/fiat-bridge/read-payees'
@@ -30,9 +31,10 @@ export async function importPayees(file: string, options: ImportOptions): Promis
   const bytes = await readBytes(file, MAX_BYTES)
   keepHeapLean(bytes)
   const { folder, keyFile } = vaultFiles(options)
-  const { read, columns, sheet, keepColumns } = reading(file, () =>
+  const { read, columns, sheet, warnings, keepColumns } = reading(file, () =>
     readPayees(folder, bytes, readTemplate(options.template), listChoices(options)),
   )
+  warnings.forEach(printWarning)
   const pair = staffOf(options)
   if (options.accounts) await requireAbsent(options.accounts)
   const isDry = options.dryRun === true
@@ -76,6 +78,7 @@ export async function importPayees(file: string, options: ImportOptions): Promis
     known,
     columns,
     sheet,
+    warnings,
     problems: read.problems,
     problemsFile,
     vault: folder,

@@ -3,6 +3,7 @@ import { parseCoverId } from '@nexus/cover/onchain/pools/ids'
 import { csvText } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { ExitCode, inputError } from '@nexus/kit/errors'
+import { printWarning } from '@nexus/kit/tables/list'
 import { currencyDecimals, moneyText, parseMoney } from '@nexus/payments/currency'
 import { readPayees } from '@nexus/payments/fiat-bridge/read-payees'
 import { connectSales, type SalesClient } from '@nexus/payments/premiums/client'
@@ -56,9 +57,13 @@ async function readBuyers(options: SellOptions, place: { country: string; curren
   if (list === undefined || (id ?? phone ?? network ?? language) !== undefined)
     throw inputError('usage', 'give either --list with a spreadsheet, or --id, --phone and --amount')
   const bytes = await readBytes(list, MAX_BYTES)
-  const { read, columns, sheet, keepColumns } = reading(list, () =>
-    readPayees(vaultFiles({}).folder, bytes, readTemplate('pawapay', place), listChoices(options)),
+  const { read, columns, sheet, warnings, keepColumns } = reading(list, () =>
+    readPayees(vaultFiles({}).folder, bytes, readTemplate('pawapay', place), {
+      ...listChoices(options),
+      asksForSheet: true,
+    }),
   )
+  warnings.forEach(printWarning)
   return {
     buyers: read.people.map(one => ({
       row: one.row,

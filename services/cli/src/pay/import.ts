@@ -1,6 +1,7 @@
 import { csvText } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { printable } from '@nexus/kit/printable'
+import { printWarning } from '@nexus/kit/tables/list'
 import { hasLogins } from '@nexus/payments/approvers'
 import { currencyDecimals, moneyText, parseMoney } from '@nexus/payments/currency'
 import { findingText } from '@nexus/payments/finding'
@@ -52,6 +53,7 @@ export async function importFile(given: string, options: ImportOptions): Promise
   const { done, needsLogin, keyFile, hits } = importInto(isNew && dryRun ? null : folder, isNew, request)
   if (isNew && !dryRun) console.error(`new ledger: ${printable(folder)}. Keep it, because it knows who was paid`)
   if (!dryRun && (isNew || (isPostgresUrl(folder) && done.number === 1))) console.error(keyNotice(keyFile))
+  done.warnings.forEach(printWarning)
   if (hits) console.error(hits)
   const [problemsFile = null] = dryRun || done.problems.length === 0 ? [] : await writeProblems(file, done.problems)
   const { total, problems, replaced, number } = done

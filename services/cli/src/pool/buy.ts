@@ -28,6 +28,7 @@ interface Purchase {
   list?: string | undefined
   /** The file of a table of members. */
   members?: string | undefined
+  sheet?: string | undefined
   beyondBonds?: boolean | undefined
 }
 
@@ -64,21 +65,26 @@ async function forHolder(deps: Deps, poolId: Hex, { offer, amount, holder, list,
   return { insured: prepared.holder, prepared }
 }
 
-async function forMembers(deps: Deps, poolId: Hex, { offer, amount, list, beyondBonds }: Purchase, file: string) {
+async function forMembers(
+  deps: Deps,
+  poolId: Hex,
+  { offer, amount, list, sheet, beyondBonds }: Purchase,
+  file: string,
+) {
   if (list !== undefined) throw inputError('usage', 'give either --members or --list')
   const asset = await assetOfPool(deps.network, poolId)
-  const members = await readMembersFile(file, asset, amount)
+  const members = await readMembersFile(file, asset, amount, sheet)
   const parameters = { ...sending(deps), poolId, offer, members, beyondBonds }
   const prepared = await withAmountHints(asset, () => prepareGroupPurchase(deps.network.client, parameters), file)
   return { insured: members.length === 1 ? '1 member' : `${members.length} members together`, prepared }
 }
 
 /** @param each the sum insured of every member */
-async function readMembersFile(file: string, asset: Asset, each: string | undefined) {
+async function readMembersFile(file: string, asset: Asset, each: string | undefined, sheet: string | undefined) {
   const eachAssets = each === undefined ? undefined : parseAmount(each, asset)
   const bytes = await readBytes(file, MAX_TABLE_BYTES)
   try {
-    return readMembers(bytes, asset, eachAssets)
+    return readMembers(bytes, asset, eachAssets, { sheet })
   } catch (error) {
     throw refusalAsInputError(error, { file })
   }

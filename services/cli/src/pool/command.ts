@@ -121,6 +121,7 @@ export const poolCommands = {
         ...optional('file', 'buy one cover for each row of this table of accounts and sums insured (CSV or Excel)'),
         conflicts: 'holder',
       },
+      sheet: optional('name', 'sheet of the workbook, if several have members'),
       beyondBonds,
     },
     plan: (input, deps) => planBuy(deps, input.pool, input),

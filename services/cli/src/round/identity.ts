@@ -130,6 +130,7 @@ export const attest = transaction({
   options: {
     person: optional('id', 'Number of the resident in your register. On chain it becomes a pseudonym'),
     list: optional('file', 'Table of residents instead, as CSV or .xlsx, with columns such as "account" and "person"'),
+    sheet: optional('name', 'Sheet of the workbook, if several have residents'),
     accountColumn: optional('name', 'Name of the column of accounts, if it is called something else'),
     personColumn: optional('name', 'Name of the column of persons, if it is called something else'),
     score: optional(

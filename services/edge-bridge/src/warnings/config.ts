@@ -79,7 +79,11 @@ export const warningSchema = z
     sirens: z.array(sirenSchema).max(100).default([]),
     /** A table with phone numbers, and the country of those without one. */
     people: z
-      .strictObject({ file: z.string().min(1), country: z.string().regex(/^[A-Z]{2}$/, 'such as KE') })
+      .strictObject({
+        file: z.string().min(1),
+        country: z.string().regex(/^[A-Z]{2}$/, 'such as KE'),
+        sheet: z.string().min(1).optional(),
+      })
       .optional(),
     /** Settings of the gateway for text messages. */
     smsGateway: z.string().min(1),

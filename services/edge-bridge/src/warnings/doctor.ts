@@ -1,7 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
-import { bad, type Finding, good, unknown } from '@nexus/runtime/finding'
+import { bad, type Finding, good, unknown, warning } from '@nexus/runtime/finding'
 import { readWarning, type WarningConfig } from './config.ts'
-import { openPeople } from './people.ts'
+import { readPeople } from './people.ts'
 
 /** Another gateway's report about itself, or the reason why there is none. */
 type StateOf = (url: string) => Promise<{ key: Hex } | string>
@@ -21,18 +21,19 @@ export async function checkWarnings(files: readonly string[], stateOf: StateOf):
   return found.flat()
 }
 
-function checkPeople(config: WarningConfig): Finding[] {
-  if (!config.people) return []
-  const { length } = openPeople(config)()
-  return length > 0
-    ? [good('warning', `"${config.name}" reaches ${length} phones`)]
-    : [
-        bad(
-          'warning',
-          `"${config.name}" reaches no phone`,
-          `Look at ${config.people.file}: it needs the column "phone".`,
-        ),
-      ]
+function checkPeople({ name, people: table }: WarningConfig): Finding[] {
+  if (!table) return []
+  const reachesNobody = (why: string) => bad('warning', `"${name}" reaches no phone`, `Look at ${table.file}: ${why}.`)
+  try {
+    const { people, problems, notes } = readPeople(table)
+    if (people.length === 0) return [reachesNobody(problems.join('; ') || 'it has no rows')]
+    const remarks = [...problems, ...notes].map(remark =>
+      warning('warning', `"${name}": ${remark}`, `Look at ${table.file}.`),
+    )
+    return [good('warning', `"${name}" reaches ${people.length} phones`), ...remarks]
+  } catch (error) {
+    return [reachesNobody(error instanceof Error ? error.message : `${error}`)]
+  }
 }
 
 async function checkSiren({ gateway, key, output }: WarningConfig['sirens'][number], stateOf: StateOf) {

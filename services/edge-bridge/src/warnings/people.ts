@@ -1,8 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { dialectOf, plainName } from '@nexus/kit/tables/dialect'
-import { readRecords } from '@nexus/kit/tables/records'
-import { Refusal } from '@nexus/kit/tables/refusal'
-import { tableText } from '@nexus/kit/tables/table-text'
+import { formatLines, openList } from '@nexus/kit/tables/list'
+import type { ListWarning } from '@nexus/kit/tables/sheets'
 import { readPhone } from '@nexus/payments/destination'
 import { languageOf } from '@nexus/payments/sms/text'
 import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
@@ -26,27 +24,31 @@ const PHONE = [
   'tel',
 ]
 const LANGUAGE = ['language', 'preferred language', 'lang']
+const COLUMNS = {
+  phone: { names: PHONE, isLeftmost: true, ifMissing: 'no column of phone numbers: call it "phone" in the header' },
+  language: { names: LANGUAGE, isLeftmost: true },
+}
+const LIST = { noun: 'people', maxRows: Number.POSITIVE_INFINITY, mayBeEmpty: true, columns: COLUMNS }
 
-/** @throws Error that says why nobody can be read */
-function readPeople({ file, country }: NonNullable<WarningConfig['people']>) {
-  const text = tableText(readFileSync(file))
-  const placeOf = (names: readonly string[], known: readonly string[]) => names.findIndex(name => known.includes(name))
-  const dialect = dialectOf(text, names => placeOf(names, PHONE) >= 0)
-  if (!dialect) throw new Refusal('no-column', 'no column of phone numbers: call it "phone" in the header')
-  let places: readonly number[] | undefined
+/**
+ * A wrong phone keeps nobody else from being warned.
+ * @returns as `problems` who cannot be warned, and as `notes` what else is unusual in the file
+ * @throws Error that says why nobody can be read
+ */
+export function readPeople({ file, country, sheet }: NonNullable<WarningConfig['people']>) {
   const people = new Map<string, Warned>()
   const wrongRows: number[] = []
-  readRecords(text, dialect, (fields, row) => {
-    if (!places) {
-      places = [PHONE, LANGUAGE].map(known => placeOf(fields.map(plainName), known))
-      return
-    }
-    const [phone = '', language = ''] = places.map(place => (fields[place] ?? '').trim())
-    const found = readPhone(phone, country)
-    if ('to' in found) people.set(found.to, { phone: found.to, language })
-    else wrongRows.push(row)
+  const problems: string[] = []
+  const notes: string[] = []
+  const onWarning = ({ code, message }: ListWarning) => (code === 'other-list' ? problems : notes).push(message)
+  openList(readFileSync(file), LIST, { sheet, onWarning }).readRows(({ cell, line }) => {
+    const found = readPhone(cell('phone'), country)
+    if ('to' in found) people.set(found.to, { phone: found.to, language: cell('language') })
+    else wrongRows.push(line)
   })
-  return { people: [...people.values()], wrongRows }
+  if (wrongRows.length > 0)
+    problems.unshift(`${wrongRows.length} people cannot be warned: correct the phone in rows ${formatLines(wrongRows)}`)
+  return { people: [...people.values()], problems, notes }
 }
 
 /** @returns whom to warn, as the table says now; if it cannot be read any more, as it said before. Its problems are alarms: sirens work without it. */
@@ -56,12 +58,10 @@ export function openPeople({ name, people: table }: WarningConfig): () => readon
   const subject = `${name} people`
   const read = () => {
     try {
-      const { people, wrongRows } = readPeople(table)
+      const { people, problems } = readPeople(table)
       last = people
-      const rows = wrongRows.slice(0, 10).join(', ')
-      const message = `${name}: ${wrongRows.length} people cannot be warned: correct the phone in rows ${rows}`
-      if (wrongRows.length === 0) clearAlarm('warning', subject)
-      else raiseAlarm({ code: 'warning', subject, message })
+      if (problems.length === 0) clearAlarm('warning', subject)
+      else raiseAlarm({ code: 'warning', subject, message: `${name}: ${problems.join('; ')}` })
     } catch (error) {
       const message = `${name}: ${last.length} people are warned, as the table said before: ${(error as Error).message}`
       raiseAlarm({ code: 'warning', subject, message })

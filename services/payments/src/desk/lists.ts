@@ -123,7 +123,16 @@ export interface Reading {
 }
 
 function toRequest({ bytes, file, purpose, provider, answers }: List, { settings, by, at }: Reading): ListRequest {
-  return { ...answers, bytes, file, purpose, template: requireProvider(settings, provider).template, by, at }
+  return {
+    ...answers,
+    bytes,
+    file,
+    purpose,
+    template: requireProvider(settings, provider).template,
+    by,
+    at,
+    asksForSheet: true,
+  }
 }
 
 /** What submitting would do. */

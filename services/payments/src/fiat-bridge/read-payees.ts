@@ -18,7 +18,7 @@ export function readPayees(folder: string, bytes: Uint8Array, template: Template
     throw inputError('wrong-template', 'for cash, import the table of `nexus pay cash escrow` with --template voucher')
   const file = path.join(folder, 'columns.json')
   const kept = readMappings(file)
-  const { read, table, sheet } = readList(bytes, template, { ...choices, kept })
+  const { read, table, sheet, warnings } = readList(bytes, template, { ...choices, kept })
   // A name is part of a payee's hash. Where the provider takes none, one more column must not make a new payee.
   if (!columnsOf(template).includes('name')) for (const person of read.people) person.name = ''
   async function keepColumns(): Promise<void> {
@@ -26,7 +26,7 @@ export function readPayees(folder: string, bytes: Uint8Array, template: Template
     kept.set(table.header.signature, table.header.mapping)
     await writeFileDurably(file, [JSON.stringify(Object.fromEntries(kept))], 0o600)
   }
-  return { read, sheet, columns: usedHeaders(table.header, template), keepColumns }
+  return { read, sheet, warnings, columns: usedHeaders(table.header, template), keepColumns }
 }
 
 function readMappings(file: string): Map<string, Mapping> {

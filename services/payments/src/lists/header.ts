@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
-import { tidy } from '@nexus/cover/terms/distribution/households'
 import type { Dialect } from '@nexus/kit/tables/dialect'
-import { recordAt } from '@nexus/kit/tables/records'
+import { headerCandidates } from '@nexus/kit/tables/header'
+import { tidy } from '@nexus/kit/tables/list'
 import { isBank, type Template } from '../template.ts'
 import { COLUMNS, type Column, columnsOf, headerKey, readHeader } from './columns.ts'
 import { findCurrencies } from './currencies.ts'
@@ -33,34 +33,17 @@ export interface Header extends Dialect {
   missing: Column[]
 }
 
-const DELIMITERS = [',', ';', '\t', '|'] as const
-/** A title above the header is not longer than this, in lines and in characters. */
-const MAX_TITLE_LINES = 1_000
-const MAX_TITLE = 131_072
-
 /** The first line that has all required columns, or else the one that looks most like a header. Null for an empty text. */
 export function findHeader(text: string, template: Template, choices: HeaderChoices): Header | null {
   let best: { header: Header; score: number } | null = null
-  for (
-    let [at, headerLine] = [0, 1];
-    at < Math.min(text.length, MAX_TITLE) && headerLine <= MAX_TITLE_LINES;
-    headerLine++
-  ) {
-    const end = text.indexOf('\n', at) + 1 || text.length
-    const line = text.slice(at, end)
-    // A quoted name can go over several lines, so that the first has no delimiter.
-    const marks = DELIMITERS.filter(mark => line.includes(mark) || line.includes('"'))
-    for (const delimiter of marks.length > 0 ? marks : ([' '] as const)) {
-      const fields = recordAt(text, at, delimiter) ?? []
-      const words = fields.filter(field => /\p{L}/u.test(field) && !/\d{4}/.test(field)).length
-      if (words === 0) continue
-      const header = { delimiter, headerLine, title: text.slice(0, at), ...placeColumns(fields, template, choices) }
-      if (header.missing.length === 0 || choices.kept?.has(header.signature)) return header
-      const known = columnsOf(template).filter(column => header.places[column].length > 0).length
-      const score = delimiter === ' ' ? 0 : words + (known > 1 ? 1_000 * known : 0)
-      if (!best || score > best.score) best = { header, score }
-    }
-    at = end
+  for (const { delimiter, headerLine, fields, title } of headerCandidates(text)) {
+    const words = fields.filter(field => /\p{L}/u.test(field) && !/\d{4}/.test(field)).length
+    if (words === 0) continue
+    const header = { delimiter, headerLine, title, ...placeColumns(fields, template, choices) }
+    if (header.missing.length === 0 || choices.kept?.has(header.signature)) return header
+    const known = columnsOf(template).filter(column => header.places[column].length > 0).length
+    const score = delimiter === ' ' || fields.length === 1 ? 0 : words + (known > 1 ? 1_000 * known : 0)
+    if (!best || score > best.score) best = { header, score }
   }
   return best?.header ?? null
 }

@@ -1,5 +1,5 @@
-import { tidy } from '@nexus/cover/terms/distribution/households'
 import { type Dialect, dialectOf, plainName } from '@nexus/kit/tables/dialect'
+import { tidy } from '@nexus/kit/tables/list'
 import { readRecords } from '@nexus/kit/tables/records'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { tableText } from '@nexus/kit/tables/table-text'

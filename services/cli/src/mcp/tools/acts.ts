@@ -110,17 +110,18 @@ export const draftPayments = tool({
   input: z.object({
     file: z.string().describe('Name of the file with the list (CSV or .xlsx)'),
     purpose: z.string().trim().min(1).max(140).describe('Nobody is paid twice for one purpose, such as "April"'),
+    sheet: z.string().optional().describe('Sheet of the workbook, if several have people'),
     leaveOutRows: z.array(z.int().positive()).default([]).describe('Rows that are not to be paid now'),
     onlyCheck: z.boolean().default(false).describe('Look at the list, and prepare nothing'),
     ...why,
   }),
-  answer: ({ file: name, purpose, leaveOutRows, onlyCheck, ...why }, world) =>
+  answer: ({ file: name, sheet, purpose, leaveOutRows, onlyCheck, ...why }, world) =>
     acting(world, async (_, mandate, log) => {
       const { provider, max } = allowed(mandate.drafts?.payments, 'prepare payments')
       const template = readTemplate(provider)
       const bytes = readFileSync(await world.file(name))
       const kept = withLedgerOf(world.ledger, keptMappings)
-      const { read } = reading(name, () => readList(bytes, template, { kept }))
+      const { read, warnings } = reading(name, () => readList(bytes, template, { kept, sheet }))
       const listed = read.people.filter(({ row }) => !leaveOutRows.includes(row))
       const by = agentName(mandate.agent.name)
       const about = { template, purpose, isPurposeGiven: true, file: path.basename(name), by, isAgent: true }
@@ -157,6 +158,7 @@ export const draftPayments = tool({
         otherNumberThanBeforeInRows: rowsOf(found.listed.filter(hasOtherPayee)),
         otherAmountThanBeforeInRows: rowsOf(found.listed.filter(hasOtherAmount)),
         wrong: found.problems.slice(0, MAX_ROWS).map(({ row, kind }) => ({ row, kind })),
+        ...(warnings.length > 0 && { warnings: warnings.map(({ message }) => othersWords(message)) }),
         ...(found.findings.length > 0 && {
           cannotBeApproved: found.findings.map(one => othersWords(findingText(one))),
         }),

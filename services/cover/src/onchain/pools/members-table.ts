@@ -1,35 +1,48 @@
 /** The members of a cooperative and their sums insured, from a table as people save it. */
 import { scaleDecimal } from '@nexus/kit/decimal'
-import { dialectOf, plainName } from '@nexus/kit/tables/dialect'
+import { columnName } from '@nexus/kit/tables/header'
+import { hasExtraCells, type ListOptions, openList, tidy } from '@nexus/kit/tables/list'
 import { plainNumber } from '@nexus/kit/tables/numbers'
-import { readRecords } from '@nexus/kit/tables/records'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
-import { tableText } from '@nexus/kit/tables/table-text'
 import { type Address, getAddress } from 'viem'
-import { ACCOUNT_COLUMNS, accountOf, markOf, tidy } from '../../terms/distribution/households.ts'
+import { ACCOUNT_COLUMNS, accountOf, MAX_HOUSEHOLDS, markOf } from '../../terms/distribution/households.ts'
 import type { Unit } from '../asset.ts'
 import type { Member } from './buy.ts'
 
 const SUM_COLUMNS = ['sum insured', 'insured', 'amount', 'cover']
+const COLUMNS = {
+  account: {
+    names: ACCOUNT_COLUMNS,
+    spellings: [columnName],
+    ifMissing: 'no column of accounts: call it "account" in the header',
+  },
+}
 
 interface Row {
-  account: string
   value: string
   line: number
 }
 
 /**
- * Reads a CSV file in any usual form, or the first sheet of a workbook. Sums are in the token's own unit, such as `250` or `12.5 nxUSD`.
+ * Reads a CSV file in any usual form, or a workbook. Sums are in the token's own unit, such as `250` or `12.5 nxUSD`.
  * @param eachAssets the sum insured of every member, for a table of accounts alone
  * @throws Refusal
  */
-export function readMembers(bytes: Uint8Array, unit: Unit, eachAssets?: bigint): Member[] {
-  const rows = readRows(tableText(bytes), unit, eachAssets === undefined)
-  const readSum = eachAssets === undefined ? sumReader(rows, unit) : () => eachAssets
+export function readMembers(bytes: Uint8Array, unit: Unit, eachAssets?: bigint, options: ListOptions = {}): Member[] {
+  const list = openList(bytes, { noun: 'members', maxRows: MAX_HOUSEHOLDS, columns: COLUMNS }, options)
+  const place = sumPlace(list.header.names, unit, eachAssets === undefined)
+  const sums: Row[] = []
+  list.eachRow(({ fields, line }) => sums.push({ value: tidy(fields[place]), line }))
+  const readSum = eachAssets === undefined ? sumReader(sums, unit) : () => eachAssets
   const lines = new Map<Address, number>()
-  return rows.map(row => {
-    const { line } = row
-    const holder = getAddress(accountOf(row.account, line))
+  const members: Member[] = []
+  list.readRows(({ cell, fields, line }) => {
+    // An unquoted 1,500 would otherwise insure 1.
+    if (hasExtraCells(fields, list.header))
+      throw new Refusal('too-many-fields', `line ${line}: more cells than the header has: is a comma in a cell?`, {
+        line,
+      })
+    const holder = getAddress(accountOf(cell('account'), line))
     const before = lines.get(holder)
     if (before !== undefined)
       throw new Refusal(
@@ -38,33 +51,9 @@ export function readMembers(bytes: Uint8Array, unit: Unit, eachAssets?: bigint):
         { line },
       )
     lines.set(holder, line)
-    return { holder, sumInsuredAssets: readSum(row) }
+    members.push({ holder, sumInsuredAssets: readSum({ value: tidy(fields[place]), line }) })
   })
-}
-
-const columnName = (field: string) => plainName(field).replace(/[_-]/g, ' ')
-
-function readRows(text: string, unit: Unit, needsSums: boolean): Row[] {
-  const accountPlace = (header: readonly string[]) =>
-    ACCOUNT_COLUMNS.map(name => header.map(columnName).indexOf(name)).find(place => place >= 0)
-  const dialect = dialectOf(text, names => accountPlace(names) !== undefined)
-  if (!dialect) throw new Refusal('no-column', 'no column of accounts: call it "account" in the header')
-  const rows: Row[] = []
-  let header: { account: number; sum: number; width: number } | undefined
-  readRecords(text, dialect, (fields, line) => {
-    if (!header) {
-      header = { account: accountPlace(fields) ?? -1, sum: sumPlace(fields, unit, needsSums), width: fields.length }
-      return
-    }
-    // An unquoted 1,500 would otherwise insure 1.
-    if (fields.slice(header.width).some(field => tidy(field) !== ''))
-      throw new Refusal('too-many-fields', `line ${line}: more cells than the header has: is a comma in a cell?`, {
-        line,
-      })
-    rows.push({ account: tidy(fields[header.account]), value: tidy(fields[header.sum]), line })
-  })
-  if (rows.length === 0) throw new Refusal('no-rows', 'there are no members below the header')
-  return rows
+  return members
 }
 
 function sumPlace(header: readonly string[], { symbol }: Unit, needsSums: boolean): number {

@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { dialectOf, plainName } from '@nexus/kit/tables/dialect'
+import { tidy } from '@nexus/kit/tables/list'
 import { readRecords } from '@nexus/kit/tables/records'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { tableText } from '@nexus/kit/tables/table-text'
-import { tidy } from '../../terms/distribution/households.ts'
 import { resultsSchema, type WrittenResultsPlan } from './schema.ts'
 
 type WrittenSite = WrittenResultsPlan['sites'][number]

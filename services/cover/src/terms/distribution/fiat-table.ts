@@ -1,17 +1,29 @@
-import { dialectOf, plainName } from '@nexus/kit/tables/dialect'
+import { findColumns } from '@nexus/kit/tables/header'
+import { openList } from '@nexus/kit/tables/list'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
-import { tableText } from '@nexus/kit/tables/table-text'
+import { chooseSheet } from '@nexus/kit/tables/sheets'
+import { type Table, textTable } from '@nexus/kit/tables/table'
 import type { FiatRecipient, FiatRecipients } from './fiat.ts'
-import { accountOf, tidy } from './households.ts'
-import { type Table, textTable } from './table.ts'
+import { accountOf, MAX_HOUSEHOLDS } from './households.ts'
 
 /** The columns that `nexus fiat import --accounts` writes beside the weight. */
 export const FIAT_COLUMNS = ['account', 'recipient id', 'initiator', 'approver'] as const
 
+const columns = Object.fromEntries(
+  FIAT_COLUMNS.map(name => [name, { names: [name], ifMissing: `no column "${name}"` }]),
+)
+
+function findHeader(text: string) {
+  const header = findColumns(text, columns)
+  return header?.missing.length === 0 ? header : null
+}
+
 /** @returns undefined for a table without these columns. Rows without a recipient ID are wallets. @throws Refusal */
 export function readFiatRecipients(bytes: Uint8Array): FiatRecipients | undefined {
   const recipients: FiatRecipient[] = []
-  const officers = visitFiatRecipients(textTable(tableText(bytes)), recipient => recipients.push(recipient))
+  const officers = visitFiatRecipients(textTable(chooseSheet(bytes, { findHeader }).text), recipient =>
+    recipients.push(recipient),
+  )
   return officers && { ...officers, recipients }
 }
 
@@ -19,17 +31,11 @@ type Officers = Omit<FiatRecipients, 'recipients'>
 
 /** The same, one recipient at a time. */
 export function visitFiatRecipients(table: Table, visit: (recipient: FiatRecipient) => void): Officers | undefined {
-  const dialect = dialectOf(table.start, names => FIAT_COLUMNS.every(name => names.includes(name)))
-  if (!dialect) return undefined
-  let places: number[] | undefined
+  if (!findHeader(table.start)) return undefined
   let found: Officers | undefined
   let checked: string | undefined
-  table.visitRecords(dialect, (fields, line) => {
-    if (!places) {
-      places = FIAT_COLUMNS.map(name => fields.map(plainName).indexOf(name))
-      return
-    }
-    const [account = '', id = '', first = '', second = ''] = places.map(place => tidy(fields[place]))
+  openList(table, { noun: 'households', maxRows: MAX_HOUSEHOLDS, columns }).readRows(({ cell, line }) => {
+    const [account = '', id = '', first = '', second = ''] = FIAT_COLUMNS.map(cell)
     if (id === '') return
     if (!/^0x[0-9a-f]{64}$/i.test(id))
       throw new Refusal(

@@ -1,11 +1,14 @@
-import { dialectOf, plainName } from '@nexus/kit/tables/dialect'
+import { plainName } from '@nexus/kit/tables/dialect'
+import type { NamedHeader } from '@nexus/kit/tables/header'
+import { hasExtraCells, type ListOptions, type ListRow, openList } from '@nexus/kit/tables/list'
 import { type DecimalMark, decimalMarkOf, plainNumber } from '@nexus/kit/tables/numbers'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
-import { tableText } from '@nexus/kit/tables/table-text'
+import type { Table } from '@nexus/kit/tables/table'
 import { validate } from 'ox/Address'
 import type { Address } from 'viem'
 import { accountLines } from './account-lines.ts'
-import { type Table, textTable } from './table.ts'
+
+export { tidy } from '@nexus/kit/tables/list'
 
 export const MAX_HOUSEHOLDS = 1_000_000
 
@@ -17,10 +20,10 @@ const COLUMNS = {
 type Column = keyof typeof COLUMNS
 export const ACCOUNT_COLUMNS: readonly string[] = COLUMNS.account
 
-export interface ColumnChoice {
+export interface ColumnChoice extends ListOptions {
   /** Names of the columns, where they are called something else. */
-  account?: string
-  weight?: string
+  account?: string | undefined
+  weight?: string | undefined
   /** Every household gets the same: no column of weights is read. */
   equal?: boolean
 }
@@ -30,65 +33,56 @@ export interface Household {
   weight: bigint
 }
 
-/** Households from a table as people save it: CSV in any usual form, or the first sheet of a workbook. @throws Refusal */
+/** Households from a table as people save it: CSV in any usual form, or a workbook. @throws Refusal */
 export function readHouseholds(bytes: Uint8Array, choice: ColumnChoice = {}): Household[] {
   const households: Household[] = []
-  openHouseholds(textTable(tableText(bytes)), choice).visitAll(household => households.push(household))
+  openHouseholds(bytes, choice).visitAll(household => households.push(household))
   return households
 }
 
 export interface HouseholdTable {
+  table: Table
   count: number
   totalWeight: bigint
-  /** @throws Refusal at a wrong or repeated account */
+  /** @throws Refusal that names each wrong or repeated row */
   visitAll(visit: (household: Household) => void): void
 }
 
-interface Row {
-  account: string
-  weight: string
-  line: number
-}
+type Row = ListRow<Column>
 type ForEachRow = (visit: (row: Row) => void) => void
 
-/** Checks the header and the weights of a table. It keeps no row, but reads the table again for each pass. @throws Refusal */
-export function openHouseholds(table: Table, choice: ColumnChoice = {}): HouseholdTable {
-  const dialect = dialectOf(table.start, names => placeOf('account', names, choice) >= 0)
-  if (!dialect)
-    throw new Refusal(
-      'no-column',
-      choice.account
-        ? `no column is called "${excerpt(choice.account)}": check the name in the header`
-        : `no column of accounts: call it "account" in the header, or name it with --account-column`,
-    )
-  const forEachRow: ForEachRow = visit => {
-    let places: { account: number; weight: number } | undefined
-    table.visitRecords(dialect, (fields, line) => {
-      if (places) visit({ account: tidy(fields[places.account]), weight: tidy(fields[places.weight]), line })
-      else places = placesIn(fields, choice)
-    })
+const NO_ACCOUNTS = 'no column of accounts: call it "account" in the header, or name it with --account-column'
+const NO_WEIGHTS = 'no column of weights: call it "weight" in the header, name it with --weight-column, or say --equal'
+
+/** Finds the columns, and adds the weights up. It keeps no row, but reads the table again for each pass. @throws Refusal */
+export function openHouseholds(source: Uint8Array | Table, choice: ColumnChoice = {}): HouseholdTable {
+  const columns = {
+    account: { names: COLUMNS.account, chosen: choice.account, ifMissing: NO_ACCOUNTS },
+    weight: choice.equal ? { names: [] } : { names: COLUMNS.weight, chosen: choice.weight, ifMissing: NO_WEIGHTS },
   }
+  const list = openList(source, { noun: 'households', maxRows: MAX_HOUSEHOLDS, columns }, choice)
+  if (!choice.equal && choice.weight === undefined) requireOneWeight(list.header)
   let count = 0
   // The decimal mark depends only on the shapes of the numbers, so the first cell of each shape is enough.
   const shapes = new Map<string, { value: string; line: number }>()
-  forEachRow(({ weight, line }) => {
-    if (count++ === MAX_HOUSEHOLDS)
-      throw new Refusal('too-many-rows', `line ${line}: at most ${MAX_HOUSEHOLDS} households: make several lists`)
-    const shape = weight.replace(/(?<=\d)\d/g, '0').replace(/[1-9]/g, '1')
-    if (!shapes.has(shape)) shapes.set(shape, { value: weight, line })
+  list.eachRow(({ cell, line }) => {
+    count++
+    const value = cell('weight')
+    const shape = value.replace(/(?<=\d)\d/g, '0').replace(/[1-9]/g, '1')
+    if (!shapes.has(shape)) shapes.set(shape, { value, line })
   })
-  if (count === 0) throw new Refusal('no-rows', 'there are no households below the header')
   const { totalWeight, weigh } = choice.equal
     ? { totalWeight: BigInt(count), weigh: () => 1n }
-    : readWeights(forEachRow, markOf([...shapes.values()]))
+    : readWeights(list.eachRow, markOf([...shapes.values()]))
   return {
+    table: list.table,
     count,
     totalWeight,
     visitAll(visit) {
       const firstLine = accountLines(count)
-      forEachRow(row => {
+      list.readRows(row => {
         const { line } = row
-        const account = accountOf(row.account, line)
+        const account = accountOf(row.cell('account'), line)
         const before = firstLine(account, line)
         if (before !== undefined)
           throw new Refusal(
@@ -96,41 +90,31 @@ export function openHouseholds(table: Table, choice: ColumnChoice = {}): Househo
             `line ${line}: ${account} is also on line ${before}: remove one, or add their weights up in one row`,
             { line },
           )
+        requireWholeWeight(row, list.header)
         visit({ account, weight: weigh(row) })
       })
     },
   }
 }
 
-/** A cell without what cannot be seen. */
-export const tidy = (field = ''): string => field.replace(/[\u200b-\u200d\u2060\ufeff]/g, '').trim()
-
-function placeOf(column: Column, names: readonly string[], choice: ColumnChoice): number {
-  const wanted = choice[column]
-  if (wanted !== undefined) return names.indexOf(plainName(wanted))
-  const known = COLUMNS[column].find(name => names.includes(name))
-  return known === undefined ? -1 : names.indexOf(known)
-}
-
-function placesIn(header: readonly string[], choice: ColumnChoice) {
-  const names = header.map(plainName)
-  const account = placeOf('account', names, choice)
-  if (choice.equal) return { account, weight: -1 }
-  const weight = placeOf('weight', names, choice)
-  if (weight < 0)
-    throw new Refusal(
-      'no-column',
-      choice.weight
-        ? `no column is called "${excerpt(choice.weight)}": check the name in the header`
-        : 'no column of weights: call it "weight" in the header, name it with --weight-column, or say --equal',
-    )
-  const others = COLUMNS.weight.filter(name => names.includes(name))
-  if (choice.weight === undefined && others.length > 1)
+function requireOneWeight({ names }: NamedHeader<Column>): void {
+  const found = COLUMNS.weight.filter(name => names.map(plainName).includes(name))
+  if (found.length > 1)
     throw new Refusal(
       'which-column',
-      `"${others.join('" and "')}" can both be the weight: name the right one with --weight-column`,
+      `"${found.join('" and "')}" can both be the weight: name the right one with --weight-column`,
     )
-  return { account, weight }
+}
+
+/** An unquoted 1,500 would weigh 1. A note beside a row does no harm. */
+function requireWholeWeight({ fields, line }: Row, header: NamedHeader<Column>): void {
+  if (header.delimiter !== ',' || !hasExtraCells(fields, header)) return
+  const place = header.places.get('weight') ?? -1
+  const joined = `${fields[place]},${fields[place + 1]}`.trim()
+  if (/^\d+,\d{1,3}(\.\d+)?$/.test(joined))
+    throw new Refusal('too-many-fields', `line ${line}: a comma splits the weight ${joined}: put quotes around it`, {
+      line,
+    })
 }
 
 /** In small letters. Mixed letters are a checksum, which has to fit. */
@@ -167,17 +151,18 @@ export function markOf(cells: readonly { value: string; line: number }[], what =
 
 /** Whole numbers in the proportions of the column: 1.5 and 2 become 15 and 20. */
 function readWeights(forEachRow: ForEachRow, mark: DecimalMark) {
-  const digitsIn = ({ weight, line }: Row) => {
-    const number = plainNumber(weight, mark)
-    if (number === null || !/[1-9]/.test(number) || number.startsWith('-'))
-      throw new Refusal('bad-weight', `line ${line}: the weight "${excerpt(weight)}" is no number above zero`, { line })
+  const readDigits = ({ cell }: Row) => {
+    const number = plainNumber(cell('weight'), mark)
+    if (number === null || !/[1-9]/.test(number) || number.startsWith('-')) return null
     const [whole = '', fraction = ''] = number.split('.')
     return { whole, fraction: fraction.replace(/0+$/, '') }
   }
   let [decimals, totalWeight] = [0, 0n]
-  const scale = ({ whole, fraction }: ReturnType<typeof digitsIn>) => BigInt(whole + fraction.padEnd(decimals, '0'))
+  const scale = ({ whole, fraction }: { whole: string; fraction: string }) =>
+    BigInt(whole + fraction.padEnd(decimals, '0'))
   forEachRow(row => {
-    const digits = digitsIn(row)
+    const digits = readDigits(row)
+    if (!digits) return // `weigh` names it, together with the other bad rows
     if (digits.fraction.length > decimals) {
       totalWeight *= 10n ** BigInt(digits.fraction.length - decimals)
       decimals = digits.fraction.length
@@ -186,5 +171,13 @@ function readWeights(forEachRow: ForEachRow, mark: DecimalMark) {
   })
   if (totalWeight >= 2n ** 64n)
     throw new Refusal('weights-too-large', 'the weights have too many digits together: round them to fewer decimals')
-  return { totalWeight, weigh: (row: Row) => scale(digitsIn(row)) }
+  const weigh = (row: Row): bigint => {
+    const digits = readDigits(row)
+    if (digits) return scale(digits)
+    const { line, cell } = row
+    throw new Refusal('bad-weight', `line ${line}: the weight "${excerpt(cell('weight'))}" is no number above zero`, {
+      line,
+    })
+  }
+  return { totalWeight, weigh }
 }

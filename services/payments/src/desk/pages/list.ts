@@ -210,6 +210,7 @@ function summary(visit: Visit, list: List, outcome: ListImported, repeats: reado
         html`${waves.length} <small>${waves[0]?.day ?? ''} to ${waves.at(-1)?.day ?? ''}</small>`,
       ],
     ),
+    outcome.warnings.map(({ message }) => note(`${capital(message)}.`)),
     repeatNotice(repeats, outcome.people),
     unsubmittedNote(visit, list),
     when(outcome.breaches.length, () => card('It cannot be approved yet', findingList(outcome.breaches), 'bad')),

@@ -1,11 +1,11 @@
 /** Reads a large table from its file piece by piece, in Node. */
 import { closeSync, openSync, readSync, statSync } from 'node:fs'
-import { MAX_RECORD_LENGTH, readRecords } from '@nexus/kit/tables/records'
+import { MAX_RECORD_LENGTH, readRecords } from './records.ts'
 import type { Table } from './table.ts'
 
 /** No line of a piece is too long for a record. */
 const PIECE_BYTES = MAX_RECORD_LENGTH / 2
-/** As much as `dialectOf` looks at. */
+/** As much as the search for a header looks at. */
 const START_LENGTH = 131_072
 const MAX_BYTES = 512 * 1024 * 1024
 

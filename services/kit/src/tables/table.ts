@@ -1,5 +1,5 @@
-import type { Dialect } from '@nexus/kit/tables/dialect'
-import { readRecords, type Visit } from '@nexus/kit/tables/records'
+import type { Dialect } from './dialect.ts'
+import { readRecords, type Visit } from './records.ts'
 
 /** A table that can be read several times. */
 export interface Table {

@@ -1,0 +1,101 @@
+/** Finds the header of a list below titles and empty rows. */
+import { type Dialect, plainName } from './dialect.ts'
+import { recordAt } from './records.ts'
+import { excerpt, Refusal } from './refusal.ts'
+
+const DELIMITERS = [',', ';', '\t', '|'] as const
+/** A title above the header is not longer than this, in lines and in characters. */
+const MAX_TITLE_LINES = 1_000
+const MAX_TITLE = 131_072
+
+export interface ListHeader extends Dialect {
+  /** As in the file. */
+  names: readonly string[]
+  /** Required columns that it lacks. */
+  missing: readonly string[]
+}
+
+/** Each way to read each of the first lines. `title` is the text above it. */
+export function* headerCandidates(text: string): Generator<Dialect & { fields: readonly string[]; title: string }> {
+  let at = 0
+  for (let headerLine = 1; at < Math.min(text.length, MAX_TITLE) && headerLine <= MAX_TITLE_LINES; headerLine++) {
+    const end = text.indexOf('\n', at) + 1 || text.length
+    for (const delimiter of possibleDelimiters(text.slice(at, Math.min(end, MAX_TITLE)))) {
+      const fields = recordAt(text.slice(0, 2 * MAX_TITLE), at, delimiter)
+      if (fields) yield { delimiter, headerLine, fields, title: text.slice(0, at) }
+    }
+    at = end
+  }
+}
+
+function possibleDelimiters(line: string): readonly Dialect['delimiter'][] {
+  const present = DELIMITERS.filter(mark => line.includes(mark))
+  // A quoted name can go over several lines, so that the first has no delimiter.
+  if (line.includes('"')) return present.length > 0 ? DELIMITERS : [...DELIMITERS, ' ']
+  return present.length > 0 ? present : [' ', ',']
+}
+
+export interface ColumnSpec {
+  /** Its usual headers in small letters, the surest first. */
+  names: readonly string[]
+  /** Of several such columns, the leftmost counts instead of the surest. */
+  isLeftmost?: boolean
+  /** How headers are compared, one way after the other. By default, `Wallet_Address` counts only if no header fits as it is. */
+  spellings?: readonly ((field: string) => string)[]
+  /** The header that the user has named instead. */
+  chosen?: string | undefined
+  /** The error for a list without it. An optional column has none. */
+  ifMissing?: string | undefined
+}
+export type Columns<Column extends string> = Readonly<Record<Column, ColumnSpec>>
+
+export interface NamedHeader<Column extends string> extends ListHeader {
+  /** -1 for a column that the list lacks. */
+  places: ReadonlyMap<Column, number>
+  missing: readonly Column[]
+}
+
+/** `Wallet_Address` as `wallet address`. */
+export const columnName = (field: string): string => plainName(field).replace(/[_-]/g, ' ')
+
+/** The first line that has the most required columns. Null if no line has any. */
+export function findColumns<Column extends string>(text: string, columns: Columns<Column>): NamedHeader<Column> | null {
+  const all = listColumns(columns)
+  const required = all.filter(column => columns[column].ifMissing !== undefined)
+  let best: NamedHeader<Column> | null = null
+  let bestScore = 0
+  for (const { delimiter, headerLine, fields } of headerCandidates(text)) {
+    const places = new Map(all.map(column => [column, findPlace(fields, columns[column])]))
+    const missing = required.filter(column => places.get(column) === -1)
+    // Blanks count less than a delimiter, because they also separate the words of a title such as "Phone list".
+    const score = required.length - missing.length - (delimiter === ' ' ? 0.5 : 0)
+    if (score <= bestScore) continue
+    best = { delimiter, headerLine, names: fields, places, missing }
+    bestScore = score
+    if (score === required.length) break
+  }
+  return best
+}
+
+const listColumns = <Column extends string>(columns: Columns<Column>) => Object.keys(columns) as Column[] // its own keys
+
+function findPlace(fields: readonly string[], spec: ColumnSpec): number {
+  const { names, chosen, isLeftmost, spellings = [plainName, columnName] } = spec
+  if (chosen !== undefined) return fields.map(plainName).indexOf(plainName(chosen))
+  for (const header of spellings.map(spell => fields.map(spell))) {
+    const found = isLeftmost ? header.find(name => names.includes(name)) : names.find(name => header.includes(name))
+    if (found !== undefined) return header.indexOf(found)
+  }
+  return -1
+}
+
+/** @throws Refusal `no-column` */
+export function requireColumns<Column extends string>(
+  header: NamedHeader<Column> | null,
+  columns: Columns<Column>,
+): NamedHeader<Column> {
+  if (header?.missing.length === 0) return header
+  const [first] = (header?.missing ?? listColumns(columns)).map(column => columns[column])
+  if (first?.chosen === undefined) throw new Refusal('no-column', first?.ifMissing ?? 'there is no header')
+  throw new Refusal('no-column', `no column is called "${excerpt(first.chosen)}": check the name in the header`)
+}

@@ -1,0 +1,109 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { readMembers } from '@nexus/cover/onchain/pools/members-table'
+import { readHouseholds } from '@nexus/cover/terms/distribution/households'
+import { readPeople as readWarned } from '@nexus/edge-bridge/warnings/people'
+import { readResidents } from '@nexus/funding/residents'
+import type { ListOptions } from '@nexus/kit/tables/list'
+import { Refusal } from '@nexus/kit/tables/refusal'
+import { openLedger } from '@nexus/payments/ledger'
+import { expect } from 'chai'
+import { checkListCases, commandRead, type ListRead, sheetOption } from '../../support/list-cases.ts'
+import { nexus } from '../../support/nexus.ts'
+import { openDesk } from '../payments/desk-world.ts'
+
+const account = (n: number) => `0x${`${n}`.padStart(40, '0')}`
+
+function orRefused(read: () => ListRead): ListRead {
+  try {
+    return read()
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error
+    return { count: null, said: error.message }
+  }
+}
+
+/** Commands and pages that need a chain run the same cases in their own tests. */
+describe('A list of people', () => {
+  let root: string
+  before(() => {
+    root = mkdtempSync(path.join(tmpdir(), 'nexus-lists-'))
+  })
+  after(() => rmSync(root, { recursive: true }))
+
+  function save(bytes: Uint8Array): string {
+    const file = path.join(mkdtempSync(path.join(root, 'case-')), 'list')
+    writeFileSync(file, bytes)
+    return file
+  }
+
+  const readers: Record<string, (bytes: Uint8Array, options: ListOptions) => unknown[]> = {
+    households: readHouseholds,
+    residents: readResidents,
+    members: (bytes, options) => readMembers(bytes, { symbol: 'nxUSD', decimals: 6 }, undefined, options),
+  }
+  for (const [name, read] of Object.entries(readers))
+    it(`is read as ${name}`, () =>
+      checkListCases(['takes a sheet'], (bytes, sheet) =>
+        orRefused(() => {
+          const warnings: string[] = []
+          const { length } = read(bytes, { sheet, onWarning: ({ message }) => warnings.push(message) })
+          return { count: length, said: warnings.join('\n') }
+        }),
+      ))
+
+  it('is read for warnings', () =>
+    checkListCases(['takes a sheet', 'holds bad rows'], (bytes, sheet) =>
+      orRefused(() => {
+        const { people, problems, notes } = readWarned({ file: save(bytes), country: 'KE', sheet })
+        return { count: people.length, said: [...problems, ...notes].join('\n') }
+      }),
+    ))
+
+  const command = (line: string, count: RegExp) => async (bytes: Uint8Array, sheet: string | undefined) =>
+    commandRead(await nexus([...line.split(' '), ...sheetOption(sheet)], { cwd: path.dirname(save(bytes)) }), count)
+
+  it('is read by `distribution list`', () => {
+    const line = `distribution list --input list --asset ${account(1)} --claims-end 2040-01-01 --out list.json`
+    return checkListCases(['takes a sheet'], command(line, /lists (\d+) households/))
+  })
+
+  for (const [name, options] of [
+    ['pay import', '--provider mobile-money --ledger ledger'],
+    ['fiat import', '--template mobile-money --consent forms --vault vault'],
+  ])
+    it(`is read by \`${name}\``, () =>
+      checkListCases(
+        ['takes a sheet', 'holds bad rows', 'holds hidden rows'],
+        command(`${name} list ${options} --by officer --dry-run --json`, /"people": ?(\d+)/),
+      ))
+
+  it('is read at the desk', async () => {
+    const ledger = openLedger(null)
+    const desk = openDesk(ledger)
+    const officer = await desk.logIn('Olive', 'officer')
+    let uploads = 0
+    await checkListCases(['asks for the sheet', 'holds bad rows', 'holds hidden rows'], async bytes => {
+      const fields = { purpose: `Flood ${++uploads}`, provider: 'mobile-money' }
+      const { body } = await officer.upload('/lists', 'list.xlsx', bytes, fields)
+      const said = body.replace(/<[^>]*>/g, ' ').replaceAll('&quot;', '"')
+      return { count: Number(/Submit (\d+) people/.exec(said)?.[1]) || null, said }
+    })
+    await desk.server.close()
+    ledger.close()
+  })
+
+  const households = (rows: string[]) => readHouseholds(Buffer.from(['account,weight', ...rows].join('\n')))
+
+  it('has its wrong weights, accounts and repeats named together', () => {
+    const rows = [`${account(1)},many`, '0x12,1', `${account(2)},1,widow`, `${account(2)},1`, `${account(3)},1,500`]
+    expect(() => households(rows))
+      .to.throw(/^line 2: the weight.*\nline 3: .*\nline 5: .*also on line 4.*\nline 6: a comma splits/)
+      .that.deep.includes({ code: 'bad-weight', details: { line: 2, lines: '2-3, 5-6' } })
+  })
+
+  it('is not read beyond a thousand bad rows', () => {
+    expect(() => households(Array(2_000).fill('0x12,1'))).to.throw('lines 22-1001;\nlater lines were not checked')
+  })
+})
