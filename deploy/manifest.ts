@@ -1,5 +1,6 @@
-import { placed } from '@nexus/chain/contracts'
+import { isFrozen, placed } from '@nexus/chain/contracts'
 import type { Manifest } from '@nexus/chain/manifest'
+import type { Plan } from './network/plan.ts'
 
 type Address = `0x${string}`
 type SuiteAddresses = Omit<Manifest, 'chainId' | 'genesis' | 'deployedAtBlock' | 'pools' | 'assets'> & {
@@ -26,4 +27,37 @@ export function suiteAddresses(at: (name: string) => Address | undefined): Suite
     else addresses[field] = { ...(addresses[field] as object | undefined), [inner]: address }
   }
   return addresses as SuiteAddresses // `writeManifest` checks each field
+}
+
+export function findPlannedAddress({ contracts }: Plan, name: string): Address {
+  const address = contracts.find(one => one.name === name)?.address
+  if (address) return address
+  throw new Error(`the deployment has no ${name}`)
+}
+
+interface PlannedNetwork {
+  plan: Plan
+  asset: { symbol: string }
+  /** Undefined where the plan brings its own token. */
+  assetAddress?: Address | undefined
+}
+
+export function createManifest(
+  { plan, asset, assetAddress }: PlannedNetwork,
+  attestations: Address,
+  chain: Pick<Manifest, 'chainId' | 'genesis' | 'checkpoint' | 'deployedAtBlock'>,
+): Manifest {
+  const has = (name: string) => plan.contracts.some(one => one.name === name)
+  const at = (name: string) => findPlannedAddress(plan, name)
+  const suite = suiteAddresses(name => {
+    if (isFrozen(name) && !has(name)) return undefined
+    return at(name === 'GrievancePanels' && has('TimedPanels') ? 'TimedPanels' : name)
+  })
+  return {
+    ...chain,
+    ...suite,
+    funding: { ...suite.funding, attestations },
+    pools: has('RiskPool') ? { main: at('RiskPool') } : {},
+    assets: { [asset.symbol]: assetAddress ?? at('TestStablecoin') },
+  }
 }

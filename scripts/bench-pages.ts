@@ -1,6 +1,7 @@
 /** How quickly the web pages answer, on the chain of a recorded run: `node scripts/bench-pages.ts`. Needs Chromium. */
-import { chainClock } from '@nexus/practice/local/clock'
+
 import { localRpc } from '@nexus/practice/local/rpc'
+import { chainClock } from '@nexus/runtime/localchain/clock'
 import type { Browser, BrowserContextOptions } from 'playwright-core'
 import { launchChromium } from '../test/dapp/support/chromium.ts'
 import { type RecordedRun, startDemoRun } from '../test/dapp/support/recorded-run.ts'

@@ -25,6 +25,7 @@ const next = `dist.${process.pid}`
 const ENTRY = 'services/cli/src/main.ts'
 /** The exports of the package `nexus`. */
 const LIBRARY = 'services/lib/src/index.ts'
+const TESTING = 'services/lib/src/testing.ts'
 /** Files that are read at run time. Models and parsers stay TypeScript: feeds name the hashes of these files. */
 const DATA = [
   'deploy/network/released-code.json',
@@ -76,7 +77,7 @@ const toJs = (file: string) => file.replace(/\.ts$/, '.js')
 rmSync(next, { recursive: true, force: true })
 for (const file of globSync(DATA)) cpSync(file, join(next, file))
 
-const sources = new Set([ENTRY, LIBRARY])
+const sources = new Set([ENTRY, LIBRARY, TESTING])
 for (const file of sources) {
   const rewrite = (all: string, before: string, specifier: string) => {
     const source = sourceOf(file, specifier)
@@ -90,7 +91,7 @@ for (const file of sources) {
   write(join(next, toJs(file)), code)
 }
 
-writeDeclarations([LIBRARY, BROWSER_ENTRY], join(next, 'types'))
+writeDeclarations([LIBRARY, BROWSER_ENTRY, TESTING], join(next, 'types'))
 const types = relative(dirname(LIBRARY), join('types', toJs(LIBRARY)))
 write(join(next, LIBRARY.replace(/\.ts$/, '.d.ts')), `export * from '${types}'\n`)
 writeContractTypes(next)

@@ -21,19 +21,24 @@ export interface Network {
 /** Checks that a client serves the manifest's chain, and gives it the public actions. @throws NexusError `usage`, `wrong-chain` */
 export async function connect(client: Client, manifest: Manifest): Promise<Network> {
   requireClientAndManifest(client, manifest)
+  const own = createChainClient(client, manifest.chainId)
+  requireChain(client.chain?.id ?? (await reading(() => own.getChainId())), manifest)
+  await requireSameChain(client, manifest, () => reading(() => isChainOf(own, manifest)))
+  return { manifest, client: own }
+}
+
+/** Gives a user's client the public actions of our viem. */
+export function createChainClient(client: Client, chainId: number): Network['client'] {
   const chain = client.chain ?? {
-    id: manifest.chainId,
-    name: `chain ${manifest.chainId}`,
-    nativeCurrency: nativeCurrencyOf(manifest.chainId),
+    id: chainId,
+    name: `chain ${chainId}`,
+    nativeCurrency: nativeCurrencyOf(chainId),
     rpcUrls: { default: { http: [] } },
   }
-  const own = createPublicClient({
+  return createPublicClient({
     chain: defineChain(chain),
     transport: transportFrom(client),
     cacheTime: 0,
     pollingInterval: client.pollingInterval,
   })
-  requireChain(client.chain?.id ?? (await reading(() => own.getChainId())), manifest)
-  await requireSameChain(client, manifest, () => reading(() => isChainOf(own, manifest)))
-  return { manifest, client: own }
 }

@@ -2,7 +2,7 @@ import { countBlocksForDraws } from '@nexus/governance/grievance/blocks-for-draw
 import { readSeats } from '@nexus/governance/seats'
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds, parseUtcSeconds } from '@nexus/kit/time'
-import { chainClock } from '@nexus/practice/local/clock'
+import { chainClock } from '@nexus/runtime/localchain/clock'
 import type { Command } from 'commander'
 import { action, build } from '../shared/define.ts'
 import { type Input, jsonOption, optional } from '../shared/fields.ts'

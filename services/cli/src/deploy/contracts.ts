@@ -1,11 +1,10 @@
 import { existsSync } from 'node:fs'
 import { rename } from 'node:fs/promises'
-import { isFrozen } from '@nexus/chain/contracts'
 import { type Manifest, readManifest, writeManifest } from '@nexus/chain/manifest'
 import { assetAt } from '@nexus/cover/onchain/asset'
 import { createWallet } from '@nexus/cover/onchain/send-calls'
 import { easArtifact } from '@nexus/deploy/eas'
-import { suiteAddresses } from '@nexus/deploy/manifest'
+import { createManifest } from '@nexus/deploy/manifest'
 import { chooseAttestations, withAttestations } from '@nexus/deploy/network/attestations'
 import { carryOut, contractsThere } from '@nexus/deploy/network/carry-out'
 import { readEarlierRelease } from '@nexus/deploy/network/earlier-release'
@@ -194,7 +193,7 @@ async function begun(
   const identity = await reading(() => identifyChain(client))
   // where the file of an earlier run is lost, events are looked for in all blocks
   const deployedAtBlock = isNew ? Number(await reading(() => client.getBlockNumber())) : 0
-  const manifest = manifestOf(settings, attestations, { chainId: client.chain.id, ...identity, deployedAtBlock })
+  const manifest = createManifest(settings, attestations, { chainId: client.chain.id, ...identity, deployedAtBlock })
   const earlier = [file, unfinished(file)].find(one => existsSync(one))
   if (!earlier) return { manifest, isOfRelease: false }
   const known = readManifest(earlier)
@@ -221,28 +220,4 @@ function withNewContracts(known: Manifest, { registry, termsStore, contracts, fu
   // EAS rests on no other contract, so it fits every deployment
   const attestations = known.funding?.attestations ?? funding?.attestations
   return known.funding && attestations ? { ...manifest, funding: { ...known.funding, attestations } } : manifest
-}
-
-function manifestOf(
-  { plan, asset, assetAddress, pool }: Settings,
-  attestations: Address,
-  chain: Pick<Manifest, 'chainId' | 'genesis' | 'checkpoint' | 'deployedAtBlock'>,
-): Manifest {
-  const find = (name: string) => plan.contracts.find(one => one.name === name)?.address
-  const at = (name: string): Address => {
-    const address = find(name)
-    if (address) return address
-    throw new Error(`the deployment has no ${name}`)
-  }
-  const isTimed = plan.contracts.some(({ name }) => name === 'TimedPanels')
-  const suite = suiteAddresses(name =>
-    isFrozen(name) ? find(name) : at(name === 'GrievancePanels' && isTimed ? 'TimedPanels' : name),
-  )
-  return {
-    ...chain,
-    ...suite,
-    funding: { ...suite.funding, attestations },
-    pools: pool ? { main: at('RiskPool') } : {},
-    assets: { [asset.symbol]: assetAddress ?? at('TestStablecoin') },
-  }
 }

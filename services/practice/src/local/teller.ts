@@ -1,7 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { unscaleDecimal } from '@nexus/kit/decimal'
+import type { ChainClock } from '@nexus/runtime/localchain/clock'
 import { type Account, accounts } from './accounts.ts'
-import type { ChainClock } from './clock.ts'
 import type { Anchored, ChainEvents } from './events.ts'
 import type { Households } from './households.ts'
 import { getJson } from './http.ts'

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import type { ListStatus } from '@nexus/payments/cash/status'
 import type { LedgerReport } from '@nexus/payments/report/describe'
-import { chainClock } from '../clock.ts'
+import { chainClock } from '@nexus/runtime/localchain/clock'
 import { stopCommandWorker } from '../command-worker.ts'
 import { runLayout } from '../layout.ts'
 import { lockFolder } from '../lock.ts'

@@ -1,7 +1,7 @@
 import type { Manifest } from '@nexus/chain/manifest'
 import { verificationError } from '@nexus/kit/errors'
+import type { chainClock } from '@nexus/runtime/localchain/clock'
 import { encodeFunctionData, type Hex } from 'viem'
-import type { chainClock } from '../clock.ts'
 import type { ChainEvents } from '../events.ts'
 import type { RunLayout } from '../layout.ts'
 import type { NvmCall } from '../nvm.ts'

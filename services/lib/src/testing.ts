@@ -1,0 +1,16 @@
+/** `nexus/testing`: the real contracts on a local chain, with operators that sign what a test tells them. */
+
+export {
+  type AnchorReadingErrorCode,
+  type AnchorReadingParameters,
+  type AnchorReadingReturnType,
+  anchorReading,
+} from './testing/anchor-reading.ts'
+export { type SkipErrorCode, skipTo, skipToFinality } from './testing/clock.ts'
+export {
+  type DeployNexusErrorCode,
+  type DeployNexusParameters,
+  type DeployNexusReturnType,
+  deployNexus,
+} from './testing/deploy-nexus.ts'
+export { getTokenBalance, mintTokens } from './testing/token.ts'

@@ -1,0 +1,90 @@
+import type { Manifest } from '@nexus/chain/manifest'
+import { reading } from '@nexus/cover/onchain/reading'
+import { createWallet } from '@nexus/cover/onchain/send-calls'
+import { createManifest, findPlannedAddress } from '@nexus/deploy/manifest'
+import { networkSuiteModule } from '@nexus/deploy/modules/network'
+import { bundledAttestations, ensureAttestations } from '@nexus/deploy/network/attestations'
+import { planOf } from '@nexus/deploy/network/plan'
+import { FACTORY_CODE } from '@nexus/deploy/network/rehearse'
+import { wiringOf } from '@nexus/deploy/network/wiring'
+import { inputError } from '@nexus/kit/errors'
+import { DAY } from '@nexus/kit/time'
+import { identifyChain } from '@nexus/runtime/chain-identity'
+import { mined, SINGLETON_FACTORY } from '@nexus/runtime/create2'
+import { type Account, type Address, type Chain, type Client, createClient, custom, type Transport, toHex } from 'viem'
+import { getAddresses, getChainId } from 'viem/actions'
+import { createChainClient } from '../connect.ts'
+import type { SendErrorCode } from '../errors.ts'
+import { connectSender } from '../write.ts'
+import { appointCommittee } from './committee.ts'
+import { createCheatRequest } from './local-chain.ts'
+import { getTestToken, TOKEN_SYMBOL } from './token.ts'
+
+/** An EIP-1193 provider, such as that of Hardhat's `network.create()`. */
+export interface Provider {
+  request(call: never): Promise<unknown>
+}
+
+export interface DeployNexusParameters {
+  /** How long a reading can be disputed. Default: two days. */
+  challengeSeconds?: number | undefined
+}
+
+export interface DeployNexusReturnType {
+  manifest: Manifest
+  /** Sends as the deployer, who holds every role and 1,000,000 nxUSD. */
+  client: Client<Transport, Chain | undefined, Account>
+  /** The address of nxUSD. */
+  token: Address
+}
+
+export type DeployNexusErrorCode = SendErrorCode | 'not-local-chain'
+
+/**
+ * Deploys the contracts of `nexus deploy` to a local chain, with a test token and a bonded committee. Each call makes a new network.
+ * @param chain a viem client or a provider. If it has no account, the chain's first one deploys
+ * @throws NexusError with a `DeployNexusErrorCode`
+ * @example
+ * const { client, manifest } = await deployNexus(provider)
+ */
+export async function deployNexus(
+  chain: Client | Provider,
+  { challengeSeconds = 2 * DAY }: DeployNexusParameters = {},
+): Promise<DeployNexusReturnType> {
+  const client = await connectDeployer(chain)
+  const deployer = client.account.address
+  const chainId = await reading(() => getChainId(client))
+  const reader = createChainClient(client, chainId)
+  // A public chain refuses this, before anything is sent.
+  await createCheatRequest(client)('hardhat_setCode', SINGLETON_FACTORY, FACTORY_CODE)
+
+  const deployedAtBlock = Number(await reader.getBlockNumber())
+  const plan = planOf(
+    networkSuiteModule({ testToken: true, timedDraws: false }),
+    { Nexus: { admin: deployer, challengeSeconds }, Network: { governor: deployer } },
+    toHex(deployedAtBlock, { size: 32 }),
+  )
+  const attestations = bundledAttestations()
+  const manifest = createManifest(
+    { plan, asset: { symbol: TOKEN_SYMBOL } },
+    attestations.address,
+    // A test may revert to a snapshot, so no later block identifies the chain.
+    { chainId, genesis: (await identifyChain(reader)).genesis, deployedAtBlock },
+  )
+  const wiring = { client: reader, wallet: createWallet(reader, client.account) }
+  for (const { name, data } of plan.contracts) await mined(wiring, `deploy ${name}`, { to: SINGLETON_FACTORY, data })
+  await ensureAttestations(wiring, attestations)
+  await mined(wiring, 'grant the roles', wiringOf(plan))
+  await appointCommittee(await connectSender(client, { manifest }), findPlannedAddress(plan, 'OperatorBonds'))
+  return { manifest, client, token: getTestToken(manifest).address }
+}
+
+async function connectDeployer(chain: Client | Provider): Promise<DeployNexusReturnType['client']> {
+  if (typeof chain?.request !== 'function')
+    throw inputError('usage', "expected a viem client, or a provider such as that of Hardhat's network.create()")
+  const config = { transport: custom(chain, { retryCount: 0 }), pollingInterval: 20, cacheTime: 0 }
+  const given = 'account' in chain ? chain.account : undefined
+  const account = given ?? (await reading(() => getAddresses(createClient(config))))[0]
+  if (!account) throw inputError('no-account', 'the chain has no unlocked account: pass a client with a funded one')
+  return createClient({ ...config, account })
+}
