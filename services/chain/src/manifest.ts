@@ -1,6 +1,7 @@
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { mkdirSync, renameSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
+import { readJsonFile } from '@nexus/kit/read-file'
 import { isAddress } from 'viem/utils'
 import { z } from 'zod'
 
@@ -112,7 +113,7 @@ export type Manifest = z.infer<typeof manifestSchema>
 export function readManifest(file: string): Manifest {
   let json: unknown
   try {
-    json = JSON.parse(readFileSync(file, 'utf8'))
+    json = readJsonFile(file)
   } catch (cause) {
     throw inputError('manifest-unreadable', `${file} is not a readable manifest: ${(cause as Error).message}`, { file })
   }

@@ -1,9 +1,9 @@
 import { createPrivateKey, type KeyObject } from 'node:crypto'
-import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { MAX_AHEAD_SECONDS } from '@nexus/evidence/stations/signed/batch'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import { inputError } from '@nexus/kit/errors'
+import { readLimited } from '@nexus/kit/read-file'
 import { type Clock, systemClock } from '@nexus/runtime/clock'
 import { requireRoom, watchDisk } from '@nexus/runtime/disk'
 import { startService } from '@nexus/runtime/frame'
@@ -69,7 +69,7 @@ export { MAX_DRIFT_SECONDS }
 export function readKey(file: string): KeyObject {
   const key = (() => {
     try {
-      return createPrivateKey(readFileSync(file))
+      return createPrivateKey(readLimited(file))
     } catch {
       return undefined
     }

@@ -1,11 +1,18 @@
 import type { KeyObject } from 'node:crypto'
 import { type Acknowledgement, signAcknowledgement } from '@nexus/evidence/stations/signed/acknowledgement'
-import { type Batch, type Head, MAX_AHEAD_SECONDS, signBatch, verifyBatch } from '@nexus/evidence/stations/signed/batch'
+import {
+  type Batch,
+  type Head,
+  MAX_AHEAD_SECONDS,
+  MAX_READINGS,
+  signBatch,
+  verifyBatch,
+} from '@nexus/evidence/stations/signed/batch'
 import { encodeBody, isRegister, METRICS, type Metric, type Reading } from '@nexus/evidence/stations/signed/reading'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import { rangeOf, requireUnit } from '@nexus/evidence/stations/units'
 import type { Hex } from '@nexus/kit/canonical'
-import { inputError } from '@nexus/kit/errors'
+import { inputError, verificationError } from '@nexus/kit/errors'
 import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
 import type { Clock } from '@nexus/runtime/clock'
 import type { Store } from '@nexus/runtime/sqlite'
@@ -213,9 +220,13 @@ function inSignedUnit(reading: Omit<Reading, 'sequence'>): Omit<Reading, 'sequen
   return { ...reading, value: converted, unit: METRICS[metric].unit }
 }
 
-/** @throws NexusError `bad-batch` */
-export const parseBatch = (json: unknown): Batch & { sentAt?: number | undefined; after?: number | undefined } =>
-  parse(batchSchema, json, 'bad-batch')
+/** @throws NexusError `bad-batch`, `oversized` */
+export function parseBatch(json: unknown): Batch & { sentAt?: number | undefined; after?: number | undefined } {
+  const readings = typeof json === 'object' && json !== null && 'readings' in json ? json.readings : undefined
+  if (Array.isArray(readings) && readings.length > MAX_READINGS)
+    throw verificationError('oversized', `${readings.length} readings in one batch: expected 1 to ${MAX_READINGS}`)
+  return parse(batchSchema, json, 'bad-batch')
+}
 
 function parse<T>(schema: z.ZodType<T>, json: unknown, code: string): T {
   const parsed = schema.safeParse(json)

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
-import { readFileSync } from 'node:fs'
 import { type NexusError, tryAgainError } from '@nexus/kit/errors'
+import { readLimited } from '@nexus/kit/read-file'
 import type { Answer, Outgoing, Transport } from '@nexus/runtime/transport'
 
 export interface AnswerFile {
@@ -50,7 +50,7 @@ export const asker = (
   { url, tokenFile }: { url: string; tokenFile?: string | undefined },
   timeoutMs: number,
 ): Ask => {
-  const headers = tokenFile === undefined ? {} : { authorization: `Bearer ${readFileSync(tokenFile, 'utf8').trim()}` }
+  const headers = tokenFile === undefined ? {} : { authorization: `Bearer ${readLimited(tokenFile).toString().trim()}` }
   return (method, route, more = {}) =>
     transport.request({
       ...{ method, url: `${url}${route}`, timeoutMs, mostBytes: MAX_BYTES, ...more },

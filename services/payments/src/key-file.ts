@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto'
-import { linkSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { linkSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { makeFolder, syncNames, temporaryName } from '@nexus/kit/durable'
+import { readLimited } from '@nexus/kit/read-file'
 import { requirePrivate } from '@nexus/runtime/private-file'
 
 export const KEY_BYTES = 32
@@ -29,6 +30,6 @@ export const createKeyFile = (file: string): void =>
 /** @returns undefined if the file holds no key @throws NexusError `secret-readable` */
 export function readKeyFile(file: string): Buffer | undefined {
   requirePrivate(file)
-  const key = Buffer.from(readFileSync(file, 'utf8').trim(), 'hex')
+  const key = Buffer.from(readLimited(file).toString().trim(), 'hex')
   return key.length === KEY_BYTES ? key : undefined
 }

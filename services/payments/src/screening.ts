@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs'
 import { NexusError, tryAgainError } from '@nexus/kit/errors'
+import { readLimited } from '@nexus/kit/read-file'
 import { httpTransport } from '@nexus/runtime/transport'
 import { z } from 'zod'
 import { type Connection, readConnection } from './connection.ts'
@@ -51,7 +51,7 @@ function chooseService(ask: Ask, connection: Connection): [kind: string, service
   if (connection.watchman) return ['watchman', watchman(ask, connection.watchman)]
   if (!connection.yente) return ['adapter', adapter(ask)]
   const { tokenFile } = connection
-  const headers = tokenFile ? { authorization: `ApiKey ${readFileSync(tokenFile, 'utf8').trim()}` } : {}
+  const headers = tokenFile ? { authorization: `ApiKey ${readLimited(tokenFile).toString().trim()}` } : {}
   return ['yente', yente((method, route, more) => ask(method, route, { ...more, headers }), connection.yente)]
 }
 

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
-import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
+import { readLimited } from '@nexus/kit/read-file'
 import type Client from 'ssh2-sftp-client'
 import { z } from 'zod'
 import { isReadable, localName, UNREADABLE } from './answer-names.ts'
@@ -24,7 +24,7 @@ export const sftpSchema = z.strictObject({
 export type SftpSettings = z.infer<typeof sftpSchema>
 
 const secretOf = (file: string | undefined): string | undefined =>
-  file === undefined ? undefined : readFileSync(file, 'utf8').trim()
+  file === undefined ? undefined : readLimited(file).toString().trim()
 
 /**
  * The note of an upload says `arrived`, `lost`, or else that the file was about to get its name. Earlier releases wrote only the last kind.

@@ -1,9 +1,9 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
-import { decodeText } from '@nexus/kit/tables/text'
+import { readJsonFile } from '@nexus/kit/read-file'
 import { parseConfig, resolveFrom } from '@nexus/runtime/config'
 import { z } from 'zod'
 import { currencyDecimals } from './currency.ts'
@@ -140,7 +140,7 @@ const withScreening = <T extends Template>(template: T, file: string): T =>
 /** Whatever program saved the file. */
 export function readJson(file: string): Record<string, unknown> | null {
   try {
-    return JSON.parse(decodeText(readFileSync(file)).text)
+    return readJsonFile(file) as Record<string, unknown> | null // a schema checks it next
   } catch (cause) {
     throw inputError('bad-config', `${file} cannot be read as JSON: ${(cause as Error).message}`, { file }, cause)
   }

@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto'
-import { readFileSync } from 'node:fs'
+import { readLimited } from '@nexus/kit/read-file'
 import { clearAlarm, raiseAlarm } from './alarms.ts'
 import type { TlsFiles } from './config.ts'
 
@@ -10,7 +10,10 @@ const WARNING_DAYS = 30
 /** Reads the service's own certificate and those that it trusts. @returns those that expire, the first one first */
 export function certificatesOf({ certFile, caFile }: TlsFiles): X509Certificate[] {
   const texts = [certFile, caFile].flatMap(
-    file => readFileSync(file, 'utf8').match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [],
+    file =>
+      readLimited(file)
+        .toString()
+        .match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [],
   )
   return texts.map(text => new X509Certificate(text)).sort((a, b) => a.validToDate.getTime() - b.validToDate.getTime())
 }

@@ -1,7 +1,7 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
-import { decodeText } from '@nexus/kit/tables/text'
+import { readJsonFile } from '@nexus/kit/read-file'
 import { z } from 'zod'
 import { chainProfile } from './chain-profiles.ts'
 import { parseConfig } from './parse-config.ts'
@@ -32,7 +32,7 @@ interface SharedSettings {
 /** The result is whatever the file contains. @throws NexusError `bad-config` */
 function readJson(file: string): unknown {
   try {
-    return JSON.parse(decodeText(readFileSync(file)).text)
+    return readJsonFile(file)
   } catch (cause) {
     throw inputError('bad-config', `${file} cannot be read as JSON: ${(cause as Error).message}`, { file }, cause)
   }

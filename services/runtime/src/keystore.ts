@@ -1,6 +1,6 @@
 import { createPrivateKey } from 'node:crypto'
-import { readFileSync } from 'node:fs'
 import { inputError } from '@nexus/kit/errors'
+import { readJsonFile, readLimited } from '@nexus/kit/read-file'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
 import { bytesToHex, hexToBytes } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
@@ -27,9 +27,9 @@ export interface UnlockedKey {
 /** @throws NexusError `bad-keystore` for a file that is none or another passphrase, `secret-readable` */
 export async function unlockKeystore({ keystoreFile, passphraseFile }: KeystoreFiles): Promise<UnlockedKey> {
   requirePrivate(passphraseFile)
-  const [passphrase = ''] = readFileSync(passphraseFile, 'utf8').split(/\r?\n/)
+  const [passphrase = ''] = readLimited(passphraseFile).toString().split(/\r?\n/)
   try {
-    const privateKey = await decryptKey(readFileSync(keystoreFile, 'utf8'), passphrase)
+    const privateKey = await decryptKey(readLimited(keystoreFile).toString(), passphrase)
     return { account: privateKeyToAccount(privateKey), privateKey }
   } catch (cause) {
     throw inputError(
@@ -68,14 +68,14 @@ export async function openKey(files: KeystoreFiles): Promise<OpenKey> {
     }
   }
   requirePrivate(files.passphraseFile)
-  const [pin = ''] = readFileSync(files.passphraseFile, 'utf8').split(/\r?\n/)
+  const [pin = ''] = readLimited(files.passphraseFile).toString().split(/\r?\n/)
   const { account, ...key } = openDevice(device, files.keystoreFile, pin)
   return { ...key, account: account as unknown as Account } // all that services call of an account is there
 }
 
 function deviceIn(file: string): object | undefined {
   try {
-    const found: unknown = JSON.parse(readFileSync(file, 'utf8'))
+    const found: unknown = readJsonFile(file)
     return typeof found === 'object' && found !== null && 'command' in found ? found : undefined
   } catch {
     return undefined // unlockKeystore says what is wrong with it
@@ -84,7 +84,7 @@ function deviceIn(file: string): object | undefined {
 
 /** Whose key it is: in the clear in most keystores, else it is unlocked. Lower case. */
 export async function addressIn(files: KeystoreFiles): Promise<`0x${string}`> {
-  const { address } = JSON.parse(readFileSync(files.keystoreFile, 'utf8')) as { address?: string }
+  const { address } = readJsonFile(files.keystoreFile) as { address?: string }
   const text = `0x${address?.replace(/^0x/, '') ?? ''}`.toLowerCase()
   if (/^0x[0-9a-f]{40}$/.test(text)) return text as `0x${string}`
   return (await openKey(files)).account.address.toLowerCase() as `0x${string}` // still hex
@@ -94,7 +94,7 @@ export async function addressIn(files: KeystoreFiles): Promise<`0x${string}`> {
 export function readPqSeed(file: string): Uint8Array {
   requirePrivate(file)
   try {
-    const key = createPrivateKey(readFileSync(file))
+    const key = createPrivateKey(readLimited(file))
     if (key.asymmetricKeyType !== 'ml-dsa-65') throw new Error(`it is a ${key.asymmetricKeyType} key`)
     const { priv } = key.export({ format: 'jwk' }) as { priv?: string } // RFC 9964: the seed
     const seed = Buffer.from(priv ?? '', 'base64url')

@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { readLimited } from '@nexus/kit/read-file'
 import { requirePrivate } from './private-file.ts'
 import { keepSecret } from './secrets.ts'
 
@@ -32,7 +32,7 @@ export function rpcHeaders(url: string, file?: string): Record<string, string> {
 function readSecret(file: string): string {
   try {
     requirePrivate(file)
-    const bytes = readFileSync(file)
+    const bytes = readLimited(file)
     return new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8').decode(bytes)
   } catch (cause) {
     if (cause instanceof NexusError) throw cause

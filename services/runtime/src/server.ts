@@ -1,9 +1,10 @@
-import { readFileSync } from 'node:fs'
 import type { IncomingMessage } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { ExitCode, NexusError, tryAgainError } from '@nexus/kit/errors'
+import { readLimited } from '@nexus/kit/read-file'
 import { type FastifyInstance, fastify } from 'fastify'
 import { listAlarms } from './alarms.ts'
+import { limitJsonBodies } from './body-limits.ts'
 import { certificatesOf, lookAtCertificates } from './certificates.ts'
 import type { TlsFiles } from './config.ts'
 import { fullestDisk, isFull } from './disk.ts'
@@ -55,9 +56,9 @@ export function createServer(log: Log, metrics: Metrics, options: ServerOptions)
         ...common,
         https: {
           ...limits,
-          cert: readFileSync(tls.certFile),
-          key: readFileSync(tls.keyFile),
-          ca: readFileSync(tls.caFile),
+          cert: readLimited(tls.certFile),
+          key: readLimited(tls.keyFile),
+          ca: readLimited(tls.caFile),
           requestCert: true,
           rejectUnauthorized: true,
           minVersion: 'TLSv1.3',
@@ -65,6 +66,7 @@ export function createServer(log: Log, metrics: Metrics, options: ServerOptions)
       }) as unknown as FastifyInstance) // one type for both: no route looks at the socket
     : fastify({ ...common, http: limits })
   server.server.maxConnections = mostConnections
+  limitJsonBodies(server)
 
   server.setErrorHandler(async (error, request, reply) => {
     const { status, body } = describeError(error)

@@ -1,9 +1,9 @@
 import { X509Certificate } from 'node:crypto'
-import { readFileSync } from 'node:fs'
 import { Agent as HttpAgent, request as httpRequest } from 'node:http'
 import { Agent as HttpsAgent, request as httpsRequest } from 'node:https'
 import { checkServerIdentity, type PeerCertificate } from 'node:tls'
 import { NexusError, tryAgainError } from '@nexus/kit/errors'
+import { readLimited } from '@nexus/kit/read-file'
 import type { TlsFiles } from './config.ts'
 
 export interface Outgoing {
@@ -43,11 +43,11 @@ export interface TransportOptions {
 /** HTTP or HTTPS by the URL; with `tls`, both sides show certificates that the other one trusts. */
 export function httpTransport(tls?: TlsFiles, { acceptsMoved = false }: TransportOptions = {}): Transport {
   const keys = tls && {
-    cert: readFileSync(tls.certFile),
-    key: readFileSync(tls.keyFile),
-    ca: readFileSync(tls.caFile),
+    cert: readLimited(tls.certFile),
+    key: readLimited(tls.keyFile),
+    ca: readLimited(tls.caFile),
     minVersion: 'TLSv1.3' as const,
-    ...(acceptsMoved ? { checkServerIdentity: identityCheck(readFileSync(tls.caFile, 'utf8')) } : {}),
+    ...(acceptsMoved ? { checkServerIdentity: identityCheck(readLimited(tls.caFile).toString()) } : {}),
   }
   const http = new HttpAgent({ keepAlive: true, maxSockets: 16, maxFreeSockets: 4 })
   const https = new HttpsAgent({ keepAlive: true, maxSockets: 16, maxFreeSockets: 4, ...keys })

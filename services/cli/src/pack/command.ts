@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { readDocument } from '@nexus/evidence/aep/pack'
 import { verifyAndRecompute } from '@nexus/evidence/aep/recompute'
@@ -9,6 +9,7 @@ import { checkSectorPack } from '@nexus/evidence/conformance/sector'
 import { checkSource, sourceSchema } from '@nexus/evidence/conformance/source'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { inputError } from '@nexus/kit/errors'
+import { readJsonFile } from '@nexus/kit/read-file'
 import { bad, good } from '@nexus/runtime/finding'
 import type { Command } from 'commander'
 import { groupChecks } from '../aep/check-groups.ts'
@@ -86,7 +87,7 @@ async function checkEvidence(path: string): Promise<Conformity> {
 
 function jsonIn(path: string): unknown {
   try {
-    return JSON.parse(readFileSync(path, 'utf8'))
+    return readJsonFile(path)
   } catch {
     return undefined
   }

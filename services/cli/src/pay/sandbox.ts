@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
+import { readLimited } from '@nexus/kit/read-file'
 import { isBank, readTemplate } from '@nexus/payments/template'
 import { terminationSignal } from '@nexus/runtime/lifecycle'
 import type { Input } from '../shared/fields.ts'
@@ -23,7 +23,7 @@ export async function runSandbox(folder: string, options: SandboxOptions): Promi
     const port = numberIn('--port', options.port, 65_535)
     const { serveBank } = await import('@nexus/practice/sandbox/bank/serve')
     const stopped = terminationSignal()
-    const token = options.tokenFile === undefined ? {} : { token: readFileSync(options.tokenFile, 'utf8').trim() }
+    const token = options.tokenFile === undefined ? {} : { token: readLimited(options.tokenFile).toString().trim() }
     const bank = await serveBank(folder, port, report, { institution, ...token }).catch(cause => {
       throw inputError('not-started', `the bank cannot start: ${(cause as Error).message}`, { folder, port }, cause)
     })
@@ -49,11 +49,11 @@ async function runPawaPay({ port, tokenFile, balance, publicKey, json }: Sandbox
   if (balance !== undefined && !/^\d{1,12}(\.\d\d?)?$/.test(balance))
     throw inputError('bad-option', '--balance must be an amount such as 9000', { balance })
   const publicKeys =
-    publicKey === undefined ? undefined : { [path.parse(publicKey).name]: readFileSync(publicKey, 'utf8') }
+    publicKey === undefined ? undefined : { [path.parse(publicKey).name]: readLimited(publicKey).toString() }
   const { servePawaPay } = await import('@nexus/practice/sandbox/pawapay')
   const stopped = terminationSignal()
   const server = await servePawaPay(
-    readFileSync(tokenFile, 'utf8').trim(),
+    readLimited(tokenFile).toString().trim(),
     numberIn('--port', port, 65_535),
     undefined,
     { balance, publicKeys },

@@ -1,6 +1,8 @@
-import { access, constants, readFile, stat } from 'node:fs/promises'
+import { access, constants, stat } from 'node:fs/promises'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { inputError } from '@nexus/kit/errors'
+import { parseLimitedJson } from '@nexus/kit/json-limits'
+import { readLimited } from '@nexus/kit/read-file'
 import { decodeText } from '@nexus/kit/tables/text'
 
 /** Documents are small; a mistaken path to a raw data file must not fill the memory. */
@@ -11,7 +13,7 @@ export const readJson = async (file: string): Promise<unknown> => parseJson(file
 
 export function parseJson(file: string, text: string): unknown {
   try {
-    return JSON.parse(text)
+    return parseLimitedJson(text)
   } catch (cause) {
     throw inputError('bad-json', `${file} is not JSON: ${(cause as Error).message}`, { file }, cause)
   }
@@ -31,10 +33,8 @@ export async function readDocument(file: string): Promise<string> {
 export const readText = async (file: string): Promise<string> => (await readBytes(file)).toString('utf8')
 
 export async function readBytes(file: string, maxBytes = MOST_BYTES): Promise<Buffer> {
-  const size = await sizeOf(file)
-  if (size > maxBytes)
-    throw inputError('file-too-large', `${file} is too large: ${size} bytes, the limit is ${maxBytes}`, { file, size })
-  return sayingProblem(file, () => readFile(file))
+  await sizeOf(file)
+  return sayingProblem(file, async () => readLimited(file, maxBytes))
 }
 
 /** Of a file that can be read. @throws NexusError `no-such-file` */

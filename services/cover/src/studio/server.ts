@@ -1,8 +1,10 @@
 /** The public port of an observatory for the studio. docs/studio.md has its rules and threats. */
+
 import type { StudioHost } from '@nexus/evidence/observatory/observatory'
 import { stationReader } from '@nexus/evidence/stations/records/reader'
 import { ExitCode, inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
+import { limitJsonBodies } from '@nexus/runtime/body-limits'
 import { headOf } from '@nexus/runtime/chain'
 import { errorFields, type Log } from '@nexus/runtime/log'
 import { admission } from '@nexus/runtime/server'
@@ -47,6 +49,7 @@ export function createStudioServer(deps: StudioDeps): FastifyInstance {
     forceCloseConnections: true,
   })
   server.server.maxConnections = 64
+  limitJsonBodies(server)
   server.addHook('onRequest', async (_, reply) => {
     reply.header('access-control-allow-origin', '*')
   })

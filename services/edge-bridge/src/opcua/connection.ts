@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
-import { readFileSync } from 'node:fs'
 import { inputError, NexusError, tryAgainError, verificationError } from '@nexus/kit/errors'
+import { readLimited } from '@nexus/kit/read-file'
 import { requirePrivate } from '@nexus/runtime/private-file'
 import type { OpcuaConfig } from './config.ts'
 import type { Identity } from './identity.ts'
@@ -63,7 +63,9 @@ function userOf({ login }: OpcuaConfig): object | undefined {
   if (!login) return undefined
   try {
     requirePrivate(login.passwordFile)
-    const password = readFileSync(login.passwordFile, 'utf8').replace(/^\ufeff|\r?\n$/g, '')
+    const password = readLimited(login.passwordFile)
+      .toString()
+      .replace(/^\ufeff|\r?\n$/g, '')
     return { type: USER_NAME, userName: login.user, password }
   } catch (cause) {
     if (cause instanceof NexusError) throw cause

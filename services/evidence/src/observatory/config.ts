@@ -1,7 +1,7 @@
-import { readFileSync } from 'node:fs'
 import { inputError } from '@nexus/kit/errors'
 import { type FeedSpec, feedIdOf, feedSpecSchema } from '@nexus/kit/feed'
 import type { Window } from '@nexus/kit/observation'
+import { readJsonFile } from '@nexus/kit/read-file'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { channelsSchema, resolveAlerts } from '@nexus/runtime/alerts/config'
 import {
@@ -137,7 +137,7 @@ export function readObservatoryConfig(file: string): ObservatoryConfig {
     const other = chains?.find(chainId => !chainIds.includes(chainId))
     if (other)
       throw inputError('bad-config', `${file}: job "${name}" is for chain ${other}, which is not configured`, { file })
-    const spec = feed ?? feedSpecSchema.parse(JSON.parse(readFileSync(at(feedFile ?? ''), 'utf8')))
+    const spec = feed ?? feedSpecSchema.parse(readJsonFile(at(feedFile ?? '')))
     return {
       name,
       feed: spec,

@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { readLimited } from '@nexus/kit/read-file'
 import { requirePrivate } from '@nexus/runtime/private-file'
 import type { LoginScheme } from './fetch-rules.ts'
 
@@ -61,7 +61,7 @@ function spellings(secret: string): string[] {
 export function readSecret(file: string): string {
   try {
     requirePrivate(file)
-    return readFileSync(file, 'utf8').trim()
+    return readLimited(file).toString().trim()
   } catch (error) {
     if (error instanceof NexusError) throw error
     throw inputError('bad-login', `cannot read the login in ${file}: ${(error as Error).message}`, { file })

@@ -1,7 +1,7 @@
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
+import { readJsonFile } from '@nexus/kit/read-file'
 import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js'
 import formats from 'ajv-formats'
 import type { Clause } from './clauses.ts'
@@ -126,7 +126,7 @@ const validatorOf = (coerce: boolean): Ajv2020 => {
 export function readManifest(file: string): PackManifest {
   let manifest: unknown
   try {
-    manifest = JSON.parse(readFileSync(file, 'utf8'))
+    manifest = readJsonFile(file)
   } catch (cause) {
     throw inputError('bad-manifest', `${file} is not a readable JSON file`, { file }, cause)
   }
@@ -141,7 +141,7 @@ const compiled = new Map<string, ReturnType<Ajv2020['compile']>>()
 
 function validate(schema: 'pack-manifest' | 'terms-template', file: string, document: unknown): void {
   const path = join(standardsDir, `${schema}.schema.json`)
-  const check = compiled.get(schema) ?? validatorOf(false).compile(JSON.parse(readFileSync(path, 'utf8')) as object)
+  const check = compiled.get(schema) ?? validatorOf(false).compile(readJsonFile(path) as object)
   compiled.set(schema, check)
   if (!check(document))
     throw inputError('bad-manifest', `${file}: ${explain(check.errors)}`, { file, errors: check.errors ?? [] })

@@ -1,7 +1,7 @@
-import { readFileSync } from 'node:fs'
 import { scaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
+import { readJsonFile } from '@nexus/kit/read-file'
 import type { Catalogue } from './catalogue.ts'
 import { feedSpecOfDataset } from './feed-spec.ts'
 import { type JsonSchema, normalise, validateTemplate } from './manifest.ts'
@@ -27,7 +27,7 @@ export function readTemplate(catalogue: Catalogue, id: string): TermsTemplate {
   for (const pack of catalogue.packs())
     for (const path of pack.terms) {
       const file = catalogue.packFile(pack.id, path)
-      const template = JSON.parse(readFileSync(file, 'utf8')) as TermsTemplate
+      const template = readJsonFile(file) as TermsTemplate
       if (template.id !== id) continue
       validateTemplate(file, template)
       return template

@@ -1,6 +1,6 @@
 import { createHash, createPrivateKey, type KeyObject, sign } from 'node:crypto'
-import { readFileSync } from 'node:fs'
 import { inputError } from '@nexus/kit/errors'
+import { readLimited } from '@nexus/kit/read-file'
 import { httpbis } from 'http-message-signatures'
 import { z } from 'zod'
 
@@ -58,7 +58,7 @@ export function requestSigner({ keyFile, keyId }: Signing, clock: () => number) 
 
 function readKey(file: string): KeyObject {
   try {
-    return createPrivateKey(readFileSync(file))
+    return createPrivateKey(readLimited(file))
   } catch (cause) {
     throw inputError('bad-config', `${file} must be a private key in PEM form, without a passphrase`, { file }, cause)
   }

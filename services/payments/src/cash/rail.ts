@@ -1,8 +1,10 @@
 /** Cash in the fiat bridge and the payment committee. Each reads the signed lists and reports in its own folder, and reconciles them itself. */
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+
+import { existsSync, readdirSync, statSync } from 'node:fs'
 import path from 'node:path'
 import type { Hex } from '@nexus/kit/canonical'
 import { NexusError } from '@nexus/kit/errors'
+import { readLimited } from '@nexus/kit/read-file'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { decodeText } from '@nexus/kit/tables/text'
 import type { Store } from '@nexus/runtime/sqlite'
@@ -28,7 +30,7 @@ function readProof(file: string): CashDocument | null {
   const info = statSync(file)
   if (!info.isFile() || info.size > MAX_DOCUMENT_BYTES) return null
   try {
-    return readDocument(decodeText(readFileSync(file)).text)
+    return readDocument(decodeText(readLimited(file)).text)
   } catch (error) {
     if (error instanceof NexusError || error instanceof Refusal) return null
     throw error

@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs'
 import { inputError } from '@nexus/kit/errors'
+import { readJsonFile } from '@nexus/kit/read-file'
 import { parseConfig } from '@nexus/runtime/config'
 import { z } from 'zod'
 import { type Delivery, type Reply, readReply } from './replies.ts'
@@ -43,7 +43,7 @@ export type Gateway = z.infer<typeof schema>
 export function readGateway(file: string): Gateway {
   let json: unknown
   try {
-    json = JSON.parse(readFileSync(file, 'utf8'))
+    json = readJsonFile(file)
   } catch (cause) {
     throw inputError('bad-config', `${file} cannot be read as JSON: ${(cause as Error).message}`, { file }, cause)
   }

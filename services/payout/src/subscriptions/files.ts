@@ -1,8 +1,8 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { readdirSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { NexusError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
-import { decodeText } from '@nexus/kit/tables/text'
+import { readJsonFile } from '@nexus/kit/read-file'
 import type { Alarm } from '@nexus/runtime/alarms'
 import type { SubscriptionsConfig } from './config.ts'
 import { parseSubscription, type Subscription } from './subscription.ts'
@@ -25,10 +25,7 @@ export function readSubscriptions(config: SubscriptionsConfig): { subscriptions:
       const stats = statSync(path.join(config.dir, file))
       if (!stats.isFile() || stats.size > MAX_FILE_BYTES)
         refuse(name, `${file} must be a file of at most ${MAX_FILE_BYTES} bytes`)
-      else
-        subscriptions.push(
-          parseSubscription(name, JSON.parse(decodeText(readFileSync(path.join(config.dir, file))).text), config),
-        )
+      else subscriptions.push(parseSubscription(name, readJsonFile(path.join(config.dir, file)), config))
     } catch (error) {
       // The parser's own message quotes the file, which has a secret.
       refuse(

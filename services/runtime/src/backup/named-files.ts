@@ -1,7 +1,9 @@
 /** The files that a configuration names. Backup and restore touch no others. */
-import { existsSync, readFileSync } from 'node:fs'
+
+import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { inputError } from '@nexus/kit/errors'
+import { readJsonFile } from '@nexus/kit/read-file'
 
 /** docs/backup.md has these kinds as a table. */
 export type FileKind =
@@ -69,7 +71,7 @@ const isObject = (value: unknown): value is Settings => typeof value === 'object
 export function readSettings(file: string): Settings {
   let json: unknown
   try {
-    json = JSON.parse(readFileSync(file, 'utf8').replace(/^\uFEFF/, ''))
+    json = readJsonFile(file)
   } catch (cause) {
     throw inputError('bad-config', `${file} cannot be read as JSON: ${(cause as Error).message}`, { file }, cause)
   }

@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs'
 import { env } from 'node:process'
+import { readJsonFile } from '@nexus/kit/read-file'
 import type { Alarm } from '../alarms.ts'
 import { resolveFrom, resolveTls, type TlsFiles } from '../config.ts'
 import { type Kept, keepRunning } from '../keep-running.ts'
@@ -129,7 +129,7 @@ async function ask(plain: Pick<Transport, 'request'>, url: string, tls: TlsFiles
 function addressOf(configFile: string | undefined): { url?: string; tls?: TlsFiles } {
   if (!configFile) return {}
   try {
-    const config = JSON.parse(readFileSync(configFile, 'utf8')) as Listens // the service checks it
+    const config = readJsonFile(configFile) as Listens // the service checks it
     const url = localUrl(config)
     if (!url) return {}
     return url.startsWith('https:') ? { url, ...resolveTls(config, resolveFrom(configFile)) } : { url }

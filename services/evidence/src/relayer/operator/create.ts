@@ -1,8 +1,9 @@
 import { createPrivateKey, createPublicKey, generateKeyPairSync, randomBytes } from 'node:crypto'
-import { readFileSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Manifest } from '@nexus/chain/manifest'
 import type { Hex } from '@nexus/kit/canonical'
+import { readLimited } from '@nexus/kit/read-file'
 import { addressIn, encryptKey, type KeystoreFiles, openKey } from '@nexus/runtime/keystore'
 import { openStore } from '@nexus/runtime/sqlite'
 import { type CoversManifest, coverContractsOf } from '@nexus/runtime/unpaid/config'
@@ -64,7 +65,7 @@ async function fill(folder: string, options: NewOperator): Promise<Registration>
   const { operator } = keystore
 
   const pqKey = known
-    ? createPrivateKey(readFileSync(known.pqKeyFile, 'utf8'))
+    ? createPrivateKey(readLimited(known.pqKeyFile).toString())
     : generateKeyPairSync('ml-dsa-65').privateKey
   write(operatorFiles.pqKey, pqKey.export({ type: 'pkcs8', format: 'pem' }).toString())
   const { pub = '' } = createPublicKey(pqKey).export({ format: 'jwk' }) as { pub?: string }
@@ -104,7 +105,7 @@ async function fill(folder: string, options: NewOperator): Promise<Registration>
 function knownOperator(folder: string) {
   const { operator, tls } = readRelayerConfig(path.join(folder, operatorFiles.config))
   const [registration] = readRegistrations([path.join(folder, operatorFiles.registration)])
-  const read = (file: string) => readFileSync(file, 'utf8')
+  const read = (file: string) => readLimited(file).toString()
   return {
     operator,
     url: registration?.url ?? '',
@@ -113,16 +114,16 @@ function knownOperator(folder: string) {
 }
 
 async function knownKeystore(files: KeystoreFiles) {
-  const [passphrase = ''] = readFileSync(files.passphraseFile, 'utf8').split(/\r?\n/)
-  return { operator: await addressIn(files), text: readFileSync(files.keystoreFile, 'utf8'), passphrase }
+  const [passphrase = ''] = readLimited(files.passphraseFile).toString().split(/\r?\n/)
+  return { operator: await addressIn(files), text: readLimited(files.keystoreFile).toString(), passphrase }
 }
 
 async function keystoreOf(device: KeystoreFiles | undefined) {
   if (device) {
     const { account, signDigest } = await openKey(device)
     signDigest(`0x${randomBytes(32).toString('hex')}`) // says what is wrong with the device now
-    const [passphrase = ''] = readFileSync(device.passphraseFile, 'utf8').split(/\r?\n/)
-    return { operator: account.address, text: readFileSync(device.keystoreFile, 'utf8'), passphrase }
+    const [passphrase = ''] = readLimited(device.passphraseFile).toString().split(/\r?\n/)
+    return { operator: account.address, text: readLimited(device.keystoreFile).toString(), passphrase }
   }
   const privateKey = generatePrivateKey()
   const passphrase = randomBytes(32).toString('hex')
