@@ -1,10 +1,11 @@
 /**
  * Updates the `exports` list of each package: `npm run exports`. A package exports the paths that a release recorded, and the modules that
  * code outside it imports. Old paths, which services/compat/map.json lists, lead to generated re-exports.
- * With `--check`, it changes nothing and fails if a list is out of date.
+ * It also updates the SDK's error codes. With `--check`, it changes nothing and fails if a list is out of date.
  */
 import { existsSync, globSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { ERROR_CODES_FILE, renderErrorCodes } from './error-codes.ts'
 
 interface Package {
   name: string
@@ -37,6 +38,12 @@ const specifiers = [...new Set([...released, ...imported, ...abis])].sort()
 const { workspaces = [] } = readJson<Package>('package.json')
 const problems: string[] = []
 
+function update(file: string, text: string): void {
+  if (text === readFileSync(file, 'utf8')) return
+  if (process.argv.includes('--check')) problems.push(`${file} is out of date: run \`npm run exports\``)
+  else writeFileSync(file, text)
+}
+
 for (const file of globSync(workspaces.map(folder => `${folder}/package.json`))) {
   const manifest = readJson<Package>(file)
   if (!manifest.exports || manifest.name in old.packages) continue
@@ -50,11 +57,11 @@ for (const file of globSync(workspaces.map(folder => `${folder}/package.json`)))
   }
   if (Object.keys(old.paths).some(one => one.startsWith(`${manifest.name}/`))) exports['./*'] = './.compat/*.ts'
   if (JSON.stringify(exports) === JSON.stringify(manifest.exports)) continue
-  if (process.argv.includes('--check')) problems.push(`the exports of ${file} are out of date: run \`npm run exports\``)
-  else writeFileSync(file, `${JSON.stringify({ ...manifest, exports }, null, 2)}\n`)
+  update(file, `${JSON.stringify({ ...manifest, exports }, null, 2)}\n`)
 }
 
 await import('./compat.mjs')
+if (problems.length === 0) update(ERROR_CODES_FILE, renderErrorCodes())
 
 for (const problem of problems) console.error(`exports: ${problem}`)
 if (problems.length > 0) process.exitCode = 1

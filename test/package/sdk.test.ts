@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, globSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import * as sdk from '@nexus/lib/index'
+import * as testing from '@nexus/lib/testing'
 import { expect } from 'chai'
 import { fixture } from '../releases/run-folder.ts'
 import { document } from '../services/terms/fixture.ts'
@@ -21,7 +22,7 @@ export const ok: string = (await checkPayout('0x', { rpc: '' })).ok
 `
 
 const TYPED = `
-import { checkPayout, type CheckPayoutErrorCode, isNexusError, type Manifest } from 'nexus'
+import { checkPayout, type CheckPayoutErrorCode, isNexusError, isRevert, type Manifest } from 'nexus'
 import { coverPoolsAbi } from 'nexus/abis'
 import { type CoverPools, CoverPools__factory } from 'nexus/typechain'
 import { createPublicClient, http } from 'viem'
@@ -35,6 +36,16 @@ await checkPayout({}, { manifest, hash: '0x' })
 export const chainId: string = manifest.chainId
 // @ts-expect-error: no such code
 export const isOther = (error: unknown) => isNexusError<CheckPayoutErrorCode>(error) && error.code === 'other'
+declare const error: unknown, anyText: string
+// @ts-expect-error: a misspelt code
+isNexusError(error, 'no-ether', 'not-mesured')
+// @ts-expect-error: a misspelt code
+export const isMisspelt = isNexusError(error) && error.code === 'rejectd'
+// @ts-expect-error: a misspelt error of a contract
+isRevert(error, 'Pools_SoldOutt')
+export const codes = [isNexusError(error, 'not-measured', 'bad-date'), isNexusError(error, anyText, 'usage'), isNexusError<'mine'>(error, 'mine')]
+export const isRejected = isNexusError(error) && error.code === 'rejected'
+export const reverts = [isRevert(error), isRevert(error, 'Pools_SoldOut'), isRevert(error, anyText), isRevert(error, 'ERC20InsufficientBalance')]
 const call = { address: '0x', abi: coverPoolsAbi, functionName: 'collectable', args: [1n, '0x'] } as const
 export const byViem: bigint = await client.readContract(call)
 const pools: CoverPools = CoverPools__factory.connect('0x')
@@ -47,6 +58,7 @@ pools.other()
 const GIVEN = `
 import { readFileSync } from 'node:fs'
 import { ${Object.keys(sdk)}, type Manifest } from 'nexus'
+import { ${Object.keys(testing)} } from 'nexus/testing'
 import { type Account, type Address, formatUnits, type Hex, parseUnits, type WalletClient } from 'viem'
 declare const client: WalletClient, manifest: Manifest, account: Account, holder: Address, poolId: Hex, coverId: Hex, hash: Hex
 `

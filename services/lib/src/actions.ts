@@ -27,7 +27,15 @@ export {
   type PriceCoverReturnType,
   priceCover,
 } from './actions/price-cover.ts'
-export { type ChainErrorCode, isNexusError, isRevert, type RevertError, type SendErrorCode } from './errors.ts'
+export {
+  type ChainErrorCode,
+  type ContractErrorName,
+  isNexusError,
+  isRevert,
+  type NexusErrorCode,
+  type RevertError,
+  type SendErrorCode,
+} from './errors.ts'
 
 // Pools and covers
 

@@ -1,4 +1,7 @@
 import { NexusError } from '@nexus/kit/errors'
+import type { ContractErrorName, NexusErrorCode } from '../generated/error-codes.ts'
+
+export type { ContractErrorName, NexusErrorCode }
 
 /** The codes of any action that reads a chain. */
 export type ChainErrorCode =
@@ -23,7 +26,7 @@ export type SendErrorCode =
   | 'unknown'
 
 /**
- * Narrows an error to a `NexusError`, and with `codes` to one of these codes.
+ * Narrows an error to a `NexusError`, and with `codes` to one of these codes. A misspelt code fails the type check.
  * @example
  * try {
  *   await buyCover(client, { manifest, poolId, sumInsuredAssets: 200_000_000n })
@@ -32,10 +35,21 @@ export type SendErrorCode =
  *   console.log(error.code, error.message)
  * }
  */
-export function isNexusError<const Code extends string = string>(
+export function isNexusError<const Code extends NexusErrorCode = NexusErrorCode>(
   error: unknown,
   ...codes: readonly Code[]
-): error is NexusError & { readonly code: Code } {
+): error is NexusError & { readonly code: Code }
+/** For codes that are only known at run time. */
+export function isNexusError<const Code extends string>(
+  error: unknown,
+  ...codes: readonly (string extends Code ? Code : never)[]
+): error is NexusError
+/** For codes of your own: `isNexusError<'my-code'>(error, 'my-code')`. */
+export function isNexusError<Code extends string = NexusErrorCode>(
+  error: unknown,
+  ...codes: readonly NoInfer<Code>[]
+): error is NexusError & { readonly code: Code }
+export function isNexusError(error: unknown, ...codes: readonly string[]): boolean {
   return error instanceof NexusError && (codes.length === 0 || codes.some(code => code === error.code))
 }
 
@@ -50,6 +64,9 @@ export interface RevertError extends NexusError {
   }
 }
 
+/** Our contracts name their errors `Contract_Cause`. Other names are those of tokens and libraries. */
+type CheckedName<Name extends string> = Name extends `${string}_${string}` ? ContractErrorName : Name
+
 /**
  * Narrows an error to a revert, and with `errorName` to that error of a contract.
  * @example
@@ -58,5 +75,5 @@ export interface RevertError extends NexusError {
  *   console.log(error.message, error.details.args)
  * })
  */
-export const isRevert = (error: unknown, errorName?: string): error is RevertError =>
+export const isRevert = <Name extends string>(error: unknown, errorName?: CheckedName<Name>): error is RevertError =>
   isNexusError(error, 'would-revert') && (errorName === undefined || error.details['reason'] === errorName)
