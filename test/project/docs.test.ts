@@ -86,6 +86,15 @@ describe('the checkout', () => {
       expect(tracked).to.include(`services/chain/generated/artifacts/${path.basename(file, '.ts')}.json`)
   })
 
+  it('has one version for package, chart, image and changelog', () => {
+    const { version } = JSON.parse(readFileSync('package.json', 'utf8'))
+    expect(readFileSync('deploy/operate/chart/Chart.yaml', 'utf8')).to.include(
+      `\nversion: ${version}\nappVersion: ${version}\n`,
+    )
+    expect(readFileSync('docs/kubernetes.md', 'utf8')).to.include(`nexus:${version} `)
+    expect(/^## (.*)/m.exec(readFileSync('CHANGELOG.md', 'utf8'))?.[1]).to.equal(version)
+  })
+
   it('names no registry in its lock file, and locks every platform', () => {
     const lock = JSON.parse(readFileSync('package-lock.json', 'utf8')) as {
       packages: Record<string, { resolved?: string; link?: boolean; optionalDependencies?: Record<string, string> }>
