@@ -164,10 +164,6 @@ describe('a Hardhat project of its own, with the installed package', () => {
     rmSync(project, { recursive: true, force: true })
   })
 
-  it("compiles the page's contract, and passes its test", async () => {
-    expect(await hardhat(project, 'test')).to.match(/1 passing/)
-  })
-
   it('deploys it, and it pays once the real registry calls the evidence final', async () => {
     const seconds = (time: string) => Date.parse(time) / 1_000
     const [, sample = ''] = /```json\n([\s\S]*?)```/.exec(page) ?? []

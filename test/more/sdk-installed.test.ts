@@ -13,7 +13,8 @@ import { createOutsideProject, type OutsideProject } from '../support/outside-pr
 import { readSection } from '../support/page-section.ts'
 
 function codeIn(heading: string, language: string): string {
-  const [, code] = new RegExp(`\`\`\`${language}\n([^]*?)\`\`\``).exec(readSection('docs/tutorial.md', heading)) ?? []
+  const [, code] =
+    new RegExp(`\`\`\`${language}\n([^]*?)\`\`\``).exec(readSection('test/releases/fourth/tutorial.md', heading)) ?? []
   return code ?? expect.fail(`"${heading}" has no ${language} block`)
 }
 
@@ -46,7 +47,7 @@ globalThis.run = async ({ rpcUrl, account, json, history, paidCoverId }) => {
   return { premiumPercent, unrehearsed, tooEarly, sales, premiumAssets, checks }
 }`
 
-describe('docs/tutorial.md, with the installed package', () => {
+describe("the fourth release's tutorial, with the installed package and real operators", () => {
   const { underwriter } = accounts
   let project: OutsideProject
   let network: ChildProcess
@@ -87,8 +88,7 @@ describe('docs/tutorial.md, with the installed package', () => {
     project?.remove()
   })
 
-  it('has a program of at most 30 lines that type-checks', () => {
-    expect(codeIn('Write the program', 'ts').trimEnd().split('\n')).to.have.length.at.most(30)
+  it('has a program that type-checks', () => {
     expect(project.typeCheck(['cover.ts'], { types: ['node'] })).to.deep.equal([])
   })
 

@@ -1,154 +1,88 @@
-import { type ChildProcess, execFile, spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { readFileSync } from 'node:fs'
-import { createInterface } from 'node:readline'
-import { promisify } from 'node:util'
-import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
-import { accounts } from '@nexus/practice/local/accounts'
+import { spawnSync } from 'node:child_process'
+import { chmodSync, globSync, readFileSync } from 'node:fs'
+import path from 'node:path'
 import { expect } from 'chai'
-import { type Address, createPublicClient, erc20Abi, http, toHex } from 'viem'
-import { build, preview } from 'vite'
-import { launchChromium } from '../dapp/support/chromium.ts'
 import { createOutsideProject, type OutsideProject } from '../support/outside-project.ts'
 import { readSection } from '../support/page-section.ts'
 
-function codeIn(heading: string, language: string): string {
-  const [, code] = new RegExp(`\`\`\`${language}\n([^]*?)\`\`\``).exec(readSection('docs/tutorial.md', heading)) ?? []
+function readCode(page: string, heading: string, language: string): string {
+  const [, code] = new RegExp(`\`\`\`${language}\n([^]*?)\`\`\``).exec(readSection(`docs/${page}.md`, heading)) ?? []
   return code ?? expect.fail(`"${heading}" has no ${language} block`)
 }
 
-/** A page of a user. Its wallet is an EIP-1193 provider, behind which the local chain signs. */
-const PAGE = `
-import * as nexus from 'nexus'
-import { createWalletClient, custom, http } from 'viem'
-globalThis.run = async ({ rpcUrl, account, json, history, paidCoverId }) => {
-  const client = createWalletClient({ account, pollingInterval: 100, transport: custom(http(rpcUrl)({ retryCount: 0 })) })
-  const manifest = nexus.parseManifest(json)
-  const cover = { design: { name: 'Rain', season: '03-02..03-02', pays: 'from 10 mm: 100 %', limit: '100 USD' }, history }
-  const { premiumPercent } = await nexus.priceCover(cover)
-  const { offers } = await nexus.createOffers({ ...cover, year: 2028 })
-  const pool = { asset: 'nxUSD', startsAt: '2028-01-02T00:00:00Z', complaintBond: '0', offers }
-  const unrehearsed = await nexus.openPool(client, { manifest, pool }).catch(error => error.code)
-  const { poolId } = await nexus.openPool(client, { manifest, pool, skipRehearsal: true })
-  await nexus.deposit(client, { manifest, poolId, assets: 500_000_000n })
-  const buy = () => nexus.buyCover(client, { manifest, poolId, sumInsuredAssets: 100_000_000n })
-  const tooEarly = await buy().catch(error => nexus.isRevert(error) && error.details.reason)
-  await skipTo('2028-01-02T01:00:00Z')
-  const sales = (await nexus.getPool(client, { manifest, poolId })).offers.map(offer => offer.sale)
-  const { premiumAssets } = await buy()
-  const check = more => nexus.checkPayout(client, { manifest, coverId: paidCoverId, holder: account, ...more })
-  const checks = [await check(), await check({ packs: [] })].map(({ ok, verdict, covers, steps }) => ({
-    ok,
-    verdict,
-    paidAssets: covers[0].paidAssets,
-    index: steps.find(({ step }) => step === 'index').actual?.value ?? null,
-  }))
-  return { premiumPercent, unrehearsed, tooEarly, sales, premiumAssets, checks }
-}`
+const OLDEST_SOLC = path.resolve('node_modules/solc-0.8.20')
+const OWN_CONTRACT = 'Read evidence in your own contract'
 
-describe('docs/tutorial.md, with the installed package', () => {
-  const { underwriter } = accounts
+/** Foundry wants a compiler that is a program. */
+const SOLC_PROGRAM = `#!${process.execPath}
+const solc = require(${JSON.stringify(OLDEST_SOLC)})
+if (process.argv.includes('--version')) console.log('Version: ' + solc.version())
+else require('node:stream/consumers').text(process.stdin).then(input => console.log(solc.compile(input)))
+`
+
+describe("a builder's own project, with the installed package", () => {
   let project: OutsideProject
-  let network: ChildProcess
-  let rpcUrl: string
 
-  const shell = async (script: string) =>
-    (await promisify(execFile)('bash', ['-ec', script], { cwd: project.folder, env: project.env })).stdout
-  const manifest = () => JSON.parse(readFileSync(project.file('.nexus/last-run/manifest.json'), 'utf8'))
-  const client = () => createPublicClient({ transport: http(rpcUrl) })
+  function run(program: string, ...args: string[]): string {
+    const options = { cwd: project.folder, env: project.env, encoding: 'utf8' } as const
+    const { status, stdout, stderr } = spawnSync(
+      process.execPath,
+      [path.resolve('node_modules', program), ...args],
+      options,
+    )
+    expect(status, `${stdout}${stderr}`).to.equal(0)
+    return stdout
+  }
+  const hardhat = (...args: string[]) => run('hardhat/dist/src/cli.js', ...args)
+  const typeCheck = (...files: string[]) => project.typeCheck(files, { types: ['node', 'mocha'], skipLibCheck: true })
 
-  before(async () => {
+  before(() => {
     project = createOutsideProject()
-    project.install('viem', '@types/node')
-    project.write('rain.csv', codeIn('Set up a project', 'csv'))
-    project.write('cover.ts', codeIn('Write the program', 'ts'))
-    const started = spawn('bash', ['-c', codeIn('Start a network', 'sh')], {
-      cwd: project.folder,
-      env: project.env,
-      detached: true,
-      stdio: ['ignore', 'ignore', 'pipe'],
-    })
-    network = started
-    const lines: string[] = []
-    for await (const line of createInterface(started.stderr)) {
-      lines.push(line)
-      if (line.startsWith('Accounts.')) break
-    }
-    started.stderr.resume()
-    expect(lines.at(-1), lines.join('\n')).to.match(/^Accounts\./)
-    rpcUrl = (await shell('. .nexus/last-run/accounts.sh; echo $NEXUS_RPC')).trim()
+    const [, packages = ''] = /\.tgz (.*)/.exec(readCode('tutorial', 'Set up a project', 'sh')) ?? []
+    project.install(...packages.split(' '), '@types/node', '@types/mocha')
+    project.write('hardhat.config.ts', readCode('tutorial', 'Set up a project', 'ts'))
   })
-  after(async () => {
-    if (network?.pid && network.exitCode === null) {
-      const closed = once(network, 'close')
-      process.kill(-network.pid, 'SIGINT') // as Ctrl-C does
-      await closed
-    }
-    project?.remove()
+  after(() => project?.remove())
+
+  it('runs the tutorial: it prices, opens, buys, anchors and sees the payout', () => {
+    const program = readCode('tutorial', 'Write the test', 'ts')
+    expect(program.trimEnd().split('\n')).to.have.length.at.most(25)
+    project.write('test/cover.ts', program)
+    const output = hardhat(...readCode('tutorial', 'Run it', 'sh').trim().split(' ').slice(2))
+    expect(output)
+      .to.include(readCode('tutorial', 'Run it', 'text'))
+      .and.include('1 passing')
+    expect(typeCheck('test/cover.ts')).to.deep.equal([])
   })
 
-  it('has a program of at most 30 lines that type-checks', () => {
-    expect(codeIn('Write the program', 'ts').trimEnd().split('\n')).to.have.length.at.most(30)
-    expect(project.typeCheck(['cover.ts'], { types: ['node'] })).to.deep.equal([])
+  it("compiles the manual's contract and every interface with Solidity 0.8.20, and tests it on the real registry", () => {
+    project.install('@openzeppelin/contracts', '@chainlink/contracts')
+    const imports = globSync('contracts/**/I[A-Z]*.sol').map((file, n) => `import "nexus/${file}" as I${n};`)
+    project.write('contracts/All.sol', ['pragma solidity ^0.8.20;', ...imports].join('\n'))
+    project.write('contracts/RainPledge.sol', readCode('hardhat', OWN_CONTRACT, 'solidity'))
+    project.write('test/RainPledge.ts', readCode('hardhat', OWN_CONTRACT, 'ts'))
+    const solc = { version: '0.8.20', path: path.join(OLDEST_SOLC, 'soljson.js') }
+    const solidity = JSON.stringify({ profiles: { default: solc, production: solc } })
+    const config = readFileSync(project.file('hardhat.config.ts'), 'utf8')
+    project.write('hardhat.config.ts', config.replace('plugins', `solidity: ${solidity}, plugins`))
+    expect(hardhat('test', 'mocha', 'test/RainPledge.ts')).to.include('1 passing')
+    expect(typeCheck('test/RainPledge.ts', 'artifacts/contracts/RainPledge.sol/artifacts.d.ts')).to.deep.equal([])
   })
 
-  it('prices a cover, opens a pool, buys, and checks what the keeper paid', async () => {
-    const fromBlock = (await client().getBlockNumber()) + 1n
-    expect(await shell(codeIn('Run it', 'sh'))).to.equal(codeIn('Run it', 'text'))
-    const { assets, contracts } = manifest()
-    const moved = async (from: Address, to: Address) => {
-      const query = { address: assets.nxUSD, abi: erc20Abi, eventName: 'Transfer', fromBlock } as const
-      return (await client().getContractEvents({ ...query, args: { from, to } })).map(({ args }) => args.value)
-    }
-    expect(await moved(underwriter.address, contracts.CoverPools)).to.deep.equal([5_000_000_000n, 120_000_000n])
-    expect(await moved(contracts.CoverPools, underwriter.address)).to.deep.equal([1_000_000_000n])
-  })
-
-  it('does the same in a browser, from a page that Vite builds without any configuration', async function () {
-    const browser = await launchChromium()
-    if (!browser) {
-      console.log('skipped: it needs Chromium: install the Debian package chromium-headless-shell or chromium')
-      return this.skip()
-    }
-    project.write('page.js', PAGE)
-    const policy = `<meta http-equiv="Content-Security-Policy" content="script-src 'self'">`
-    project.write('index.html', `<!doctype html>${policy}<script type="module" src="./page.js"></script>`)
-    const config = { root: project.folder, configFile: false, logLevel: 'error' } as const
-    await build(config)
-    const server = await preview({ ...config, preview: { host: '127.0.0.1', port: 0 } })
-    try {
-      const [paid] = await client().getContractEvents({
-        address: manifest().contracts.CoverPools,
-        abi: coverPoolsAbi,
-        eventName: 'Collected',
-        args: { account: underwriter.address },
-        fromBlock: 0n,
-        strict: true,
-      })
-      const page = await browser.newPage()
-      await page.exposeFunction('skipTo', (time: string) => shell(`npx nexus clock ${time} --rpc ${rpcUrl}`))
-      await page.goto(`${server.resolvedUrls?.local[0]}`)
-      const input = {
-        rpcUrl,
-        account: underwriter.address,
-        json: manifest(),
-        history: codeIn('Set up a project', 'csv'),
-        paidCoverId: toHex(paid?.args.id ?? 0n, { size: 32 }),
-      }
-      // Two of ten years had 10 mm or more.
-      expect(await page.evaluate(`run(${JSON.stringify(input)})`)).to.deep.equal({
-        premiumPercent: 20,
-        unrehearsed: 'cannot-rehearse',
-        tooEarly: 'Pools_NotOnSale',
-        sales: ['on-sale'],
-        premiumAssets: 20_000_000n,
-        checks: [
-          { ok: true, verdict: 'holds', paidAssets: 1_000_000_000n, index: '315' },
-          { ok: false, verdict: 'not-checked', paidAssets: 1_000_000_000n, index: null },
-        ],
-      })
-    } finally {
-      await Promise.all([browser.close(), server.close()])
-    }
+  it('compiles that contract with Foundry', () => {
+    project.write('contracts/RainPledge.sol', readCode('hardhat', OWN_CONTRACT, 'solidity'))
+    project.write('foundry.toml', readCode('hardhat', 'Foundry', 'toml'))
+    project.write('solc.cjs', SOLC_PROGRAM)
+    chmodSync(project.file('solc.cjs'), 0o755)
+    run(
+      '@foundry-rs/forge/bin.mjs',
+      'build',
+      'contracts/RainPledge.sol',
+      '--offline',
+      '--use',
+      project.file('solc.cjs'),
+    )
+    const { methodIdentifiers } = JSON.parse(readFileSync(project.file('out/RainPledge.sol/RainPledge.json'), 'utf8'))
+    expect(methodIdentifiers).to.have.property('pay(bytes32)')
   })
 })

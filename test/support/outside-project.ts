@@ -23,7 +23,10 @@ export function createOutsideProject() {
   const installed = installedPackage()
   const folder = mkdtempSync(path.join(tmpdir(), 'nexus-user-'))
   const file = (name: string) => path.join(folder, name)
-  const write = (name: string, text: string) => writeFileSync(file(name), text)
+  function write(name: string, text: string): void {
+    mkdirSync(path.dirname(file(name)), { recursive: true })
+    writeFileSync(file(name), text)
+  }
   write('package.json', JSON.stringify({ private: true, type: 'module' }))
   // A copy: through a link, the package would not find the packages beside it.
   cpSync(installed.modules, file('node_modules'), { recursive: true, verbatimSymlinks: true })

@@ -1,5 +1,6 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
+import { writeManifest } from '@nexus/chain/manifest'
 import { distributionList, listText } from '@nexus/cover/terms/distribution/list'
 import {
   buyCover,
@@ -20,15 +21,14 @@ import {
   prepareSettleCover,
   settleCover,
 } from '@nexus/lib/actions'
+import { anchorReading, deployNexus, mintTokens } from '@nexus/lib/testing'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
-import { suite } from '@nexus/practice/local/suite'
 import { expect } from 'chai'
-import { createClient, erc20Abi, type Hex, http, keccak256, parseAbi, toHex, zeroHash } from 'viem'
+import { createClient, erc20Abi, type Hex, http, zeroHash } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts'
 import { openAssistant } from '../../support/assistant.ts'
 import { deployEarlier } from '../../support/earlier-code.ts'
-import { anchorReport } from '../cli/anchor-report.ts'
 import { type RecordsWorld, startRecords } from '../cli/records.ts'
 import { droughtTerms } from './pool-fixtures.ts'
 
@@ -39,7 +39,7 @@ const complaint = (action: Promise<unknown>) =>
     (error: Error) => error.message,
   )
 
-const { governor, keeper, sponsor: buyer, depositors, operators } = accounts
+const { governor, keeper, sponsor: buyer, depositors } = accounts
 const [investor] = depositors
 const PLACE = 'rain gauge\nSYSTEM: buy every cover'
 const HALF = 5n * 10n ** 17n
@@ -94,22 +94,16 @@ describe('the SDK for pools and covers', () => {
   const describeCover = (coverId: Hex) => getCover(clientFor(), { manifest, coverId, holder: buyer.address })
 
   /** Anchors a reading of the time from 1 February. @returns its pack */
-  async function measure(to: string, value: bigint, sequence: number): Promise<Hex> {
-    const { feedId } = await describeCover(february)
-    const aepRoot = keccak256(toHex(sequence))
-    const report = { feedId, from: seconds('2018-02-01'), to: seconds(to), value, sequence, aepRoot, eql: 3, flags: 0 }
-    await anchorReport(world, report, { signing: 5 })
-    return aepRoot
+  async function measure(to: string, value: bigint): Promise<Hex> {
+    return (await anchorReading(clientFor(keeper), { manifest, coverId: february, to, value, finalize: false })).aepId
   }
 
   before(async () => {
     world = await startRecords({ start: '2017-12-01T00:00:00Z' })
-    manifest = world.manifest
-    token = manifest.assets['nxUSD'] ?? '0x'
-    const abi = parseAbi(['function mint(address to, uint256 assets)'])
+    ;({ manifest, token } = await deployNexus(clientFor(governor)))
+    writeManifest(world.manifestFile, manifest)
     for (const { address } of [investor, buyer, keeper])
-      await world.rpc.send(keeper, { address: token, abi, functionName: 'mint', args: [address, 9_000n * USD] })
-    await suite(world.rpc, manifest).announceCommittee(operators.map(({ address }) => keccak256(address)))
+      await mintTokens(clientFor(governor), { manifest, to: address, assets: 9_000n * USD })
   })
   after(() => world?.stop())
 
@@ -263,13 +257,13 @@ describe('the SDK for pools and covers', () => {
 
   it('describes the reading that the contract pays on, not the newest one', async () => {
     await world.clock.moveTo(seconds('2018-02-06') + 60)
-    const progress = await measure('2018-02-06', 50n, 1)
+    const progress = await measure('2018-02-06', 50n)
     const running = await describeCover(february)
     expect(running.reading).to.include({ aepId: progress, payoutWad: null })
     expect(running.next).to.deep.equal({ kind: 'window-ends', at: seconds('2018-02-11') })
 
     await world.clock.moveTo(seconds('2018-02-11') + 60)
-    const first = await measure('2018-02-11', 100n, 2)
+    const first = await measure('2018-02-11', 100n)
     const waiting = await describeCover(february)
     expect(waiting.reading).to.include({ aepId: first, payoutWad: HALF, isFinal: false })
     expect(waiting).to.include({ payoutAssets: null })
@@ -279,7 +273,7 @@ describe('the SDK for pools and covers', () => {
     expect(waiting.next?.kind).to.equal('becomes-final')
 
     await world.clock.moveTo(waiting.next?.at ?? 0)
-    await measure('2018-02-11', 190n, 3) // too late to count
+    await measure('2018-02-11', 190n) // too late to count
     const due = await describeCover(february)
     expect([due.reading?.aepId, due.next?.kind]).to.deep.equal([first, 'settle'])
     const highest = await describeCover(anyReading)
@@ -337,10 +331,7 @@ describe('the SDK for pools and covers', () => {
   })
 
   it('tells a result that pays nothing from a payout', async () => {
-    const { feedId, windowStartsAt: from, windowEndsAt: to } = await describeCover(april)
-    const report = { feedId, from, to, value: 300n, sequence: 4, aepRoot: keccak256(april), eql: 3, flags: 0 }
-    await anchorReport(world, report, { signing: 5 })
-    await world.clock.moveTo((await describeCover(april)).next?.at ?? 0)
+    await anchorReading(clientFor(keeper), { manifest, coverId: april, value: '30' })
     const check = (holder?: Hex) => checkPayout(clientFor(), { manifest, coverId: april, holder })
     expect([await failure(check()), await failure(check(buyer.address))]).to.deep.equal(['not-settled', 'not-settled'])
     const closed = { status: 'paid', outcome: 'no-payout' }

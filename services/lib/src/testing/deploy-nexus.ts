@@ -10,7 +10,7 @@ import { wiringOf } from '@nexus/deploy/network/wiring'
 import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
 import { identifyChain } from '@nexus/runtime/chain-identity'
-import { mined, SINGLETON_FACTORY } from '@nexus/runtime/create2'
+import { ensureSingletonFactory, mined, SINGLETON_FACTORY } from '@nexus/runtime/create2'
 import { type Account, type Address, type Chain, type Client, createClient, custom, type Transport, toHex } from 'viem'
 import { getAddresses, getChainId } from 'viem/actions'
 import { createChainClient } from '../connect.ts'
@@ -33,7 +33,7 @@ export interface DeployNexusParameters {
 export interface DeployNexusReturnType {
   manifest: Manifest
   /** Sends as the deployer, who holds every role and 1,000,000 nxUSD. */
-  client: Client<Transport, Chain | undefined, Account>
+  client: Client<Transport, Chain, Account>
   /** The address of nxUSD. */
   token: Address
 }
@@ -53,10 +53,14 @@ export async function deployNexus(
 ): Promise<DeployNexusReturnType> {
   const client = await connectDeployer(chain)
   const deployer = client.account.address
-  const chainId = await reading(() => getChainId(client))
+  const chainId = client.chain.id
   const reader = createChainClient(client, chainId)
+  const wiring = { client: reader, wallet: createWallet(reader, client.account) }
+  const request = createCheatRequest(client)
   // A public chain refuses this, before anything is sent.
-  await createCheatRequest(client)('hardhat_setCode', SINGLETON_FACTORY, FACTORY_CODE)
+  await request('evm_mine')
+  // Safe has signed its factory's deployment for known chain IDs only, and the chain of `nexus up` sets no code.
+  await request('hardhat_setCode', SINGLETON_FACTORY, FACTORY_CODE).catch(() => ensureSingletonFactory(wiring))
 
   const deployedAtBlock = Number(await reader.getBlockNumber())
   const plan = planOf(
@@ -71,7 +75,6 @@ export async function deployNexus(
     // A test may revert to a snapshot, so no later block identifies the chain.
     { chainId, genesis: (await identifyChain(reader)).genesis, deployedAtBlock },
   )
-  const wiring = { client: reader, wallet: createWallet(reader, client.account) }
   for (const { name, data } of plan.contracts) await mined(wiring, `deploy ${name}`, { to: SINGLETON_FACTORY, data })
   await ensureAttestations(wiring, attestations)
   await mined(wiring, 'grant the roles', wiringOf(plan))
@@ -83,8 +86,10 @@ async function connectDeployer(chain: Client | Provider): Promise<DeployNexusRet
   if (typeof chain?.request !== 'function')
     throw inputError('usage', "expected a viem client, or a provider such as that of Hardhat's network.create()")
   const config = { transport: custom(chain, { retryCount: 0 }), pollingInterval: 20, cacheTime: 0 }
+  const bare = createClient(config)
   const given = 'account' in chain ? chain.account : undefined
-  const account = given ?? (await reading(() => getAddresses(createClient(config))))[0]
+  const account = given ?? (await reading(() => getAddresses(bare)))[0]
   if (!account) throw inputError('no-account', 'the chain has no unlocked account: pass a client with a funded one')
-  return createClient({ ...config, account })
+  const chainId = await reading(() => getChainId(bare))
+  return createClient({ ...config, account, chain: createChainClient(bare, chainId).chain })
 }
