@@ -1,3 +1,4 @@
+import { readFileCurrency } from './file-currency.ts'
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { mkdir, rename } from 'node:fs/promises'
 import path from 'node:path'
@@ -154,7 +155,9 @@ export function openLink(
   /** A file that the bank cannot take must not hold up the others. */
   const give = async (name: string) => {
     try {
-      return { refused: await counterpart.give(name, readFileSync(path.join(incoming, name))) }
+      const bytes = readFileSync(path.join(incoming, name))
+      const currency = counterpart.checkCurrency && readFileCurrency(bytes, history)
+      return { refused: await counterpart.give(name, bytes, currency) }
     } catch (error) {
       if (!(error instanceof NexusError)) throw error
       await counterpart.balance() // fails too if the bank cannot be reached at all

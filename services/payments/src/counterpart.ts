@@ -17,7 +17,9 @@ export interface Skipped {
 /** A bank or provider at the other end of a connection. Every method is safe to repeat. */
 export interface Counterpart {
   /** Hands a file over, unless it is there already. @returns why it is refused, or null if the counterpart has it */
-  give(name: string, bytes: Uint8Array): Promise<string | null>
+  give(name: string, bytes: Uint8Array, currency?: string): Promise<string | null>
+  /** Only of one that pays any number in its own asset. @returns why it cannot pay this currency, or null if it knows no reason yet */
+  checkCurrency?(currency: string): Promise<string | null>
   /** @param known names of answers that we have @param taken files that the counterpart has */
   answers(known: ReadonlySet<string>, taken: () => Iterable<Uint8Array>): AsyncIterable<AnswerFile>
   /** What the last look for answers left there. */

@@ -15,6 +15,8 @@ export interface History {
   replacedBy(id: string): string[]
   /** The IDs that its next retries get, in any copy of the ledger. Empty if its ID does not come from a list. */
   retryIds(id: string): string[]
+  /** The currency in which it was approved. */
+  currency?(id: string): string | undefined
 }
 
 export const NO_HISTORY: History = {
@@ -41,6 +43,10 @@ export function ledgerHistory(store: Store): History {
     },
     replacedBy,
     retryIds: id => retryIds(store, id),
+    currency(id) {
+      const found = store.get<{ template: string }>('SELECT template FROM payments JOIN imports ON number = import WHERE id = ?', id)
+      return found && JSON.parse(found.template).currency
+    },
   }
 }
 

@@ -10,6 +10,8 @@ import { PAGE, readPayments } from './stellar-payments.ts'
 /** The settings of each disbursement on a Stellar Disbursement Platform. Its dashboard and API show the IDs. */
 export const stellarSchema = z.strictObject({
   assetId: z.string().min(1),
+  /** The currency of an asset whose code does not show it, such as JPY for GYEN. */
+  currency: z.string().regex(/^[A-Z]{3}$/, 'a code such as JPY').optional(),
   /** The wallet that recipients are invited to. */
   walletId: z.string().min(1),
   /** Name of the organisation on a platform with several. */
@@ -19,7 +21,8 @@ export const stellarSchema = z.strictObject({
 })
 export type StellarSettings = z.infer<typeof stellarSchema>
 
-const disbursement = z.object({ id: z.string().regex(/^[\w-]+$/), name: z.string(), status: z.string() })
+const assets = z.array(z.object({ id: z.string(), code: z.string() }))
+const disbursement = z.object({ id: z.string().regex(/^[\w-]+$/), name: z.string(), status: z.string(), asset: z.object({ code: z.string() }).nullish() })
 const disbursements = z.object({ data: z.array(disbursement).nullish() })
 /** A failed payment can be tried again on the platform, and then succeed. */
 const ENDS: Readonly<Record<string, Outcome['end']>> = { SUCCESS: 'paid', FAILED: 'refused', CANCELED: 'refused' }
@@ -38,7 +41,7 @@ const json = (value: unknown) => ({ body: new TextEncoder().encode(JSON.stringif
  */
 export function stellarPlatform(
   inner: Ask,
-  { assetId, walletId, tenant, verification }: StellarSettings,
+  { assetId, currency: declared, walletId, tenant, verification }: StellarSettings,
   clock: () => number = Date.now,
   sleep: (ms: number) => Promise<void> = setTimeout,
 ): Counterpart {
@@ -102,16 +105,29 @@ export function stellarPlatform(
     return statusReport(name, outcomes, known, clock())
   }
 
+  /** A key need not be allowed to list assets. Then the draft of the disbursement names its asset. */
+  const checkCurrency = async (currency: string) => {
+    const answer = await ask('GET', '/assets')
+    const asset = assets.safeParse(jsonOf(answer)).data?.find(({ id }) => id === assetId)
+    return asset ? assetMismatch(asset.code, declared, currency) : null
+  }
+
   return {
+    checkCurrency,
     balance: async () => null, // its accounts are on the Stellar network
-    async give(_, bytes) {
+    async give(_, bytes, currency) {
       const name = fileIdOf(bytes)
-      let problem = (await find(name)) ? null : await create(name)
+      let problem = (await find(name)) ? null : (currency && (await checkCurrency(currency))) || (await create(name))
       for (let turn = 0; problem === null && turn < 3; turn++) {
         const found = await find(name)
         const step = found && steps[found.status]
         if (!found) throw unclear('a disbursement that it has just made', 200)
         if (!step) return null // started, and perhaps paused or done
+        if (currency !== undefined) {
+          if (!found.asset) throw unclear('the asset of a disbursement', 200)
+          const mismatch = assetMismatch(found.asset.code, declared, currency)
+          if (mismatch) return `${mismatch}. Delete the draft ${name} on the platform first`
+        }
         problem = await step(found.id, bytes)
       }
       if (problem === null) throw unclear('the start of a disbursement', 200)
@@ -131,6 +147,17 @@ export function stellarPlatform(
       if (failure) throw failure
     },
   }
+}
+
+/** The platform pays each amount as so many units of its asset. Codes such as USDC and PYUSD show their currency. */
+function assetMismatch(code: string, declared: string | undefined, currency: string): string | null {
+  const shows = (one: string) => code.toUpperCase().startsWith(one) || code.toUpperCase().endsWith(one)
+  const known = ['USD', 'EUR'].find(shows) ?? declared
+  if (known === undefined ? shows(currency) : known === currency) return null
+  const advice = known
+    ? `Import amounts in ${known}, or set "assetId" to an asset in ${currency}`
+    : `If one is worth 1 ${currency}, add "currency": "${currency}" beside "assetId"`
+  return `nothing is sent: the list is in ${currency}, and the platform pays ${code}. ${advice}`
 }
 
 function formWith(bytes: Uint8Array) {

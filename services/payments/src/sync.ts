@@ -1,4 +1,4 @@
-import { NexusError, tryAgainError } from '@nexus/kit/errors'
+import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import type { Store } from '@nexus/runtime/sqlite'
 import { httpTransport, type Transport } from '@nexus/runtime/transport'
@@ -83,7 +83,7 @@ const running = new WeakMap<Store, Set<string>>()
 /**
  * Sends approved imports through a connection, fetches the answers, and takes them into the ledger. Safe to repeat, and to stop at any moment: all that it
  * must remember is in the ledger, and it writes no file.
- * @throws NexusError `not-approved`, `wrong-connection`, `not-screened`, `sync-running`
+ * @throws NexusError `not-approved`, `wrong-connection`, `wrong-currency`, `not-screened`, `sync-running`
  */
 export async function syncPayments(store: Store, options: SyncOptions): Promise<Synced> {
   const name = connectionName(options.connection)
@@ -181,7 +181,7 @@ async function trying({ done }: Run, where: string, step: () => Promise<void>): 
   } catch (error) {
     if (!(error instanceof NexusError)) throw error
     done.problems.push(`${where}${error.message}`)
-    done.isUnclear = true
+    if (error.code !== 'wrong-currency') done.isUnclear = true
     return false
   }
 }
@@ -190,7 +190,11 @@ const hasUnsentReplacements = (store: Store, number: number): boolean =>
   store.get("SELECT id FROM payments WHERE import = ? AND state = 'approved' AND replaces IS NOT NULL", number) !==
   undefined
 
-async function start({ store, options, now, done }: Run, number: number): Promise<void> {
+async function start({ store, options, counterpart, now, done }: Run, number: number): Promise<void> {
+  const { layout, sentAt } = importOf(store, number)
+  // Until it is marked as sent, people can still reject it.
+  const problem = sentAt === null && (await counterpart.checkCurrency?.(layout.currency))
+  if (problem) throw inputError('wrong-currency', problem, { number })
   const at = new Date(now()).toISOString()
   const cleared = await screenBeforeSend(store, number, at)
   const held = heldTexts(number, cleared)
@@ -220,7 +224,7 @@ async function handOver(run: Run, handover: Handover): Promise<void> {
   }
   if (!beginHandover(store, handover)) return
   current.number = number
-  const refusal = await counterpart.give(file, Buffer.from(text)).finally(() => {
+  const refusal = await counterpart.give(file, Buffer.from(text), importOf(store, number).layout.currency).finally(() => {
     current.number = null
   })
   keepHandover(store, { ...handover, state: refusal === null ? 'taken' : 'waiting' })

@@ -267,7 +267,13 @@ export function tokenPayments(ask: Ask, settings: TokenSettings, clock: () => nu
     return rest === '' ? whole : `${whole}.${rest}`
   }
 
+  const checkCurrency = async (listed: string) =>
+    listed === currency.toUpperCase()
+      ? null
+      : `nothing is sent: the list is in ${listed}, and the connection's token is worth 1 ${currency}. Import amounts in ${currency}, or use a connection whose token has "currency": "${listed}"`
+
   return {
+    checkCurrency,
     problemOf: async ({ to }) => (isAddress(to, { strict: false }) ? null : 'this is no address on a chain'),
     balance: () =>
       reading(async () => {
@@ -275,7 +281,9 @@ export function tokenPayments(ask: Ask, settings: TokenSettings, clock: () => nu
         const assets = await client.readContract({ ...token, functionName: 'balanceOf', args: [payer] })
         return { units: (assets * 10n ** BigInt(currencyDecimals(currency))) / 10n ** BigInt(decimals), currency }
       }),
-    async give(_, bytes) {
+    async give(_, bytes, listed) {
+      const problem = listed && (await checkCurrency(listed))
+      if (problem) return problem
       const rows = rowsOf(bytes)
       const isOurs = rows?.every(({ account }) => isAddress(account, { strict: false }))
       if (!rows || !isOurs) return 'this is no file of `--provider token`'

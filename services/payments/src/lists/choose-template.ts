@@ -1,3 +1,4 @@
+import { providerKind } from '../provider-kind.ts'
 import { inputError } from '@nexus/kit/errors'
 import { isBank, paysCash, paysPhones, readTemplate, type Template, usesValue } from '../template.ts'
 
@@ -19,12 +20,19 @@ const usesCurrency = (country: string, currency: string): boolean =>
  * @throws NexusError `which-currency`, and those of `readTemplate`
  */
 export function chooseTemplate(provider: string, changes: NonNullable<Parameters<typeof readTemplate>[1]>): Template {
-  const template = readTemplate(provider, changes)
+  let template = readTemplate(provider, changes)
+  if (!isBank(template) && ['stellar', 'token'].includes(providerKind(template))) {
+    // These pay dollars in every country. A file in another currency says so, since it can leave from a computer without the ledger.
+    if (template.currency === 'USD') return template
+    if (!usesValue(template, 'currency')) template = { ...template, file: { ...template.file, columns: [...template.file.columns, { name: 'currency', value: 'currency' }] } }
+  }
   const { country } = changes
   if (country === undefined || changes.currency !== undefined || isBank(template)) return template
   const { currency } = template
   const isOnChain = !paysCash(template) && !paysPhones(template) && !usesValue(template, 'bank')
   const own = readTemplate(provider)
+  // A template that pays a foreign currency at home, such as dollars in Kenya, is not bound to a country.
+  if (!isBank(own) && !usesCurrency(own.country, currency)) return template
   if (isOnChain || usesCurrency(country, currency) || (!isBank(own) && own.country === country)) return template
   throw inputError(
     'which-currency',

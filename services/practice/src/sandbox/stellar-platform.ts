@@ -5,12 +5,17 @@ import type { AddressInfo } from 'node:net'
 interface Disbursement {
   id: string
   name: string
+  asset: (typeof ASSETS)[number]
   status: 'DRAFT' | 'READY' | 'STARTED'
   payments: { phone: string; amount: string; external_payment_id: string }[]
 }
 
 /** The fate of a payment, by the last two digits of the phone number. All others are paid at once. */
 const STATUSES: Readonly<Record<string, string>> = { '01': 'FAILED', '02': 'CANCELED', '05': 'READY' }
+
+const USDC = { id: 'usdc', code: 'USDC' }
+/** Any other ID stands for USDC. */
+const ASSETS = [USDC, { id: 'eurc', code: 'EURC' }, { id: 'gyen', code: 'GYEN' }]
 
 const MAX_REQUESTS = 40
 const WINDOW_MS = 20_000
@@ -43,8 +48,9 @@ function rateLimit(clock: () => number): (path: string) => boolean {
  */
 export async function serveStellarPlatform(token: string, file?: string, clock: () => number = Date.now) {
   const all: Disbursement[] = file !== undefined && existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : []
+  for (const stored of all) stored.asset ??= USDC
   const account = { isEmpty: false }
-  const key = { canExport: true }
+  const key = { canExport: true, canListAssets: true }
   const isAllowed = rateLimit(clock)
   let changes = 0
   const statuses: Record<string, string> = { ...STATUSES }
@@ -86,11 +92,14 @@ export async function serveStellarPlatform(token: string, file?: string, clock: 
     if (!isAllowed(pathname))
       response.writeHead(429, { 'retry-after': `${WINDOW_MS / 1_000}` }).end('Too Many Requests\n')
     else if (request.headers.authorization !== `Bearer ${token}`) reply(401, { error: 'Not authorized' })
+    else if (route === 'GET /assets' && !key.canListAssets) reply(403, { error: 'Insufficient API key permissions' })
+    else if (route === 'GET /assets') reply(200, ASSETS)
     else if (route === 'GET /disbursements') page(all.filter(({ name }) => name.includes(query)))
     else if (route === 'POST /disbursements') {
-      const { name } = JSON.parse(body) as { name: string }
+      const { name, asset_id } = JSON.parse(body) as { name: string; asset_id: string }
+      const asset = ASSETS.find(({ id }) => id === asset_id) ?? USDC
       if (all.some(other => other.name === name)) return reply(409, { error: 'disbursement already exists' })
-      all.push({ id: `d-${all.length + 1}`, name, status: 'DRAFT', payments: [] })
+      all.push({ id: `d-${all.length + 1}`, name, asset, status: 'DRAFT', payments: [] })
       changed(201, all.at(-1))
     } else if (one && route === 'POST /disbursements/ID/instructions') {
       const [, csv = ''] = body.split('\r\n\r\n')
