@@ -1,7 +1,9 @@
 /** What an insurer has entered, and the design and pool that follow from it. Numbers are decimal text with a point. */
+
 import { parseMoney } from '@nexus/cover/backtest/money'
 import type { WrittenDesign, WrittenFeed } from '@nexus/cover/design/schema'
 import type { Template } from '@nexus/cover/design/template'
+import { templateSettings } from '@nexus/cover/design/templates'
 import type { CertifiedTemplates } from '@nexus/cover/marketplace/catalogue'
 import type { Coordinates } from '@nexus/cover/terms/offer-document'
 import { inputError } from '@nexus/kit/errors'
@@ -91,7 +93,7 @@ export function readSettings({ template, needs, options }: CoverDraft, { publish
     return [name, value.trim()]
   })
   const given = Object.entries(needs).filter(([, value]) => value !== '')
-  return { ...template.settings, ...Object.fromEntries([...given, ...typed]), ...publisher?.settings }
+  return templateSettings(template, { ...Object.fromEntries([...given, ...typed]), ...publisher?.settings })
 }
 
 /** The design file, as `nexus cover` reads it. @param rules one for each phase, in `unit` */

@@ -38,7 +38,7 @@ export function createEngine() {
       }
       return needs.map(name => `${known[name]?.['description'] ?? ''}`)
     },
-    writePlan: (input: FloodPlanInput) => designText(createFloodPlan(input)),
+    writePlan: (input: FloodPlanInput) => designText(createFloodPlan(input, getCatalogue())),
     checkPlan: (site: Site, text: string, sale: PlanSale) => checkPool(site, draftPlanPool(text, sale)),
     preparePool,
     readBatches,

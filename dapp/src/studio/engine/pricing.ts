@@ -2,6 +2,7 @@ import { describeIndex } from '@nexus/cover/design/describe-index'
 import { RAIN, type WrittenDesign } from '@nexus/cover/design/schema'
 import type { Template } from '@nexus/cover/design/template'
 import { suggestPays } from '@nexus/cover/design/templates'
+import { designVersions } from '@nexus/cover/design/versions'
 import { subsidyOf } from '@nexus/cover/onchain/pools/shares'
 import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError, NexusError } from '@nexus/kit/errors'
@@ -30,16 +31,21 @@ export function openHistory(history: HistoryFile) {
     const trial = template.side === 'less' ? { trigger: '2', exit: '1' } : { trigger: '1', exit: '2' }
     let rules = phases.map(({ rule }) => rule ?? trial)
     if (rules.includes(trial)) {
-      const { backtest } = await price(toDesign(draft, history, rules, unit))
+      const { backtest } = await price(withCode(toDesign(draft, history, rules, unit)))
       rules = phases.map(({ rule }, n) => rule ?? suggestRule(backtest, n, template.side))
     }
-    const design = toDesign(draft, history, rules, unit)
+    const design = withCode(toDesign(draft, history, rules, unit))
     const priced = await price(design, draft.losses ?? undefined)
     const premium = priced.premium.minorUnits
     const subsidy = subsidyOf(premium, Number(scaleDecimal(draft.subsidy || '0', 2)))
     return { ...priced, design, rules, buyerPays: unscaleDecimal(premium - subsidy, priced.backtest.limit.decimals) }
   }
 }
+
+const withCode = (design: WrittenDesign): WrittenDesign => ({
+  ...design,
+  versions: designVersions(getCatalogue(), design),
+})
 
 /** Otherwise a drought cover would pay for much rain. */
 function requireDirection({ trigger, exit }: Rule, side: Template['side']): void {

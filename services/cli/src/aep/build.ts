@@ -1,3 +1,4 @@
+import { withVersions } from '@nexus/evidence/packs/versions'
 import { readFile, stat } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { buildPack, type Pack, type PackInput } from '@nexus/evidence/aep/build'
@@ -114,7 +115,7 @@ function feedOf(catalogue: Catalogue, file: string, json: unknown): FeedSpec {
   return feedSpecFor({
     ...rest,
     ...source,
-    catalogue,
+    catalogue: withVersions(catalogue),
     ...(modelVersion === undefined ? {} : { modelVersion }),
     ...(decimals === undefined ? {} : { decimals }),
   })

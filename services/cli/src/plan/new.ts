@@ -10,6 +10,7 @@ import { studyRiver } from '@nexus/cover/plan/river-study'
 import { planText } from '@nexus/cover/plan/words'
 import type { Coordinates } from '@nexus/cover/terms/offer-document'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { commandDownloader } from '../shared/download.ts'
@@ -163,18 +164,21 @@ export async function newPlan(file: string, given: Input<typeof newOptions>): Pr
     const study = isStudied
       ? await studyRiver(service, { river, season, threshold, folder, floods: reported })
       : undefined
-    const plan = createFloodPlan({
-      name,
-      place: withoutCoordinates(place),
-      coordinates,
-      season,
-      river,
-      flow: study?.flow ?? threshold.flow ?? '',
-      readiness,
-      activation,
-      today: new Date().toISOString().slice(0, 10),
-      history: study && [...relative(dirname(file), folder).split(sep).filter(Boolean), '{issue}.json'].join('/'),
-    })
+    const plan = createFloodPlan(
+      {
+        name,
+        place: withoutCoordinates(place),
+        coordinates,
+        season,
+        river,
+        flow: study?.flow ?? threshold.flow ?? '',
+        readiness,
+        activation,
+        today: new Date().toISOString().slice(0, 10),
+        history: study && [...relative(dirname(file), folder).split(sep).filter(Boolean), '{issue}.json'].join('/'),
+      },
+      loadCatalogue(),
+    )
     const written = designText(plan)
     const read = readPlan(written, file)
     if (study) await writeFileDurably(page, new TextEncoder().encode(studyPage(name, study)))

@@ -1,7 +1,10 @@
 import type { CatalogueModel } from '@nexus/evidence/packs/catalogue'
+import { withVersions } from '@nexus/evidence/packs/versions'
 import { inputError } from '@nexus/kit/errors'
+import { designVersions } from '../design/versions.ts'
 import { backtest } from './backtest.ts'
 import { changed, detrended, parseChange } from './detrend.ts'
+import { codeWarnings, skipsMissingDays } from './earlier-code.ts'
 import { withFallback } from './fallback.ts'
 import { fittedLoss } from './fitted.ts'
 import { fileName } from './history/file-name.ts'
@@ -18,13 +21,14 @@ const SERIES = 'series'
 
 /** Back-tests a cover on the history of one place: index and payout of each year, burn cost, premium. */
 export async function backtestHistory(study: Study): Promise<Report> {
-  const { catalogue, file, historyHash, losses, memo = NO_MEMO } = study
-  const { index, limit, loadings, adapter, settings } = study.design
+  const { file, historyHash, losses, memo = NO_MEMO } = study
+  const { index, limit, loadings, adapter, settings, versions } = study.design
+  const catalogue = withVersions(study.catalogue, versions)
   const isOneOfMany = study.station !== undefined && study.sealedReaderOnly !== true
-  const reading = [historyHash, study.bytes.length, file, study.station, index.model, adapter, settings]
+  const reading = [historyHash, study.bytes.length, file, study.station, index.model, adapter, settings, versions]
   const cached: Memo = (key, compute) => memo([reading, key], compute)
   const history = await cached(['history'], () =>
-    readHistory({ ...study, ...study.design, file, model: index.model, isOneOfMany }),
+    readHistory({ ...study, ...study.design, catalogue, file, model: index.model, isOneOfMany }),
   )
   const option = study.design.file === null ? '`maxMissingDays`' : 'maxMissingDays in the design'
   if (study.design.maxMissingDays > 0 && history.model && !countsMissingDays(history.model))
@@ -34,17 +38,27 @@ export async function backtestHistory(study: Study): Promise<Report> {
         ? `a series accepts missing values with the setting maxMissing: use it in place of ${option}`
         : `${history.model.id} has no missing days: leave out ${option}`,
     )
-  const design = withMissingDayRain(study.design, history, cached)
+  const model = history.model ?? catalogue.model(RAIN_MODEL)
+  const isSkipping = skipsMissingDays(model)
+  const design = isSkipping ? study.design : withMissingDayRain(study.design, history, cached)
   const { phases, fallback: other } = design
   // a fallback without a history fills in days that nobody knows here: on average, they are as the others
-  const isFilled = other !== null && other.history === null && index.model === null
-  const asIndexed = isFilled ? phases.map(phase => ({ ...phase, params: { lostDayMm: 'mean' } })) : phases
+  const isFilled = other !== null && other.history === null
+  const lostDayMm = isSkipping ? '0' : 'mean'
+  const asIndexed =
+    index.model === null && (isFilled || isSkipping)
+      ? phases.map(phase => ({ ...phase, params: { lostDayMm } }))
+      : phases
   const seasons = asIndexed.map(({ season, params }) => [season, params])
   const indexed = await cached(['indexes', seasons, design.maxMissingDays], () =>
     indexPhases(history, asIndexed, design.maxMissingDays),
   )
   const measured = { ...design, losses, phases: phases.map((phase, n) => ({ ...phase, seasons: indexed[n] ?? [] })) }
-  const { cover, fallback } = (await withFallback({ ...study, design }, history, measured)) ?? {
+  const { cover, fallback } = (await withFallback(
+    { ...study, catalogue, design: { ...design, phases: asIndexed } },
+    history,
+    measured,
+  )) ?? {
     cover: measured,
     fallback: null,
   }
@@ -72,7 +86,9 @@ export async function backtestHistory(study: Study): Promise<Report> {
         ? ['`detrend` has no effect: a trend needs 10 years']
         : []),
     ],
-    code: describeCode(history, history.model ?? catalogue.model(RAIN_MODEL)),
+    code: describeCode(history, model),
+    versions: designVersions(catalogue, { ...design.written, format: history.source.adapter }),
+    codeWarnings: codeWarnings(study.catalogue, { source: history.source, model }),
     station: study.station ?? null,
     fallback,
     premium: found.counted === 0 ? null : premiumOf(found.expectedLoss.assets, limit.assets, loadings),

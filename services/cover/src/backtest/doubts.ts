@@ -37,6 +37,7 @@ export function doubtsText(report: Report): string[] {
   )
   const more = stuck.length > longest.length ? `, and ${stuck.length - longest.length} more such times` : ''
   return [
+    ...(report.codeWarnings ?? []),
     ...(stuck.length === 0
       ? []
       : [`Broken instrument? It said ${named.join('; ')}${more}. ${without(report, years.filter(isDoubtful))}`]),

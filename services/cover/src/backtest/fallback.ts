@@ -1,7 +1,8 @@
 import { gridOfTable } from '@nexus/evidence/packs/grid-origin'
 import { narrowGrid } from '../design/grid.ts'
 import { type Backtest, type BacktestInput, backtest } from './backtest.ts'
-import { type HistoryData, indexPhases, readHistory } from './history/seasons.ts'
+import { skipsMissingDays } from './earlier-code.ts'
+import { type HistoryData, indexPhases, RAIN_MODEL, readHistory } from './history/seasons.ts'
 import type { FallbackResult } from './report.ts'
 import type { Study } from './study.ts'
 
@@ -36,7 +37,9 @@ export async function withFallback(
     losses: null,
     phases: cover.phases.map((phase, n) => ({ ...phase, seasons: indexed[n] ?? [] })),
   }
-  const patched = await indexPhases(fillMissingDays(station, data), phases, maxMissingDays, years)
+  const patched = skipsMissingDays(station.model ?? catalogue.model(RAIN_MODEL))
+    ? []
+    : await indexPhases(fillMissingDays(station, data), phases, maxMissingDays, years)
   const filled = cover.phases.map((phase, n) => ({
     ...phase,
     seasons: phase.seasons.map((season, at) => {

@@ -1,5 +1,6 @@
 import type { CatalogueModel, CatalogueSource } from '@nexus/evidence/packs/catalogue'
 import type { GridOrigin } from '@nexus/evidence/packs/grid-origin'
+import type { Versions } from '@nexus/evidence/packs/versions'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import type { Params } from '@nexus/kit/observation'
 import { civilFromDays } from '../../../../oracles/shared/calendar.ts'
@@ -32,6 +33,10 @@ export interface Report extends Backtest {
     model: Pick<CatalogueModel, 'id' | 'version' | 'codeHash' | 'paramSchema'>
     params: Readonly<Record<string, unknown>>
   }
+  /** What its design must name to keep this result. */
+  versions?: Versions
+  /** Known weaknesses of that code, a sentence each. */
+  codeWarnings?: readonly string[]
   /** Times at which the instrument seems to have been stuck. */
   stuck: readonly StuckSpan[]
   /** Null unless the measurements are of rain. */
@@ -73,6 +78,8 @@ export interface Place {
   report: Report | null
   /** Why there is no result; empty if there is one. */
   problem: string
+  /** The error code of the problem. */
+  problemCode?: string
   /** From the design, or from columns of the station's rows. */
   coordinates?: Coordinates
 }

@@ -3,6 +3,7 @@ import { isZip } from '@nexus/kit/tables/archive'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { narrowGrid, withGrid } from '../design/grid.ts'
 import { backtestHistory } from './backtest-history.ts'
+import { orThirdRelease, UNKNOWN_UNIT } from './earlier-code.ts'
 import { findSetting, hasSeveralStations, stationTables } from './history/station-tables.ts'
 import { type StationTable, tableBytes } from './history/stations.ts'
 import { type Losses, lossesAt } from './losses.ts'
@@ -42,7 +43,7 @@ export async function requireSinglePlace(study: Study): Promise<Report> {
 /** Null if there are many: places in the design, or stations in the file of which none was chosen. */
 export async function backtestSinglePlace(study: Study): Promise<Report | null> {
   const losses = lossesOfCover(study)
-  const report = await backtestOneHistory(withGrid({ ...study, losses }))
+  const report = await orThirdRelease(withGrid({ ...study, losses }), backtestOneHistory, found => found?.counted !== 0)
   if (report === null || losses !== null || study.losses === null) return report
   const name = findSetting(study.design, 'station') ?? study.design.place ?? study.design.name
   throw inputError(
@@ -97,7 +98,17 @@ function requireEffect(report: Report, others: readonly Report[] = []): Report {
 /**
  * Back-tests each place of a design, or each station of a file. A place with bad data gets a `problem`, and does not stop the others.
  */
-export async function backtestPlaces(given: Study, onPlace: OnPlace): Promise<Place[]> {
+export async function backtestPlaces(study: Study, onPlace: OnPlace): Promise<Place[]> {
+  let refused: (Place | null)[] = []
+  const run = async (one: Study) => {
+    const places = (await backtestEachPlace(one, onPlace)).map((place, n) => refused[n] ?? place)
+    refused = places.map(place => (place.report === null && place.problemCode !== UNKNOWN_UNIT ? place : null))
+    return places
+  }
+  return orThirdRelease(study, run, places => places.some(({ report }) => report?.counted) || !refused.includes(null))
+}
+
+async function backtestEachPlace(given: Study, onPlace: OnPlace): Promise<Place[]> {
   const study = withGrid(given)
   const { design, file } = study
   const stations = design.station === null ? null : await stationTables(study)
@@ -158,7 +169,7 @@ export async function backtestPlace(study: Omit<Study, 'bytes'>, { place, table 
   } catch (error) {
     if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input) throw error
     // lines are counted in the station's own table, not in the file
-    return { name, report: null, problem: error.message.replace(/^line \d+: /, '') }
+    return { name, report: null, problem: error.message.replace(/^line \d+: /, ''), problemCode: error.code }
   }
 }
 

@@ -1,5 +1,7 @@
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { sha256Hex } from '@nexus/kit/canonical'
+import { requireIntact } from '@nexus/kit/tables/archive'
 import type { Design, DesignPlace } from '../design/design.ts'
 import type { StationTable } from './history/stations.ts'
 import type { Losses } from './losses.ts'
@@ -56,11 +58,15 @@ export interface Host {
   backtestInParallel?(study: Study, places: readonly PlaceInput[], onPlace: OnPlace): Promise<Place[]>
 }
 
-export const createHistory = (file: string, bytes: Uint8Array): History => ({
-  file,
-  bytes,
-  historyHash: sha256Hex(bytes).slice(2),
-})
+/** @throws NexusError `bad-workbook` if it is damaged: sealed readers check no CRC */
+export function createHistory(file: string, bytes: Uint8Array): History {
+  try {
+    requireIntact(bytes)
+  } catch (error) {
+    throw refusalAsInputError(error, { file })
+  }
+  return { file, bytes, historyHash: sha256Hex(bytes).slice(2) }
+}
 
 /** Stands in where each place of a design has its own file. */
 export const NO_HISTORY: History = { file: '', bytes: new Uint8Array(), historyHash: '' }

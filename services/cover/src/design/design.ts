@@ -1,4 +1,5 @@
 import type { GridOrigin } from '@nexus/evidence/packs/grid-origin'
+import type { Versions } from '@nexus/evidence/packs/versions'
 import { parseChange } from '../backtest/detrend.ts'
 import { inLimit, type Money, parseMoney } from '../backtest/money.ts'
 import { type Loading, parseLoading } from '../backtest/premium.ts'
@@ -40,6 +41,8 @@ export interface Design {
   gauges: WrittenGauges | null
   /** The product and cells of a history that was cut from a grid. The back-test takes them from its table. */
   grid?: GridOrigin
+  /** The sealed code that computes it. */
+  versions?: Versions
   index: DesignIndex
   /** `name=value`: parameters of the model, and how to read the history. */
   settings: readonly string[]
@@ -159,6 +162,7 @@ export function readDesign(text: string, file: string, { indexOf, tableIn }: Des
     station: written.station ?? null,
     adapter: written.format ?? null,
     gauges: written.gauges ?? null,
+    ...(written.versions && { versions: written.versions }),
     index,
     settings: settingsIn(written),
     phases: written.places === undefined ? phasesFor(limit) : (places[0]?.phases ?? []),

@@ -1,7 +1,10 @@
 /** Suggests the attachment and exhaustion points of a cover from its history. */
+
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+import { THIRD_RELEASE, withVersions } from '@nexus/evidence/packs/versions'
 import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { UNKNOWN_UNIT } from '../backtest/earlier-code.ts'
 import { indexPhases, readHistory } from '../backtest/history/seasons.ts'
 import { hasSeveralStations, stationTables } from '../backtest/history/station-tables.ts'
 import { tableBytes } from '../backtest/history/stations.ts'
@@ -25,6 +28,27 @@ const MAX_MISSING_DAYS = 5
 
 const readStation = ({ catalogue, file, design }: HistoryForDesign, bytes: Uint8Array) =>
   readHistory({ catalogue, file, bytes, model: design.index.model, adapter: null, settings: design.settings })
+
+/** The code for a new design: the newest, unless only the third release's gives this series an index, as on weekday data. */
+export async function chooseCode(history: HistoryForDesign, seasons: readonly Season[]): Promise<Catalogue> {
+  const attempt = async (catalogue: Catalogue): Promise<'index' | 'none' | 'refused'> => {
+    try {
+      const data = await readStation({ ...history, catalogue }, history.bytes)
+      const indexed = await indexPhases(
+        data,
+        seasons.map(season => ({ season })),
+        0,
+      )
+      return indexed.every(years => years.some(({ x }) => x !== null)) ? 'index' : 'none'
+    } catch (error) {
+      if (!(error instanceof NexusError)) throw error
+      return error.code === UNKNOWN_UNIT ? 'none' : 'refused'
+    }
+  }
+  if (history.parts !== undefined || (await attempt(history.catalogue)) !== 'none') return history.catalogue
+  const earlier = withVersions(history.catalogue, THIRD_RELEASE)
+  return (await attempt(earlier)) === 'index' ? earlier : history.catalogue
+}
 
 export type SuggestedRules =
   | { kind: 'single'; rules: WrittenRule[] }

@@ -101,7 +101,8 @@ export async function offerDesign(study: Study, options: SaleOptions, onPlace?: 
       document: draftDocument(study.design, sold, parts),
       ...(clauses && { clauses }),
     })
-    if (design.written.feed !== undefined) result.readers.push(feedSource(sold, study.catalogue))
+    if (design.written.feed !== undefined)
+      result.readers.push({ ...feedSource(sold, study.catalogue), codeHash: sold.code.source.codeHash })
     result.basis.push({
       place,
       feedId: first.terms.feedId,

@@ -1,4 +1,5 @@
 import { gridOriginSchema } from '@nexus/evidence/packs/grid-origin'
+import { versionsSchema } from '@nexus/evidence/packs/versions'
 import { explainIssues } from '@nexus/kit/issues'
 import { z } from 'zod'
 import { designPackSchema } from '../marketplace/design.ts'
@@ -60,6 +61,7 @@ export const schema = z.strictObject({
   climateChange: words.optional(),
   loadings: z.record(z.string(), words).default({}),
   pack: designPackSchema.optional(),
+  versions: versionsSchema.optional(),
 })
 
 export type Written = z.infer<typeof schema>
@@ -79,6 +81,7 @@ const PARTS = {
   coordinates: coordinatesSchema,
   grid: gridOriginSchema,
   pack: designPackSchema,
+  versions: versionsSchema,
 } as const
 
 /** Checks which fields there are, and of what kind. @throws NexusError `bad-design` */

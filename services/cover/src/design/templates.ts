@@ -100,3 +100,11 @@ export function suggestPays(
 }
 
 const MIN_YEARS = 10
+
+/** A template's settings with the user's. Its `maxMissing` goes if the user's operation, such as a sum, cannot leave a value out. */
+export function templateSettings(template: Template, given: Template['settings']): Template['settings'] {
+  const { maxMissing: _, ...withoutGaps } = template.settings
+  const settings = { ...template.settings, ...given }
+  const canSkip = 'missingAs' in settings || ['mean', 'least', 'most'].includes(`${settings['operation']}`)
+  return canSkip || !('operation' in given) ? settings : { ...withoutGaps, ...given }
+}

@@ -1,6 +1,7 @@
 import { findVouchingPack } from '@nexus/evidence/aep/catalogued'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
+import { withVersions } from '@nexus/evidence/packs/versions'
 import { inputError } from '@nexus/kit/errors'
 import { feedIdOf } from '@nexus/kit/feed'
 import { SECONDS_PER_DAY } from '../../../../oracles/shared/calendar.ts'
@@ -82,7 +83,7 @@ export function createPhaseTerms(
   const { model } = code
   const hasMissingDays = Object.hasOwn(model.paramSchema.properties ?? {}, 'maxMissingDays')
   const feed = feedSpecFor({
-    catalogue,
+    catalogue: withVersions(catalogue, design.versions),
     model: model.id,
     params: { ...code.params, ...phase.params, ...(hasMissingDays ? { maxMissingDays: design.maxMissingDays } : {}) },
     ...(feedOfDesign(withDesignPack(catalogue, design.written.pack), design) ?? {

@@ -1,5 +1,6 @@
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
+import { withVersions } from '@nexus/evidence/packs/versions'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { namesIn, readRule } from '../../../../oracles/models/plan/rule.ts'
 import type { Plan, PlanCondition, PlanPhase, PlanSource } from './schema.ts'
@@ -47,15 +48,16 @@ export function feedOf(plan: Plan, phase: Pick<PlanPhase, 'when'>, catalogue: Ca
   const models = sources.flatMap(([, source]) =>
     source.kind === 'forecast' ? [`${source.model}, thresholds of ${source.thresholdsFrom}`] : [],
   )
+  const isDaily = plan.versions?.models?.['plan'] === '1.0.0'
   return feedSpecFor({
-    catalogue,
+    catalogue: withVersions(catalogue, plan.versions),
     model: 'plan',
     adapter: 'plan',
     uncertainty: plan.uncertainty ?? null,
     params: Object.fromEntries([
       ['rule', rule],
       // A forecast is issued once a day. Other sources change at any time.
-      ...(sources.every(([, { kind }]) => kind === 'forecast') ? [] : [['everyMinutes', EVERY_MINUTES]]),
+      ...(isDaily || sources.every(([, { kind }]) => kind === 'forecast') ? [] : [['everyMinutes', EVERY_MINUTES]]),
       ...conditions.flatMap(([name, one]) => prefixed(name, conditionSettings(one, plan.sources[one.source]))),
     ]),
     options: Object.fromEntries(sources.flatMap(([name, source]) => prefixed(name, sourceOptions(plan, name, source)))),

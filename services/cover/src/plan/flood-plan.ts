@@ -1,3 +1,5 @@
+import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+import { currentVersions } from '@nexus/evidence/packs/versions'
 import type { Coordinates } from '../terms/offer-document.ts'
 import { forecastOptions } from './geoglows.ts'
 import type { WrittenPlan } from './schema.ts'
@@ -20,8 +22,8 @@ export interface FloodPlanInput {
   history?: string | undefined
 }
 
-/** A plan for floods of one river, on the forecasts of GEOGLOWS. */
-export function createFloodPlan(input: FloodPlanInput): WrittenPlan {
+/** A plan for floods of one river, on the forecasts of GEOGLOWS. It names the versions of the catalogue. */
+export function createFloodPlan(input: FloodPlanInput, catalogue?: Catalogue): WrittenPlan {
   const { name, place, coordinates, season, river, flow, readiness, activation, today, history } = input
   return {
     version: 1,
@@ -69,5 +71,6 @@ export function createFloodPlan(input: FloodPlanInput): WrittenPlan {
         },
       },
     },
+    ...(catalogue && { versions: currentVersions(catalogue, ['plan'], ['plan']) }),
   }
 }

@@ -57,8 +57,8 @@ interface PastDeps {
 
 async function phasePast(plan: Plan, phase: PlanPhase, { catalogue, history, seasons }: PastDeps): Promise<PhasePast> {
   const feed = feedOf(plan, phase, catalogue)
-  const { parse, merge } = await catalogue.source(feed.source.adapter).load()
-  const { run } = await catalogue.model(feed.model).load()
+  const { parse, merge } = await catalogue.source(feed.source.adapter, feed.source.codeHash).load()
+  const { run } = await catalogue.model(feed.model, feed.modelVersion).load()
   const named: NamedParse = parse
   const sources = feed.source.dataset.split(',')
   const whole = new Map<string, PlanDataset>()

@@ -1,3 +1,4 @@
+import { versionsSchema } from '@nexus/evidence/packs/versions'
 import { z } from 'zod'
 import { coordinatesSchema } from '../terms/offer-document.ts'
 
@@ -115,6 +116,7 @@ export const schema = z.strictObject({
     )
     .default({})
     .describe('Texts of messages, by their name and language.'),
+  versions: versionsSchema.optional(),
 })
 
 export type Plan = z.infer<typeof schema>

@@ -1,12 +1,14 @@
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { type NamedInput, type ParseInputs, runCode } from '@nexus/evidence/packs/compute'
 import { fallbackOf, PLAN } from '@nexus/evidence/packs/feed-sources'
+import { withVersions } from '@nexus/evidence/packs/versions'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Window } from '@nexus/kit/observation'
 import { DAY } from '@nexus/kit/time'
 import { civilFromDays } from '../../../../oracles/shared/calendar.ts'
+import { UNKNOWN_UNIT } from '../backtest/earlier-code.ts'
 import { indexPhases, RAIN_MODEL } from '../backtest/history/seasons.ts'
 import { seasonDays } from '../backtest/season.ts'
 import { TOTAL_DECIMALS } from '../backtest/season-total.ts'
@@ -20,11 +22,22 @@ export interface BacktestIndexInput {
 }
 
 /**
- * The index that a back-test gives for these bytes, as decimal text; null if it gives none. A back-test runs the newest code, whichever
- * the feed names.
+ * The index that a back-test gives for these bytes, as decimal text; null if it gives none. The newest code goes first, so that a
+ * mistake of the feed's code shows. Where it gives no index, the back-test runs the code that the feed names.
  * @throws NexusError what the reader or the model refuses
  */
 export async function backtestIndex(input: BacktestIndexInput): Promise<string | null> {
+  const { catalogue, feed } = input
+  const source = catalogue.source(feed.source.adapter, feed.source.codeHash)
+  const newest = await computeIndex(input).catch(error => {
+    if (error instanceof NexusError && error.code === UNKNOWN_UNIT) return null
+    throw error
+  })
+  const versions = { models: { [feed.model]: feed.modelVersion }, sources: { [source.adapter]: source.version } }
+  return newest ?? computeIndex({ ...input, catalogue: withVersions(catalogue, versions) })
+}
+
+async function computeIndex(input: BacktestIndexInput): Promise<string | null> {
   const { catalogue, feed, window, parse } = input
   const { source, options, inputs, dataset } = await readAsBacktest(input)
   const { params } = feed

@@ -1,6 +1,8 @@
 /** Compares a source with the history that was priced. A price says nothing about a source that measures otherwise. */
+
 import { fallbackOf, PLAN } from '@nexus/evidence/packs/feed-sources'
 import type { Sources } from '@nexus/evidence/packs/sources-config'
+import { withVersions } from '@nexus/evidence/packs/versions'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Dataset, Window } from '@nexus/kit/observation'
 import { decimalsOf } from '../../../../oracles/shared/decimal.ts'
@@ -67,7 +69,11 @@ async function readHistory(stage: Stage, history: PricedHistory, comparing: Comp
   const { dataset, reader, data } = history
   const unreadable = (why: string) => failed('history-unreadable', `the history of ${dataset} cannot be read: ${why}`)
   try {
-    const source = reader && { ...reader, dataset, codeHash: stage.catalogue.source(reader.adapter).codeHash }
+    const source = reader && {
+      ...reader,
+      dataset,
+      codeHash: withVersions(stage.catalogue).source(reader.adapter, reader.codeHash).codeHash,
+    }
     const feed = { ...stage.feed, source: source ?? stage.feed.source }
     const bytes = typeof data === 'string' ? new TextEncoder().encode(data) : data
     const sources = await alone(feed, dataset, bytes, comparing)

@@ -20,7 +20,7 @@ export interface PricedHistory {
   /** Only for these feeds, as when each place asks one service for other coordinates. Default: all that read the dataset. */
   feedIds?: readonly string[] | undefined
   /** How the file is read. Default: as the feed reads its source. */
-  reader?: { adapter: string; options: Params } | undefined
+  reader?: { adapter: string; options: Params; codeHash?: string | undefined } | undefined
 }
 
 export interface Passed {

@@ -1,3 +1,4 @@
+import { withVersions } from '@nexus/evidence/packs/versions'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
 import type { FeedSpec } from '@nexus/kit/feed'
@@ -19,7 +20,7 @@ export const createFeedCatalogue = (catalogue: Catalogue): FeedCatalogue => ({
 /** A hash that the document has stays: it may name older code. */
 export function completeFeed(catalogue: Catalogue, feed: WrittenFeed): FeedSpec {
   const { modelCodeHash, source } = feed
-  const filled = feedSpecFor({ ...feed, ...source, catalogue })
+  const filled = feedSpecFor({ ...feed, ...source, catalogue: source.codeHash ? catalogue : withVersions(catalogue) })
   return {
     ...filled,
     modelCodeHash: modelCodeHash ?? filled.modelCodeHash,

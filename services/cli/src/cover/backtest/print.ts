@@ -97,11 +97,15 @@ function adviceText(report: Report): string[] {
     .filter(days => days > accepted && days <= MAX_ADVISED_DAYS)
   if (acceptable.length === 0 || fallback !== null) return []
   const most = Math.max(...acceptable)
-  if (isSeries) return [seriesAdvice(most, params, report.design.file !== null)]
+  if (isSeries)
+    return [seriesAdvice(most, params, report.design.file !== null), ...(report.counted === 0 ? [ABSENT_ROWS] : [])]
   if (!hasDailyIndex(report)) return []
   const how = report.design.file === null ? `--max-missing-days ${most}` : `"maxMissingDays": ${most} to the design`
   return [`To accept seasons with up to ${most} missing ${most === 1 ? 'day' : 'days'}, add ${how}`]
 }
+
+const ABSENT_ROWS =
+  'If the source has no rows on some days, such as weekends, set minValues to the fewest values that a part needs'
 
 /** A series counts its own parts, such as weeks, and only some operations can leave one out. */
 function seriesAdvice(most: number, params: Readonly<Record<string, unknown>>, isDesign: boolean): string {

@@ -27,6 +27,8 @@ import { askingOf, readChoices, splitSetting } from '../../source/asking.ts'
 import { type NewOptions, newOptions } from './options.ts'
 
 export interface Asked {
+  /** No publisher or pack describes the history. */
+  isOwnFile?: boolean
   file: string
   settings: readonly string[]
   options: NewOptions

@@ -1,4 +1,6 @@
+import { existsSync } from 'node:fs'
 import { basename, dirname, extname, relative, resolve } from 'node:path'
+import { codeWarnings } from '@nexus/cover/backtest/earlier-code'
 import { readBadYears } from '@nexus/cover/backtest/losses'
 import { moneyText, parseMoney } from '@nexus/cover/backtest/money'
 import { readHistoryFiles } from '@nexus/cover/backtest/node/history-files'
@@ -8,10 +10,17 @@ import { parseSeason, seasonText } from '@nexus/cover/backtest/season'
 import { describeIndex } from '@nexus/cover/design/describe-index'
 import { type DesignIndex, readDesign } from '@nexus/cover/design/design'
 import type { Found } from '@nexus/cover/design/fit'
-import { type FittedRules, fitRules, suggestRules } from '@nexus/cover/design/from-history'
+import { chooseCode, type FittedRules, fitRules, suggestRules } from '@nexus/cover/design/from-history'
 import { phasesOfTable } from '@nexus/cover/design/from-table'
 import { RAIN, type WrittenDesign, type WrittenGauges, type WrittenRule } from '@nexus/cover/design/schema'
-import { templates as builtInTemplates, type Shape, shapes, type Template } from '@nexus/cover/design/templates'
+import {
+  templates as builtInTemplates,
+  type Shape,
+  shapes,
+  type Template,
+  templateSettings,
+} from '@nexus/cover/design/templates'
+import { designVersions } from '@nexus/cover/design/versions'
 import { designText } from '@nexus/cover/design/write'
 import { gridSources } from '@nexus/cover/grid/products'
 import { withDesignPack } from '@nexus/cover/marketplace/design'
@@ -49,9 +58,18 @@ export async function newDesign(file: string, settings: readonly string[], given
   const questions = terminalQuestions(process.stdin, process.stderr)
   try {
     const notes: string[] = []
-    const asked = { file, settings, options, questions, catalogue, templates, notes }
+    const asked = {
+      file,
+      settings,
+      options,
+      questions,
+      catalogue,
+      templates,
+      notes,
+      isOwnFile: named === null && ofPack === null,
+    }
     const own = await (named === null ? designFrom(asked) : namedDesign(named, asked, designFrom))
-    const design = { ...own, ...ofPack?.design }
+    const design = { ...own, ...ofPack?.design, versions: own.versions ?? designVersions(catalogue, own) }
     if (ofPack)
       notes.push(
         `The pack's author gets ${ofPack.authorPercent} % of each premium`,
@@ -209,9 +227,21 @@ async function fromTemplate(
     }),
   ]
   const seasons = answers.map(parseSeason)
-  const settings = { ...template.settings, ...(await settingsFor(asked, template)) }
+  const settings = templateSettings(template, await settingsFor(asked, template))
   const model = template.index === RAIN ? null : template.index
+  const index: DesignIndex = { model, ...describeIndex(catalogue)(model, settings) }
+  const readPast = async () => ({
+    ...(await readHistoryFiles([station])),
+    host: nodeHost,
+    catalogue,
+    design: { settings: Object.entries(settings).map(([key, value]) => `${key}=${value}`), index },
+  })
+  const isOwnSeries = model === SERIES && asked.isOwnFile === true && existsSync(station)
+  const code = isOwnSeries ? await chooseCode(await readPast(), seasons) : catalogue
+  if (code !== catalogue)
+    asked.notes.push(...codeWarnings(catalogue, { source: code.source(SERIES), model: code.model(SERIES) }))
   const about = {
+    ...(code !== catalogue && { versions: designVersions(code, { index: SERIES }) }),
     ...(model === null ? {} : { index: template.index }),
     ...(Object.keys(settings).length === 0 ? {} : { settings }),
   }
@@ -225,20 +255,13 @@ async function fromTemplate(
   const given = options.pays
   if (given !== undefined) return { ...about, ...withRules(seasons.map(() => given)) }
 
-  const index: DesignIndex = { model, ...describeIndex(catalogue)(model, settings) }
   const shape = oneOf(Object.fromEntries(shapes.map(one => [one, one])), options.payout ?? 'ramp', 'payout') as Shape
-  const asSettings = Object.entries(settings).map(([key, value]) => `${key}=${value}`)
   const [season, ...more] = seasons
   const { losses } = options
   const canFit = model === null && template.side === 'less' && more.length === 0
   if (losses !== undefined && !canFit)
     throw inputError('usage', '--losses fits a cover against drought with one --season: use --template drought')
-  const history = {
-    ...(await readHistoryFiles([station])),
-    host: nodeHost,
-    catalogue,
-    design: { settings: asSettings, index },
-  }
+  const history = { ...(await readPast()), catalogue: code }
   if (losses !== undefined && season !== undefined) {
     const fitted = await fitRules(history, { season, badYears: await readBadYearsFile(losses), file: losses })
     asked.notes.push(...fitNotes(fitted))

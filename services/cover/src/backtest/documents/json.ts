@@ -24,6 +24,8 @@ export function describeBacktest(report: Report) {
     name: design.name,
     source: report.source,
     understood: report.understood,
+    /** The sealed code that computed this. Store it as the design's `versions`. */
+    ...(report.versions && { versions: report.versions }),
     index: { title: index.title, unit: index.unit, decimals: index.decimals },
     maxMissingDays: design.maxMissingDays,
     phases: phases.map((phase, n) => ({

@@ -35,6 +35,7 @@ export async function readPlainTable(asked: Asked): Promise<{ reading: Reading; 
   const { source, options, inputs } = asked
   const [input, ...others] = inputs
   if (input === undefined || others.length > 0 || source.adapter !== 'csv') return null
+  if (Number.parseInt(source.version, 10) < 4) return null // the scan was never compared with these
   if (Object.keys(options).some(name => !OPTIONS.includes(name))) return null
   if (`${options['missing'] ?? ''}`.split(',').some(code => LIKE_AN_AMOUNT.test(code))) return null
   for (const layout of layoutsOf(input.bytes)) {

@@ -1,10 +1,13 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
+import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
+import type { Versions } from '@nexus/evidence/packs/versions'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { z } from 'zod'
 import type { WrittenDesign } from '../../design/schema.ts'
 import { CERTIFICATE_VERSION, type Certificate, createCertificate, differences } from '../certificate.ts'
+import { codeWarnings } from '../earlier-code.ts'
 import { lossesFromMarks } from '../losses.ts'
 import { backtestReports } from '../run.ts'
 import type { Study } from '../study.ts'
@@ -12,17 +15,35 @@ import { loadStudy } from './load-study.ts'
 
 const MAX_SHOWN = 10
 
-/** Repeats the back-test of a certificate, from the histories beside its file. @throws NexusError `bad-certificate`; `differs` (exit 3) */
+/** Repeats the back-test of a certificate with the code that it names, from the histories beside its file. @throws NexusError `bad-certificate`; `differs` (exit 3) */
 export async function checkCertificate(json: unknown, file: string): Promise<Certificate> {
   const known = parseCertificate(file, json)
   const study = await loadStudy(JSON.stringify(besideCertificate(file, known.design)), file)
   const losses = lossesIn(file, known, study)
-  const repeated = createCertificate(known.design, await backtestReports({ ...study, losses }), losses)
+  const design = { ...study.design, versions: certifiedVersions(known, study) }
+  const repeated = createCertificate(known.design, await backtestReports({ ...study, design, losses }), losses)
   const found = differences(known, JSON.parse(JSON.stringify(repeated)))
   if (found.length === 0) return known
   throw verificationError('differs', [`${file} cannot be repeated:`, ...found.slice(0, MAX_SHOWN)].join('\n'), {
     differences: found,
   })
+}
+
+/** Code that is unknown here, or that contradicts the design, is left out, and so shows as a difference. */
+function certifiedVersions({ covers }: Certificate, { catalogue, design }: Study): Versions {
+  const hashes = new Set(covers.flatMap(cover => [cover?.model?.codeHash, cover?.source?.codeHash]))
+  const models = catalogue.models().filter(({ codeHash }) => hashes.has(codeHash))
+  const sources = catalogue.sources().filter(({ codeHash }) => hashes.has(codeHash))
+  return {
+    models: { ...Object.fromEntries(models.map(one => [one.id, one.version])), ...design.versions?.models },
+    sources: { ...Object.fromEntries(sources.map(one => [one.adapter, one.version])), ...design.versions?.sources },
+  }
+}
+
+/** Whoever writes a certificate chooses its code, so its reader learns of that code's weaknesses. */
+export function certificateWarnings({ covers }: Certificate): string[] {
+  const catalogue = loadCatalogue()
+  return [...new Set(covers.flatMap(cover => codeWarnings(catalogue, cover)))]
 }
 
 function parseCertificate(file: string, json: unknown): Certificate {

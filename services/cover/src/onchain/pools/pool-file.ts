@@ -85,6 +85,7 @@ const historySchema = z.strictObject({
   reader: z
     .strictObject({
       adapter: z.string(),
+      codeHash: z.string().optional(),
       options: z.record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.null()])),
     })
     .optional(),

@@ -1,5 +1,6 @@
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
+import { withVersions } from '@nexus/evidence/packs/versions'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Address } from 'viem'
 import { RESULTS, type ResultUnit } from './pays.ts'
@@ -15,7 +16,7 @@ export function feedOfSite(
   const { metric, model } = RESULTS[pays.unit]
   const { dataset, maxPauseMinutes, inspectionDays, lateDays } = plan
   return feedSpecFor({
-    catalogue,
+    catalogue: withVersions(catalogue, plan.versions),
     model,
     params: rated === null ? {} : { unit: pays.unit },
     adapter: 'stations',

@@ -19,7 +19,10 @@ export interface ResultsSite {
   past: readonly number[] | null
 }
 
-type Rules = Pick<WrittenResultsPlan, 'name' | 'place' | 'dataset' | 'maxPauseMinutes' | 'inspectionDays' | 'lateDays'>
+type Rules = Pick<
+  WrittenResultsPlan,
+  'name' | 'place' | 'dataset' | 'maxPauseMinutes' | 'inspectionDays' | 'lateDays' | 'versions'
+>
 
 export interface ResultsPlan extends Rules {
   payee: Address
@@ -67,9 +70,22 @@ export function readResultsPlan(text: string, file: string): ResultsPlan {
       complain(isOfPlan ? ['pays'] : ['sites', n], error.message)
     }
   if (problems.size > 0) throw refuse([...problems])
-  const { name, place, dataset, maxPauseMinutes, inspectionDays, lateDays } = written
+  const { name, place, dataset, maxPauseMinutes, inspectionDays, lateDays, versions } = written
   const [payee, token] = [getAddress(written.payee), sites[0]?.pays.token ?? '']
-  return { name, place, dataset, maxPauseMinutes, inspectionDays, lateDays, payee, token, periods, startsAt, sites }
+  return {
+    name,
+    place,
+    dataset,
+    maxPauseMinutes,
+    inspectionDays,
+    lateDays,
+    versions,
+    payee,
+    token,
+    periods,
+    startsAt,
+    sites,
+  }
 }
 
 function listPeriods({ from, months, count }: WrittenResultsPlan['periods']): Window[] {

@@ -1,3 +1,4 @@
+import { versionsSchema } from '@nexus/evidence/packs/versions'
 import { isAddress, zeroAddress } from 'viem'
 import { z } from 'zod'
 
@@ -58,6 +59,7 @@ export const resultsSchema = z.strictObject({
   inspectionDays: z.int().min(1).max(3_650).describe('How long a passed inspection is valid.'),
   lateDays: z.int().min(3).max(60).describe('How long after a period its last readings are awaited.'),
   sites: z.array(site).min(1).max(3_200).describe('A site without "pays", "rated" or "past" has those of the plan.'),
+  versions: versionsSchema.optional(),
 })
 
 export type WrittenResultsPlan = z.infer<typeof resultsSchema>

@@ -1,11 +1,14 @@
 /** A new plan for results, from the template of the water and energy pack and a table of sites. */
+
 import { readFileSync } from 'node:fs'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+import { currentVersions } from '@nexus/evidence/packs/versions'
 import { dialectOf, plainName } from '@nexus/kit/tables/dialect'
 import { tidy } from '@nexus/kit/tables/list'
 import { readRecords } from '@nexus/kit/tables/records'
 import { excerpt, Refusal } from '@nexus/kit/tables/refusal'
 import { tableText } from '@nexus/kit/tables/table-text'
+import { RESULTS } from './pays.ts'
 import { resultsSchema, type WrittenResultsPlan } from './schema.ts'
 
 type WrittenSite = WrittenResultsPlan['sites'][number]
@@ -25,7 +28,18 @@ export function createResultsPlan(catalogue: Catalogue, { from, ...given }: NewR
     .replace(/\p{M}/gu, '')
     .toLowerCase()
     .match(/[a-z0-9]+/g) ?? ['results']
-  return { ...template, ...given, dataset: words.join('-').slice(0, 64), periods: { ...template.periods, from } }
+  const versions = currentVersions(
+    catalogue,
+    Object.values(RESULTS).map(({ model }) => model),
+    ['stations'],
+  )
+  return {
+    ...template,
+    ...given,
+    dataset: words.join('-').slice(0, 64),
+    periods: { ...template.periods, from },
+    versions,
+  }
 }
 
 const SITE_COLUMNS = ['site', 'site id']

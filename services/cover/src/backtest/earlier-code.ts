@@ -1,0 +1,60 @@
+/** Back-tests with sealed code that is not the newest. */
+import type { Catalogue, CatalogueModel } from '@nexus/evidence/packs/catalogue'
+import { THIRD_RELEASE } from '@nexus/evidence/packs/versions'
+import { ExitCode, NexusError } from '@nexus/kit/errors'
+import type { Study } from './study.ts'
+
+/**
+ * Runs a back-test. If its design names no versions and no year has a result, the third release's code gets a turn. A refusal stands,
+ * because it shows that the earlier code misreads the file. Only an unknown unit does not show that.
+ */
+export async function orThirdRelease<T>(
+  study: Study,
+  run: (study: Study) => Promise<T>,
+  isFinal: (result: T) => boolean,
+): Promise<T> {
+  if (study.design.versions !== undefined) return run(study)
+  const first = run(study)
+  if (await first.then(isFinal, error => !(error instanceof NexusError && error.code === UNKNOWN_UNIT))) return first
+  try {
+    const earlier = await run({ ...study, design: { ...study.design, versions: THIRD_RELEASE } })
+    if (isFinal(earlier)) return earlier
+  } catch (error) {
+    if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input) throw error
+  }
+  return first
+}
+
+export const UNKNOWN_UNIT = 'unknown-unit'
+
+/** These versions leave out a missing day. Later ones count it as `lostDayMm`, or take it from the fallback. */
+const SKIPS_MISSING_DAYS = [
+  'rain-sum 1.0.0',
+  'rain-after-start 1.0.0',
+  'rain-of-normal 1.0.0',
+  'dry-spell 1.1.0',
+  'rain-sum-extreme 1.1.0',
+  'spi 1.1.0',
+]
+
+export const skipsMissingDays = ({ id, version }: CatalogueModel): boolean =>
+  SKIPS_MISSING_DAYS.includes(`${id} ${version}`)
+
+/** Warns of known mistakes in the code of a back-test, and of a series that is read without its guards. */
+export function codeWarnings(
+  catalogue: Catalogue,
+  code: { source: { adapter: string; codeHash: string }; model: { id: string; version: string } },
+): string[] {
+  const source = catalogue.source(code.source.adapter, code.source.codeHash)
+  const model = catalogue.model(code.model.id, code.model.version)
+  const warnings: string[] = []
+  if (source.mistake)
+    warnings.push(`The adapter ${source.adapter} ${source.version} has a known mistake: ${source.mistake}`)
+  if (model.mistake) warnings.push(`The model ${model.id} ${model.version} has a known mistake: ${model.mistake}`)
+  const newest = catalogue.source(source.adapter).version
+  if (source.adapter === 'series' && source.version.startsWith('1.'))
+    warnings.push(
+      `Computed with series ${source.version}, which ignores absent rows, and the units and codes that a file states. Version ${newest} needs the setting minValues for a series without rows on some days, and sourceUnit for an unknown unit`,
+    )
+  return warnings
+}

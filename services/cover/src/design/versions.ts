@@ -1,0 +1,15 @@
+import type { Catalogue } from '@nexus/evidence/packs/catalogue'
+import { currentVersions, type Versions } from '@nexus/evidence/packs/versions'
+import { RAIN, type WrittenDesign } from './schema.ts'
+import { START_MODEL } from './starts.ts'
+
+/** The catalogue's versions of a design's model, and of each adapter that can read its history or its feed. */
+export function designVersions(catalogue: Catalogue, design: Partial<WrittenDesign>): Versions {
+  const model = design.starts === undefined ? `${design.index ?? RAIN}` : START_MODEL
+  const pack = catalogue.packs().find(({ models }) => models.some(({ id }) => id === model))
+  const adapters = (pack?.sources ?? []).map(({ adapter }) => adapter).filter(adapter => adapter !== 'stations')
+  if (design.format !== undefined) adapters.push(`${design.format}`)
+  if (design.feed !== undefined) adapters.push('series')
+  if (design.gauges !== undefined) adapters.push('stations')
+  return currentVersions(catalogue, [model], adapters)
+}
