@@ -43,10 +43,9 @@ export function ledgerHistory(store: Store): History {
     },
     replacedBy,
     retryIds: id => retryIds(store, id),
-    currency(id) {
-      const found = store.get<{ template: string }>('SELECT template FROM payments JOIN imports ON number = import WHERE id = ?', id)
-      return found && JSON.parse(found.template).currency
-    },
+    currency: id =>
+      store.get<{ currency: string }>('SELECT currency FROM payments JOIN imports ON number = import WHERE id = ?', id)
+        ?.currency,
   }
 }
 

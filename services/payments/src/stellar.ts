@@ -11,7 +11,10 @@ import { PAGE, readPayments } from './stellar-payments.ts'
 export const stellarSchema = z.strictObject({
   assetId: z.string().min(1),
   /** The currency of an asset whose code does not show it, such as JPY for GYEN. */
-  currency: z.string().regex(/^[A-Z]{3}$/, 'a code such as JPY').optional(),
+  currency: z
+    .string()
+    .regex(/^[A-Z]{3}$/, 'a code such as JPY')
+    .optional(),
   /** The wallet that recipients are invited to. */
   walletId: z.string().min(1),
   /** Name of the organisation on a platform with several. */
@@ -22,7 +25,12 @@ export const stellarSchema = z.strictObject({
 export type StellarSettings = z.infer<typeof stellarSchema>
 
 const assets = z.array(z.object({ id: z.string(), code: z.string() }))
-const disbursement = z.object({ id: z.string().regex(/^[\w-]+$/), name: z.string(), status: z.string(), asset: z.object({ code: z.string() }).nullish() })
+const disbursement = z.object({
+  id: z.string().regex(/^[\w-]+$/),
+  name: z.string(),
+  status: z.string(),
+  asset: z.object({ code: z.string() }).nullish(),
+})
 const disbursements = z.object({ data: z.array(disbursement).nullish() })
 /** A failed payment can be tried again on the platform, and then succeed. */
 const ENDS: Readonly<Record<string, Outcome['end']>> = { SUCCESS: 'paid', FAILED: 'refused', CANCELED: 'refused' }

@@ -224,9 +224,11 @@ async function handOver(run: Run, handover: Handover): Promise<void> {
   }
   if (!beginHandover(store, handover)) return
   current.number = number
-  const refusal = await counterpart.give(file, Buffer.from(text), importOf(store, number).layout.currency).finally(() => {
-    current.number = null
-  })
+  const refusal = await counterpart
+    .give(file, Buffer.from(text), importOf(store, number).layout.currency)
+    .finally(() => {
+      current.number = null
+    })
   keepHandover(store, { ...handover, state: refusal === null ? 'taken' : 'waiting' })
   if (refusal === null) done.sent.push(about)
   else done.problems.push(`${file}: ${refusal}`)

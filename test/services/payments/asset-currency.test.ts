@@ -12,7 +12,10 @@ describe('a provider that pays in its own asset', () => {
   const at = (name: string) => path.join(folder, name)
   const pay = async (line: string) => {
     const env = { ...process.env, HOME: folder, XDG_CONFIG_HOME: folder }
-    const { status, stdout, stderr } = await nexus(['pay', ...line.split(' '), '--ledger', 'ledger'], { cwd: folder, env })
+    const { status, stdout, stderr } = await nexus(['pay', ...line.split(' '), '--ledger', 'ledger'], {
+      cwd: folder,
+      env,
+    })
     return { status, text: stdout + stderr }
   }
   const connect = (fields: object) =>

@@ -1,6 +1,6 @@
-import { withVersions } from '@nexus/evidence/packs/versions'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
+import { withVersions } from '@nexus/evidence/packs/versions'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { unitOfIndex } from '@nexus/kit/index-unit'
 import { listPackClauses } from '../wording/select.ts'

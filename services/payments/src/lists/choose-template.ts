@@ -1,5 +1,5 @@
-import { providerKind } from '../provider-kind.ts'
 import { inputError } from '@nexus/kit/errors'
+import { providerKind } from '../provider-kind.ts'
 import { isBank, paysCash, paysPhones, readTemplate, type Template, usesValue } from '../template.ts'
 
 /** The code of any other currency begins with its country's. */
@@ -24,7 +24,11 @@ export function chooseTemplate(provider: string, changes: NonNullable<Parameters
   if (!isBank(template) && ['stellar', 'token'].includes(providerKind(template))) {
     // These pay dollars in every country. A file in another currency says so, since it can leave from a computer without the ledger.
     if (template.currency === 'USD') return template
-    if (!usesValue(template, 'currency')) template = { ...template, file: { ...template.file, columns: [...template.file.columns, { name: 'currency', value: 'currency' }] } }
+    if (!usesValue(template, 'currency'))
+      template = {
+        ...template,
+        file: { ...template.file, columns: [...template.file.columns, { name: 'currency', value: 'currency' }] },
+      }
   }
   const { country } = changes
   if (country === undefined || changes.currency !== undefined || isBank(template)) return template
