@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
-import { openSmsGateway } from '@nexus/cli/keeper/sms-gateway'
 import { readFeed } from '@nexus/cover/onchain/pools/describe-offer'
 import { planRailOpening } from '@nexus/governance/rail/rail-file'
 import { parseUtcSeconds } from '@nexus/kit/time'
@@ -74,7 +73,7 @@ describe('an outage cover in the formats of others (long)', () => {
   const arrives = (path: string, type: string) =>
     eventually(`${type} at ${path}`, async () => receiver.taken(path).find(event => event.type === type))
   async function runKeeper() {
-    keeper = await startKeeper(readKeeperConfig(w.file('keeper/keeper.json')), { openSmsGateway })
+    keeper = await startKeeper(readKeeperConfig(w.file('keeper/keeper.json')))
   }
   async function deployConsumer(folder: string, name: string, ...args: unknown[]) {
     const { abi, bytecode } = readJsonFile(`artifacts/${folder}/${name}.sol/${name}.json`)

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { railBookAbi } from '@nexus/chain/abi/RailBook'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
-import { openChannels, type Send } from '@nexus/payout/subscriptions/channels'
+import { type Channels, openChannels } from '@nexus/payout/subscriptions/channels'
 import { subscriptionsSchema } from '@nexus/payout/subscriptions/config'
 import { withRails } from '@nexus/payout/subscriptions/covers'
 import type { EventCover, NexusEvent } from '@nexus/payout/subscriptions/event'
@@ -66,8 +66,8 @@ describe('subscriptions', () => {
     })
   const hook = (url = `${receiver.url}/hooks/a`) => ({ webhook: { url, secret } })
   const parse = (json: object) => parseSubscription('osh', json, config())
-  const outboxWith = (send: Send, warn: (fields: unknown) => void = () => {}) =>
-    openOutbox({ store, send, log: { warn }, clock: { nowMs: () => nowMs }, retryMs: 1_000, maxMessagesPerDay: 2 })
+  const outboxWith = (channels: Channels, warn: (fields: unknown) => void = () => {}) =>
+    openOutbox({ store, channels, log: { warn }, clock: { nowMs: () => nowMs }, retryMs: 1_000, maxMessagesPerDay: 2 })
   function publish(...ids: string[]) {
     for (const id of ids)
       store.run('INSERT INTO published_events (id, at, event) VALUES (?, 100, ?)', id, JSON.stringify(eventWith(id)))
@@ -98,8 +98,8 @@ describe('subscriptions', () => {
     expect(parse(hook(`${url}/hooks/?a=1`)).webhook?.url).to.equal(`${url}/hooks/?a=1`)
 
     receiver.answer = () => 307
-    expect(await openChannels(config(), undefined)(parse(hook()), 'webhook', eventWith('a'))).to.deep.equal({
-      kind: 'retry',
+    expect(await openChannels(config())(parse(hook()), 'webhook').send(eventWith('a'))).to.deep.equal({
+      delivery: 'deferred',
       problem: '307',
     })
     expect(receiver.requests.map(one => one.path)).to.deep.equal(['/hooks/a'])
@@ -154,7 +154,7 @@ describe('subscriptions', () => {
 
   it('keep a rejected message under its ID, and send the others meanwhile (INV-NOTE-2)', async () => {
     const subscription = parse(hook())
-    const outbox = outboxWith(openChannels(config(), undefined))
+    const outbox = outboxWith(openChannels(config()))
     publish('a', 'b')
     outbox.enqueue(subscription, 100)
     expect(outbox.countWaiting(subscription), 'events from before it began').to.equal(0)
@@ -174,7 +174,7 @@ describe('subscriptions', () => {
   it('log why a receiver fails, once for each absence', async () => {
     const subscription = parse(hook())
     const warnings: unknown[] = []
-    const outbox = outboxWith(openChannels(config(), undefined), fields => warnings.push(fields))
+    const outbox = outboxWith(openChannels(config()), fields => warnings.push(fields))
     publish('a', 'b', 'c', 'd')
     outbox.enqueue(subscription, 0)
     receiver.answer = (_, { id }) => (id === 'c' ? 200 : 401)
@@ -187,9 +187,24 @@ describe('subscriptions', () => {
     expect(() => requirePrivate(dir)).to.throw('chmod 700')
   })
 
+  it('raise an alarm for a text that a crash interrupted, but not while it is under way', async () => {
+    const subscription = { name: 'osh', sms: '+254712345678' }
+    const answer = Promise.withResolvers<{ delivery: 'sent' }>()
+    const start = () => outboxWith(() => ({ send: () => answer.promise }))
+    const outbox = start()
+    publish('a')
+    outbox.enqueue(subscription, 0)
+    const sending = outbox.sendNext(subscription, 'sms')
+    expect([outbox.countWaiting(subscription), outbox.alarms(subscription, 'sms')]).to.deep.equal([1, []])
+    expect(start().alarms(subscription, 'sms')[0]?.message).to.include('stopped while it sent')
+    answer.resolve({ delivery: 'sent' })
+    await sending
+    expect([outbox.countWaiting(subscription), outbox.alarms(subscription, 'sms')]).to.deep.equal([0, []])
+  })
+
   it('hold texts beyond the daily limit for the next day', async () => {
     const subscription = { name: 'osh', sms: '+254712345678' }
-    const outbox = outboxWith(async () => ({ kind: 'sent' }))
+    const outbox = outboxWith(() => ({ send: async () => ({ delivery: 'sent' }) }))
     publish('a', 'b', 'c')
     outbox.enqueue(subscription, 0)
     const next = () => outbox.sendNext(subscription, 'sms')

@@ -1,11 +1,11 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { httpGateway, readGateway, type Sms } from '@nexus/payments/sms/gateway'
 import { outboxMigrations, release, sendAll, writeAll } from '@nexus/payments/sms/outbox'
-import { type Delivery, readReply } from '@nexus/payments/sms/replies'
 import { languageOf, type SmsEvent, smsLanguages, smsText } from '@nexus/payments/sms/text'
 import { serveSmsGateway } from '@nexus/practice/sandbox/sms-gateway'
+import { type Delivery, httpGateway, readGateway, type Sms } from '@nexus/runtime/notify/sms'
+import { readReply } from '@nexus/runtime/notify/sms-replies'
 import { openStore, type Store } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
 

@@ -8,14 +8,15 @@ import { mandateId, type SignedMandate } from '@nexus/governance/agents/mandate'
 import { readMandateNonce } from '@nexus/governance/agents/read-purse'
 import { endRight } from '@nexus/governance/agents/rights'
 import { findSuspicions, MAX_BEYOND, requestsBeyond } from '@nexus/governance/agents/suspicion'
-import { tryAgainError, verificationError } from '@nexus/kit/errors'
-import { httpGateway, readGateway } from '@nexus/payments/sms/gateway'
-import { type Channel, channelsOf } from '@nexus/runtime/alerts/channels'
+import { verificationError } from '@nexus/kit/errors'
+import { channelsOf } from '@nexus/runtime/alerts/channels'
 import { channelsSchema, resolveAlerts } from '@nexus/runtime/alerts/config'
 import type { Finding } from '@nexus/runtime/alerts/journal'
+import { smsChannel } from '@nexus/runtime/alerts/sms-channel'
 import { lookUntilStopped } from '@nexus/runtime/alerts/telling'
 import { heartbeatHoursSchema, openWatcher, type ReadItem } from '@nexus/runtime/alerts/watcher'
 import { readConfig, resolveFrom, url } from '@nexus/runtime/config'
+import { readGateway, smsTransport } from '@nexus/runtime/notify/sms'
 import { z } from 'zod'
 import type { LedgerOptions } from '../pay/shared.ts'
 import { type Network, type NetworkOptions, openNetwork, reading } from '../shared/network.ts'
@@ -65,7 +66,7 @@ export async function watch(file: string, options: WatchOptions): Promise<void> 
   const network = await openNetwork(options)
   const channels = [
     ...channelsOf(config.alerts, 'Your AI agent'),
-    ...(config.sms ? [smsChannel({ ...config.sms, gateway: at(config.sms.gateway) })] : []),
+    ...(config.sms ? [smsChannel(smsTransport(readGateway(at(config.sms.gateway)), process.env), config.sms.to)] : []),
   ]
   const watching = openWatcher(
     { databaseFile: at(config.databaseFile), channels, sender: 'agent', heartbeatHours: config.heartbeatHours },
@@ -76,30 +77,6 @@ export async function watch(file: string, options: WatchOptions): Promise<void> 
     await reading(() => watching.look())
   } finally {
     watching.close()
-  }
-}
-
-function smsChannel({ gateway, to }: NonNullable<Config['sms']>): Channel {
-  let problem = ''
-  const deliver = httpGateway(readGateway(gateway), process.env, found => {
-    problem = found
-  })
-  return {
-    name: 'sms',
-    async send(notices, id) {
-      const messages = notices.flatMap(notice =>
-        to.map(phone => ({ id: `${id}-${notice.id}-${phone}`, phone, text: notice.message })),
-      )
-      const notTold = () => tryAgainError('not-told', `the gateway for text messages takes none now: ${problem}`)
-      let deferred = 0
-      for (const message of messages) {
-        const delivery = await deliver(message)
-        if (delivery === 'unsent') throw notTold()
-        if (delivery === 'deferred') deferred++
-      }
-      // Trying again repeats all messages, so one number must not cause it.
-      if (deferred > 0 && deferred === messages.length) throw notTold()
-    },
   }
 }
 

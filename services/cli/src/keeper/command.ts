@@ -8,7 +8,6 @@ import { emit } from '../shared/output.ts'
 import { doctor } from './doctor.ts'
 import { init } from './init.ts'
 import { postedResultOf } from './posted-results.ts'
-import { openSmsGateway } from './sms-gateway.ts'
 
 const keeper = action({
   description:
@@ -28,7 +27,7 @@ const keeper = action({
     await runKeeper(
       config,
       started => emit(json === true, started, () => `keeper ${started.address} is listening at ${started.url}`),
-      { postedResultOf, openSmsGateway },
+      { postedResultOf },
       replica,
     )
   },

@@ -1,7 +1,7 @@
 import { ExitCode } from '@nexus/kit/errors'
 import { countTexts, previewTexts, textPaid } from '@nexus/payments/paid-texts'
-import { httpGateway, readGateway } from '@nexus/payments/sms/gateway'
 import { smsLanguages } from '@nexus/payments/sms/text'
+import { httpGateway, readGateway } from '@nexus/runtime/notify/sms'
 import { flag, type Input, optional, required } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
 import { trialOptions } from './fields.ts'

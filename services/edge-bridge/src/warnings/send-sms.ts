@@ -1,5 +1,6 @@
-import { type Delivery, httpGateway, readGateway } from '@nexus/payments/sms/gateway'
 import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
+import { type Outbox, recover, sendBatch } from '@nexus/runtime/notify/outbox'
+import { type Delivery, readGateway, smsTransport } from '@nexus/runtime/notify/sms'
 import type { Store } from '@nexus/runtime/sqlite'
 import { dueSendings, type Sending, setSending } from './book.ts'
 import type { WarningConfig } from './config.ts'
@@ -23,21 +24,24 @@ const isHeld = (delivery: Delivery) => delivery === 'unsent' || delivery === 'de
 /** @returns a function that hands over the messages that are due, and says whether there may be more */
 export function createSmsSender(
   { store, now, onStep }: Deps,
-  { name, smsGateway }: WarningConfig,
+  { name, smsGateway }: Pick<WarningConfig, 'name' | 'smsGateway'>,
 ): () => Promise<boolean> {
   const gateway = readGateway(smsGateway)
-  let problem = ''
-  const deliver = httpGateway(gateway, process.env, found => {
-    problem = found
-  })
-
-  const settle = ({ id, tries }: Sending, delivery: Delivery) => {
-    if (isHeld(delivery)) {
-      const seconds = delivery === 'unsent' ? BUSY_SECONDS : AGAIN_SECONDS
-      setSending(store, id, { state: 'waiting', tries: tries - 1, dueAt: now() + seconds })
-    } else if (delivery === 'unknown' && (gateway.knowsCopies || tries < MAX_TRIES))
-      setSending(store, id, { state: 'waiting', tries, dueAt: now() + AGAIN_SECONDS })
-    else setSending(store, id, { state: delivery, tries, dueAt: now() })
+  const { send, knowsCopies } = smsTransport(gateway, process.env)
+  /** The `tries` of its messages include the one under way. */
+  const outbox: Outbox<Sending> = {
+    transport: { send: ({ id, target, text }) => send({ id, phone: target, text }), knowsCopies },
+    guarantee: 'at-least-once',
+    isLastAttempt: ({ tries }) => tries >= MAX_TRIES,
+    claim: ({ id, tries }) =>
+      store.run("UPDATE warning_sendings SET state = 'asked', tries = ? WHERE id = ? AND state = 'waiting'", tries, id)
+        .changes === 1,
+    record({ id, tries }, state, { delivery }) {
+      const pauseSeconds = delivery === 'unsent' ? BUSY_SECONDS : AGAIN_SECONDS
+      const dueAt = state === 'waiting' ? now() + pauseSeconds : now()
+      setSending(store, id, { state, tries: isHeld(delivery) ? tries - 1 : tries, dueAt })
+    },
+    atomically: work => store.atomically(work),
   }
   // this process was killed while the gateway had them
   const left = store.all<Sending>(
@@ -45,9 +49,7 @@ export function createSmsSender(
      WHERE name = ? AND kind = 'sms' AND s.state = 'asked'`,
     name,
   )
-  store.atomically(() => {
-    for (const sending of left) settle(sending, 'unknown')
-  })
+  store.atomically(() => recover(outbox, left))
 
   const isAnyWaiting = () =>
     store.get(
@@ -57,21 +59,11 @@ export function createSmsSender(
     ) !== undefined
 
   return async () => {
-    const due = store.atomically(() => {
-      const found = dueSendings(store, { name, kind: 'sms' }, now(), AT_ONCE)
-      return found.map(sending => {
-        const asked = { ...sending, state: 'asked' as const, tries: sending.tries + 1 }
-        setSending(store, sending.id, asked)
-        return asked
-      })
-    })
+    const due = dueSendings(store, { name, kind: 'sms' }, now(), AT_ONCE).map(one => ({ ...one, tries: one.tries + 1 }))
     if (due.length === 0) return false
-    const deliveries = await Promise.all(due.map(({ id, target: phone, text }) => deliver({ id, phone, text })))
-    store.atomically(() => {
-      due.forEach((sending, i) => {
-        settle(sending, deliveries[i] ?? 'unknown')
-      })
-    })
+    const replies = await sendBatch(outbox, due)
+    const deliveries = replies.map(({ delivery }) => delivery)
+    const problem = replies.findLast(reply => reply.problem)?.problem
     onStep()
     const subject = `${name} sms`
     const message = `text messages of the warning "${name}" wait at ${gateway.title}: ${problem}`

@@ -1,9 +1,9 @@
 /** What the server does by itself: it sends what officers released, fetches results, and texts those who were paid. */
 import { NexusError } from '@nexus/kit/errors'
+import { httpGateway } from '@nexus/runtime/notify/sms'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { Balance } from '../counterpart.ts'
 import { textPaid } from '../paid-texts.ts'
-import { httpGateway } from '../sms/gateway.ts'
 import { syncPayments } from '../sync.ts'
 import { readDeskImport } from './imports.ts'
 import { discardOldLists } from './lists.ts'

@@ -1,10 +1,10 @@
 import { inputError } from '@nexus/kit/errors'
 import { parseConfig, resolveFrom } from '@nexus/runtime/config'
+import { readGateway } from '@nexus/runtime/notify/sms'
 import { z } from 'zod'
 import { type Connection, readConnection } from '../connection.ts'
 import { chooseTemplate } from '../lists/choose-template.ts'
 import { connectionKind, providerKind } from '../provider-kind.ts'
-import { readGateway } from '../sms/gateway.ts'
 import { readJson, readTemplate, type Template } from '../template.ts'
 
 const name = z.string().min(1)

@@ -1,7 +1,7 @@
 import { WAD } from '@nexus/cover/onchain/pools/shares'
+import type { Deliver, Sms } from '@nexus/runtime/notify/sms'
 import type { Hex } from 'viem'
 import { moneyText } from '../currency.ts'
-import type { Deliver, Sms } from '../sms/gateway.ts'
 import { isNew, type Sent, sendAll } from '../sms/outbox.ts'
 import { languageOf, localMoney, type SmsLanguage } from '../sms/text.ts'
 import type { SellerDeps } from './deps.ts'

@@ -1,6 +1,9 @@
 import { existsSync } from 'node:fs'
+import { type Outbox, type Sent, sendInOrder } from '@nexus/runtime/notify/outbox'
+import type { Deliver, Sms } from '@nexus/runtime/notify/sms'
 import type { Store } from '@nexus/runtime/sqlite'
-import type { Deliver, Sms } from './gateway.ts'
+
+export type { Sent } from '@nexus/runtime/notify/outbox'
 
 /** `asked`: handed over, and nobody knows yet whether it arrived. `refused`: by the gateway, or it has no answer and was checked by people. */
 export type SmsState = 'asked' | 'sent' | 'refused'
@@ -24,15 +27,6 @@ export const isNew = (store: Store, id: string): boolean => !store.get('SELECT i
 export const release = (store: Store): number =>
   store.run("DELETE FROM sms WHERE state <> 'sent' AND file IS NULL").changes
 
-export interface Sent {
-  sent: number
-  refused: number
-  /** Handed over without an answer. */
-  unknown: number
-  /** Not taken yet, such as for lack of credit. The next call tries them again. */
-  left: number
-}
-
 /** Hands each message over once. A message without an answer is not sent again, unless the gateway knows copies. */
 export async function sendAll(
   store: Store,
@@ -40,23 +34,19 @@ export async function sendAll(
   deliver: Deliver,
   knowsCopies: boolean,
 ): Promise<Sent> {
-  const counts: Sent = { sent: 0, refused: 0, unknown: 0, left: 0 }
-  const isOpen = (id: string) =>
-    knowsCopies && store.get("SELECT id FROM sms WHERE id = ? AND state = 'asked' AND file IS NULL", id) !== undefined
-  const mine = messages.filter(({ id }) => isNew(store, id) || isOpen(id))
-  for (const [place, sms] of mine.entries()) {
-    if (!claim(store, sms.id, null) && !isOpen(sms.id)) continue // another process was faster
-    const delivery = await deliver(sms)
-    if (delivery === 'unsent' || delivery === 'deferred') {
-      forget(store, sms.id)
-      if (delivery === 'unsent') return { ...counts, left: counts.left + mine.length - place }
-      counts.left++
-      continue
-    }
-    if (delivery !== 'unknown') settle(store, sms.id, delivery)
-    counts[delivery]++
+  const isUnanswered = (id: string) =>
+    store.get("SELECT id FROM sms WHERE id = ? AND state = 'asked' AND file IS NULL", id) !== undefined
+  const outbox: Outbox<Sms> = {
+    transport: { send: async sms => ({ delivery: await deliver(sms) }), knowsCopies },
+    guarantee: 'at-most-once',
+    claim: ({ id }, ifLost) => claim(store, id, null) || (ifLost === 'waiting' && isUnanswered(id)),
+    record({ id }, state, { delivery }) {
+      if (state === 'sent' || state === 'refused') settle(store, id, state)
+      else if (delivery !== 'unknown') forget(store, id)
+    },
   }
-  return counts
+  const due = messages.filter(({ id }) => isNew(store, id) || (knowsCopies && isUnanswered(id)))
+  return sendInOrder(outbox, due)
 }
 
 /**

@@ -2,8 +2,10 @@ import { DAY_MS } from '@nexus/kit/time'
 import type { Alarm } from '@nexus/runtime/alarms'
 import type { Clock } from '@nexus/runtime/clock'
 import type { Log } from '@nexus/runtime/log'
+import { INTERRUPTED, type MessageState, type Outbox, sendBatch } from '@nexus/runtime/notify/outbox'
 import type { Store } from '@nexus/runtime/sqlite'
-import type { Send } from './channels.ts'
+import type { Channels } from './channels.ts'
+import type { NexusEvent } from './event.ts'
 import { type ChannelName, channelNames, type Subscription, selectEvent } from './subscription.ts'
 
 const HOUR_MS = 3_600_000
@@ -13,15 +15,17 @@ export interface OutboxDeps {
   store: Store
   clock: Pick<Clock, 'nowMs'>
   log: Pick<Log, 'warn'>
-  send: Send
+  channels: Channels
   /** The first backoff. It doubles up to an hour. */
   retryMs: number
   maxMessagesPerDay: number
 }
 
 /** INV-NOTE-2: a message stays here until its receiver has taken it. */
-export function openOutbox({ store, clock, log, send, retryMs, maxMessagesPerDay }: OutboxDeps) {
+export function openOutbox({ store, clock, log, channels, retryMs, maxMessagesPerDay }: OutboxDeps) {
   const lastProblems = new Map<string, string | null>()
+  /** By subscription, the event whose text is under way. Its row already says what holds after a crash. */
+  const texting = new Map<string, number>()
 
   /** A receiver that stays away is logged once. */
   function logIfNew(destination: string, problem: string | null): void {
@@ -86,35 +90,52 @@ export function openOutbox({ store, clock, log, send, retryMs, maxMessagesPerDay
         store.run('DELETE FROM subscriber_outbox WHERE name = ? AND channel = ? AND seq = ?', name, channel, row.seq)
         return true
       }
-      const outcome = await send(subscription, channel, event)
-      const problem = outcome.kind === 'sent' ? null : outcome.problem
-      logIfNew(`${name} ${channel}`, problem)
-      store.run(
-        `UPDATE subscriber_outbox SET attempts = attempts + 1, retry_ms = ?, done_ms = ?, problem = ?
-         WHERE name = ? AND channel = ? AND seq = ?`,
-        clock.nowMs() + Math.min(HOUR_MS, retryMs * 2 ** row.attempts),
-        outcome.kind === 'retry' ? null : clock.nowMs(),
-        problem,
-        name,
-        channel,
-        row.seq,
-      )
-      return outcome.kind === 'sent'
+      const save = (state: MessageState, problem: string | null) =>
+        store.run(
+          `UPDATE subscriber_outbox SET attempts = ?, retry_ms = ?, done_ms = ?, problem = ?
+           WHERE name = ? AND channel = ? AND seq = ?`,
+          row.attempts + 1,
+          clock.nowMs() + Math.min(HOUR_MS, retryMs * 2 ** row.attempts),
+          state === 'waiting' ? null : clock.nowMs(),
+          problem,
+          name,
+          channel,
+          row.seq,
+        )
+      const outbox: Outbox<NexusEvent> = {
+        transport: channels(subscription, channel),
+        guarantee: channel === 'sms' ? 'at-most-once' : 'at-least-once',
+        claim(_, ifLost) {
+          if (ifLost === 'waiting') return true
+          save(ifLost, INTERRUPTED.problem)
+          texting.set(name, row.seq)
+          return true
+        },
+        record(_, state, reply) {
+          const problem = state === 'refused' ? 'the gateway refuses this number' : (reply.problem ?? null)
+          logIfNew(`${name} ${channel}`, problem)
+          save(state, problem)
+        },
+      }
+      const [reply] = await sendBatch(outbox, [event]).finally(() => channel === 'sms' && texting.delete(name))
+      return reply?.delivery === 'sent'
     },
 
     countWaiting: ({ name }: Subscription): number =>
-      store.get<{ n: number }>('SELECT count(*) AS n FROM subscriber_outbox WHERE name = ? AND done_ms IS NULL', name)
-        ?.n ?? 0,
+      Number(texting.has(name)) +
+      (store.get<{ n: number }>('SELECT count(*) AS n FROM subscriber_outbox WHERE name = ? AND done_ms IS NULL', name)
+        ?.n ?? 0),
 
     /** For messages that have waited for an hour, or were abandoned in the last day. */
     alarms({ name }: Subscription, channel: ChannelName): Alarm[] {
       const late = store.get<{ problem: string | null }>(
         `SELECT problem FROM subscriber_outbox WHERE name = ? AND channel = ?
-         AND ((done_ms IS NULL AND queued_ms < ?) OR (done_ms > ? AND problem IS NOT NULL)) LIMIT 1`,
+         AND ((done_ms IS NULL AND queued_ms < ?) OR (done_ms > ? AND problem IS NOT NULL AND seq <> ?)) LIMIT 1`,
         name,
         channel,
         clock.nowMs() - HOUR_MS,
         clock.nowMs() - DAY_MS,
+        texting.get(name) ?? 0,
       )
       if (!late) return []
       const why = isAtLimit(name, channel)

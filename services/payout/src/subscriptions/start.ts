@@ -9,7 +9,7 @@ import { errorFields, type Log } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { KeeperConfig } from '../keeper/config.ts'
 import { createAlarmSet } from '../keeper/tasks/alarms.ts'
-import { type OpenSmsGateway, openChannels } from './channels.ts'
+import { openChannels } from './channels.ts'
 import type { SubscriptionsConfig } from './config.ts'
 import { readSubscriptions } from './files.ts'
 import { watchLogs } from './logs.ts'
@@ -26,7 +26,6 @@ export interface SubscriptionsDeps extends Pick<Frame, 'life' | 'repeat'> {
   idleMs(): number
   /** Whether the endpoint has lost events. */
   isDoubted(): boolean
-  openSmsGateway: OpenSmsGateway | undefined
 }
 
 /** @throws NexusError `bad-config`, `manifest-unreadable`, `manifest-invalid` */
@@ -43,12 +42,11 @@ export function readOwnManifest({ chain }: KeeperConfig, { manifestFile }: Subsc
 export function startSubscriptions(deps: SubscriptionsDeps, config: SubscriptionsConfig): () => Record<string, number> {
   const { keeper, chain, store, clock, log, life, repeat, idleMs, isDoubted } = deps
   const manifest = readOwnManifest(keeper, config)
-  const send = openChannels(config, deps.openSmsGateway)
   const outbox = openOutbox({
     store,
     clock,
     log,
-    send,
+    channels: openChannels(config),
     retryMs: keeper.retryMs,
     maxMessagesPerDay: config.maxMessagesPerDay,
   })

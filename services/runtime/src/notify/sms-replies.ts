@@ -1,17 +1,4 @@
-/**
- * What became of a message that was handed to a gateway.
- * - `refused`: this number cannot be reached. Only this is final.
- * - `unsent`: the gateway takes no message now, such as without credit.
- * - `deferred`: it did not take this message, and may take others.
- * - `unknown`: nobody can tell whether it sent the message.
- */
-export type Delivery = 'sent' | 'refused' | 'unsent' | 'deferred' | 'unknown'
-
-export interface Reply {
-  delivery: Delivery
-  /** What keeps the message back, and the remedy. It never quotes the gateway, whose replies have phone numbers. */
-  problem?: string
-}
+import type { Reply } from './transport.ts'
 
 /** Texts by which the settings of a gateway tell its replies apart. */
 export interface ReplyTexts {

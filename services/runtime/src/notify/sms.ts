@@ -1,10 +1,11 @@
 import { inputError } from '@nexus/kit/errors'
 import { readJsonFile } from '@nexus/kit/read-file'
-import { parseConfig } from '@nexus/runtime/config'
 import { z } from 'zod'
-import { type Delivery, type Reply, readReply } from './replies.ts'
+import { parseConfig } from '../config.ts'
+import { readReply } from './sms-replies.ts'
+import type { Delivery, Reply, Transport } from './transport.ts'
 
-export type { Delivery } from './replies.ts'
+export type { Delivery } from './transport.ts'
 
 export interface Sms {
   /** The same for ever for each person and event. */
@@ -36,7 +37,7 @@ const schema = z
     knowsCopies: z.boolean().default(false),
   })
   .refine(({ form, json }) => (form === undefined) !== (json === undefined), 'give either "form" or "json"')
-/** How a gateway takes a message. Each field is explained in the README of this package. */
+/** How a gateway takes a message. Each field is explained in services/payments/src/sms/README.md. */
 export type Gateway = z.infer<typeof schema>
 
 /** @throws NexusError `bad-config` */
@@ -77,16 +78,15 @@ const TIMEOUT_MS = 30_000
 
 /**
  * @param secrets what headers name in braces
- * @param onProblem gets the reason whenever a message is neither sent nor refused
  * @throws NexusError `no-secret`
  */
-export function httpGateway(gateway: Gateway, secrets: Values, onProblem?: (problem: string) => void): Deliver {
+export function smsTransport(gateway: Gateway, secrets: Values): Transport<Sms> {
   const { url, form, json } = gateway
   const headers = filled(gateway.headers, secrets) as Record<string, string> // texts, as before
   const [, missing] = /\{(\w+)\}/.exec(Object.values(headers).join(' ')) ?? []
   if (missing)
     throw inputError('no-secret', `set the environment variable ${missing}: "headers" of the gateway names it`)
-  const post = async ({ id, phone, text }: Sms): Promise<Reply> => {
+  const send = async ({ id, phone, text }: Sms): Promise<Reply> => {
     const values = { id, phone, digits: phone.replace('+', ''), text }
     const body = form
       ? new URLSearchParams(filled(form, values) as Record<string, string>) // texts, as before
@@ -109,8 +109,14 @@ export function httpGateway(gateway: Gateway, secrets: Values, onProblem?: (prob
         : { delivery: 'unknown', problem: 'the gateway did not answer: look there whether it sends the messages' }
     }
   }
+  return { send, knowsCopies: gateway.knowsCopies }
+}
+
+/** As `smsTransport`, for callers that report problems apart. `onProblem` gets the reason whenever a message is neither sent nor refused. */
+export function httpGateway(gateway: Gateway, secrets: Values, onProblem?: (problem: string) => void): Deliver {
+  const { send } = smsTransport(gateway, secrets)
   return async sms => {
-    const { delivery, problem } = await post(sms)
+    const { delivery, problem } = await send(sms)
     if (problem !== undefined) onProblem?.(problem)
     return delivery
   }
