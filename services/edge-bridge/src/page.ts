@@ -1,10 +1,16 @@
-import { escapeHtml } from '@nexus/kit/markup'
+import { escapeHtml, Markup } from '@nexus/kit/markup'
+import { htmlPage } from '@nexus/kit/page'
 import { DAY } from '@nexus/kit/time'
 import type { Clock } from '@nexus/runtime/clock'
 import type { FastifyInstance } from '@nexus/runtime/server'
 import { findingsIn, LOOK_BACK_SECONDS } from './alerts/findings.ts'
 import type { DeviceConfig } from './config.ts'
 import type { Spool } from './spool.ts'
+
+const STYLE = `
+body{font:16px/1.5 system-ui;margin:1rem auto;max-width:56rem;padding:0 1rem}table{border-collapse:collapse;width:100%}
+th,td{text-align:left;padding:.4rem .6rem;border-bottom:1px solid #ccc}svg{width:100%;max-height:24rem}text{font-size:12px}strong{color:#a40000}
+`
 
 interface Gauge {
   name: string
@@ -90,15 +96,13 @@ function pageOf(gauges: readonly Gauge[], warnings = ''): string {
       `<td>${problems.length === 0 ? 'good' : `<strong>${escapeHtml(problems.join('; '))}</strong>`}</td>`,
     ].join(''),
   )
-  return `<!doctype html>
-<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><meta http-equiv="refresh" content="300">
-<title>Gauges</title><style>
-body{font:16px/1.5 system-ui;margin:1rem auto;max-width:56rem;padding:0 1rem}table{border-collapse:collapse;width:100%}
-th,td{text-align:left;padding:.4rem .6rem;border-bottom:1px solid #ccc}svg{width:100%;max-height:24rem}text{font-size:12px}strong{color:#a40000}
-</style></head><body>${warnings}<h1>${gauges.length} gauges, ${ill.length === 0 ? 'all good' : `${ill.length} to look after`}</h1>
+  return htmlPage(
+    { title: 'Gauges', style: STYLE, refreshSeconds: 300 },
+    new Markup(`${warnings}<h1>${gauges.length} gauges, ${ill.length === 0 ? 'all good' : `${ill.length} to look after`}</h1>
 ${mapOf(gauges)}
 <table><thead><tr><th>Gauge</th><th>Rain, 24 hours</th><th>Battery</th><th>Last reading</th><th>State</th></tr></thead>
-<tbody>${rows.map(row => `<tr>${row}</tr>`).join('\n')}</tbody></table></body></html>`
+<tbody>${rows.map(row => `<tr>${row}</tr>`).join('\n')}</tbody></table>`),
+  )
 }
 
 const [WIDTH, HEIGHT, MARGIN] = [640, 320, 40]

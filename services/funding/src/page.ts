@@ -1,6 +1,7 @@
-import { html, Markup, nothing } from '@nexus/evidence/aep/html'
 import { STYLE } from '@nexus/evidence/aep/page-style'
 import { unscaleDecimal } from '@nexus/kit/decimal'
+import { html, type Markup, nothing } from '@nexus/kit/markup'
+import { htmlPage } from '@nexus/kit/page'
 import { percent, stepsOf } from './bars.ts'
 import { byMatch, type Matching, type ProjectMatch } from './match.ts'
 import { capOf, largest } from './share.ts'
@@ -27,18 +28,13 @@ export function matchPage(
   const { variant, budget, matched, leftover, projects } = matching
   const sorted = [...projects].sort(byMatch)
   const cap = capOf(budget, capBps)
-  const page = html`<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width,initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<meta name="color-scheme" content="light dark">
-<title>${`${variant} · ${money(matched)} of ${money(budget)} matched`}</title>
-<style>${new Markup(STYLE + MORE_STYLE)}</style>
-</head>
-<body>
-<header>
+  return htmlPage(
+    {
+      title: `${variant} · ${money(matched)} of ${money(budget)} matched`,
+      style: STYLE + MORE_STYLE,
+      isStandalone: true,
+    },
+    html`<header>
 <p class="kind">Quadratic funding, ${variant}</p>
 <h1>${projects.length} ${projects.length === 1 ? 'project' : 'projects'}</h1>
 <p class="reading"><strong>${percent(matched, budget)}</strong> <b>of the budget matched</b></p>
@@ -52,17 +48,14 @@ export function matchPage(
 <section><h2>Projects</h2>
 <table><thead><tr><th scope="col">project</th><th scope="col">contributed</th><th scope="col">Σ√c</th><th scope="col">matched</th><th scope="col">of the budget</th></tr></thead>
 <tbody>${sorted
-    .slice(0, MOST_ROWS)
-    .map(
-      ({ project, contributed, sqrtSum, matched: own }) =>
-        html`<tr><td>${project}</td><td class="number">${money(contributed)}</td><td class="number">${`${sqrtSum}`}</td><td class="number">${money(own)}</td><td class="number">${percent(own, budget)}</td></tr>`,
-    )}</tbody></table>
+      .slice(0, MOST_ROWS)
+      .map(
+        ({ project, contributed, sqrtSum, matched: own }) =>
+          html`<tr><td>${project}</td><td class="number">${money(contributed)}</td><td class="number">${`${sqrtSum}`}</td><td class="number">${money(own)}</td><td class="number">${percent(own, budget)}</td></tr>`,
+      )}</tbody></table>
 ${sorted.length > MOST_ROWS ? html`<p>and ${sorted.length - MOST_ROWS} more</p>` : nothing}</section>
-</main>
-</body>
-</html>
-`
-  return page.text
+</main>`,
+  )
 }
 
 function chart(

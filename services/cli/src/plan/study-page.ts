@@ -1,7 +1,8 @@
 import type { RiverStudy } from '@nexus/cover/plan/river-study'
 import { PERCENTS, type Skill } from '@nexus/cover/plan/thresholds'
-import { html, Markup } from '@nexus/evidence/aep/html'
 import { STYLE } from '@nexus/evidence/aep/page-style'
+import { html, type Markup } from '@nexus/kit/markup'
+import { htmlPage } from '@nexus/kit/page'
 import { PLAN_PERCENT, SKILL_HEAD, skillRows, studyNotes, thresholdText } from './study-text.ts'
 
 const KINDS = [
@@ -41,18 +42,9 @@ export function studyPage(name: string, study: RiverStudy): string {
 <thead><tr>${SKILL_HEAD.map(cell => html`<th scope="col" class="number">${cell}</th>`)}</tr></thead>
 <tbody>${skillRows(study, percent).map(([title, ...cells]) => html`<tr><th scope="row" class="number">${title ?? ''}</th>${cells.map(cell => html`<td class="number">${cell}</td>`)}</tr>`)}</tbody></table></div></section>`,
   )
-  return html`<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width,initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<meta name="color-scheme" content="light dark">
-<title>${`${name}: thresholds compared`}</title>
-<style>${new Markup(STYLE)}</style>
-</head>
-<body>
-<header><p class="kind">Thresholds compared</p><h1>${name}</h1></header>
+  return htmlPage(
+    { title: `${name}: thresholds compared`, style: STYLE, isStandalone: true },
+    html`<header><p class="kind">Thresholds compared</p><h1>${name}</h1></header>
 <main>
 <section><ul style="overflow-wrap:anywhere">${studyNotes(study).map(line => html`<li>${line}</li>`)}</ul></section>
 <section><h2>${`If ${PLAN_PERCENT} % of the members must pass the threshold`}</h2>
@@ -60,8 +52,6 @@ export function studyPage(name: string, study: RiverStudy): string {
 <div class="columns">${charts}</div></section>
 ${tables}
 <section><h2>Method</h2><p>A hit is a flood whose first day was forecast so many days ahead, give or take a day. A miss is a flood whose day had a forecast that did not see it. A false alarm is a run of days that were forecast to flood, with no flood within a day of them. A flood lasts from its first day to its last. Days without a forecast count as none of these. Data: GEOGLOWS and ECMWF, CC BY-NC-SA 4.0.</p></section>
-</main>
-</body>
-</html>
-`.text
+</main>`,
+  )
 }

@@ -1,10 +1,15 @@
-import { html, type Markup, nothing } from '@nexus/evidence/aep/html'
-import { escapeHtml } from '@nexus/kit/markup'
+import { html, type Markup, nothing } from '@nexus/kit/markup'
+import { htmlPage } from '@nexus/kit/page'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Answer, isOpen, type Warning, type WarningEvent, type WarningReport } from './book.ts'
 import type { WarningConfig } from './config.ts'
 import { evidenceOf, type WarningReason } from './warner.ts'
 import { agoText, type PageText, pageLanguage, pageText } from './words.ts'
+
+const STYLE = `
+body{font:18px/1.5 system-ui;margin:1rem auto;max-width:36rem;padding:0 1rem}button{font:inherit;width:100%;padding:1rem;margin:.5rem 0}
+section{border-inline-start:.25rem solid #ccc;padding-inline-start:1rem}
+`
 
 const SAID: Readonly<Record<Answer, string>> = {
   yes: 'said yes',
@@ -112,9 +117,5 @@ ${buttons}
 ${texts}
 <ul>${history.map(({ at, text }) => html`<li>${text}, ${agoText(language, now - at)}</li>`)}</ul>
 <p><a href="draft.xml">${say('draft')}</a></p>`
-  return `<!doctype html>
-<html lang="${language}" dir="${language === 'ar' ? 'rtl' : 'ltr'}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${escapeHtml(config.name)}</title><style>
-body{font:18px/1.5 system-ui;margin:1rem auto;max-width:36rem;padding:0 1rem}button{font:inherit;width:100%;padding:1rem;margin:.5rem 0}
-section{border-inline-start:.25rem solid #ccc;padding-inline-start:1rem}
-</style></head><body>${body.text}</body></html>`
+  return htmlPage({ title: config.name, style: STYLE, language, direction: language === 'ar' ? 'rtl' : 'ltr' }, body)
 }

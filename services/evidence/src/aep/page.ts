@@ -1,9 +1,10 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
+import { html, type Markup, nothing } from '@nexus/kit/markup'
 import type { IndexResult } from '@nexus/kit/observation'
+import { htmlPage } from '@nexus/kit/page'
 import type { Term } from '../packs/vocabulary.ts'
 import { type ChartThreshold, drawChart } from './chart.ts'
 import { unanchoredEql } from './eql.ts'
-import { html, Markup, nothing } from './html.ts'
 import { INDEX_CLAIM, observationClaimName } from './leaves.ts'
 import type { OpenedPack } from './pack.ts'
 import { STYLE } from './page-style.ts'
@@ -75,18 +76,9 @@ export function renderPage(input: PageInput): string {
   const value = `${index.value}${unit === '' ? '' : ` ${unit}`}`
   const span = `${day(window.from)} to ${day(window.to)}`
   const eql = input.anchored?.eql ?? unanchoredEql(claims.eql)
-  const page = html`<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width,initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<meta name="color-scheme" content="light dark">
-<title>${value} · ${title} · ${span}</title>
-<style>${new Markup(STYLE)}</style>
-</head>
-<body>
-<header>
+  return htmlPage(
+    { title: `${value} · ${title} · ${span}`, style: STYLE, isStandalone: true },
+    html`<header>
 <p class="kind">Evidence pack${claims.provisional ? ', provisional' : ''}${claims.revises === null ? '' : ', revision'}</p>
 <h1>${title}</h1>
 <p class="reading"><strong>${index.value}</strong> <b>${unit}</b></p>
@@ -127,11 +119,8 @@ ${row('flags', list(claims.quality.flags))}
 <pre>nexus aep verify ${pack.aepId}.zip
 nexus aep prove ${pack.aepId}.zip --claim ${INDEX_CLAIM}</pre>
 <p>${pack.leaves.length} leaves under the root: ${1 + claims.observations.length} claims and ${pack.leaves.length - 1 - claims.observations.length} files, the source of the model among them.</p></section>
-</main>
-</body>
-</html>
-`
-  return page.text
+</main>`,
+  )
 }
 
 const list = (items: readonly string[]): string => (items.length === 0 ? 'none' : items.join(', '))

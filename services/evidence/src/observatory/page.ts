@@ -1,5 +1,6 @@
+import { html, nothing } from '@nexus/kit/markup'
+import { htmlPage } from '@nexus/kit/page'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { html, Markup, nothing } from '../aep/html.ts'
 import { STYLE } from '../aep/page-style.ts'
 import type { JobOutcome, JobReport } from './outcome.ts'
 
@@ -24,22 +25,11 @@ export function renderJobs(jobs: readonly JobReport[]): string {
     const window = html`${formatUtcSeconds(from)}<br>${formatUtcSeconds(to)}`
     return html`<tr><td>${name}</td><td class="number">${window}</td><td>${STATES[outcome.kind]}${reasons}</td></tr>`
   })
-  return html`<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width,initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<meta name="color-scheme" content="light dark">
-<title>Readings</title>
-<style>${new Markup(STYLE)}</style>
-</head>
-<body>
-<h1>Readings</h1>
+  return htmlPage(
+    { title: 'Readings', style: STYLE, isStandalone: true },
+    html`<h1>Readings</h1>
 <table><thead><tr><th scope="col">reading</th><th scope="col">window, end exclusive</th><th scope="col">state</th></tr></thead>
 <tbody>${rows}</tbody></table>
-${rows.length === 0 ? html`<p>No cover is sold, or the first pass has not ended.</p>` : nothing}
-</body>
-</html>
-`.text
+${rows.length === 0 ? html`<p>No cover is sold, or the first pass has not ended.</p>` : nothing}`,
+  )
 }

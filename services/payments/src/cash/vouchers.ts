@@ -1,7 +1,8 @@
 /** Vouchers as households get them: on paper, or by SMS. Neither has personal data. */
 
 import { inputError } from '@nexus/kit/errors'
-import { escapeHtml } from '@nexus/kit/markup'
+import { escapeHtml, Markup } from '@nexus/kit/markup'
+import { htmlPage } from '@nexus/kit/page'
 import type { Store } from '@nexus/runtime/sqlite'
 import { encodeQR } from 'qr'
 import { moneyText } from '../currency.ts'
@@ -68,7 +69,7 @@ export function slipsPage(name: string, slips: readonly Slip[]): string {
       `<article>${encodeQR(code, 'svg', { ecc: 'quartile', border: 4 })}<div><p>${escapeHtml(heading)}</p><h2>${escapeHtml(title)}</h2>
 <p dir="auto">${escapeHtml(advice)}</p></div><code>${code}</code></article>`,
   )
-  return `<!doctype html>\n<meta charset="utf-8"><title>${escapeHtml(name)}</title><style>${STYLE}</style>\n${articles.join('')}\n`
+  return htmlPage({ title: name, style: STYLE }, new Markup(articles.join('')))
 }
 
 export const voucherSlips = (store: Store, issued: Issued, wording: Wording): Slip[] =>

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { html, type Markup, nothing } from '@nexus/evidence/aep/html'
+import { html, type Markup, nothing } from '@nexus/kit/markup'
+import { htmlPage } from '@nexus/kit/page'
 import { type Login, ROLES, type Role } from '../approvers.ts'
 import { button, type Forms } from './forms.ts'
 import { type Content, text, when } from './parts.ts'
@@ -74,11 +75,14 @@ function header({ user, forms }: Frame, section: string): Markup {
 }
 
 export const renderPage = (page: Page, frame: Frame = {}): string =>
-  html`<!doctype html>
-<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${page.title} · Nexus</title><link rel="icon" href="data:,"><link rel="stylesheet" href="/style.css"></head>
-<body><a class="skip" href="#main">Skip to the content</a>${header(frame, page.section ?? '/')}
+  htmlPage(
+    {
+      title: `${page.title} · Nexus`,
+      links: html`<link rel="icon" href="data:,"><link rel="stylesheet" href="/style.css">`,
+    },
+    html`<a class="skip" href="#main">Skip to the content</a>${header(frame, page.section ?? '/')}
 <main id="main" tabindex="-1" class="${page.isNarrow ? '' : 'wide'}">${page.stepper ? stepper(page.stepper) : nothing}
 <h1 dir="auto">${page.title}</h1>${when(page.about, () => html`<p class="quiet about">${page.about ?? ''}</p>`)}
 ${when(frame.problem, () => html`<p class="notice bad" role="alert">${frame.problem ?? ''}</p>`)}${when(frame.done, () => html`<div class="notice good" role="status">${frame.done ?? ''}</div>`)}
-${page.content}</main></body></html>`.text
+${page.content}</main>`,
+  )

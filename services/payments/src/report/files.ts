@@ -1,6 +1,7 @@
-import { html, Markup, nothing } from '@nexus/evidence/aep/html'
 import { STYLE } from '@nexus/evidence/aep/page-style'
 import { csvText } from '@nexus/kit/csv'
+import { html, type Markup, nothing } from '@nexus/kit/markup'
+import { htmlPage } from '@nexus/kit/page'
 import type { LedgerReport } from './describe.ts'
 import { amountText, type Line, reportSections, reportTitle, type Section, UNKNOWN } from './lines.ts'
 
@@ -44,21 +45,13 @@ const OWN_STYLE = `table{margin-bottom:1rem}tbody th{width:14rem}.number{text-al
 
 function ledgerReportPage(report: LedgerReport): string {
   const title = reportTitle(report)
-  return html`<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width">
-<title>${title}</title>
-<style>${new Markup(STYLE + OWN_STYLE)}</style>
-</head>
-<body>
-<p class="kind">Report for a donor</p>
+  return htmlPage(
+    { title, style: STYLE + OWN_STYLE },
+    html`<p class="kind">Report for a donor</p>
 <h1>${title}</h1>
 <p class="when">From the organisation's own ledger, on ${report.madeAt.slice(0, 10)}. "Still owed" is what has not been sent yet, and what was refused and not approved again.</p>
-${reportSections(report).map(section => sectionMarkup(section, report.currency))}</body>
-</html>
-`.text
+${reportSections(report).map(section => sectionMarkup(section, report.currency))}`,
+  )
 }
 
 function sectionMarkup({ title, lines, facts }: Section, donor: string | null): Markup {

@@ -1,6 +1,7 @@
-import { html, Markup, nothing } from '@nexus/evidence/aep/html'
 import { STYLE } from '@nexus/evidence/aep/page-style'
 import { csvText } from '@nexus/kit/csv'
+import { html, type Markup, nothing } from '@nexus/kit/markup'
+import { htmlPage } from '@nexus/kit/page'
 import type { Audience } from './figures.ts'
 import { reasonLines } from './reasons.ts'
 import type { Report } from './report.ts'
@@ -40,16 +41,9 @@ export function reportPage(report: Report): string {
   const { audience, period, figures, tables, pools, lastBlock, chainId } = report
   const title = titles[audience]
   const used = tableNames.filter(name => (tables[name] ?? []).length > 0)
-  const page = html`<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width">
-<title>${title}, ${day(period.from)} to ${day(period.to)}</title>
-<style>${new Markup(STYLE + OWN_STYLE)}</style>
-</head>
-<body>
-<p class="kind">Report for ${audience === 'climate' ? 'an annual report' : `a ${audience}`}</p>
+  return htmlPage(
+    { title: `${title}, ${day(period.from)} to ${day(period.to)}`, style: STYLE + OWN_STYLE },
+    html`<p class="kind">Report for ${audience === 'climate' ? 'an annual report' : `a ${audience}`}</p>
 <h1>${title}</h1>
 <p class="when">From ${day(period.from)} until before ${day(period.to)}, as of ${lastBlock.time}${pools ? html`. Pools: ${pools.join(', ')}` : nothing}</p>
 ${notes[audience] === undefined ? nothing : html`<p>${notes[audience]}</p>`}
@@ -67,11 +61,8 @@ ${reasonsSection(reasonLines(tables))}${used.map(name => tableSection(report, na
 <h2>Check this report</h2>
 <p>Every number is computed from the events of chain ${chainId}, until block ${lastBlock.number}. Whoever has this folder computes it again:</p>
 <pre>nexus report verify FOLDER --rpc URL --manifest FILE</pre>
-</section>
-</body>
-</html>
-`
-  return page.text
+</section>`,
+  )
 }
 
 const reasonsSection = (lines: readonly string[]): Markup =>

@@ -1,5 +1,11 @@
-import { escapeHtml } from '@nexus/kit/markup'
+import { escapeHtml, Markup } from '@nexus/kit/markup'
+import { htmlPage } from '@nexus/kit/page'
 import type { ServiceState } from './service.ts'
+
+const STYLE = `
+body{font:16px/1.5 system-ui;margin:1rem auto;max-width:56rem;padding:0 1rem}table{border-collapse:collapse;width:100%}
+th,td{text-align:left;vertical-align:top;padding:.4rem .6rem;overflow-wrap:anywhere;border-bottom:1px solid #ccc}ul{margin:0;padding-left:1.2rem}strong{color:#a40000}
+`
 
 function stateOf({ isReady, alarms, problems, restarts }: ServiceState): { word: string; isIll: boolean } {
   if (alarms.length > 0) return { word: 'needs a person', isIll: true }
@@ -25,11 +31,9 @@ export function pageOf(states: readonly ServiceState[]): string {
       return `<tr><th scope="row">${title}</th><td>${state}${note}${items && `<ul>${items}</ul>`}</td></tr>`
     },
   )
-  return `<!doctype html>
-<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><meta http-equiv="refresh" content="10">
-<title>Nexus node</title><style>
-body{font:16px/1.5 system-ui;margin:1rem auto;max-width:56rem;padding:0 1rem}table{border-collapse:collapse;width:100%}
-th,td{text-align:left;vertical-align:top;padding:.4rem .6rem;overflow-wrap:anywhere;border-bottom:1px solid #ccc}ul{margin:0;padding-left:1.2rem}strong{color:#a40000}
-</style></head><body><h1>${known.length === 1 ? '1 service' : `${known.length} services`}, ${ill.length === 0 ? 'all at work' : `${ill.length} to look after`}</h1>
-<table><tbody>${rows.join('\n')}</tbody></table></body></html>`
+  return htmlPage(
+    { title: 'Nexus node', style: STYLE, refreshSeconds: 10 },
+    new Markup(`<h1>${known.length === 1 ? '1 service' : `${known.length} services`}, ${ill.length === 0 ? 'all at work' : `${ill.length} to look after`}</h1>
+<table><tbody>${rows.join('\n')}</tbody></table>`),
+  )
 }

@@ -1,5 +1,6 @@
-import { html, Markup, nothing } from '@nexus/evidence/aep/html'
 import { STYLE } from '@nexus/evidence/aep/page-style'
+import { html, Markup, nothing } from '@nexus/kit/markup'
+import { htmlPage } from '@nexus/kit/page'
 import { type BasisRisk, basisRisk } from '../basis-risk.ts'
 import { implausibleText } from '../implausible.ts'
 import { amountText, exactText, moneyText } from '../money.ts'
@@ -49,28 +50,15 @@ export function renderPage(
   main: Markup,
   implausible: readonly string[] = [],
 ): string {
-  const page = html`<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-${new Markup(PAGE_MARK)}
-<meta name="viewport" content="width=device-width,initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<meta name="color-scheme" content="light dark">
-<title>${title}</title>
-<style>${new Markup(STYLE + MORE_STYLE + style)}</style>
-</head>
-<body>
-<header>
+  return htmlPage(
+    { title, style: STYLE + MORE_STYLE + style, isStandalone: true, mark: new Markup(PAGE_MARK) },
+    html`<header>
 ${implausible.map(line => html`<p class="implausible" role="alert">${line}</p>`)}<p class="kind">${kind}</p>
 <h1>${heading}</h1>
 ${headline(loss, `expected loss a year, of at most ${most}`)}${risk ? basisRiskHeadlines(risk) : nothing}
 </header>
-${main}
-</body>
-</html>
-`
-  return page.text
+${main}`,
+  )
 }
 
 export function backtestPage(report: Report): string {

@@ -1,7 +1,8 @@
-import { html, Markup } from '@nexus/evidence/aep/html'
 import { STYLE } from '@nexus/evidence/aep/page-style'
 import { describeProduct } from '@nexus/evidence/packs/grid-origin'
 import { sha256Hex } from '@nexus/kit/canonical'
+import { html, Markup } from '@nexus/kit/markup'
+import { htmlPage } from '@nexus/kit/page'
 import { civilFromDays, daysFromCivil } from '../../../../../oracles/shared/calendar.ts'
 import type { Design, DesignPhase } from '../../design/design.ts'
 import { describeGrid, gridOfReport } from '../../design/grid.ts'
@@ -39,19 +40,14 @@ export function wordingPage(design: Design, reports: readonly Report[]): string 
   const { name, limit } = design
   const [first] = reports
   const isOne = design.places.length === 0 && reports.length === 1
-  return html`<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-${new Markup(WORDING_MARK)}
-<meta name="viewport" content="width=device-width,initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<meta name="color-scheme" content="light dark">
-<title>${`${name}: what it covers`}</title>
-<style>${new Markup(STYLE)}td.number,th.number{text-align:right}.columns{margin-top:1.2rem}</style>
-</head>
-<body>
-<header><p class="kind">What this insurance covers</p><h1>${name}</h1>
+  return htmlPage(
+    {
+      title: `${name}: what it covers`,
+      style: `${STYLE}td.number,th.number{text-align:right}.columns{margin-top:1.2rem}`,
+      isStandalone: true,
+      mark: new Markup(WORDING_MARK),
+    },
+    html`<header><p class="kind">What this insurance covers</p><h1>${name}</h1>
 <p class="when">${`It pays up to ${moneyText(limit.assets, limit)} a year when ${perilOf(design)}. You do not have to prove a loss, and nobody visits your field.`}</p></header>
 <main>
 ${reports.map(report => placeSection(report, isOne))}
@@ -65,10 +61,8 @@ ${notCovered(design).map(text => html`<li>${text}</li>`)}
 <li>Anything outside of the dates above.</li></ul></section>
 <section><h2>If measurements are missing</h2><p>${missingText(design, first === undefined || hasDailyIndex(first))} ${refundText(design)}</p></section>
 <section><h2>For the regulator</h2>${reports.map(report => regulatorText(report, first && report !== first ? methodText(first) : []))}</section>
-</main>
-</body>
-</html>
-`.text
+</main>`,
+  )
 }
 
 function placeSection(report: Report, isOne: boolean): Markup {
