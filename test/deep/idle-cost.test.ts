@@ -28,7 +28,7 @@ const SPAN_SECONDS = 900
 /** Longer than the time between any two routine reads at this size. */
 const ROUTINE_SECONDS = 5 * DAY
 /** Of the relayer, the keeper and the observatory. When all sleep, they have done what there was to do. */
-const LOOPS = 9 + 2 + 2
+const LOOPS = 10 + 2 + 2
 const TASKS_A_PASS = 50
 
 type Feeds = Awaited<ReturnType<typeof sellManyFeeds>>

@@ -113,7 +113,7 @@ describe('services while nothing happens (long)', () => {
   for (const plan of tested) {
     it(`a relayer costs less than two thirds of the free plan of ${plan}`, async () => {
       const config = readRelayerConfig(cluster.layout.operator(0).config)
-      const cost = await costOf(plan, 9, (rpcUrl, clock) => {
+      const cost = await costOf(plan, 10, (rpcUrl, clock) => {
         const { idleMs: _, ...chain } = { ...config.chain, rpcUrls: [rpcUrl], pollMs: 2_000, confirmations: 3 }
         return startRelayer({ ...config, chain }, { clock, log: silentLog })
       })

@@ -12,6 +12,7 @@ import { roles } from '@nexus/governance/powers/roles'
 import type { Hex } from '@nexus/kit/canonical'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { suite } from '@nexus/practice/local/suite'
+import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
 import { openCalls } from '@nexus/runtime/calls'
 import { connectChain } from '@nexus/runtime/chain'
 import { chainSchema, transactionsSchema } from '@nexus/runtime/config'
@@ -38,6 +39,7 @@ describe('a relayer that disputes false evidence', () => {
   let w: RecordsWorld
   let database: Store
   let contract: Hex
+  let sync: () => Promise<unknown>
   let pass: () => Promise<void>
   let token: { address: Hex; abi: typeof testStablecoinAbi }
   let nowMs = 0
@@ -104,6 +106,7 @@ describe('a relayer that disputes false evidence', () => {
     }
     disputes = createDisputes(deps)
     openState(database).addReceived(pack.report, 0)
+    sync = registry.sync
     pass = async () => {
       nowMs += 60_000
       await registry.sync()
@@ -112,6 +115,7 @@ describe('a relayer that disputes false evidence', () => {
     }
   })
   after(async () => {
+    for (const { code, subject } of listAlarms()) clearAlarm(code, subject)
     database?.close()
     await w?.stop()
   })
@@ -130,10 +134,13 @@ describe('a relayer that disputes false evidence', () => {
     await anchorReport(w, { ...report, value: report.value - 6n, aepRoot, sequence: 2 }, { signing: 5 })
     const before = await balance()
     // One look through an endpoint that has the event, and not yet the state.
-    const { stateOf: readState } = deps.registry
-    deps.registry.stateOf = async () => 'none'
-    await pass()
-    deps.registry.stateOf = readState
+    const { client } = deps.chain
+    const { getBlock } = client
+    const blockNumber = (await client.getBlockNumber()) - 1n
+    await sync()
+    Object.assign(client, { getBlock: () => getBlock({ blockNumber }) })
+    await disputes()
+    Object.assign(client, { getBlock })
     for (let n = 0; n < 3; n++) await pass()
     expect([await stateOf(aepRoot), before - (await balance())]).to.deep.equal([2, BOND])
   })

@@ -12,6 +12,7 @@ import { checkDisk } from '@nexus/evidence/relayer/operator/doctor/machine'
 import { migrations, openState } from '@nexus/evidence/relayer/state'
 import type { Hex } from '@nexus/kit/canonical'
 import { createSharedChecks } from '@nexus/runtime/doctor/shared'
+import type { Finding } from '@nexus/runtime/finding'
 import { openStore } from '@nexus/runtime/sqlite'
 import { expect } from 'chai'
 import { AbiCoder, id } from 'ethers'
@@ -123,10 +124,14 @@ describe('nexus operator doctor', () => {
   const problems = async (changed: Partial<RelayerConfig> = {}) =>
     (await examine({ ...config, ...changed })).filter(({ state }) => state === 'bad')
 
+  /** This node runs no contracts, so it cannot say whether disputes work. watch.test.ts has a chain. */
+  const notGood = (findings: Finding[]) =>
+    findings.filter(({ state }) => state !== 'good').map(({ check, state }) => `${check} ${state}`)
+
   it('finds nothing where all is well', async () => {
     const findings = await examine(config)
-    expect(findings.filter(({ state }) => state !== 'good')).to.deep.equal([])
-    expect(new Set(findings.map(({ check }) => check)).size).to.equal(10)
+    expect(notGood(findings)).to.deep.equal(['disputes unknown'])
+    expect(new Set(findings.map(({ check }) => check)).size).to.equal(11)
   })
 
   for (const [mistake, check, found, breakIt] of [
@@ -193,7 +198,7 @@ describe('nexus operator doctor', () => {
     const shared = createSharedChecks()
     await examine(config, shared)
     node.chainId = 5
-    expect((await examine(config, shared)).filter(({ state }) => state !== 'good')).to.deep.equal([])
+    expect(notGood(await examine(config, shared))).to.deep.equal(['disputes unknown'])
   })
 
   it('finds a bucket that refuses its key', async () => {

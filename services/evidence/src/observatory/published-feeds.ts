@@ -20,17 +20,25 @@ function parseFeed(feedId: Hex, specification: Hex): FeedSpec | null {
 }
 
 /** Reads the specifications of feeds from the terms store behind `coverPools`, each once. */
-export function publishedFeeds({ client }: Chain, coverPools: Hex): ReadFeed {
+export function publishedFeeds(chain: Chain, coverPools: Hex): ReadFeed {
+  const { client } = chain
+  return storedFeeds(chain, async () =>
+    client.readContract({
+      address: await client.readContract({ address: coverPools, abi: coverPoolsAbi, functionName: 'products' }),
+      abi: coverProductsAbi,
+      functionName: 'termsStore',
+    }),
+  )
+}
+
+/** The same for a terms store that is found in another way. */
+export function storedFeeds({ client }: Chain, findStore: () => Promise<Hex>): ReadFeed {
   const cache = new Map<Hex, FeedSpec | null>()
   let termsStore: Hex | undefined
 
   /** Feeds are often published together, so it keeps all that the block has. */
   async function readBlockOf(feedId: Hex): Promise<void> {
-    termsStore ??= await client.readContract({
-      address: await client.readContract({ address: coverPools, abi: coverPoolsAbi, functionName: 'products' }),
-      abi: coverProductsAbi,
-      functionName: 'termsStore',
-    })
+    termsStore ??= await findStore()
     const store = { address: termsStore, abi: termsStoreAbi }
     const block = await client.readContract({ ...store, functionName: 'feedPublishedIn', args: [feedId] })
     const events = await readEvents(client, {

@@ -27,6 +27,17 @@ const peerSchema = z.strictObject({
 })
 export type PeerConfig = z.infer<typeof peerSchema>
 
+export const disputesSchema = z.strictObject({
+  /** The DisputeBond contract to try first. The relayer uses only one that the access manager authorises. */
+  contract: address.optional(),
+  /** Disputes that can be open at the same time. */
+  maxOpen: z.int().min(1).max(100).default(100),
+  /** How long a live source must contradict the evidence before it is disputed. */
+  confirmMs: milliseconds.default(600_000),
+  /** Between two looks at the evidence that others anchored. */
+  checkMs: milliseconds.default(60_000),
+})
+
 export const relayerSchema = z.strictObject({
   operator: z.strictObject({ keystoreFile: z.string(), passphraseFile: z.string(), pqKeyFile: z.string() }),
   chain: chainSchema.extend({
@@ -95,19 +106,8 @@ export const relayerSchema = z.strictObject({
       error: '"s3" and "previousS3" must have different URLs',
     })
     .prefault({}),
-  /** Disputes false evidence of others, for a bond that the operator's account pays. Left out, the relayer disputes nothing. */
-  disputes: z
-    .strictObject({
-      /** The DisputeBond contract. */
-      contract: address,
-      /** Disputes that can be open at the same time. */
-      maxOpen: z.int().min(1).max(100).default(3),
-      /** How long a live source must contradict the evidence before it is disputed. */
-      confirmMs: milliseconds.default(600_000),
-      /** Between two looks at the evidence that others anchored. */
-      checkMs: milliseconds.default(60_000),
-    })
-    .optional(),
+  /** The relayer disputes false evidence of others also without these settings. Its account pays the bonds. */
+  disputes: disputesSchema.optional(),
   transactions: transactionsSchema.prefault({}),
   /** Who is told of alarms, and how. */
   alerts: channelsSchema.optional(),

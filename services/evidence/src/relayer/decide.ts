@@ -32,6 +32,8 @@ export interface DecideDeps {
   peersAgree?(pack: PackRecord): Promise<boolean>
   /** Why the operator does not sign this window. It is asked again here, since a restart may have changed the scope. */
   windowObjection?(report: PackReport, feed: FeedSpec): Promise<string | undefined>
+  /** Keeps the feed of a pack that is not accepted, in case others anchor it. */
+  rememberFeed?(feed: FeedSpec): void
   /** Shortest time between two looks at a pack that cannot be judged yet. */
   retryMs: number
   onStep: (step: DecideStep, aepId: Hex) => void
@@ -64,12 +66,14 @@ async function judge(deps: DecideDeps, pack: PackRecord): Promise<void> {
     await archive(deps, aepId)
     return
   }
-  const objection = await deps.windowObjection?.(pack.report, readDocument(files, 'claims.json').feed)
+  const { feed } = readDocument(files, 'claims.json')
+  const objection = await deps.windowObjection?.(pack.report, feed)
   if (objection !== undefined) {
     refuse(deps, pack, [{ check: 'window', mine: objection, theirs: '' }])
     return
   }
   const verdict = await evaluate(deps.evaluation, pack, files)
+  if (verdict.kind === 'differs' || verdict.kind === 'in-doubt') deps.rememberFeed?.(feed)
   if (verdict.kind === 'agrees') await accept(deps, pack, verdict.own)
   else if (verdict.kind === 'differs' && (await hasOwnSequence(deps, aepId, verdict))) await archive(deps, aepId)
   else if (verdict.kind === 'differs') refuse(deps, pack, verdict.differences)

@@ -109,15 +109,17 @@ const reportOf = (aepRoot: Hex, claims: Claims): PackReport => ({
 })
 
 /** A pack that no operator with this configuration will ever sign is not stored. */
-function requireOurs(
-  { catalogue, datasets, feeds, signedElsewhere }: IntakeDeps,
-  report: PackReport,
-  feed: FeedSpec,
-): void {
+function requireOurs(deps: IntakeDeps, report: PackReport, feed: FeedSpec): void {
+  const { feeds, signedElsewhere } = deps
   const { feedId, eql } = report
   if (signedElsewhere.has(feedId) || (feeds && !feeds.has(feedId)))
     throw inputError('foreign-feed', 'this operator does not attest this feed', { feedId })
   if (eql < 1) throw inputError('eql-too-low', 'evidence of unknown provenance is not anchored', { eql })
+  requireComputable(deps, feed)
+}
+
+/** @throws NexusError if this operator lacks the feed's code, or access to one of its datasets */
+export function requireComputable({ catalogue, datasets }: IntakeDeps, feed: FeedSpec): void {
   const model = catalogue.model(feed.model, feed.modelVersion)
   const source = catalogue.source(feed.source.adapter, feed.source.codeHash)
   for (const [what, theirs, mine] of [

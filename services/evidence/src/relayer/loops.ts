@@ -11,7 +11,8 @@ import { peersAgree } from './ask-peers.ts'
 import { MAX_BATCH_PACKS, nextBatch } from './batch.ts'
 import { completePacks } from './complete.ts'
 import { decide } from './decide.ts'
-import { createDisputes, type DisputeDeps } from './dispute.ts'
+import { openLedger } from './disputes/ledger.ts'
+import { createDisputeLoop } from './disputes/wiring.ts'
 import { type GatherDeps, gather } from './gather.ts'
 import { tryReceivePack } from './intake.ts'
 import { createLeader } from './lead.ts'
@@ -91,8 +92,8 @@ export function startLoops(parts: Parts): void {
   })
   if (config.publish) add('publish', config.packs.pullMs, publisherOf(parts, config.publish))
   if (config.chain.coverPools) add('collect', config.packs.pullMs, collectorOf(parts, config.chain.coverPools))
-  const { disputes } = config
-  if (disputes) add('dispute', disputes.checkMs, createDisputes(disputeDeps(parts, disputes)))
+  const disputes = createDisputeLoop(parts)
+  add('dispute', disputes.idleMs, disputes.step)
   add('pull', config.packs.pullMs, async () => {
     const isMore = await pullPacks({ clock, log, state, peers, receive: zip => tryReceivePack(intake, zip) })
     return isMore ? Math.min(config.packs.pullMs, CATCH_UP_MS) : undefined
@@ -125,29 +126,6 @@ function publisherOf(parts: Parts, settings: NonNullable<Parts['config']['publis
   const statement = async () => ({ name: statementPath(identity.operator), bytes: await parts.scope.statement() })
   const { clock, log } = identity
   return createPublisher({ clock, log, database, state, store, statement, proofs }, settings)
-}
-
-function disputeDeps(parts: Parts, settings: NonNullable<Parts['config']['disputes']>): DisputeDeps {
-  const { config, identity, chain, database, store, registry, sender, evaluation } = parts
-  const { clock, log, operator } = identity
-  const { contract, maxOpen, confirmMs } = settings
-  const isOurs = (feedId: Hex) =>
-    !config.signedElsewhere.includes(feedId) && (config.feeds === undefined || config.feeds.includes(feedId))
-  return {
-    clock,
-    log,
-    chain,
-    database,
-    store,
-    registry,
-    sender,
-    readings: evaluation.readings,
-    operator,
-    contract,
-    maxOpen,
-    confirmMs,
-    isOurs,
-  }
 }
 
 /** Packs that were signed and are not anchored wait for the chain. What else needs it looks by itself. */
@@ -220,6 +198,7 @@ async function decideOne(parts: Parts, received: PackRecord): Promise<void> {
       recovery,
       peersAgree: askPeers,
       windowObjection: parts.scope.windowObjection,
+      rememberFeed: openLedger(parts.database).rememberFeed,
       retryMs,
       onStep,
     },

@@ -93,6 +93,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
   const onStep = (step: RelayerStep, subject: string) => {
     instruments.steps.inc({ step })
     if (step === 'transaction-mined') loops.balance?.wake()
+    if (step === 'transaction-mined' && /^(approve|settle)-dispute:/.test(subject)) loops.dispute?.wake()
     deps.onStep?.(step, subject)
   }
   /** By name, for whoever wants one to run at once; they start last. */

@@ -43,6 +43,8 @@ export interface ScopeDeps {
 }
 
 export interface RelayerScope {
+  /** @throws NexusError `no-access` for a feed whose sources or marketplace pack the operator has not allowed */
+  requireAllowed(feedId: Hex, feed: FeedSpec): void
   /** @throws NexusError `no-access`, `window-not-allowed`, `over-budget`; `covers-unknown`, retryable */
   admit(report: PackReport, feed: FeedSpec): Promise<void>
   /** Why this window is not signed; undefined if it is. @throws NexusError `covers-unknown`, retryable */
@@ -100,12 +102,17 @@ export function openScope(deps: ScopeDeps): RelayerScope {
     throw inputError('over-budget', message, { maxPacksPerDay })
   }
 
+  function requireAllowed(feedId: Hex, feed: FeedSpec): void {
+    const [unlisted] =
+      config.scope?.catalogue === false ? feedObjections(scope, feedId, feed) : [packObjection(scope, feed)]
+    if (unlisted) throw inputError('no-access', objectionText(unlisted), { dataset: feed.source.dataset })
+  }
+
   return {
+    requireAllowed,
     async admit(report, feed) {
       if (registry.anchor(report.aepRoot)) return // it is only archived, which costs no gas
-      const [unlisted] =
-        config.scope?.catalogue === false ? feedObjections(scope, report.feedId, feed) : [packObjection(scope, feed)]
-      if (unlisted) throw inputError('no-access', objectionText(unlisted), { dataset: feed.source.dataset })
+      requireAllowed(report.feedId, feed)
       const sold = await soldCovers(report)
       const objection = await findObjection(report, feed, sold)
       if (objection) throw inputError('window-not-allowed', objectionText(objection), { feedId: report.feedId })

@@ -9,6 +9,7 @@ import type { RelayerConfig } from '../../config.ts'
 import { checkBuckets } from '../../s3/check.ts'
 import { withDatabaseCopy } from '../snapshot.ts'
 import { checkBalance, checkMembership } from './committee.ts'
+import { checkDisputes } from './disputes.ts'
 import { checkFiles } from './files.ts'
 import { checkPeers } from './peers.ts'
 import { checkSources, readPinnedUses } from './sources.ts'
@@ -23,7 +24,7 @@ export async function examine(config: RelayerConfig, shared?: SharedChecks): Pro
     ...(await checkFiles(config)),
     ...common.findings,
     ...(own ? await checkOperator(config, own, common) : []),
-    ...(await checkStore(config)),
+    ...(await checkStore(config, own, common)),
   ]
 }
 
@@ -47,11 +48,16 @@ async function checkOperator(config: RelayerConfig, own: Hex, { endpoint, commit
   ]
 }
 
-async function checkStore(config: RelayerConfig): Promise<Finding[]> {
+async function checkStore(
+  config: RelayerConfig,
+  own: Hex | undefined,
+  { endpoint, committee }: Examined,
+): Promise<Finding[]> {
   try {
-    return await withDatabaseCopy(config.databaseFile, async store =>
-      checkSources(config, store, await readPinnedUses(config, store)),
-    )
+    return await withDatabaseCopy(config.databaseFile, async store => [
+      ...(own && endpoint && committee !== undefined ? [await checkDisputes(config, endpoint, store, own)] : []),
+      ...checkSources(config, store, await readPinnedUses(config, store)),
+    ])
   } catch (error) {
     if (!(error instanceof NexusError)) throw error
     return [unknown('sources', error.message)]

@@ -1,0 +1,52 @@
+import { isFinal } from '@nexus/chain/states'
+import { formatUtcSeconds } from '@nexus/kit/time'
+import { createAlarmGroup } from '@nexus/runtime/alarm-group'
+import type { Log } from '@nexus/runtime/log'
+import type { Blocked } from './act.ts'
+import type { Lie } from './policy.ts'
+import type { WatchedAnchor } from './standing.ts'
+
+/** Each list has the most important first. */
+export interface Findings {
+  lies: readonly Lie[]
+  blocked: readonly Blocked[]
+  /** Open anchors that this operator can neither confirm nor refute. */
+  unchecked: readonly (WatchedAnchor & { reason: string })[]
+}
+
+export const NOTHING_FOUND: Findings = { lies: [], blocked: [], unchecked: [] }
+
+const byHand = ({ aepId, finalAt, isBrief }: WatchedAnchor): string =>
+  `before ${formatUtcSeconds(finalAt)}: nexus dispute ${isBrief ? 'hold' : 'open'} ${aepId} --reason TEXT`
+
+const askForRuling = ({ state, finalAt }: Lie): string =>
+  isFinal(state)
+    ? 'It is final already. Check your source, and tell the institutions'
+    : `Check your source, and ask the institutions for a ruling: without one, it is final at ${formatUtcSeconds(finalAt)}`
+
+/** @returns a function that replaces the alarms about anchored evidence */
+export function createDisputeAlarms(log: Log): (findings: Findings) => void {
+  const setLies = createAlarmGroup('false-evidence', log)
+  const setBlocked = createAlarmGroup('cannot-dispute', log)
+  const setUnchecked = createAlarmGroup('evidence-not-checked', log)
+  return ({ lies, blocked, unchecked }) => {
+    setLies(
+      lies.map(lie => ({
+        subject: lie.aepId,
+        message: `evidence ${lie.aepId} looks false: ${lie.reason}. ${askForRuling(lie)}`,
+      })),
+    )
+    setBlocked(
+      blocked.map(({ lie, obstacle }) => ({
+        subject: lie.aepId,
+        message: `this relayer cannot dispute evidence ${lie.aepId}: ${obstacle} Or use another account ${byHand(lie)}`,
+      })),
+    )
+    setUnchecked(
+      unchecked.map(anchor => ({
+        subject: anchor.aepId,
+        message: `this relayer cannot confirm evidence ${anchor.aepId}: ${anchor.reason}. If it is false, dispute it ${byHand(anchor)}`,
+      })),
+    )
+  }
+}

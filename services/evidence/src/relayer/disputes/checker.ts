@@ -1,0 +1,217 @@
+import type { Hex } from '@nexus/kit/canonical'
+import type { FeedSpec } from '@nexus/kit/feed'
+import { ReportFlag } from '@nexus/kit/report'
+import { type Chain, readChain } from '@nexus/runtime/chain'
+import type { Clock } from '@nexus/runtime/clock'
+import { errorFields, type Log } from '@nexus/runtime/log'
+import type { AnchorRecord, Registry } from '@nexus/runtime/registry'
+import type { Store } from '@nexus/runtime/sqlite'
+import { windowKey } from '@nexus/runtime/unpaid/events'
+import { SIGNED_SOURCE } from '../../aep/eql.ts'
+import { readDocument } from '../../aep/pack.ts'
+import { signersOf } from '../committee.ts'
+import type { Compute, OwnReading, OwnReadings } from '../own-reading.ts'
+import { withRecordsOf } from '../signed-records.ts'
+import { openState, type PackRecord } from '../state.ts'
+import type { AnyPackStore } from '../store.ts'
+import { compareAnchor, isLive } from './compare.ts'
+import { type Contradiction, openLedger } from './ledger.ts'
+
+export interface CheckerDeps {
+  clock: Clock
+  log: Log
+  chain: Chain
+  database: Store
+  store: Pick<AnyPackStore, 'files'>
+  registry: Pick<Registry, 'anchor' | 'configurationOf'>
+  readings: OwnReadings
+  operator: Hex
+  /** How long a live source must contradict the evidence. */
+  confirmMs: number
+  /** Whether this operator attests the feed. */
+  isOurs(feedId: Hex): boolean
+  /** Left out, it knows only the feeds of its packs, and serves them all. */
+  feeds?: {
+    /** Null if no such feed is published on chain. */
+    read(feedId: Hex): Promise<FeedSpec | null>
+    /** Whether this operator has the feed's code, and may read its sources. */
+    isServed(feedId: Hex, feed: FeedSpec): boolean
+    /** Whether its publisher says that it changes final data. */
+    isRevised(feed: FeedSpec): Promise<boolean>
+    /** Those that the configuration names. */
+    listed: readonly Hex[] | undefined
+    compute: Compute
+  }
+}
+
+/** Data that were obtained no later than this after an anchor are what its signers saw. */
+const SAME_EDITION_SECONDS = 3_600
+const MAX_PAUSE_MS = 600_000
+/** After this, a pass acts on what it has found. The other anchors come first in the next one. */
+const MAX_PASS_MS = 30_000
+
+interface Attempts {
+  firstAtMs: number
+  nextAtMs: number
+  anchoredAt?: number
+  /** Why the last one gave no result. */
+  failure?: string | undefined
+}
+
+/** Compares anchors with this operator's own data, until it agrees with them or is told to forget them. */
+export function createChecker(deps: CheckerDeps) {
+  const { clock, log, chain, database, store, registry, feeds } = deps
+  const [ledger, state] = [openLedger(database), openState(database)]
+  const forgotten = new Set<Hex>()
+  const attempts = new Map<Hex, Attempts>()
+
+  function forget(aepId: Hex): void {
+    forgotten.add(aepId)
+    attempts.delete(aepId)
+  }
+
+  function agree(aepId: Hex): void {
+    ledger.agree(aepId)
+    attempts.delete(aepId)
+  }
+
+  /** The pack of an anchor, unless the report misstates it. */
+  function findPack(anchor: AnchorRecord): PackRecord | undefined {
+    const pack = state.pack(anchor.aepId)
+    if (!pack || anchor.provisional !== ((pack.report.flags & ReportFlag.provisional) !== 0)) return undefined
+    const fields = ['feedId', 'from', 'to', 'sequence', 'value', 'eql'] as const
+    return fields.every(field => pack.report[field] === anchor[field]) ? pack : undefined
+  }
+
+  /** A report has only a quorum's signatures, so it can lack that of an operator who accepted its pack. */
+  function hasAccepted(anchor: AnchorRecord): boolean {
+    const configuration = registry.configurationOf(anchor.configVersion)
+    if (configuration && signersOf(configuration, anchor.signers).includes(deps.operator)) return true
+    return findPack(anchor)?.state === 'accepted'
+  }
+
+  async function readFeedFromPacks(feedId: Hex): Promise<FeedSpec | undefined> {
+    const packs = database.all<{ aep_id: Hex }>(
+      `SELECT aep_id FROM packs WHERE feed_id = ? AND state != 'refused' ORDER BY position DESC LIMIT 4`,
+      feedId,
+    )
+    for (const { aep_id } of packs) {
+      const files = await store.files(aep_id)
+      if (files) return readDocument(files, 'claims.json').feed
+    }
+    return undefined
+  }
+
+  /** Liars may show nobody their pack, and a feed need not be published. So either place serves, even if the other fails. */
+  async function findFeed(feedId: Hex): Promise<FeedSpec | undefined> {
+    let failure: unknown
+    for (const read of [ledger.feed, feeds?.read, readFeedFromPacks])
+      try {
+        const feed = await read?.(feedId)
+        if (feed) return feed
+      } catch (error) {
+        failure = error
+      }
+    if (failure) throw failure
+    return undefined
+  }
+
+  /** The owner of a station may have shown the signers readings that it keeps from us. */
+  async function addSignedRecords({ aepId, from, to }: AnchorRecord, feed: FeedSpec, own: OwnReading) {
+    if (!feeds || feed.source.adapter !== SIGNED_SOURCE) return own
+    try {
+      const files = await store.files(aepId)
+      return files ? (await withRecordsOf(files, { own, compute: feeds.compute, feed, window: { from, to } })).own : own
+    } catch (error) {
+      log.warn({ aepId, ...errorFields(error) }, 'the records of an anchored pack cannot be read: own records count')
+      return own
+    }
+  }
+
+  /** Signers who hide or misstate their pack do not get this benefit of the doubt. */
+  async function isRevisable(anchor: AnchorRecord, feed: FeedSpec): Promise<boolean> {
+    return findPack(anchor)?.state === 'archived' && (anchor.provisional || (await feeds?.isRevised(feed)) === true)
+  }
+
+  async function judge(anchor: AnchorRecord, attempt: Attempts, feed: FeedSpec, own: OwnReading, now: number) {
+    const { aepId, value, provisional } = anchor
+    const blockNumber = BigInt(anchor.blockNumber)
+    attempt.anchoredAt ??= Number((await readChain(() => chain.client.getBlock({ blockNumber }))).timestamp)
+    const { anchoredAt } = attempt
+    const found = compareAnchor(feed, { value, provisional, anchoredAt }, await addSignedRecords(anchor, feed, own))
+    attempt.failure = found.kind === 'unknown' ? found.reason : undefined
+    if (found.kind === 'agrees') return agree(aepId)
+    if (found.kind === 'unknown') return
+    const retrievedAt = Math.max(...own.inputs.map(input => Date.parse(input.retrievedAt) / 1_000))
+    const { dataAt = Math.min(now, retrievedAt), sinceMs = clock.nowMs() } = ledger.contradiction(aepId) ?? {}
+    const confirmAtMs = sinceMs + (isLive(own) ? deps.confirmMs : 0)
+    let verdict: Contradiction['verdict'] = 'suspected'
+    if (found.kind === 'differs') {
+      if (dataAt > anchoredAt + SAME_EDITION_SECONDS && (await isRevisable(anchor, feed))) verdict = 'revised'
+      else if (clock.nowMs() >= confirmAtMs) verdict = 'false'
+      else attempt.nextAtMs = Math.min(attempt.nextAtMs, confirmAtMs)
+    }
+    ledger.contradict(aepId, { reason: found.reason, dataAt, sinceMs, verdict })
+  }
+
+  /** All copies and revisions of a window share one request to the source. */
+  async function checkWindow(anchors: readonly AnchorRecord[], now: number): Promise<void> {
+    let specification: Promise<FeedSpec | undefined> | undefined
+    let reading: Promise<OwnReading> | undefined
+    for (const anchor of anchors) {
+      const { aepId, feedId, from, to } = anchor
+      const nowMs = clock.nowMs()
+      const attempt = attempts.get(aepId) ?? { firstAtMs: nowMs, nextAtMs: nowMs }
+      attempt.nextAtMs = nowMs + Math.min(MAX_PAUSE_MS, (nowMs - attempt.firstAtMs) / 2)
+      attempts.set(aepId, attempt)
+      try {
+        specification ??= findFeed(feedId)
+        const feed = await specification
+        // Such as the feeds of payment committees. No cover pays on them, but a pack may still come.
+        if (!feed)
+          attempt.failure = feeds?.listed?.includes(feedId)
+            ? 'its feed is not published, and no pack of it is here'
+            : undefined
+        else if (feeds?.isServed(feedId, feed) === false) forget(aepId)
+        else {
+          reading ??= deps.readings.of(feed, { from, to }, 0)
+          await judge(anchor, attempt, feed, await reading, now)
+        }
+      } catch (error) {
+        // Strangers write feeds, so even one that breaks its model must not stop the others.
+        attempt.failure = errorFields(error).error
+      }
+      if (attempt.failure) log.info({ aepId, feedId, why: attempt.failure }, 'anchored evidence cannot be checked yet')
+    }
+  }
+
+  return {
+    forget,
+    contradiction: ledger.contradiction,
+    failure: (aepId: Hex) => (attempts.has(aepId) ? attempts.get(aepId)?.failure : 'others are checked first'),
+    wasTried: (aepId: Hex) => attempts.has(aepId),
+    /** The anchors that this operator has not agreed with, oldest first. It needs no request. */
+    listUnconfirmed: (): AnchorRecord[] =>
+      database.atomically(() =>
+        ledger.unconfirmed().flatMap(aepId => {
+          const anchor = forgotten.has(aepId) ? undefined : registry.anchor(aepId)
+          if (!anchor) return []
+          if (hasAccepted(anchor)) agree(aepId)
+          else if (deps.isOurs(anchor.feedId)) return anchor
+          return []
+        }),
+      ),
+    /** Checks those that are due: new ones in the given order, then those that have waited longest. @returns whether any was */
+    async check(anchors: readonly AnchorRecord[], now: number, signal?: AbortSignal): Promise<boolean> {
+      const startedAtMs = clock.nowMs()
+      const dueAtMs = ({ aepId }: AnchorRecord) => attempts.get(aepId)?.nextAtMs ?? 0
+      const due = anchors.filter(anchor => dueAtMs(anchor) <= startedAtMs).sort((a, b) => dueAtMs(a) - dueAtMs(b))
+      for (const window of Map.groupBy(due, windowKey).values()) {
+        signal?.throwIfAborted()
+        await checkWindow(window, now)
+        if (clock.nowMs() - startedAtMs > MAX_PASS_MS) break
+      }
+      return due.length > 0
+    },
+  }
+}

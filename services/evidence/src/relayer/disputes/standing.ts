@@ -1,0 +1,48 @@
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { anchorStateOf } from '@nexus/chain/states'
+import type { Hex } from '@nexus/kit/canonical'
+import type { Chain, Head } from '@nexus/runtime/chain'
+import { readMulticall } from '@nexus/runtime/multicall'
+import type { AnchorRecord, AnchorState } from '@nexus/runtime/registry'
+
+/** Bits of `AnchorFlags`. */
+const [UPHELD, EXTENDED, BRIEF] = [8, 32, 64]
+
+/** Where an anchor stands in the registry. */
+export interface Standing {
+  state: AnchorState
+  finalAt: number
+  /** Its dispute ends before institutions can rule, unless it is extended. */
+  isBrief: boolean
+  /** A ruling upheld it, or it is void. */
+  isDecided: boolean
+}
+export type WatchedAnchor = AnchorRecord & Standing
+
+/** Leaves out anchors whose block the endpoint has not reached. */
+export async function readStandings(
+  chain: Chain,
+  head: Head,
+  registry: Hex,
+  anchors: readonly AnchorRecord[],
+): Promise<WatchedAnchor[]> {
+  const calls = anchors.map(({ aepId }) => ({
+    address: registry,
+    abi: evidenceRegistryAbi,
+    functionName: 'anchorOf',
+    args: [aepId],
+  }))
+  const answers = await readMulticall<[{ finalAt: number; flags: number }, number]>(chain, head, calls)
+  return anchors.flatMap((anchor, n) => {
+    const answer = answers[n]
+    if (!answer) return []
+    const [{ finalAt, flags }, state] = [answer[0], anchorStateOf(answer[1])]
+    return {
+      ...anchor,
+      state,
+      finalAt,
+      isBrief: state === 'disputed' && (flags & (BRIEF | EXTENDED)) === BRIEF,
+      isDecided: state === 'void' || (flags & UPHELD) !== 0,
+    }
+  })
+}

@@ -1,0 +1,107 @@
+import type { Hex } from '@nexus/kit/canonical'
+import { NexusError, tryAgainError } from '@nexus/kit/errors'
+import type { FeedSpec } from '@nexus/kit/feed'
+import { headOf, revertDataOf } from '@nexus/runtime/chain'
+import type { LoopOptions } from '@nexus/runtime/loop'
+import type { AnchorRecord } from '@nexus/runtime/registry'
+import { toFunctionSelector } from 'viem'
+import { publishedFeeds, type ReadFeed, storedFeeds } from '../../observatory/published-feeds.ts'
+import { revisingService } from '../../packs/revisions.ts'
+import { paysOn } from '../../scope/rules.ts'
+import { disputesSchema } from '../config.ts'
+import { watchAnchors } from '../dispute.ts'
+import { requireComputable } from '../intake.ts'
+import type { Parts } from '../parts.ts'
+import { type Contracts, openContracts } from './contracts.ts'
+
+const UNKNOWN_FEED = toFunctionSelector('Terms_UnknownFeed(bytes32)')
+/** The search for the dispute contract can be long, so it does not wait for a lie. */
+const SEARCH_EVERY_MS = 86_400_000
+
+/** The relayer's loop for disputes. It needs no setting. */
+export function createDisputeLoop(parts: Parts): Pick<LoopOptions, 'idleMs' | 'step'> {
+  const { config, identity, chain, database, store, registry, sender, evaluation } = parts
+  const { clock, log, operator, life } = identity
+  const { contract, maxOpen, confirmMs, checkMs } = config.disputes ?? disputesSchema.parse({})
+  const { registry: address, fromBlock } = config.chain
+  const contracts = openContracts(chain, database, { registry: address, fromBlock, preferred: contract })
+  const watch = watchAnchors({
+    clock,
+    log,
+    chain,
+    database,
+    store,
+    registry,
+    sender,
+    readings: evaluation.readings,
+    operator,
+    contracts,
+    maxOpen,
+    confirmMs,
+    isOurs: feedId => !config.signedElsewhere.includes(feedId) && (config.feeds?.includes(feedId) ?? true),
+    feeds: {
+      read: createFeedReader(parts, contracts),
+      isServed: (feedId, feed) => isServed(parts, feedId, feed),
+      isRevised: async feed => (await revisingService(evaluation.catalogue, feed)) !== null,
+      listed: config.feeds,
+      compute: evaluation.compute,
+    },
+    rank: anchors => rankBySumInsured(parts, anchors),
+  })
+  life.add('alarms of disputes', async () => watch.clearAlarms())
+  let searchAtMs = 0
+  return {
+    idleMs: checkMs,
+    async step(signal) {
+      const head = registry.head()
+      if (!head) return Math.min(checkMs, config.chain.pollMs)
+      await watch.step(signal)
+      if (clock.nowMs() < searchAtMs) return undefined
+      await contracts.findDisputeBond(head)
+      searchAtMs = clock.nowMs() + SEARCH_EVERY_MS
+      return undefined
+    },
+  }
+}
+
+function createFeedReader({ chain, config }: Parts, contracts: Contracts): ReadFeed {
+  const { coverPools } = config.chain
+  const findStore = async () => {
+    const termsStore = await contracts.findTermsStore(await headOf(chain))
+    if (termsStore) return termsStore
+    throw tryAgainError('feed-unavailable', 'published feeds cannot be found: set chain.coverPools')
+  }
+  const read = coverPools ? publishedFeeds(chain, coverPools) : storedFeeds(chain, findStore)
+  return feedId =>
+    read(feedId).catch((error: unknown) => {
+      if (revertDataOf(error)?.startsWith(UNKNOWN_FEED)) return null
+      throw error
+    })
+}
+
+/** The same rules as for signing: an anchor must not make the relayer read a host that its operator has not allowed. */
+function isServed({ intake, scope }: Parts, feedId: Hex, feed: FeedSpec): boolean {
+  try {
+    requireComputable(intake, feed)
+    scope.requireAllowed(feedId, feed)
+    return true
+  } catch (error) {
+    if (error instanceof NexusError) return false
+    throw error
+  }
+}
+
+/** Lies that pay nothing must not take the time and the bonds from one that pays. */
+async function rankBySumInsured({ config, registry, unpaid }: Parts, anchors: AnchorRecord[]): Promise<AnchorRecord[]> {
+  const head = registry.head()
+  // Without a list of covers, only the order suffers, and `/ready` says so.
+  const sold = head ? await unpaid.sold(head, 0).catch(() => []) : []
+  const listed = sold.filter(({ pool }) => !pool || (config.chain.assets?.includes(pool.asset) ?? true))
+  const byFeed = Map.groupBy(listed, ({ feedId }) => feedId)
+  const ranked = anchors.map(anchor => {
+    const covers = (byFeed.get(anchor.feedId) ?? []).filter(cover => paysOn(cover, anchor))
+    // Covers of the earlier books state no sum.
+    return { anchor, assets: covers.reduce((sum, { soldAssets }) => sum + (soldAssets || 1n), 0n) }
+  })
+  return ranked.sort((a, b) => Number(b.assets - a.assets)).map(({ anchor }) => anchor)
+}
