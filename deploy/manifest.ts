@@ -7,7 +7,7 @@ type SuiteAddresses = Omit<Manifest, 'chainId' | 'genesis' | 'deployedAtBlock' |
 }
 
 /** A chain gets these when the powers are handed over. */
-const isLater = (place: string): boolean => /^(disputeBond$|governance\.)/.test(place)
+const isLater = (place: string): boolean => place.startsWith('governance.')
 
 /** `nexus deploy` leaves these out even where it deploys the other frozen contracts. */
 export const earlierContracts: readonly string[] = ['NipRegistry', 'CharterRegistry']

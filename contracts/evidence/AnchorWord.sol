@@ -12,7 +12,7 @@ type AnchorWord is uint256;
 using AnchorWordLib for AnchorWord global;
 
 /// @notice Reads and writes an AnchorWord, and says in which state it is at a time.
-/// @dev While disputed, `finalAt` is when the dispute ends by itself; so every state follows from the word and the clock.
+/// @dev While disputed, `finalAt` is when the dispute ends by itself. The registry adds what holds do to it.
 library AnchorWordLib {
     uint256 private constant FLAGS_SHIFT = 64;
     uint256 private constant FINAL_AT_SHIFT = 24;
@@ -104,6 +104,11 @@ library AnchorWordLib {
         return (AnchorWord.unwrap(self) >> 80) & type(uint32).max;
     }
 
+    /// @notice Its `finalAt`.
+    function openUntil(AnchorWord self) internal pure returns (uint40) {
+        return uint40(AnchorWord.unwrap(self) >> FINAL_AT_SHIFT);
+    }
+
     function feedIndex(AnchorWord self) internal pure returns (uint256) {
         return AnchorWord.unwrap(self) & type(uint24).max;
     }
@@ -129,7 +134,7 @@ library AnchorWordLib {
         if (self.isNone()) return AnchorState.None;
         if (self.has(AnchorFlags.VOID)) return AnchorState.Void;
         if (self.has(AnchorFlags.UPHELD)) return AnchorState.Upheld;
-        bool open = timestamp < uint40(AnchorWord.unwrap(self) >> FINAL_AT_SHIFT);
+        bool open = timestamp < self.openUntil();
         if (self.has(AnchorFlags.DISPUTED)) return open ? AnchorState.Disputed : AnchorState.Upheld;
         return open ? AnchorState.Anchored : AnchorState.Final;
     }

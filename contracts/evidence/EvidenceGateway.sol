@@ -15,7 +15,7 @@ contract EvidenceGateway is IEvidenceGateway {
     uint256 private constant CALL_GAS = 20_000;
 
     IEvidenceRegistry public immutable registry;
-    /// @notice 0 on a network whose bonds record no false evidence.
+    /// @notice For registries of earlier releases, which do not void false evidence. Otherwise it can be 0.
     IFalseEvidence public immutable bonds;
 
     mapping(address recipient => mapping(FeedId => Subscription)) private _subscriptions;

@@ -2,17 +2,22 @@
 pragma solidity ^0.8.35;
 
 import {AccessManaged} from "@openzeppelin/contracts/access/manager/AccessManaged.sol";
+import {IAccessManager} from "@openzeppelin/contracts/access/manager/IAccessManager.sol";
 import {EIP712} from "@openzeppelin/contracts/utils/cryptography/EIP712.sol";
 
 import {AnchorWord, AnchorWordLib} from "./AnchorWord.sol";
 import {IBriefDisputes} from "./IBriefDisputes.sol";
+import {CommitteeHold, IEvidenceHolds, Timeline} from "./IEvidenceHolds.sol";
 import {AepId, Anchor, AnchorFlags, AnchorState, FeedId, IEvidenceRegistry} from "./IEvidenceRegistry.sol";
 import {MerkleProof9162} from "./MerkleProof9162.sol";
 import {OracleCommittee} from "./OracleCommittee.sol";
+import {WindowHold, WindowHolds} from "./WindowHolds.sol";
 
 /// @title Registry of anchored evidence
 /// @dev Immutable, holds nothing, calls nobody but precompiles (and its authority, for restricted functions).
-contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, OracleCommittee, EIP712 {
+contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, OracleCommittee, EIP712 {
+    using WindowHolds for WindowHold[];
+
     uint40 private constant DISPUTE_SECONDS = 14 days;
     uint40 private constant MIN_CHALLENGE_SECONDS = 1 hours;
     uint40 private constant MAX_CHALLENGE_SECONDS = 30 days;
@@ -26,12 +31,25 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, OracleCommittee,
 
     /// @dev The reason for voiding a report that contradicts its pack.
     bytes32 private constant MISSTATED = keccak256("The report contradicts its evidence pack.");
+    bytes32 private constant PROVED_FALSE = keccak256("The evidence was proved false.");
 
     /// @dev A word whose place is computed once, to be read and then written.
     struct Cell {
         AnchorWord word;
     }
 
+    /// @dev What a word has no room for. It is stored once a pack is disputed or voided; until then it follows from the word.
+    struct Record {
+        // 5 + 5 + 5 + 4 + 4 bytes
+        uint40 anchoredAt;
+        uint40 disputedAt;
+        uint40 voidedAt;
+        uint32 configVersion;
+        uint32 holdIndex; // of its dispute, among the holds of its window
+    }
+
+    /// @inheritdoc IEvidenceHolds
+    uint40 public immutable holdSeconds = DISPUTE_SECONDS;
     /// @inheritdoc IBriefDisputes
     uint40 public immutable briefSeconds = 4 days;
     /// @inheritdoc IEvidenceRegistry
@@ -50,6 +68,17 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, OracleCommittee,
     /// @dev Windows of feeds of which a report was voided at once.
     mapping(uint256 window => bool) private _hasVoided;
     uint24 private _feedCount;
+    /// @dev No hold or proof reaches a pack that was anchored after this time. So most reads cost only this slot more.
+    uint40 private _contestedUntil;
+    /// @inheritdoc IEvidenceHolds
+    uint32 public falseCount;
+    mapping(AepId aepId => Record) private _records;
+    /// @dev The root of a feed's latest anchor, if that was disputed. Anchoring does not pay for keeping it.
+    mapping(FeedId feedId => AepId) private _latestDisputed;
+    mapping(uint256 window => mapping(uint32 configVersion => WindowHold[])) private _windowHolds;
+    mapping(uint32 configVersion => CommitteeHold[]) private _committeeHolds;
+    /// @inheritdoc IEvidenceHolds
+    mapping(uint32 configVersion => uint40) public discreditedAt;
 
     constructor(
         address authority,
@@ -105,12 +134,10 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, OracleCommittee,
     /// @inheritdoc IEvidenceRegistry
     function rule(AepId aepId, bool upheld, bytes32 reasonHash) external restricted {
         AnchorWord word = _disputed(aepId);
-        if (upheld) {
-            _replace(aepId, word, word.with(AnchorFlags.UPHELD).withFinalAt(uint40(block.timestamp)));
-            emit AepUpheld(aepId, _msgSender(), reasonHash);
-        } else {
-            _void(aepId, word, reasonHash);
-        }
+        if (!upheld) return _void(aepId, reasonHash);
+        _replace(aepId, word.with(AnchorFlags.UPHELD).withFinalAt(uint40(block.timestamp)));
+        emit AepUpheld(aepId, _msgSender(), reasonHash);
+        _leaveHold(aepId, word);
     }
 
     /// @inheritdoc IEvidenceRegistry
@@ -120,7 +147,7 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, OracleCommittee,
         uint256 window = word.windowOfFeed();
         if (_hasVoided[window]) revert Evidence_SignedAgain(aepId);
         _hasVoided[window] = true;
-        _void(aepId, word, reasonHash);
+        _void(aepId, reasonHash);
     }
 
     /// @inheritdoc IEvidenceRegistry
@@ -128,9 +155,9 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, OracleCommittee,
         AnchorWord word = _anchors[aepId].word;
         isAnchored =
             word.isReport(uint256(header)) && FeedId.unwrap(_feeds[uint24(word.feedIndex())]) == FeedId.unwrap(feedId);
-        AnchorState state = word.stateAt(block.timestamp);
+        (, AnchorState state) = _resolve(aepId, word);
         bool isOpen = state == AnchorState.Anchored || state == AnchorState.Disputed;
-        if (isAnchored && isOpen) _void(aepId, word, MISSTATED);
+        if (isAnchored && isOpen) _void(aepId, MISSTATED);
     }
 
     /// @inheritdoc IEvidenceRegistry
@@ -141,6 +168,47 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, OracleCommittee,
     /// @inheritdoc IBriefDisputes
     function holdDispute(AepId aepId, bytes32 reasonHash) external restricted {
         _extend(aepId, reasonHash);
+    }
+
+    /// @inheritdoc IEvidenceHolds
+    /// @dev INV-EV-24
+    function holdCommittee(uint32 configVersion, address operator) external restricted {
+        (CommitteeHold[] storage holds, uint256 index) = _findHold(configVersion, operator);
+        if (index != holds.length) revert Evidence_AlreadyHeld(configVersion, operator);
+        uint40 heldFrom = uint40(block.timestamp);
+        uint40 heldUntil = heldFrom + holdSeconds;
+        holds.push(CommitteeHold({operator: operator, heldFrom: heldFrom, heldUntil: heldUntil}));
+        _contestUntil(heldUntil);
+        emit CommitteeHeld(configVersion, operator, heldFrom, heldUntil);
+    }
+
+    /// @inheritdoc IEvidenceHolds
+    function liftHold(uint32 configVersion, address operator) external restricted {
+        (CommitteeHold[] storage holds, uint256 index) = _findHold(configVersion, operator);
+        if (index == holds.length) revert Evidence_NotHeld(configVersion, operator);
+        CommitteeHold storage hold = holds[index];
+        if (block.timestamp >= hold.heldUntil) return;
+        hold.heldUntil = uint40(block.timestamp);
+        emit CommitteeHeld(configVersion, operator, hold.heldFrom, hold.heldUntil);
+    }
+
+    /// @inheritdoc IEvidenceHolds
+    function markFalse(AepId aepId) external {
+        _requireProver();
+        AnchorWord word = _anchors[aepId].word;
+        if (word.has(AnchorFlags.PROVED_FALSE)) return;
+        if (!word.has(AnchorFlags.VOID)) _void(aepId, PROVED_FALSE);
+        _replace(aepId, _anchors[aepId].word.with(AnchorFlags.PROVED_FALSE));
+        uint32 configVersion = _records[aepId].configVersion;
+        ++falseCount;
+        emit AepMarkedFalse(aepId, configVersion);
+        _discredit(configVersion);
+    }
+
+    /// @inheritdoc IEvidenceHolds
+    function discredit(uint32 configVersion) external {
+        _requireProver();
+        if (configVersion <= currentConfigVersion()) _discredit(configVersion);
     }
 
     /// @inheritdoc IEvidenceRegistry
@@ -157,8 +225,27 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, OracleCommittee,
     }
 
     /// @inheritdoc IEvidenceRegistry
-    function stateOf(AepId aepId) external view returns (AnchorState) {
-        return _anchors[aepId].word.stateAt(block.timestamp);
+    function stateOf(AepId aepId) external view returns (AnchorState state) {
+        (, state) = _resolve(aepId, _anchors[aepId].word);
+    }
+
+    /// @inheritdoc IEvidenceHolds
+    function timeline(AepId aepId) external view returns (Timeline memory) {
+        (, AnchorState state) = _known(aepId);
+        Record memory record = _readRecord(aepId, _anchors[aepId].word);
+        if (state == AnchorState.Void && record.voidedAt == 0) record.voidedAt = discreditedAt[record.configVersion];
+        return
+            Timeline({
+                anchoredAt: record.anchoredAt,
+                disputedAt: record.disputedAt,
+                voidedAt: record.voidedAt,
+                configVersion: record.configVersion
+            });
+    }
+
+    /// @inheritdoc IEvidenceHolds
+    function committeeHolds(uint32 configVersion) external view returns (CommitteeHold[] memory) {
+        return _committeeHolds[configVersion];
     }
 
     /// @inheritdoc IEvidenceRegistry
@@ -177,7 +264,9 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, OracleCommittee,
     function latestOf(FeedId feedId) external view returns (Anchor memory, AnchorState) {
         AnchorWord word = _latest[feedId].word.uncapped();
         if (word.isNone()) revert Evidence_UnknownFeed(feedId);
-        return (word.unpack(), word.stateAt(block.timestamp));
+        AnchorState state;
+        (word, state) = _resolve(word.has(AnchorFlags.DISPUTED) ? _latestDisputed[feedId] : AepId.wrap(0), word);
+        return (word.unpack(), state);
     }
 
     /// @inheritdoc IEvidenceRegistry
@@ -238,6 +327,7 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, OracleCommittee,
             sound := and(lt(and(shr(152, head), 0xffffffffff), to), iszero(gt(to, timestamp())))
             sound := and(sound, iszero(and(head, shl(64, STATE_FLAGS))))
             sound := and(sound, and(lt(0, and(head, EQL_BYTE)), lt(0, aepId)))
+            sound := and(sound, iszero(gt(and(shr(80, head), 0xffffffff), timestamp()))) // INV-EV-26
         }
     }
 
@@ -248,6 +338,8 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, OracleCommittee,
         if (from >= to) revert Evidence_EmptyWindow(from, to);
         if (to > block.timestamp) revert Evidence_WindowNotOver(to, block.timestamp);
         if (eql == 0) revert Evidence_EqlOutOfRange(eql);
+        uint256 sequence = AnchorWord.wrap(head).sequence();
+        if (sequence > block.timestamp) revert Evidence_SequenceTooHigh(sequence, block.timestamp);
         revert Evidence_ReservedFlags(flags);
     }
 
@@ -255,6 +347,16 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, OracleCommittee,
         if (word.eql() > 4) revert Evidence_EqlOutOfRange(word.eql());
         if (!word.isAbove(latest)) revert Evidence_SequenceNotAbove(word.sequence(), latest.sequence());
         revert Evidence_EqlAboveCap(word.eql(), latest.cap());
+    }
+
+    /// @dev As `restricted`, but the right to call `voidMisstated` is enough: with the roles of an earlier release, every proof would revert.
+    function _requireProver() private {
+        (bool mayVoid, ) = IAccessManager(authority()).canCall(
+            _msgSender(),
+            address(this),
+            this.voidMisstated.selector
+        );
+        if (!mayVoid) _checkCanCall(_msgSender(), _msgData());
     }
 
     function _openFeed(FeedId feedId) private returns (uint24 feedIndex) {
@@ -266,47 +368,154 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, OracleCommittee,
     function _known(AepId aepId) private view returns (AnchorWord word, AnchorState state) {
         word = _anchors[aepId].word;
         if (word.isNone()) revert Evidence_UnknownAep(aepId);
-        state = word.stateAt(block.timestamp);
+        return _resolve(aepId, word);
     }
 
+    /// @dev The one answer: a stored word with the `finalAt` that holds give it, and its state. INV-EV-2, INV-EV-25.
+    /// @param aepId read only if the word is disputed
+    function _resolve(AepId aepId, AnchorWord word) private view returns (AnchorWord, AnchorState) {
+        bool isUntouched = !word.has(AnchorFlags.DISPUTED) && word.openUntil() > _contestedUntil + challengeSeconds;
+        if (isUntouched || word.isNone() || word.has(AnchorFlags.VOID | AnchorFlags.UPHELD))
+            return (word, word.stateAt(block.timestamp));
+        Record memory record = _readRecord(aepId, word);
+        word = word.withFinalAt(_heldUntil(word, record));
+        uint40 voidedAt = discreditedAt[record.configVersion];
+        bool isVoid = record.anchoredAt <= voidedAt && voidedAt < word.openUntil();
+        return (word, isVoid ? AnchorState.Void : word.stateAt(block.timestamp));
+    }
+
+    /// @dev A hold reaches a pack that is not final when it begins. The holds of a committee are in the order of their starts, so one
+    /// pass finds all that do. It has one for each operator at most.
+    function _heldUntil(AnchorWord word, Record memory record) private view returns (uint40 finalAt) {
+        WindowHold[] storage windowHolds = _windowHolds[word.windowOfFeed()][record.configVersion];
+        // a disputed pack needs no further time to be disputed
+        finalAt =
+            word.has(AnchorFlags.DISPUTED)
+                ? windowHolds[record.holdIndex].heldUntil
+                : windowHolds.postpone(word.openUntil(), challengeSeconds);
+        CommitteeHold[] storage holds = _committeeHolds[record.configVersion];
+        for (uint256 i = 0; i < holds.length; ++i) {
+            uint40 openUntil = holds[i].heldUntil + challengeSeconds;
+            if (holds[i].heldFrom < finalAt && finalAt < openUntil)
+                finalAt = windowHolds.postpone(openUntil, challengeSeconds);
+        }
+    }
+
+    /// @param word as it is stored
+    function _readRecord(AepId aepId, AnchorWord word) private view returns (Record memory record) {
+        if (word.has(AnchorFlags.DISPUTED | AnchorFlags.VOID)) return _records[aepId];
+        record.anchoredAt = word.openUntil() - challengeSeconds;
+        record.configVersion = _configVersionAt(record.anchoredAt);
+    }
+
+    /// @return word as it is stored: its `finalAt` is the timeout of its own dispute
     function _disputed(AepId aepId) private view returns (AnchorWord word) {
-        AnchorState state;
-        (word, state) = _known(aepId);
+        (, AnchorState state) = _known(aepId);
         if (state != AnchorState.Disputed) revert Evidence_NotDisputed(aepId, state);
+        word = _anchors[aepId].word;
+    }
+
+    /// @return holds of the committee
+    /// @return index of the operator's hold, or their number if it has none
+    function _findHold(
+        uint32 configVersion,
+        address operator
+    ) private view returns (CommitteeHold[] storage holds, uint256 index) {
+        if (discreditedAt[configVersion] != 0) revert Evidence_Discredited(configVersion);
+        holds = _committeeHolds[configVersion];
+        while (index < holds.length && holds[index].operator != operator) ++index;
     }
 
     function _dispute(AepId aepId, bytes32 reasonHash, uint40 disputeSeconds, uint8 flags) private {
-        (AnchorWord word, AnchorState state) = _known(aepId);
+        (, AnchorState state) = _known(aepId);
+        AnchorWord word = _anchors[aepId].word;
         // of the flags that only the registry sets, every anchor that was ever disputed keeps this one
         if (word.has(AnchorFlags.DISPUTED)) revert Evidence_AlreadyDisputed(aepId);
         if (state != AnchorState.Anchored) revert Evidence_NotDisputable(aepId, state);
-        uint40 upheldAt = uint40(block.timestamp) + disputeSeconds;
-        _replace(aepId, word, word.with(flags).withFinalAt(upheldAt));
+        _storeRecord(aepId).disputedAt = uint40(block.timestamp);
+        uint40 upheldAt = _later(uint40(block.timestamp) + disputeSeconds, word.openUntil()); // INV-EV-23
+        _replace(aepId, word.with(flags).withFinalAt(upheldAt));
         emit AepDisputed(aepId, _msgSender(), reasonHash, upheldAt);
+        _joinHold(aepId, word, upheldAt);
     }
 
     function _extend(AepId aepId, bytes32 reasonHash) private {
         AnchorWord word = _disputed(aepId);
-        uint40 upheldAt = word.unpack().finalAt;
-        if (word.has(AnchorFlags.EXTENDED)) revert Evidence_AlreadyExtended(aepId, upheldAt);
-        upheldAt += DISPUTE_SECONDS;
-        _replace(aepId, word, word.with(AnchorFlags.EXTENDED).withFinalAt(upheldAt));
+        if (word.has(AnchorFlags.EXTENDED)) revert Evidence_AlreadyExtended(aepId, word.openUntil());
+        // a hold may have kept the dispute open beyond its own timeout
+        uint40 upheldAt = _later(uint40(block.timestamp), word.openUntil()) + DISPUTE_SECONDS;
+        _replace(aepId, word.with(AnchorFlags.EXTENDED).withFinalAt(upheldAt));
         emit DisputeExtended(aepId, _msgSender(), reasonHash, upheldAt);
+        Record storage record = _records[aepId];
+        uint32 holdIndex = record.holdIndex;
+        _joinHold(aepId, word, upheldAt);
+        _windowHolds[word.windowOfFeed()][record.configVersion].removeDispute(holdIndex);
     }
 
-    function _void(AepId aepId, AnchorWord word, bytes32 reasonHash) private {
-        _replace(aepId, word, word.with(AnchorFlags.VOID));
+    /// @dev Stores the `finalAt` that the pack has now, so that no later hold changes it.
+    function _void(AepId aepId, bytes32 reasonHash) private {
+        (AnchorWord word, AnchorState state) = _known(aepId);
+        Record storage record = _storeRecord(aepId);
+        record.voidedAt = state == AnchorState.Void ? discreditedAt[record.configVersion] : uint40(block.timestamp);
+        _replace(aepId, word.with(AnchorFlags.VOID));
         emit AepVoided(aepId, _msgSender(), reasonHash);
+        if (state == AnchorState.Disputed) _leaveHold(aepId, word);
+    }
+
+    function _discredit(uint32 configVersion) private {
+        if (discreditedAt[configVersion] != 0) return;
+        discreditedAt[configVersion] = uint40(block.timestamp);
+        _contestUntil(uint40(block.timestamp));
+        emit CommitteeDiscredited(configVersion);
+    }
+
+    function _storeRecord(AepId aepId) private returns (Record storage) {
+        _records[aepId] = _readRecord(aepId, _anchors[aepId].word);
+        return _records[aepId];
+    }
+
+    function _joinHold(AepId aepId, AnchorWord word, uint40 timeoutAt) private {
+        Record storage record = _records[aepId];
+        record.holdIndex = _windowHolds[word.windowOfFeed()][record.configVersion].addDispute(
+            timeoutAt,
+            challengeSeconds
+        );
+        _contestUntil(timeoutAt);
+        _emitWindowHeld(word, record.configVersion);
+    }
+
+    function _leaveHold(AepId aepId, AnchorWord word) private {
+        Record storage record = _records[aepId];
+        _windowHolds[word.windowOfFeed()][record.configVersion].removeDispute(record.holdIndex);
+        _emitWindowHeld(word, record.configVersion);
+    }
+
+    function _emitWindowHeld(AnchorWord word, uint32 configVersion) private {
+        WindowHold[] storage holds = _windowHolds[word.windowOfFeed()][configVersion];
+        WindowHold storage last = holds[holds.length - 1];
+        Anchor memory held = word.unpack();
+        emit WindowHeld(_feeds[held.feedIndex], held.from, held.to, configVersion, last.heldFrom, last.heldUntil);
+    }
+
+    function _contestUntil(uint40 time) private {
+        if (_contestedUntil < time) _contestedUntil = time;
+    }
+
+    function _later(uint40 one, uint40 other) private pure returns (uint40) {
+        return one < other ? other : one;
     }
 
     /// @dev Keeps the feed's copy equal, its cap apart. That equal words are the same anchor: take L, the latest, and another anchor B of the
     /// feed. If B was the latest before, L has a higher sequence, for it had to exceed B's then or that of one that
     /// exceeded it. If B never was, its `to` is below that of the latest when it came; the `to` of the latest never falls, so
     /// when L was that one or came later, B's is below L's.
-    function _replace(AepId aepId, AnchorWord before, AnchorWord word) private {
+    function _replace(AepId aepId, AnchorWord word) private {
+        AnchorWord before = _anchors[aepId].word;
         _anchors[aepId].word = word;
-        Cell storage cell = _latest[_feeds[uint24(word.feedIndex())]];
-        AnchorWord latest = cell.word;
-        if (AnchorWord.unwrap(latest.uncapped()) == AnchorWord.unwrap(before)) cell.word = word.withCapOf(latest);
+        FeedId feedId = _feeds[uint24(word.feedIndex())];
+        AnchorWord latest = _latest[feedId].word;
+        if (AnchorWord.unwrap(latest.uncapped()) != AnchorWord.unwrap(before)) return;
+        _latest[feedId].word = word.withCapOf(latest);
+        if (word.has(AnchorFlags.DISPUTED)) _latestDisputed[feedId] = aepId;
     }
 }

@@ -9,8 +9,9 @@ type AepId is bytes32;
 /// @notice keccak256 of the RFC 8785 form of a feed specification.
 type FeedId is bytes32;
 
-/// @dev Policies pay on `Final` and `Upheld`. `Disputed` becomes `Upheld` or `Void`. `Final`, `Upheld` and `Void` never
-/// change.
+/// @notice Whether a pack counts: it does while it is `Final` or `Upheld`. No consumer needs to ask another contract.
+/// @dev `Disputed` becomes `Upheld` or `Void`. Only a proof that the pack is false turns `Final` or `Upheld` into `Void`.
+/// `Void` never changes. IEvidenceHolds says what keeps a pack open, or voids it with others.
 enum AnchorState {
     None,
     Anchored,
@@ -26,7 +27,7 @@ struct Anchor {
     int64 value; // scaled by the feed's decimals
     uint40 from; // unix seconds, inclusive
     uint40 to; // unix seconds, exclusive; also the time of observation
-    uint40 finalAt; // unix seconds; after a dispute, when it ends without a ruling; after a ruling to uphold, its time
+    uint40 finalAt; // unix seconds; disputes, holds and rulings move it while the pack is open, and never afterwards
     uint32 sequence;
     uint24 feedIndex;
     uint8 eql; // 1…4
@@ -81,11 +82,12 @@ interface IEvidenceRegistry is IOracleCommittee {
         bytes calldata signatures
     ) external;
 
-    /// @notice Opens the one dispute that an anchor can have, before it is final. DISPUTER role. Cannot be paused.
+    /// @notice Opens the one dispute that an anchor can have, before it is final, and holds the other open packs of its
+    /// window. DISPUTER role. Cannot be paused.
     function dispute(AepId aepId, bytes32 reasonHash) external;
 
     /// @notice Decides a dispute. ADJUDICATOR role. If nobody rules, the anchor is upheld 14 days after the dispute
-    /// began, or 28 days if the dispute was extended.
+    /// began, or 28 days if the dispute was extended. No dispute times out before the end of the challenge window.
     function rule(AepId aepId, bool upheld, bytes32 reasonHash) external;
 
     /// @notice Voids a disputed anchor, like `rule` with `upheld` false. ADJUDICATOR role. A function of its own, so that
@@ -157,4 +159,5 @@ library AnchorFlags {
     uint8 internal constant VOID = 16;
     uint8 internal constant EXTENDED = 32;
     uint8 internal constant BRIEF = 64; // the dispute was opened as a brief one
+    uint8 internal constant PROVED_FALSE = 128; // always with VOID
 }

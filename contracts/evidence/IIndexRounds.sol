@@ -22,6 +22,9 @@ enum Flaw {
 /// stays readable. The registry's latest anchor needs no recording. But if a newer anchor replaces it before anybody
 /// recorded it, it is missing here until somebody does. So record each anchor when it becomes final, or in the
 /// transaction that reads.
+///
+/// A round that is proved false is no longer served. If it was the latest, reading reverts until the registry's latest anchor is
+/// final, or another round is recorded.
 /// @dev Anyone can deploy one, so check its `feedId` and limits before you read it. Void evidence leaves gaps in the
 /// sequences. If a dishonest quorum had two final anchors under one sequence, the one recorded first would stay.
 interface IIndexRounds is AggregatorV3Interface {

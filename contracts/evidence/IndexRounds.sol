@@ -37,6 +37,7 @@ contract IndexRounds is IIndexRounds {
     mapping(uint256 roundId => Round) private _rounds;
     /// @dev Of the recorded rounds the one whose window ends last; of several, the highest.
     uint32 private _latest;
+    mapping(uint256 roundId => AepId) private _packs;
 
     /// @param specification the feed's words, in the bytes whose hash is its id: the decimals are read from them
     /// @param description_ at most 31 bytes
@@ -64,9 +65,10 @@ contract IndexRounds is IIndexRounds {
         uint32 roundId = anchor.sequence;
         Flaw flaw = flawOf(anchor, state);
         if (flaw != Flaw.None) revert Rounds_Flawed(roundId, flaw);
-        if (_rounds[roundId].to != 0) revert Rounds_AlreadyRecorded(roundId);
+        if (_counts(roundId)) revert Rounds_AlreadyRecorded(roundId);
+        uint40 latestTo = _counts(_latest) ? _rounds[_latest].to : 0;
         _rounds[roundId] = Round({value: anchor.value, from: anchor.from, to: anchor.to});
-        uint40 latestTo = _rounds[_latest].to;
+        _packs[roundId] = aepId;
         if (anchor.to > latestTo || (anchor.to == latestTo && roundId > _latest)) _latest = roundId;
         emit RoundRecorded(roundId, aepId, anchor.value, anchor.from, anchor.to);
         return roundId;
@@ -79,7 +81,7 @@ contract IndexRounds is IIndexRounds {
         uint32 roundId = anchor.sequence;
         Round memory round = Round({value: anchor.value, from: anchor.from, to: anchor.to});
         if (flaw != Flaw.None) {
-            if (_latest == 0) revert Rounds_Flawed(roundId, flaw);
+            if (!_counts(_latest)) revert Rounds_Flawed(roundId, flaw);
             roundId = _latest;
             round = _rounds[roundId];
         }
@@ -90,8 +92,7 @@ contract IndexRounds is IIndexRounds {
 
     /// @inheritdoc AggregatorV3Interface
     function getRoundData(uint80 roundId) external view returns (uint80, int256, uint256, uint256, uint80) {
-        Round memory round = _rounds[roundId];
-        if (round.to != 0) return _answer(roundId, round);
+        if (_counts(roundId)) return _answer(roundId, _rounds[roundId]);
         (Anchor memory anchor, AnchorState state) = registry.latestOf(feedId);
         if (roundId != anchor.sequence) revert Rounds_UnknownRound(roundId);
         Flaw flaw = flawOf(anchor, state);
@@ -115,6 +116,11 @@ contract IndexRounds is IIndexRounds {
         if (anchor.eql < minEql) return Flaw.EqlTooLow;
         if (!acceptsProvisional && anchor.flags & AnchorFlags.PROVISIONAL != 0) return Flaw.Provisional;
         return Flaw.None;
+    }
+
+    /// @dev INV-EV-16: a recorded round was final, but may have been proved false since.
+    function _counts(uint256 roundId) private view returns (bool) {
+        return _rounds[roundId].to != 0 && registry.stateOf(_packs[roundId]) != AnchorState.Void;
     }
 
     function _answer(

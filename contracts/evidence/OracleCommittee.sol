@@ -111,6 +111,12 @@ abstract contract OracleCommittee is IOracleCommittee, ExpiringPause {
         activeFrom = _activeFrom(configVersion);
     }
 
+    /// @dev The configuration in force at a time at which there was one. Only announcements lengthen the loop.
+    function _configVersionAt(uint40 time) internal view returns (uint32 configVersion) {
+        configVersion = _announced;
+        while (time < _activeFrom(configVersion) || time >= _standings[configVersion].activeUntil) --configVersion;
+    }
+
     /// @dev Reverts unless exactly the quorum of the configuration in force signed `digest`, and nothing is paused.
     /// @param signers bit i is operator i
     /// @param signatures of the q operators whose bits are set, then the addresses of the others, in order both

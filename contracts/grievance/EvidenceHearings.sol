@@ -2,8 +2,12 @@
 pragma solidity ^0.8.35;
 
 import {AccessManaged} from "@openzeppelin/contracts/access/manager/AccessManaged.sol";
+import {IAccessManager} from "@openzeppelin/contracts/access/manager/IAccessManager.sol";
 
+import {IEvidenceHolds} from "../evidence/IEvidenceHolds.sol";
 import {AepId, Anchor, AnchorState, FeedId, IEvidenceRegistry} from "../evidence/IEvidenceRegistry.sol";
+import {IEvidenceBonds} from "../staking/IEvidenceBonds.sol";
+import {CommitteeId} from "../staking/IOperatorBonds.sol";
 import {AccountId, Accounts} from "./Accounts.sol";
 import {GrievanceTerms} from "./GrievanceTerms.sol";
 import {IArbiterRegister} from "./IArbiterRegister.sol";
@@ -16,6 +20,12 @@ import {Ruling} from "./Ruling.sol";
 
 /// @title Rulings on disputed evidence: the first by the institutions, later ones by a drawn panel
 contract EvidenceHearings is IEvidenceHearings, AccessManaged {
+    /// @dev Of evidence that nobody disputed.
+    struct Undisputed {
+        IEvidenceBonds bonds;
+        uint32 retries;
+    }
+
     /// @notice The time to draw the panel, from the opening.
     uint32 public constant DRAW_SECONDS = 2 days;
     uint32 private constant COMMIT_SECONDS = 4 days;
@@ -37,6 +47,7 @@ contract EvidenceHearings is IEvidenceHearings, AccessManaged {
     /// @dev Kept here, because released registries void any number of reports of a window.
     mapping(bytes32 window => bool) private _hasVoided;
     mapping(AepId aepId => Hearing) private _hearings;
+    mapping(AepId aepId => Undisputed) private _undisputed;
 
     constructor(address authority, IGrievanceRail complaints) AccessManaged(authority) {
         GrievanceSuite memory suite = complaints.suite();
@@ -76,16 +87,22 @@ contract EvidenceHearings is IEvidenceHearings, AccessManaged {
         if (!_hasVoided[_windowOf(anchor)]) revert Hearings_NotSignedAgain(aepId);
         uint256 neededUntil = block.timestamp + HEARING_SECONDS;
         if (anchor.finalAt < neededUntil) revert Hearings_TooLittleTime(aepId, anchor.finalAt, neededUntil);
+        _open(aepId);
+    }
 
-        uint32 version = DESK.termsVersion();
-        GrievanceTerms memory terms = DESK.termsOf(version);
-        (hearing.opener, hearing.openedAt) = (_msgSender(), uint40(block.timestamp));
-        (hearing.termsVersion, hearing.state) = (version, HearingState.Drawing);
-        hearing.drawBlock = uint64(
-            TIMED ? block.timestamp + DRAW_DELAY_SECONDS : block.number + terms.appealDrawBlocks
-        );
-        emit HearingOpened(aepId, _msgSender(), _feeOf(terms), hearing.drawBlock);
-        LEDGER.collect(Accounts.filingBond(caseOf(aepId)), _msgSender(), _feeOf(terms));
+    /// @inheritdoc IEvidenceHearings
+    /// @dev INV-GRV-20
+    function openUndisputed(AepId aepId, IEvidenceBonds bonds) external {
+        if (EVIDENCE.stateOf(aepId) != AnchorState.Final) revert Hearings_NotUndisputed(aepId);
+        if (!_isLiable(aepId, bonds)) revert Hearings_NotLiable(aepId, address(bonds));
+        HearingState state = _hearings[aepId].state;
+        // otherwise the liars would open the one hearing, and let it lapse
+        if (state == HearingState.Undecided) ++_undisputed[aepId].retries;
+        else if (state != HearingState.None) revert Hearings_WrongState(aepId, state);
+        _undisputed[aepId].bonds = bonds;
+        delete _hearings[aepId];
+        uint256 fee = _open(aepId);
+        LEDGER.collect(Accounts.appealBond(caseOf(aepId)), _msgSender(), fee);
     }
 
     /// @inheritdoc IEvidenceHearings
@@ -133,7 +150,36 @@ contract EvidenceHearings is IEvidenceHearings, AccessManaged {
 
     /// @inheritdoc IEvidenceHearings
     function caseOf(AepId aepId) public view returns (CaseId) {
-        return CaseId.wrap(uint256(keccak256(abi.encode("Nexus Evidence hearing", address(this), aepId))));
+        uint256 first = uint256(keccak256(abi.encode("Nexus Evidence hearing", address(this), aepId)));
+        return CaseId.wrap(first ^ _undisputed[aepId].retries);
+    }
+
+    function _open(AepId aepId) private returns (uint256 fee) {
+        Hearing storage hearing = _hearings[aepId];
+        uint32 version = DESK.termsVersion();
+        GrievanceTerms memory terms = DESK.termsOf(version);
+        fee = _feeOf(terms);
+        (hearing.opener, hearing.openedAt) = (_msgSender(), uint40(block.timestamp));
+        (hearing.termsVersion, hearing.state) = (version, HearingState.Drawing);
+        hearing.drawBlock = uint64(
+            TIMED ? block.timestamp + DRAW_DELAY_SECONDS : block.number + terms.appealDrawBlocks
+        );
+        emit HearingOpened(aepId, _msgSender(), fee, hearing.drawBlock);
+        LEDGER.collect(Accounts.filingBond(caseOf(aepId)), _msgSender(), fee);
+    }
+
+    /// @dev Only a contract that the registry believes can be named, and only one announced each committee.
+    function _isLiable(AepId aepId, IEvidenceBonds bonds) private view returns (bool) {
+        (bool isBelieved, ) = IAccessManager(authority()).canCall(
+            address(bonds),
+            address(EVIDENCE),
+            IEvidenceHolds.markFalse.selector
+        );
+        if (!isBelieved) return false;
+        uint32 configVersion = IEvidenceHolds(address(EVIDENCE)).timeline(aepId).configVersion;
+        return
+            CommitteeId.unwrap(bonds.committeeOf(configVersion)) != 0 &&
+            block.timestamp + HEARING_SECONDS <= bonds.freeAt(configVersion);
     }
 
     /// @dev INV-GRV-13
@@ -160,8 +206,17 @@ contract EvidenceHearings is IEvidenceHearings, AccessManaged {
         if (state == HearingState.FoundFalse) {
             LEDGER.move(Accounts.RESERVE, opener, _feeOf(DESK.termsOf(hearing.termsVersion)) - returned);
         }
-        // the dispute may have ended meanwhile, by time or by a proof; the arbiters are paid all the same
-        if (state != HearingState.Undecided && EVIDENCE.stateOf(aepId) == AnchorState.Disputed) {
+        _applyFinding(aepId, caseId, state, opener);
+    }
+
+    function _applyFinding(AepId aepId, CaseId caseId, HearingState state, AccountId opener) private {
+        IEvidenceBonds bonds = _undisputed[aepId].bonds;
+        if (address(bonds) != address(0)) {
+            AccountId payee = state == HearingState.FoundTrue ? Accounts.RESERVE : opener;
+            LEDGER.move(Accounts.appealBond(caseId), payee, type(uint256).max);
+            if (state == HearingState.FoundFalse) bonds.declareFalse(aepId, bytes32(CaseId.unwrap(caseId)));
+        } else if (state != HearingState.Undecided && EVIDENCE.stateOf(aepId) == AnchorState.Disputed) {
+            // the dispute may have ended meanwhile, by time or by a proof; the arbiters are paid all the same
             EVIDENCE.rule(aepId, state == HearingState.FoundTrue, bytes32(CaseId.unwrap(caseId)));
         }
     }

@@ -2,6 +2,7 @@
 pragma solidity ^0.8.20;
 
 import {AepId} from "../evidence/IEvidenceRegistry.sol";
+import {IEvidenceBonds} from "../staking/IEvidenceBonds.sol";
 import {CaseId} from "./IGrievanceRail.sol";
 import {Ruling} from "./Ruling.sol";
 
@@ -11,7 +12,7 @@ enum HearingState {
     Sitting, // the panel commits, then gives its reasons and reveals
     FoundFalse,
     FoundTrue,
-    Undecided // no panel was drawn, or it had no majority: the institutions can rule
+    Undecided // no panel was drawn, or it had no majority: the institutions can rule on a dispute
 }
 
 // The linter takes an enum for a whole word; it is a byte.
@@ -47,6 +48,10 @@ interface IEvidenceHearings {
     error Hearings_NotDisputed(AepId aepId);
     /// @notice The dispute ends before a hearing would. Extend the dispute first.
     error Hearings_TooLittleTime(AepId aepId, uint256 upheldAt, uint256 neededUntil);
+    /// @notice The evidence is not final yet, was disputed, or is void.
+    error Hearings_NotUndisputed(AepId aepId);
+    /// @notice These bonds do not answer for the evidence until a hearing would end, or are of an earlier release.
+    error Hearings_NotLiable(AepId aepId, address bonds);
     error Hearings_WrongState(AepId aepId, HearingState state);
     error Hearings_TooEarly(AepId aepId);
     error Hearings_NoReasons();
@@ -69,6 +74,13 @@ interface IEvidenceHearings {
     /// evidence is found false, the ledger's reserve makes good what was paid, as far as it can.
     function open(AepId aepId) external;
 
+    /// @notice Opens a hearing on final evidence that nobody disputed. Anyone can call, while the signers' bonds are liable for
+    /// HEARING_SECONDS more. It holds no payment. If the panel finds the evidence false, that counts as a proof. If the panel does not
+    /// decide, anyone can open another hearing. The caller pays `feeAssets`, and as much again as a bond.
+    /// @dev The bond returns unless the evidence is found true; then it goes to the ledger's reserve.
+    /// @param bonds the contract that announced the signers' committee
+    function openUndisputed(AepId aepId, IEvidenceBonds bonds) external;
+
     /// @notice Publishes the reasons that the caller committed to, once all commitments are in. Call it before
     /// revealing: a vote counts only with both, and the last reveal lets anyone close the hearing.
     function explain(AepId aepId, Ruling ruling, string calldata reasons, bytes32 salt) external;
@@ -84,6 +96,6 @@ interface IEvidenceHearings {
     /// @notice The fee of a hearing that is opened now, in base units of the ledger's token.
     function feeAssets() external view returns (uint256);
 
-    /// @notice The number of a hearing at the panels. It is a hash, so that no complaint has it.
+    /// @notice The number of the latest hearing at the panels. It is a hash, so that no complaint has it.
     function caseOf(AepId aepId) external view returns (CaseId);
 }

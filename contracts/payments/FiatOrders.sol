@@ -110,15 +110,21 @@ contract FiatOrders is IFiatOrders, FiatAccounts, EIP712, Multicall {
     /// @inheritdoc IFiatOrders
     function answer(Order calldata order, Answer calldata said) external {
         (OrderId orderId, Progress memory progress) = _load(order);
-        uint32 sequence = _requireFinal(orderId, order.provider, said);
-        if (sequence <= progress.sequence) revert Fiat_AnswerTooOld(orderId, sequence, progress.sequence);
+        (uint32 sequence, uint40 observedAt) = _requireFinal(orderId, order.provider, said);
+        // a false "paid" with a high sequence must not block what the committee sees afterwards
+        bool isCorrection = progress.state == OrderState.Paid && observedAt + RETURN_SECONDS > progress.releaseAt;
+        if (sequence <= progress.sequence && !isCorrection)
+            revert Fiat_AnswerTooOld(orderId, sequence, progress.sequence);
         progress.sequence = sequence;
         if (!said.isPaid && progress.state == OrderState.Paid && !progress.hasBond)
             return _returnAsDebt(order, orderId, progress);
         if (!said.isPaid) return _return(order, orderId, progress, progress.isReported);
 
         _requireState(orderId, progress.state, OrderState.Sent);
-        balanceOf[order.asset][order.provider] += order.assets;
+        // INV-FIAT-12
+        if (progress.hasBond) balanceOf[order.asset][order.provider] += order.assets;
+        else emit EscrowBonded(orderId);
+        progress.hasBond = true;
         (progress.state, progress.releaseAt) = (OrderState.Paid, uint40(block.timestamp) + RETURN_SECONDS);
         progressOf[orderId] = progress;
         emit OrderPaid(orderId);
@@ -247,7 +253,7 @@ contract FiatOrders is IFiatOrders, FiatAccounts, EIP712, Multicall {
         OrderId orderId,
         address provider,
         Answer calldata said
-    ) private view returns (uint32 sequence) {
+    ) private view returns (uint32 sequence, uint40 observedAt) {
         (FeedId feedId, Anchor memory anchor, AnchorState state) = registry.evidenceOf(said.aepId);
         if (state != AnchorState.Final && state != AnchorState.Upheld) revert Fiat_AnswerNotFinal(said.aepId, state);
         bytes memory leaf = abi.encodePacked(orderId, said.isPaid);
@@ -255,7 +261,7 @@ contract FiatOrders is IFiatOrders, FiatAccounts, EIP712, Multicall {
             FeedId.unwrap(feedId) != FeedId.unwrap(feedOf(provider)) ||
             !registry.verifyClaim(said.aepId, leaf, said.salt, said.index, said.size, said.proof)
         ) revert Fiat_NotAnswered(orderId, said.aepId);
-        return anchor.sequence;
+        return (anchor.sequence, anchor.to);
     }
 
     function _requireProvider(Order calldata order) private view {

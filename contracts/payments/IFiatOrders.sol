@@ -63,6 +63,8 @@ interface IFiatOrders is IFiatAccounts {
     /// @notice The provider's balance paid `repaidAssets` of a returned order, and the provider still owes `unpaidAssets`.
     event DebtChanged(OrderId indexed orderId, uint256 repaidAssets, uint256 unpaidAssets);
     event BondReleased(OrderId indexed orderId);
+    /// @notice The provider has paid, but had lost its bond. The escrow stays as the bond, in case "paid" is corrected.
+    event EscrowBonded(OrderId indexed orderId);
     event BondLost(OrderId indexed orderId, uint256 assets);
 
     error Fiat_NotApprover(address caller, address approver);

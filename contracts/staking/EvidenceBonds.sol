@@ -10,6 +10,7 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 
 import {IDisputeBond} from "../evidence/IDisputeBond.sol";
+import {IEvidenceHolds} from "../evidence/IEvidenceHolds.sol";
 import {Anchor, AnchorFlags, AnchorState, AepId, FeedId, IEvidenceRegistry} from "../evidence/IEvidenceRegistry.sol";
 import {MerkleProof9162} from "../evidence/MerkleProof9162.sol";
 import {ICommonsInflow, InflowSource} from "../funding/commons/ICommonsInflow.sol";
@@ -52,6 +53,8 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
     uint256 public immutable rewardAssets;
     /// @inheritdoc IEvidenceBonds
     uint40 public immutable liabilitySeconds;
+    /// @dev The registry, or 0 if it is of an earlier release.
+    IEvidenceHolds private immutable HOLDS;
 
     /// @inheritdoc IEvidenceBacking
     mapping(address book => bool) public isBook;
@@ -72,6 +75,10 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
     /// @inheritdoc IEvidenceBonds
     mapping(address book => mapping(uint256 coverId => uint256 assets)) public advanceLossOf;
     address[] private _books;
+    /// @dev Of the lost bonds, those that paid no accuser.
+    mapping(uint32 configVersion => uint256) private _bondsLostByHolds;
+    /// @inheritdoc IEvidenceBonds
+    uint32 public proofCount;
 
     /// @param books whose covers are compensated; nobody can change them
     constructor(
@@ -88,6 +95,8 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
         liabilitySeconds = registry_.challengeSeconds() + DISPUTE_SECONDS + s.accuseSeconds;
         for (uint256 i = 0; i < books.length; ++i) isBook[books[i]] = true;
         _books = books;
+        (bool hasHolds, ) = address(registry_).staticcall(abi.encodeCall(IEvidenceHolds.holdSeconds, ()));
+        HOLDS = IEvidenceHolds(hasHolds ? address(registry_) : address(0));
     }
 
     /// @inheritdoc IEvidenceBonds
@@ -145,6 +154,7 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
         bool isDue = account.endsBy != 0 && block.timestamp >= dueAt;
         if (!(isDue || account.lostBonds > account.faulty) || !_isInForce(configVersion, account.closedAt))
             revert Bonds_MayGoOn(configVersion);
+        if (account.lostBonds > account.faulty && _hasHolds()) HOLDS.discredit(configVersion);
         _close(configVersion);
     }
 
@@ -200,11 +210,43 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
     /// @inheritdoc IEvidenceBonds
     function declareCulpable(AepId aepId, bytes32 reasonHash) external restricted {
         (Anchor memory anchor, AnchorState state) = registry.anchorOf(aepId);
-        // nobody ruled in time: covers were paid, and the bonds still answer
-        bool isUndecided = state == AnchorState.Upheld && anchor.flags & AnchorFlags.UPHELD == 0;
-        if (state != AnchorState.Void && !isUndecided) revert Bonds_NotVoid(aepId);
-        isCulpable[aepId] = true;
-        emit DeclaredCulpable(aepId, reasonHash);
+        // Upheld without the flag: nobody ruled in time. Covers were paid, and the bonds still answer.
+        if ((state != AnchorState.Void && state != AnchorState.Upheld) || anchor.flags & AnchorFlags.UPHELD != 0)
+            revert Bonds_NotVoid(aepId);
+        _declareCulpable(aepId, state, reasonHash);
+    }
+
+    /// @inheritdoc IEvidenceBonds
+    function declareFalse(AepId aepId, bytes32 reasonHash) external restricted {
+        if (!_hasHolds()) revert Bonds_NoHolds();
+        _declareCulpable(aepId, registry.stateOf(aepId), reasonHash);
+    }
+
+    /// @inheritdoc IEvidenceBonds
+    /// @dev INV-EV-24
+    function holdCommittee(uint32 configVersion, bytes32 reasonHash) external {
+        if (!_hasHolds()) revert Bonds_NoHolds();
+        _requireLiable(configVersion);
+        CommitteeId committeeId = committeeOf[configVersion];
+        Bond storage bond = _bonds[committeeId][msg.sender];
+        if (bond.seat == 0 || (bond.state != BondState.Posted && bondAssets != 0))
+            revert Bonds_NotPosted(committeeId, msg.sender);
+        emit HoldPlaced(configVersion, msg.sender, reasonHash);
+        HOLDS.holdCommittee(configVersion, msg.sender);
+    }
+
+    /// @inheritdoc IEvidenceBonds
+    function dismissHold(uint32 configVersion, address operator, bool isFault, bytes32 reasonHash) external restricted {
+        if (!_hasHolds()) revert Bonds_NoHolds();
+        _requireLiable(configVersion);
+        emit HoldDismissed(configVersion, operator, isFault, reasonHash);
+        HOLDS.liftHold(configVersion, operator); // reverts unless this operator placed one
+        if (!isFault) return;
+        address[] memory operators = new address[](1);
+        operators[0] = operator;
+        uint256 slashed = _slash(committeeOf[configVersion], operators, reasonHash);
+        _bondsLostByHolds[configVersion] += slashed;
+        _countLost(configVersion, slashed, false);
     }
 
     /// @inheritdoc IEvidenceBonds
@@ -361,6 +403,23 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
         return Math.max(end, account.provedAt) + liabilitySeconds;
     }
 
+    function _hasHolds() private view returns (bool) {
+        return address(HOLDS) != address(0);
+    }
+
+    /// @dev The decision stops the committee's lies by itself: an accusation needs signatures, which somebody must find first.
+    function _declareCulpable(AepId aepId, AnchorState state, bytes32 reasonHash) private {
+        isCulpable[aepId] = true;
+        emit DeclaredCulpable(aepId, reasonHash);
+        if (!_hasHolds()) return;
+        uint32 configVersion = HOLDS.timeline(aepId).configVersion;
+        if (CommitteeId.unwrap(committeeOf[configVersion]) == 0) return;
+        // INV-EV-4: once the bonds are free, final evidence stays
+        if (state != AnchorState.Void && block.timestamp >= freeAt(configVersion)) return;
+        HOLDS.markFalse(aepId);
+        _countLost(configVersion, 0, true);
+    }
+
     function _introduceToBooks() private {
         for (uint256 i = 0; i < _books.length; ++i) OptionalBookCalls.introduceBonds(_books[i]);
     }
@@ -396,7 +455,9 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
         isNews = falseBy[aepId] == 0 && _anchoredIt(configVersion, aepId, signers);
         if (!isNews) return false;
         (falseBy[aepId], _accounts[configVersion].provedAt) = (configVersion, uint40(block.timestamp));
+        ++proofCount;
         emit EvidenceProvedFalse(aepId, configVersion);
+        if (_hasHolds()) HOLDS.markFalse(aepId);
     }
 
     /// @dev INV-ST-26: false evidence closes its committee even if no bond was left to lose, so that `closesAt` comes.
@@ -404,6 +465,7 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
         Account storage account = _accounts[configVersion];
         uint256 lost = account.lostBonds + slashed;
         account.lostBonds = uint8(lost);
+        if (!isProvedFalse && lost > account.faulty && _hasHolds()) HOLDS.discredit(configVersion);
         if ((isProvedFalse || lost > account.faulty) && _isInForce(configVersion, account.closedAt))
             _close(configVersion);
     }
@@ -433,11 +495,12 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
         }
     }
 
-    /// @dev INV-ST-18: a committee answers for evidence that a quorum of it signed and that was anchored while it was in force. Of undisputed
-    /// evidence it is known when that was; of disputed evidence, that it was after the window and before the end of the dispute.
+    /// @dev INV-ST-18: a committee answers for evidence that a quorum of it signed and that was anchored while it was in force. An earlier
+    /// registry tells when that was only of undisputed evidence; of disputed evidence, that it was after the window and before the end of the dispute.
     function _anchoredIt(uint32 configVersion, AepId aepId, uint256 signers) private view returns (bool) {
         (, uint256 quorum, uint256 activeFrom, uint256 activeUntil) = registry.configuration(configVersion);
         if (signers < quorum) return false;
+        if (_hasHolds()) return HOLDS.timeline(aepId).configVersion == configVersion;
         (Anchor memory anchor, ) = registry.anchorOf(aepId);
         (uint256 earliest, uint256 latest) = (anchor.to, anchor.finalAt);
         if (anchor.flags & AnchorFlags.DISPUTED == 0) {
@@ -521,6 +584,7 @@ contract EvidenceBonds is IEvidenceBonds, AccessManaged {
         Account storage account = _accounts[configVersion];
         uint256 advances = advanceLosses[configVersion];
         uint256 rest = account.lostBonds * (bondAssets - rewardAssets) - account.rewardedBonds * rewardAssets;
+        rest += _bondsLostByHolds[configVersion] * rewardAssets;
         parts.advances = Math.min(rest, advances);
         rest -= parts.advances;
         parts.covers = Math.min(rest, account.coverLosses);

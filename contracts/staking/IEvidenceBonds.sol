@@ -45,7 +45,7 @@ interface IEvidenceBonds is IEvidenceBacking {
     /// @param freeAt when anyone can close the committee, if it has no successor by then
     event NoticeGiven(CommitteeId indexed committeeId, address indexed operator, uint40 freeAt);
     event BondReturned(CommitteeId indexed committeeId, address indexed operator, address payer);
-    /// @param offence the pack's id; for an equivocation, keccak256 of feed and sequence
+    /// @param offence the pack's id; for an equivocation, keccak256 of feed and sequence; for a hold, the reason of its dismissal
     event BondSlashed(
         CommitteeId indexed committeeId,
         address indexed operator,
@@ -54,6 +54,8 @@ interface IEvidenceBonds is IEvidenceBacking {
     );
     event EvidenceProvedFalse(AepId indexed aepId, uint32 indexed configVersion);
     event DeclaredCulpable(AepId indexed aepId, bytes32 reasonHash);
+    event HoldPlaced(uint32 indexed configVersion, address indexed operator, bytes32 reasonHash);
+    event HoldDismissed(uint32 indexed configVersion, address indexed operator, bool isFault, bytes32 reasonHash);
     event DisputerRewarded(AepId indexed aepId, address indexed disputer, uint256 assets);
     event HarmReported(
         uint32 indexed configVersion,
@@ -98,6 +100,8 @@ interface IEvidenceBonds is IEvidenceBacking {
     error Bonds_NotDisputed(address disputes, AepId aepId);
     /// @notice The report says something else than the one that was anchored.
     error Bonds_NotAnchored(AepId aepId);
+    /// @notice The registry is of an earlier release.
+    error Bonds_NoHolds();
 
     error Harm_UnknownBook(address book);
     /// @notice Nobody proved that this evidence is false.
@@ -141,7 +145,7 @@ interface IEvidenceBonds is IEvidenceBacking {
     function withdraw(CommitteeId committeeId, address operator) external;
 
     /// @notice Takes the bonds of all who signed a report that its own pack contradicts. If the report is anchored and not final, it becomes
-    /// void.
+    /// void. With the signatures of a quorum, the registry marks it false even if it is final (`IEvidenceHolds.markFalse`).
     /// @param report with signatures in the order of the signers' addresses, as `anchor` has them
     function accuseMisstatement(SignedReport calldata report, IndexClaim calldata claim) external;
 
@@ -149,8 +153,19 @@ interface IEvidenceBonds is IEvidenceBacking {
     function accuseEquivocation(SignedReport calldata one, SignedReport calldata other) external;
 
     /// @notice Decides that signing what was anchored of this evidence was a fault. Restricted. The evidence is void, or was disputed
-    /// and nobody ruled in time.
+    /// and nobody ruled in time. The registry marks it false at once, and its committee is closed.
     function declareCulpable(AepId aepId, bytes32 reasonHash) external;
+
+    /// @notice The same for final evidence that nobody disputed, and that a drawn panel found false. Restricted to the hearings.
+    function declareFalse(AepId aepId, bytes32 reasonHash) external;
+
+    /// @notice Holds all open packs of the caller's committee (`IEvidenceHolds.holdCommittee`). An operator that still has its bond
+    /// can call, once. It moves no token, so a paused token cannot prevent it.
+    function holdCommittee(uint32 configVersion, bytes32 reasonHash) external;
+
+    /// @notice Lifts an operator's hold. Restricted. Possible while the bonds are liable, unless the committee was discredited.
+    /// @param isFault whether the hold had no grounds: then the operator loses its bond, and nobody is rewarded
+    function dismissHold(uint32 configVersion, address operator, bool isFault, bytes32 reasonHash) external;
 
     /// @notice Takes the bonds of all who signed what was anchored. Who signed another report on the same pack keeps the bond.
     function accuseCulpable(SignedReport calldata report) external;
@@ -198,6 +213,9 @@ interface IEvidenceBonds is IEvidenceBacking {
 
     /// @notice Returns the committee that anchored evidence that was proved false, or 0.
     function falseBy(AepId aepId) external view returns (uint32 configVersion);
+
+    /// @notice How many packs have a `falseBy`.
+    function proofCount() external view returns (uint32);
 
     function isCulpable(AepId aepId) external view returns (bool);
 

@@ -1,4 +1,4 @@
-import { type Role, roles } from '@nexus/governance/powers/roles'
+import { type Role, roleId, roles } from '@nexus/governance/powers/roles'
 import type {
   IgnitionModuleBuilder,
   ModuleParameterRuntimeValue,
@@ -18,7 +18,7 @@ export interface BondDeps {
 }
 
 /**
- * Bonds and fees of operators. The contract for bonds announces committees in the registry from then on.
+ * Bonds and fees of operators, and bonds of disputes. The contract for bonds announces committees in the registry from then on.
  * @param otherBooks contracts beside PoolCompensation whose covers the bonds compensate; none can be added later
  */
 export function deployBonds(m: IgnitionModuleBuilder, deps: BondDeps, otherBooks: readonly Contract[] = []) {
@@ -35,9 +35,15 @@ export function deployBonds(m: IgnitionModuleBuilder, deps: BondDeps, otherBooks
   const books = [...otherBooks, poolCompensation]
   const bonds = m.contract('EvidenceBonds', [access, registry, settings, commons, books], { id: 'OperatorBonds' })
   assignFunctions(m, access, bonds, 'OperatorBonds')
-  for (const { id, name, heldBy } of roles as readonly Role[])
-    if (heldBy === 'OperatorBonds') m.call(access, 'grantRole', [id, bonds, 0], { id: `grant_${name}_OperatorBonds` })
+  const granted = (roles as readonly Role[])
+    .filter(({ heldBy }) => heldBy === 'OperatorBonds')
+    .map(({ id, name }) => m.call(access, 'grantRole', [id, bonds, 0], { id: `grant_${name}_OperatorBonds` }))
+  // Forfeits go to the commons: the founder rules on disputes until the hand-over, and must not earn by upholding.
+  const disputeBondAssets = m.getParameter('disputeBondAssets', 500_000_000n)
+  const disputeBond = m.contract('DisputeBond', [registry, asset, disputeBondAssets, commons])
+  m.call(access, 'grantRole', [roleId('DISPUTER'), disputeBond, 0], { id: 'grant_DISPUTER_DisputeBond' })
+  m.call(disputeBond, 'addOperatorBonds', [bonds], { after: granted })
   const commonsBps = m.getParameter('operatorFeeCommonsBps', 1_000n)
   const fees = m.contract('FeedFees', [registry, commons, commonsBps, m.getParameter('feeClaimSeconds', 30 * 86_400)])
-  return { operatorBonds: bonds, poolCompensation, feedFees: fees }
+  return { operatorBonds: bonds, poolCompensation, feedFees: fees, disputeBond }
 }

@@ -19,6 +19,7 @@ export async function readEarlierRelease(
   planned: Manifest,
 ): Promise<'complete' | 'unfinished' | null> {
   const differs = placed.some(([, place]) => {
+    if (place === 'disputeBond') return false // the hand-over may have replaced it
     const [before, now] = [addressAt(known, place), addressAt(planned, place)]
     return before !== undefined && now !== undefined && before !== now
   })

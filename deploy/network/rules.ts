@@ -23,7 +23,7 @@ export interface ChainRules {
   /** Null where operators have no bonds. */
   operatorBond: string | null
   accuserReward: string | null
-  /** Null before the powers are handed over, as `seats` is. */
+  /** Null on networks of earlier releases, until the powers are handed over. */
   disputeBond: string | null
   committee: Committee | null
   seats: readonly (SeatView & { isOwnerContract: boolean })[] | null

@@ -47,7 +47,7 @@ async function readTrustedBonds(
   address: Address,
   { artifact, release }: Recognised,
 ): Promise<readonly Address[]> {
-  if (release) return []
+  if (release && ['first', 'second', 'third'].includes(release)) return [] // their contracts cannot say
   if (artifact === 'DisputeBond')
     return client.readContract({ address, abi: disputeBondAbi, functionName: 'operatorBonds' })
   if (artifact !== 'CoverProducts') return []

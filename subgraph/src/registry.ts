@@ -4,14 +4,18 @@ import {
   AepDisputed,
   AepUpheld,
   AepVoided,
+  CommitteeDiscredited,
+  CommitteeHeld,
   DisputeExtended,
   ConfigurationAnnounced,
   ConfigurationClosed,
+  EvidenceRegistry,
   FeedCapped,
   FeedOpened,
   PauseExtended,
   Paused,
   Stopped,
+  WindowHeld,
 } from '../generated/EvidenceRegistry/EvidenceRegistry'
 import { Aep, Dispute, OperatorConfiguration } from '../generated/schema'
 import { Header } from './header'
@@ -105,6 +109,8 @@ export function handleAepAnchored(event: AepAnchored): void {
   aep.revision = header.revision
   aep.state = 'ANCHORED'
   aep.finalAt = event.params.finalAt
+  const contestedUntil = configuration.contestedUntil
+  if (contestedUntil !== null && contestedUntil.gt(event.block.timestamp)) aep.finalAt = readFinalAt(aep, event)
   aep.configuration = configuration.id
   aep.signers = signers
   aep.receiptsRoot = event.params.receiptsRoot
@@ -154,10 +160,11 @@ export function handleDisputeExtended(event: DisputeExtended): void {
   aep.save()
 }
 
-/** A report that its own pack contradicts is voided without a dispute too. */
+/** A proof voids a report without a dispute too, and after a ruling. */
 function rule(aepId: Bytes, upheld: boolean, adjudicator: Address, rulingHash: Bytes, event: ethereum.Event): void {
-  const dispute = Dispute.load(aepId)
-  if (dispute != null) {
+  const aep = Aep.load(aepId)!
+  if (aep.state == 'DISPUTED') {
+    const dispute = Dispute.load(aepId)!
     dispute.upheld = upheld
     dispute.adjudicator = adjudicator
     dispute.rulingHash = rulingHash
@@ -165,15 +172,62 @@ function rule(aepId: Bytes, upheld: boolean, adjudicator: Address, rulingHash: B
     dispute.ruledTx = event.transaction.hash
     dispute.save()
   }
-  const aep = Aep.load(aepId)!
-  aep.state = upheld ? 'UPHELD' : 'VOID'
   if (upheld) aep.finalAt = event.block.timestamp
-  aep.save()
-  if (!upheld) countVoided(aep)
+  else countVoided(aep)
+  decide(aep, upheld)
+}
+
+function decide(aep: Aep, upheld: boolean): void {
+  if (aep.state == 'VOID') return
   const totals = protocol()
-  if (dispute != null) totals.disputedAepCount -= 1
+  if (aep.state == 'DISPUTED') totals.disputedAepCount -= 1
   if (!upheld) totals.voidAepCount += 1
   totals.save()
+  aep.state = upheld ? 'UPHELD' : 'VOID'
+  aep.save()
+}
+
+function readFinalAt(aep: Aep, event: ethereum.Event): BigInt {
+  return EvidenceRegistry.bind(event.address).anchorOf(aep.id).value0.finalAt
+}
+
+/** The registry says what a hold does. */
+function refresh(aep: Aep, event: ethereum.Event): void {
+  if (aep.state == 'VOID' || aep.finalAt.le(event.block.timestamp)) return
+  aep.finalAt = readFinalAt(aep, event)
+  aep.save()
+}
+
+function contest(configVersion: BigInt, until: BigInt): OperatorConfiguration {
+  const configuration = OperatorConfiguration.load(configVersion.toString())!
+  const before = configuration.contestedUntil
+  if (before === null || before.lt(until)) configuration.contestedUntil = until
+  configuration.save()
+  return configuration
+}
+
+export function handleWindowHeld(event: WindowHeld): void {
+  contest(event.params.configVersion, event.params.heldUntil)
+  const aeps = feed(event.params.feedId).aeps.load()
+  for (let i = 0; i < aeps.length; i++) {
+    if (aeps[i].from.equals(event.params.from) && aeps[i].to.equals(event.params.to)) refresh(aeps[i], event)
+  }
+}
+
+export function handleCommitteeHeld(event: CommitteeHeld): void {
+  const aeps = contest(event.params.configVersion, event.params.heldUntil).aeps.load()
+  for (let i = 0; i < aeps.length; i++) refresh(aeps[i], event)
+}
+
+/** These AEPs may be true, so they do not count against their signers. */
+export function handleCommitteeDiscredited(event: CommitteeDiscredited): void {
+  const configuration = OperatorConfiguration.load(event.params.configVersion.toString())!
+  configuration.discreditedAt = event.block.timestamp
+  configuration.save()
+  const aeps = configuration.aeps.load()
+  for (let i = 0; i < aeps.length; i++) {
+    if (aeps[i].finalAt.gt(event.block.timestamp)) decide(aeps[i], false)
+  }
 }
 
 export function handleAepUpheld(event: AepUpheld): void {

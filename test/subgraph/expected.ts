@@ -10,6 +10,7 @@ import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import { requirePolicyBook } from '@nexus/chain/frozen'
 import type { Manifest } from '@nexus/chain/manifest'
+import { anchorStateOf } from '@nexus/chain/states'
 import { splitPolicyId } from '@nexus/cover/legacy/policy/quote'
 import { decodeFormula } from '@nexus/cover/terms/formula'
 import { fromHex, type Hex } from '@nexus/kit/canonical'
@@ -87,7 +88,11 @@ export async function expectedEntities(client: PublicClient, manifest: Manifest)
   const aeps = await Promise.all(
     anchored.map(async log => {
       const { aepId } = log.args
-      const [feedId, anchor] = await client.readContract({ ...registry, functionName: 'evidenceOf', args: [aepId] })
+      const [feedId, anchor, state] = await client.readContract({
+        ...registry,
+        functionName: 'evidenceOf',
+        args: [aepId],
+      })
       const has = (flag: number) => (anchor.flags & flag) !== 0
       const open = has(FLAG.disputed) ? 'DISPUTED' : 'ANCHORED'
       return {
@@ -100,7 +105,7 @@ export async function expectedEntities(client: PublicClient, manifest: Manifest)
         eql: anchor.eql,
         provisional: has(FLAG.provisional),
         revision: has(FLAG.revision),
-        state: has(FLAG.void) ? 'VOID' : has(FLAG.upheld) ? 'UPHELD' : open,
+        state: anchorStateOf(state) === 'void' ? 'VOID' : has(FLAG.upheld) ? 'UPHELD' : open,
         finalAt: text(anchor.finalAt),
         ...(await attestation(log)),
         configuration: { id: text(unpackHeader(log.args.header).configVersion) },

@@ -59,7 +59,7 @@ export async function readEvidence(suite: Suite, id: string): Promise<Evidence> 
   const anchor = await known.anchorOf(aepId)
   const terms = async () => ({ feedId: anchor.feedId }) as Terms // only the feed is read of them here
   const facts = chainFactsOf({ known, aepId, terms })
-  const [{ spec }, configurations, anchors, disputes] = await Promise.all([
+  const [{ spec }, configurations, anchors, disputes, [{ finalAt }]] = await Promise.all([
     facts.feed(),
     known.configurations(),
     readEvents(client, {
@@ -67,19 +67,20 @@ export async function readEvidence(suite: Suite, id: string): Promise<Evidence> 
       ...{ fromBlock: chain.firstBlock, strict: true },
     } as const),
     readDisputes(suite, aepId),
+    client.readContract({ ...registry, functionName: 'anchorOf', args: [aepId] }),
   ])
   await loadPlaces(spec)
   const committee = configurations.find(({ configVersion }) => configVersion === anchor.configVersion)
   return {
     ...{ aepId, facts, feed: spec, anchor, state },
-    finalAt: disputes.finalAt ?? anchor.finalAt,
+    finalAt,
     signers: committee ? signersOf(committee, anchor.signers).map(({ operator }) => operator) : [],
     operators: committee?.operators.length ?? 0,
     revisions: anchors
       .map(({ args }) => ({ aepId: args.aepId, ...unpackHeader(args.header) }))
       .filter(({ from, to }) => from === anchor.from && to === anchor.to)
       .sort((a, b) => a.sequence - b.sequence),
-    disputes: disputes.steps,
+    disputes,
   }
 }
 
@@ -97,13 +98,10 @@ async function readDisputes({ client, chain, manifest }: Suite, aepId: Hex) {
     names.map(eventName => readEvents(client, { ...range, eventName, args: { aepId }, strict: true })),
   )
   const logs = found.flat().sort((a, b) => Number(a.blockNumber - b.blockNumber) || a.logIndex - b.logIndex)
-  const steps = await Promise.all(
+  return Promise.all(
     logs.map(async ({ eventName, blockNumber }): Promise<DisputeStep> => {
       const { timestamp } = await client.getBlock({ blockNumber })
       return { kind: kinds[eventName], at: Number(timestamp) }
     }),
   )
-  // A dispute that nobody rules on ends by itself, at the time that it names.
-  const times = logs.flatMap(({ args }) => ('upheldAt' in args ? [Number(args.upheldAt)] : []))
-  return { steps, finalAt: steps.findLast(({ kind }) => kind === 'upheld')?.at ?? times.at(-1) ?? null }
 }

@@ -68,7 +68,15 @@ export const classTable: readonly ClassEntry[] = [
         'announceConfiguration(address[],bytes32[],uint8,uint40)',
       ],
       // contracts act by them; whoever takes that from one takes a role
-      constitutional: ['capFeed(bytes32,uint8)', 'setClosed(uint32,bool)', 'voidMisstated(bytes32,bytes32,bytes32)'],
+      constitutional: [
+        'capFeed(bytes32,uint8)',
+        'setClosed(uint32,bool)',
+        'voidMisstated(bytes32,bytes32,bytes32)',
+        'markFalse(bytes32)',
+        'discredit(uint32)',
+        'holdCommittee(uint32,address)',
+        'liftHold(uint32,address)',
+      ],
     },
   },
   {
@@ -95,7 +103,12 @@ export const classTable: readonly ClassEntry[] = [
   {
     contract: 'OperatorBonds',
     functions: {
-      ratification: ['announce(address[],bytes32[],uint8,uint256,uint40)', 'declareCulpable(bytes32,bytes32)'],
+      ratification: [
+        'announce(address[],bytes32[],uint8,uint256,uint40)',
+        'declareCulpable(bytes32,bytes32)',
+        'dismissHold(uint32,address,bool,bytes32)',
+      ],
+      constitutional: ['declareFalse(bytes32,bytes32)'],
     },
   },
   { contract: 'PoolCompensation', functions: { ratification: ['listPool(uint256)'] } },

@@ -1,8 +1,9 @@
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
+import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { ensureDeployed, mined, ownArtifact, type Wiring } from '@nexus/runtime/create2'
-import { type Address, encodeFunctionData } from 'viem'
+import { type Address, encodeFunctionData, isAddressEqual, type PublicClient } from 'viem'
 import { classTableCalls } from './class-table.ts'
 import type { Condition } from './condition-text.ts'
 import { addConditions, type ConditionView, conditionsOf, readConditions } from './conditions.ts'
@@ -34,6 +35,19 @@ export interface HandedOver {
   conditions: ConditionView[]
 }
 
+/** The contract that takes disputes so far, if there is one. The hand-over keeps it, unless the price changes. */
+export async function readPresentDisputeBond(client: PublicClient, manifest: Manifest, bond: HandOverOptions['bond']) {
+  const address = manifest.disputeBond
+  if (!address) return null
+  const disputes = { address, abi: disputeBondAbi } as const
+  const [asset, assets, beneficiary] = await Promise.all([
+    client.readContract({ ...disputes, functionName: 'asset' }),
+    client.readContract({ ...disputes, functionName: 'bondAssets' }),
+    client.readContract({ ...disputes, functionName: 'beneficiary' }),
+  ])
+  return { address, beneficiary, isKept: isAddressEqual(asset, bond.asset) && assets === bond.assets }
+}
+
 /**
  * Six seats in a Safe, every power with it, and nothing left to whoever deployed the suite. What is on chain then is read again.
  * @throws NexusError `stray-powers`, `constitution` when it is not as it should be
@@ -43,8 +57,10 @@ export async function handOverTo(options: HandOverOptions): Promise<HandedOver> 
   const { client } = wiring
   const { accessManager, commons, registry } = manifest
   if (!commons) throw inputError('incomplete-suite', 'the manifest lists no commons: powers cannot be handed over')
+  const present = await readPresentDisputeBond(client, manifest, bond)
   const heirsUnder = async (safe: Address): Promise<Heirs> => {
-    const args = [registry, bond.asset, bond.assets, safe]
+    if (present?.isKept) return heirsIn(manifest, safe, present.address)
+    const args = [registry, bond.asset, bond.assets, present?.beneficiary ?? safe]
     return heirsIn(manifest, safe, await ensureDeployed(wiring, 'DisputeBond', ownArtifact('DisputeBond'), args))
   }
   const constitutionOf = async (made: Established): Promise<Condition[]> =>

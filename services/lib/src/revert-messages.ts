@@ -188,6 +188,21 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
       ? 'There is no final evidence yet that replaces the false evidence.'
       : `Evidence pack ${aepId} can still be disputed. Try again once it is final.`,
   Evidence_UnknownAep: aepId => `Evidence pack ${aepId} is not anchored on this chain.`,
+  Evidence_AlreadyHeld: (committee, operator) =>
+    `Operator ${operator} has used its one hold on committee ${committee}. Dispute each false window instead.`,
+  Evidence_NotHeld: (committee, operator) =>
+    `${operator} has placed no hold on committee ${committee}. Check the address.`,
+  Evidence_Discredited: committee =>
+    `The open packs of committee ${committee} are void already, so there is nothing to hold or to release.`,
+  Evidence_SequenceTooHigh: (sequence, max) =>
+    `Sequence ${sequence} is above ${max}, the chain’s time in seconds. Sign the report with a lower one.`,
+  Bonds_NoHolds: () => 'This network’s registry is of an earlier release. Dispute each false pack before it is final.',
+  Bonds_NotVoid: aepId =>
+    `Evidence pack ${aepId} can be ruled a fault only if it is void, or its dispute ended without a ruling.`,
+  Hearings_NotUndisputed: aepId =>
+    `Evidence pack ${aepId} is not both final and undisputed. If it is still open, dispute it.`,
+  Hearings_NotLiable: (aepId, bonds) =>
+    `The bonds at ${bonds} do not answer for evidence pack ${aepId} until a hearing would end.`,
   Policies_EvidenceNotFinal: (aepId, state) =>
     `Evidence pack ${aepId} is not final yet: it is ${nameIn(anchorStates, state)}. Try again once it is final.`,
   Fiat_AnswerNotFinal: (aepId, state) =>

@@ -74,7 +74,7 @@ describe('Registry: anchoring', () => {
     const world = await networkHelpers.loadFixture(four)
     const limits: Partial<Report>[] = [
       { value: -(2n ** 63n), from: 0, to: 1, eql: 1, flags: 0, sequence: 1 },
-      { value: 2n ** 63n - 1n, from: 0, to: world.report.to, eql: 4, flags: 3, sequence: 2 ** 32 - 1 },
+      { value: 2n ** 63n - 1n, from: 0, to: world.report.to, eql: 4, flags: 3, sequence: world.report.to },
       { value: -1n, from: world.report.to - 1, eql: 2, flags: 1 },
       { value: 0n, eql: 3, flags: 2 },
     ]

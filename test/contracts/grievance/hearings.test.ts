@@ -91,6 +91,7 @@ describe('Evidence that a quorum signs again', () => {
 
   it('gets a hearing only in a dispute with eleven days left, and no later end by it', async () => {
     const w = await load()
+    await w.institutions.rule(w.again, true, REASON) // its dispute would hold the window
     const brief = await w.disputed(3, {}, true)
     await refusal(w, w.hearings.connect(w.filer).open(brief), 'Hearings_TooLittleTime')
     await w.institutions.extendDispute(brief, REASON)

@@ -137,8 +137,8 @@ describe('Orders to pay somebody in money of their country', () => {
       .to.emit(w.commons, 'Deposited')
       .withArgs(w.token, assets, 2n, ethers.zeroPadValue(await w.orders.getAddress(), 32))
     await answered(w, one, true)
-    await expectBooks(w, { owed: OWED - assets, balance: BALANCE, escrow: 0n })
-    await w.orders.connect(provider).giveBack(one.order) // there is no bond any more: from the balance
+    await expectBooks(w, { owed: OWED - assets, balance: BALANCE - assets, escrow: assets })
+    await w.orders.connect(provider).giveBack(one.order) // from the escrow, which stayed as the bond
     await expectBooks(w, { owed: OWED, balance: BALANCE - assets, escrow: 0n })
   })
 
@@ -166,8 +166,8 @@ describe('Orders to pay somebody in money of their country', () => {
     await refuses(reported.order)
     await refuses(answeredLate.order)
     await refuses(silent.order)
-    // The bonds of both silent orders are lost, and the escrow of the answered one is the provider's.
-    await expectBooks(w, { owed: OWED - 500n, balance: BALANCE - 300n, escrow: 200n + 200n, commons: 400n })
+    // The bonds of both silent orders are lost, and the escrow of the answered one is its bond now.
+    await expectBooks(w, { owed: OWED - 500n, balance: BALANCE - 600n, escrow: 200n + 200n + 300n, commons: 400n })
 
     await time.increaseTo(answerBy + 90 * DAY - 10)
     await refuses(reported.order)
@@ -177,7 +177,7 @@ describe('Orders to pay somebody in money of their country', () => {
       .withArgs(reported.id)
     await refuses(answeredLate.order)
     // Nobody proved that the report was false: the provider keeps its bond.
-    await expectBooks(w, { owed: OWED - 300n, balance: BALANCE - 100n, escrow: 0n, commons: 400n })
+    await expectBooks(w, { owed: OWED - 300n, balance: BALANCE - 400n, escrow: 300n, commons: 400n })
   })
 
   it('give the tokens themselves to those who ask for them', async () => {

@@ -108,9 +108,13 @@ export interface Said {
 let packs = 0
 
 /** Anchors a pack with these answers, and gives what proves each of them. */
-export async function sign(w: Orders, said: readonly Said[], over: { provider?: string; sequence?: number } = {}) {
+export async function sign(
+  w: Orders,
+  said: readonly Said[],
+  over: { provider?: string; sequence?: number; to?: number } = {},
+) {
   const provider = over.provider ?? w.order.provider
-  const to = await time.latest()
+  const to = over.to ?? (await time.latest())
   packs++
   const leaves: Leaf[] = [
     { salt: hash(`claim ${packs}`), content: hash('the index claim') },

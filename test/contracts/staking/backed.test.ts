@@ -476,7 +476,7 @@ describe('Bonds behind evidence', () => {
     expect(await w.registry.stateOf(lie.report.aepRoot)).to.equal(Evidence.void)
   })
 
-  it('cost at most 130k gas to slash a signer', async () => {
+  it('cost at most 160k gas to slash a signer', async () => {
     const w = await networkHelpers.loadFixture(backed)
     const lie = lieBy(w)
     await anchorBy(w, lie.report) // which is voided too
@@ -487,7 +487,7 @@ describe('Bonds behind evidence', () => {
       return gasUsed
     }
     const [one, two] = [await gasOf([0]), await gasOf([0, 1])]
-    recordGas('evidence bonds: slash one signer of a misstatement', one, 130_000n)
+    recordGas('evidence bonds: slash one signer of a misstatement', one, 160_000n)
     recordGas('evidence bonds: slash each further signer', two - one, 75_000n)
   })
 })

@@ -145,17 +145,20 @@ describe('Policies whose evidence was false', () => {
     await time.increase(2 * CHALLENGE)
     await w.book.settle(policyId, [await historyOf(w)])
     const { disputer, adjudicator } = await roles()
-    const disputed = await later(w, 900n)
-    await w.registry.connect(disputer).dispute(disputed, hash('why'))
-    await later(w, 800n, { eql: w.terms.minEql - 1 })
-    await later(w, 700n, { flags: 1 }) // provisional
-    await later(w, 300n)
-    await time.increase(2 * CHALLENGE)
     await lie.prove()
+    await w.startCommittee(2n)
+    const next = { ...w, evidence: { ...w.evidence, report: { ...w.evidence.report, configVersion: 3 } } }
+    const disputed = await later(next, 900n)
+    await w.registry.connect(disputer).dispute(disputed, hash('why'))
+    await later(next, 800n, { eql: w.terms.minEql - 1 })
+    await later(next, 700n, { flags: 1 }) // provisional
+    await time.increase(2 * CHALLENGE)
     await expect(dueOf(w, policyId, lie.aepId))
       .to.be.revertedWithCustomError(w.compensation, 'Corrected_NotSettled')
       .withArgs(disputed)
     await w.registry.connect(adjudicator).voidDisputed(disputed, hash('why'))
+    await later(next, 300n)
+    await time.increase(2 * CHALLENGE)
     expect(await dueOf(w, policyId, lie.aepId)).to.deep.equal([300n, 100n])
   })
 

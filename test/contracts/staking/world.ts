@@ -48,6 +48,7 @@ export async function empower(w: World, bonds: OperatorBonds): Promise<void> {
     names.map(name => contract.interface.getFunction(name as never).selector)
   const grants = [
     [w.registry, ['announceConfiguration', 'setClosed', 'voidMisstated'], BONDS_ROLE, bonds],
+    [w.registry, ['markFalse', 'discredit', 'holdCommittee', 'liftHold'], BONDS_ROLE, bonds],
     [bonds, ['announce'], 14n, curator],
     [bonds, ['declareCulpable'], COURT_ROLE, adjudicator],
   ] as const

@@ -1,13 +1,9 @@
-import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
-import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
-import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { testStablecoinAbi } from '@nexus/chain/abi/TestStablecoin'
 import { writeManifest } from '@nexus/chain/manifest'
-import { roles } from '@nexus/governance/powers/roles'
+import { listCommitteeHolds } from '@nexus/governance/disputes/committee-holds'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { suite } from '@nexus/practice/local/suite'
-import { ownArtifact } from '@nexus/runtime/create2'
 import { expect } from 'chai'
 import { type Hex, keccak256, stringToHex } from 'viem'
 import { JANUARY, samplePack } from '../aep/fixtures.ts'
@@ -16,7 +12,7 @@ import { type RecordsWorld, startRecords } from './records.ts'
 
 const DAY = 86_400
 const BOND = 500_000_000n
-const { governor, holders, deployer, sponsor, operators } = accounts
+const { governor, holders, sponsor, operators } = accounts
 const [household] = holders
 const WHY = ['--reason', 'the station reported 3.5 mm']
 
@@ -36,7 +32,7 @@ describe('a dispute by command', () => {
       functionName: 'stateOf',
       args: [aepId],
     })
-  const balanceOf = ({ address }: Account) =>
+  const balanceOf = ({ address }: { address: Hex }) =>
     w.rpc.client.readContract({ ...token, functionName: 'balanceOf', args: [address] })
   const failing = async (who: Account, ...args: string[]) => {
     const run = await w.nexus(who, 'dispute', ...args, ...w.on, '--key-env', 'THE_KEY', '--yes', '--json')
@@ -54,32 +50,17 @@ describe('a dispute by command', () => {
   })
   after(() => w?.stop())
 
-  it('is for a role alone, until there is a contract for bonds', async () => {
+  it('is for a role alone, on an earlier network without a contract for bonds', async () => {
+    writeManifest(w.manifestFile, { ...w.manifest, disputeBond: undefined })
     expect(await w.refused(household, 'dispute', 'open', first, ...WHY)).to.equal('AccessManagedUnauthorized')
     const shown = (await w.look('dispute', 'show', first)).json()
     expect(shown).to.include({ state: 'anchored', canBeDisputed: true, cost: null })
+    writeManifest(w.manifestFile, w.manifest) // the role needs no bond here either
     await w.act(governor, 'dispute', 'open', first, ...WHY)
     expect(await stateOf(first)).to.equal(2)
   })
 
   it('shows what it would do without a key, and sends nothing', async () => {
-    const args = [w.manifest.registry, token.address, BOND, sponsor.address]
-    const hash = await w.rpc.walletOf(deployer).deployContract({
-      abi: disputeBondAbi,
-      bytecode: ownArtifact('DisputeBond').bytecode as Hex,
-      args: args as never,
-    })
-    const { contractAddress } = await w.rpc.client.waitForTransactionReceipt({ hash })
-    if (!contractAddress) throw new Error('the contract was not deployed')
-    writeManifest(w.manifestFile, { ...w.manifest, disputeBond: contractAddress })
-    const role = roles.find(({ name }) => name === 'DISPUTER')
-    await w.rpc.send(deployer, {
-      address: w.manifest.accessManager,
-      abi: accessManagerAbi,
-      functionName: 'grantRole',
-      args: [role?.id, contractAddress, 0],
-    })
-
     const looked = await w.nexus(household, 'dispute', 'open', second, ...WHY, ...w.on, '--dry-run', '--json')
     expect(looked.status, looked.stderr).to.equal(0)
     expect(looked.json()).to.deep.include({ sent: false, transactions: [] })
@@ -104,17 +85,18 @@ describe('a dispute by command', () => {
     expect(await failing(household, 'settle', second)).to.deep.equal([2, 'no-bond'])
   })
 
-  it('costs the bond if the evidence was right', async () => {
+  it('costs the bond if the evidence was right, and the commons get it', async () => {
+    const commons = { address: w.manifest.commons ?? '0x' }
     await w.act(household, 'dispute', 'open', third, ...WHY)
     await w.act(governor, 'dispute', 'rule', third, '--uphold', ...WHY)
-    const before = await Promise.all([household, sponsor].map(balanceOf))
+    const before = await Promise.all([household, commons].map(balanceOf))
     await w.act(household, 'dispute', 'settle', third)
-    expect(await Promise.all([household, sponsor].map(balanceOf))).to.deep.equal([before[0], (before[1] ?? 0n) + BOND])
+    expect(await Promise.all([household, commons].map(balanceOf))).to.deep.equal([before[0], (before[1] ?? 0n) + BOND])
   })
 
   it('of a stranger ends after four days, unless an operator holds it', async () => {
     const fourth = keccak256(stringToHex('fourth'))
-    await anchorReport(w, { ...report, aepRoot: fourth, sequence: 4 }, { signing: 5 })
+    await anchorReport(w, { ...report, aepRoot: fourth, from: report.from - DAY, sequence: 4 }, { signing: 5 })
     expect(await failing(household, 'hold', fourth, ...WHY)).to.deep.equal([2, 'not-brief'])
     await w.rpc.send(household, { ...token, functionName: 'mint', args: [household.address, BOND] })
     await w.act(household, 'dispute', 'open', fourth, ...WHY)
@@ -132,14 +114,40 @@ describe('a dispute by command', () => {
   it('comes too late once the evidence is final, and needs evidence that exists', async () => {
     const late = keccak256(stringToHex('late'))
     expect(await failing(household, 'open', late, ...WHY)).to.deep.equal([2, 'no-such-evidence'])
-    await anchorReport(w, { ...report, aepRoot: late, sequence: 5 }, { signing: 5 })
+    await anchorReport(w, { ...report, aepRoot: late, from: report.from - 2 * DAY, sequence: 5 }, { signing: 5 })
     await w.clock.moveBy(3 * DAY)
     expect(await failing(household, 'open', late, ...WHY)).to.deep.equal([2, 'not-disputable'])
   })
 
+  it('can be made up for by a hearing, for a fee and a bond', async () => {
+    const late = keccak256(stringToHex('late'))
+    const before = await balanceOf(sponsor)
+    await w.rpc.send(sponsor, { ...token, functionName: 'mint', args: [sponsor.address, 500_000_000n] })
+    await w.act(sponsor, 'dispute', 'hear', late)
+    expect(await balanceOf(sponsor)).to.equal(before)
+    const { state, hearing } = (await w.look('dispute', 'show', late)).json()
+    expect([state, hearing.state]).to.deep.equal(['final', 'drawing'])
+  })
+
+  it('gains time by an operator’s hold on its committee, until the institutions dismiss it', async () => {
+    const [held, operator] = [keccak256(stringToHex('held')), operators[6] as Account]
+    const listHolds = async () =>
+      listCommitteeHolds({ client: w.rpc.client, manifest: w.manifest }, await w.clock.nowSeconds())
+    await anchorReport(w, { ...report, aepRoot: held, from: report.from - 3 * DAY, sequence: 6 }, { signing: 5 })
+    expect(await w.refused(household, 'dispute', 'hold', held, '--committee', ...WHY)).to.equal('Bonds_NotPosted')
+    await w.act(operator, 'dispute', 'hold', held, '--committee', ...WHY)
+    await w.clock.moveBy(3 * DAY)
+    expect(await stateOf(held)).to.equal(1)
+    expect((await listHolds()).map(hold => hold.operator)).to.deep.equal([operator.address])
+    await w.act(governor, 'dispute', 'rule', held, '--dismiss-hold', operator.address, ...WHY)
+    expect(await listHolds()).to.deep.equal([])
+    await w.clock.moveBy(3 * DAY)
+    expect(await stateOf(held)).to.equal(3)
+  })
+
   it('is rewarded once the operators who signed have lost their bonds', async () => {
-    const bonds = { address: w.manifest.operatorBonds as Hex, abi: evidenceBondsAbi }
-    await w.rpc.send(governor, { ...bonds, functionName: 'declareCulpable', args: [second, keccak256('0x')] })
+    await w.clock.moveBy(10 * DAY) // until the fourth dispute has timed out
+    await w.act(governor, 'dispute', 'rule', second, '--fault', ...WHY)
     await w.act(sponsor, 'operator', 'accuse', second)
     const { effects } = (await w.act(sponsor, 'dispute', 'settle', second)).json()
     expect(effects).to.include({ bondAssets: `${BOND}`, rewardAssets: '250000000' }) // 50 for each of five
@@ -149,12 +157,10 @@ describe('a dispute by command', () => {
 
   it('keeps the bond after a timeout, and returns it once the signers are found at fault', async () => {
     const fourth = keccak256(stringToHex('fourth'))
-    await w.clock.moveBy(16 * DAY)
     const { state, bondOutcome } = (await w.look('dispute', 'show', fourth)).json()
     expect([state, bondOutcome.kind]).to.deep.equal(['upheld', 'kept'])
     expect(await failing(sponsor, 'settle', fourth)).to.deep.equal([75, 'bond-kept'])
-    const bonds = { address: w.manifest.operatorBonds as Hex, abi: evidenceBondsAbi }
-    await w.rpc.send(governor, { ...bonds, functionName: 'declareCulpable', args: [fourth, keccak256('0x')] })
+    await w.act(governor, 'dispute', 'rule', fourth, '--fault', ...WHY)
     const before = await balanceOf(household)
     expect((await w.act(sponsor, 'dispute', 'settle', fourth)).json().effects).to.include({ isReturned: true })
     expect((await balanceOf(household)) - before).to.equal(BOND)

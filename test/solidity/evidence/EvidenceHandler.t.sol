@@ -389,7 +389,8 @@ contract EvidenceHandler is CommonBase, StdUtils {
         report.sequence = uint32(1 + ((seed >> 8) % 3)) + (before == 0 ? 0 : _packs[before - 1].report.sequence);
         report.value = int64(int256(seed >> 16));
         report.to = uint40(block.timestamp - ((seed >> 32) % 4 days));
-        report.from = report.to - uint40(1 + ((seed >> 64) % 30 days));
+        // no two packs share a window: holds have a model of their own, in test/contracts/evidence
+        report.from = report.to - uint40(1 + ((seed >> 64) % 30) * 1 days + _packs.length);
         report.eql = uint8(1 + ((seed >> 96) % mostEqlOf(report.feed)));
         report.flags = uint8((seed >> 104) % 4);
         return (true, report);

@@ -175,7 +175,9 @@ contract FiatHandler is CommonBase, StdUtils {
             if (!isPaid) return _return(one, one.isReported || _isSilent(one));
             if (_isSilent(one)) _lose(one);
             released += one.order.assets;
-            balance += one.order.assets;
+            if (one.hasBond) balance += one.order.assets;
+            else bonds += one.order.assets;
+            one.hasBond = true;
             ++one.payments;
             (one.state, one.releaseAt) = (OrderState.Paid, block.timestamp + RETURN_SECONDS);
             ++calls["paid"];

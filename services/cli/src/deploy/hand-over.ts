@@ -4,7 +4,7 @@ import { assetAt, parseAmount } from '@nexus/cover/onchain/asset'
 import { createWallet } from '@nexus/cover/onchain/send-calls'
 import { awaitEarlier } from '@nexus/deploy/network/carry-out'
 import { foundedSafe, foundNvm } from '@nexus/governance/found'
-import { handOverTo } from '@nexus/governance/hand-over'
+import { handOverTo, readPresentDisputeBond } from '@nexus/governance/hand-over'
 import { holdersOf } from '@nexus/governance/powers/powers'
 import { type Role, roles } from '@nexus/governance/powers/roles'
 import { inputError } from '@nexus/kit/errors'
@@ -59,11 +59,14 @@ export async function handOverSeats(seats: SeatsFile, options: WriteOptions & { 
   ]
   const missing = admins.includes(account.address) ? await examineBeforeHandOver(network, account.address) : []
   const warning = `Warning: mend this first. After the hand-over, each step takes a vote of the institutions.\n${findingsText(missing)}`
+  const disputes = await reading(() => readPresentDisputeBond(client, manifest, bond))
+  const replacement = `Warning: a new price of a dispute needs a new contract. Settle the disputes at ${disputes?.address} first. Afterwards, give operators and keepers the new manifest's disputeBond.`
   const text = [
     rows('the six seats', seatRows(seats)),
     rows('powers', [...powerRows(holders, safe), ...issuers.rows]),
     rows(`what ${account.address} keeps`, left.length > 0 ? left.map((one): Row => ['', one]) : [['', 'nothing']]),
     ...(missing.length > 0 ? [warning] : []),
+    ...(disputes?.isKept === false ? [replacement] : []),
     'This cannot be undone: from then on, only the six institutions can change anything.',
   ].join('\n')
   return confirmAndExecute(options, { effects: { ...seats, bond, left, missing }, text, execute })
@@ -102,7 +105,7 @@ const seatRows = ({ names, seats, termEndsAt }: SeatsFile): Row[] =>
 /** Who has the powers now, and what each heir gets. */
 function powerRows(holders: ReadonlyMap<bigint, readonly Address[]>, safe: Address): Row[] {
   const moving = everyRole.filter(({ heldBy }) => !heldBy)
-  const ids = [ADMIN, ...moving.filter(({ alsoHeldBy }) => !alsoHeldBy).map(({ id }) => id)]
+  const ids = [ADMIN, ...moving.filter(({ alsoHeldBy, handedTo }) => !alsoHeldBy && !handedTo).map(({ id }) => id)]
   const byHeir = Map.groupBy(moving, ({ handedTo }) => handedTo ?? 'the Safe')
   return [
     ['now with', [...new Set(ids.flatMap(id => holders.get(id) ?? []))].join(', ')],

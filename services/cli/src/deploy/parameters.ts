@@ -47,6 +47,8 @@ const schema = z.strictObject({
   operatorBond: amount.optional(),
   /** Of it, what whoever proves it gets: a tenth at most. */
   accuserReward: amount.optional(),
+  /** The price of a dispute. */
+  disputeBond: amount.optional(),
   /** The commons' share of each income, and who gets the rest. */
   commons: z.strictObject({ fees: share, leftovers: share, slashes: share, gifts: share }).partial().default({}),
   complaints: z

@@ -99,6 +99,7 @@ export function settingsOf(written: WrittenParameters, deployer: Address, asset:
       decimals: token.decimals,
       operatorBondAssets: amountOf(written.operatorBond, preset.operatorBond),
       accuserRewardAssets: amountOf(written.accuserReward, preset.accuserReward),
+      disputeBondAssets: amountOf(written.disputeBond, 500_000_000n),
       arbiterBondAssets: amountOf(complaints.arbiterBond, 500_000_000n),
       compensationLimitAssets:
         complaints.compensationLimit === undefined ? maxClaimAssets : amountOf(complaints.compensationLimit, 0n),

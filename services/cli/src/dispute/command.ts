@@ -1,13 +1,14 @@
 import { viewDispute } from '@nexus/governance/disputes/view'
 import type { Command } from 'commander'
 import { build, group } from '../shared/define.ts'
-import { flag } from '../shared/fields.ts'
+import { flag, optional } from '../shared/fields.ts'
 import { rows } from '../shared/output.ts'
 import { query } from '../shared/query.ts'
 import { reasonHashOf, reasonOptions } from '../shared/reason.ts'
+import { parseAddress } from '../shared/suite.ts'
 import { transaction } from '../shared/transaction.ts'
 import { hearingSteps } from './hearing.ts'
-import { planHold, planOpen } from './open.ts'
+import { planCommitteeHold, planHold, planOpen } from './open.ts'
 import { EXAMPLE_PACK, packArgument } from './options.ts'
 import { planRuling } from './rule.ts'
 import { planSettle } from './settle.ts'
@@ -36,9 +37,15 @@ const hold = transaction({
     'Make the dispute of somebody else last 14 days longer, so that there is time for a ruling. Operators pay nothing. Anybody else pays a larger bond, and gets it back if the evidence is ruled void or proved false.',
   example: `${EXAMPLE_PACK} --reason "My own computation gives 64 mm"`,
   args: packArgument,
-  options: reasonOptions,
+  options: {
+    committee: flag(
+      'as an operator, hold all open packs of this pack’s committee instead: once, at the risk of your bond',
+    ),
+    ...reasonOptions,
+  },
   sender: 'anyone',
-  plan: async (input, deps) => planHold(deps, input.aepId, await reasonHashOf(input)),
+  plan: async (input, deps) =>
+    (input.committee ? planCommitteeHold : planHold)(deps, input.aepId, await reasonHashOf(input)),
 })
 
 const settle = transaction({
@@ -58,6 +65,10 @@ const rule = transaction({
   options: {
     void: flag('the evidence is false: it never pays'),
     uphold: flag('the evidence is right: it pays from now on'),
+    fault: flag(
+      'signing it was a fault, which costs the bonds and all open packs; with --dismiss-hold, the hold was one',
+    ),
+    dismissHold: optional('address', 'Lift this operator’s hold on the pack’s committee', parseAddress),
     ...reasonOptions,
   },
   sender: 'role',

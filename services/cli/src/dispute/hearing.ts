@@ -21,25 +21,25 @@ const voteFile = z.strictObject({ aepId: hex32, vote: z.enum(['void', 'uphold'])
 
 const hear = transaction({
   description:
-    'Ask a drawn panel of arbiters to decide on disputed evidence that operators signed again. Anyone can do this, for a fee.',
+    'Ask a drawn panel of arbiters to decide on disputed evidence that operators signed again, or on final evidence that nobody disputed. Anyone can do this, for a fee.',
   example: EXAMPLE_PACK,
   args: packArgument,
   async plan({ aepId }, { network }): Promise<NamedPlan> {
-    const { feeAssets, asset, spender } = await reading(() => quoteHearing(network, aepId))
+    const { feeAssets, bondAssets, asset, spender, call } = await reading(() => quoteHearing(network, aepId))
     const fee = amountText(feeAssets, asset)
     return {
       title: 'Ask for a hearing',
-      calls: [
-        ...approval(asset.address, spender, feeAssets),
-        { contract: 'EvidenceHearings', function: 'open', args: [aepId] },
-      ],
-      effects: { aepId, feeAssets },
+      calls: [...approval(asset.address, spender, feeAssets + bondAssets), call],
+      effects: { aepId, feeAssets, bondAssets },
       rows: [
         ['pack', aepId],
         [
           'fee',
           `${fee}, for the arbiters; their reserve pays it back if they find the evidence false and it has the money`,
         ],
+        ...(bondAssets > 0n
+          ? [['bond', `${amountText(bondAssets, asset)}, lost if they find it true; payouts do not wait`] as const]
+          : []),
       ],
       after: () => readNextStep(network, aepId),
     }

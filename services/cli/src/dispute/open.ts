@@ -1,6 +1,8 @@
 import { amountText } from '@nexus/cover/onchain/asset'
+import { prepareCommitteeHold } from '@nexus/governance/disputes/committee-holds'
 import { prepareDispute, prepareHold } from '@nexus/governance/disputes/open'
 import type { Hex } from 'viem'
+import { reading } from '../shared/network.ts'
 import { rows } from '../shared/output.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { costText } from './words.ts'
@@ -35,4 +37,15 @@ export async function planHold(deps: Deps, aepId: Hex, reasonHash: Hex): Promise
     ['effect', `without a ruling, the dispute ends 14 days later than ${dispute.finalAt}`],
   ])
   return { calls, effects: { aepId, reasonHash, bondAssets, until: dispute.finalAt }, text }
+}
+
+/** @throws NexusError `no-such-evidence`, `earlier-registry` */
+export async function planCommitteeHold({ network }: Deps, aepId: Hex, reasonHash: Hex): Promise<Plan> {
+  const { call, configVersion } = await reading(() => prepareCommitteeHold(network, aepId, reasonHash))
+  const text = rows(`Hold all open packs of committee ${configVersion}`, [
+    ['effect', 'none becomes final for 14 days, unless the institutions lift the hold; you can do this once'],
+    ['risk', 'your operator’s bond, if the institutions find that the hold had no grounds'],
+    ['next', `dispute a false pack, so that they can rule on it: nexus dispute open ${aepId}`],
+  ])
+  return { calls: [call], effects: { aepId, reasonHash, configVersion }, text }
 }

@@ -1,25 +1,60 @@
-import { prepareRuling } from '@nexus/governance/disputes/ruling'
+import { readSigningCommittee } from '@nexus/governance/disputes/committee-holds'
+import { faultCall, prepareRuling } from '@nexus/governance/disputes/ruling'
 import { inputError } from '@nexus/kit/errors'
-import type { Hex } from 'viem'
+import type { Address, Hex } from 'viem'
 import type { NamedPlan } from '../shared/named-calls.ts'
 import { type Network, reading } from '../shared/network.ts'
+import type { Row } from '../shared/output.ts'
 import { disputeRows } from './words.ts'
+
+const FAULT: Row = ['fault', 'the committee is closed, and `nexus operator accuse` takes the signers’ bonds']
 
 /** @throws NexusError `usage`, `not-disputed`, `for-a-panel` */
 export async function planRuling(
   network: Network,
   aepId: Hex,
   reasonHash: Hex,
-  ruling: { void?: true; uphold?: true },
+  ruling: { void?: true; uphold?: true; fault?: true; dismissHold?: Address | undefined },
 ): Promise<NamedPlan> {
   const isVoid = ruling.void === true
+  const isFault = ruling.fault === true
+  if (ruling.dismissHold) {
+    if (isVoid || ruling.uphold)
+      throw inputError('usage', '--dismiss-hold is a ruling of its own: leave out --void and --uphold')
+    return planDismissal(network, aepId, { operator: ruling.dismissHold, isFault, reasonHash })
+  }
+  if (isFault && ruling.uphold)
+    throw inputError('usage', 'evidence that is upheld is no fault: give --fault or --uphold')
+  if (isFault && !isVoid)
+    return {
+      title: 'Rule that signing evidence was a fault',
+      calls: [faultCall(aepId, reasonHash)],
+      effects: { aepId, ruling: 'fault', reasonHash },
+      rows: [['pack', aepId], FAULT],
+    }
   if (isVoid === (ruling.uphold === true))
     throw inputError('usage', 'say how the dispute is decided: give either --void or --uphold')
   const { call, dispute } = await reading(() => prepareRuling(network, { aepId, isVoid, reasonHash }))
   return {
     title: isVoid ? 'Rule that evidence is void' : 'Rule that evidence is upheld',
-    calls: [call],
+    calls: isFault ? [call, faultCall(aepId, reasonHash)] : [call],
     effects: { aepId, ruling: isVoid ? 'void' : 'upheld', reasonHash },
-    rows: disputeRows(dispute),
+    rows: isFault ? [...disputeRows(dispute), FAULT] : disputeRows(dispute),
+  }
+}
+
+async function planDismissal(
+  network: Network,
+  aepId: Hex,
+  { operator, isFault, reasonHash }: { operator: Address; isFault: boolean; reasonHash: Hex },
+): Promise<NamedPlan> {
+  const { configVersion } = await reading(() => readSigningCommittee(network, aepId))
+  return {
+    title: `Lift a hold on committee ${configVersion}`,
+    calls: [
+      { contract: 'OperatorBonds', function: 'dismissHold', args: [configVersion, operator, isFault, reasonHash] },
+    ],
+    effects: { aepId, ruling: 'hold dismissed', configVersion, operator, isFault, reasonHash },
+    rows: [['operator', `${operator} ${isFault ? 'loses' : 'keeps'} its bond`]],
   }
 }

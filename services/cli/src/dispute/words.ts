@@ -12,10 +12,15 @@ const ends: Record<DisputeView['state'], string> = {
   void: 'disputed and void: it never pays',
 }
 
+function stateText({ state, wasDisputed }: DisputeView): string {
+  if (state === 'void' && !wasDisputed) return 'void, by a proof against it or its committee: it pays nothing'
+  return ends[state]
+}
+
 export const costText = ({ cost }: DisputeView): string =>
   cost
     ? `${amountText(cost.bondAssets, cost.asset)}, returned if the evidence is ruled void or proved false`
-    : 'nothing, but only holders of the role DISPUTER can dispute'
+    : 'nothing, but only holders of the role DISPUTER can dispute without a bond'
 
 export function disputeRows(found: DisputeView): Row[] {
   const { feedId, value, from, to, state, finalAt, canBeDisputed, disputer, cost, holdAssets } = found
@@ -23,7 +28,7 @@ export function disputeRows(found: DisputeView): Row[] {
     ['feed', feedId],
     ['value', `${value}, scaled by the decimals of the feed`],
     ['window', `${from} to ${to}`],
-    ['state', ends[state]],
+    ['state', stateText(found)],
     ...(canBeDisputed ? ([['dispute by', finalAt] as const, ['costs', costText(found)] as const] satisfies Row[]) : []),
     ...(state === 'disputed' ? ([['ruling by', `${finalAt}; without one it is upheld`]] satisfies Row[]) : []),
     ...(cost && holdAssets !== null

@@ -1,4 +1,5 @@
 /** The calls that open a dispute, or extend one. */
+import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { amountText, readBalance } from '@nexus/cover/onchain/asset'
@@ -8,6 +9,7 @@ import { type Sender, simulateCall } from '@nexus/cover/onchain/send-calls'
 import { inputError } from '@nexus/kit/errors'
 import { erc20Abi, type Hex, isAddressEqual, zeroAddress } from 'viem'
 import { toAccount } from 'viem/accounts'
+import { roleId } from '../powers/roles.ts'
 import { prepareAddOperatorBonds } from './outcome.ts'
 import { type DisputeCost, type DisputeView, viewDispute } from './view.ts'
 
@@ -18,7 +20,8 @@ export async function prepareDispute(
   reasonHash: Hex,
 ): Promise<{ calls: PlannedCall[]; dispute: DisputeView }> {
   const { network } = sender
-  const dispute = await reading(() => viewDispute(network, aepId))
+  const view = await reading(() => viewDispute(network, aepId))
+  const dispute = (await hasDisputerRole(sender)) ? { ...view, cost: null } : view
   const { cost, canBeDisputed } = dispute
   if (!canBeDisputed) throw notDisputableError(dispute)
   const onRegistry: PlannedCall = {
@@ -32,6 +35,19 @@ export async function prepareDispute(
   await simulateCall(cost ? { ...sender, account: toAccount(cost.contract) } : sender, onRegistry)
   const calls = cost ? await prepareBondedCalls(sender, cost, 'dispute', [aepId, reasonHash]) : [onRegistry]
   return { calls, dispute }
+}
+
+/** Until the hand-over, whoever deployed the network disputes without a bond. */
+async function hasDisputerRole({ network: { client, manifest }, account }: Sender): Promise<boolean> {
+  const [hasRole] = await reading(() =>
+    client.readContract({
+      address: manifest.accessManager,
+      abi: accessManagerAbi,
+      functionName: 'hasRole',
+      args: [roleId('DISPUTER'), account.address],
+    }),
+  )
+  return hasRole
 }
 
 export interface PreparedHold {
@@ -100,12 +116,12 @@ async function prepareBondedCalls(
   ]
 }
 
-function notDisputableError({ aepId, state, finalAt }: DisputeView) {
+function notDisputableError({ aepId, state, finalAt, wasDisputed }: DisputeView) {
   const why =
     state === 'disputed'
       ? `it is disputed already, and decided by ${finalAt}`
       : state === 'final'
         ? `it became final on ${finalAt}`
-        : `a dispute about it ended: it is ${state}`
+        : `${wasDisputed ? 'a dispute about it ended: ' : ''}it is ${state}`
   return inputError('not-disputable', `evidence pack ${aepId} cannot be disputed: ${why}`, { aepId, state, finalAt })
 }

@@ -65,7 +65,7 @@ export async function viewDispute(network: ChainReader, aepId: Hex): Promise<Dis
   const disputer = cost ? await readDisputer(network, cost.contract, aepId) : zeroAddress
   const holdAssets = cost && state === 'disputed' ? await readHoldAssets(network, cost.contract, aepId) : null
   const wasDisputed = (anchor.flags & DISPUTED) !== 0
-  const hearing = wasDisputed ? await viewHearing(network, aepId) : null
+  const hearing = state === 'anchored' ? null : await viewHearing(network, aepId)
   const wasRuled = wasDisputed && (state === 'void' || (anchor.flags & UPHELD) !== 0)
   return {
     aepId,

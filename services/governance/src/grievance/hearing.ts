@@ -82,8 +82,9 @@ export async function viewHearing(chain: SmallChainReader, aepId: Hex): Promise<
       strict: true,
     }),
   ])
-  const seatOf = ({ arbiter, state: seatState }: (typeof seats)[number]): HearingSeat => {
-    const said = published.find(event => isAddressEqual(event.args.arbiter, arbiter))?.args
+  const seatOf = ({ arbiter, state: seatState }: (typeof seats)[number], place: number): HearingSeat => {
+    const hasExplained = (hearing.explained & (1 << place)) !== 0 // not in an earlier hearing
+    const said = published.findLast(event => hasExplained && isAddressEqual(event.args.arbiter, arbiter))?.args
     const vote = said?.ruling === hearingVotes.void ? 'void' : 'uphold'
     return {
       arbiter,
@@ -107,7 +108,8 @@ export async function viewHearing(chain: SmallChainReader, aepId: Hex): Promise<
     sitting: isOver ? `Anyone can have the votes counted now: ${advance}.` : whileSitting,
     'found-false': 'The panel found the evidence false.',
     'found-true': 'The panel found the evidence true.',
-    undecided: 'No panel decided. The institutions can rule while the dispute lasts.',
+    undecided:
+      'No panel decided. The institutions can rule while the dispute lasts. Undisputed evidence can be heard again.',
   }[state]
   return {
     aepId,
@@ -161,6 +163,9 @@ export async function listOpenHearings(chain: SmallChainReader): Promise<Hex[]> 
     readEvents(chain.client, { ...range, eventName: 'HearingOpened' }),
     readEvents(chain.client, { ...range, eventName: 'HearingClosed' }),
   ])
-  const done = new Set(closed.map(({ args }) => args.aepId))
-  return opened.map(({ args }) => args.aepId).filter(aepId => !done.has(aepId))
+  // Undisputed evidence can be heard again.
+  const closings = Map.groupBy(closed, ({ args }) => args.aepId)
+  return [...Map.groupBy(opened, ({ args }) => args.aepId)]
+    .filter(([aepId, openings]) => openings.length > (closings.get(aepId)?.length ?? 0))
+    .map(([aepId]) => aepId)
 }

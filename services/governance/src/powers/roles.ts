@@ -40,22 +40,26 @@ export const roles = [
   {
     id: 1n,
     name: 'COMMITTEE',
-    may: 'announce the next set of operators, at least a challenge window ahead; stop the present one while too many of its bonds are missing; void an anchor whose report contradicts its pack',
+    may: 'announce the next set of operators, at least a challenge window ahead; stop the present one while too many of its bonds are missing; void an anchor that is proved false, and its committee’s open packs; place and lift an operator’s hold',
     mayNever:
-      'change the present set, sign evidence, shorten a window, go below a Byzantine quorum, touch final evidence',
+      'change the present set, sign evidence, shorten a window, go below a Byzantine quorum, touch final evidence without a proof',
     heldBy: 'OperatorBonds',
     functions: {
       EvidenceRegistry: [
         'announceConfiguration(address[],bytes32[],uint8,uint40)',
         'setClosed(uint32,bool)',
         'voidMisstated(bytes32,bytes32,bytes32)',
+        'markFalse(bytes32)',
+        'discredit(uint32)',
+        'holdCommittee(uint32,address)',
+        'liftHold(uint32,address)',
       ],
     },
   },
   {
     id: 2n,
     name: 'DISPUTER',
-    may: 'open the one dispute an anchor may have, before it is final, and extend it once',
+    may: 'open the one dispute an anchor may have, before it is final, and extend it once; that holds the open packs of its window',
     mayNever: 'void an anchor, dispute a final one, dispute one twice',
     handedTo: 'DisputeBond',
     functions: {
@@ -137,10 +141,10 @@ export const roles = [
   {
     id: 10n,
     name: 'CULPABILITY',
-    may: 'decide that signing evidence that is void, or whose dispute nobody decided in time, was a fault, so that its signers lose their bonds',
+    may: 'decide that signing evidence that is void, or whose dispute nobody decided in time, was a fault, so that its signers lose their bonds and their open packs; dismiss an operator’s hold, and take its bond for one without grounds',
     mayNever:
-      'say so of evidence that nobody disputed or a ruling upheld, choose who loses a bond, say who gets the money',
-    functions: { OperatorBonds: ['declareCulpable(bytes32,bytes32)'] },
+      'say so of evidence that nobody disputed or a ruling upheld, take the bond of an operator who neither signed nor held, say who gets the money',
+    functions: { OperatorBonds: ['declareCulpable(bytes32,bytes32)', 'dismissHold(uint32,address,bool,bytes32)'] },
   },
   {
     id: 11n,
@@ -332,7 +336,7 @@ export const roles = [
   {
     id: 62n,
     name: 'GRIEVANCE_CASES',
-    may: 'do what the state of a case says: admit it, draw its panel, slash who lost or stayed away, issue its orders',
+    may: 'do what the state of a case says: admit it, draw its panel, slash who lost or stayed away, issue its orders, report evidence that its panel found false',
     mayNever:
       'rule, choose who is drawn, slash beyond a ruling, a penalty and the pay of the arbiters; act unless a case does',
     heldBy: 'GrievanceRail',
@@ -347,6 +351,7 @@ export const roles = [
         'conclude(address,uint256,uint40,bytes32,uint256)',
       ],
       ArbiterRegister: ['penalise(address,uint256,bytes32)'],
+      OperatorBonds: ['declareFalse(bytes32,bytes32)'],
     },
   },
   {

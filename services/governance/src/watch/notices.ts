@@ -4,6 +4,7 @@ import { MISSING_ASSESSMENT } from '../assessment.ts'
 import { type ChoiceName, choiceNames, shortId } from '../decision.ts'
 import type { AnnouncementView, DecisionView } from '../decisions.ts'
 import { callLines } from '../decode.ts'
+import type { CommitteeHold } from '../disputes/committee-holds.ts'
 import type { CallEffects } from '../effects/effect.ts'
 import type { HearingView } from '../grievance/hearing.ts'
 import type { ReplacementView } from '../lost-seats.ts'
@@ -54,6 +55,7 @@ export interface Watched {
   rulings: readonly CostlyRuling[]
   appeals?: readonly OpenAppeal[]
   disputes: readonly OpenDispute[]
+  holds?: readonly CommitteeHold[]
   /** Unix seconds, of the newest block. */
   now: number
 }
@@ -72,7 +74,7 @@ const LAST_SECONDS = 86_400
 
 /** All that there is to tell now. Each notice is sent once, by its kind and subject. */
 export function noticesOf(watched: Watched, reader: Reader): Finding[] {
-  const { decisions, announcements, replacement, rulings, appeals = [], disputes, now } = watched
+  const { decisions, announcements, replacement, rulings, appeals = [], disputes, holds = [], now } = watched
   return [
     ...decisions
       .map(one => describeDecision(one, one.money, one.effects))
@@ -82,6 +84,7 @@ export function noticesOf(watched: Watched, reader: Reader): Finding[] {
     ...rulings.map(ruling => rulingNotice(ruling, rulings.length)),
     ...appeals.map(appealNotice),
     ...disputes.map(dispute => disputeNotice(dispute, now)),
+    ...holds.map(hold => holdNotice(hold, now)),
   ]
 }
 
@@ -192,7 +195,7 @@ function disputeNotice({ aepId, upheldAt, paysEarlyAt, decidedBy, hearing }: Ope
   const unheard =
     decidedBy === 'panel'
       ? `Operators signed its window again, so only a drawn panel can void it. If it is false, ask for one now: nexus dispute hear ${aepId}`
-      : `If it is false, four seats can void it: nexus dispute rule ${aepId} --void. Three can make the dispute longer, once.`
+      : `If it is false, four seats can void it: nexus dispute rule ${aepId} --void. Three can make the dispute longer, once. If it is a lie, rule --fault too: that voids its copies.`
   const step = hearing?.isCountDue ? 'count' : (hearing?.state ?? decidedBy)
   return {
     kind: isLate ? 'dispute-soon' : 'dispute',
@@ -205,6 +208,19 @@ function disputeNotice({ aepId, upheldAt, paysEarlyAt, decidedBy, hearing }: Ope
             `    A pool that pays during disputes can pay on it from ${formatUtcSeconds(paysEarlyAt)}, and its holders keep that money.`,
           ]),
       `    ${hearing?.next ?? unheard}`,
+    ].join('\n'),
+  }
+}
+
+function holdNotice({ configVersion, operator, heldUntil }: CommitteeHold, now: number): Finding {
+  const isLate = heldUntil - now < LAST_SECONDS
+  return {
+    kind: isLate ? 'dispute-soon' : 'dispute',
+    subject: `committee ${configVersion} ${operator}`,
+    message: [
+      `${isLate ? 'Last reminder: ' : ''}Operator ${operator} holds all open packs of committee ${configVersion} until ${formatUtcSeconds(heldUntil)}. Their payouts wait.`,
+      '    If one of them is a lie, have it disputed, and void them all: nexus dispute rule PACK --void --fault',
+      `    If not: nexus dispute rule PACK --dismiss-hold ${operator}`,
     ].join('\n'),
   }
 }

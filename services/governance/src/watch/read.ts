@@ -8,6 +8,7 @@ import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import type { Network } from '../contracts.ts'
 import { type DecisionView, listAnnouncements, listDecisions } from '../decisions.ts'
+import { listCommitteeHolds } from '../disputes/committee-holds.ts'
 import { grievanceAssets, viewBond, viewReserved } from '../grievance/accounts.ts'
 import { caseStanding } from '../grievance/case.ts'
 import { listCases } from '../grievance/case-list.ts'
@@ -54,8 +55,9 @@ export async function readWatched(chain: Chain, readItem: ReadItem = readOrThrow
     rulings: complaints.filter(one => 'appealBy' in one),
     appeals: complaints.filter(one => 'next' in one),
     disputes: await readEach('dispute', async () =>
-      (await listDisputes(chain, now)).map(aepId => ({ id: aepId, read: () => readDispute(chain, aepId) })),
+      (await listDisputes(chain)).map(aepId => ({ id: aepId, read: () => readDispute(chain, aepId) })),
     ),
+    holds: (await readItem('the holds on committees', () => listCommitteeHolds(chain, now))) ?? [],
     now,
   }
 }
@@ -66,10 +68,8 @@ const EXECUTED_SECONDS = 7 * 86_400
 const isRecent = ({ state, expiresAt }: DecisionView, now: number): boolean =>
   ['open', 'passed', 'ready'].includes(state) || (state === 'executed' && now < expiresAt + EXECUTED_SECONDS)
 
-/** A dispute can be extended by this, once. */
-const EXTENSION_SECONDS = 14 * 86_400
-
-async function listDisputes({ client, manifest }: Chain, now: number): Promise<Hex[]> {
+/** All of them: a hold can keep a dispute open beyond the time in its event. */
+async function listDisputes({ client, manifest }: Chain): Promise<Hex[]> {
   const all = await readEvents(client, {
     address: manifest.registry,
     abi: evidenceRegistryAbi,
@@ -77,7 +77,7 @@ async function listDisputes({ client, manifest }: Chain, now: number): Promise<H
     fromBlock: BigInt(manifest.deployedAtBlock),
     strict: true,
   })
-  return all.filter(({ args }) => now < args.upheldAt + EXTENSION_SECONDS).map(({ args }) => args.aepId)
+  return all.map(({ args }) => args.aepId)
 }
 
 async function readDispute(chain: Chain, aepId: Hex): Promise<OpenDispute | undefined> {

@@ -124,7 +124,7 @@ export function applyEvent(store: Store, name: string, orderId: Hex, at: number)
     set('state', state)
     set('since', at)
   }
-  if (name === 'OrderSent') set('has_bond', 1)
+  if (name === 'OrderSent' || name === 'EscrowBonded') set('has_bond', 1)
   if (name === 'PaymentReported') set('is_reported', 1)
   if (['BondReleased', 'BondLost', 'OrderReturned'].includes(name)) set('has_bond', 0)
 }

@@ -1,5 +1,4 @@
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
-import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import type { AnchorState } from '@nexus/chain/states'
 import { readFeed } from '@nexus/cover/onchain/pools/describe-offer'
@@ -9,6 +8,7 @@ import { parseUtcSeconds } from '@nexus/kit/time'
 import { blockTimes } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
+import { readPastAnchors } from '../report/anchors.ts'
 import { blocksOf } from '../report/blocks.ts'
 import type { Blocks, Chain } from '../report/facts.ts'
 
@@ -28,6 +28,7 @@ export interface Reading {
   state: AnchorState
   finalAt: number
   provedFalseAt: number | null
+  voidedAt?: number | null
   tx: Hex
 }
 
@@ -36,42 +37,36 @@ export const findBlocksBefore = (chain: Chain, to: string | undefined): Promise<
   blocksOf(chain, 0, to === undefined ? Number.POSITIVE_INFINITY : parseUtcSeconds(to))
 
 /** Replays the registry's events, so that a past block needs no archive node. */
-export async function listReadings(chain: Chain, { last }: Blocks): Promise<Reading[]> {
+export async function listReadings(chain: Chain, blocks: Blocks): Promise<Reading[]> {
   const { client, manifest } = chain
-  const range = { fromBlock: BigInt(manifest.deployedAtBlock), toBlock: last.number, strict: true } as const
+  const range = { fromBlock: BigInt(manifest.deployedAtBlock), toBlock: blocks.last.number, strict: true } as const
   const blockTime = blockTimes(chain)
   const feeds = new Map<Hex, FeedSpec | null>()
   const readings = new Map<Hex, Reading>()
-  for (const log of await readEvents(client, { address: manifest.registry, abi: evidenceRegistryAbi, ...range })) {
-    if (log.eventName === 'AepAnchored') {
-      const { aepId, feedId, header, finalAt } = log.args
-      const { value, from, to, sequence, eql, flags } = unpackHeader(header)
-      if (!feeds.has(feedId)) feeds.set(feedId, await readFeed(chain, feedId))
-      readings.set(aepId, {
-        aepId,
-        feedId,
-        feed: feeds.get(feedId) ?? null,
-        value,
-        from,
-        to,
-        sequence,
-        eql,
-        isProvisional: (flags & ReportFlag.provisional) !== 0,
-        state: finalAt <= last.timestamp ? 'final' : 'anchored',
-        finalAt,
-        provedFalseAt: null,
-        tx: log.transactionHash,
-      })
-    }
-    const reading = log.args && 'aepId' in log.args && readings.get(log.args.aepId)
-    if (!reading) continue
-    if (log.eventName === 'AepDisputed' || log.eventName === 'DisputeExtended') {
-      reading.finalAt = log.args.upheldAt
-      reading.state = reading.finalAt <= last.timestamp ? 'upheld' : 'disputed'
-    } else if (log.eventName === 'AepUpheld') {
-      reading.finalAt = await blockTime(log.blockNumber)
-      reading.state = 'upheld'
-    } else if (log.eventName === 'AepVoided') reading.state = 'void'
+  const { events, anchors } = await readPastAnchors(chain, blocks)
+  for (const log of events) {
+    if (log.eventName !== 'AepAnchored') continue
+    const { aepId, feedId, header } = log.args
+    const anchor = anchors.get(aepId)
+    if (!anchor) throw new Error(`the replay lost ${aepId}`)
+    const { value, from, to, sequence, eql, flags } = unpackHeader(header)
+    if (!feeds.has(feedId)) feeds.set(feedId, await readFeed(chain, feedId))
+    readings.set(aepId, {
+      aepId,
+      feedId,
+      feed: feeds.get(feedId) ?? null,
+      value,
+      from,
+      to,
+      sequence,
+      eql,
+      isProvisional: (flags & ReportFlag.provisional) !== 0,
+      state: anchor.state,
+      finalAt: anchor.finalAt,
+      provedFalseAt: anchor.provedFalseAt,
+      voidedAt: anchor.voidedAt,
+      tx: log.transactionHash,
+    })
   }
   if (hasEvidenceBonds(manifest)) {
     const bonds = { address: manifest.operatorBonds, abi: evidenceBondsAbi } as const

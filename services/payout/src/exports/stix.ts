@@ -76,7 +76,9 @@ export function toStixBundle(
   const services = new Set<Hex>()
   for (const reading of readings.toSorted((a, b) => a.finalAt - b.finalAt)) {
     const { aepId, feedId, feed, value, from, to, finalAt, provedFalseAt } = reading
-    if (!feed || !isFinal(reading.state) || reading.isProvisional || value <= 0n) continue
+    // An incident that was proved false stays in the bundle, as revoked.
+    const wasFinal = isFinal(reading.state) || finalAt <= (reading.voidedAt ?? 0)
+    if (!feed || !wasFinal || reading.isProvisional || value <= 0n) continue
     if (!services.has(feedId))
       objects.push({
         ...common('infrastructure', feedId, finalAt, null),

@@ -1,8 +1,8 @@
-import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { grievanceRailAbi } from '@nexus/chain/abi/GrievanceRail'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
+import { readPastAnchors } from './anchors.ts'
 import type { Blocks, Chain, Place } from './facts.ts'
 
 /** Evidence that somebody disputed. */
@@ -24,22 +24,13 @@ const rangeOf = ({ manifest }: Chain, { last }: Blocks) =>
 
 /** All that were opened in the period, with what became of them by its end. */
 export async function disputesIn(chain: Chain, blocks: Blocks): Promise<Dispute[]> {
-  const registry = { address: chain.manifest.registry, abi: evidenceRegistryAbi, ...rangeOf(chain, blocks) } as const
-  const [disputed, extended, upheld, voided] = await Promise.all([
-    readEvents(chain.client, { ...registry, eventName: 'AepDisputed' }),
-    readEvents(chain.client, { ...registry, eventName: 'DisputeExtended' }),
-    readEvents(chain.client, { ...registry, eventName: 'AepUpheld' }),
-    readEvents(chain.client, { ...registry, eventName: 'AepVoided' }),
-  ])
-  const ids = (logs: readonly { args: { aepId: Hex } }[]) => new Set(logs.map(({ args }) => args.aepId))
-  const [stands, wasFalse] = [ids(upheld), ids(voided)]
-  // evidence stands if nobody ruled on it in time
-  const endsAt = new Map([...disputed, ...extended].map(({ args }) => [args.aepId, args.upheldAt]))
-  return disputed
+  const { events, anchors } = await readPastAnchors(chain, blocks)
+  return events
+    .filter(event => event.eventName === 'AepDisputed')
     .filter(({ blockNumber }) => blockNumber >= blocks.first)
     .map(({ args: { aepId }, blockNumber, transactionHash }) => {
-      const isOver = stands.has(aepId) || (endsAt.get(aepId) ?? 0) <= blocks.last.timestamp
-      const outcome = wasFalse.has(aepId) ? 'evidence was false' : isOver ? 'evidence stands' : 'open'
+      const state = anchors.get(aepId)?.state
+      const outcome = state === 'void' ? 'evidence was false' : state === 'upheld' ? 'evidence stands' : 'open'
       return { aepId, outcome, block: blockNumber, tx: transactionHash }
     })
 }

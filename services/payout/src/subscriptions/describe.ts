@@ -95,11 +95,22 @@ async function describeCoverLog({ network, store }: DescribeDeps, log: WatchedLo
   return event('cover.triggered', payoutOf(soldAssets, payoutWad), details, `${cover.coverId} ${payoutWad}`)
 }
 
-async function describeEvidenceLog(
-  { network, store, final }: DescribeDeps,
-  log: WatchedLog,
-  aepId: Hex,
-): Promise<Described> {
+/** A pack that is voided with its committee has no log of its own. */
+async function findDiscredit({ network, store, final }: DescribeDeps, since: WatchedLog, aepId: Hex) {
+  const logs = findLogs(store, ['CommitteeDiscredited'], since.block, final.number)
+  if (logs.length === 0) return undefined
+  const { configVersion, voidedAt } = await network.client.readContract({
+    address: network.manifest.registry,
+    abi: evidenceRegistryAbi,
+    functionName: 'timeline',
+    args: [aepId],
+  })
+  const log = logs.find(({ args }) => 'configVersion' in args && args.configVersion === configVersion)
+  return log && voidedAt <= final.timestamp ? { tx: log.tx, at: voidedAt } : undefined
+}
+
+async function describeEvidenceLog(deps: DescribeDeps, log: WatchedLog, aepId: Hex): Promise<Described> {
+  const { network, store, final } = deps
   const registry = { address: network.manifest.registry, abi: evidenceRegistryAbi } as const
   const [feedId, anchor, stateNumber] = await network.client.readContract({
     ...registry,
@@ -129,6 +140,14 @@ async function describeEvidenceLog(
     ({ args }) => 'aepId' in args && args.aepId === aepId,
   )
   if (isWithdrawn) return { events }
+  const discredit = anchorStateOf(stateNumber) === 'void' && (await findDiscredit(deps, log, aepId))
+  if (discredit)
+    return {
+      events: [
+        ...events,
+        { type: 'evidence.voided', key: aepId, data: { transaction: discredit.tx, ...data }, at: discredit.at },
+      ],
+    }
   if (!isFinal(anchorStateOf(stateNumber)) || finalAt > final.timestamp)
     return { events, dueAt: Math.max(finalAt, final.timestamp + 1) }
   return { events: [...events, { type: 'evidence.final', key: aepId, data, at: finalAt }] }

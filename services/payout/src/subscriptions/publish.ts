@@ -69,6 +69,9 @@ export async function publishEvents(
             log.block,
             log.index,
           )
+        // These change when other packs are final, or void them.
+        if (['WindowHeld', 'CommitteeHeld', 'CommitteeDiscredited'].includes(log.eventName))
+          store.run("UPDATE watched_logs SET due_at = 0 WHERE due_at IS NOT NULL AND name = 'AepAnchored'")
         schedule(dueAt, null)
       })
     } catch (error) {

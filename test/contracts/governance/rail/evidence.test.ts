@@ -140,7 +140,7 @@ describe('A proposal that cites evidence', () => {
     const aepId = await anchorAnother(suite, 1)
     const proposed = await passAndQueue(rail, [cite(suite, aepId), setFee(suite, 100)])
     await disputed(suite, aepId)
-    await time.increase(15 * DAY)
+    await time.increase(30 * DAY) // its challenge window outlasts the dispute's 14 days
     await rail.governor.execute(...proposed.action)
     expect(await suite.book.feeOf(rail.timelock, hash('premium'))).to.equal(100)
   })

@@ -139,7 +139,7 @@ export function createJobs(deps: JobsDeps) {
       createLedgerJob(grievance.ledger, tokens),
       createArbitersJob(grievance.register),
     )
-    if (hearings) jobs.push(createHearingDrawsJob(hearings, awaitDraw))
+    if (hearings) jobs.push(createHearingDrawsJob(hearings, awaitDraw, config.chain.registry))
   }
   if (fundingRounds) {
     const rounds = { client: chain.client, factory: fundingRounds, fromBlock: BigInt(fromBlock) }

@@ -1,0 +1,136 @@
+import { expect } from 'chai'
+import { CHALLENGE, DAY, ethers, hash, networkHelpers, roles, State } from '../evidence/world.ts'
+import { accuse, anchorBy, type Backed, backed, lieBy, postFor, start, statesOf } from './backed-world.ts'
+import { BOND, BondState, signedBy } from './world.ts'
+
+const { time } = networkHelpers
+const WHY = hash('two other gauges disagree')
+const QUORUM = [0, 1, 2, 3, 4]
+
+describe('A committee that lies', () => {
+  let w: Backed
+  beforeEach(async () => {
+    w = await networkHelpers.loadFixture(backed)
+  })
+
+  async function add(feed = 'feed', committee = w.committee) {
+    const lie = lieBy(w, committee, { feedId: hash(feed) })
+    await anchorBy(w, lie.report, committee)
+    return { ...lie, aepId: lie.report.aepRoot }
+  }
+  const states = (...packs: { aepId: string }[]) => Promise.all(packs.map(({ aepId }) => w.registry.stateOf(aepId)))
+  const rotate = async () => start(w, await postFor(w, w.operators, w.quorum, 2))
+  const operator = (seat: number) => w.operators[seat]?.address ?? ''
+
+  async function hold(seat: number) {
+    await networkHelpers.setBalance(operator(seat), 10n ** 20n)
+    return w.bonds.connect(await ethers.getImpersonatedSigner(operator(seat))).holdCommittee(2, WHY)
+  }
+
+  it('INV-EV-25: loses the false pack and its open ones, also after a rotation; final packs and the successor’s stay', async () => {
+    const [lie, final] = [await add(), await add()]
+    await time.increase(CHALLENGE)
+    const open = await add('another feed')
+    await hold(6)
+    const successors = await add('feed', await rotate())
+    await expect(accuse(w, lie, QUORUM))
+      .to.emit(w.registry, 'AepMarkedFalse')
+      .withArgs(lie.aepId, 2)
+    await time.increase(CHALLENGE)
+    expect(await states(lie, open, final, successors)).to.deep.equal([State.void, State.void, State.final, State.final])
+    await expect(w.bonds.dismissHold(2, operator(6), true, WHY)).to.be.revertedWithCustomError(
+      w.registry,
+      'Evidence_Discredited',
+    )
+  })
+
+  it('is stopped by the decision that it was at fault, before anybody has its signatures', async () => {
+    const { disputer, adjudicator } = await roles()
+    const [lie, other] = [await add(), await add('another feed')]
+    await w.registry.connect(disputer).dispute(lie.aepId, WHY)
+    await w.registry.connect(adjudicator).voidDisputed(lie.aepId, WHY)
+    expect(await states(other)).to.deep.equal([State.anchored])
+    await w.bonds.connect(adjudicator).declareCulpable(lie.aepId, WHY)
+    expect(await states(other)).to.deep.equal([State.void])
+    await expect(add()).to.be.revertedWithCustomError(w.registry, 'Committee_Closed')
+    await w.bonds.accuseCulpable(signedBy(w, lie.report, QUORUM))
+    expect([await w.bonds.falseBy(lie.aepId), await w.registry.falseCount()]).to.deep.equal([2n, 1n])
+  })
+
+  it('loses its open packs with more than f bonds, and not with fewer', async () => {
+    const [open, unanchored] = [await add(), lieBy(w)]
+    await accuse(w, unanchored, [0, 1])
+    expect(await states(open)).to.deep.equal([State.anchored])
+    await accuse(w, unanchored, [2])
+    expect(await states(open)).to.deep.equal([State.void])
+  })
+
+  it('has no false round served, recorded or not', async () => {
+    const specification = '{"datasetVersion":"1","decimals":1,"model":"rain-sum"}'
+    const words = ethers.toUtf8Bytes(specification)
+    const rounds = await ethers.deployContract('IndexRounds', [w.registry, words, 90 * DAY, 3, false, 'Rain, mm'])
+    const lie = await add(specification)
+    await time.increase(CHALLENGE)
+    await rounds.record(lie.aepId)
+    await accuse(w, lie, QUORUM)
+    await expect(rounds.latestRoundData()).to.be.revertedWithCustomError(rounds, 'Rounds_Flawed')
+    await expect(rounds.getRoundData(lie.report.sequence)).to.be.revertedWithCustomError(rounds, 'Rounds_Flawed')
+    const successor = await rotate()
+    const { truth } = lieBy(w, successor, { feedId: hash(specification), to: lie.report.to - 1 })
+    await anchorBy(w, truth, successor)
+    await time.increase(CHALLENGE)
+    await rounds.record(truth.aepRoot)
+    expect((await rounds.latestRoundData())[1]).to.equal(640n)
+  })
+
+  describe('INV-EV-24: an operator’s hold', () => {
+    it('keeps the packs of all feeds open for 14 days and a challenge window, once', async () => {
+      const before = await add()
+      await hold(6)
+      const finalAt = (await time.latest()) + 14 * DAY + CHALLENGE
+      const after = await add('another feed')
+      await time.increaseTo(finalAt - 1)
+      expect(await states(before, after)).to.deep.equal([State.anchored, State.anchored])
+      await time.increase(1)
+      expect(await states(before, after)).to.deep.equal([State.final, State.final])
+      await expect(hold(6)).to.be.revertedWithCustomError(w.registry, 'Evidence_AlreadyHeld')
+    })
+
+    it('is not used up or lifted with that of a liar', async () => {
+      const lie = await add()
+      await hold(0)
+      await hold(6)
+      await w.bonds.dismissHold(2, operator(0), false, WHY)
+      await time.increase(10 * DAY)
+      expect(await states(lie)).to.deep.equal([State.anchored])
+      expect(await statesOf(w)).not.to.include(Number(BondState.slashed))
+    })
+
+    it('needs a seat, and a bond to lose', async () => {
+      await expect(w.bonds.holdCommittee(2, WHY)).to.be.revertedWithCustomError(w.bonds, 'Bonds_NotPosted')
+      await accuse(w, lieBy(w), [0])
+      await expect(hold(0)).to.be.revertedWithCustomError(w.bonds, 'Bonds_NotPosted')
+    })
+
+    it('ends with a dismissal, which can give its whole bond to the commons, and no other', async () => {
+      const pack = await add()
+      await hold(0)
+      await expect(w.bonds.connect(w.friend).dismissHold(2, operator(0), true, WHY)).to.be.revertedWithCustomError(
+        w.bonds,
+        'AccessManagedUnauthorized',
+      )
+      await expect(w.bonds.dismissHold(2, operator(1), true, WHY)).to.be.revertedWithCustomError(
+        w.registry,
+        'Evidence_NotHeld',
+      )
+      await w.bonds.dismissHold(2, operator(0), true, WHY)
+      await w.bonds.dismissHold(2, operator(0), true, WHY)
+      await time.increase(CHALLENGE)
+      expect(await states(pack)).to.deep.equal([State.final])
+      await rotate()
+      await time.increaseTo(await w.bonds.closesAt(2))
+      await w.bonds.divide(2)
+      await expect(w.bonds.payCommons(2)).to.changeTokenBalance(ethers, w.token, w.commons, BOND)
+    })
+  })
+})
