@@ -109,6 +109,8 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
     mapping(uint256 id => mapping(address account => uint256)) private _credits;
     /// @dev One more than the sums insured of all open covers, so that no buyer pays for an empty slot.
     mapping(IERC20 asset => uint256) private _insuredPlusOne;
+    /// @inheritdoc ICoverPools
+    mapping(uint256 coverId => uint256 assets) public sharedPremium;
 
     constructor(ICoverProducts products_) ERC1155("") {
         products = products_;
@@ -240,13 +242,12 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         _move(_msgSender(), address(0), coverId, coverAssets);
         // each party's part is rounded by itself, so that neither is paid from the other's
         uint256 paid = ((cover.premiumAssets - _subsidisedOf(coverId, cover)) * coverAssets) / cover.soldAssets;
-        refundAssets = _lessFee(cover, paid);
+        refundAssets = (paid * (ONE_BPS - cover.cancelFeeBps)) / ONE_BPS;
         emit CoverCancelled(coverId, _msgSender(), coverAssets, refundAssets);
-        (uint256 sponsored, uint256 returned) = _cancelSubsidy(coverId, cover, coverAssets);
-        paid += sponsored;
+        uint256 sponsored = _cancelSubsidy(coverId, cover, coverAssets);
         cover.soldAssets -= uint96(coverAssets);
-        cover.premiumAssets -= uint96(paid);
-        _free(coverId, coverAssets, coverAssets, paid - refundAssets - returned);
+        cover.premiumAssets -= uint96(paid + sponsored);
+        _free(coverId, coverAssets, coverAssets, paid - refundAssets);
         _poolOf(coverId).asset.safeTransfer(to, refundAssets);
     }
 
@@ -546,24 +547,15 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         emit SubsidySpent(coverId, assets);
     }
 
+    /// @dev The sponsor pays no fee, or a seller could turn its budget into the pool's earnings by buying and cancelling.
     /// @return paid the sponsor's part of the premium of `coverAssets`
-    /// @return returned what its budget gets back
-    function _cancelSubsidy(
-        uint256 coverId,
-        Cover storage cover,
-        uint256 coverAssets
-    ) private returns (uint256 paid, uint256 returned) {
+    function _cancelSubsidy(uint256 coverId, Cover storage cover, uint256 coverAssets) private returns (uint256 paid) {
         uint256 subsidised = _subsidisedOf(coverId, cover);
-        if (subsidised == 0) return (0, 0);
+        if (subsidised == 0) return 0;
         paid = (subsidised * coverAssets) / cover.soldAssets;
-        returned = _lessFee(cover, paid);
         _subsidies[coverId].paidAssets -= uint96(paid);
-        _addBudget(coverId, returned);
-        emit SubsidyCancelled(coverId, paid, returned);
-    }
-
-    function _lessFee(Cover storage cover, uint256 assets) private view returns (uint256) {
-        return (assets * (ONE_BPS - cover.cancelFeeBps)) / ONE_BPS;
+        _addBudget(coverId, paid);
+        emit SubsidyCancelled(coverId, paid, paid);
     }
 
     function _addBudget(uint256 coverId, uint256 assets) private {
@@ -631,6 +623,7 @@ contract CoverPools is ICoverPools, ERC1155, Multicall, ReentrancyGuardTransient
         uint256 shared = (premium * pool.shareBps) / ONE_BPS;
         if (shared != 0) {
             pool.sharedAssets += uint128(shared);
+            sharedPremium[coverId] += shared;
             emit PremiumShared(coverId, shared);
         }
         earned = premium - shared;

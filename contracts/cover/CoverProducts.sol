@@ -6,11 +6,13 @@ import {IAccessManager} from "@openzeppelin/contracts/access/manager/IAccessMana
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 
 import {ITermsStore} from "../capital/ITermsStore.sol";
+import {IEvidenceHolds} from "../evidence/IEvidenceHolds.sol";
 import {AepId} from "../evidence/IEvidenceRegistry.sol";
 import {IOracleCommittee} from "../evidence/IOracleCommittee.sol";
 import {IWindowHistory, Pack} from "../evidence/IWindowHistory.sol";
 import {IFalseEvidence} from "../interfaces/IFalseEvidence.sol";
 import {BasketMath} from "./BasketMath.sol";
+import {Checkpoints} from "./Checkpoints.sol";
 import {CountedEvidence, Reading, Rules} from "./CountedEvidence.sol";
 import {ICoverPools} from "./ICoverPools.sol";
 import {Answer, Basket, Combine, Counted, ICoverProducts, Outcome, Part, ProductId, Query} from "./ICoverProducts.sol";
@@ -21,12 +23,33 @@ import {Cursor, ProductEvidence} from "./ProductEvidence.sol";
 /// @title Insurance products, and their payouts on evidence
 contract CoverProducts is ProductCatalogue, PoolMetadata {
     uint256 private immutable _challengeSeconds;
+    bool private immutable _hasHolds;
 
     /// @inheritdoc ICoverProducts
     IFalseEvidence public bonds;
+    Checkpoints.Store private _checkpoints;
 
     constructor(IWindowHistory registry_, ITermsStore termsStore_) ProductCatalogue(registry_, termsStore_) {
         _challengeSeconds = registry_.challengeSeconds();
+        // A deployer cannot starve this call of gas: the rest would not pay for the code.
+        // solhint-disable-next-line avoid-low-level-calls
+        (_hasHolds, ) = address(registry_).staticcall(abi.encodeCall(IEvidenceHolds.holdSeconds, ()));
+    }
+
+    /// @inheritdoc ICoverProducts
+    function checkpoint(Query calldata query, Pack[][] calldata histories) external {
+        Rules memory rules = _singleRules(query);
+        for (uint256 i = 0; i < histories.length; ++i) ProductEvidence.checkpoint(_checkpoints, rules, histories[i]);
+    }
+
+    /// @inheritdoc ICoverProducts
+    function hasCheckpoint(Query calldata query, bytes32 history) external view returns (bool) {
+        return Checkpoints.has(_checkpoints, _singleRules(query), history);
+    }
+
+    /// @inheritdoc ICoverProducts
+    function rulesVersion() external pure returns (uint256) {
+        return 3;
     }
 
     /// @inheritdoc ICoverProducts
@@ -53,28 +76,38 @@ contract CoverProducts is ProductCatalogue, PoolMetadata {
 
     /// @inheritdoc ICoverProducts
     function outcomeOf(Query calldata query, Pack[] calldata packs) external view returns (Outcome memory) {
-        Basket memory basket = basketOf(query.productId);
-        return _readBasket(query, basket.parts.length == 0 ? _asBasket(query) : basket, packs);
+        Cursor memory cursor;
+        return _readBasket(query, basketOf(query.productId), packs, cursor);
+    }
+
+    /// @inheritdoc ICoverProducts
+    function countedPacks(Query calldata query, Pack[] calldata packs) external view returns (AepId[] memory counted) {
+        Cursor memory cursor;
+        cursor.counted = new AepId[](packs.length);
+        if (!_readBasket(query, basketOf(query.productId), packs, cursor).isOver)
+            revert Products_TooEarly(query.productId, query.from, query.to);
+        counted = new AepId[](cursor.count);
+        for (uint256 i = 0; i < counted.length; ++i) counted[i] = cursor.counted[i];
     }
 
     /// @inheritdoc ICoverProducts
     function progressOf(Query memory query, Pack[] calldata packs) public view returns (Outcome memory outcome) {
         Basket memory basket = basketOf(query.productId);
-        if (basket.parts.length != 0) return _readBasket(query, basket, packs);
+        Cursor memory cursor;
+        if (basket.parts.length != 0) return _readBasket(query, basket, packs, cursor);
 
         basket = _asBasket(query);
         Part memory part = basket.parts[0];
         Rules memory rules = _rulesOf(query, part, query.minDeadline);
         Reading[] memory readings = new Reading[](1);
-        if (rules.product.paysAnyReading && rules.runningTime < rules.deadline && block.timestamp < rules.cutoffAt) {
+        if (rules.product.paysAnyReading && rules.runningTime < rules.deadline && block.timestamp < rules.waitsUntil) {
             if (packs.length == 0) revert Products_TooEarly(part.productId, part.from, part.to);
-            readings[0] = ProductEvidence.readChosen(rules, part, windowsOf(part.productId), packs);
+            readings[0] = ProductEvidence.readChosen(_checkpoints, rules, part, windowsOf(part.productId), packs);
             outcome = _outcomeOf(basket, readings);
             outcome.isPartial = true;
             return outcome;
         }
-        Cursor memory cursor;
-        readings[0] = ProductEvidence.readHistory(rules, part, windowsOf(part.productId), packs, cursor, true);
+        readings[0] = _readProduct(rules, part, packs, cursor);
         if (_isMissing(readings[0]) && ProductId.unwrap(rules.product.insteadId) != 0) {
             outcome.insteadId = rules.product.insteadId;
             outcome.insteadDeadline = uint40(Math.min(readings[0].deadline + FALLBACK_SECONDS, type(uint40).max));
@@ -107,9 +140,10 @@ contract CoverProducts is ProductCatalogue, PoolMetadata {
     function _readBasket(
         Query memory query,
         Basket memory basket,
-        Pack[] calldata packs
+        Pack[] calldata packs,
+        Cursor memory cursor
     ) private view returns (Outcome memory outcome) {
-        Cursor memory cursor;
+        if (basket.parts.length == 0) basket = _asBasket(query);
         Reading[] memory readings = new Reading[](basket.parts.length);
         bool hasFalseAep;
         for (uint256 i = 0; i < readings.length; ++i) {
@@ -129,23 +163,29 @@ contract CoverProducts is ProductCatalogue, PoolMetadata {
         Cursor memory cursor
     ) private view returns (Reading memory reading) {
         uint256 minDeadline = query.minDeadline;
-        bool isNeeded = true;
+        cursor.isSkipping = false;
         do {
             Rules memory rules = _rulesOf(query, part, minDeadline);
-            Reading memory one = ProductEvidence.readHistory(
-                rules,
-                part,
-                windowsOf(part.productId),
-                packs,
-                cursor,
-                isNeeded
-            );
-            if (isNeeded) {
+            Reading memory one = _readProduct(rules, part, packs, cursor);
+            if (!cursor.isSkipping) {
                 if (reading.hasFalseAep) one.hasFalseAep = true;
-                (reading, isNeeded, minDeadline) = (one, _isMissing(one), one.deadline + FALLBACK_SECONDS);
+                (reading, cursor.isSkipping, minDeadline) = (one, !_isMissing(one), one.deadline + FALLBACK_SECONDS);
             }
             part.productId = rules.product.insteadId;
         } while (ProductId.unwrap(part.productId) != 0);
+    }
+
+    function _readProduct(
+        Rules memory rules,
+        Part memory part,
+        Pack[] calldata packs,
+        Cursor memory cursor
+    ) private view returns (Reading memory) {
+        return ProductEvidence.readHistory(_checkpoints, rules, part, windowsOf(part.productId), packs, cursor);
+    }
+
+    function _singleRules(Query memory query) private view returns (Rules memory) {
+        return _rulesOf(query, _asBasket(query).parts[0], query.minDeadline);
     }
 
     function _rulesOf(
@@ -155,7 +195,7 @@ contract CoverProducts is ProductCatalogue, PoolMetadata {
     ) private view returns (Rules memory rules) {
         rules.product = productOf(part.productId);
         (rules.formulaHeader, rules.formulaWords) = termsStore.formulaOf(rules.product.formulaId);
-        (rules.registry, rules.bonds) = (registry, _bondsOf(query));
+        (rules.registry, rules.hasHolds, rules.bonds) = (registry, _hasHolds, _bondsOf(query));
         (rules.challengeSeconds, rules.runningTime) = (_challengeSeconds, registry.runningTime());
         (rules.countsDisputed, rules.falseAep) = (query.countsDisputed, query.falseAep);
         rules.pausedSeconds = query.pausedSeconds;
@@ -164,7 +204,7 @@ contract CoverProducts is ProductCatalogue, PoolMetadata {
         rules.waitsUntil = rules.cutoffAt = dueAt + MAX_DELAY_SECONDS;
         // bonds cannot wait for a distant deadline, but a period that has not ended lacks nothing
         if (AepId.unwrap(query.falseAep) != 0 && part.to <= block.timestamp && address(rules.bonds) != address(0))
-            rules.waitsUntil = Math.min(rules.cutoffAt, CountedEvidence.replaceBy(rules.bonds, query.falseAep));
+            rules.waitsUntil = CountedEvidence.replaceBy(rules.bonds, query.falseAep);
     }
 
     function _bondsOf(Query memory query) private view returns (IFalseEvidence) {

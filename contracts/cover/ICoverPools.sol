@@ -16,7 +16,7 @@ struct Offer {
     uint40 to; // unix seconds, exclusive
     uint32 waitingSeconds; // it is sold, and can be cancelled, until this long before `from`
     uint24 premiumPpm; // premium of a million insured
-    uint16 cancelFeeBps; // part of the premium that the pool keeps if the holder cancels; 10,000: nobody can cancel
+    uint16 cancelFeeBps; // part of the buyer's premium that the pool keeps if the holder cancels; 10,000: nobody can cancel
     uint16 maxBps; // most that can be insured, of the pool's capital
 }
 
@@ -280,6 +280,9 @@ interface ICoverPools is ISharedCovers {
     function poolLedgerOf(uint256 poolId) external view returns (PoolLedger memory);
 
     function coverLedgerOf(uint256 coverId) external view returns (CoverLedger memory);
+
+    /// @notice Returns what all premium shares have earned from this cover. Pools whose products have no `rulesVersion` lack it.
+    function sharedPremium(uint256 coverId) external view returns (uint256 assets);
 
     /// @notice Returns what `settle` asks the products.
     function queryOf(uint256 coverId) external view returns (Query memory);

@@ -21,6 +21,7 @@ struct Product {
 }
 
 /// @notice The windows that count for an any-reading product. The first begins with the offer, and none ends after it.
+/// A length of 0 makes them cumulative: all begin with the offer, each is a step longer, and the closing one ends with the offer.
 struct Windows {
     uint32 lengthSeconds;
     uint32 stepSeconds; // from the start of one to the start of the next
@@ -96,6 +97,7 @@ struct Answer {
 ///
 /// The *history* of a window is all its packs, in the order of their listing. The history of a product is that of each of its windows,
 /// from the earliest. The *full history* of a cover is, for each part, the history of its product and then of each fallback.
+/// A window's history may begin with a *marker* in place of packs that have a `checkpoint`: their hash as `aepId`, and 2^40 − 1 as `listedAt`.
 interface ICoverProducts {
     /// @param product abi.encode(Product), or abi.encode(Product, Windows)
     event ProductPublished(ProductId indexed productId, FeedId indexed feedId, bytes product);
@@ -110,15 +112,19 @@ interface ICoverProducts {
     error Products_ReportTooShort(uint256 reportSeconds, uint256 min);
     /// @notice Evidence may still come, or is not final.
     error Products_TooEarly(ProductId productId, uint256 from, uint256 to);
-    /// @notice Not final, proved false, or not evidence of this product and one of its windows.
+    /// @notice The pack's window has no reading yet, or is not one of this product.
     error Products_WrongReading(ProductId productId, AepId aepId);
-    /// @notice Windows need a length, a step and an any-reading product.
+    /// @notice Windows need a step and an any-reading product.
     error Products_BadWindows(uint256 lengthSeconds, uint256 stepSeconds);
     /// @notice An offer, or a part, must have room for a window. That of a basket must match its parts.
     error Products_WrongPeriod(ProductId productId, uint256 from, uint256 to);
     error Products_TooManyWindows(uint256 windows, uint256 max);
     error Products_PartCount(uint256 parts, uint256 max);
     error Products_ZeroLimit();
+    /// @notice A marker is not first in its window, or has no checkpoint. Every proof of false evidence ends all checkpoints.
+    error Products_NoCheckpoint(bytes32 history);
+    /// @notice A checkpoint cannot include an open pack, or a false one whose time for replacement runs.
+    error Products_Undecided(AepId aepId);
     error Products_Delisted(FormulaId formulaId, FeedId feedId);
     /// @notice The committee is closed, and no successor is announced.
     error Products_NoCommittee();
@@ -147,6 +153,20 @@ interface ICoverProducts {
     /// @param book a book of these bonds whose `products()` is this contract
     function setBonds(address bonds_, address book) external;
 
+    /// @notice Reads packs ahead of a call that has too many for one transaction. Anyone can call; it changes no outcome.
+    /// @param query the cover's, with the product, period and `minDeadline` of one part or fallback
+    /// @param histories for each window, its first packs. They may begin with a marker
+    function checkpoint(Query calldata query, Pack[][] calldata histories) external;
+
+    function hasCheckpoint(Query calldata query, bytes32 history) external view returns (bool);
+
+    /// @notice Returns the pack that counts in each window that has one. Reverts until the outcome is over.
+    /// @param packs the cover's full history
+    function countedPacks(Query calldata query, Pack[] calldata packs) external view returns (AepId[] memory);
+
+    /// @notice Returns 3, the version of `standards/covers.md`. Earlier contracts lack this function, and the three before it.
+    function rulesVersion() external pure returns (uint256);
+
     /// @notice Returns whether the registry takes committees from this account. Only such bonds stand behind evidence.
     function announcesCommittees(address account) external view returns (bool);
 
@@ -170,8 +190,9 @@ interface ICoverProducts {
     function outcomeOf(Query calldata query, Pack[] calldata packs) external view returns (Outcome memory);
 
     /// @notice As `outcomeOf`, with the fewest packs that settlement needs. It stops where a fallback takes over from a single product.
-    /// @param packs of a basket: its full history. Of a product: its history. Of an any-reading product before its deadline: one or more
-    /// packs that count, whose `listedAt` is ignored
+    /// @param packs of a basket: its full history. Of a product: its history. Of an any-reading product before its deadline: the
+    /// histories, without markers, of one or more windows that have a reading. A window's only pack needs no `listedAt`, unless the
+    /// registry was paused both before and after it since the pool was opened
     function progressOf(Query calldata query, Pack[] calldata packs) external view returns (Outcome memory);
 
     /// @notice `progressOf` for a single product in a pool that does not pay during disputes. Reverts while there is nothing to count.

@@ -55,7 +55,7 @@ abstract contract ProductCatalogue is ICoverProducts {
         Product calldata product,
         Windows calldata windows
     ) external returns (ProductId productId) {
-        if (!product.paysAnyReading || windows.lengthSeconds == 0 || windows.stepSeconds == 0)
+        if (!product.paysAnyReading || windows.stepSeconds == 0)
             revert Products_BadWindows(windows.lengthSeconds, windows.stepSeconds);
         return _publish(product, windows, abi.encode(product, windows));
     }

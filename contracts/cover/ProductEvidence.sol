@@ -1,66 +1,165 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.35;
 
-import {AepId, Anchor, AnchorState, FeedId} from "../evidence/IEvidenceRegistry.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+
+import {AepId, Anchor, FeedId} from "../evidence/IEvidenceRegistry.sol";
 import {Pack} from "../evidence/IWindowHistory.sol";
-import {CountedEvidence, Reading, Rules, Standing} from "./CountedEvidence.sol";
+import {Checkpoints} from "./Checkpoints.sol";
+import {CountedEvidence, Reading, Rules, Scan} from "./CountedEvidence.sol";
 import {ICoverProducts, Part, Windows} from "./ICoverProducts.sol";
 
 /// @dev How far a list of packs has been read.
 struct Cursor {
     uint256 next;
+    bool isSkipping; // at a fallback that does not count: its history is only checked
+    uint256 count; // of the windows with a reading
+    AepId[] counted; // their packs, if the caller has made room for them
 }
 
 /// @title The evidence of all windows of one product
 library ProductEvidence {
+    uint256 private constant ONE = 1e18;
+
     /// @notice Reads the product's history, which begins at the cursor.
-    /// @param isNeeded false for a fallback that does not count: its history is only checked and skipped
     function readHistory(
+        Checkpoints.Store storage store,
         Rules memory rules,
         Part memory part,
         Windows memory windows,
         Pack[] calldata packs,
-        Cursor memory cursor,
-        bool isNeeded
+        Cursor memory cursor
     ) internal view returns (Reading memory total) {
+        uint256 count = countWindows(part, windows);
+        if (count == 0) revert ICoverProducts.Products_WrongPeriod(part.productId, part.from, part.to);
         total.isOver = true;
-        (uint256 length, uint256 step) = _shapeOf(part, windows);
-        for (uint256 from = part.from; from + length <= part.to; from += step) {
-            uint256 start = cursor.next;
-            _skipHistory(
-                rules.registry.historyOf(rules.product.feedId, uint40(from), uint40(from + length)),
-                packs,
-                cursor
-            );
-            if (isNeeded) _add(total, CountedEvidence.read(rules, packs[start:cursor.next]));
+        for (uint256 i = 0; i < count; ++i) {
+            uint256 free = _freeMemory();
+            Reading memory one;
+            {
+                bytes32 expected = _historyHash(rules, part, windows, i);
+                one = _readWindow(store, rules, expected, packs, cursor);
+            }
+            _add(total, one);
+            if (one.hasReading) {
+                if (cursor.counted.length != 0) cursor.counted[cursor.count++] = one.aepId;
+            } else if (windows.lengthSeconds != 0) {
+                total.missingWad += ONE;
+            } else if (i == count - 1) {
+                total.missingWad = count * ONE; // this window is the whole period
+            }
+            _releaseMemory(free);
         }
+        total.missingWad /= count;
     }
 
-    /// @notice Reads packs that the caller chose. Each must count for an any-reading product whose deadline has not passed.
+    /// @notice Reads the histories of windows that the caller chose. Each must have a reading.
     function readChosen(
+        Checkpoints.Store storage store,
         Rules memory rules,
         Part memory part,
         Windows memory windows,
         Pack[] calldata packs
     ) internal view returns (Reading memory total) {
-        for (uint256 i = 0; i < packs.length; ++i) {
-            AepId aepId = packs[i].aepId;
-            (FeedId feedId, Anchor memory anchor, AnchorState state) = rules.registry.evidenceOf(aepId);
-            Standing standing = CountedEvidence.standingOf(rules, aepId, anchor, state);
-            if (
-                FeedId.unwrap(feedId) != FeedId.unwrap(rules.product.feedId) ||
-                standing < Standing.Disputed ||
-                !_isWindow(part, windows, anchor)
-            ) revert ICoverProducts.Products_WrongReading(part.productId, aepId);
-            CountedEvidence.keepHighest(total, CountedEvidence.readingOf(rules, aepId, anchor.value, standing));
+        Cursor memory cursor;
+        while (cursor.next < packs.length) {
+            AepId aepId = packs[cursor.next].aepId;
+            (bytes32 expected, uint40 listedAt) = _findWindow(rules, part, windows, aepId);
+            Reading memory one;
+            if (listedAt == 0) {
+                one = _readWindow(store, rules, expected, packs, cursor);
+            } else {
+                Scan memory scan = CountedEvidence.start(rules);
+                CountedEvidence.add(rules, scan, aepId, listedAt);
+                one = CountedEvidence.finish(rules, scan);
+                ++cursor.next;
+            }
+            if (!one.hasReading) revert ICoverProducts.Products_WrongReading(part.productId, aepId);
+            CountedEvidence.keepHighest(total, one);
         }
+    }
+
+    /// @notice Stores the result of the first packs of a window.
+    function checkpoint(Checkpoints.Store storage store, Rules memory rules, Pack[] calldata packs) internal {
+        bytes32 history;
+        for (uint256 i = 0; i < packs.length; ++i) history = _append(history, packs[i].aepId, packs[i].listedAt);
+        Checkpoints.save(store, rules, history, _scan(store, rules, packs));
     }
 
     /// @notice Returns 0 if no window fits.
     function countWindows(Part memory part, Windows memory windows) internal pure returns (uint256) {
         if (part.from >= part.to) return 0;
-        (uint256 length, uint256 step) = _shapeOf(part, windows);
-        return part.from + length > part.to ? 0 : (part.to - part.from - length) / step + 1;
+        if (windows.stepSeconds == 0) return 1;
+        uint256 period = part.to - part.from;
+        if (windows.lengthSeconds == 0) return Math.ceilDiv(period, windows.stepSeconds);
+        return windows.lengthSeconds > period ? 0 : (period - windows.lengthSeconds) / windows.stepSeconds + 1;
+    }
+
+    function _readWindow(
+        Checkpoints.Store storage store,
+        Rules memory rules,
+        bytes32 expected,
+        Pack[] calldata packs,
+        Cursor memory cursor
+    ) private view returns (Reading memory reading) {
+        uint256 first = cursor.next;
+        _skipHistory(expected, packs, cursor);
+        if (cursor.isSkipping) return reading;
+        packs = packs[first:cursor.next];
+        return CountedEvidence.finish(rules, _scan(store, rules, packs));
+    }
+
+    function _scan(
+        Checkpoints.Store storage store,
+        Rules memory rules,
+        Pack[] calldata packs
+    ) private view returns (Scan memory scan) {
+        scan = CountedEvidence.start(rules);
+        uint256 free = _freeMemory();
+        for (uint256 i = 0; i < packs.length; ++i) {
+            (AepId aepId, uint40 listedAt) = (packs[i].aepId, packs[i].listedAt);
+            if (listedAt != Checkpoints.MARKER)
+                CountedEvidence.add(rules, scan, aepId, listedAt);
+                // a marker sets the hash, so packs before it would be unchecked
+            else if (i != 0) revert ICoverProducts.Products_NoCheckpoint(AepId.unwrap(aepId));
+            else Checkpoints.load(store, rules, AepId.unwrap(aepId), scan);
+            _releaseMemory(free);
+        }
+    }
+
+    /// @return history the hash of the pack's window
+    /// @return listedAt the pack's, if it is alone there and the pauses since the pool's opening lie all before or all after it; else 0
+    function _findWindow(
+        Rules memory rules,
+        Part memory part,
+        Windows memory windows,
+        AepId aepId
+    ) private view returns (bytes32 history, uint40 listedAt) {
+        (FeedId feedId, Anchor memory anchor, ) = rules.registry.evidenceOf(aepId);
+        if (FeedId.unwrap(feedId) != FeedId.unwrap(rules.product.feedId) || !_isWindow(part, windows, anchor))
+            revert ICoverProducts.Products_WrongReading(part.productId, aepId);
+        history = rules.registry.historyOf(feedId, anchor.from, anchor.to);
+        uint256 anchoredAt = CountedEvidence.timeline(rules, aepId, anchor).anchoredAt;
+        listedAt = uint40(anchoredAt + rules.runningTime - block.timestamp);
+        if (_append(0, aepId, listedAt) != history) listedAt = uint40(anchoredAt - rules.pausedSeconds);
+        if (_append(0, aepId, listedAt) != history) listedAt = 0;
+    }
+
+    /// @param index of a window, below `countWindows`
+    function _historyHash(
+        Rules memory rules,
+        Part memory part,
+        Windows memory windows,
+        uint256 index
+    ) private view returns (bytes32) {
+        (uint256 from, uint256 to) = (part.from, part.to);
+        if (windows.lengthSeconds != 0) {
+            from += index * windows.stepSeconds;
+            to = from + windows.lengthSeconds;
+        } else if (windows.stepSeconds != 0) {
+            to = Math.min(to, from + (index + 1) * windows.stepSeconds);
+        }
+        return rules.registry.historyOf(rules.product.feedId, uint40(from), uint40(to));
     }
 
     function _add(Reading memory total, Reading memory one) private pure {
@@ -76,22 +175,32 @@ library ProductEvidence {
         while (given != expected) {
             if (cursor.next == packs.length) revert ICoverProducts.Covers_WrongHistory(given, expected);
             Pack calldata pack = packs[cursor.next++];
-            given = keccak256(abi.encode(given, pack.aepId, pack.listedAt));
+            given = _append(given, pack.aepId, pack.listedAt);
         }
     }
 
-    function _isWindow(Part memory part, Windows memory windows, Anchor memory anchor) private pure returns (bool) {
-        return
-            anchor.from >= part.from &&
-            anchor.to <= part.to &&
-            anchor.to - anchor.from == windows.lengthSeconds &&
-            (anchor.from - part.from) % windows.stepSeconds == 0;
+    function _append(bytes32 history, AepId aepId, uint40 listedAt) private pure returns (bytes32) {
+        return listedAt == Checkpoints.MARKER ? AepId.unwrap(aepId) : keccak256(abi.encode(history, aepId, listedAt));
     }
 
-    /// @dev A product without windows has one: the whole period.
-    function _shapeOf(Part memory part, Windows memory windows) private pure returns (uint256 length, uint256 step) {
-        if (windows.lengthSeconds != 0) return (windows.lengthSeconds, windows.stepSeconds);
-        if (part.from >= part.to) revert ICoverProducts.Products_WrongPeriod(part.productId, part.from, part.to);
-        return (part.to - part.from, part.to - part.from);
+    function _isWindow(Part memory part, Windows memory windows, Anchor memory anchor) private pure returns (bool) {
+        if (anchor.from < part.from || anchor.to > part.to) return false;
+        uint256 length = anchor.to - anchor.from;
+        if (windows.lengthSeconds == 0)
+            return anchor.from == part.from && (anchor.to == part.to || length % windows.stepSeconds == 0);
+        return length == windows.lengthSeconds && (anchor.from - part.from) % windows.stepSeconds == 0;
+    }
+
+    function _freeMemory() private pure returns (uint256 free) {
+        assembly ("memory-safe") {
+            free := mload(0x40)
+        }
+    }
+
+    /// @dev Memory costs gas by its square. The caller keeps no pointer to what it allocated since `free`.
+    function _releaseMemory(uint256 free) private pure {
+        assembly ("memory-safe") {
+            mstore(0x40, free)
+        }
     }
 }

@@ -8,6 +8,8 @@ import {AepId} from "../evidence/IEvidenceRegistry.sol";
 interface IFalseEvidence {
     function falseBy(AepId aepId) external view returns (uint32 configVersion);
 
+    function proofCount() external view returns (uint32);
+
     function closesAt(uint32 configVersion) external view returns (uint256);
 
     function liabilitySeconds() external view returns (uint40);

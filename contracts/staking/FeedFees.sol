@@ -1,15 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.35;
 
+import {IAccessManaged} from "@openzeppelin/contracts/access/manager/IAccessManaged.sol";
+import {IAccessManager} from "@openzeppelin/contracts/access/manager/IAccessManager.sol";
+import {IERC1155} from "@openzeppelin/contracts/token/ERC1155/IERC1155.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {BitMaps} from "@openzeppelin/contracts/utils/structs/BitMaps.sol";
 
-import {Anchor, AnchorFlags, AnchorState, FeedId, IEvidenceRegistry} from "../evidence/IEvidenceRegistry.sol";
+import {CoverStatus, ICoverPools} from "../cover/ICoverPools.sol";
+import {IEvidenceHolds} from "../evidence/IEvidenceHolds.sol";
+import {AepId, Anchor, AnchorFlags, AnchorState, FeedId, IEvidenceRegistry} from "../evidence/IEvidenceRegistry.sol";
+import {Pack} from "../evidence/IWindowHistory.sol";
 import {ICommonsInflow, InflowSource} from "../funding/commons/ICommonsInflow.sol";
+import {IFalseEvidence} from "../interfaces/IFalseEvidence.sol";
 import {Budget, BudgetId, IFeedFees} from "./IFeedFees.sol";
 import {SignedReport} from "./IOperatorBonds.sol";
+import {PoolCompensation} from "./PoolCompensation.sol";
 
 /// @title Fees for the operators who sign a feed
 contract FeedFees is IFeedFees {
@@ -17,6 +27,8 @@ contract FeedFees is IFeedFees {
     using BitMaps for BitMaps.BitMap;
 
     uint256 private constant UNIT_BPS = 10_000;
+    /// @dev The last bits of the token ID of a pool's premium shares.
+    uint256 private constant SHARES = type(uint16).max;
     uint256 private constant SIGNATURE_BYTES = 64;
     uint40 private constant DISPUTE_SECONDS = 28 days; // with its extension
     uint40 private constant MAX_PERIOD_SECONDS = 366 days;
@@ -36,6 +48,11 @@ contract FeedFees is IFeedFees {
     mapping(BudgetId => Budget) private _budgets;
     mapping(BudgetId => BitMaps.BitMap) private _paidPeriods;
     uint64 private _budgetCount;
+    /// @inheritdoc IFeedFees
+    mapping(address pools => mapping(uint256 coverId => BudgetId)) public coverBudget;
+    mapping(BudgetId => bytes32) private _countedHashes;
+    /// @dev All budgets and credited fees. The rest of the balance is premium that has no budget yet: anyone can make a pool send it.
+    mapping(IERC20 asset => uint256) private _owed;
 
     /// @param claimSeconds how long the last fees can be paid after any dispute about them
     constructor(IEvidenceRegistry registry_, ICommonsInflow commons_, uint256 commonsBps_, uint40 claimSeconds) {
@@ -64,6 +81,33 @@ contract FeedFees is IFeedFees {
     }
 
     /// @inheritdoc IFeedFees
+    function openForCover(address book, uint256 coverId, Pack[] calldata packs) external returns (BudgetId budgetId) {
+        ICoverPools pools = _trustedPools(book);
+        budgetId = coverBudget[address(pools)][coverId];
+        if (BudgetId.unwrap(budgetId) != 0) revert Fees_AlreadyOpen(budgetId);
+        budgetId = BudgetId.wrap(++_budgetCount);
+        coverBudget[address(pools)][coverId] = budgetId;
+
+        Budget storage budget = _budgets[budgetId];
+        (budget.asset, budget.assets) = _collectPremium(pools, coverId);
+        AepId[] memory counted = pools.products().countedPacks(pools.queryOf(coverId), packs);
+        _countedHashes[budgetId] = keccak256(abi.encode(counted));
+        if (counted.length != 0) budget.feeAssets = uint128(budget.assets / counted.length);
+        budget.sponsor = address(commons);
+        budget.startsAt = budget.endsAt = uint40(block.timestamp);
+        emit CoverBudgetOpened(budgetId, address(pools), coverId, budget.asset, budget.assets, counted);
+    }
+
+    /// @inheritdoc IFeedFees
+    function payForCover(BudgetId budgetId, AepId[] calldata counted, SignedReport[] calldata reports) external {
+        if (keccak256(abi.encode(counted)) != _countedHashes[budgetId]) revert Fees_WrongList(budgetId);
+        for (uint256 i = 0; i < reports.length; ++i) {
+            _anchorOf(reports[i]);
+            _credit(budgetId, reports[i], _usePlaces(budgetId, counted, reports[i].aepId));
+        }
+    }
+
+    /// @inheritdoc IFeedFees
     function giveNotice(BudgetId budgetId) external {
         Budget storage budget = _open(budgetId);
         if (msg.sender != budget.sponsor) revert Fees_NotSponsor(budgetId, budget.sponsor);
@@ -81,27 +125,22 @@ contract FeedFees is IFeedFees {
         if (assets == 0) revert Fees_NothingLeft(budgetId);
         budget.assets = 0;
         emit BudgetReturned(budgetId, budget.sponsor, assets);
-        budget.asset.safeTransfer(budget.sponsor, assets);
+        if (budget.periodSeconds == 0) {
+            dueOf[budget.asset][address(commons)] += assets;
+        } else {
+            _owed[budget.asset] -= assets;
+            budget.asset.safeTransfer(budget.sponsor, assets);
+        }
     }
 
     /// @inheritdoc IFeedFees
     function pay(BudgetId budgetId, SignedReport calldata report) external {
         Budget storage budget = _budgets[budgetId];
-        (Anchor memory anchor, AnchorState state) = _anchorOf(report);
-        if (FeedId.unwrap(report.feedId) != FeedId.unwrap(budget.feedId))
+        Anchor memory anchor = _anchorOf(report);
+        if (budget.periodSeconds == 0 || FeedId.unwrap(report.feedId) != FeedId.unwrap(budget.feedId))
             revert Fees_OtherFeed(budgetId, report.feedId);
         _usePeriod(budgetId, budget, anchor.to);
-        (uint128 assets, uint128 feeAssets) = (budget.assets, budget.feeAssets);
-        if (assets < feeAssets) revert Fees_BudgetSpent(budgetId, assets, feeAssets);
-        budget.assets = assets - feeAssets;
-
-        address[] memory signers = _signersOf(report, anchor, state);
-        uint256 each = (feeAssets - (feeAssets * commonsBps) / UNIT_BPS) / signers.length;
-        uint256 rest = feeAssets - each * signers.length;
-        mapping(address account => uint256) storage due = dueOf[budget.asset];
-        for (uint256 i = 0; i < signers.length; ++i) due[signers[i]] += each;
-        due[address(commons)] += rest;
-        emit FeePaid(budgetId, report.aepId, signers, each, rest);
+        _credit(budgetId, report, 1);
     }
 
     /// @inheritdoc IFeedFees
@@ -109,6 +148,7 @@ contract FeedFees is IFeedFees {
         assets = dueOf[asset][account];
         if (assets == 0) revert Fees_NothingDue(asset, account);
         dueOf[asset][account] = 0;
+        _owed[asset] -= assets;
         emit FeesWithdrawn(asset, account, assets);
         if (account == address(commons)) {
             asset.forceApprove(account, assets);
@@ -133,11 +173,63 @@ contract FeedFees is IFeedFees {
         Budget storage budget = _open(budgetId);
         IERC20 asset = budget.asset;
         budget.assets += assets;
+        _owed[asset] += assets;
         emit BudgetFunded(budgetId, msg.sender, assets);
         uint256 before = asset.balanceOf(address(this));
         asset.safeTransferFrom(msg.sender, address(this), assets);
         uint256 received = asset.balanceOf(address(this)) - before;
         if (received != assets) revert Fees_TransferMismatch(asset, assets, received);
+    }
+
+    function _credit(BudgetId budgetId, SignedReport calldata report, uint128 windows) private {
+        Budget storage budget = _budgets[budgetId];
+        uint128 feeAssets = budget.feeAssets * windows;
+        if (budget.assets < feeAssets) revert Fees_BudgetSpent(budgetId, budget.assets, feeAssets);
+        budget.assets -= feeAssets;
+
+        address[] memory signers = _signersOf(report);
+        uint256 each = (feeAssets - (feeAssets * commonsBps) / UNIT_BPS) / signers.length;
+        uint256 rest = feeAssets - each * signers.length;
+        mapping(address account => uint256) storage due = dueOf[budget.asset];
+        for (uint256 i = 0; i < signers.length; ++i) due[signers[i]] += each;
+        due[address(commons)] += rest;
+        emit FeePaid(budgetId, report.aepId, signers, each, rest);
+    }
+
+    /// @dev This contract refuses transfers of shares, so it has held its own since the pool was opened.
+    function _collectPremium(ICoverPools pools, uint256 coverId) private returns (IERC20 asset, uint128 assets) {
+        (uint256 poolId, uint256 sharesId) = (coverId & ~SHARES, coverId | SHARES);
+        uint256 earned = pools.sharedPremium(coverId) * IERC1155(address(pools)).balanceOf(address(this), sharesId);
+        if (earned == 0 || pools.coverOf(coverId).status == CoverStatus.Open) revert Fees_NoPremium(coverId);
+        earned /= pools.poolLedgerOf(poolId).shareBps;
+        asset = pools.poolOf(poolId).asset;
+        if (pools.collectable(sharesId, address(this)) != 0) pools.collect(sharesId, address(this), address(this));
+        // INV-POOL-23: each collection rounds down, and no other budget makes up for that
+        assets = SafeCast.toUint128(Math.min(earned, asset.balanceOf(address(this)) - _owed[asset]));
+        _owed[asset] += assets;
+    }
+
+    /// @dev A stranger's contract could claim the premium that has no budget yet.
+    function _trustedPools(address book) private view returns (ICoverPools pools) {
+        pools = PoolCompensation(book).pools();
+        IFalseEvidence bonds = pools.products().bonds();
+        (bool provesLies, ) = IAccessManager(IAccessManaged(address(registry)).authority()).canCall(
+            address(bonds),
+            address(registry),
+            IEvidenceRegistry.voidMisstated.selector
+        );
+        if (!provesLies || !bonds.isBook(book)) revert Fees_UnknownBook(book);
+    }
+
+    /// @param counted at most 400
+    function _usePlaces(BudgetId budgetId, AepId[] calldata counted, AepId aepId) private returns (uint128 places) {
+        BitMaps.BitMap storage paid = _paidPeriods[budgetId];
+        for (uint256 i = 0; i < counted.length; ++i) {
+            if (AepId.unwrap(counted[i]) != AepId.unwrap(aepId) || paid.get(i)) continue;
+            paid.set(i);
+            ++places;
+        }
+        if (places == 0) revert Fees_NotCounted(budgetId, aepId);
     }
 
     /// @dev INV-ST-14: one window for each period, in any order, because disputes delay some.
@@ -155,9 +247,10 @@ contract FeedFees is IFeedFees {
         if (budget.endsAt != FOR_EVER) revert Fees_NotOpen(budgetId);
     }
 
-    /// @dev The anchor of exactly this report, if its evidence stands for good.
-    function _anchorOf(SignedReport calldata report) private view returns (Anchor memory anchor, AnchorState state) {
+    /// @dev The anchor of exactly this report, if its evidence counts.
+    function _anchorOf(SignedReport calldata report) private view returns (Anchor memory anchor) {
         FeedId feedId;
+        AnchorState state;
         (feedId, anchor, state) = registry.evidenceOf(report.aepId);
         bytes memory reported = abi.encodePacked(
             anchor.value,
@@ -173,12 +266,8 @@ contract FeedFees is IFeedFees {
     }
 
     /// @dev INV-ST-15: exactly a quorum of the committee, as the registry demands. It has at most 31 operators.
-    function _signersOf(
-        SignedReport calldata report,
-        Anchor memory anchor,
-        AnchorState state
-    ) private view returns (address[] memory signers) {
-        (address[] memory operators, uint256 quorum) = _committeeOf(report, anchor, state);
+    function _signersOf(SignedReport calldata report) private view returns (address[] memory signers) {
+        (address[] memory operators, uint256 quorum) = _committeeOf(report);
         bytes32 digest = registry.reportDigest(report.feedId, report.aepId, report.receiptsRoot, report.header);
         uint256 bits = uint32(uint256(report.header)) & ((1 << operators.length) - 1);
         uint256 given = report.signatures.length / SIGNATURE_BYTES;
@@ -195,22 +284,13 @@ contract FeedFees is IFeedFees {
         if (count != quorum) revert Fees_QuorumMissed(count, quorum);
     }
 
-    /// @dev A committee that has ended could sign the report of its successor. The registry does not keep which one signed, but when
-    /// undisputed evidence was anchored. Of upheld evidence it is known that it was after the window and before the end of the dispute.
+    /// @dev A committee that has ended could sign the report of its successor.
     function _committeeOf(
-        SignedReport calldata report,
-        Anchor memory anchor,
-        AnchorState state
+        SignedReport calldata report
     ) private view returns (address[] memory operators, uint256 quorum) {
         uint32 configVersion = uint32(uint256(report.header) >> 32);
-        (uint40 earliest, uint40 latest) = (anchor.to, anchor.finalAt);
-        if (state == AnchorState.Final) {
-            latest -= registry.challengeSeconds();
-            earliest = latest;
-        }
-        uint40 activeFrom;
-        uint40 activeUntil;
-        (operators, quorum, activeFrom, activeUntil) = registry.configuration(configVersion);
-        if (latest < activeFrom || earliest >= activeUntil) revert Fees_OtherCommittee(configVersion);
+        if (configVersion != IEvidenceHolds(address(registry)).timeline(report.aepId).configVersion)
+            revert Fees_OtherCommittee(configVersion);
+        (operators, quorum, , ) = registry.configuration(configVersion);
     }
 }

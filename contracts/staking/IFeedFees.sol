@@ -4,12 +4,13 @@ pragma solidity ^0.8.20;
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 
 import {AepId, AnchorState, FeedId} from "../evidence/IEvidenceRegistry.sol";
+import {Pack} from "../evidence/IWindowHistory.sol";
 import {SignedReport} from "./IOperatorBonds.sol";
 
 /// @notice Number of a budget, from 1.
 type BudgetId is uint64;
 
-/// @notice A sponsor's budget for one feed.
+/// @notice A sponsor's budget for one feed. A cover's budget has no feed and no period, and the commons as its sponsor.
 struct Budget {
     // slot 0
     FeedId feedId;
@@ -33,6 +34,9 @@ struct Budget {
 /// A budget pays for at most one window in each period. Periods are counted from the day the budget was opened, and a window belongs to
 /// the period in which it ends. The period should be as long as the time between two windows of the feed; for calendar months, 28 days.
 ///
+/// A pool pays operators by naming this contract in a premium share. What that share earns from a cover becomes a budget, which pays the
+/// same fee for each pack that counts for the cover.
+///
 /// Fees are credited, then withdrawn. Anyone can withdraw for an operator or for the commons.
 /// @dev The token must transfer exactly what it is asked to, and balances must not change by themselves. A bad token harms only
 /// those who are paid in it. Nobody has a special role here.
@@ -44,6 +48,15 @@ interface IFeedFees {
         IERC20 asset,
         uint128 feeAssets,
         uint40 periodSeconds
+    );
+    /// @param counted the packs that it pays for. One that counts in several parts of a basket is there as often
+    event CoverBudgetOpened(
+        BudgetId indexed budgetId,
+        address indexed pools,
+        uint256 indexed coverId,
+        IERC20 asset,
+        uint128 assets,
+        AepId[] counted
     );
     event BudgetFunded(BudgetId indexed budgetId, address indexed payer, uint128 assets);
     event BudgetNoticeGiven(BudgetId indexed budgetId, uint40 endsAt, uint40 freeAt);
@@ -80,6 +93,15 @@ interface IFeedFees {
     error Fees_OtherCommittee(uint32 configVersion);
     error Fees_QuorumMissed(uint256 signers, uint256 quorum);
     error Fees_WrongSigner(address signer, address operator);
+    /// @notice No bonds of this registry compensate this book.
+    error Fees_UnknownBook(address book);
+    /// @notice The cover is open, or has earned nothing for this contract.
+    error Fees_NoPremium(uint256 coverId);
+    error Fees_AlreadyOpen(BudgetId budgetId);
+    /// @notice The list is not the one of the budget's `CoverBudgetOpened`.
+    error Fees_WrongList(BudgetId budgetId);
+    /// @notice The pack does not count for the cover, or was paid for.
+    error Fees_NotCounted(BudgetId budgetId, AepId aepId);
     error Fees_NothingDue(IERC20 asset, address account);
 
     /// @notice Opens a budget. The caller is its sponsor and pays `assets`, which must be approved.
@@ -92,6 +114,18 @@ interface IFeedFees {
         uint40 periodSeconds,
         uint128 assets
     ) external returns (BudgetId budgetId);
+
+    /// @notice Turns this contract's share of a closed cover's premium into a budget. Anyone can call, once. What is not claimed within
+    /// `settleSeconds` goes to the commons, by `takeBack`.
+    /// @param book the PoolCompensation of the cover's pools
+    /// @param packs the cover's full history
+    function openForCover(address book, uint256 coverId, Pack[] calldata packs) external returns (BudgetId budgetId);
+
+    /// @notice As `pay`, from a cover's budget. For `isPaid`, a pack's period is its place in `counted`.
+    function payForCover(BudgetId budgetId, AepId[] calldata counted, SignedReport[] calldata reports) external;
+
+    /// @notice Returns 0 until the cover's budget is opened. Earlier contracts lack this function, and must get no premium share.
+    function coverBudget(address pools, uint256 coverId) external view returns (BudgetId);
 
     /// @notice Adds to a budget. Anyone can. What is not spent goes to the sponsor in the end.
     function fund(BudgetId budgetId, uint128 assets) external;

@@ -211,6 +211,7 @@ const EVENT = {
   refunded: topic('PremiumRefunded(uint256,uint64,uint256,uint256)'),
   shared: topic('PremiumShared(uint256,uint256)'),
   subsidised: topic('SubsidySpent(uint256,uint256)'),
+  discredited: topic('CommitteeDiscredited(uint32)'),
   bondsSet: topic('BondsSet(address)'),
   provedFalse: topic('EvidenceProvedFalse(bytes32,uint32)'),
   collected: topic('Collected(uint256,address,address,uint256)'),
@@ -436,9 +437,7 @@ function chainByProof(chain, proof, payoutBlock, hasPolicies) {
     }),
   )
   const FLAGS = { [EVENT.disputed]: 4n, [EVENT.upheld]: 8n, [EVENT.voided]: 16n, [EVENT.extended]: 32n }
-  const flagsOf = onceEach(async key =>
-    number(wordAt(await call(key.slice(0, 42), 'anchorOf(bytes32)', key.slice(42)), 7)),
-  )
+  const flagsOf = async (address, id) => number(wordAt(await constant(address + hex(concat(selector('anchorOf(bytes32)'), bytesOf(id)))), 7))
 
   async function allLogs(address, topics, toBlock) {
     const events = [topics[0]].flat()
@@ -448,7 +447,7 @@ function chainByProof(chain, proof, payoutBlock, hasPolicies) {
     if ([EVENT.paused, EVENT.pauseExtended, EVENT.stopped].includes(event))
       return (await pauses(address)).filter(log => log.topics[0] === event)
     if (event in FLAGS) {
-      const flags = await flagsOf(address + id)
+      const flags = await flagsOf(address, id)
       const count = events.filter(one => flags & FLAGS[one]).length
       return complete(`the disputes of ${id}`, address, topics, logs => logs.length === count)
     }
@@ -508,14 +507,15 @@ function chainByProof(chain, proof, payoutBlock, hasPolicies) {
   }
 
   const constant = onceEach(key => chain.call(key.slice(0, 42), bytesOf(key.slice(42))))
-  const CONSTANTS = ['registry()', 'challengeSeconds()'].map(signature => hex(selector(signature)))
+  // of an anchor, any state after the payout will do
+  const CONSTANTS = ['anchorOf(bytes32)', 'registry()', 'challengeSeconds()'].map(signature => hex(selector(signature)))
   return {
     ...chain,
     coverLogs,
     scan: chain.logs,
     logs: async (address, topics, toBlock) =>
       (await allLogs(address, topics, toBlock)).filter(log => log.block <= toBlock),
-    call: (to, data, block) => (CONSTANTS.includes(hex(data)) ? constant(to + hex(data)) : chain.call(to, data, block)),
+    call: (to, data, block) => (CONSTANTS.includes(hex(data.subarray(0, 4))) ? constant(to + hex(data)) : chain.call(to, data, block)),
   }
 }
 
@@ -1754,17 +1754,20 @@ function poolCoverOf({ chain, chainId, store, pinnedBook }, mine) {
       aepId,
       once(() => termsOf(productId)),
     )
-  /** The first version has no `version()`. Only a revert shows that, and no other failure. */
+  /** The first version has no `version()`. */
   const isFirstVersion = once(async () => {
     await products()
-    const version = await chain.call(pools, selector('version()')).then(number, error => {
-      if (error.code !== 'rpc-error' || !(error.cause.code === 3 || /revert/i.test(error.cause.message))) throw error
-      return 1n
-    })
+    const version = (await chain.call(pools, selector('version()')).then(number, nullIfReverted)) ?? 1n
     if (version > 2n) throw mismatch('unknown-version', `the pools are of version ${version}`)
     return version === 1n
   })
   return { coverId, last, isFirstVersion, poolId, pools, all, knownAt, pool, product, termsOf, decisions, evidence }
+}
+
+/** For a function that earlier contracts lack. Only a revert shows that, and no other failure. */
+function nullIfReverted(error) {
+  if (error.code !== 'rpc-error' || !(error.cause.code === 3 || /revert/i.test(error.cause.message))) throw error
+  return null
 }
 
 /** Follows the units of one cover up to an event. Gives what that event should have said. */
@@ -1958,7 +1961,8 @@ async function partsOf({ chain, book }, { productId, from, to }) {
 
 function windowsOf({ from, to }, { length = to - from, step = to - from }) {
   const windows = []
-  for (let start = from; start + length <= to; start += step) windows.push([start, start + length])
+  if (length === 0n) for (let end = from; end < to; end += step) windows.push([from, least(end + step, to)])
+  else for (let start = from; start + length <= to; start += step) windows.push([start, start + length])
   return windows
 }
 
@@ -2021,17 +2025,37 @@ function registryOf(known) {
     const provedAt = await chain.timeOf((proofs.findLast(log => before(log, at)) ?? proof).block)
     return greatest(closedAt ? least(until, closedAt + 180n * DAY) : until, provedAt) + 28n * DAY
   }
+  /** Holds emit no event of the pack. But a time of finality or voiding that has passed never changes, so today's state has it. */
+  const today = onceEach(async aepId => {
+    const [, , , finalAt, , , , flags, state] = (await ask(chain, await registry(), 'anchorOf(bytes32)', aepId)).map(
+      number,
+    )
+    const times =
+      state === 5n ? await ask(chain, await registry(), 'timeline(bytes32)', aepId).catch(nullIfReverted) : null
+    const [anchoredAt = 0n, , voidedAt = 0n, committee = 0n] = times?.map(number) ?? []
+    return { finalAt, flags, anchoredAt, voidedAt, committee }
+  })
+  async function fellWithCommittee({ finalAt, voidedAt, committee }, at) {
+    const now = await chain.timeOf(at.block)
+    if (voidedAt === 0n || voidedAt >= finalAt || voidedAt > now) return false
+    if (voidedAt < now) return true
+    const logs = await (chain.scan ?? chain.logs)(await registry(), [EVENT.discredited, topicOf(committee)], at.block)
+    return logs.some(log => before(log, at))
+  }
   async function packAt(aepId, at) {
     const logs = (await lifeLogs(aepId)).filter(log => before(log, at))
     const [disputed, extended, upheld, voided, proof] = ['disputed', 'extended', 'upheld', 'voided', 'provedFalse'].map(
       name => logs.find(log => log.topics[0] === EVENT[name]),
     )
-    const pack = { ...(await known.anchorOf(aepId)), isVoid: Boolean(voided), disputeSeconds: 0n }
+    const state = await today(aepId)
+    const isVoid = Boolean(voided) || (await fellWithCommittee(state, at))
+    const pack = { ...(await known.anchorOf(aepId)), isVoid, finalAt: state.finalAt, disputeSeconds: 0n }
+    pack.lifeSeconds = isVoid ? state.voidedAt - state.anchoredAt : 0n
+    // a ruling can follow within the same second
+    if (state.flags & 8n && !upheld) pack.finalAt = greatest(state.finalAt, (await chain.timeOf(at.block)) + 1n)
     if (disputed) {
-      const timeout = number(wordAt((extended ?? disputed).data, 1))
       pack.disputedAt = await chain.timeOf(disputed.block)
-      pack.disputeSeconds = timeout - pack.disputedAt
-      pack.finalAt = upheld ? await chain.timeOf(upheld.block) : timeout
+      pack.disputeSeconds = ((state.flags & 64n ? 4n : 14n) + (extended ? 14n : 0n)) * DAY
     }
     if (proof && (await bondsSet()).some(log => before(log, at))) pack.replaceBy = await replaceBy(proof, at)
     return pack
@@ -2072,38 +2096,50 @@ function highestOf(readings) {
 /** The reading of one window, whether it can still change, and its deadline after all extensions. */
 function countedIn(packs, rules) {
   const { product, now, running, cutoff, challenge, formula } = rules
+  const eachCounts = product.any && rules.version < 3n
   const live = []
   const sure = () => live.find(({ standing }) => standing !== 'not final')
   let { deadline } = rules
   for (const pack of packs) {
-    const isRevision = !product.any && live.length > 0
+    const isRevision = !eachCounts && live.length > 0
     if (isRevision ? sure() && pack.listedAt >= sure().listedAt + challenge : pack.listedAt >= deadline) break
     const standing = standingOf(pack, rules)
     if (standing === 'void' || standing === 'false') {
       deadline = greatest(deadline, pack.listedAt + 14n * DAY) + challenge + pack.disputeSeconds
+      if (rules.version >= 3n) deadline = greatest(deadline, pack.listedAt + pack.lifeSeconds + 14n * DAY)
       if (standing === 'false') deadline = greatest(deadline, pack.replaceBy - rules.pausedBefore)
     } else if (standing !== 'not accepted') {
       live.push({ ...pack, standing, isDisputed: standing === 'disputed', wad: payout(formula, pack.value).wad })
     }
   }
-  if (product.any || live.length === 0) {
-    const isOver = (running >= deadline || now >= cutoff) && live.every(({ standing }) => standing === 'final')
+  const isLate = running >= deadline || now >= cutoff
+  if (eachCounts || live.length === 0) {
+    const isOver = isLate && live.every(({ standing }) => standing === 'final')
     return { reading: highestOf(live.filter(({ standing }) => standing !== 'not final')), isOver, deadline }
   }
   const last = live.at(-1)
   const isLast = last.standing !== 'not final' && last.listedAt < live[0].listedAt + challenge
   if (!isLast || (running < sure().listedAt + challenge && now < cutoff)) return { isOver: false, deadline }
   const isDisputed = live.some(pack => pack.isDisputed)
-  return { reading: { ...last, isDisputed }, isOver: !isDisputed, deadline }
+  return { reading: { ...last, isDisputed }, isOver: !isDisputed && (isLate || !product.any), deadline }
 }
 
-/** The share of the sum insured that the parts pay together, and the share of the premium that the parts without a reading return. */
-function combined({ combine, limit, parts }, readings) {
-  const paid = parts.map((part, n) => part.limit * (readings[n]?.wad ?? 0n))
-  const sum = [total(paid), greatest(...paid), least(...paid)][Number(combine)]
-  const unmeasured = total(parts.filter((_, n) => !readings[n]).map(part => part.limit))
-  const share = (unmeasured * WAD) / total(parts.map(part => part.limit))
-  return { wad: least(WAD, divide(sum, limit, true)), refundWad: combine === 2n && unmeasured > 0n ? WAD : share }
+/** The share of its premium that a part returns. Of cumulative readings, only the closing one matters. */
+function unmeasuredIn({ product, reading, measured }, version) {
+  if (!reading) return WAD
+  if (version < 3n || reading.wad === WAD) return 0n
+  if (product.length === 0n) return measured.at(-1) ? 0n : WAD
+  return (WAD * BigInt(measured.filter(has => !has).length)) / BigInt(measured.length)
+}
+
+/** The share of the sum insured that the parts pay together, and the share of the premium that they return. */
+function combined({ combine, limit, parts }, results, version) {
+  const paid = parts.map((part, n) => part.limit * (results[n].reading?.wad ?? 0n))
+  const wad = least(WAD, divide([total(paid), greatest(...paid), least(...paid)][Number(combine)], limit, true))
+  if (version >= 3n && wad === WAD) return { wad, refundWad: 0n }
+  const shares = results.map(result => unmeasuredIn(result, version))
+  const mean = total(parts.map((part, n) => part.limit * shares[n])) / total(parts.map(part => part.limit))
+  return { wad, refundWad: combine === 2n ? greatest(...shares) : mean }
 }
 
 /** Derives what a cover was due at each call of `settle`. */
@@ -2112,6 +2148,11 @@ function outcomesOf(known, pool, cover) {
   const paused = once(() => pausesUpTo(known))
   const challenge = once(async () => number((await ask(known.chain, await known.registry(), 'challengeSeconds()'))[0]))
   const formulaOf = onceEach(known.formulaOf)
+  const version = once(async () => {
+    const found = (await known.chain.call(known.book, selector('rulesVersion()')).then(number, nullIfReverted)) ?? 2n
+    if (found > 3n) throw mismatch('unknown-version', `the products follow rules of version ${found}`)
+    return found
+  })
   const isMissing = ({ isOver, reading }) => isOver && !reading
 
   /** @param replaced the result of the product whose fallback this one is */
@@ -2120,6 +2161,7 @@ function outcomesOf(known, pool, cover) {
     const [due, pausedBefore] = [part.to + product.reportSeconds, pausedAt(pool.at)]
     return {
       product,
+      version: await version(),
       paysDuringDispute: pool.paysDuringDispute,
       formula: await formulaOf(product.formulaId),
       challenge: await challenge(),
@@ -2141,6 +2183,7 @@ function outcomesOf(known, pool, cover) {
       product,
       hashes: windows.map(({ hashes }) => hashes),
       reading: highestOf(windows.flatMap(({ reading }) => reading ?? [])),
+      measured: windows.map(({ reading }) => Boolean(reading)),
       isOver: windows.every(({ isOver }) => isOver),
       deadline: greatest(...windows.map(({ deadline }) => deadline)),
     }
@@ -2165,7 +2208,7 @@ function outcomesOf(known, pool, cover) {
     const readings = results.map(({ reading }) => reading)
     const isOver = results.every(result => result.isOver)
     const isReplaced = !cover.basket && isMissing(results[0]) && productAt(call) !== sole.products.at(-1)
-    const { wad, refundWad } = combined(cover, readings)
+    const { wad, refundWad } = combined(cover, results, await version())
     const hashes = read.flatMap(result => result.hashes)
     return {
       results,
@@ -2191,7 +2234,15 @@ function outcomesOf(known, pool, cover) {
       !windowsOf(sole, product).some(([from, to]) => pack.from === from && pack.to === to) && 'another window',
       standing !== 'final' && standing !== 'disputed' && standing,
     ].filter(Boolean)
-    return { objections, isDisputed: standing === 'disputed' && payout(rules.formula, pack.value).wad > call.earlier }
+    let isDisputed = standing === 'disputed'
+    if (rules.version >= 3n && objections.length === 0) {
+      const { hashes, packs } = await packsAt(pack.feedId, [pack.from, pack.to], call.log)
+      const { reading } = countedIn(packs, rules)
+      if (!hashes.kept.equals(hashes.listed)) objections.push('packs of its window are missing')
+      else if (reading?.aepId === pack.aepId) isDisputed = reading.isDisputed
+      else objections.push('not the reading of its window')
+    }
+    return { objections, isDisputed: isDisputed && payout(rules.formula, pack.value).wad > call.earlier }
   }
   return { outcome, chosen, productAt, formulaOf }
 }

@@ -284,17 +284,19 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
   Products_NoCommittee: () =>
     'The committee of operators has closed, and no successor is announced. Nobody could measure this cover, so it is not sold until there is one.',
   Products_BadWindows: () =>
-    'Windows need a length and a step above 0, and a product that pays on any reading. Correct or remove them.',
+    'Windows need a step above 0, and a product that pays on any reading. Correct or remove them.',
   Products_WrongPeriod: (_, from, to) =>
     `The period from ${at(from)} to ${at(to)} does not fit the product. It needs room for one window, and that of a basket runs from its first part to its last.`,
   Products_TooManyWindows: (windows, max) =>
     `This offer has ${windows} windows or more, and ${max} are allowed. Choose a shorter period, or a longer step.`,
   Products_PartCount: (parts, max) => `A basket has 1 to ${max} parts, and this one has ${parts}.`,
+  Products_NoCheckpoint: () => 'A step of reading the evidence is missing, or a proof has outdated it. Settle again.',
+  Products_Undecided: () => 'A pack is still open, or its replacement is awaited. Try again when it is decided.',
   Products_ZeroLimit: () => 'A basket and each of its parts need a limit above 0.',
   Products_ReportTooShort: (seconds, min) =>
     `The product or its fallback leaves ${days(seconds)} days for evidence, and needs at least ${days(min)}.`,
   Products_WrongReading: (_, aepId) =>
-    `Evidence pack ${aepId} does not count for this cover: it is not final, was proved false, or measures another feed or window.`,
+    `Evidence pack ${aepId} does not count for this cover: it is not final, can still be revised, was proved false, or measures another feed or window.`,
   Products_OtherBonds: bonds =>
     `Contract ${bonds} cannot announce committees, or has no book for these products. Check its address and its role.`,
   Products_TooEarly: () =>

@@ -112,7 +112,8 @@ describe('A basket of phases or places (INV-POOL-18)', () => {
     for (const wrong of [...packs.map((_, i) => packs.toSpliced(i, 1)), [...packs, ...packs]])
       await expect(w.pools.settle(cover, wrong)).to.be.revertedWithCustomError(w.products, 'Covers_WrongHistory')
     await expect(w.pools.settle(cover, packs)).to.emit(w.pools, 'CoverClosed')
-    expect(await collect(w, cover, who.holder)).to.equal(whole(630))
+    // the last part lacks five of seven days, and has a premium of 100
+    expect(await collect(w, cover, who.holder)).to.be.closeTo(whole(630) + whole(500) / 7n, 1n)
   })
 
   it('has 1 to 32 products with limits, and is offered for exactly their period', async () => {

@@ -1,5 +1,5 @@
 import type { EvidenceBonds, PoolCompensation } from '../../../types/ethers-contracts/index.ts'
-import { anchor, keyHashesOf } from '../evidence/world.ts'
+import { attest, keyHashesOf, send } from '../evidence/world.ts'
 import { ACCUSE, BOND, empower, packOf, REWARD, signedBy } from '../staking/world.ts'
 import {
   anchorPack,
@@ -50,8 +50,9 @@ export async function startCommittee(w: Pick<Bonded, 'evidence' | 'bonds'>, numb
 }
 
 /** Pools, and bonds that pay for false evidence of their covers, with a committee of four in force. */
-export async function deploy(): Promise<Bonded> {
-  const w = await deployPools()
+export const deploy = async (): Promise<Bonded> => addBonds(await deployPools())
+
+export async function addBonds(w: World): Promise<Bonded> {
   const { evidence } = w
   const { buyer } = await people()
   const compensation = await ethers.deployContract('PoolCompensation', [evidence.authority, w.pools])
@@ -81,8 +82,13 @@ export async function anchorLie(w: Bonded, value: bigint, window: Period, choice
   const truth = await nextReport(w, value + 1n, window, choice)
   const { root, claim } = packOf(truth)
   const report = { ...truth, value, aepRoot: root }
-  await anchor(w.evidence, report)
-  return { aepId: root, prove: () => w.bonds.accuseMisstatement(signedBy(w.evidence, report, [0, 1, 2]), claim) }
+  const signed = attest(w.evidence, report)
+  await send(w.evidence.registry, signed)
+  return {
+    aepId: root,
+    signed,
+    prove: () => w.bonds.accuseMisstatement(signedBy(w.evidence, report, [0, 1, 2]), claim),
+  }
 }
 
 export const truth = (w: Bonded, value: bigint, window: Period) => anchorPack(w, value, window)

@@ -98,6 +98,7 @@ describe('Covers of pools whose evidence was false', () => {
     await time.increase(2 * CHALLENGE)
     await expect(due()).to.be.revertedWithCustomError(w.compensation, 'Corrected_NotSettled').withArgs(disputed)
     await w.registry.connect(adjudicator).voidDisputed(disputed, hash('why'))
+    await time.increase(CHALLENGE) // the dispute held the whole window
     expect(await due()).to.equal(whole(1_200)) // 30 % of 4,000
   })
 

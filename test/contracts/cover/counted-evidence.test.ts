@@ -119,6 +119,7 @@ describe('The evidence that counts for a cover (INV-CAP-25)', () => {
     ] as const) {
       const snapshot = await networkHelpers.takeSnapshot()
       await w.registry.connect(adjudicator).rule(first, upheld, hash('ruled'))
+      await networkHelpers.time.increase(CHALLENGE) // the dispute held the whole window
       await settle(w, eager)
       expect(await collect(w, eager, holder)).to.equal(paid * UNIT)
       await snapshot.restore()

@@ -25,11 +25,29 @@ const REOPEN_SECONDS = 14 * 86_400
 
 type State = 'open' | 'good' | 'void'
 
+/** When a pack is final without a ruling of its own. Disputes hold all open packs, until the last timeout or the last ruling. */
+function openUntil({ packs, challengeSeconds, disputeSeconds }: Story, pack: PackStory): number {
+  const changes = packs
+    .flatMap(({ disputedAt, ruling }) => [
+      ...(disputedAt === undefined ? [] : [{ at: disputedAt, isDispute: true }]),
+      ...(ruling ? [{ at: ruling.at, isDispute: false }] : []),
+    ])
+    .sort((a, b) => a.at - b.at)
+  let [until, heldUntil, unruled] = [pack.anchoredAt + challengeSeconds, 0, 0]
+  for (const { at, isDispute } of changes) {
+    if (at >= until) break
+    unruled = (at < heldUntil ? unruled : 0) + (isDispute ? 1 : -1)
+    if (isDispute) heldUntil = at + disputeSeconds
+    else if (unruled === 0) heldUntil = at
+    const isDisputed = pack.disputedAt !== undefined && pack.disputedAt <= at
+    until = isDisputed ? heldUntil : Math.max(heldUntil, pack.anchoredAt) + challengeSeconds
+  }
+  return until
+}
+
 function stateAt(story: Story, pack: PackStory, now: number): State {
   if (pack.ruling && pack.ruling.at <= now) return pack.ruling.upheld ? 'good' : 'void'
-  const openUntil =
-    pack.disputedAt === undefined ? pack.anchoredAt + story.challengeSeconds : pack.disputedAt + story.disputeSeconds
-  return now < openUntil ? 'open' : 'good'
+  return now < openUntil(story, pack) ? 'open' : 'good'
 }
 
 /** Seconds between two times, without those of pauses. */

@@ -210,8 +210,8 @@ export function cancel(
   issue(cover.token, actor, -assets)
   cover.premium -= holder.paid
   cover.subsidy -= sponsor.paid
-  cover.budget += sponsor.back
-  earn(pool, holder.paid - holder.back + sponsor.paid - sponsor.back)
+  cover.budget += sponsor.paid
+  earn(pool, holder.paid - holder.back)
   return holder.back
 }
 
@@ -254,11 +254,13 @@ export function count(cover: Cover, thousandths: bigint) {
   cover.thousandths = thousandths
 }
 
-export function close(pool: ModelPool, cover: Cover, hasEvidence: boolean) {
-  cover.status = hasEvidence ? 'paid' : 'refunded'
-  if (hasEvidence) return earn(pool, cover.premium + cover.subsidy)
-  give(cover.token, cover.premium * WHOLE)
-  cover.budget += cover.subsidy
+export function close(pool: ModelPool, cover: Cover, measured: number, windows: number) {
+  cover.status = measured > 0 ? 'paid' : 'refunded'
+  const share = cover.thousandths === 1_000n ? 0n : (BigInt(windows - measured) * 10n ** 18n) / BigInt(windows)
+  const back = (assets: bigint) => (assets * share) / 10n ** 18n
+  if (share > 0n) give(cover.token, back(cover.premium) * WHOLE)
+  cover.budget += back(cover.subsidy)
+  earn(pool, cover.premium - back(cover.premium) + cover.subsidy - back(cover.subsidy))
 }
 
 export function refund(pool: ModelPool, index: number, assets: bigint): boolean {

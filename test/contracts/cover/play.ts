@@ -176,7 +176,7 @@ export async function playPool({ w, puppets, actors, anyReading }: Stage, seed: 
         const before = cover.thousandths
         for (const { value } of inTime.filter(isFinal)) model.count(cover, BigInt(Math.min(value, 1_000)))
         if (!inTime.every(isFinal)) return { data, expected: cover.thousandths > before }
-        model.close(pool, cover, inTime.length > 0)
+        model.close(pool, cover, inTime.length, Math.floor((window.to - window.from) / DAY))
         return { data, expected: true }
       }
       const shown = listed.filter(({ aepId }) => packs.some(pack => pack.aepId === aepId))
@@ -188,7 +188,7 @@ export async function playPool({ w, puppets, actors, anyReading }: Stage, seed: 
     const isInTime = reading !== undefined && reading.anchoredAt < window.to + REPORT
     if (isInTime ? !isFinal(reading) : time < window.to + REPORT) return { data, expected: false }
     if (isInTime) model.count(cover, BigInt(Math.min(reading.value, 1_000)))
-    model.close(pool, cover, isInTime)
+    model.close(pool, cover, Number(isInTime), 1)
     return { data, expected: true }
   }
   /** Whose money is collected in this transaction. */

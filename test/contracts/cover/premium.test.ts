@@ -134,10 +134,10 @@ describe('The sponsor of an offer (INV-POOL-16)', () => {
     const { junior, cover } = await sponsored()
     await buy(w, cover, 10_000)
     await w.pools.connect(who.holder).cancel(cover, whole(5_000), who.holder)
-    // half of 400 and of 600, each less a tenth
+    // half of 400 less a tenth, and half of 600
     expect(await w.token.balanceOf(who.holder)).to.equal(whole(180))
-    expect(await budgetOf(cover)).to.equal(whole(400 + 270))
-    expect((await w.pools.poolOf(junior)).earnedAssets).to.equal(whole(50))
+    expect(await budgetOf(cover)).to.equal(whole(400 + 300))
+    expect((await w.pools.poolOf(junior)).earnedAssets).to.equal(whole(20))
     expect((await w.pools.coverOf(cover)).premiumAssets).to.equal(whole(500))
   })
 

@@ -5,7 +5,7 @@
 
 export interface TrueWindow {
   /** Thousandths of the limit, once honest operators have signed them. */
-  signed?: bigint
+  signed?: bigint | undefined
 }
 
 export interface TruePart {
@@ -35,6 +35,14 @@ function readingOf({ sources }: TruePart): bigint | undefined {
   return first && largest(first)
 }
 
+/** Thousandths of a part's windows that have no reading, unless it pays its limit. */
+function unmeasured(part: TruePart): bigint {
+  const windows = part.sources.find(source => source.some(window => window.signed !== undefined))
+  if (!windows) return 1_000n
+  const missing = readingOf(part) === 1_000n ? [] : windows.filter(window => window.signed === undefined)
+  return BigInt((1_000 * missing.length) / windows.length)
+}
+
 /** Base units that each party is owed when the cover closes, rounded down. `depositors` is their gain, or their loss. */
 export function owedBy(cover: TrueCover, shareBps: bigint) {
   const amounts = cover.parts.map(part => part.limit * (readingOf(part) ?? 0n))
@@ -42,10 +50,13 @@ export function owedBy(cover: TrueCover, shareBps: bigint) {
   const payout = smallest([cover.sold, (cover.sold * combined) / (1_000n * cover.limit)])
 
   const limits = sum(cover.parts.map(part => part.limit))
-  const missing = sum(cover.parts.filter(part => readingOf(part) === undefined).map(part => part.limit))
-  const returned = cover.combine === 'smallest' && missing > 0n ? limits : missing
-  const refund = (cover.holdersPremium * returned) / limits
-  const sponsor = (cover.sponsorPremium * returned) / limits
+  const missing =
+    cover.combine === 'smallest'
+      ? limits * largest(cover.parts.map(unmeasured))
+      : sum(cover.parts.map(part => part.limit * unmeasured(part)))
+  const returned = payout === cover.sold ? 0n : missing
+  const refund = (cover.holdersPremium * returned) / (1_000n * limits)
+  const sponsor = (cover.sponsorPremium * returned) / (1_000n * limits)
   const earned = cover.holdersPremium + cover.sponsorPremium - refund - sponsor
   const shares = (earned * shareBps) / 10_000n
   return { holders: payout + refund, sponsor, shares, depositors: earned - shares - payout }

@@ -1,5 +1,6 @@
 import { expect } from 'chai'
 import type { DisputeBond } from '../../../types/ethers-contracts/index.ts'
+import { State } from '../evidence/world.ts'
 import { anchorLie, announceCommittee, type Bonded, deploy, listed, reportHarm } from './bonded.ts'
 import { randomOf } from './random.ts'
 import { owedBy, sum, type TrueCover, type TrueWindow } from './season-model.ts'
@@ -151,9 +152,28 @@ async function signMistake(s: Season, window: Window) {
   const seconds = await dispute(s, aepId, true)
   s.seen.add('mistake')
   await later(s, s.below(seconds - HOUR), async () => {
+    if (await isVoid(s, aepId)) return // with its committee
     await s.w.registry.connect((await roles()).adjudicator).rule(aepId, false, WHY)
     await later(s, s.below(14 * DAY), () => whenRunning(s, () => signTruth(s, window)))
   })
+}
+
+const isVoid = async ({ w }: Season, aepId: string) => (await w.registry.stateOf(aepId)) === State.void
+
+/** A proof voids all open packs of its committee, true ones too. The successor measures their windows again. */
+async function proveAndMeasureAgain(s: Season, own: Window, prove: () => Promise<unknown>) {
+  const standing = new Map<Window, string>()
+  for (const window of s.covers.flatMap(cover => cover.windows)) {
+    const aepId = window.packs.at(-1)
+    if (window !== own && aepId && !(await isVoid(s, aepId))) standing.set(window, aepId)
+  }
+  await prove()
+  for (const [window, aepId] of standing) {
+    if (!(await isVoid(s, aepId))) continue
+    window.signed = undefined
+    window.fate = 'mistake'
+    await later(s, 13 * DAY, () => whenRunning(s, () => signTruth(s, window)))
+  }
 }
 
 /** The proof can come at once, during a dispute, or long after covers have paid. */
@@ -165,7 +185,7 @@ async function signLie(s: Season, window: Window) {
   if (s.below(2) === 0) await dispute(s, aepId, true)
   await later(s, (2 + s.below(4)) * DAY, () => trySettling(s))
   await later(s, s.below(s.below(2) === 0 ? 5 * DAY : 45 * DAY), async () => {
-    await prove()
+    await proveAndMeasureAgain(s, window, prove)
     await later(s, s.below(20 * DAY), () => succeed(s))
     await later(s, s.below(20 * DAY), () => whenRunning(s, () => signTruth(s, window)))
   })

@@ -69,11 +69,11 @@ describe('A cover that pays any reading (INV-POOL-11)', () => {
     await expect(settleOn(w, cover)).to.be.revertedWithCustomError(w.products, 'Products_TooEarly')
     await time.setNextBlockTimestamp(season().to + REPORT)
     await expect(settle(w, cover)).to.emit(w.pools, 'CoverClosed')
-    expect(await collect(w, cover, who.holder)).to.equal(0n)
-    // 100,000 free, 10,000 premium and 20,000 that the cover left, less the senior part of the premium
-    const seniorPremium = (whole(10_000) * 4n) / 7n
+    expect(await collect(w, cover, who.holder)).to.equal(whole(8_500)) // 17 days were not measured
+    // 100,000 free, 1,500 premium and 20,000 that the cover left, less the senior part of the premium
+    const seniorPremium = (whole(1_500) * 4n) / 7n
     expect(await collect(w, senior, who.bob)).to.equal(seniorPremium)
-    expect(await collect(w, junior, who.alice)).to.equal(whole(130_000) - seniorPremium)
+    expect(await collect(w, junior, who.alice)).to.equal(whole(121_500) - seniorPremium)
   })
 
   it('counts single days unless its product says otherwise: the true total of 13 days pays nothing', async () => {
@@ -86,7 +86,7 @@ describe('A cover that pays any reading (INV-POOL-11)', () => {
     await goTo(season().to + REPORT)
     await settle(w, cover)
     expect((await w.pools.coverOf(cover)).status).to.equal(Status.paid)
-    expect(await collect(w, cover, who.holder)).to.equal(0n)
+    expect(await collect(w, cover, who.holder), 'the premium of 19 days').to.equal(whole(9_500))
   })
 
   it('counts only windows of the stated length, step and alignment, inside its period', async () => {
@@ -102,7 +102,7 @@ describe('A cover that pays any reading (INV-POOL-11)', () => {
     await settleOn(w, cover, first)
     await goTo(season().to + REPORT)
     await settle(w, cover)
-    expect(await collect(w, cover, who.holder)).to.equal(whole(40_000))
+    expect(await collect(w, cover, who.holder), 'with 7 of 9 premiums').to.equal(whole(40_000) + whole(70_000) / 9n)
   })
 
   it('refuses evidence of another feed or level, and evidence that is void or provisional', async () => {
@@ -110,12 +110,12 @@ describe('A cover that pays any reading (INV-POOL-11)', () => {
     await goTo(season().to)
     const wrong: string[] = []
     for (const choice of [{ eql: 2 }, { flags: 1 }, { feedId: hash('other feed') }])
-      wrong.push(await anchorPack(w, 900n, day(w, 3), choice))
+      wrong.push(await anchorPack(w, 900n, day(w, wrong.length), choice))
     const disputed = await anchorPack(w, 900n, day(w, 3))
     const { disputer, adjudicator } = await roles()
     await w.registry.connect(disputer).dispute(disputed, hash('why'))
     await w.registry.connect(adjudicator).voidDisputed(disputed, hash('why'))
-    const right = await anchorPack(w, 0n, day(w, 3))
+    const right = await anchorPack(w, 0n, day(w, 4))
     await time.increase(CHALLENGE)
     for (const aepId of [...wrong, disputed]) await refuses(cover, aepId)
     await settleOn(w, cover, right)
@@ -134,7 +134,7 @@ describe('A cover that pays any reading (INV-POOL-11)', () => {
     for (const some of [[], packs.slice(0, 1), packs.toSpliced(1, 1), packs.toReversed()])
       await expect(w.pools.settle(cover, some)).to.be.revertedWithCustomError(w.products, 'Covers_WrongHistory')
     await w.pools.settle(cover, packs)
-    expect(await collect(w, cover, who.holder)).to.equal(whole(70_000))
+    expect(await collect(w, cover, who.holder), 'with the premium of 18 days').to.equal(whole(79_000))
   })
 
   it('returns the premium if there was no reading at all', async () => {
@@ -157,7 +157,6 @@ describe('A cover that pays any reading (INV-POOL-11)', () => {
       'Products_WrongPeriod',
     )
     for (const [paysAnyReading, lengthSeconds, stepSeconds] of [
-      [true, 0, 1],
       [true, 1, 0],
       [false, 1, 1],
     ] as const)

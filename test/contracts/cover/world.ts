@@ -290,10 +290,10 @@ async function packsOf(w: World, productId: string, { from, to }: Period, withFa
   const isWindow = (start: number, end: number) =>
     length && step
       ? start >= from && end <= to && end - start === length && (start - from) % step === 0
-      : start === from && end === to
+      : start === from && (end === to || (!!step && end < to && (end - from) % step === 0))
   const packs = (await w.registry.queryFilter(w.registry.filters.PackListed(feedId)))
     .filter(({ args }) => isWindow(Number(args.from), Number(args.to)))
-    .sort((a, b) => Number(a.args.from - b.args.from))
+    .sort((a, b) => Number(a.args.to - b.args.to))
     .map(({ args }) => ({ aepId: args.aepId, listedAt: args.listedAt }))
   if (withFallbacks && insteadId !== ZeroHash) packs.push(...(await packsOf(w, insteadId, { from, to }, true)))
   return packs

@@ -15,6 +15,7 @@ import { watchUnpaid } from '@nexus/runtime/unpaid/watch'
 import { expect } from 'chai'
 import type { Addressable } from 'ethers'
 import * as books from '../../contracts/capital/covers/world.ts'
+import * as bonded from '../../contracts/cover/bonded.ts'
 import * as pools from '../../contracts/cover/world.ts'
 import { CHALLENGE, connection, DAY, ethers, HOUR, networkHelpers } from '../../contracts/evidence/world.ts'
 import { manualClock } from '../runtime/support.ts'
@@ -81,6 +82,28 @@ describe('the oldest cover that is due and unpaid', () => {
     }
   }
   const NONE = { seconds: 0, text: 'no cover is due and unpaid', problems: [] }
+
+  it('lists the window of a closed cover again from a proof until reports of harm close', async () => {
+    const w = await loadFixture(bonded.deploy)
+    const { cover, window } = await sellWithDetails(w, {})
+    await pools.goTo(window.to)
+    const lie = await bonded.anchorLie(w, 400n, window)
+    await time.increase(pools.CUTOFF)
+    await pools.settle(w, cover)
+    const check = await watch(w.registry, { coverPools: await at(w.pools), assets: [await at(w.token)] })
+    const awaited = async () => {
+      await check()
+      return (await listSold()).map(({ from, to, waitsSince }) => ({ from, to, waitsSince }))
+    }
+    expect(await awaited()).to.deep.equal([])
+    await lie.prove()
+    expect(await awaited()).to.deep.equal([{ ...window, waitsSince: await time.latest() }])
+    await bonded.startCommittee(w, 2n)
+    await bonded.truth(w, 900n, window)
+    expect(await awaited()).to.deep.equal([{ ...window, waitsSince: undefined }])
+    await time.increaseTo(await w.bonds.closesAt(2))
+    expect(await awaited()).to.deep.equal([])
+  })
 
   describe('of pools', () => {
     let w: pools.World

@@ -359,11 +359,11 @@ describe('a pool with a basket, a sponsor and premium shares', () => {
     }
     const { values, tables } = await report('donor', DUE_AT + 100 * DAY)
     expect(values).to.include({
-      // 75.000001 + 3 · 5, less 2.7 + 1.799999 at the cancellation, 10.5 + 7 of the basket, and 5 after the void pack
-      premiums: '63.000002',
-      subsidies: '21.200001',
-      // an eighth of the fee of 0.5, of the basket's 52.500002, and of 5
-      'premium shares': '7.25',
+      // 75.000001 + 3 · 5, less 2.7 + 1.999999 at the cancellation, 10.5 + 7 of the basket, and 5 after the void pack
+      premiums: '62.800002',
+      subsidies: '21.000001',
+      // an eighth of the fee of 0.3, of the basket's 52.500002, and of 5
+      'premium shares': '7.225',
       paid: '493.5',
       people: '1',
     })
@@ -381,7 +381,7 @@ describe('a pool with a basket, a sponsor and premium shares', () => {
     const { status, stdout, stderr } = await nexus(['pool', 'audit', '--rpc', world.url, '--manifest', file])
     expect(status, stderr).to.equal(0)
     expect(stdout)
-      .to.contain(`${agent.address}: 10 % of the premium; paid 5.8 nxUSD`)
+      .to.contain(`${agent.address}: 10 % of the premium; paid 5.78 nxUSD`)
       .and.to.contain('paid 28.000001 nxUSD of the premium, has a budget of 7 nxUSD')
   })
 

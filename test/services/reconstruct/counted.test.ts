@@ -32,6 +32,7 @@ function read(
   const { counted, isOver, deadline } = countWindow(
     {
       product: { minEql: 2, acceptsProvisional: false, paysAnyReading },
+      version: 3,
       paysDuringDispute: false,
       challengeSeconds: 2 * DAY,
       now: day * DAY,
@@ -94,9 +95,11 @@ describe('which evidence of a window counts', () => {
     expect(read(3, packs, { paysDuringDispute: true })).to.include({ value: 700, isOver: false })
   })
 
-  it('pays the highest final pack of an any-reading product', () => {
+  it('pays the highest final pack of an any-reading product in version 2, and the first one today', () => {
     const packs = [pack(0, 300), pack(10, 700), pack(29, 900), pack(30, 999)]
-    expect(read(30.5, packs, { paysAnyReading: true })).to.include({ value: 700, isOver: false })
-    expect(read(40, packs, { paysAnyReading: true })).to.include({ value: 900, isOver: true })
+    expect(read(30.5, packs, { paysAnyReading: true, version: 2 })).to.include({ value: 700, isOver: false })
+    expect(read(40, packs, { paysAnyReading: true, version: 2 })).to.include({ value: 900, isOver: true })
+    expect(read(29, packs, { paysAnyReading: true })).to.include({ value: 300, isOver: false })
+    expect(read(30, packs, { paysAnyReading: true })).to.include({ value: 300, isOver: true })
   })
 })

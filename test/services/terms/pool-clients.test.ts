@@ -3,7 +3,7 @@ import { readMembers } from '@nexus/cover/onchain/pools/members-table'
 import { decodePoolTerms, encodeOpening } from '@nexus/cover/onchain/pools/pool-terms'
 import { isCoverId } from '@nexus/cover/onchain/pools/read'
 import { readPoolsVersionAt } from '@nexus/cover/onchain/pools/version'
-import { type ListedPack, projectWindow } from '@nexus/runtime/pools/rules'
+import { type ListedPack, projectWindow, refundShare } from '@nexus/runtime/pools/rules'
 import { expect } from 'chai'
 import { AbiCoder, keccak256 } from 'ethers'
 import { createPublicClient, custom, getAddress, type Hex, RpcRequestError, toHex, zeroAddress, zeroHash } from 'viem'
@@ -17,8 +17,11 @@ describe('the arithmetic of baskets and windows', () => {
   const parts = [{ limit: 100n }, { limit: 200n }]
 
   it('combines parts under one limit, and rounds payouts up and refunds down', () => {
-    const result = (combine: 'sum' | 'largest' | 'smallest', limit: bigint, ...payouts: (bigint | null)[]) =>
-      Object.values(combineBasket({ combine, limit, parts }, payouts))
+    const result = (combine: 'sum' | 'largest' | 'smallest', limit: bigint, ...payouts: (bigint | null)[]) => {
+      const { payoutWad } = combineBasket({ combine, limit, parts }, payouts)
+      const shares = parts.map((part, n) => ({ ...part, unmeasuredWad: payouts[n] === null ? WAD : 0n }))
+      return [payoutWad, refundShare(3, { paysSmallest: combine === 'smallest', payoutWad }, shares)]
+    }
     expect(result('sum', 200n, WAD, WAD)).to.deep.equal([WAD, 0n])
     expect(result('sum', 300n, WAD, null)).to.deep.equal([333_333_333_333_333_334n, 666_666_666_666_666_666n])
     expect(result('largest', 200n, WAD, WAD / 4n)).to.deep.equal([WAD / 2n, 0n])
@@ -108,6 +111,7 @@ describe("the prediction of a window's result", () => {
     cutoffAt: 210 * DAY,
     pausedBefore: 0,
     paysDuringDispute: false,
+    version: 3 as const,
   }
   const pack = (day: number, changes: Partial<ListedPack> = {}): ListedPack => ({
     aepId: zeroHash,

@@ -89,7 +89,8 @@ export async function planSettle(deps: Deps, coverId: Hex): Promise<Plan> {
   return { calls, effects: { coverId, status, payoutAssets, refundAssets, packs: aepIds }, text }
 }
 
-function afterwardsText({ status, outcome, refundAssets, usesFallback }: Settlement): string {
+function afterwardsText({ status, outcome, refundAssets, usesFallback, isStep }: Settlement): string {
+  if (isStep) return 'the cover stays open: its evidence needs several transactions, so run this again'
   if (outcome === 'no-payout' && refundAssets === 0n) return 'the cover is closed, with no payout'
   if (status !== 'open') return 'the cover is closed, and its holders can collect'
   return usesFallback

@@ -29,6 +29,7 @@ export async function planSponsor(deps: Deps, coverId: Hex, { amount, seller, wi
     ['you pay', amountText(assets, asset)],
     ['budget afterwards', amountText(budgetAssets, asset)],
     ['seller', `${funding.seller}, who can spend all of it on holders of its choice`],
+    ...funding.warnings.map(warning => ['note', warning] as const),
   ])
   return { calls, effects: { coverId, assets, budgetAssets, seller: funding.seller }, text }
 }

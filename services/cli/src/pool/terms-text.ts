@@ -8,6 +8,7 @@ import type { Subsidy } from '@nexus/cover/onchain/pools/ledger'
 import type { PremiumShare } from '@nexus/cover/onchain/pools/pool-terms'
 import type { Suspension } from '@nexus/cover/onchain/pools/sale'
 import { durationText } from '@nexus/kit/time'
+import { isCumulative } from '@nexus/runtime/pools/windows'
 import type { Row } from '../shared/output.ts'
 
 export const NO_SELLER = "none: no manager has consented, so nobody's bond backs these covers"
@@ -53,7 +54,10 @@ export const subsidyText = ({ sponsor, bps, seller, budgetAssets }: Subsidy, ass
 export const combineText = (combine: Combine, parts: number): string =>
   `pays the ${combine} of its ${parts === 1 ? 'one part' : `${parts} parts`}, and at most the sum insured`
 
-export const windowsText = (windows: Windows | null): string =>
-  windows
-    ? `the highest reading counts, of windows of ${durationText(windows.lengthSeconds)} that start every ${durationText(windows.stepSeconds)}`
-    : 'the highest reading counts'
+export function windowsText(windows: Windows | null): string {
+  if (!windows) return 'the highest reading counts'
+  const step = durationText(windows.stepSeconds)
+  return isCumulative(windows)
+    ? `the highest reading counts, of those from the start of the period, in steps of ${step}`
+    : `the highest reading counts, of windows of ${durationText(windows.lengthSeconds)} that start every ${step}`
+}

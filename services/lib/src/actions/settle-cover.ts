@@ -15,13 +15,18 @@ export type SettleCoverErrorCode = SendErrorCode | GetCoverErrorCode | 'cover-cl
 /**
  * Applies the evidence of a cover's window, for all its holders. They can then `collect`. Anyone can do this, and keepers do it too: if one
  * was faster, the error is `cover-closed`. `getCover` says whether it is time: its `next.kind` is then `settle`.
+ * Evidence of hundreds of packs takes several transactions.
  * @throws NexusError with a `SettleCoverErrorCode`. The reason of `would-revert` is `Products_TooEarly`.
  * @example
  * const { status, payoutAssets } = await settleCover(client, { manifest, coverId })
  */
 export async function settleCover(client: Client, parameters: SettleCoverParameters): Promise<SettleCoverReturnType> {
-  const { calls, ...settlement } = await prepareSettleCover(client, parameters)
-  return { ...settlement, transactions: await sendPrepared(client, { ...parameters, calls }) }
+  const transactions: SentCall[] = []
+  for (;;) {
+    const { calls, ...settlement } = await prepareSettleCover(client, parameters)
+    transactions.push(...(await sendPrepared(client, { ...parameters, calls })))
+    if (!settlement.isStep) return { ...settlement, transactions }
+  }
 }
 
 /**

@@ -63,6 +63,7 @@ export function configurationOf({ rpcUrls, manifest, port, relayers }: Omit<NewK
       // The first release has OperatorBonds, which pays no compensation.
       bonds: hasEvidenceBonds(manifest) ? operatorBonds : undefined,
       poolCompensation: contracts?.['PoolCompensation'],
+      feedFees: manifest.feedFees,
       disputeBond: manifest.disputeBond,
     },
     ...(grievance ? { drandUrls: DRAND_URLS } : {}),

@@ -37,6 +37,7 @@ function contractsOf(chain: KeeperConfig['chain']): Record<string, Hex | undefin
     fundingRounds: chain.fundingRounds,
     bonds: chain.bonds,
     poolCompensation: chain.poolCompensation,
+    feedFees: chain.feedFees,
     disputeBond: chain.disputeBond,
     ...Object.fromEntries(Object.entries(chain.grievance ?? {}).map(([name, at]) => [`grievance.${name}`, at])),
     ...Object.fromEntries(seasonPools.map((at, n) => [`seasonPools.${n}`, at])),

@@ -1,11 +1,11 @@
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
-import { anchorStateOf, isFinal } from '@nexus/chain/states'
+import { type AnchorState, anchorStateOf, isFinal } from '@nexus/chain/states'
 import type { Hex } from '@nexus/kit/canonical'
 import { type ContractFunctionReturnType, zeroAddress } from 'viem'
 import type { BatchReader } from '../batch-reader.ts'
-import { toPackFacts } from './rules.ts'
+import { type PackTimeline, toPackFacts } from './rules.ts'
 import type { CoverTerms } from './terms.ts'
 import { type PackState, type ProductTimeline, type RegistryClock, readTimelines } from './timeline.ts'
 import { listWindows, type Period } from './windows.ts'
@@ -22,6 +22,18 @@ export interface EvidenceDeps {
   listedIn(feedId: Hex, window: Period): readonly Listed[]
   /** Spares the reads of final and void packs. A later proof against one shows only once this is emptied. */
   decided?: Map<Hex, PackState>
+}
+
+/** Undefined where the rules do not need it, and on registries of earlier releases. */
+export async function readPackTimeline(reader: BatchReader, address: Hex, aepId: Hex, state: AnchorState) {
+  if (state !== 'void' && state !== 'disputed') return undefined
+  const answer = await reader.ask<PackTimeline>({
+    address,
+    abi: windowRegistryAbi,
+    functionName: 'timeline',
+    args: [aepId],
+  })
+  return answer.ok ? answer.result : undefined
 }
 
 /** Reads the evidence of covers at one block, each window once. @returns one timeline for each product of a cover */
@@ -48,7 +60,14 @@ export function createEvidenceReader(deps: EvidenceDeps): (terms: CoverTerms) =>
       isProvedFalse(productsAt, aepId),
     ])
     const state = anchorStateOf(stateNumber)
-    const pack = { ...toPackFacts(anchor, state, isFalse ? 0 : null), aepId, listedAt, value: anchor.value, state }
+    const timeline = await readPackTimeline(reader, registry, aepId, state)
+    const pack = {
+      ...toPackFacts(anchor, state, isFalse ? 0 : null, timeline),
+      aepId,
+      listedAt,
+      value: anchor.value,
+      state,
+    }
     if (isFinal(pack.state) || pack.state === 'void') decided?.set(aepId, pack)
     return pack
   }
@@ -73,10 +92,10 @@ export const historyOf = (timelines: readonly ProductTimeline[]): Listed[] =>
   timelines.flatMap(({ packs }) => packs.map(({ aepId, listedAt }) => ({ aepId, listedAt })))
 
 /** Asks the contract what all evidence makes due. It refuses a history that is not complete. */
-export const askOutcome = (reader: BatchReader, terms: CoverTerms, timelines: readonly ProductTimeline[]) =>
+export const askOutcome = (reader: BatchReader, terms: CoverTerms, fullHistory: readonly Listed[]) =>
   reader.ask<Outcome>({
     address: terms.productsAt,
     abi: coverProductsAbi,
     functionName: 'outcomeOf',
-    args: [terms.query, historyOf(timelines)],
+    args: [terms.query, fullHistory],
   })

@@ -6,6 +6,12 @@ import type { AnchorState } from '@nexus/chain/states'
 import type { Hex } from '@nexus/kit/canonical'
 import { ReportFlag } from '@nexus/kit/report'
 import { DAY } from '@nexus/kit/time'
+import { isCumulative, type Windows } from './windows.ts'
+
+/** 3 is today's. docs/released/pools.md says how 2 differs. */
+export type RulesVersion = 2 | 3
+
+const WAD = 10n ** 18n
 
 /** From the due date to the cutoff. */
 export const MAX_DELAY_SECONDS = 180 * DAY
@@ -20,19 +26,21 @@ const DISPUTE_SECONDS = 14 * DAY
 const BRIEF_DISPUTE_SECONDS = 4 * DAY
 
 /** Those of `AnchorFlags` that describe a dispute. */
-const DisputeFlag = { disputed: 4, extended: 32, brief: 64 } as const
+export const DisputeFlag = { disputed: 4, upheld: 8, extended: 32, brief: 64 } as const
 
 /** A pack at one moment. Times are block time. */
 export interface PackFacts {
   eql: number
   flags: number
   isVoid: boolean
-  /** The end of its challenge window or dispute, or the time of the ruling that upheld it. */
+  /** The end of its challenge window, dispute or hold, or the time of the ruling that upheld it. */
   finalAt: number
   /** From the start of its dispute to the timeout, with any extension. 0 without a dispute. */
   disputeSeconds: number
-  /** When its dispute began. Null unless that dispute is open. */
+  /** When its dispute began. It may be null once that is over. */
   disputedAt: number | null
+  /** From its anchoring until it was voided. Left out unless it is void, and the registry has its `timeline`. */
+  voidAfterSeconds?: number | undefined
   /** Until when a replacement is awaited. Null unless the pack was proved false. */
   replaceBy: number | null
 }
@@ -45,6 +53,7 @@ export interface ListedPack extends PackFacts {
 }
 
 export interface WindowRules {
+  version: RulesVersion
   product: { minEql: number; acceptsProvisional: boolean; paysAnyReading: boolean }
   paysDuringDispute: boolean
   challengeSeconds: number
@@ -79,6 +88,16 @@ export function deadlines(
 export const isBeforeDeadline = (rules: Pick<WindowRules, 'deadline' | 'cutoffAt'>, at: Moment): boolean =>
   at.runningTime < rules.deadline && at.now < rules.cutoffAt
 
+/** What shows one reading before the deadline: the history of its window, or in version 2 the pack alone. */
+export function chooseEvidence<P extends { aepId: Hex }>(
+  version: RulesVersion,
+  histories: readonly (readonly P[])[],
+  aepId: Hex | undefined,
+): P[] {
+  const history = histories.find(packs => packs.some(pack => pack.aepId === aepId)) ?? []
+  return history.filter(pack => version >= 3 || pack.aepId === aepId)
+}
+
 /** From the start of a pack's dispute to its end without a ruling. */
 export function disputeLength(flags: number): number {
   if (!(flags & DisputeFlag.disputed)) return 0
@@ -86,15 +105,26 @@ export function disputeLength(flags: number): number {
   return flags & DisputeFlag.extended ? seconds + DISPUTE_SECONDS : seconds
 }
 
+/** As the registry's `timeline` returns it. Registries of earlier releases have none. */
+export interface PackTimeline {
+  anchoredAt: number
+  disputedAt: number
+  voidedAt: number
+  configVersion: number
+}
+
 /** Takes what the registry's `anchorOf` returns. */
 export function toPackFacts(
   { eql, flags, finalAt }: Pick<PackFacts, 'eql' | 'flags' | 'finalAt'>,
   state: AnchorState,
   replaceBy: number | null,
+  timeline?: PackTimeline,
 ): PackFacts {
   const disputeSeconds = disputeLength(flags)
-  const disputedAt = state === 'disputed' ? finalAt - disputeSeconds : null
-  return { eql, flags, isVoid: state === 'void', finalAt, disputeSeconds, disputedAt, replaceBy }
+  const disputedAt = state === 'disputed' ? (timeline?.disputedAt ?? finalAt - disputeSeconds) : null
+  const isVoid = state === 'void'
+  const voidAfterSeconds = isVoid && timeline ? timeline.voidedAt - timeline.anchoredAt : undefined
+  return { eql, flags, isVoid, voidAfterSeconds, finalAt, disputeSeconds, disputedAt, replaceBy }
 }
 
 export const isAccepted = (
@@ -118,7 +148,8 @@ export function judge(rules: WindowRules, pack: PackFacts, now: number): Standin
   return now >= payableAt(rules, pack) ? 'disputed' : 'not final'
 }
 
-const hasRevisions = ({ product }: WindowRules): boolean => !product.paysAnyReading
+/** Whether one pack counts for a window. Otherwise each does. */
+const hasRevisions = ({ version, product }: WindowRules): boolean => version >= 3 || !product.paysAnyReading
 
 /** The packs that came in time and can count, and how long the window waits for more. */
 function selectCandidates<P extends ListedPack>(rules: WindowRules, packs: readonly P[], now: number) {
@@ -136,6 +167,8 @@ function selectCandidates<P extends ListedPack>(rules: WindowRules, packs: reado
     } else if (standing === 'void' || standing === 'false') {
       dropped.set(pack.aepId, `is ${standing}`)
       deadline = Math.max(deadline, pack.listedAt + REOPEN_SECONDS) + rules.challengeSeconds + pack.disputeSeconds
+      if (rules.version >= 3)
+        deadline = Math.max(deadline, pack.listedAt + REOPEN_SECONDS + (pack.voidAfterSeconds ?? 0))
       if (pack.replaceBy !== null) deadline = Math.max(deadline, pack.replaceBy - rules.pausedBefore)
     } else {
       candidates.push({ ...pack, standing })
@@ -201,13 +234,44 @@ export function countWindow(rules: Rules, packs: readonly ListedPack[]): WindowR
   ) {
     // However the open packs end, the last one counts.
     counted = { ...toCounted(last), isDisputed: candidates.some(({ standing }) => standing === 'disputed') }
-    isOver = !counted.isDisputed
+    isOver = !counted.isDisputed && (!rules.product.paysAnyReading || hasPassed(deadline))
   }
   const fates = packs.map(({ aepId }) => {
     if (aepId === counted?.aepId) return counted.isDisputed ? 'counts during a dispute' : 'counts'
     return dropped.get(aepId) ?? (counted ? 'gives way to another' : 'may count')
   })
   return { counted, isOver, deadline, fates }
+}
+
+/**
+ * The share of a product's premium that returns, where 10^18 is all.
+ * @param readings one for each of its windows
+ */
+export function unmeasuredShare(
+  version: RulesVersion,
+  windows: Windows | null,
+  readings: readonly (Counted | null)[],
+): bigint {
+  const best = highest(readings)
+  if (!best) return WAD
+  if (version < 3 || best.payoutWad === WAD) return 0n
+  const deciding = isCumulative(windows) ? readings.slice(-1) : readings
+  return (BigInt(deciding.filter(reading => !reading).length) * WAD) / BigInt(deciding.length)
+}
+
+/**
+ * The share of a cover's premium that returns when it closes.
+ * @param parts each with its `unmeasuredShare`
+ */
+export function refundShare(
+  version: RulesVersion,
+  { paysSmallest, payoutWad }: { paysSmallest: boolean; payoutWad: bigint },
+  parts: readonly { limit: bigint; unmeasuredWad: bigint }[],
+): bigint {
+  if (version >= 3 && payoutWad === WAD) return 0n
+  if (paysSmallest) return parts.map(part => part.unmeasuredWad).reduce((a: bigint, b: bigint) => (a > b ? a : b))
+  const limits = parts.reduce((sum, { limit }) => sum + limit, 0n)
+  return parts.reduce((sum, { limit, unmeasuredWad }) => sum + limit * unmeasuredWad, 0n) / limits
 }
 
 export interface WindowProjection<P> {
@@ -235,7 +299,7 @@ export function projectWindow<P extends ListedPack>(
   const toBlockTime = (runningTime: number) => Math.min(runningTime + pausedSeconds, rules.cutoffAt)
   const revisedBy = isRevisable ? toBlockTime(revisionsEnd) : 0
   const accepted = candidates.map(pack => ({ ...pack, paysAt: Math.max(payableAt(rules, pack), revisedBy) }))
-  const closesAt = isRevisable ? revisedBy : toBlockTime(deadline)
+  const closesAt = isRevisable && !rules.product.paysAnyReading ? revisedBy : Math.max(revisedBy, toBlockTime(deadline))
   return {
     accepted,
     counting: isRevisable ? accepted.slice(-1) : accepted,

@@ -5,6 +5,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { type ContractFunctionReturnType, zeroHash } from 'viem'
 import type { BatchReader } from '../batch-reader.ts'
+import type { RulesVersion } from './rules.ts'
 import type { Period, Windows } from './windows.ts'
 
 export type Query = ContractFunctionReturnType<typeof coverPoolsAbi, 'view', 'queryOf'>
@@ -13,6 +14,7 @@ type Basket = ContractFunctionReturnType<typeof coverProductsAbi, 'view', 'baske
 
 /** One product of a cover, with its period. */
 export interface InsuredProduct extends Product, Period {
+  productId: Hex
   /** Its part of the basket, from 0. */
   part: number
   /** 0 for the product that counts first, 1 for its fallback, and so on. */
@@ -25,6 +27,7 @@ export interface InsuredProduct extends Product, Period {
 export interface CoverTerms {
   /** The CoverProducts contract. */
   productsAt: Hex
+  rulesVersion: RulesVersion
   query: Query
   isBasket: boolean
   /** In the order of the cover's full history. */
@@ -44,6 +47,15 @@ export interface PoolsContract {
   termsOf(reader: BatchReader, coverId: bigint): Promise<CoverTerms>
 }
 
+/** For products of pools of the second version. @throws NexusError `unknown-version`; retryable ones if the endpoint fails */
+export async function readRulesVersion({ ask }: BatchReader, address: Hex): Promise<RulesVersion> {
+  const answer = await ask<bigint>({ address, abi: coverProductsAbi, functionName: 'rulesVersion' })
+  if (!answer.ok) return 2
+  if (answer.result === 3n) return 3
+  const message = `the products at ${address} follow rules of version ${answer.result}: update Nexus to use them`
+  throw inputError('unknown-version', message, { address })
+}
+
 /** Keeps the result of each key, unless it fails. */
 function keepResults<T>(): (key: string, read: () => Promise<T>) => Promise<T> {
   const kept = new Map<string, Promise<T>>()
@@ -58,6 +70,7 @@ function keepResults<T>(): (key: string, read: () => Promise<T>) => Promise<T> {
 export function openPoolsContract(address: Hex): PoolsContract {
   const pools = { address, abi: coverPoolsAbi }
   const keepDeployment = keepResults<Deployment>()
+  const keepRules = keepResults<RulesVersion>()
   const keepBasket = keepResults<Basket>()
   const keepProduct = keepResults<Product & Pick<InsuredProduct, 'windows'>>()
 
@@ -91,17 +104,20 @@ export function openPoolsContract(address: Hex): PoolsContract {
       // A fallback is published before its product, so the chain of them ends.
       for (let id = productId; id !== zeroHash; ) {
         const product = await readProduct(id)
-        found.push({ ...product, from, to, part, fallback: found.length })
+        found.push({ ...product, productId: id, from, to, part, fallback: found.length })
         id = product.insteadId
       }
       return found
     }
 
-    const query = await reader.read<Query>({ ...pools, functionName: 'queryOf', args: [coverId] })
+    const [query, rulesVersion] = await Promise.all([
+      reader.read<Query>({ ...pools, functionName: 'queryOf', args: [coverId] }),
+      keepRules(productsAt, () => readRulesVersion(reader, productsAt)),
+    ])
     const { parts } = await keepBasket(query.productId, () => readProducts<Basket>('basketOf', query.productId))
     const isBasket = parts.length > 0
     const products = await Promise.all(isBasket ? parts.map(readPart) : [readPart(query, 0)])
-    return { productsAt, query, isBasket, products: products.flat() }
+    return { productsAt, rulesVersion, query, isBasket, products: products.flat() }
   }
 
   return { deployment, termsOf }

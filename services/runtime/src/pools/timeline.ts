@@ -24,6 +24,8 @@ export interface ProductTimeline {
   product: InsuredProduct
   /** Its history. */
   packs: PackState[]
+  /** The same, by window. */
+  histories: (readonly PackState[])[]
   /** Those that count, or may. */
   accepted: (PackState & { window: Period; paysAt: number })[]
   /** For a fallback, when the product before it can be found missing; otherwise 0. */
@@ -48,12 +50,14 @@ export function readTimelines(
     const minDeadline = before ? before.deadline - pausedSeconds + FALLBACK_SECONDS : query.minDeadline
     const rules: WindowRules = {
       ...deadlines(product, { pausedSeconds: query.pausedSeconds, minDeadline }),
+      version: terms.rulesVersion,
       product,
       paysDuringDispute: query.countsDisputed,
       challengeSeconds,
     }
     const windows = listWindows(product).map(window => ({ window, packs: historyOf(product.feedId, window) }))
-    const packs = windows.flatMap(one => one.packs)
+    const histories = windows.map(one => one.packs)
+    const packs = histories.flat()
     const hasFalse = before?.hasFalse === true || packs.some(({ replaceBy }) => replaceBy !== null)
     // The contract takes a pack that will miss the cutoff for open until then, and a pool may pay on it meanwhile.
     const untilCutoff = { ...rules, cutoffAt: Infinity }
@@ -66,7 +70,7 @@ export function readTimelines(
     const { cutoffAt } = rules
     const takesOverAt = before ? Math.min(before.deadline, before.cutoffAt) : 0
     const expiresAt = hasFalse ? cutoffAt : Math.min(deadline, cutoffAt)
-    return { product, packs, accepted, takesOverAt, deadline, expiresAt, cutoffAt, hasFalse }
+    return { product, packs, histories, accepted, takesOverAt, deadline, expiresAt, cutoffAt, hasFalse }
   }
 
   const timelines: ProductTimeline[] = []

@@ -2,7 +2,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import { encodeAbiParameters, keccak256, parseAbiParameters, zeroHash } from 'viem'
 import type { BatchReader } from '../batch-reader.ts'
 import type { CoverTerms } from '../pools/terms.ts'
-import type { Windows } from '../pools/windows.ts'
+import type { Period, Windows } from '../pools/windows.ts'
 
 /** A window of a feed, with the evidence that a cover accepts for it. */
 export interface Part {
@@ -24,9 +24,9 @@ export interface ListedPack {
 
 const HISTORY = parseAbiParameters('bytes32, bytes32, uint40')
 
-/** As the registry's `historyOf`. */
-export const historyHash = (packs: readonly ListedPack[]): Hex =>
-  packs.reduce<Hex>((hash, one) => keccak256(encodeAbiParameters(HISTORY, [hash, one.aepId, one.listedAt])), zeroHash)
+/** As the registry's `historyOf`. @param before the hash of the packs before these */
+export const historyHash = (packs: readonly ListedPack[], before: Hex = zeroHash): Hex =>
+  packs.reduce<Hex>((hash, one) => keccak256(encodeAbiParameters(HISTORY, [hash, one.aepId, one.listedAt])), before)
 
 export const otherPacksText = ({ feedId, from, to }: Pick<Part, 'feedId' | 'from' | 'to'>): string =>
   `feed ${feedId} has other packs from ${from} to ${to} than events have named`
@@ -47,7 +47,7 @@ export interface SellingPool {
   openedInBlock: number
 }
 
-/** A window of a sold cover that is still open. A cover has one for each part, and for each fallback that can take over later. */
+/** A window of a sold cover that is still open, or whose evidence was false. A cover has one for each part, and for each fallback that can take over later. */
 export interface SoldWindow {
   /** As commands take it: hexadecimal for a cover of a pool, decimal for one of the earlier books. */
   coverId: string
@@ -96,6 +96,11 @@ export interface TermsCover {
   sale: NonNullable<OpenCover['sale']>
 }
 
+/** A sold cover of a pool of the second version that is closed. */
+export interface ClosedCover extends Period, Pick<TermsCover, 'id' | 'sale'> {
+  readTerms(reader: BatchReader): Promise<CoverTerms>
+}
+
 /** Reads many calls of one block. @throws NexusError retryable, if one of them has no answer */
 export type ReadAll = <T>(calls: readonly object[]) => Promise<T[]>
 
@@ -103,6 +108,7 @@ export interface Holdings {
   covers: OpenCover[]
   /** In place of `covers`, for pools of the second version. */
   withTerms?: TermsCover[]
+  closed?: ClosedCover[]
   /** Open covers whose terms could not be read. */
   unread?: { id: bigint; reason: string }[]
   /** Where the contract's state is more than these covers explain, in words. */

@@ -28,11 +28,12 @@ const events = [
   getAbiItem({ abi: coverPoolsAbi, name: 'Collected' }),
   getAbiItem({ abi: windowRegistryAbi, name: 'AepDisputed' }),
   getAbiItem({ abi: windowRegistryAbi, name: 'AepVoided' }),
+  getAbiItem({ abi: windowRegistryAbi, name: 'AepMarkedFalse' }),
   getAbiItem({ abi: windowRegistryAbi, name: 'PackListed' }),
   getAbiItem({ abi: windowRegistryAbi, name: 'ConfigurationAnnounced' }),
 ] as const
 
-type Kind = 'pool' | 'policy' | 'collected' | 'gift' | 'pack' | 'doubted' | 'committee'
+type Kind = 'pool' | 'policy' | 'collected' | 'gift' | 'pack' | 'doubted' | 'false' | 'committee'
 
 /** The low 16 bits of a token of CoverPools are its place in its pool. */
 const poolIdOf = (id: bigint) => `${(id >> 16n) << 16n}`
@@ -60,6 +61,8 @@ function rowOf({
     case 'AepDisputed':
     case 'AepVoided':
       return ['doubted', args.aepId, '']
+    case 'AepMarkedFalse':
+      return ['false', args.aepId, '']
     case 'ConfigurationAnnounced':
       return ['committee', `${args.configVersion}`, '']
   }

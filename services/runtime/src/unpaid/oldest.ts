@@ -14,6 +14,7 @@ import type { Holdings, ListedPack, OpenCover, Part, Question, ReadAll, SoldWind
 import { type CoverEvents, type EventsOptions, windowKey } from './events.ts'
 import { createOutcomesCheck } from './outcomes.ts'
 import { poolsReader } from './pools.ts'
+import { createReplacementsCheck } from './replacements.ts'
 import { createHistoryCheck, createPackRereads, readHistoryHash } from './rereads.ts'
 
 export interface Found {
@@ -72,6 +73,8 @@ export function createOldestFinder({ chain, events, anchors, contracts }: Oldest
       const [aepId, listedAt] = text.split(' ')
       return { aepId: aepId as Hex, listedAt: Number(listedAt) } // as events.ts wrote it
     })
+  const listLies = () => events.ids(contracts.registry, 'false') as Hex[] // as events name them
+  const checkReplacements = createReplacementsCheck({ registry: contracts.registry, listLies, listedIn: historyOf })
   const checkOutcomes = createOutcomesCheck({ registry: registry.address, anchors, events, listedIn: historyOf })
   const checkHistories = createHistoryCheck({ anchors, listedIn: historyOf })
   const toReread = createPackRereads(events, registry.address)
@@ -224,6 +227,11 @@ export function createOldestFinder({ chain, events, anchors, contracts }: Oldest
     const time = { now: head.timestamp, pausedSeconds, challengeSeconds }
     const claims = holdings.flatMap(one => one.covers.flatMap(cover => claimsOf(one.contract, cover, time)))
     const outcomes = await checkOutcomes(reader, withTerms, time.now, time)
+    const replacements = await checkReplacements(
+      reader,
+      holdings.flatMap(one => one.closed ?? []),
+      time.now,
+    )
     const unread = holdings.flatMap(one => one.unread ?? [])
     const refusals = [
       ...unread.map(({ id, reason }) => `cover ${toHex(id, { size: 32 })} cannot be read: ${reason}`),
@@ -237,7 +245,7 @@ export function createOldestFinder({ chain, events, anchors, contracts }: Oldest
       doubts: [...doubts, ...outcomes.doubts],
       refusals,
       surplus: holdings.flatMap(one => one.surplus ?? []),
-      sold: [...all.flatMap(cover => windowsOf(cover, time)), ...outcomes.sold],
+      sold: [...all.flatMap(cover => windowsOf(cover, time)), ...outcomes.sold, ...replacements],
       open: new Map(holdings.map(one => [one.contract, idsOf(one)])),
     }
   }

@@ -6,9 +6,9 @@ import { DAY } from '@nexus/kit/time'
 import { type ContractFunctionReturnType, toHex } from 'viem'
 import { type BatchReader, isChainDown } from '../batch-reader.ts'
 import { errorFields } from '../log.ts'
-import { askOutcome, createEvidenceReader, type Outcome } from '../pools/evidence.ts'
+import { askOutcome, createEvidenceReader, historyOf, type Outcome } from '../pools/evidence.ts'
 import { changesOf, type PackState, type ProductTimeline, type RegistryClock } from '../pools/timeline.ts'
-import { listWindows } from '../pools/windows.ts'
+import { isCumulative, listWindows } from '../pools/windows.ts'
 import type { Registry } from '../registry.ts'
 import type { ListedPack, SoldWindow, TermsCover } from './cover.ts'
 import { type CoverEvents, windowKey } from './events.ts'
@@ -39,6 +39,7 @@ export interface Outcomes {
 function evidenceDueAt({ product, accepted }: ProductTimeline): number | undefined {
   const latest = accepted.at(-1)?.window
   if (!latest) return product.to
+  if (isCumulative(product.windows)) return latest.to < product.to ? product.to : undefined
   const next = latest.to + (product.windows?.stepSeconds ?? Number.POSITIVE_INFINITY)
   return next <= product.to ? next : undefined
 }
@@ -46,7 +47,11 @@ function evidenceDueAt({ product, accepted }: ProductTimeline): number | undefin
 function windowsOf({ id, terms, sale }: TermsCover, timelines: readonly ProductTimeline[], now: number): SoldWindow[] {
   return timelines.map((timeline, n) => {
     const { product, takesOverAt, expiresAt } = timeline
-    const { feedId, from, to, paysAnyReading, windows, part, fallback } = product
+    const { feedId, from, to, paysAnyReading, part, fallback } = product
+    // Only the closing reading is owed. An ordinary model's value for the first days is not what is certain by then.
+    const windows = isCumulative(product.windows)
+      ? { lengthSeconds: to - from, stepSeconds: to - from }
+      : product.windows
     const isReplaced = timelines.slice(n - fallback, n).every(({ accepted }) => accepted.length === 0)
     const isStandby = !isReplaced || now < takesOverAt - FALLBACK_LEAD_SECONDS
     const dueAt = isStandby ? undefined : evidenceDueAt(timeline)
@@ -87,6 +92,7 @@ export function createOutcomesCheck({ registry, anchors, events, listedIn }: Out
   const known = new Map<Hex, PackState>()
   const checkHistories = createHistoryCheck({ anchors, listedIn })
   const toReread = createPackRereads(events, registry)
+  let readAt = events.cursor()
   /** By cover: the evidence of which the contract last said that nothing is due, and until when that was so. */
   const nothingDue = new Map<string, { evidence: string; at: number }>()
 
@@ -111,6 +117,10 @@ export function createOutcomesCheck({ registry, anchors, events, listedIn }: Out
     const found: Outcomes = { owed: [], doubts: [], refusals: [], sold: [] }
     const undecided = [...known.values()].filter(({ state }) => !isFinal(state) && state !== 'void')
     for (const aepId of toReread(undecided, now)) known.delete(aepId)
+    // A proof voids a final pack too.
+    const named = new Set(events.namedSince(registry, readAt))
+    readAt = events.cursor()
+    for (const { aepId, state } of known.values()) if (isFinal(state) && named.has(aepId)) known.delete(aepId)
     const readEvidence = createEvidenceReader({
       reader,
       registry,
@@ -129,7 +139,7 @@ export function createOutcomesCheck({ registry, anchors, events, listedIn }: Out
       // Only the contract knows until when false evidence can be replaced.
       if (last?.evidence !== evidence || timelines.some(({ hasFalse }) => hasFalse)) {
         const [answer, cover] = await Promise.all([
-          askOutcome(reader, terms, timelines),
+          askOutcome(reader, terms, historyOf(timelines)),
           reader.read<Cover>({ address: contract, abi: coverPoolsAbi, functionName: 'coverOf', args: [id] }),
         ])
         if (!answer.ok) {

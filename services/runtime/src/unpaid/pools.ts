@@ -17,7 +17,7 @@ type Product = ContractFunctionReturnType<typeof coverProductsAbi, 'view', 'prod
 type Answer = ContractFunctionReturnType<typeof coverProductsAbi, 'view', 'answerOf'>
 
 /** The open covers of one pool, and the tokens that it holds or has paid besides its free assets. */
-type PoolHoldings = Required<Pick<Holdings, 'covers' | 'withTerms' | 'unread'>> & { assets: bigint }
+type PoolHoldings = Required<Pick<Holdings, 'covers' | 'withTerms' | 'closed' | 'unread'>> & { assets: bigint }
 
 const [OPEN, PAID] = [0, 1]
 const FIRST_COVER = 2n
@@ -106,11 +106,11 @@ export function poolsReader(address: Hex, events: CoverEvents, assets: readonly 
     )
     for (const [n, product] of found.entries()) products.set(unread[n] ?? '0x', product)
     const covers = all.flatMap((cover, n) => (isOpen(cover) ? openCover(coverIdOf(pool, n), cover, at, pool) : []))
-    return { covers, withTerms: [], unread: [], assets: sum(all.map(assetsOf)) }
+    return { covers, withTerms: [], closed: [], unread: [], assets: sum(all.map(assetsOf)) }
   }
 
   async function readSecondVersion(reader: BatchReader, pool: SellingPool, all: readonly Cover[]) {
-    const found: PoolHoldings = { covers: [], withTerms: [], unread: [], assets: 0n }
+    const found: PoolHoldings = { covers: [], withTerms: [], closed: [], unread: [], assets: 0n }
     async function readCover(cover: Cover, offer: number): Promise<bigint> {
       const id = coverIdOf(pool, offer)
       const ledger = await reader.read<CoverLedger>({ ...pools, functionName: 'coverLedgerOf', args: [id] })
@@ -118,6 +118,14 @@ export function poolsReader(address: Hex, events: CoverEvents, assets: readonly 
         const sale = { pool, soldAssets: cover.soldAssets }
         if (isOpen(cover))
           found.withTerms.push({ contract: address, id, sale, terms: await contract.termsOf(reader, id) })
+        else if (cover.soldAssets > 0n)
+          found.closed.push({
+            id,
+            sale,
+            from: cover.offer.from,
+            to: cover.offer.to,
+            readTerms: later => contract.termsOf(later, id),
+          })
       } catch (error) {
         if (isChainDown(error)) throw error
         found.unread.push({ id, reason: errorFields(error).error })
@@ -174,6 +182,7 @@ export function poolsReader(address: Hex, events: CoverEvents, assets: readonly 
     const open = {
       covers: held.flatMap(pool => pool.covers),
       withTerms: held.flatMap(pool => pool.withTerms),
+      closed: held.flatMap(pool => pool.closed),
       unread: held.flatMap(pool => pool.unread),
     }
     let balances: bigint[]

@@ -1,19 +1,34 @@
 import { amountText } from '@nexus/cover/onchain/asset'
 import { findPayingBudgets, readDueFees } from '@nexus/cover/onchain/fees/payments'
+import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { inputError } from '@nexus/kit/errors'
+import { readCoverFeeCall } from '@nexus/payout/operators/cover-fees'
 import { anchoredReport } from '@nexus/payout/reconstruct/anchored-report'
-import { optional, required } from '../../shared/fields.ts'
+import { flag, optional, required } from '../../shared/fields.ts'
 import type { NamedPlan } from '../../shared/named-calls.ts'
 import { reading } from '../../shared/network.ts'
 import { parseAddress, parseAepId } from '../../shared/suite.ts'
 import { transaction } from '../../shared/transaction.ts'
 
+const toCoverPlan = (coverId: string, { label, functionName, args }: PlannedCall): NamedPlan => ({
+  title: "Pay operators from a cover's premium",
+  calls: [{ contract: functionName === 'checkpoint' ? 'CoverProducts' : 'FeedFees', function: functionName, args }],
+  effects: { coverId, step: functionName },
+  rows: [
+    ['cover', coverId],
+    ['step', label],
+    ['afterwards', 'run this again, until nothing is due'],
+  ],
+})
+
 export const pay = transaction({
   description:
     'Pay the operators who signed an evidence pack, from every budget of its feed. Anyone can do this once the evidence is final.',
   example: '0x9a40c7d1b3e85f62a7c90e14d8b36f25c1e7a04bd92f8365e0b1c4a7f6d83e59',
-  args: { aepId: required('aep-id', 'ID of the evidence pack', parseAepId) },
-  async plan({ aepId }, { network }): Promise<NamedPlan> {
+  args: { aepId: required('aep-id', 'ID of the evidence pack; with --cover, of the cover', parseAepId) },
+  options: { cover: flag("pay from the operators' share of a closed cover's premium; repeat until nothing is due") },
+  async plan({ aepId, cover }, { network }): Promise<NamedPlan> {
+    if (cover) return toCoverPlan(aepId, await readCoverFeeCall(network, aepId))
     const report = await reading(() => anchoredReport(network.client, network.manifest, aepId))
     const budgets = await findPayingBudgets(network, report)
     return {

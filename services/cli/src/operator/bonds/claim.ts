@@ -23,9 +23,11 @@ export const claim = transaction({
 export function toClaimPlan(id: bigint, step: ClaimStep, asset: Asset): NamedPlan {
   const rows: Row[] = [['policy', `${id}`]]
   if (step.kind === 'pay') rows.push(['loss', amountText(step.lossAssets, asset)])
+  if (step.kind === 'checkpoint') rows.push(['afterwards', 'run this again: the evidence needs several transactions'])
+  const contract = step.kind === 'checkpoint' ? 'CoverProducts' : 'OperatorBonds'
   return {
     title: step.kind === 'pay' ? 'Pay what false evidence cost' : 'Report what false evidence cost',
-    calls: step.calls.map(call => ({ contract: 'OperatorBonds', ...call })),
+    calls: step.calls.map(call => ({ contract, ...call })),
     effects: Object.fromEntries(rows),
     rows,
   }

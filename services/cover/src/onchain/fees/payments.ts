@@ -1,10 +1,14 @@
 /** The fees that budgets pay to operators. */
+import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { inputError } from '@nexus/kit/errors'
 import { DAY } from '@nexus/kit/time'
 import { blockTimes, type ChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
-import { type Address, type Hex, isAddressEqual } from 'viem'
-import type { Asset } from '../asset.ts'
+import { readRulesVersion } from '@nexus/runtime/pools/terms'
+import { type Address, type Hex, isAddressEqual, zeroAddress } from 'viem'
+import { type Asset, assetAt } from '../asset.ts'
+import { createClientReader } from '../client-reader.ts'
+import { coverPoolsOf } from '../pools/read.ts'
 import { type Readable, reading } from '../reading.ts'
 import { unlessRefused } from '../unless-refused.ts'
 import { type Budget, listBudgets, requireFees } from './budgets.ts'
@@ -34,22 +38,44 @@ export async function findPayingBudgets(
   return paying.length > 0 ? paying : budgets.slice(0, 1)
 }
 
+/** FeedFees, if it can pay out a premium share of the network's pools. Earlier contracts would keep it for ever. */
+export async function findPremiumFees({ client, manifest }: Readable): Promise<Address | undefined> {
+  if (!manifest.feedFees) return undefined
+  const reader = createClientReader(client)
+  const pools = coverPoolsOf(manifest)
+  const address = await reader.read<Address>({ ...pools, functionName: 'products' })
+  if ((await readRulesVersion(reader, address)) < 3) return undefined
+  const [budget, bonds] = await Promise.all([
+    reader.ask({ ...requireFees({ manifest }), functionName: 'coverBudget', args: [pools.address, 0n] }),
+    reader.read<Address>({ address, abi: coverProductsAbi, functionName: 'bonds' }),
+  ])
+  return budget.ok && bonds !== zeroAddress ? manifest.feedFees : undefined
+}
+
+/** The openings of sponsors' and covers' budgets. */
+async function readOpenings(network: Readable) {
+  const fees = { ...requireFees(network), fromBlock: BigInt(network.manifest.deployedAtBlock), strict: true } as const
+  const events = await Promise.all([
+    readEvents(network.client, { ...fees, eventName: 'BudgetOpened' }),
+    readEvents(network.client, { ...fees, eventName: 'CoverBudgetOpened' }),
+  ])
+  return events.flat()
+}
+
 /** The fees that an operator has earned and not collected, for each token in which there are any. */
-export async function readDueFees(network: Readable, operator: Address): Promise<{ asset: Asset; assets: bigint }[]> {
-  const tokens = new Map((await listBudgets(network)).map(({ asset }) => [asset.address, asset]))
-  const all = await Promise.all(
-    [...tokens.values()].map(async asset => ({
-      asset,
-      assets: await reading(() =>
-        network.client.readContract({
-          ...requireFees(network),
-          functionName: 'dueOf',
-          args: [asset.address, operator],
-        }),
-      ),
-    })),
-  )
-  return all.filter(({ assets }) => assets > 0n)
+export function readDueFees(network: Readable, operator: Address): Promise<{ asset: Asset; assets: bigint }[]> {
+  return reading(async () => {
+    const tokens = new Set((await readOpenings(network)).map(({ args }) => args.asset))
+    const due = [...tokens].map(async token => {
+      const assets = await network.client.readContract({
+        ...requireFees(network),
+        functionName: 'dueOf',
+        args: [token, operator],
+      })
+      return assets > 0n ? [{ asset: await assetAt(network, token), assets }] : []
+    })
+    return (await Promise.all(due)).flat()
+  })
 }
 
 /** The fees that all operators earned in one token during the last 365 days. */
@@ -59,7 +85,7 @@ export async function readYearlyFees(network: Readable, token: Address): Promise
   const fees = { ...requireFees(network), fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
   return reading(async () => {
     const [opened, paid, { timestamp }] = await Promise.all([
-      readEvents(client, { ...fees, eventName: 'BudgetOpened' }),
+      readOpenings(network),
       readEvents(client, { ...fees, eventName: 'FeePaid' }),
       client.getBlock(),
     ])

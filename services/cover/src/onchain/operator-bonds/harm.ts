@@ -1,19 +1,28 @@
 /** Compensation from the bonds of operators, for a cover that false evidence has harmed. */
+import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { poolCompensationAbi } from '@nexus/chain/abi/PoolCompensation'
 import { addressAt } from '@nexus/chain/contracts'
 import { inputError, tryAgainError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import {
+  type CheckpointCall,
+  type ProductHistory,
+  type Shortened,
+  shortenHistory,
+} from '@nexus/runtime/pools/checkpoints'
 import { type Address, encodeAbiParameters, type Hex } from 'viem'
 import type { AnchoredPack } from '../../terms/covers/expected.ts'
+import { createClientReader } from '../client-reader.ts'
 import { readingsWithin } from '../evidence.ts'
 import { readHistory } from '../history.ts'
-import { readFullHistory } from '../pools/packs.ts'
+import { readFullHistory, readHistories } from '../pools/packs.ts'
 import { type CoverPart, readCoverParts } from '../pools/parts.ts'
 import { coverPoolsOf } from '../pools/read.ts'
+import type { ContractReader } from '../pools/version.ts'
 import { type Readable, reading } from '../reading.ts'
 import { unlessRefused } from '../unless-refused.ts'
 import { chooseReport } from './loss.ts'
-import type { BondCall, requireBonds } from './terms.ts'
+import { type BondCall, requireBonds } from './terms.ts'
 
 type Bonds = ReturnType<typeof requireBonds>
 
@@ -33,10 +42,16 @@ export interface Harmed {
   aepIds: readonly Hex[]
   /** The encoded evidence that the book needs, given the false pack. */
   evidenceFor(falseAep: Hex): Promise<Hex>
+  /** A call that must come first, because the evidence is too long for one transaction. */
+  stepBefore?(falseAep: Hex): Promise<CheckpointCall | undefined>
 }
 
 /** A claim has two steps: report the loss, and have it paid once the time for reports is over. */
-export type ClaimStep = { kind: 'report'; calls: BondCall[] } | { kind: 'pay'; calls: BondCall[]; lossAssets: bigint }
+export type ClaimStep =
+  | { kind: 'report'; calls: BondCall[] }
+  | { kind: 'pay'; calls: BondCall[]; lossAssets: bigint }
+  /** Its calls go to CoverProducts. */
+  | { kind: 'checkpoint'; calls: BondCall[] }
 
 export const listedPackComponents = [
   { name: 'aepId', type: 'bytes32' },
@@ -46,8 +61,25 @@ export const listedPackComponents = [
 export const toListedPacks = (packs: readonly AnchoredPack[]) =>
   packs.map(({ aepId, listedAt }) => ({ aepId, listedAt }))
 
-const encodePacks = (packs: readonly { aepId: Hex; listedAt: number }[]) =>
+export const encodePacks = (packs: readonly { aepId: Hex; listedAt: number }[]) =>
   encodeAbiParameters([{ type: 'tuple[]', components: listedPackComponents }], [packs])
+
+/** A cover's full history, for the query that PoolCompensation makes. */
+export async function shortenForClaim(
+  client: ContractReader,
+  claim: { pools: Address; products: Address; coverId: bigint; bonds: Address; falseAep: Hex },
+  histories: readonly ProductHistory[],
+): Promise<Shortened> {
+  const { pools, products, coverId, bonds, falseAep } = claim
+  const settled = await client.readContract({
+    address: pools,
+    abi: coverPoolsAbi,
+    functionName: 'queryOf',
+    args: [coverId],
+  })
+  const query = { ...settled, countsDisputed: false, bonds, falseAep }
+  return shortenHistory(createClientReader(client), { productsAt: products, query }, histories)
+}
 
 /** @returns null if no pool sold this cover */
 export async function findHarmedCover(network: Readable, id: bigint): Promise<Harmed | null> {
@@ -59,12 +91,24 @@ export async function findHarmedCover(network: Readable, id: bigint): Promise<Ha
   if (offer.to === 0) return null
   const parts = await readCoverParts(network, offer)
   if (parts.version === 1) return { id, book, ...(await findFirstVersionEvidence(network, parts.parts[0])) }
-  const packs = await readFullHistory(network, parts)
+  const histories = await readHistories(network, parts)
   // The lie can be about a product that its fallback has replaced since.
   const productId = await reading(() => client.readContract({ ...pools, functionName: 'offeredProductOf', args: [id] }))
   const offered = productId === offer.productId ? null : await readCoverParts(network, { ...offer, productId }, parts)
-  const all = offered ? await readFullHistory(network, offered) : packs
-  return { id, book, aepIds: [...new Set(all.map(({ aepId }) => aepId))], evidenceFor: async () => encodePacks(packs) }
+  const all = offered ? await readFullHistory(network, offered) : histories.flatMap(({ windows }) => windows.flat())
+  const shorten = (falseAep: Hex) =>
+    shortenForClaim(
+      client,
+      { pools: pools.address, products: parts.products, coverId: id, bonds: requireBonds(network).address, falseAep },
+      histories,
+    )
+  return {
+    id,
+    book,
+    aepIds: [...new Set(all.map(({ aepId }) => aepId))],
+    evidenceFor: async falseAep => encodePacks((await shorten(falseAep)).packs ?? []),
+    stepBefore: async falseAep => (await shorten(falseAep)).step,
+  }
 }
 
 /** The first version takes the history of one window: that of the false pack. */
@@ -102,6 +146,8 @@ export async function readHarmStep(
   })
   if (configVersion === 0) {
     const lies = await readLies(client, bonds, cover)
+    const first = await findCheckpoint(cover, lies)
+    if (first) return first
     // Without a loss to choose, the contract's refusal of the first report says why.
     const lie = chooseReport(harm, await readLosses(client, bonds, cover, lies)) ?? lies[0]
     if (lie) return report(lie)
@@ -115,7 +161,10 @@ export async function readHarmStep(
     ]),
   )
   if (block.timestamp < closesAt) {
-    const renewal = chooseReport(harm, await readLosses(client, bonds, cover, await readLies(client, bonds, cover)))
+    const lies = await readLies(client, bonds, cover)
+    const first = await findCheckpoint(cover, lies)
+    if (first) return first
+    const renewal = chooseReport(harm, await readLosses(client, bonds, cover, lies))
     if (renewal) return report(renewal)
   }
   if (assets === 0n) throw inputError('no-loss', `${id} was paid what the true evidence says`, { policyId: id })
@@ -123,6 +172,14 @@ export async function readHarmStep(
   const divide = { function: 'divide', args: [configVersion] }
   const pay = { function: 'compensate', args: [book, id] }
   return { kind: 'pay', calls: account.isDivided ? [pay] : [divide, pay], lossAssets: assets }
+}
+
+async function findCheckpoint({ stepBefore }: Harmed, lies: readonly Lie[]): Promise<ClaimStep | undefined> {
+  for (const { falseAep } of lies) {
+    const step = await stepBefore?.(falseAep)
+    if (step) return { kind: 'checkpoint', calls: [{ function: step.functionName, args: step.args }] }
+  }
+  return undefined
 }
 
 /** The cover's packs that were proved false. */

@@ -32,6 +32,8 @@ export interface CoverTotals {
 
 /** The pool that a cover's events change. */
 export interface PoolTotals {
+  /** Earlier contracts take a cancellation fee from the sponsor's part too. */
+  chargesSponsors: boolean
   shareBps: bigint
   sharedAssets: bigint
   heldAssets: bigint
@@ -85,7 +87,10 @@ function cancel(pool: PoolTotals, cover: CoverTotals, coverAssets: bigint): bigi
   const lessFee = (assets: bigint) => (assets * (ONE_BPS - BigInt(cover.offer.cancelFeeBps))) / ONE_BPS
   const paidAssets = ((cover.premiumAssets - cover.subsidyAssets) * coverAssets) / cover.soldAssets
   const sponsoredAssets = (cover.subsidyAssets * coverAssets) / cover.soldAssets
-  const [refundAssets, returnedAssets] = [lessFee(paidAssets), lessFee(sponsoredAssets)]
+  const [refundAssets, returnedAssets] = [
+    lessFee(paidAssets),
+    pool.chargesSponsors ? lessFee(sponsoredAssets) : sponsoredAssets,
+  ]
   const fee = paidAssets - refundAssets + sponsoredAssets - returnedAssets
   cover.soldAssets -= coverAssets
   cover.premiumAssets -= paidAssets + sponsoredAssets

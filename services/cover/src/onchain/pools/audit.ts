@@ -105,14 +105,17 @@ export async function auditPools(
   now: number,
 ): Promise<PoolAudit[]> {
   const pools = new Map<bigint, Pool>()
+  const chargesSponsors = logs.some(
+    log => log.eventName === 'SubsidyCancelled' && log.args.refundAssets < log.args.paidAssets,
+  )
   for (const log of logs) {
-    if (log.eventName === 'PoolOpened') pools.set(log.args.poolId, openedBy(log.args))
+    if (log.eventName === 'PoolOpened') pools.set(log.args.poolId, openedBy(log.args, chargesSponsors))
     else for (const id of idsOf(log)) await apply(pools.get(poolIdOf(id)), id, log, timeOf)
   }
   return [...pools.values()].map(pool => resultOf(pool, now))
 }
 
-function openedBy(args: { poolId: bigint; terms: `0x${string}` }): Pool {
+function openedBy(args: { poolId: bigint; terms: `0x${string}` }, chargesSponsors: boolean): Pool {
   const { asset, manager, startsAt, juniorPremiumPercent, offers, shares } = decodePoolTerms(args.terms)
   return {
     poolId: args.poolId,
@@ -126,6 +129,7 @@ function openedBy(args: { poolId: bigint; terms: `0x${string}` }): Pool {
     juniorAssets: 0n,
     seniorAssets: 0n,
     heldAssets: 0n,
+    chargesSponsors,
     shareBps: BigInt(shares.reduce((sum, { bps }) => sum + bps, 0)),
     sharedAssets: 0n,
     covers: offers.map(emptyTotals),

@@ -18,21 +18,16 @@ export interface BasketLimits {
 /**
  * The arithmetic of `contracts/cover/BasketMath.sol`.
  * @param payoutWads what each part pays of its own limit; null for a part without a reading
- * @returns the part of the sum insured that is paid, and the part of the premium that goes back if the cover closes like this
+ * @returns the part of the sum insured that is paid
  */
 export function combineBasket(
   { combine, limit, parts }: BasketLimits,
   payoutWads: readonly (bigint | null)[],
-): { payoutWad: bigint; refundWad: bigint } {
+): { payoutWad: bigint } {
   if (payoutWads.length !== parts.length)
     throw new RangeError(`the basket has ${parts.length} parts, but ${payoutWads.length} payouts were given`)
   const paid = parts.map((part, index) => part.limit * (payoutWads[index] ?? 0n)).reduce(combiners[combine])
-  const limits = parts.reduce((sum, part) => sum + part.limit, 0n)
-  const missing = parts.reduce((sum, part, index) => (payoutWads[index] === null ? sum + part.limit : sum), 0n)
-  return {
-    payoutWad: minOf(WAD, (paid + limit - 1n) / limit),
-    refundWad: combine === 'smallest' && missing > 0n ? WAD : (missing * WAD) / limits,
-  }
+  return { payoutWad: minOf(WAD, (paid + limit - 1n) / limit) }
 }
 
 const combiners: Record<Combine, (a: bigint, b: bigint) => bigint> = {

@@ -93,10 +93,11 @@ async function findNextStep(
   if (status !== 'open') return (await hasUncollected(network, offer)) ? { kind: 'collect', at: null } : null
   if (offer.sale === 'upcoming') return { kind: 'sale-starts', at: pool.startsAt }
   if (pool.readAt < windowStartsAt) return { kind: 'window-starts', at: windowStartsAt }
-  if (await canSettle(network, coverId, packs ?? (await findSettlementPacks(network, coverId, pool))))
-    return { kind: 'settle', at: null }
+  const shown = packs ?? (await findSettlementPacks(network, coverId, pool)).packs
+  // The contract cannot be asked while the evidence needs several transactions.
+  if (shown ? await canSettle(network, coverId, shown) : certainAt <= pool.readAt) return { kind: 'settle', at: null }
   if (pool.readAt < windowEndsAt) return { kind: 'window-ends', at: windowEndsAt }
-  if (!readings.some(shown => shown?.counts) && pool.readAt < reportingEndsAt)
+  if (!readings.some(one => one?.counts) && pool.readAt < reportingEndsAt)
     return { kind: 'reporting-ends', at: reportingEndsAt }
   return { kind: 'becomes-final', at: certainAt }
 }

@@ -1,10 +1,13 @@
 /** The state of a cover's evidence in today's pools: the reading of each part, and the times that follow from it. */
+
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import type { AnchorState } from '@nexus/chain/states'
 import { readEvents } from '@nexus/runtime/events'
-import { deadlines, FALLBACK_SECONDS, projectWindow } from '@nexus/runtime/pools/rules'
+import { deadlines, FALLBACK_SECONDS, projectWindow, type RulesVersion } from '@nexus/runtime/pools/rules'
+import { readRulesVersion } from '@nexus/runtime/pools/terms'
 import type { Address } from 'viem'
 import { payoutAt } from '../../terms/formula.ts'
+import { createClientReader } from '../client-reader.ts'
 import { type ReadingWithin, readingsWithin, stateOf } from '../evidence.ts'
 import { readClock } from '../history.ts'
 import { type Readable, reading } from '../reading.ts'
@@ -48,6 +51,7 @@ interface Context {
   clock: Awaited<ReturnType<typeof readClock>>
   /** Whose proofs make evidence false; the zero address if none do. */
   bonds: Address
+  version: RulesVersion
 }
 
 /** @throws NexusError `history-incomplete` */
@@ -56,12 +60,12 @@ export async function readEvidenceState(network: Readable, offer: OfferDescripti
     const { readAt } = offer.pool
     return { readings: await readSettledReadings(network, offer), reportingEndsAt: readAt, certainAt: readAt }
   }
-  const [query, clock, bonds] = await Promise.all([
+  const [query, clock, [bonds, version]] = await Promise.all([
     readQuery(network, offer.coverId),
     reading(() => readClock(network)),
-    readBondsAddress(network),
+    readBondsAndRules(network),
   ])
-  const parts = await Promise.all(offer.parts.map(part => readPart({ network, query, clock, bonds }, part)))
+  const parts = await Promise.all(offer.parts.map(part => readPart({ network, query, clock, bonds, version }, part)))
   const payoutWads = parts.map(({ shown }) => (shown?.counts ? payoutOf(shown.product, shown.reading) : null))
   const { payoutWad } = combineBasket({ combine: 'sum', limit: 1n, ...offer.basket, parts: offer.parts }, payoutWads)
   const paysMore = payoutWad > (offer.payoutWad ?? 0n)
@@ -75,10 +79,13 @@ export async function readEvidenceState(network: Readable, offer: OfferDescripti
 
 const payoutOf = ({ formula }: ProductDescription, { value }: { value: bigint }) => payoutAt(formula, value).payoutWad
 
-const readBondsAddress = ({ client, manifest }: Readable): Promise<Address> =>
+const readBondsAndRules = ({ client, manifest }: Readable): Promise<[Address, RulesVersion]> =>
   reading(async () => {
     const address = await client.readContract({ ...coverPoolsOf(manifest), functionName: 'products' })
-    return client.readContract({ address, abi: coverProductsAbi, functionName: 'bonds' })
+    return Promise.all([
+      client.readContract({ address, abi: coverProductsAbi, functionName: 'bonds' }),
+      readRulesVersion(createClientReader(client), address),
+    ])
   })
 
 const readAnchored = (network: Readable, part: PartDescription, { feedId, minEql }: ProductDescription) =>
@@ -95,7 +102,7 @@ async function readPart(context: Context, part: PartDescription): Promise<PartSt
 }
 
 async function readProduct(context: Context, part: PartDescription, product: ProductDescription, minDeadline: number) {
-  const { network, query, clock, bonds } = context
+  const { network, query, clock, bonds, version } = context
   const period = { feedId: product.feedId, from: part.windowStartsAt, to: part.windowEndsAt, windows: product.windows }
   const [anchored, histories] = await Promise.all([
     readAnchored(network, part, product),
@@ -108,15 +115,16 @@ async function readProduct(context: Context, part: PartDescription, product: Pro
   const due = { to: period.to, reportSeconds: product.reportSeconds }
   const rules = {
     ...deadlines(due, { pausedSeconds: query.pausedSeconds, minDeadline }),
+    version,
     product,
     challengeSeconds: clock.challengeSeconds,
     paysDuringDispute: query.countsDisputed,
   }
   const pausedSeconds = Math.max(clock.now, clock.pausedUntil) - clock.runningTime
-  const windows = listWindows(period).map(({ from }) =>
+  const windows = listWindows(period).map(({ to }) =>
     projectWindow(
       rules,
-      packs.filter(pack => pack.from === from),
+      packs.filter(pack => pack.to === to),
       pausedSeconds,
     ),
   )

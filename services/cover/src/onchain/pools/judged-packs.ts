@@ -1,11 +1,14 @@
 /** Adds to the packs of a history what decides whether they count: their anchors, and proofs that they are false. */
+
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { type AnchorState, anchorStateOf } from '@nexus/chain/states'
 import { ReportFlag } from '@nexus/kit/report'
 import { readEvents } from '@nexus/runtime/events'
+import { readPackTimeline } from '@nexus/runtime/pools/evidence'
 import { type ListedPack, REPLACE_SECONDS, toPackFacts } from '@nexus/runtime/pools/rules'
-import { type Address, type Hex, zeroAddress } from 'viem'
+import { type Address, getAbiItem, type Hex, zeroAddress } from 'viem'
+import { createClientReader } from '../client-reader.ts'
 import type { ReadingWithin } from '../evidence.ts'
 import { type Readable, reading } from '../reading.ts'
 import type { WindowPack } from './packs.ts'
@@ -32,12 +35,12 @@ export async function judgePacks(
   packs: readonly WindowPack[],
   { anchored, minEql }: { anchored: readonly ReadingWithin[]; minEql: number },
 ): Promise<(JudgedPack & WindowPack)[]> {
-  const challenged = packs.length > MAX_ASKED ? await readChallenged(source) : null
+  const isChallenged = packs.length > MAX_ASKED ? await readChallenges(source, packs) : () => true
   const byId = new Map(anchored.map(one => [one.aepId, one]))
   return Promise.all(
     packs.map(pack => {
-      const known = challenged?.has(pack.aepId) === false && byId.get(pack.aepId)
-      if (!known) return askPack(source, pack)
+      const known = byId.get(pack.aepId)
+      if (!known || isChallenged(known)) return askPack(source, pack)
       const state = source.now >= known.finalAt ? 'final' : 'anchored'
       const flags = known.isProvisional ? ReportFlag.provisional : 0
       const facts = toPackFacts({ eql: minEql, flags, finalAt: known.finalAt }, state, null)
@@ -46,20 +49,33 @@ export async function judgePacks(
   )
 }
 
-/** The packs that were ever disputed, voided or proved false. */
-async function readChallenged({ network: { client, manifest }, bonds }: PackSource): Promise<Set<Hex>> {
+const challengeEvents = [
+  getAbiItem({ abi: windowRegistryAbi, name: 'AepDisputed' }),
+  getAbiItem({ abi: windowRegistryAbi, name: 'AepVoided' }),
+  getAbiItem({ abi: windowRegistryAbi, name: 'CommitteeHeld' }),
+  getAbiItem({ abi: windowRegistryAbi, name: 'CommitteeDiscredited' }),
+] as const
+
+/** @returns whether a dispute, hold or proof may have reached one of these packs */
+async function readChallenges({ network: { client, manifest }, bonds }: PackSource, packs: readonly WindowPack[]) {
   const range = { fromBlock: BigInt(manifest.deployedAtBlock), strict: true } as const
-  const registry = { ...range, address: manifest.registry, abi: windowRegistryAbi } as const
-  const events = await reading(() =>
+  const [events, proofs] = await reading(() =>
     Promise.all([
-      readEvents(client, { ...registry, eventName: 'AepDisputed' }),
-      readEvents(client, { ...registry, eventName: 'AepVoided' }),
+      readEvents(client, { ...range, address: manifest.registry, abi: challengeEvents }),
       bonds === zeroAddress
         ? []
         : readEvents(client, { ...range, address: bonds, abi: evidenceBondsAbi, eventName: 'EvidenceProvedFalse' }),
     ]),
   )
-  return new Set(events.flat().map(({ args }) => args.aepId))
+  const named = new Set([...events, ...proofs].flatMap(({ args }) => ('aepId' in args ? args.aepId : [])))
+  // A dispute holds its whole window.
+  const windowEnds = new Set(packs.filter(({ aepId }) => named.has(aepId)).map(({ to }) => to))
+  const holds = events.flatMap(event => (event.eventName === 'CommitteeHeld' ? event.args : []))
+  const discreditedIn = events.findLast(({ eventName }) => eventName === 'CommitteeDiscredited')?.blockNumber ?? -1n
+  return ({ to, finalAt, blockNumber }: ReadingWithin): boolean =>
+    windowEnds.has(to) ||
+    blockNumber <= discreditedIn ||
+    holds.some(({ heldFrom, heldUntil }) => heldFrom < finalAt && to < heldUntil)
 }
 
 function askPack({ network, bonds }: PackSource, pack: WindowPack): Promise<JudgedPack & WindowPack> {
@@ -72,7 +88,8 @@ function askPack({ network, bonds }: PackSource, pack: WindowPack): Promise<Judg
     ])
     const name = anchorStateOf(state)
     if (name === 'none') throw new Error(`${pack.aepId} is listed and not anchored`)
-    return { ...pack, ...toPackFacts(anchor, name, replaceBy), value: anchor.value, state: name }
+    const timeline = await readPackTimeline(createClientReader(client), manifest.registry, pack.aepId, name)
+    return { ...pack, ...toPackFacts(anchor, name, replaceBy, timeline), value: anchor.value, state: name }
   })
 }
 

@@ -1,10 +1,14 @@
 /** Finds the evidence packs that the contracts must be shown. ICoverProducts.sol defines their order. */
+
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import { NexusError, tryAgainError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
-import { deadlines, isBeforeDeadline } from '@nexus/runtime/pools/rules'
+import { type ProductHistory, type Shortened, shortenHistory } from '@nexus/runtime/pools/checkpoints'
+import { chooseEvidence, deadlines, isBeforeDeadline } from '@nexus/runtime/pools/rules'
+import { readRulesVersion } from '@nexus/runtime/pools/terms'
 import { type Address, type ContractFunctionReturnType, type Hex, zeroHash } from 'viem'
+import { createClientReader } from '../client-reader.ts'
 import { readingsWithin } from '../evidence.ts'
 import { readClock, readHistory } from '../history.ts'
 import { type Readable, reading } from '../reading.ts'
@@ -53,13 +57,42 @@ export async function readWindowPacks(
   )
 }
 
-/** The packs that `outcomeOf` takes: for each part, the history of its product and then of each fallback. Version 2 only. */
-export async function readFullHistory(network: Readable, { parts }: Pick<CoverParts, 'parts'>): Promise<Pack[]> {
-  const periods = parts.flatMap(part =>
-    [part, ...part.fallbacks].map(({ product, windows }) => ({ ...part, feedId: product.feedId, windows })),
+/** For each part, its product and then each fallback: the order of the cover's full history. */
+const listProducts = ({ parts }: Pick<CoverParts, 'parts'>) =>
+  parts.flatMap(part =>
+    [part, ...part.fallbacks].map(({ productId, product: { feedId }, windows }, index) => ({
+      productId,
+      feedId,
+      from: part.from,
+      to: part.to,
+      windows,
+      isFallback: index > 0,
+    })),
   )
-  return (await readWindowPacks(network, periods)).flat().map(toPack)
+
+/** @param packsIn the history of one window */
+export const listHistories = (
+  parts: Pick<CoverParts, 'parts'>,
+  packsIn: (window: Period & { feedId: Hex }) => Pack[],
+): ProductHistory[] =>
+  listProducts(parts).map(one => ({
+    ...one,
+    windows: listWindows(one).map(({ from, to }) => packsIn({ feedId: one.feedId, from, to })),
+  }))
+
+/** Version 2 only. */
+export async function readHistories(network: Readable, parts: Pick<CoverParts, 'parts'>): Promise<ProductHistory[]> {
+  const products = listProducts(parts)
+  const found = await readWindowPacks(network, products)
+  return products.map((product, index) => {
+    const windows = Map.groupBy(found[index] ?? [], ({ to }) => to)
+    return { ...product, windows: [...windows.values()].map(packs => packs.map(toPack)) }
+  })
 }
+
+/** The packs that `outcomeOf` takes. Version 2 only. */
+export const readFullHistory = async (network: Readable, parts: Pick<CoverParts, 'parts'>): Promise<Pack[]> =>
+  (await readHistories(network, parts)).flatMap(({ windows }) => windows.flat())
 
 const toPack = ({ aepId, listedAt }: Pack): Pack => ({ aepId, listedAt })
 
@@ -99,7 +132,7 @@ function explainWrongHistory(error: unknown): never {
 }
 
 /**
- * The packs that `settle` needs now, in either version. It may still be too early: simulate the call.
+ * The packs that `settle` needs now, in either version, or a step that comes first. It may still be too early: simulate the call.
  * With `recordsZero`, the first reading of an any-reading cover is shown even if it pays nothing.
  * @throws NexusError `no-such-cover`, `history-incomplete`
  */
@@ -108,28 +141,34 @@ export async function findSettlementPacks(
   coverId: Hex,
   known: KnownDeployment = {},
   { recordsZero = false } = {},
-): Promise<Pack[]> {
+): Promise<Shortened> {
   const cover = await coverAt(network, coverId)
   const parts = await readCoverParts(network, cover.offer, known)
-  if (parts.isBasket) return readFullHistory(network, parts)
   const [part] = parts.parts
-  const { from, to, product } = part
-  if (!product.paysAnyReading) return (await readHistory(network, { feedId: product.feedId, from, to })).map(toPack)
-  if (parts.version === 1) return findFirstVersionReading(network, cover, parts)
+  const { productId, from, to, product } = part
+  const readWhole = async () => (await readHistory(network, { feedId: product.feedId, from, to })).map(toPack)
+  if (parts.version === 1)
+    return { packs: await (product.paysAnyReading ? findFirstVersionReading(network, cover, parts) : readWhole()) }
 
-  const [query, clock] = await Promise.all([readQuery(network, coverId), reading(() => readClock(network))])
+  const reader = createClientReader(network.client)
+  const query = await readQuery(network, coverId)
+  const shorten = (some: readonly ProductHistory[]) =>
+    shortenHistory(reader, { productsAt: parts.products, query }, some)
+  if (parts.isBasket) return shorten(await readHistories(network, parts))
+  if (!product.paysAnyReading)
+    return shorten([{ productId, from, to, isFallback: false, windows: [await readWhole()] }])
+
+  const [histories, clock] = await Promise.all([readHistories(network, parts), reading(() => readClock(network))])
   if (!isBeforeDeadline(deadlines({ to, reportSeconds: product.reportSeconds }, query), clock))
-    return (await readWindowPacks(network, [{ ...part, feedId: product.feedId }])).flat().map(toPack)
+    return shorten(histories.slice(0, 1))
   // Before the deadline, the contract takes the one reading that pays most.
-  const { payoutWad, readings } = await askOutcome(
-    network,
-    parts.products,
-    query,
-    await readFullHistory(network, parts),
-  )
+  const full = await shorten(histories)
+  if (full.step) return full
+  const { payoutWad, readings } = await askOutcome(network, parts.products, query, full.packs)
   const aepId = readings[0]?.aepId ?? zeroHash
   const isFirstReading = !cover.hasReading && aepId !== zeroHash
-  return (recordsZero && isFirstReading) || payoutWad > cover.payoutWad ? [{ aepId, listedAt: 0 }] : []
+  if (payoutWad <= cover.payoutWad && !(recordsZero && isFirstReading)) return { packs: [] }
+  return { packs: chooseEvidence(await readRulesVersion(reader, parts.products), histories[0]?.windows ?? [], aepId) }
 }
 
 /** In the first version, any window within the period counts, and closing needs no pack. */

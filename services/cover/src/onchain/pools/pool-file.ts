@@ -1,4 +1,5 @@
 /** The pool file of docs/cover.md. */
+
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { inputError } from '@nexus/kit/errors'
 import { explainIssues } from '@nexus/kit/issues'
@@ -11,6 +12,7 @@ import type { PricedHistory, RehearsalSource } from '../../rehearsal/result.ts'
 import type { FeedCatalogue } from '../../terms/written.ts'
 import { type Asset, findAsset } from '../asset.ts'
 import { quorumOfBonds } from '../bonds.ts'
+import { findPremiumFees } from '../fees/payments.ts'
 import { type Readable, reading } from '../reading.ts'
 import {
   addressSchema,
@@ -219,11 +221,21 @@ async function resolveShares(network: Readable, written: WrittenPool['shares']):
   const shares: PremiumShare[] = []
   for (const [index, { kind, account, percent: bps }] of written.entries()) {
     if (account !== 'committee') {
+      if (account.toLowerCase() === network.manifest.feedFees?.toLowerCase() && !(await findPremiumFees(network)))
+        throw inputError(
+          'bad-pool',
+          `shares.${index}.account is a FeedFees that could never pay this share out: write "committee"`,
+        )
       shares.push({ kind, account, bps })
       continue
     }
     if (kind !== 'operators')
       throw inputError('bad-pool', `shares.${index}.account can be "committee" only for the kind "operators"`)
+    const fees = await findPremiumFees(network)
+    if (fees) {
+      shares.push({ kind, account: fees, bps })
+      continue
+    }
     const operators = await readPresentOperators(network)
     const each = Math.floor(bps / operators.length)
     if (each === 0)

@@ -1,9 +1,10 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
+import { isMarker } from '@nexus/runtime/pools/checkpoints'
 import { type Address, decodeFunctionResult, encodeFunctionData, type Hex } from 'viem'
 import type { Asset } from '../asset.ts'
 import type { PlannedCall } from '../planned-call.ts'
 import { type Sender, simulateCall } from '../send-calls.ts'
-import { type CoverLedger, firstVersionLedger, holdersRefund, toCoverLedger } from './ledger.ts'
+import { type CoverLedger, firstVersionLedger, holdersRefund, readCoverLedger, toCoverLedger } from './ledger.ts'
 import { type CoverOutcome, coverOutcome } from './outcome.ts'
 import { findSettlementPacks } from './packs.ts'
 import { coverPoolsOf, readOpenCover } from './read.ts'
@@ -26,12 +27,14 @@ export interface Settlement {
   payoutAssets: bigint
   /** The part of that payout that was made while its evidence was disputed. */
   disputedAssets: bigint
-  /** The holders' premium that goes back because no evidence came, for the cover or for parts of its basket. */
+  /** The holders' premium that goes back because no evidence came, for all or a part of the period. */
   refundAssets: bigint
   /** No evidence came, and the fallback product counts from now on. */
   usesFallback: boolean
   /** The evidence packs that the contract is shown. */
   aepIds: Hex[]
+  /** The evidence is too long for one transaction. This one only reads a part of it: settle again afterwards. */
+  isStep?: true
 }
 
 /** @throws NexusError `no-such-cover`, `cover-closed`, `history-incomplete`, `would-revert` */
@@ -40,11 +43,13 @@ export async function planSettlement(sender: Sender, coverId: Hex): Promise<Sett
   const { cover, asset } = await readOpenCover(network, coverId)
   const pools = coverPoolsOf(network.manifest).address
   const version = await readPoolsVersion(network)
-  const packs = await findSettlementPacks(network, coverId, { version }, { recordsZero: true })
-  const { after, ledger } = await simulateSettlement(sender, { pools, version, coverId: BigInt(coverId), packs })
+  const { packs, step } = await findSettlementPacks(network, coverId, { version }, { recordsZero: true })
+  const { after, ledger } = step
+    ? { after: cover, ledger: await readCoverLedger(network, coverId, cover, version) }
+    : await simulateSettlement(sender, { pools, version, coverId: BigInt(coverId), packs })
   const status = coverStatuses[after.status] ?? 'open'
   return {
-    calls: [settleCall(pools, BigInt(coverId), packs)],
+    calls: [step ?? settleCall(pools, BigInt(coverId), packs)],
     coverId,
     asset,
     status,
@@ -56,7 +61,8 @@ export async function planSettlement(sender: Sender, coverId: Hex): Promise<Sett
     disputedAssets: ledger.disputedAssets,
     refundAssets: holdersRefund(after, ledger),
     usesFallback: after.offer.productId !== cover.offer.productId,
-    aepIds: packs.map(({ aepId }) => aepId),
+    aepIds: (step ? step.args[1].flat() : packs).filter(pack => !isMarker(pack)).map(({ aepId }) => aepId),
+    ...(step && { isStep: true }),
   }
 }
 

@@ -1,15 +1,18 @@
 /** What the sponsor of an offer can do: fill its budget, name the seller, and take back what is not spent. */
+
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { readRulesVersion } from '@nexus/runtime/pools/terms'
 import { type Address, type Hex, isAddressEqual } from 'viem'
 import type { Asset } from '../asset.ts'
+import { createClientReader } from '../client-reader.ts'
 import type { PlannedCall } from '../planned-call.ts'
 import type { Readable } from '../reading.ts'
 import { type Sender, simulateCall } from '../send-calls.ts'
 import { fundSubsidyCall, withdrawSubsidyCall } from './calls.ts'
 import { readCoverLedger, type Subsidy } from './ledger.ts'
 import { planPayment, requireAmount } from './payment.ts'
-import { coverAt, poolIdOf, viewOfferPool } from './read.ts'
+import { coverAt, coverPoolsOf, poolIdOf, viewOfferPool } from './read.ts'
 import { readPoolsVersion } from './version.ts'
 
 /** Null if the offer has no sponsor. */
@@ -28,7 +31,7 @@ async function readSponsored(network: Readable, coverId: Hex) {
     throw inputError('no-sponsor', `the offer of cover ${coverId} has no sponsor: only a pool's file can name one`, {
       coverId,
     })
-  return { pool, subsidy, saleEndsAt: Math.min(offer.from - offer.waitingSeconds, pool.endsAt) }
+  return { pool, offer, subsidy, saleEndsAt: Math.min(offer.from - offer.waitingSeconds, pool.endsAt) }
 }
 
 export interface PlannedFunding {
@@ -39,6 +42,21 @@ export interface PlannedFunding {
   subsidyBps: number
   /** The budget afterwards. */
   budgetAssets: bigint
+  /** What the sponsor should know before it pays, a sentence each. */
+  warnings: string[]
+}
+
+async function readSponsorWarnings({ client, manifest }: Readable, cancelFeeBps: number): Promise<string[]> {
+  const transfer =
+    'A holder can transfer its cover. The payout then goes to somebody whom you did not mean to subsidise'
+  if (cancelFeeBps === 0 || cancelFeeBps >= 10_000) return [transfer]
+  const reader = createClientReader(client)
+  const products = await reader.read<Address>({ ...coverPoolsOf(manifest), functionName: 'products' })
+  if ((await readRulesVersion(reader, products)) >= 3) return [transfer]
+  return [
+    transfer,
+    `These pools are of an earlier release: each cancellation costs your budget ${cancelFeeBps / 100} % of its subsidy. Fund it in steps`,
+  ]
 }
 
 /**
@@ -54,7 +72,7 @@ export async function planFunding(
   const { network } = sender
   const { coverId, assets } = funding
   if (assets !== 0n || !funding.seller) requireAmount(assets, 'budget')
-  const { pool, subsidy, saleEndsAt } = await readSponsored(network, coverId)
+  const { pool, offer, subsidy, saleEndsAt } = await readSponsored(network, coverId)
   if (pool.now >= saleEndsAt)
     throw inputError(
       'sale-closed',
@@ -69,7 +87,15 @@ export async function planFunding(
     })
   const call = fundSubsidyCall(network.manifest, coverId, seller, assets)
   const calls = await planPayment(sender, call, pool.asset, assets)
-  return { calls, asset: pool.asset, seller, subsidyBps: subsidy.bps, budgetAssets: subsidy.budgetAssets + assets }
+  const warnings = await readSponsorWarnings(network, offer.cancelFeeBps)
+  return {
+    calls,
+    warnings,
+    asset: pool.asset,
+    seller,
+    subsidyBps: subsidy.bps,
+    budgetAssets: subsidy.budgetAssets + assets,
+  }
 }
 
 export interface PlannedSubsidyWithdrawal {

@@ -6,6 +6,7 @@ import { type Chain, type Head, readChain } from '@nexus/runtime/chain'
 import { readEvents } from '@nexus/runtime/events'
 import { revertDataOf } from '@nexus/runtime/failures'
 import { follow } from '@nexus/runtime/follow'
+import { listWindows } from '@nexus/runtime/pools/windows'
 import type { Store } from '@nexus/runtime/sqlite'
 import { zeroAddress } from 'viem'
 import { entriesOf, type PayoutEvent, payoutEvents } from './payout-events.ts'
@@ -141,31 +142,41 @@ function blocksOf(database: Store, tx: Hex): number[] | undefined {
     for (const [configVersion] of visit(`pack ${aepId}`)) visit(`committee ${configVersion}`)
     if (visit(`false ${aepId}`).length > 0) visit('bonds')
   }
-  /** @returns the product's fallback */
-  function visitProduct(productId: string | undefined, from: number, to: number, needsEveryWindow: boolean) {
+  const hasPack = (key: string, aepIds: readonly string[]) =>
+    database.get(
+      'SELECT 1 FROM payout_index WHERE key = ? AND value IN (SELECT value FROM json_each(?))',
+      key,
+      JSON.stringify(aepIds),
+    ) !== undefined
+  /** @param chosen only the windows of these packs are needed @returns the product's fallback */
+  function visitProduct(productId: string | undefined, from: number, to: number, chosen?: readonly string[]) {
     const [[first], [second]] = [visit(`product ${productId}`), visit(`product-2 ${productId}`, true)]
     const [feedId, formulaId, insteadId, ...windows] = second ?? first ?? []
     if (feedId === undefined) return undefined
     visit(`feed ${feedId}`)
     visit(`formula ${formulaId}`)
-    const [length = to - from, step = to - from] = second && needsEveryWindow ? windows.map(Number) : []
-    for (let start = from; start + length <= to && rowsLeft > 0; start += step)
-      for (const [aepId] of visit(`window ${feedId} ${start} ${start + length}`)) visitPack(aepId)
+    const [lengthSeconds = to - from, stepSeconds = to - from] = second ? windows.map(Number) : []
+    for (const window of listWindows({ from, to, windows: { lengthSeconds, stepSeconds } })) {
+      const key = `window ${feedId} ${window.from} ${window.to}`
+      if (windows.length > 0 && chosen && !hasPack(key, chosen)) continue
+      for (const [aepId] of visit(key)) visitPack(aepId)
+    }
     return insteadId
   }
   function visitCover(coverId: string | undefined): void {
     const [[offered, from, to] = []] = visit(`offer ${coverId}`)
     const fallbacks = visit(`cover ${coverId}`).flat()
     const isClosed = visit(`closed ${coverId}`).length > 0
-    // Until its deadline, an any-reading product pays on single packs.
+    // Until its deadline, an any-reading product pays on single windows.
+    const counted = visit(`reading ${coverId}`).flatMap(([, aepId]) => aepId ?? [])
     for (const [n, productId] of [offered, ...fallbacks].entries())
-      visitProduct(productId, Number(from), Number(to), isClosed || n < fallbacks.length)
+      visitProduct(productId, Number(from), Number(to), isClosed || n < fallbacks.length ? undefined : counted)
     for (const part of visit(`basket ${offered}`, true).flat()) {
       const [first, start, end] = part.split('/')
       for (let productId = first; productId !== undefined; )
-        productId = visitProduct(productId, Number(start), Number(end), true)
+        productId = visitProduct(productId, Number(start), Number(end))
     }
-    for (const [, aepId] of visit(`reading ${coverId}`)) visitPack(aepId)
+    for (const aepId of counted) visitPack(aepId)
   }
 
   visit('pauses')

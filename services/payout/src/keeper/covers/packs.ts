@@ -41,6 +41,16 @@ const events = [
 ] as const
 type PackLog = Log<bigint, number, false, undefined, true, typeof events>
 
+/** The history of one window, as the contracts take it. */
+export const storedHistory = (database: Store, { feedId, from, to }: { feedId: Hex; from: number; to: number }) =>
+  database.all<Pick<Pack, 'aepId' | 'listedAt'>>(
+    `SELECT aep_id AS aepId, listed_at AS listedAt FROM packs WHERE feed_id = ? AND from_s = ? AND to_s = ?
+     ORDER BY block_number, log_index`,
+    feedId,
+    from,
+    to,
+  )
+
 export function createPacks(chain: Chain, database: Store, { registry, fromBlock, log }: PacksOptions): Packs {
   const watchers: ((aepId: Hex) => void)[] = []
   const count = (table: 'anchors' | 'packs') =>

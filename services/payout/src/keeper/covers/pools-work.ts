@@ -87,12 +87,17 @@ export function createPoolsWork(deps: PoolsWorkDeps): (head: Head) => Promise<nu
     )
   }
 
-  async function simulate(reader: BatchReader, coverId: bigint, { packs, lookAt }: SettlementPacks): Promise<Possible> {
+  async function simulate(
+    reader: BatchReader,
+    coverId: bigint,
+    { packs, step, lookAt }: SettlementPacks,
+  ): Promise<Possible> {
+    const key = `settle-pool-cover:${toHex(coverId, { size: 32 })}`
+    if (step) return { call: { key, planned: step }, isNothingDue: false }
     if (!packs) return { isNothingDue: true, lookAt }
     const planned = settleCall(pools, coverId, packs)
     const answer = await reader.ask({ ...planned, abi: [...planned.abi, ...errors] })
-    if (answer.ok)
-      return { call: { key: `settle-pool-cover:${toHex(coverId, { size: 32 })}`, planned }, isNothingDue: false }
+    if (answer.ok) return { call: { key, planned }, isNothingDue: false }
     return { isNothingDue: /^(Products_TooEarly|Pools_NotOpen)$/.test(answer.refusal ?? ''), lookAt }
   }
 

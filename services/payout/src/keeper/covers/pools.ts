@@ -1,5 +1,6 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
+import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
 import type { PoolCover, Product } from '@nexus/cover/onchain/pools/settle'
 import type { Hex } from '@nexus/kit/canonical'
 import { unpackHeader } from '@nexus/kit/report'
@@ -12,7 +13,7 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { SETTLING_SECONDS } from '@nexus/runtime/unpaid/pools'
 import { getAbiItem, toHex } from 'viem'
 import { createSharedFollower, type SharedFollower } from '../tasks/follower.ts'
-import { sourceOf } from '../tasks/job.ts'
+import { eventsOf, sourceOf } from '../tasks/job.ts'
 import { openTasks } from '../tasks/tables.ts'
 import type { Covers } from './book.ts'
 import type { Packs } from './packs.ts'
@@ -149,6 +150,15 @@ export function createPoolCovers(chain: Chain, database: Store, options: PoolCov
         database.run(`DELETE FROM ${table} WHERE block_number >= ?`, from)
     },
   })
+
+  // These change packs without naming them.
+  const holds = eventsOf(windowRegistryAbi, 'CommitteeHeld', 'CommitteeDiscredited')
+  follower.add(
+    sourceOf('committee-holds', registry, holds, () => {
+      database.run('UPDATE pool_covers SET look_at = 0 WHERE look_at IS NOT NULL')
+      return []
+    }),
+  )
 
   async function readFirstVersion(reader: BatchReader, coverId: bigint, time: RegistryTime): Promise<Terms[]> {
     const { productsAt: address } = await contract.deployment(reader)

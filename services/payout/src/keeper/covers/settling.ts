@@ -73,7 +73,7 @@ export function createSettling(deps: SettlingDeps, contract: CoverContract): (he
     for (const [n, cover] of tried.entries()) {
       const { policyId } = cover
       const { call, isNothingDue, lookAt = routineAt }: Possible = found[n] ?? { isNothingDue: false }
-      if (call && submit({ key: call.key, to: contract.address, data: encodeFunctionData(call.planned) })) queued++
+      if (call && submit({ key: call.key, to: call.planned.address, data: encodeFunctionData(call.planned) })) queued++
       const next = Math.min(nextChange(partsOf(cover), time) ?? routineAt, lookAt, routineAt)
       // Without an answer it stays due, behind those that wait longer: a local chain may have no later block.
       again.set(policyId, isNothingDue ? next : head.timestamp)

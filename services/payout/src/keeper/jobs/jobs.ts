@@ -34,6 +34,7 @@ import { createComplaintsJob } from './complaints.ts'
 import { createDeliveriesJob } from './deliveries.ts'
 import { createDisputeBondsJob } from './dispute-bonds.ts'
 import { createDraws } from './draws.ts'
+import { createFeesJob } from './fees.ts'
 import { createRoundsJob, type PostedResult } from './funding-rounds.ts'
 import { createArbitersJob, createLedgerJob } from './grievance-accounts.ts'
 import { createHearingDrawsJob } from './hearing-draws.ts'
@@ -120,6 +121,11 @@ export function createJobs(deps: JobsDeps) {
       createHoldersJob(paying, sharesToken(pools)),
       createSubsidiesJob(paying),
     )
+    const { feedFees: fees, registry } = config.chain
+    if (fees && book)
+      jobs.push(
+        createFeesJob({ ...paying, client: chain.client, store, fees, book, registry, deployedAtBlock: fromBlock }),
+      )
   }
   if (factory) {
     const onClaimed = () => {

@@ -1,14 +1,16 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { poolCompensationAbi } from '@nexus/chain/abi/PoolCompensation'
+import { encodePacks, shortenForClaim } from '@nexus/cover/onchain/operator-bonds/harm'
 import { chooseReport, type ReportedHarm } from '@nexus/cover/onchain/operator-bonds/loss'
-import { listWindows } from '@nexus/cover/onchain/pools/basket'
-import { type CoverParts, readCoverPartsAt } from '@nexus/cover/onchain/pools/parts'
-import type { Pack, PoolCover } from '@nexus/cover/onchain/pools/settle'
+import { listHistories } from '@nexus/cover/onchain/pools/packs'
+import { readCoverPartsAt } from '@nexus/cover/onchain/pools/parts'
+import type { PoolCover } from '@nexus/cover/onchain/pools/settle'
 import type { Hex } from '@nexus/kit/canonical'
 import type { Chain } from '@nexus/runtime/chain'
 import type { Store } from '@nexus/runtime/sqlite'
-import { encodeAbiParameters, parseAbiParameters } from 'viem'
+import { encodeFunctionData, keccak256 } from 'viem'
+import { storedHistory } from '../covers/packs.ts'
 import { DAY, eventsOf, HOUR, type Job, type Step, sourceOf, type View } from '../tasks/job.ts'
 import { idText, poolIdOf } from './pool-tokens.ts'
 import { possible } from './possible.ts'
@@ -40,7 +42,6 @@ interface Lie extends FeedWindow {
 const KIND = 'false-evidence'
 /** Not a job: the pools that institutions have listed are recorded under it. */
 const LISTED = 'listed-pools'
-const packsParameters = parseAbiParameters('(bytes32 aepId, uint40 listedAt)[]')
 
 /**
  * Reports what evidence that was proved false has cost the covers of listed pools, and renews a report that later evidence changes.
@@ -55,14 +56,7 @@ export function createLossesJob({ client, store, bonds: address, book, pools, co
     { kind: LISTED, id: '', value: idText(args.poolId) },
   ])
 
-  const readHistory = ({ feedId, from, to }: FeedWindow) =>
-    store.all<Pack>(
-      `SELECT aep_id AS aepId, listed_at AS listedAt FROM packs WHERE feed_id = ? AND from_s = ? AND to_s = ?
-       ORDER BY block_number, log_index`,
-      feedId,
-      from,
-      to,
-    )
+  const readHistory = (window: FeedWindow) => storedHistory(store, window)
 
   async function planCover(id: string, lie: Lie, view: View): Promise<Step[]> {
     const { falseAep, configVersion } = lie
@@ -71,9 +65,26 @@ export function createLossesJob({ client, store, bonds: address, book, pools, co
     const { offer } = await view.read<PoolCover>(call)
     if (lie.from < offer.from || lie.to > offer.to) return []
     const parts = await readCoverPartsAt(client, pools, offer)
+    const feeds = parts.parts.flatMap(part => [part, ...part.fallbacks]).map(({ product }) => product.feedId)
+    // A single product may have replaced the one that the lie is about.
+    if (parts.isBasket && !feeds.includes(lie.feedId)) return []
+    const claim = { pools, products: parts.products, coverId, bonds: address, falseAep }
     // The first version reads only the window of the lie.
-    const packs = (parts.version === 1 ? [lie] : listAllWindows(parts)).flatMap(readHistory)
-    const evidence = encodeAbiParameters(packsParameters, [packs])
+    const { packs, step } =
+      parts.version === 1
+        ? { packs: readHistory(lie) }
+        : await shortenForClaim(client, claim, listHistories(parts, readHistory))
+    const command = `nexus operator claim ${id}`
+    if (step)
+      return [
+        {
+          key: `checkpoint:${keccak256(encodeFunctionData(step))}`,
+          call: step,
+          what: `${step.label} of cover ${id}`,
+          command,
+        },
+      ]
+    const evidence = encodePacks(packs)
     const question = [coverId, falseAep, address, evidence]
     const [harm, [answer]] = await Promise.all([
       view.read<ReportedHarm>({ ...bonds, functionName: 'harmOf', args: [book, coverId] }),
@@ -90,7 +101,7 @@ export function createLossesJob({ client, store, bonds: address, book, pools, co
         key: `report-harm:${id}:${falseAep}:${dueAssets - paidAssets}`,
         call: { ...bonds, functionName: 'reportHarm', args: [falseAep, book, coverId, evidence] },
         what: `report the loss of cover ${id}`,
-        command: `nexus operator claim ${id}`,
+        command,
       },
     ])
   }
@@ -119,11 +130,3 @@ export function createLossesJob({ client, store, bonds: address, book, pools, co
     },
   }
 }
-
-/** In the order of a cover's full history. */
-const listAllWindows = ({ parts }: CoverParts): FeedWindow[] =>
-  parts.flatMap(part =>
-    [part, ...part.fallbacks].flatMap(({ product, windows }) =>
-      listWindows({ from: part.from, to: part.to, windows }).map(period => ({ ...period, feedId: product.feedId })),
-    ),
-  )

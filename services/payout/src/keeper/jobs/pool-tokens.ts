@@ -16,7 +16,7 @@ const WAD = 10n ** 18n
 /** As PoolShares.ONE. */
 export const ONE = WAD << 40n
 const FIRST_COVER = 2n
-const SHARES_INDEX = 0xffffn
+export const SHARES_INDEX = 0xffffn
 
 export const poolIdOf = (coverId: bigint): bigint => (coverId >> 16n) << 16n
 export const idText = (id: bigint): Hex => toHex(id, { size: 32 })

@@ -23,7 +23,7 @@ export interface SettlementsDeps {
 
 export const SETTLE = 'settle'
 /** Closing a cover reads the packs of up to 400 windows. With the queue's margin, this stays within a transaction's 2^24 gas. */
-const MAX_GAS = 13_400_000
+export const MAX_EVIDENCE_GAS = 13_400_000
 
 /** Has the next pass look at an open cover. */
 export const wakeCover = (store: Store, id: string): void =>
@@ -73,7 +73,7 @@ export function createSettlements(deps: SettlementsDeps): Enqueue {
           command: `nexus pool settle ${id}`,
           budget: budgetOf(poolIdOf(coverId)),
           weight: await weightOf(coverId),
-          maxGas: MAX_GAS,
+          maxGas: MAX_EVIDENCE_GAS,
         }
         queue.put(SETTLE, id, [step], head.timestamp)
         return wasWaiting || queue.statesOf(SETTLE, id).includes('standby')

@@ -1,5 +1,7 @@
 /** Derives what a cover of the second version was due at a settlement. It never asks a contract for that. */
+
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
+import { createClientReader } from '@nexus/cover/onchain/client-reader'
 import { combineBasket, listWindows } from '@nexus/cover/onchain/pools/basket'
 import type { CoverPart, CoverParts, PartProduct } from '@nexus/cover/onchain/pools/parts'
 import { payoutAt } from '@nexus/cover/terms/formula'
@@ -13,8 +15,11 @@ import {
   isBeforeDeadline,
   judge,
   type Rules,
+  refundShare,
   type Standing,
+  unmeasuredShare,
 } from '@nexus/runtime/pools/rules'
+import { readRulesVersion } from '@nexus/runtime/pools/terms'
 import { type BookFacts, once, onceEach } from '../book.ts'
 import { pausedSecondsAt, pausesOf } from '../history.ts'
 import type { Position } from '../reader.ts'
@@ -38,6 +43,7 @@ export interface ProductResult {
   counted: Counted | null
   isOver: boolean
   deadline: number
+  unmeasuredWad: bigint
   windows: WindowPacks[]
   /** What became of each pack, in words. */
   fates: string[]
@@ -71,6 +77,9 @@ export function openDeriver({ known, last, cover, openedIn, paysDuringDispute }:
   const { client, ask } = known.chain
   const packs = openPacks(known, cover.products, last)
   const timeOf = onceEach(known.timeOf)
+  const version = once(() =>
+    ask('version of the rules', () => readRulesVersion(createClientReader(client), cover.products)),
+  )
   const clock = once(async () => {
     const [pauses, address] = [await pausesOf(known), await known.registry()]
     const challengeSeconds = await ask('challenge window', () =>
@@ -84,6 +93,7 @@ export function openDeriver({ known, last, cover, openedIn, paysDuringDispute }:
     const formula = await known.formulaOf(product.formulaId)
     return {
       ...deadlines({ to: part.to, reportSeconds: product.reportSeconds }, { pausedSeconds: pausedBefore, minDeadline }),
+      version: await version(),
       product,
       paysDuringDispute,
       challengeSeconds,
@@ -102,7 +112,8 @@ export function openDeriver({ known, last, cover, openedIn, paysDuringDispute }:
       windows.push(...(await Promise.all(batch.map(period => packs.window(product.product.feedId, period, at)))))
     }
     const results = windows.map(window => countWindow(rules, window.packs))
-    const counted = highest(results.map(result => result.counted))
+    const readings = results.map(result => result.counted)
+    const counted = highest(readings)
     const isOver = results.every(result => result.isOver)
     const best = periods[results.findIndex(result => result.counted === counted)]
     const fates =
@@ -113,7 +124,8 @@ export function openDeriver({ known, last, cover, openedIn, paysDuringDispute }:
     if (!isOver) fates.push('evidence can still change it')
     else if (!counted) fates.push('no evidence counts')
     const deadline = Math.max(...results.map(result => result.deadline))
-    return { product, counted, isOver, deadline, windows, fates } satisfies ProductResult
+    const unmeasuredWad = unmeasuredShare(rules.version, product.windows, readings)
+    return { product, counted, isOver, deadline, unmeasuredWad, windows, fates } satisfies ProductResult
   }
 
   /** A part of a basket goes on to its fallbacks at once. */
@@ -147,10 +159,12 @@ export function openDeriver({ known, last, cover, openedIn, paysDuringDispute }:
     const isOver = deciding.every(result => result.isOver)
     const hasFallback = !cover.isBasket && stated.replacements.length < cover.parts[0].fallbacks.length
     const isReplaced = hasFallback && deciding.every(isMissing)
-    const { payoutWad, refundWad } = combineBasket(
+    const { payoutWad } = combineBasket(
       cover,
       readings.map(reading => reading?.payoutWad ?? null),
     )
+    const shares = cover.parts.map(({ limit }, n) => ({ limit, unmeasuredWad: deciding[n]?.unmeasuredWad ?? 0n }))
+    const refundWad = refundShare(await version(), { paysSmallest: cover.combine === 'smallest', payoutWad }, shares)
     return { parts, readings, isOver, isReplaced, payoutWad, refundWad: isOver && !isReplaced ? refundWad : 0n }
   })
 
@@ -168,7 +182,14 @@ export function openDeriver({ known, last, cover, openedIn, paysDuringDispute }:
       ...(PAYING.includes(standing) ? [] : [standing]),
     ]
     const { aepId, value } = pack
-    return { aepId, value, payoutWad: rules.payoutAt(value), isDisputed: standing === 'disputed', objections }
+    const alone = { aepId, value, payoutWad: rules.payoutAt(value), isDisputed: standing === 'disputed', objections }
+    if (rules.version < 3 || objections.length > 0) return alone
+    const window = await packs.window(anchor.feedId, anchor, stated)
+    const { counted } = countWindow(rules, window.packs)
+    if (window.kept !== window.listed) return { ...alone, objections: ['packs of its window are missing'] }
+    return counted?.aepId === aepId
+      ? { ...counted, objections }
+      : { ...alone, objections: ['not the reading of its window'] }
   }
 
   return { outcome, chosen }

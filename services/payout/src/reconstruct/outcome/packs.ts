@@ -1,11 +1,15 @@
-/** The packs of a cover's windows, as they stood at each settlement. It reads events, so the node needs no old state. */
+/** The packs of a cover's windows, as they stood at each settlement. It reads events and today's state, so the node needs no old state. */
+
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { windowRegistryAbi } from '@nexus/chain/abi/WindowRegistry'
+import { anchorStateOf } from '@nexus/chain/states'
+import { createClientReader } from '@nexus/cover/onchain/client-reader'
 import type { Period } from '@nexus/cover/onchain/pools/basket'
 import { historyHash } from '@nexus/cover/terms/covers/counted'
 import { readEvents } from '@nexus/runtime/events'
-import { type ListedPack, REPLACE_SECONDS } from '@nexus/runtime/pools/rules'
+import { readPackTimeline } from '@nexus/runtime/pools/evidence'
+import { DisputeFlag, disputeLength, type ListedPack, REPLACE_SECONDS } from '@nexus/runtime/pools/rules'
 import { type Address, type Hex, zeroAddress } from 'viem'
 import { type BookFacts, once, onceEach } from '../book.ts'
 import { readLifeEvents } from '../evidence.ts'
@@ -51,20 +55,47 @@ export function openPacks(known: BookFacts, products: Address, last: Position): 
     }
   })
 
+  /** Holds and proofs reach packs without naming them. A `finalAt` that has passed never moves, and no other moves into the past. */
+  const readToday = onceEach(async (aepId: Hex) => {
+    const contract = await registry()
+    return ask('state of a pack', async () => {
+      const [anchor, state] = await client.readContract({ ...contract, functionName: 'anchorOf', args: [aepId] })
+      const timeline = await readPackTimeline(createClientReader(client), contract.address, aepId, anchorStateOf(state))
+      return { anchor, voiding: timeline?.voidedAt ? timeline : undefined }
+    })
+  })
+
+  /** Whether a pack was void with its committee at a settlement. Within one second, the order of events decides. */
+  async function wasDiscredited(aepId: Hex, at: Position): Promise<boolean> {
+    const [{ anchor, voiding }, now] = [await readToday(aepId), await timeOf(at.blockNumber)]
+    if (!voiding || voiding.voidedAt >= anchor.finalAt) return false
+    if (voiding.voidedAt !== now) return voiding.voidedAt < now
+    const args = { configVersion: voiding.configVersion }
+    const query = { ...(await registry()), eventName: 'CommitteeDiscredited', args, strict: true } as const
+    const logs = await known.logs('CommitteeDiscredited', range => readEvents(client, { ...query, ...range }))
+    return logs.some(log => isBefore(log, at))
+  }
+
   async function pack(aepId: Hex, at: Position): Promise<PackState> {
-    const [{ value, eql, flags, finalAt }, life] = [await known.anchorOf(aepId), await lifeOf(aepId)]
+    const [{ value, eql, flags }, life] = [await known.anchorOf(aepId), await lifeOf(aepId)]
     const [disputed, extended, upheld, voided] = [life.disputed, life.extended, life.upheld, life.voided].map(log =>
       log && isBefore(log, at) ? log : undefined,
     )
-    const state = { aepId, value, eql, flags, isVoid: voided !== undefined, replaceBy: await replaceByAt(aepId, at) }
-    if (!disputed) return { ...state, finalAt, disputeSeconds: 0, disputedAt: null }
-    const { upheldAt } = (extended ?? disputed).args as { upheldAt: number } // both events have it
-    const startedAt = await timeOf(disputed.blockNumber)
+    const { anchor, voiding } = await readToday(aepId)
+    const isVoid = voided !== undefined || (await wasDiscredited(aepId, at))
+    // A ruling can follow the settlement within its second.
+    const isUpheldLater = (anchor.flags & DisputeFlag.upheld) !== 0 && !upheld
     return {
-      ...state,
-      finalAt: upheld ? await timeOf(upheld.blockNumber) : upheldAt,
-      disputeSeconds: upheldAt - startedAt,
-      disputedAt: upheld ? null : startedAt,
+      aepId,
+      value,
+      eql,
+      flags,
+      isVoid,
+      finalAt: isUpheldLater ? Math.max(anchor.finalAt, (await timeOf(at.blockNumber)) + 1) : anchor.finalAt,
+      disputeSeconds: disputed ? disputeLength(extended ? anchor.flags : anchor.flags & ~DisputeFlag.extended) : 0,
+      disputedAt: disputed ? await timeOf(disputed.blockNumber) : null,
+      voidAfterSeconds: isVoid && voiding ? voiding.voidedAt - voiding.anchoredAt : undefined,
+      replaceBy: await replaceByAt(aepId, at),
     }
   }
 

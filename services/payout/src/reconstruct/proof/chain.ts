@@ -10,8 +10,8 @@ import { type BlockHints, openHints, type Query } from './hints.ts'
 
 type Client = ChainReader['client']
 
-/** Results of these functions never change. */
-const IMMUTABLE = new Set(['challengeSeconds', 'products', 'registry', 'termsStore'])
+/** One answer serves a whole check: it never changes, or, of an anchor, any state after the payout will do. */
+const READ_ONCE = new Set(['anchorOf', 'challengeSeconds', 'products', 'registry', 'termsStore'])
 
 /** Caches the calls for which `keyOf` has a key. A call that failed is made again. */
 function cached<F extends (parameters: never) => Promise<unknown>>(
@@ -53,8 +53,8 @@ export function hintedChain(
     getContractEvents: hintedEvents as unknown as Client['getContractEvents'], // the caller's ABI types the events
     getTransaction: cached(base.getTransaction, ({ hash }) => hash),
     getTransactionReceipt: base.getTransactionReceipt,
-    readContract: cached(base.readContract, ({ address, functionName }) =>
-      IMMUTABLE.has(functionName) ? `${address} ${functionName}` : undefined,
+    readContract: cached(base.readContract, ({ address, functionName, args }) =>
+      READ_ONCE.has(functionName) ? `${address} ${functionName} ${args}` : undefined,
     ),
   }
   const hints = openHints(chain, transaction, blockHints)
