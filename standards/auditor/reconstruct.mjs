@@ -437,7 +437,8 @@ function chainByProof(chain, proof, payoutBlock, hasPolicies) {
     }),
   )
   const FLAGS = { [EVENT.disputed]: 4n, [EVENT.upheld]: 8n, [EVENT.voided]: 16n, [EVENT.extended]: 32n }
-  const flagsOf = async (address, id) => number(wordAt(await constant(address + hex(concat(selector('anchorOf(bytes32)'), bytesOf(id)))), 7))
+  const flagsOf = async (address, id) =>
+    number(wordAt(await constant(address + hex(concat(selector('anchorOf(bytes32)'), bytesOf(id)))), 7))
 
   async function allLogs(address, topics, toBlock) {
     const events = [topics[0]].flat()
@@ -515,7 +516,8 @@ function chainByProof(chain, proof, payoutBlock, hasPolicies) {
     scan: chain.logs,
     logs: async (address, topics, toBlock) =>
       (await allLogs(address, topics, toBlock)).filter(log => log.block <= toBlock),
-    call: (to, data, block) => (CONSTANTS.includes(hex(data.subarray(0, 4))) ? constant(to + hex(data)) : chain.call(to, data, block)),
+    call: (to, data, block) =>
+      CONSTANTS.includes(hex(data.subarray(0, 4))) ? constant(to + hex(data)) : chain.call(to, data, block),
   }
 }
 

@@ -191,7 +191,10 @@ describe('the studio, on a network of nexus deploy', function () {
     poolId = pool.poolId
     coverId = offer.coverId
     expect(pool.seller).to.equal(person('insurer').address)
-    expect(pool.shares).to.deep.equal([{ kind: 'commission', account: person('agent').address, bps: 1_000 }])
+    expect(pool.shares).to.deep.equal([
+      { kind: 'commission', account: person('agent').address, bps: 1_000 },
+      { kind: 'operators', account: network.manifest.feedFees, bps: 200 },
+    ])
     expect(offer.untrustedDocument?.rehearsal).to.include({ from: '2025-03-01T00:00:00Z' })
     await addCapital(insurer, '5000')
     await inspect(page, 'funded')
@@ -385,7 +388,10 @@ describe('the studio, on a network of nexus deploy', function () {
     await write('sale.name', 'Low lake')
     await write('sale.place', 'North shore')
     const { shares } = await publish(visitor, 'pack')
-    expect(shares).to.deep.equal([{ kind: 'author', account: person('author').address, bps: 300 }])
+    expect(shares).to.deep.equal([
+      { kind: 'operators', account: network.manifest.feedFees, bps: 200 },
+      { kind: 'author', account: person('author').address, bps: 300 },
+    ])
     await page.context().close()
   })
 

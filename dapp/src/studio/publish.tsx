@@ -151,7 +151,10 @@ function Terms({ pool, asset, shares, documents, budgets, unit }: CheckedPool) {
               : [say('plan.budget'), formats.amount(locale, budget, asset)],
             ...shares.map(
               ({ kind, bps, account }) =>
-                [say(kind === 'author' ? 'price.author' : 'price.commission'), paidTo(bps / 100, account)] as const,
+                [
+                  say(kind === 'author' || kind === 'operators' ? `price.${kind}` : 'price.commission'),
+                  paidTo(bps / 100, account),
+                ] as const,
             ),
             offer?.sponsor && [say('price.subsidy'), paidTo(offer.sponsor.percent, offer.sponsor.account)],
             bond > 0n && [say('sale.bond'), formats.amount(locale, bond, asset)],

@@ -29,6 +29,7 @@ describe('nexus cover new', () => {
     expect(status, stderr).to.equal(0)
     expect(designIn('my-drought.json')).to.deep.equal({
       name: 'my drought',
+      operatorsPercent: 2,
       versions: {
         models: { 'rain-sum': '1.1.0' },
         sources: { csv: '5.0.0', 'csv-or-fallback': '3.0.0', 'ghcn-daily': '2.0.0' },

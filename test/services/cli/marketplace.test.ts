@@ -149,7 +149,9 @@ describe('the marketplace (long)', function () {
     expect(await refusal('pool create cheap.json', seller)).to.equal('author-unpaid')
     poolId = (await run('pool create pool.json', seller)).effects.poolId
     const { terms } = await readOpening({ client: world.rpc.client, manifest: world.manifest }, poolId)
-    expect(terms.shares).to.deep.equal([{ kind: 'author', account: author.address, bps: 200 }])
+    expect(terms.shares.filter(({ kind }) => kind === 'author')).to.deep.equal([
+      { kind: 'author', account: author.address, bps: 200 },
+    ])
     const unpaid = encodeOpening({ ...terms, shares: [{ kind: 'author', account: seller.address, bps: 200 }] })
     await send(coverPoolsOf(world.manifest), unpaid.functionName, ...unpaid.args)
     unpaidCover = coverIdOf(tokenIdText(unpaid.poolId), 0)

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import { readDueFees } from '@nexus/cover/onchain/fees/payments'
 import { offersOnFeed } from '@nexus/cover/onchain/pools/offers-on-feed'
 import { readOutcome } from '@nexus/cover/onchain/pools/packs'
 import { encodeOpening } from '@nexus/cover/onchain/pools/pool-terms'
@@ -22,6 +23,7 @@ import {
   type PoolDefinition,
   prepareBuyCover,
   prepareBuyForMembers,
+  prepareFundSubsidy,
   prepareOpenPool,
   prepareSettleCover,
   settleCover,
@@ -90,10 +92,8 @@ const pool: PoolDefinition = {
   startsAt: '2018-01-01',
   complaintBond: 100n * USD,
   paysDuringDispute: true,
-  shares: [
-    { kind: 'commission', account: agent, percent: 10 },
-    { kind: 'operators', account: 'committee', percent: 1 },
-  ],
+  shares: [{ kind: 'commission', account: agent, percent: 10 }],
+  operatorsPercent: 1,
   offers: [basket, anyDay],
   sources: { kisumu: null },
 }
@@ -140,7 +140,7 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     ] as const)
       expect(await problem({ offers: [offer] })).to.include(message)
     const share = { kind: 'rail', account: agent, percent: 60 }
-    expect(await problem({ shares: [share, share] })).to.include('total 120 %')
+    expect(await problem({ shares: [share, share] })).to.include('total 121 %')
     expect(await problem({ shares: [{ ...share, account: 'committee' }] })).to.include('only for the kind')
   })
 
@@ -156,7 +156,7 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     expect((await world.nexus(investor, ...money, ...world.on)).stderr)
       .to.include('depositors may bear a false payout')
       .and.include('the manager has not accepted the pool')
-      .and.include(`10 % commission (${agent}), 0.98 % operators (7 accounts)`)
+      .and.include(`10 % commission (${agent}), 1 % operators (${manifest.feedFees})`)
     await deposit(help.clientFor(investor), { manifest, poolId, assets: 5_000n * USD })
     await world.clock.moveTo(seconds('2018-01-01') + 60)
 
@@ -230,6 +230,7 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     expect(await failure(fundSubsidy(client, funding))).to.equal('Pools_NotSponsor')
     expect(await failure(fundSubsidy(client, { ...funding, coverId: daily }))).to.equal('no-sponsor')
     expect(await failure(fundSubsidy(help.clientFor(donor), { ...funding, seller: undefined }))).to.equal('no-seller')
+    expect((await prepareFundSubsidy(help.clientFor(donor), funding)).warnings).to.match(/can transfer its cover/)
     await world.act(donor, 'pool', 'sponsor', season, '--amount', '120 nxUSD', '--seller', cooperative.address)
     expect(await describeCover(season)).to.include({ sale: 'on-sale', capacityAssets: 2_000n * USD })
     expect(await failure(buyCover(help.clientFor(investor), one))).to.equal('Pools_NotSeller')
@@ -256,7 +257,7 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     expect(bought.transactions[0]?.label).to.equal('approve 4 nxUSD for the pool')
     expect(await cancelCover(client, { manifest, coverId: season })).to.include({ refundAssets: 3_600_000n })
     expect(before - (await help.balance(cooperative))).to.equal(400_000n)
-    expect((await describeCover(season)).subsidy).to.include({ budgetAssets: 119_400_000n, paidAssets: 0n })
+    expect((await describeCover(season)).subsidy).to.include({ budgetAssets: 120n * USD, paidAssets: 0n })
   })
 
   it('reads a table of members as every list of people', () =>
@@ -307,7 +308,7 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     expect(renamed.json().effects).to.include({ assets: '0', seller: agent })
     const before = await help.balance(donor)
     await world.act(donor, 'pool', 'sponsor', season, '--withdraw')
-    expect((await help.balance(donor)) - before).to.equal(65_400_000n)
+    expect((await help.balance(donor)) - before).to.equal(66n * USD)
     await buyCover(help.clientFor(cooperative), {
       manifest,
       coverId: daily,
@@ -356,7 +357,7 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     expect((await describeCover(daily)).next).to.deep.equal({ kind: 'becomes-final', at: seconds('2018-03-23') })
   })
 
-  it('pays a basket its one limit, and refunds the phase that nobody measured', async () => {
+  it('pays a basket its one limit, and then no premium for the phase that nobody measured', async () => {
     await world.clock.moveTo(seconds('2018-02-21') + 60)
     await help.measure(feedId, ...phases[0], 0n)
     await help.measure(feedId, ...phases[1], 100n)
@@ -382,26 +383,28 @@ describe('a pool with a basket, windows, a sponsor and premium shares', () => {
     expect((await describeCover(season)).next).to.deep.equal({ kind: 'becomes-final', at: seconds('2018-04-02') })
 
     await world.clock.moveTo(seconds('2018-04-02'))
-    // A third of the members' 36, rounded down.
-    const refund = { status: 'paid', payoutAssets: 900n * USD, refundAssets: 12n * USD - 1n }
+    const refund = { status: 'paid', payoutAssets: 900n * USD, refundAssets: 0n }
     expect(await settleCover(help.clientFor(opener), { manifest, coverId: season })).to.include(refund)
     expect(await describeCover(season)).to.include(refund)
   })
 
-  it('pays members, the sponsor and the premium shares, whoever sends', async () => {
+  it('pays members and the premium shares, whoever sends', async () => {
     const paid = async (owner: Hex) => {
       const before = await help.balance({ address: owner })
       const { assets } = await collect(help.clientFor(opener), { manifest, poolId, owner })
       expect((await help.balance({ address: owner })) - before).to.equal(assets)
       return Number(assets) / Number(USD)
     }
-    expect(await paid(member(0))).to.be.closeTo(200 + 8 / 3, 1e-5)
-    expect(await paid(donor.address), 'a third of its 54').to.be.closeTo(18, 1e-5)
-    // Earned: a cancellation fee of 1, two thirds of 90, and 5.
+    expect(await paid(member(0))).to.be.closeTo(200, 1e-5)
+    // Earned: a cancellation fee of 0.4, 90, and 2.5 for two of four days.
     const { shareHolding } = await getPool(help.clientFor(), { manifest, poolId, depositor: agent })
     expect(shareHolding?.bps).to.equal(1_000)
-    expect(await paid(agent)).to.be.closeTo(6.6, 1e-5)
-    expect(await paid(operators[0]?.address ?? '0x')).to.be.closeTo(66 * 0.0014, 1e-5)
+    expect(await paid(agent)).to.be.closeTo(9.29, 1e-5)
+    for (const step of ['openForCover', 'payForCover'])
+      expect((await world.act(opener, 'feed', 'pay', season, '--cover')).json().effects).to.include({ step })
+    // 1 % of 90.4, less a tenth for the commons, for five signers
+    const due = await Promise.all(operators.map(({ address }) => readDueFees(network(), address)))
+    expect(due.flat().map(({ assets }) => assets)).to.deep.equal(Array(5).fill(162_720n))
   })
 })
 

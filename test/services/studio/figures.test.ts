@@ -107,6 +107,7 @@ describe("the studio's figures", () => {
     expect(Number(priced.buyerPays)).to.be.closeTo(0.4 * Number(priced.premium.amount), 0.01)
     const sale = { year: 2027, startsAt: 1, waitingDays: 14, complaintBond: 0n, agent, sponsor }
     const { pool } = await draftCoverPool({ draft, history, priced }, sale)
+    expect(pool.operatorsPercent).to.equal(2)
     expect(pool.shares).to.deep.equal([{ kind: 'commission', account: agent, percent: 10 }])
     expect(pool.offers[0]).to.deep.include({
       premiumPercent: priced.premiumPercent,

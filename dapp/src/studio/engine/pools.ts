@@ -31,7 +31,12 @@ export async function draftCoverPool(
   sale: CoverSale,
 ): Promise<PoolDraft> {
   const { year, waitingDays, startsAt, complaintBond } = sale
-  const { offers } = await createOffers({ design: priced.design, history: history.bytes, year, waitingDays })
+  const { offers, operatorsPercent } = await createOffers({
+    design: priced.design,
+    history: history.bytes,
+    year,
+    waitingDays,
+  })
   const commission = payee('commission', draft.commission, sale.agent)
   const sponsor = payee('subsidy', draft.subsidy, sale.sponsor)
   return {
@@ -39,6 +44,7 @@ export async function draftCoverPool(
       asset: draft.asset,
       startsAt,
       complaintBond,
+      operatorsPercent,
       // The SDK adds the share of a pack's author.
       shares: commission ? [{ kind: 'commission', ...commission }] : [],
       offers: offers.map(offer => (sponsor ? { ...offer, sponsor } : offer)),

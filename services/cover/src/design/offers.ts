@@ -57,6 +57,8 @@ export interface DesignOffers {
   /** Results of the back-test that can hardly be true, a sentence each. Read them before you sell. */
   implausible: string[]
   offers: Offer[]
+  /** The design's, for the pool's field of this name. */
+  operatorsPercent?: number
   /** One for each offer, in the same order. */
   basis: OfferBasis[]
   /** Places without an offer, because their history gives no price. */
@@ -76,6 +78,8 @@ export async function offerDesign(study: Study, options: SaleOptions, onPlace?: 
   const single = places.length === 1 ? places[0]?.report : null
   const implausible = single ? implausibleText(single) : implausiblePlacesText(places)
   const result: DesignOffers = { implausible, offers: [], basis: [], skipped: [], readers: [] }
+  const { operatorsPercent } = study.design.written
+  if (operatorsPercent) result.operatorsPercent = operatorsPercent
   for (const { name: place, report, problem } of places) {
     if (report === null || report.premium === null) {
       result.skipped.push({ place, problem: report === null ? problem : missingText(report).join('') })
@@ -164,13 +168,14 @@ export function createPoolFile(pool: {
   /** Unix seconds. */
   startsAt: number
   complaintBond?: string | undefined
+  operatorsPercent?: number | undefined
   /** Paths of files, relative to the pool file, by the name of their dataset. */
   sources: Readonly<Record<string, string>>
   /** With the paths of their files, relative to the pool file. */
   histories: readonly PricedHistory[]
   offers: readonly Offer[]
 }) {
-  const { asset, manager, startsAt, complaintBond, sources, histories, offers } = pool
+  const { asset, manager, startsAt, complaintBond, operatorsPercent, sources, histories, offers } = pool
   if (offers.length > MAX_OFFERS)
     throw inputError(
       'too-many-offers',
@@ -189,6 +194,7 @@ export function createPoolFile(pool: {
     manager,
     startsAt: formatUtcSeconds(startsAt),
     ...(complaintBond !== undefined && { complaintBond }),
+    ...(operatorsPercent !== undefined && { operatorsPercent }),
     ...(Object.keys(sources).length > 0 && { sources }),
     ...(histories.length > 0 && { histories }),
     offers: offers.map(offer => ({ ...offer, document: { ...offer.document, seller: manager.toLowerCase() } })),

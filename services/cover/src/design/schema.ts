@@ -60,9 +60,13 @@ export const schema = z.strictObject({
   detrend: z.boolean().optional(),
   climateChange: words.optional(),
   loadings: z.record(z.string(), words).default({}),
+  operatorsPercent: z.number().min(0).max(100).multipleOf(0.01).optional(),
   pack: designPackSchema.optional(),
   versions: versionsSchema.optional(),
 })
+
+/** The share of each premium that a new design gives to the operators who measure it. */
+export const DEFAULT_OPERATORS_PERCENT = 2
 
 export type Written = z.infer<typeof schema>
 export type WrittenPhase = z.infer<typeof phase>

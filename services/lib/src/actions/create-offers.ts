@@ -33,18 +33,19 @@ export type CreateOffersErrorCode =
  * @throws NexusError with a {@link CreateOffersErrorCode}
  * @example
  * const history = await readFile('kisumu.csv')
- * const { offers } = await createOffers({ design, history, year: 2027 })
- * const pool = { asset: 'nxUSD', startsAt: '2027-01-15T00:00:00Z', offers, sources: { kisumu: history } }
+ * const { offers, operatorsPercent } = await createOffers({ design, history, year: 2027 })
+ * const pool = { asset: 'nxUSD', startsAt: '2027-01-15T00:00:00Z', offers, operatorsPercent, sources: { kisumu: history } }
  * await openPool(client, { manifest, pool })
  */
 export async function createOffers(parameters: CreateOffersParameters): Promise<CreateOffersReturnType> {
   requireParameters(parameters, '{ design, history, year }')
   const study = await openStudy(getCatalogue(), parameters)
-  const { implausible, offers, basis, skipped } = await offerDesign(study, parameters)
+  const { implausible, offers, operatorsPercent, basis, skipped } = await offerDesign(study, parameters)
   const money = (minorUnits: bigint) => priceAmount(minorUnits, study.design.limit.decimals)
   return {
     implausible,
     offers,
+    ...(operatorsPercent !== undefined && { operatorsPercent }),
     basis: basis.map(({ sumInsuredAssets, expectedLossAssets, premiumAssets, ...rest }) => ({
       ...rest,
       sumInsured: money(sumInsuredAssets),

@@ -12,7 +12,13 @@ import { type DesignIndex, readDesign } from '@nexus/cover/design/design'
 import type { Found } from '@nexus/cover/design/fit'
 import { chooseCode, type FittedRules, fitRules, suggestRules } from '@nexus/cover/design/from-history'
 import { phasesOfTable } from '@nexus/cover/design/from-table'
-import { RAIN, type WrittenDesign, type WrittenGauges, type WrittenRule } from '@nexus/cover/design/schema'
+import {
+  DEFAULT_OPERATORS_PERCENT,
+  RAIN,
+  type WrittenDesign,
+  type WrittenGauges,
+  type WrittenRule,
+} from '@nexus/cover/design/schema'
 import {
   templates as builtInTemplates,
   type Shape,
@@ -69,7 +75,12 @@ export async function newDesign(file: string, settings: readonly string[], given
       isOwnFile: named === null && ofPack === null,
     }
     const own = await (named === null ? designFrom(asked) : namedDesign(named, asked, designFrom))
-    const design = { ...own, ...ofPack?.design, versions: own.versions ?? designVersions(catalogue, own) }
+    const design = {
+      ...own,
+      ...ofPack?.design,
+      operatorsPercent: DEFAULT_OPERATORS_PERCENT,
+      versions: own.versions ?? designVersions(catalogue, own),
+    }
     if (ofPack)
       notes.push(
         `The pack's author gets ${ofPack.authorPercent} % of each premium`,

@@ -20,13 +20,16 @@ export async function writePoolFile(input: PoolInput): Promise<void> {
   const study = await readDesignStudy(design)
   const progress = lineProgress(process.stderr)
   const offered = await offerDesign(study, input, progress.show).finally(progress.end)
-  const { implausible, offers, basis, skipped } = offered
+  const { implausible, offers, operatorsPercent, basis, skipped } = offered
   const fromPoolFile = (history: string) =>
     relative(dirname(file), resolve(dirname(design), history)).replaceAll(sep, '/')
   const standIns = [...listHistorySources(study.catalogue, study.design, offers)]
   const sources = Object.fromEntries(standIns.map(([dataset, history]) => [dataset, fromPoolFile(history)]))
   const histories = listPricedHistories(study.design, offered).map(one => ({ ...one, data: fromPoolFile(one.data) }))
-  await writeJson(file, createPoolFile({ asset, manager, startsAt, complaintBond, sources, histories, offers }))
+  await writeJson(
+    file,
+    createPoolFile({ asset, manager, startsAt, complaintBond, operatorsPercent, sources, histories, offers }),
+  )
   const priced = basis.map((one, n) => ({ ...one, premiumPercent: offers[n]?.premiumPercent }))
   const { limit } = study.design
   emit(input.json === true, { implausible, file, offers: priced, skipped }, () =>
@@ -38,6 +41,9 @@ export async function writePoolFile(input: PoolInput): Promise<void> {
       ),
       ...new Set(basis.flatMap(({ place, doubts }) => doubts.map(doubt => `${place}: ${doubt}`))),
       ...skipped.map(({ place, problem }) => `No offer for ${place}: ${problem}`),
+      ...(operatorsPercent
+        ? [`Operators get ${operatorsPercent} % of each premium. Only a loading adds that to the price`]
+        : []),
       `Written to ${file}. Next: nexus pool create ${file}`,
     ]
       .map(printable)

@@ -191,11 +191,15 @@ function notCovered({ index, grid }: Design): string[] {
   ]
 }
 
-function refundText({ phases, combination }: Design): string {
+function refundText({ phases, combination, limit }: Design): string {
   if (phases.length === 1) return 'If no result comes in time, nothing is paid, and the premium returns.'
+  const total = phases.reduce((sum, phase) => sum + phase.limit.assets, 0n)
+  const unless = phases.some(phase => total - phase.limit.assets >= limit.assets)
+    ? ', unless the whole sum insured is paid'
+    : ''
   return combination === 'smallest'
     ? 'If a phase has no result in time, nothing is paid, and the premium returns.'
-    : 'A phase without a result in time pays nothing, and its share of the premium returns. The other phases still pay.'
+    : `A phase without a result in time pays nothing, and its share of the premium returns${unless}. The other phases still pay.`
 }
 
 function missingText(design: Design, isCounted: boolean): string {

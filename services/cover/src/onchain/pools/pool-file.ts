@@ -60,6 +60,8 @@ export interface PoolDefinition {
   maxBondPercent?: number | undefined
   /** Disputed evidence pays before the dispute ends. Holders keep that money, so depositors may bear a false payout. Default: false. */
   paysDuringDispute?: boolean | undefined
+  /** The share of each premium for the signers of the evidence. It applies where the network can pay them, and `shares` has none for operators. */
+  operatorsPercent?: number | undefined
   /** Commissions and other shares of the premium. Default: none. */
   shares?: readonly ShareDefinition[] | undefined
   /**
@@ -111,6 +113,7 @@ const schema = z.strictObject({
   juniorPremiumPercent: z.int().min(0).max(65_535).default(100),
   maxBondPercent: z.int().min(1).max(65_535).optional(),
   paysDuringDispute: z.boolean().optional(),
+  operatorsPercent: z.literal(0).or(bpsSchema).default(0),
   shares: z
     .array(
       z.strictObject({
@@ -169,7 +172,7 @@ export async function parsePool(network: Readable, definition: unknown, options:
       'operators of this chain have no bonds, so a pool with maxBondPercent could never sell: use a chain with bonds, or leave out maxBondPercent',
     )
   const planned = offers.map(offer => offer.planned)
-  const shares = await addAuthorShares(network, planned, await resolveShares(network, pool.shares))
+  const shares = await addAuthorShares(network, planned, await resolveShares(network, await listShares(network, pool)))
   if (version === 1 && shares.length > 0)
     throw inputError('not-supported', "this chain has pools of the first version, which cannot pay a pack's author")
   return {
@@ -212,6 +215,16 @@ function requireFirstVersion({ paysDuringDispute, maxBondPercent, shares, offers
     `this chain has pools of the first version, which cannot enforce ${named}. Use a chain with today's pools, or sell without that`,
     { fields },
   )
+}
+
+/** A design does not know its network, so its share for operators must not keep it from an earlier one. */
+async function listShares(
+  network: Readable,
+  { shares, operatorsPercent }: WrittenPool,
+): Promise<WrittenPool['shares']> {
+  const isAdded =
+    operatorsPercent > 0 && shares.every(({ kind }) => kind !== 'operators') && (await findPremiumFees(network))
+  return isAdded ? [...shares, { kind: 'operators', account: 'committee', percent: operatorsPercent }] : shares
 }
 
 /** The schema has turned each `percent` into basis points. */
