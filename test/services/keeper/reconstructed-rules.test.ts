@@ -1,3 +1,4 @@
+// It stands with the keeper's tests because it loads Hardhat's matchers, which compare whole numbers only.
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -27,7 +28,7 @@ import {
   whole,
 } from '../../contracts/cover/world.ts'
 import { connection } from '../../contracts/evidence/world.ts'
-import { auditJson } from './auditor.ts'
+import { auditJson } from '../reconstruct/auditor.ts'
 
 const { time, loadFixture } = networkHelpers
 /** These packs have no content, so the other steps cannot hold. */
