@@ -24,7 +24,7 @@ const North = [HEADER, person(1), person(2), person(3)]
 const South = [HEADER, person(4), person(5)]
 const Notes = [['Ask the office for each wallet and phone'], ['Thank you']]
 const csv = (rows: Rows) => Buffer.from(rows.map(cells => cells.join(';')).join('\r\n'))
-const damaged = Buffer.from(workbook({ North }).toString('latin1').replace('>10<', '>90<'), 'latin1')
+export const damaged = Buffer.from(workbook({ North }).toString('latin1').replace('>10<', '>90<'), 'latin1')
 
 /** Where faces differ on purpose. */
 type Trait = 'asks for the sheet' | 'holds hidden rows' | 'holds bad rows' | 'takes a sheet'

@@ -9,7 +9,7 @@ import type { ListOptions } from '@nexus/kit/tables/list'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { openLedger } from '@nexus/payments/ledger'
 import { expect } from 'chai'
-import { checkListCases, commandRead, type ListRead, sheetOption } from '../../support/list-cases.ts'
+import { checkListCases, commandRead, damaged, type ListRead, sheetOption } from '../../support/list-cases.ts'
 import { nexus } from '../../support/nexus.ts'
 import { openDesk } from '../payments/desk-world.ts'
 
@@ -92,6 +92,20 @@ describe('A list of people', () => {
     })
     await desk.server.close()
     ledger.close()
+  })
+
+  it('does not reach sealed code if its workbook is damaged', async () => {
+    const { status, stderr } = await nexus([
+      'index',
+      'run',
+      'rain-sum-extreme',
+      'days=1',
+      '--source',
+      'csv',
+      '--input',
+      save(damaged),
+    ])
+    expect([status, stderr.includes('CRC-32')], stderr).to.deep.equal([2, true])
   })
 
   const households = (rows: string[]) => readHouseholds(Buffer.from(['account,weight', ...rows].join('\n')))

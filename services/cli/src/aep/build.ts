@@ -9,7 +9,7 @@ import { type Catalogue, loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { computeIndex } from '@nexus/evidence/packs/compute'
 import { fallbackOf } from '@nexus/evidence/packs/feed-sources'
 import { feedSpecFor } from '@nexus/evidence/packs/feed-spec'
-import { readInputFile } from '@nexus/evidence/packs/input-file'
+import { readIntactFile } from '@nexus/evidence/packs/intact-file'
 import { pinnedDatasetOf } from '@nexus/evidence/packs/provenance'
 import { isProvisional } from '@nexus/evidence/packs/provisional'
 import { withVersions } from '@nexus/evidence/packs/versions'
@@ -123,7 +123,7 @@ function feedOf(catalogue: Catalogue, file: string, json: unknown): FeedSpec {
 
 /** Facts about a file: from the caller, else from a pack of models with exactly these bytes, else none. */
 async function readInput(catalogue: Catalogue, file: string, options: BuildOptions): Promise<PackInput> {
-  const bytes = await readInputFile(file)
+  const bytes = await readIntactFile(file)
   const known = pinnedDatasetOf(catalogue, bytes)
   const access = known?.access.kind === 'pinned' ? known.access : null
   return {

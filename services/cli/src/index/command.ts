@@ -4,7 +4,7 @@ import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import type { NamedInput } from '@nexus/evidence/packs/compute'
 import { expectedEql } from '@nexus/evidence/packs/expected-eql'
 import { type IndexRun, runIndex } from '@nexus/evidence/packs/index-run'
-import { readInputFile } from '@nexus/evidence/packs/input-file'
+import { readIntactFile } from '@nexus/evidence/packs/intact-file'
 import { sparkline } from '@nexus/evidence/packs/sparkline'
 import { unitOfIndex } from '@nexus/evidence/packs/units'
 import { inputError } from '@nexus/kit/errors'
@@ -77,7 +77,7 @@ async function printIndex(model: string, more: string[], options: Input<typeof r
 
 async function readInputs(files: readonly string[]): Promise<NamedInput[]> {
   const inputs: NamedInput[] = []
-  for (const file of files) inputs.push({ name: basename(file), bytes: await readInputFile(file) })
+  for (const file of files) inputs.push({ name: basename(file), bytes: await readIntactFile(file) })
   const bytes = inputs.reduce((sum, input) => sum + input.bytes.length, 0)
   if (bytes > SLOW_BYTES)
     process.stderr.write(

@@ -4,7 +4,7 @@ import { understand } from '@nexus/cover/design/describe-series'
 import { feedAddress, sampleRequest, type Trial, tryAddress } from '@nexus/cover/design/series-address'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
-import { readInputFile } from '@nexus/evidence/packs/input-file'
+import { readIntactFile } from '@nexus/evidence/packs/intact-file'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import type { Command } from 'commander'
@@ -49,7 +49,7 @@ async function describeSource(
   const isRemote = /^https?:\/\//i.test(address)
   const file = isRemote ? (options.out ?? (path.basename(new URL(address).pathname) || 'series.txt')) : address
   if (isRemote) await requireAbsent(file)
-  const pages = isRemote ? await fetchPages(address) : [await readInputFile(address)]
+  const pages = isRemote ? await fetchPages(address) : [await readIntactFile(address)]
   const catalogue = loadCatalogue()
   const questions = terminalQuestions(process.stdin, process.stderr)
   const found = await understand(pages, given, catalogue.source('series'), questions).finally(() => questions.close())

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
-import { readInputFile } from '@nexus/evidence/packs/input-file'
+import { readIntactFile } from '@nexus/evidence/packs/intact-file'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
 import type { DateOrder } from '@nexus/kit/tables/dates'
@@ -15,7 +15,7 @@ import type { Plan } from './schema.ts'
 
 /** Floods, from any table with a column of dates. */
 export async function readFloods(file: string, order?: DateOrder): Promise<readonly ReportedFlood[]> {
-  const bytes = await readInputFile(file)
+  const bytes = await readIntactFile(file)
   try {
     return parseFloods(bytes, order)
   } catch (error) {

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { readLimited } from '@nexus/kit/read-file'
 import { formatLines, openList } from '@nexus/kit/tables/list'
 import type { ListWarning } from '@nexus/kit/tables/sheets'
 import { readPhone } from '@nexus/payments/destination'
@@ -41,7 +41,7 @@ export function readPeople({ file, country, sheet }: NonNullable<WarningConfig['
   const problems: string[] = []
   const notes: string[] = []
   const onWarning = ({ code, message }: ListWarning) => (code === 'other-list' ? problems : notes).push(message)
-  openList(readFileSync(file), LIST, { sheet, onWarning }).readRows(({ cell, line }) => {
+  openList(readLimited(file), LIST, { sheet, onWarning }).readRows(({ cell, line }) => {
     const found = readPhone(cell('phone'), country)
     if ('to' in found) people.set(found.to, { phone: found.to, language: cell('language') })
     else wrongRows.push(line)
