@@ -75,7 +75,7 @@ describe('A list of people', () => {
   ])
     it(`is read by \`${name}\``, () =>
       checkListCases(
-        ['takes a sheet', 'holds bad rows', 'holds hidden rows'],
+        ['takes a sheet', 'asks for the sheet', 'holds bad rows', 'holds hidden rows'],
         command(`${name} list ${options} --by officer --dry-run --json`, /"people": ?(\d+)/),
       ))
 

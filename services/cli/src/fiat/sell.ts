@@ -60,7 +60,6 @@ async function readBuyers(options: SellOptions, place: { country: string; curren
   const { read, columns, sheet, warnings, keepColumns } = reading(list, () =>
     readPayees(vaultFiles({}).folder, bytes, readTemplate('pawapay', place), {
       ...listChoices(options),
-      asksForSheet: true,
     }),
   )
   warnings.forEach(printWarning)

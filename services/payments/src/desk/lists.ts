@@ -131,7 +131,6 @@ function toRequest({ bytes, file, purpose, provider, answers }: List, { settings
     template: requireProvider(settings, provider).template,
     by,
     at,
-    asksForSheet: true,
   }
 }
 

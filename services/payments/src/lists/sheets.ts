@@ -7,7 +7,7 @@ import { readCurrency } from './currencies.ts'
 import { findHeader, type Header, type HeaderChoices } from './header.ts'
 import { Question } from './question.ts'
 
-export interface SheetChoices extends HeaderChoices, Pick<SheetOptions<Header>, 'sheet' | 'asksForSheet'> {
+export interface SheetChoices extends HeaderChoices, Pick<SheetOptions<Header>, 'sheet'> {
   /** Of a text file that is not Unicode, such as `windows-1256`. */
   encoding?: string | undefined
 }
@@ -19,7 +19,7 @@ export const readSheet = (bytes: Uint8Array, template: Template, choices: SheetC
   chooseSheet(bytes, {
     findHeader: text => findHeader(text, template, choices),
     sheet: choices.sheet,
-    asksForSheet: choices.asksForSheet,
+    asksForSheet: true,
     decode: content => readText(content, choices.encoding),
     isUnit: text => readCurrency(text).length > 0,
   })
