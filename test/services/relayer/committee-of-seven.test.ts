@@ -165,6 +165,29 @@ describe('seven relayers (long)', () => {
     }
   })
 
+  it('refuse a lie that was told after the anchor, also one that was down then', async () => {
+    const [forger, late, ...others] = cluster.nodes
+    if (!forger || !late) throw new Error('a committee has members')
+    await Promise.all([forger.kill9(), late.kill9(), start(others)])
+    const pack = await nextPack([2, 7])
+    await deliverToAll(pack, others)
+    await anchored(pack)
+    const refusesLie = ({ url }: Node) =>
+      eventually(`${url} to refuse the lie`, async () => {
+        const list = await getJson<{ refusals: { sequence: number; value: string }[] }>(`${url}/refusals`)
+        return list?.refusals.find(one => one.sequence === sequence)?.value
+      })
+    await forger.startForging()
+    try {
+      await deliver(forger.url, pack.zip)
+      await each(refusesLie, others)
+      await late.start()
+      expect(await refusesLie(late)).to.equal('690')
+    } finally {
+      await forger.kill9()
+    }
+  })
+
   it('never sign a second root for a sequence, though it says the same', async () => {
     await start()
     const pack = await nextPack([2, 3])

@@ -9,11 +9,13 @@ import type { RelayerConfig } from '@nexus/evidence/relayer/config'
 import { type RunningRelayer, startRelayer } from '@nexus/evidence/relayer/relayer'
 import type { Hex } from '@nexus/kit/canonical'
 import { parseUtcSeconds } from '@nexus/kit/time'
+import { systemClock } from '@nexus/runtime/clock'
 import { httpTransport } from '@nexus/runtime/transport'
 import { forgeResult } from './forge.ts'
 
 /** The difference that the forger adds to every index, in the index's own units. */
 const LIE = '0.5'
+const RETRY_MS = 500
 
 /**
  * A registered operator that lies: its model adds to every index. For each honest pack that reaches it, it seals one of its own
@@ -27,6 +29,24 @@ export async function startForgingRelayer(config: RelayerConfig): Promise<Runnin
     return { dataset, result: forgeResult(result, LIE) }
   }
   const own = new Set<Hex>()
+  const stopping = new AbortController()
+  /** A peer that is down cannot always fetch the lie later: once the honest pack is anchored, the forger refuses its own and does not list it. */
+  async function offer(url: string, body: Uint8Array): Promise<void> {
+    while (!stopping.signal.aborted) {
+      const answer = await transport
+        .request({
+          method: 'POST',
+          url: `${url}/packs`,
+          body,
+          contentType: 'application/zip',
+          timeoutMs: 60_000,
+          mostBytes: 256_000,
+        })
+        .catch(() => undefined)
+      if (answer && answer.status < 500 && answer.status !== 429) return
+      await systemClock.sleep(RETRY_MS, stopping.signal)
+    }
+  }
   const lie = async (zip: Uint8Array) => {
     const { feed, window, sequence } = openPack(unzipPack(zip)).documents['claims.json']
     const forged = await produceAep({
@@ -41,18 +61,7 @@ export async function startForgingRelayer(config: RelayerConfig): Promise<Runnin
     if (forged.kind === 'no-index' || own.has(forged.pack.aepId)) return
     own.add(forged.pack.aepId)
     const targets = [relayer.url, ...config.peers.map(peer => peer.url)]
-    await Promise.allSettled(
-      targets.map(url =>
-        transport.request({
-          method: 'POST',
-          url: `${url}/packs`,
-          body: forged.zip,
-          contentType: 'application/zip',
-          timeoutMs: 60_000,
-          mostBytes: 256_000,
-        }),
-      ),
-    )
+    await Promise.all(targets.map(url => offer(url, forged.zip)))
   }
   const relayer = await startRelayer(config, {
     compute: forgedCompute,
@@ -67,6 +76,7 @@ export async function startForgingRelayer(config: RelayerConfig): Promise<Runnin
   return {
     ...relayer,
     async stop() {
+      stopping.abort()
       await relayer.stop()
       transport.close()
     },
