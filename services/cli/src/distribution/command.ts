@@ -90,7 +90,7 @@ const list = action({
         ['claims end', summary.claimsEndAt],
         ['holder', at?.holder ?? 'add --rpc URL to see it'],
         ['to buy', `nexus pool buy POOL --offer N --amount AMOUNT --list ${out}`],
-        ['to be paid', `copy ${out} to the folder "lists" of a keeper`],
+        ['to be paid', `nexus keeper --config keeper/keeper.json --add-list ${out}`],
       ]),
     )
   },
@@ -131,7 +131,7 @@ function assetAddress(options: NetworkOptions & { asset?: string }): Address {
 }
 
 const writeLines = (file: string, lines: Iterable<string>): Promise<void> =>
-  pipeline(Readable.from(lines), createWriteStream(file, { flags: 'wx', mode: 0o600 }))
+  pipeline(Readable.from(lines), createWriteStream(file, { flags: 'wx', mode: 0o600, flush: true }))
 
 const show = query({
   description: 'Show what was paid to a list, and how much of it was claimed',

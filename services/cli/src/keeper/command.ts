@@ -16,12 +16,14 @@ const keeper = action({
   options: {
     config: optional('file', 'Configuration (JSON), described in services/payout/keeper/README.md'),
     replica: optional('index/count', 'Its share of the work, such as 0/2; also NEXUS_REPLICA. See docs/replicas.md'),
+    addList: optional('file', 'Do not run: check this list of households, and store it durably for the keeper'),
     json: flag('Once it is ready, print its address and URL as one JSON document'),
   },
   commands: { init, doctor },
-  async run({ config, replica, json }) {
+  async run({ config, replica, addList, json }) {
     // Its subcommands do without, so the parser cannot ask for it.
     if (config === undefined) throw inputError('usage', "required option '--config <file>' not specified")
+    if (addList !== undefined) return handOverList(config, addList, json === true)
     await requireRestored(role, config)
     const { runKeeper } = await import('@nexus/payout/keeper/main')
     await runKeeper(
@@ -32,5 +34,13 @@ const keeper = action({
     )
   },
 })
+
+async function handOverList(config: string, given: string, json: boolean): Promise<void> {
+  const { listsFolder, readKeeperConfig } = await import('@nexus/payout/keeper/config')
+  const { addList } = await import('@nexus/payout/keeper/jobs/list-files')
+  const { file, list } = addList(listsFolder(readKeeperConfig(config)), given)
+  const households = list.entries.length
+  emit(json, { file, households }, () => `the keeper has the list of ${households} households: ${file}`)
+}
 
 export const command = (): Command => build('keeper', keeper)

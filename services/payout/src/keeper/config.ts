@@ -1,3 +1,4 @@
+import path from 'node:path'
 import { channelsSchema, resolveAlerts } from '@nexus/runtime/alerts/config'
 import { address, chainSchema, payingServiceSchema, readPayingConfig, resolveFrom, url } from '@nexus/runtime/config'
 import { replicaSchema } from '@nexus/runtime/replica'
@@ -99,3 +100,6 @@ export function readKeeperConfig(file: string): KeeperConfig {
     listsDir: at(config.listsDir ?? 'lists'),
   }
 }
+
+export const listsFolder = ({ listsDir, databaseFile }: KeeperConfig): string =>
+  listsDir ?? path.join(path.dirname(databaseFile), 'lists')

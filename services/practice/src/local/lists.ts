@@ -1,7 +1,4 @@
-import { readFileSync } from 'node:fs'
-import path from 'node:path'
 import type { Hex } from '@nexus/kit/canonical'
-import { writeFileDurably } from '@nexus/kit/durable'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { NetworkDeps } from './network.ts'
 import { openShell } from './shell.ts'
@@ -30,6 +27,6 @@ export async function makeList(deps: NetworkDeps, { name, table, claimsEndAt }: 
     'claims-end': formatUtcSeconds(claimsEndAt),
     out: shell.relative(file),
   })
-  await writeFileDurably(path.join(layout.keeper.folder, 'lists', path.basename(file)), readFileSync(file))
+  await shell.run('keeper', { config: shell.relative(layout.keeper.config), 'add-list': shell.relative(file) })
   return { holder, distribution }
 }

@@ -20,7 +20,7 @@ import type { Store } from '@nexus/runtime/sqlite'
 import type { Submit } from '@nexus/runtime/submit'
 import type { Transport } from '@nexus/runtime/transport'
 import type { Abi } from 'viem'
-import type { KeeperConfig } from '../config.ts'
+import { type KeeperConfig, listsFolder } from '../config.ts'
 import { countOpenCovers } from '../covers/pools.ts'
 import { createAlarmSet } from '../tasks/alarms.ts'
 import { openBudgets } from '../tasks/budgets.ts'
@@ -101,7 +101,7 @@ export function createJobs(deps: JobsDeps) {
   const budgetOf = (poolId: bigint) => (idText(poolId) in gas.pools ? idText(poolId) : 'covers')
   const queue = openQueue({ ...deps, tasks, budgets })
   const tokens = createTokens(config.chain.assets, gas.minTokens)
-  const lists = openKnownLists(chain, config.listsDir ?? path.join(path.dirname(config.databaseFile), 'lists'), factory)
+  const lists = openKnownLists(chain, listsFolder(config), factory)
 
   const jobs: Job[] = []
   if (pools) {

@@ -21,7 +21,7 @@ export const holderOf = (distribution: Hex): Hex => lower(getContractAddress({ f
 
 /** The lists in the keeper's folder, with their addresses on chain. @param factory undefined if the configuration names none */
 export function openKnownLists(chain: Chain, folder: string, factory: Hex | undefined) {
-  const files = openListFiles(folder)
+  const files = openListFiles(folder, { accepts: true })
   const addresses = new WeakMap<ListView, Hex>()
   let lists = new Map<Hex, KnownList>()
   let byHolder = new Map<Hex, KnownList>()
