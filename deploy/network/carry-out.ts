@@ -3,9 +3,10 @@ import { inputError, type NexusError, tryAgainError, verificationError } from '@
 import { headOf, readChain } from '@nexus/runtime/chain'
 import type { Clock } from '@nexus/runtime/clock'
 import { isDeployed, SINGLETON_FACTORY } from '@nexus/runtime/create2'
-import { isAnswer, revertDataOf, wordsOf } from '@nexus/runtime/failures'
+import { revertDataOf, wordsOf } from '@nexus/runtime/failures'
 import { bumpFees, type Offer, readFeeData, withMargin } from '@nexus/runtime/fees'
 import { isOverInFlightLimit } from '@nexus/runtime/refusals'
+import { broadcast } from '@nexus/runtime/transactions/broadcast'
 import { type Address, type Hex, keccak256, type LocalAccount, type PublicClient } from 'viem'
 import { schemaRegistration } from './attestations.ts'
 import type { Plan } from './plan.ts'
@@ -173,24 +174,17 @@ async function sendStep(
         ? { ...call, type: 'legacy', gasPrice: offer.feePerGas }
         : { ...call, type: 'eip1559', maxFeePerGas: offer.feePerGas, maxPriorityFeePerGas: offer.tipPerGas },
     )
-    const hash = keccak256(serializedTransaction)
-    try {
-      await client.sendRawTransaction({ serializedTransaction })
-      return hash
-    } catch (error) {
-      const words = wordsOf(error)
-      if (/already known|already imported|known transaction/i.test(words)) return hash
-      if (/nonce (is )?too low|nonce.*already/i.test(words)) return undefined
-      // without an answer it may have arrived: the chain will tell
-      if (!isAnswer(error)) return hash
-      if (isOverInFlightLimit(error) && clock.nowMs() < untilMs) {
-        onLimit()
-        await clock.sleep(pollMs)
-        continue
-      }
-      if (!/underpriced/i.test(words)) return readChain(() => Promise.reject(error))
-      offers.push(offer)
+    const delivery = await broadcast(client, serializedTransaction)
+    if (delivery.kind === 'nonce-used') return undefined
+    if (delivery.kind !== 'refused') return keccak256(serializedTransaction)
+    const { error } = delivery
+    if (isOverInFlightLimit(error) && clock.nowMs() < untilMs) {
+      onLimit()
+      await clock.sleep(pollMs)
+      continue
     }
+    if (!/underpriced/i.test(wordsOf(error))) return readChain(() => Promise.reject(error))
+    offers.push(offer)
   }
 }
 

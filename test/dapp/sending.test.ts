@@ -1,7 +1,9 @@
 import { accounts } from '@nexus/practice/local/accounts'
+import { passOnTo } from '@nexus/practice/sandbox/faulty-endpoint'
 import { expect } from 'chai'
 import type { Page } from 'playwright-core'
 import { erc20Abi, numberToHex } from 'viem'
+import { cases, startEndpoint } from '../services/sending/cases.ts'
 import { changeAnswers } from './support/endpoint.ts'
 import { market } from './support/market.ts'
 import { desktop } from './support/screens.ts'
@@ -85,6 +87,39 @@ describe('a transaction that a wallet was asked for', () => {
     await deposit('300')
     await says('Your 300 nxUSD arrived in the pool.')
     expect(before - (await place.balanceOf(depositor.address))).to.equal(1_000n * USD)
+  })
+
+  it('is sent once and shown as done, whatever the endpoint does', async () => {
+    const endpoint = await startEndpoint(session.run.rpcUrl)
+    try {
+      await page.route(session.run.rpcUrl, route =>
+        route.fetch({ url: endpoint.url }).then(
+          response => route.fulfill({ response }),
+          () => route.abort(),
+        ),
+      )
+      wallet.intercept = async (method, params) =>
+        method === 'eth_sendTransaction'
+          ? passOnTo(endpoint.url)(method, [...params]).catch(({ message }) => Promise.reject(new Error(message)))
+          : undefined
+      for (const [name, fault] of Object.entries(cases)) {
+        const before = await place.balanceOf(depositor.address)
+        const paid = endpoint.arm(fault)
+        await deposit('100')
+        await paid
+        if (fault.goesDown) {
+          await page.goto('about:blank')
+          endpoint.heal()
+          await page.goBack()
+        }
+        await says('Your 100 nxUSD arrived in the pool.')
+        expect(before - (await place.balanceOf(depositor.address)), name).to.equal(100n * USD)
+        await press('Back')
+      }
+    } finally {
+      await page.unrouteAll({ behavior: 'ignoreErrors' })
+      endpoint.close()
+    }
   })
 
   it('is over once another one took its place in the wallet, and cannot be sent twice before', async () => {

@@ -13,7 +13,12 @@ export async function openAssistant(args: readonly string[], env: Readonly<Recor
   const transport = new StdioClientTransport({
     command: process.execPath,
     args: ['--disable-warning=ExperimentalWarning', main, 'mcp', ...args],
-    env: { PATH: process.env['PATH'] ?? '', NEXUS_EVENT_CACHE: 'off', ...env }, // the transport adds the real HOME
+    env: {
+      PATH: process.env['PATH'] ?? '',
+      NEXUS_EVENT_CACHE: 'off',
+      NEXUS_JOURNAL: process.env['NEXUS_JOURNAL'] ?? '',
+      ...env,
+    }, // the transport adds the real HOME
   })
   await client.connect(transport, { timeout: WITHIN_MS })
   return {

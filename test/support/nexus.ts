@@ -28,7 +28,10 @@ let asked = 0
 let last: Promise<unknown> = Promise.resolve()
 
 async function start(): Promise<ChildProcess> {
-  const child = fork(worker, { stdio: ['ignore', 'inherit', 'inherit', 'ipc'] })
+  const child = fork(worker, {
+    execArgv: [...process.execArgv, '--disable-warning=ExperimentalWarning'],
+    stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+  })
   await once(child, 'message')
   child.unref()
   child.channel?.unref()
@@ -62,7 +65,12 @@ export function nexus(
           if (answered === id) resolve(result)
           else reject(new Error(`answer ${answered} came where ${id} was expected`))
         })
-        child.send({ id, args: [...args], cwd, env } satisfies Asked)
+        child.send({
+          id,
+          args: [...args],
+          cwd,
+          env: { NEXUS_JOURNAL: process.env['NEXUS_JOURNAL'], ...env },
+        } satisfies Asked)
       })
     } finally {
       child.channel?.unref()

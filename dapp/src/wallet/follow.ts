@@ -1,9 +1,14 @@
+import { mayHaveArrived } from '@nexus/runtime/transactions/broadcast'
+import { findOutcome } from '@nexus/runtime/transactions/outcome'
 import { type Address, type Hex, isAddressEqual, keccak256, type TransactionReceipt } from 'viem'
 import type { Suite } from '../chain/open.ts'
+import { messageOf } from '../ui/message.ts'
 import { type Call, dataOf, send, type Wallet } from './send.ts'
 import type { Outcome, Sent, SentCall } from './sent.ts'
 
 export const POLL_MS = 2_000
+/** A minute. */
+const MAX_POLLS_WITHOUT_HASH = 30
 
 /** The data by which a call is found later. @param seen a block that it builds on; the endpoint can be behind that */
 export async function traceOf(suite: Suite, from: Address, call: Call, seen = 0): Promise<SentCall> {
@@ -32,17 +37,21 @@ async function ownPart(receipt: TransactionReceipt, { call, result, hash }: Sent
 /** Sends a call that does no harm twice, such as a vote, and waits for it under whatever hash. @returns whether it succeeded */
 export async function sendAndFollow(suite: Suite, wallet: Wallet, from: Address, call: Call): Promise<boolean> {
   const trace = await traceOf(suite, from, call)
-  let sent: Sent = { call: trace, hash: await send(wallet, from, call), isLast: true }
-  for (;;) {
+  let failure: unknown
+  const hash = await send(wallet, from, call).catch(error => {
+    if (!mayHaveArrived(messageOf(error))) throw error
+    failure = error
+    return null
+  })
+  let sent: Sent = { call: trace, hash, isLast: true }
+  for (let polls = 0; ; polls++) {
+    if (!hash && polls === MAX_POLLS_WITHOUT_HASH) throw failure
     const outcome = await outcomeOf(suite, sent, wallet).catch(() => null)
     if (outcome && outcome.kind !== 'waiting') return outcome.kind === 'mined' && outcome.receipt.status === 'success'
     sent = outcome?.sent ?? sent
     await new Promise(resolve => setTimeout(resolve, POLL_MS))
   }
 }
-
-/** An account that sends more than this at once is a machine. */
-const MOST_READ = 20
 
 /** The state of a transaction so far, under whatever hash. */
 export async function outcomeOf(suite: Suite, sent: Sent, wallet?: Wallet): Promise<Outcome> {
@@ -62,36 +71,11 @@ export async function outcomeOf(suite: Suite, sent: Sent, wallet?: Wallet): Prom
   }
   const call = pending ? { ...sent.call, nonce: pending.nonce } : sent.call
 
-  const newest = Number(await client.getBlockNumber())
-  const others = await transactionsOf(suite, call, newest).catch(() => null) // some nodes forget old states
-  if (!others) return { kind: 'waiting', sent: { ...sent, call }, isKnown }
-  for (const { hash, isSame, nonce } of others) {
-    const same = isSame && (await receiptOf(hash))
-    if (same) return { kind: 'mined', receipt: same }
-    if (nonce === call.nonce && !isSame) return { kind: 'replaced' }
+  const outcome = await findOutcome(client, call).catch(() => null) // some nodes forget old states
+  if (outcome && outcome.kind !== 'waiting') return outcome
+  return {
+    kind: 'waiting',
+    isKnown: isKnown || outcome?.isInBlock === true,
+    sent: { ...sent, call: { ...call, notUntil: outcome?.notUntil ?? call.notUntil } },
   }
-  return { kind: 'waiting', isKnown, sent: { ...sent, call: { ...call, notUntil: Math.max(newest, call.notUntil) } } }
-}
-
-/** The transactions of the account since a call was sent. Their numbers lead to their blocks, so that few blocks are read. */
-async function transactionsOf({ client }: Suite, call: SentCall, newest: number) {
-  const { from, to, dataHash, notUntil } = call
-  if (newest <= notUntil) return []
-  const countAt = (block: number) => client.getTransactionCount({ address: from, blockNumber: BigInt(block) })
-  const [first, end] = await Promise.all([countAt(notUntil), countAt(newest)])
-  const found = []
-  for (let nonce = first; nonce < end && nonce < first + MOST_READ; nonce++) {
-    let [before, block] = [notUntil, newest]
-    while (block - before > 1) {
-      const middle = Math.floor((before + block) / 2)
-      if ((await countAt(middle)) > nonce) block = middle
-      else before = middle
-    }
-    const { transactions } = await client.getBlock({ blockNumber: BigInt(block), includeTransactions: true })
-    const one = transactions.find(tx => isAddressEqual(tx.from, from) && tx.nonce === nonce)
-    if (!one) continue
-    const isSame = one.to !== null && isAddressEqual(one.to, to) && keccak256(one.input) === dataHash
-    found.push({ hash: one.hash, nonce, isSame })
-  }
-  return found
 }

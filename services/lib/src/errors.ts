@@ -18,6 +18,7 @@ export type ChainErrorCode =
 /** The codes of any action that sends transactions. */
 export type SendErrorCode =
   | ChainErrorCode
+  | 'bad-journal'
   | 'no-account'
   | 'no-ether'
   | 'rejected'

@@ -1,5 +1,7 @@
+import { isApproval } from '@nexus/cover/onchain/approval'
+import { type Operation, operationId, runOperation } from '@nexus/cover/onchain/operation'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import { type Sender, type SentCall, sendCalls } from '@nexus/cover/onchain/send-calls'
+import { type Sender, type SentCall, sendPlan } from '@nexus/cover/onchain/send-calls'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
 import { inputError } from '@nexus/kit/errors'
 import type { Account, Address, Client } from 'viem'
@@ -11,6 +13,8 @@ import { requireClientAndManifest } from './usage.ts'
 export interface WriteParameters extends NetworkParameters {
   /** The account that sends. By default, the client's. */
   account?: Account | Address
+  /** How long to wait for each transaction before the action throws `unknown`. Default: 180,000. */
+  receiptTimeoutMs?: number | undefined
 }
 
 /** The result of a `prepare…` action: the calls in their order. Each action adds its facts. */
@@ -38,7 +42,7 @@ async function describeRevert(errorName: string, args: readonly string[]): Promi
 }
 
 /**
- * Sends the calls that a `prepare…` action returned, and waits until each is mined.
+ * Sends the calls that a `prepare…` action returned, and waits until each is mined. After `unknown`, the same calls resume.
  * @throws NexusError with a `SendErrorCode`
  * @example
  * const { calls } = await prepareDeposit(client, { manifest, poolId, assets: 1_000_000_000n })
@@ -46,5 +50,43 @@ async function describeRevert(errorName: string, args: readonly string[]): Promi
  * const transactions = await sendPrepared(client, { manifest, calls })
  */
 export async function sendPrepared(client: Client, parameters: WriteParameters & Prepared): Promise<SentCall[]> {
-  return sendCalls(await connectSender(client, parameters), parameters.calls)
+  const sender = await connectSender(client, parameters)
+  const { calls } = parameters
+  // Calls that are prepared again lack the approval that was mined.
+  const intent = calls
+    .filter(call => !isApproval(call))
+    .map(({ address, functionName, args }) => [address, functionName, args])
+  const id = operationId(parameters.manifest, sender.account.address, intent)
+  return runOperation(id, readOptions(parameters), async sending => {
+    await sending.resume(sender)
+    return sendPlan({ ...sender, sending }, calls)
+  })
+}
+
+/** Prepares an action and sends its calls. If the same action was interrupted, it finishes that one, and returns its facts. */
+export async function sendAction<P extends Prepared>(
+  client: Client,
+  parameters: WriteParameters,
+  name: string,
+  prepare: () => Promise<P>,
+): Promise<Omit<P, 'calls'> & { transactions: SentCall[] }> {
+  const { manifest, account = client?.account, receiptTimeoutMs: _, ...intent } = parameters ?? {}
+  const address = account && parseAccount(account).address
+  // Without these, `prepare` says what is wrong with the call.
+  const id = manifest && typeof address === 'string' ? operationId(manifest, address, [name, intent]) : name
+  return runOperation(id, readOptions(parameters), async (sending: Operation<P>) => {
+    const isInterrupted = sending.journal.entries.length > 0
+    const stored = isInterrupted ? await sending.resume(await connectSender(client, parameters)) : undefined
+    const prepared = stored ?? (await prepare())
+    const sender = await connectSender(client, parameters)
+    await sending.storePlan(prepared)
+    const { calls, ...facts } = prepared
+    return { ...facts, transactions: await sendPlan({ ...sender, sending }, calls) }
+  })
+}
+
+function readOptions(parameters: WriteParameters | undefined) {
+  const timeoutMs = parameters?.receiptTimeoutMs
+  if (timeoutMs === undefined || (typeof timeoutMs === 'number' && timeoutMs > 0)) return { timeoutMs }
+  throw inputError('usage', `invalid receiptTimeoutMs ${timeoutMs}: expected milliseconds, such as 600_000`)
 }

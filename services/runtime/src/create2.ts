@@ -14,6 +14,7 @@ import {
   getAddress,
   getContractAddress,
   type Hex,
+  keccak256,
   type PublicClient,
   type Transport,
   type WalletClient,
@@ -22,13 +23,16 @@ import {
 import { headOf } from './chain.ts'
 import { bumpFees, readFeeData, withMargin } from './fees.ts'
 import { awaitReceipt } from './receipt.ts'
+import { broadcast } from './transactions/broadcast.ts'
+import { awaitBlock } from './transactions/follow.ts'
+import { type SendDeps, sendTransaction } from './transactions/send.ts'
 
-export interface Wiring {
+export interface Wiring extends Pick<SendDeps, 'journal' | 'timeoutMs'> {
   client: PublicClient
   /** Pays for what is deployed; gets no right by it. */
   wallet: WalletClient<Transport, Chain | undefined, Account>
   /** Told what a slow chain is waited for. */
-  say?: (line: string) => void
+  say?: ((line: string) => void) | undefined
   /** Pays no more than this for the transaction that funds Safe's factory; left out, what the node suggests. */
   maxGweiPerGas?: number
 }
@@ -63,7 +67,7 @@ export const isDeployed = async ({ client }: Pick<Wiring, 'client'>, address: Ad
 
 /**
  * Sends one transaction and waits until it is mined.
- * @throws NexusError `would-revert` with its reason, before anything is sent; `reverted`; `chain-unavailable`
+ * @throws NexusError `would-revert` with its reason, before anything is sent; `reverted`; `unknown`; `chain-unavailable`
  */
 export async function mined(wiring: Wiring, what: string, tx: { to: Address; data: Hex; value?: bigint }) {
   const { client, wallet } = wiring
@@ -75,8 +79,8 @@ export async function mined(wiring: Wiring, what: string, tx: { to: Address; dat
   })
   const { gasLimit } = await client.getBlock()
   const gas = withMargin(estimated, gasLimit)
-  const hash = await wallet.sendTransaction({ chain: wallet.chain ?? null, ...tx, gas })
-  const receipt = await awaitReceipt(wiring, what, hash)
+  const receipt = await sendTransaction(wiring, what, { ...tx, gas })
+  const hash = receipt.transactionHash
   if (receipt.status !== 'success')
     throw inputError('reverted', `${what}: ${hash} was mined and reverted`, { tx: hash })
   return receipt
@@ -110,7 +114,7 @@ async function feesWithin({ client, maxGweiPerGas }: Wiring) {
  */
 export async function ensureSingletonFactory(wiring: Wiring): Promise<void> {
   if (await isDeployed(wiring, SINGLETON_FACTORY)) return
-  const { client, wallet } = wiring
+  const { client } = wiring
   const chainId = await client.getChainId()
   const { getSingletonFactoryInfo } = await import('@safe-global/safe-singleton-factory')
   const info = getSingletonFactoryInfo(chainId)
@@ -123,11 +127,16 @@ export async function ensureSingletonFactory(wiring: Wiring): Promise<void> {
   const missing = BigInt(info.gasPrice) * BigInt(info.gasLimit) - (await client.getBalance({ address: signer }))
   if (missing > 0n) {
     const fees = await feesWithin(wiring)
-    const hash = await wallet.sendTransaction({ chain: wallet.chain ?? null, to: signer, value: missing, ...fees })
-    await awaitReceipt(wiring, 'pay for the Safe Singleton Factory', hash)
+    await sendTransaction(wiring, 'pay for the Safe Singleton Factory', { to: signer, value: missing, ...fees })
   }
-  const hash = await client.sendRawTransaction({ serializedTransaction: info.transaction as Hex })
-  await awaitReceipt(wiring, 'create the Safe Singleton Factory', hash)
+  const raw = info.transaction as Hex
+  const delivery = await broadcast(client, raw)
+  if (delivery.kind === 'refused') throw delivery.error
+  // Its signer sends nothing else, so the chain itself says whether it has arrived.
+  if (delivery.kind === 'accepted') {
+    const { blockNumber } = await awaitReceipt(wiring, 'create the Safe Singleton Factory', keccak256(raw))
+    await awaitBlock(wiring, blockNumber)
+  }
   if (!(await isDeployed(wiring, SINGLETON_FACTORY)))
     throw tryAgainError('no-singleton-factory', `the Safe Singleton Factory did not appear at ${SINGLETON_FACTORY}`)
 }

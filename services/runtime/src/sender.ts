@@ -14,6 +14,7 @@ import { SET_ASIDE, type SenderDeps, type SenderStep } from './sender-types.ts'
 import { createSettling } from './settling.ts'
 import { createSigning } from './signing.ts'
 import { watchStuckTransactions } from './stuck-transactions.ts'
+import { broadcast } from './transactions/broadcast.ts'
 
 export type { SenderDeps, SenderStep }
 
@@ -64,16 +65,17 @@ export function createSender(deps: SenderDeps): Sender {
     const { hash, key, nonce } = attempt
     offeredAtMs.set(hash, clock.nowMs())
     if (!offeredAtBlock.has(hash)) offeredAtBlock.set(hash, head.number)
-    try {
-      await client.sendRawTransaction({ serializedTransaction: attempt.raw })
+    const delivery = await broadcast(client, attempt.raw)
+    if (delivery.kind === 'accepted') {
       calls.markSent(hash, clock.nowMs())
       log.info({ call: key, txHash: hash, nonce }, 'transaction sent')
-    } catch (error) {
+    } else {
+      const { error } = delivery
       const never = finalRefusal(error)
       if (never !== undefined) setAside(key, never)
       else {
         if (isTooCheap(error)) tooCheap.add(hash)
-        if (!mayPass(error)) refused.set(hash, wordsOf(error))
+        if (delivery.kind === 'refused' && !mayPass(error)) refused.set(hash, wordsOf(error))
         await makeWay(attempt, explainFailure(error))
         log.warn({ call: key, txHash: hash, ...errorFields(error) }, 'transaction not taken, will offer again')
       }

@@ -1,8 +1,13 @@
-import type { Hex } from 'viem'
 import { clearAlarm } from './alarms.ts'
 import type { Attempt } from './calls.ts'
 import { type Head, readChain } from './chain.ts'
+import { systemClock } from './clock.ts'
+import { isRefusal } from './failures.ts'
 import { SET_ASIDE, type SenderDeps } from './sender-types.ts'
+import { findByNonce, readReceipt } from './transactions/outcome.ts'
+
+/** No replica takes this long to get a receipt. */
+const MAX_RECEIPT_LAG_MS = 120_000
 
 /** Learns what happened to transactions that were sent: mined, gone with their block, or replaced by somebody else's. */
 export function createSettling({
@@ -11,27 +16,34 @@ export function createSettling({
   calls,
   log,
   onStep,
-}: Pick<SenderDeps, 'chain' | 'account' | 'calls' | 'log' | 'onStep'>) {
+  clock = systemClock,
+}: Pick<SenderDeps, 'chain' | 'account' | 'calls' | 'log' | 'onStep'> & Partial<Pick<SenderDeps, 'clock'>>) {
   const { client } = chain
   const { confirmations } = chain.config
 
   const transactionCount = (blockNumber: bigint) =>
     readChain(() => client.getTransactionCount({ address: account.address, blockNumber }))
 
-  const receiptOf = async (hash: Hex) => {
+  const untracedSinceMs = new Map<number, number>()
+
+  /** Whether a used nonce went to none of these transactions. The block must show that, unless the node has forgotten its state. */
+  async function wentElsewhere(nonce: number, attempts: readonly Attempt[], head: Head): Promise<boolean> {
     try {
-      return await readChain(() => client.getTransactionReceipt({ hash }))
+      const { transaction } = await findByNonce(client, account.address, nonce, Number(head.number))
+      untracedSinceMs.delete(nonce)
+      return attempts.every(({ hash }) => hash !== transaction?.hash)
     } catch (error) {
-      const cause = (error as Error).cause
-      if (cause instanceof Error && cause.name === 'TransactionReceiptNotFoundError') return undefined
-      throw error
+      if (!isRefusal(error)) throw error
+      const sinceMs = untracedSinceMs.get(nonce) ?? clock.nowMs()
+      untracedSinceMs.set(nonce, sinceMs)
+      return clock.nowMs() - sinceMs >= MAX_RECEIPT_LAG_MS
     }
   }
 
   /** Whether any of these transactions is in a block now; their calls learn it. */
   async function settleAttempts(attempts: readonly Attempt[], head: Head): Promise<boolean> {
     for (const { hash, key, nonce } of attempts) {
-      const receipt = await receiptOf(hash)
+      const receipt = await readChain(() => readReceipt(client, hash))
       if (!receipt) continue
       const before = calls.get(key)
       const mined = {
@@ -79,7 +91,7 @@ export function createSettling({
           log.warn({ call: key, nonce, blockHash: call.blockHash }, 'the block with this transaction is gone')
         }
       }
-      if (nonce >= usedForGood) continue
+      if (nonce >= usedForGood || !(await readChain(() => wentElsewhere(nonce, group, head)))) continue
       log.warn({ nonce, calls: group.map(attempt => attempt.key) }, 'nonce went to a transaction that is not ours')
       for (const attempt of group) if (isSentWith(attempt)) calls.requeue(attempt.key)
       calls.settleNonce(nonce)

@@ -169,7 +169,7 @@ describe('seven relayers (long)', () => {
     const [forger, late, ...others] = cluster.nodes
     if (!forger || !late) throw new Error('a committee has members')
     await Promise.all([forger.kill9(), late.kill9(), start(others)])
-    const pack = await nextPack([2, 7])
+    const pack = await nextPack([3, 7])
     await deliverToAll(pack, others)
     await anchored(pack)
     const refusesLie = ({ url }: Node) =>

@@ -1,11 +1,12 @@
 import { amountText } from '@nexus/cover/onchain/asset'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import { addEpisode, readEpisodes } from '@nexus/governance/agents/episodes'
+import { readEpisodes } from '@nexus/governance/agents/episodes'
 import type { SignedMandate } from '@nexus/governance/agents/mandate'
 import { readPremiumAndAllowance } from '@nexus/governance/agents/read-purse'
 import { answerRight, type Purchase, yesCalls } from '@nexus/governance/agents/rights'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
+import { followedBy } from '../shared/follow-up.ts'
 import { rows } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { type Deps, type Plan, simulate } from '../shared/write.ts'
@@ -30,13 +31,15 @@ export async function planAnswer(deps: Deps, file: string, id: string, isYes: bo
     throw inputError('already-answered', `draft ${id} was ${word} already`, { tx: earlier.tx })
   }
   const plan = await planAnswerCall(deps, mandate, draft.hash, purchase, isYes)
-  const after: Plan['after'] = async ([sent]) => {
-    const about = { agent, cover, holder, coverAssets, answers: draft.hash }
-    const kind = isYes ? 'agreed' : 'refused'
-    const at = new Date().toISOString()
-    await addEpisode(episodesOf(file), { at, kind, ...about, ...(sent ? { tx: sent.tx } : {}) })
-  }
-  return { ...plan, after }
+  const episode = {
+    kind: isYes ? 'agreed' : 'refused',
+    agent,
+    cover,
+    holder,
+    coverAssets,
+    answers: draft.hash,
+  } as const
+  return { ...plan, ...followedBy({ file: episodesOf(file), episode }) }
 }
 
 async function planAnswerCall(

@@ -10,6 +10,7 @@ import { describeSellerBond, sellerBondText } from '@nexus/governance/grievance/
 import { sha256Hex } from '@nexus/kit/canonical'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import type { Hex } from 'viem'
+import { followedBy } from '../shared/follow-up.ts'
 import { rows } from '../shared/output.ts'
 import { parseAddress } from '../shared/suite.ts'
 import { type Deps, type Plan, type PlannedCall, simulate } from '../shared/write.ts'
@@ -96,9 +97,7 @@ export async function planPurchase(
       if ((await addEpisode(log, asked)) !== hash)
         throw inputError('another-episode', 'this agent did something else at the same time: try again')
     },
-    after: async ([sent]) => {
-      await addEpisode(log, { at: now(), kind: 'bought', ...request, answers: hash, ...(sent ? { tx: sent.tx } : {}) })
-    },
+    ...followedBy({ file: log, episode: { kind: 'bought', ...request, answers: hash } }),
   }
 }
 

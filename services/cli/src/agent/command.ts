@@ -61,6 +61,7 @@ const commands = {
       seen: optionalList('files', 'Files that it looked at. The log has their hashes'),
     },
     ...purseSettings,
+    remarks: ['reason', 'model', 'seen'],
     plan: (input, deps) => planBuy(deps, input.mandate, input),
   }),
   agree: transaction({

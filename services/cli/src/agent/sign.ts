@@ -1,6 +1,6 @@
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
-import { createWallet } from '@nexus/cover/onchain/send-calls'
+import { createWiring } from '@nexus/cover/onchain/send-calls'
 import { beginCalls, unspentCalls } from '@nexus/governance/agents/begin'
 import { ensureFramework } from '@nexus/governance/agents/framework'
 import {
@@ -14,9 +14,10 @@ import {
 import { ensurePurse, purseOf } from '@nexus/governance/agents/purse'
 import { readMandateNonce, readSpentTotal } from '@nexus/governance/agents/read-purse'
 import { inputError } from '@nexus/kit/errors'
-import { erc20Abi, isAddressEqual, type PublicClient } from 'viem'
+import { erc20Abi, isAddressEqual } from 'viem'
 import type { PrivateKeyAccount } from 'viem/accounts'
-import { readJson, writeJson } from '../shared/files.ts'
+import { readJson } from '../shared/files.ts'
+import { followedBy } from '../shared/follow-up.ts'
 import { type Row, rows } from '../shared/output.ts'
 import type { Deps, Plan, PlannedCall } from '../shared/write.ts'
 import { entryRows } from './question.ts'
@@ -24,19 +25,17 @@ import { assetIn, insuredBy, ownerCall, totalOf } from './shared.ts'
 
 /** Once the owner agrees, it deploys what the purse needs, and writes the signatures into the file. */
 export async function planSign(deps: Deps, file: string, fund: string | undefined): Promise<Plan> {
-  const { network, account } = deps
+  const { account } = deps
   const document = (await readJson(file)) as object
   const mandate = parseMandate(document)
   const { signed, ...plan } = await planSignature(deps, mandate, fund)
   const before = async () => {
-    const client = network.client as PublicClient // it reads and waits, whatever its transport is
-    const wiring = { client, wallet: createWallet(network.client, account) }
+    const wiring = createWiring(deps)
     await ensureFramework(wiring)
     await ensurePurse(wiring, account.address, mandate.agent.account)
   }
   // Signatures of a mandate that failed to begin would come into force when the agent is stopped, so the agent must not get them.
-  const after = () => writeJson(file, { ...document, signed })
-  return { ...plan, before, after }
+  return { ...plan, before, ...followedBy({ file, document: { ...document, signed } }) }
 }
 
 /** The agent may be able to write to the file that its owner signs again. */

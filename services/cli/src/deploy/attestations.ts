@@ -1,5 +1,5 @@
 import { writeManifest } from '@nexus/chain/manifest'
-import { createWallet } from '@nexus/cover/onchain/send-calls'
+import { createWiring } from '@nexus/cover/onchain/send-calls'
 import { chooseAttestations, ensureAttestations } from '@nexus/deploy/network/attestations'
 import { readAttestationService, residentSchemaId } from '@nexus/funding/chain/eas'
 import { requireFunding } from '@nexus/funding/chain/network'
@@ -20,7 +20,7 @@ interface AttestationsOptions extends WriteOptions {
 export const deployAttestations = (options: AttestationsOptions): Promise<void> =>
   transact(options, deps => planAttestations(deps, options), { sender: 'anyone', revertIsInputError: true })
 
-async function planAttestations({ network, account }: Deps, options: AttestationsOptions): Promise<Plan> {
+async function planAttestations({ network, account, sending }: Deps, options: AttestationsOptions): Promise<Plan> {
   const { manifest } = network
   const client = network.client as PublicClient
   const funding = requireFunding(manifest)
@@ -41,7 +41,7 @@ async function planAttestations({ network, account }: Deps, options: Attestation
       ['writes', options.manifest],
     ]),
     async execute() {
-      const wiring = { client, wallet: createWallet(network.client, account) }
+      const wiring = createWiring({ network, account, sending })
       if (plan.contracts.length > 0) await ensureSingletonFactory(wiring)
       await ensureAttestations(wiring, plan)
       writeManifest(options.manifest, { ...manifest, funding: { ...funding, attestations: address } })

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises'
 import { writeManifest } from '@nexus/chain/manifest'
-import { createWallet } from '@nexus/cover/onchain/send-calls'
+import { createWiring } from '@nexus/cover/onchain/send-calls'
 import { hearingsCalls } from '@nexus/governance/choose-hearings'
 import { governanceOf } from '@nexus/governance/contracts'
 import { grievanceAt } from '@nexus/governance/grievance/contracts'
@@ -21,7 +21,7 @@ export const deployHearings = (file: string, options: WriteOptions & { manifest:
     revertIsInputError: true,
   })
 
-async function planHearings({ network, account }: Deps, file: string, manifestFile: string): Promise<Plan> {
+async function planHearings({ network, account, sending }: Deps, file: string, manifestFile: string): Promise<Plan> {
   const { manifest } = network
   const client = network.client as PublicClient
   if (await reading(() => hearingsOf(network)))
@@ -39,7 +39,7 @@ async function planHearings({ network, account }: Deps, file: string, manifestFi
       ['decision', `${calls.length} calls, saved in ${file}`],
     ]),
     async execute() {
-      const wiring = { client, wallet: createWallet(network.client, account) }
+      const wiring = createWiring({ network, account, sending })
       await ensureDeployed(wiring, 'EvidenceHearings', artifact, args)
       const written = calls.map(({ to, data }) => ({ to, data }))
       await writeFile(file, `${JSON.stringify(written, null, 2)}\n`)

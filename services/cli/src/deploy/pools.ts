@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { type Manifest, readManifest, writeManifest } from '@nexus/chain/manifest'
-import { createWallet } from '@nexus/cover/onchain/send-calls'
+import { createWiring } from '@nexus/cover/onchain/send-calls'
 import { planAddedPools } from '@nexus/governance/add-pools'
 import { governanceOf } from '@nexus/governance/contracts'
 import { inputError } from '@nexus/kit/errors'
@@ -27,7 +27,7 @@ export const deployPools = (files: Files, options: WriteOptions & { manifest: st
     revertIsInputError: true,
   })
 
-async function planPools({ network, account }: Deps, files: Files, manifestFile: string): Promise<Plan> {
+async function planPools({ network, account, sending }: Deps, files: Files, manifestFile: string): Promise<Plan> {
   const { file, newManifest } = files
   if (new Set([file, newManifest, manifestFile].map(one => path.resolve(one))).size < 3)
     throw inputError('usage', `name two new files: ${manifestFile} is still needed for the earlier pools`)
@@ -44,7 +44,7 @@ async function planPools({ network, account }: Deps, files: Files, manifestFile:
       ['their manifest', newManifest],
     ]),
     async execute() {
-      const wiring = { client, wallet: createWallet(network.client, account) }
+      const wiring = createWiring({ network, account, sending })
       await ensureSingletonFactory(wiring)
       for (const { name, args } of contracts) await ensureDeployed(wiring, name, ownArtifact(name), args)
       const written = calls.map(({ to, data }) => ({ to, data }))

@@ -1,6 +1,6 @@
 import { evidenceGatewayAbi } from '@nexus/chain/abi/EvidenceGateway'
 import { locateNetworkGateway, planDelivery } from '@nexus/cover/onchain/gateway'
-import { createWallet, simulateCall } from '@nexus/cover/onchain/send-calls'
+import { createWiring, simulateCall } from '@nexus/cover/onchain/send-calls'
 import { inputError } from '@nexus/kit/errors'
 import { parseRecipient } from '@nexus/lib/account'
 import { ensureSingletonFactory, isDeployed, mined, SINGLETON_FACTORY } from '@nexus/runtime/create2'
@@ -13,7 +13,7 @@ export const gateway = transaction({
   description:
     'Deploy the gateway that delivers final evidence to contracts as ERC-7786 messages, or show its address. Anyone can do this.',
   example: '',
-  async plan(_, { network, account }) {
+  async plan(_, { network, account, sending }) {
     const { address, data } = locateNetworkGateway(network.manifest)
     const exists = await reading(() => isDeployed(network, address))
     return {
@@ -23,7 +23,7 @@ export const gateway = transaction({
       json: { address },
       async execute() {
         if (!exists) {
-          const wiring = { client: network.client, wallet: createWallet(network.client, account) }
+          const wiring = createWiring({ network, account, sending })
           await ensureSingletonFactory(wiring)
           await mined(wiring, 'deploy the evidence gateway', { to: SINGLETON_FACTORY, data })
         }

@@ -58,7 +58,7 @@ async function planFeedContract(input: OpenInput, deps: Deps): Promise<Plan> {
       { maxAgeSeconds, challengeSeconds },
     )
 
-  const { account } = deps
+  const { account, sending } = deps
   const provisional = input.provisional === true
   const deployment: Deployment = {
     contract: 'IndexRounds',
@@ -85,7 +85,7 @@ async function planFeedContract(input: OpenInput, deps: Deps): Promise<Plan> {
     effects: { feedId, name, decimals: spec.decimals, maxAgeSeconds, minEql, acceptsProvisional: provisional },
     json: { address: null, keeper: null },
     async execute() {
-      const address = await deployContract(network, account, deployment)
+      const address = await deployContract(network, account, deployment, sending)
       return {
         json: { address, keeper: { chain: { indexRounds: [address] } } },
         text: [

@@ -91,11 +91,16 @@ export const gate = transaction({
       ]),
       json: { gate: null, transactions: undefined }, // the deployment is no call, so a list of calls would mislead
       async execute() {
-        const address = await deployContract(network, deps.account, {
-          contract: 'AttestationGate',
-          abi: attestationGateAbi,
-          args: [attestations, schema, attester, threshold, zeroAddress, zeroHash, 0],
-        })
+        const address = await deployContract(
+          network,
+          deps.account,
+          {
+            contract: 'AttestationGate',
+            abi: attestationGateAbi,
+            args: [attestations, schema, attester, threshold, zeroAddress, zeroHash, 0],
+          },
+          deps.sending,
+        )
         if (input.save) {
           const contracts = { ...manifest.contracts, AttestationGate: address }
           writeManifest(input.manifest ?? lastRun.manifest, { ...manifest, contracts })

@@ -2,6 +2,7 @@
  * Defines a command as one object. `action` is the general form; `query` (query.ts) reads a chain, and `transaction` (transaction.ts)
  * writes to it.
  */
+import { AsyncLocalStorage } from 'node:async_hooks'
 import { Argument, Command, Option, type OptionValues } from 'commander'
 import { withExample } from './example.ts'
 import type { Field, Fields, Input } from './fields.ts'
@@ -28,6 +29,9 @@ export interface Spec<A extends Fields, O extends Fields> {
 
 export const LEGACY_HEADING = 'For earlier contracts:'
 
+/** The command that is running, as the user gave it. */
+export const invocation = new AsyncLocalStorage<{ path: readonly string[]; input: Record<string, unknown> }>()
+
 const hiddenCommands = new WeakSet<Command>()
 
 export function action<A extends Fields = NoFields, O extends Fields = NoFields>(
@@ -48,7 +52,8 @@ export function action<A extends Fields = NoFields, O extends Fields = NoFields>
         ...Object.entries(args).map(([key, field], n) => [key, parse(field, command.processedArgs[n], key)]),
         ...Object.entries(options).map(([key, field]) => [key, parse(field, given[key], flagName(key))]),
       ]
-      await spec.run(Object.fromEntries(entries.filter(([, value]) => value !== undefined)), command)
+      const input = Object.fromEntries(entries.filter(([, value]) => value !== undefined))
+      await invocation.run({ path, input }, () => spec.run(input, command))
     })
   }
 }

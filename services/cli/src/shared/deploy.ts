@@ -1,7 +1,7 @@
-import { createWallet } from '@nexus/cover/onchain/send-calls'
+import { createWiring, type SendingContext, takeDone } from '@nexus/cover/onchain/send-calls'
 import { revertDataOf } from '@nexus/runtime/chain'
 import { ownArtifact } from '@nexus/runtime/create2'
-import { awaitReceipt } from '@nexus/runtime/receipt'
+import { sendTransaction } from '@nexus/runtime/transactions/send'
 import { type Abi, type Account, type Address, ContractFunctionRevertedError, encodeDeployData, getAddress } from 'viem'
 import type { Network } from './network.ts'
 
@@ -25,12 +25,18 @@ export async function tryDeployment({ client }: Network, account: Address, deplo
 }
 
 /** Sends it and waits until it is mined. @returns its address, as manifests have it */
-export async function deployContract({ client }: Network, account: Account, deployment: Deployment): Promise<Address> {
+export async function deployContract(
+  network: Network,
+  account: Account,
+  deployment: Deployment,
+  sending?: SendingContext,
+): Promise<Address> {
   const { abi, args, contract } = deployment
-  const wallet = createWallet(client, account)
-  const hash = await wallet.deployContract({ abi, bytecode: ownArtifact(contract).bytecode, args })
-  const say = (line: string) => process.stderr.write(`${line}\n`)
-  const { contractAddress } = await awaitReceipt({ client, say }, `deploy ${contract}`, hash)
-  if (!contractAddress) throw new Error(`${hash} made no contract`)
+  const sender = { network, account, sending }
+  const request = { data: encodeDeployData({ abi, bytecode: ownArtifact(contract).bytecode, args }) }
+  const { contractAddress, status, transactionHash } =
+    (await takeDone(sender, request)) ??
+    (await sendTransaction(createWiring(sender), `deploy ${contract}`, request, 'step'))
+  if (!contractAddress || status !== 'success') throw new Error(`${transactionHash} made no contract`)
   return getAddress(contractAddress)
 }

@@ -86,7 +86,7 @@ export async function resolveNamedPlan(
   options: RoleOptions & SignerOptions & ConsentOptions,
   needsRole: boolean,
 ): Promise<{ plan?: Plan; deps: Deps }> {
-  const { network, abi } = opened
+  const { network, abi, sending } = opened
   const { title, only, before, after } = named
   const calls = named.calls.map((call, index) => toPlannedCall(network, call, index))
   const [first] = calls
@@ -102,7 +102,7 @@ export async function resolveNamedPlan(
       `no account holds the role ${gate?.role}, which ${first.functionName} requires: grant the role first`,
       { role: gate?.role },
     )
-  const deps = { network, abi, account: simulatesAsHolder && holder ? toAccount(holder) : opened.account }
+  const deps = { network, abi, sending, account: simulatesAsHolder && holder ? toAccount(holder) : opened.account }
   const isSimulated = !(options.asCalls && options.later)
   const returned = isSimulated ? await simulate(deps, first) : undefined
   const result = isSimulated ? named.result?.(returned) : undefined

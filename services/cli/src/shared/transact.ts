@@ -1,15 +1,19 @@
 /** The one way in which a command writes to a chain: plan, show, ask, send, print. */
 import type { Manifest } from '@nexus/chain/manifest'
+import { sendPlan } from '@nexus/cover/onchain/send-calls'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
+import { ExitCode, NexusError } from '@nexus/kit/errors'
 import { type Abi, type Account, toHex, zeroAddress } from 'viem'
 import { toAccount } from 'viem/accounts'
+import { invocation } from './define.ts'
 import { type NamedPlan, type RoleOptions, resolveNamedPlan } from './named-calls.ts'
 import { type NetworkOptions, openNetwork, reading } from './network.ts'
 import { networkOptions } from './network-options.ts'
+import { type CommandOperation, withOperation } from './operation.ts'
 import { emit } from './output.ts'
 import { asVerdict } from './refusal.ts'
 import { namesKey, noKeyError, type SignerOptions, signerOf, signerOptions } from './signer.ts'
-import { type ConsentOptions, consent, consentOptions, type Deps, type Plan, type SentCall, send } from './write.ts'
+import { type ConsentOptions, consent, consentOptions, type Deps, type Plan, type SentCall } from './write.ts'
 
 export type WriteOptions = NetworkOptions & SignerOptions & ConsentOptions
 export type TransactOptions = WriteOptions & RoleOptions
@@ -30,6 +34,8 @@ export interface TransactSettings {
   abi?: Abi
   /** Reports a revert as `would-revert` (exit 2), as some released commands do. By default it is `refused` (exit 3). */
   revertIsInputError?: true
+  /** Options that may differ when the command is repeated to resume it. */
+  remarks?: readonly string[]
   /** Opens the account that signs, if it is not the one of `--keystore` or `--key-env`. */
   signer?: (options: SignerOptions) => Promise<Account>
 }
@@ -39,16 +45,40 @@ export function transact(
   makePlan: (deps: Deps) => Promise<Plan | NamedPlan>,
   settings: TransactSettings = {},
 ): Promise<void> {
-  const run = async () => {
-    const opened = await openDeps(options, settings)
+  async function planAndSend(opened: Deps, operation?: CommandOperation): Promise<Plan | undefined> {
     const made = await makePlan(opened)
     const { plan, deps } =
       'title' in made
         ? await resolveNamedPlan(opened, made, options, settings.sender === 'role')
         : { plan: made, deps: { ...opened } } // reads the account, and so fails without a key
-    if (plan) await confirmAndSend(options, deps, plan)
+    return plan && confirmAndSend(options, deps, plan, operation)
+  }
+  async function resumeOrSend(operation: CommandOperation): Promise<Plan | undefined> {
+    const { deps, interrupted } = operation
+    const question = ['Resume an interrupted run of this command, which sent:', ...interrupted].join('\n  ')
+    if (interrupted.length > 0 && !(await consent(options, question))) {
+      operation.postpone()
+      emit(options.json === true, { effects: {}, sent: false, transactions: [] }, () => sentText(false, []))
+      return undefined
+    }
+    const plan = await operation.resume()
+    return plan ? confirmAndSend(options, deps, plan, operation) : planAndSend(deps, operation)
+  }
+  const run = async () => {
+    const opened = await openDeps(options, settings)
+    const maySend = (settings.signer || namesKey(options)) && !options.dryRun && !options.asCalls
+    const intent = maySend && readIntent(settings)
+    const sent = await (intent ? withOperation(opened, intent, resumeOrSend) : planAndSend(opened))
+    await sent?.verify?.()
   }
   return settings.revertIsInputError ? run() : asVerdict(run)
+}
+
+/** What the user asked for. A repetition may use another endpoint, or print in another form. */
+function readIntent({ remarks = [] }: TransactSettings): Record<string, unknown> | undefined {
+  const { path, input = {} } = invocation.getStore() ?? {}
+  const asked = Object.entries(input).filter(([name]) => !(name in writeOptions) && !remarks.includes(name))
+  return path && { ...Object.fromEntries(asked), command: `nexus ${path.join(' ')}` }
 }
 
 /** Without a key, a command fails only when it reads the account. So a dry run may need none, and wrong input is reported first. */
@@ -69,10 +99,26 @@ async function openDeps(options: TransactOptions, settings: TransactSettings): P
   }
 }
 
-async function confirmAndSend(options: ConsentOptions, deps: Deps, plan: Plan): Promise<void> {
-  const { document, text } = await runPlan(options, plan, calls => send(deps, calls))
+/** @returns the plan, if it was sent */
+async function confirmAndSend(options: ConsentOptions, deps: Deps, plan: Plan, operation?: CommandOperation) {
+  const { document, text } = await runPlan(options, plan, async calls => {
+    await operation?.storePlan(plan)
+    return sendPlan(deps, calls)
+  })
   emit(options.json === true, document, () => text)
-  if (document.sent) await plan.verify?.()
+  if (document.sent) return plan
+  if (plan.calls.length > 0 || plan.execute) operation?.postpone()
+  return undefined
+}
+
+/** The calls have succeeded, so an endpoint that cannot give the note does not fail the command. */
+async function runAfter({ after, followUp }: Plan, sent: readonly SentCall[]) {
+  try {
+    return await after?.(sent)
+  } catch (error) {
+    if (followUp || !(error instanceof NexusError) || error.exitCode !== ExitCode.tryAgain) throw error
+    return `All was sent, but the new state cannot be read: ${error.message}`
+  }
 }
 
 /** For work that `transact` cannot run: a deployment has no manifest yet, and one command may have several plans. The caller prints the result. */
@@ -80,13 +126,13 @@ export const confirmAndExecute = (options: ConsentOptions, plan: Omit<Plan, 'cal
   runPlan(options, { ...plan, calls: [] }, async () => [])
 
 async function runPlan(options: ConsentOptions, plan: Plan, sendAll: (calls: Plan['calls']) => Promise<SentCall[]>) {
-  const { calls, effects, text, before, execute, after } = plan
+  const { calls, effects, text, before, execute } = plan
   const hasWork = calls.length > 0 || execute !== undefined
   const go = hasWork && (await consent(options, text))
   if (go) await before?.()
   const sent = go ? await sendAll(calls) : []
   const executed = go && execute ? await reading(() => execute(sent)) : undefined
-  const note = go ? await after?.(sent) : undefined
+  const note = go ? await runAfter(plan, sent) : undefined
   const unsentText = plan.unsentText ?? (hasWork ? sentText(false, []) : text)
   return {
     document: { effects, sent: go, transactions: sent, ...plan.json, ...executed?.json },

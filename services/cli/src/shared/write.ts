@@ -1,6 +1,7 @@
 import { createInterface } from 'node:readline/promises'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
-import type { SentCall } from '@nexus/cover/onchain/send-calls'
+import type { SendingContext, SentCall } from '@nexus/cover/onchain/send-calls'
+import type { Episode } from '@nexus/governance/agents/episodes'
 import { inputError } from '@nexus/kit/errors'
 import type { Abi, Account } from 'viem'
 import { flag, jsonOption } from './fields.ts'
@@ -21,6 +22,9 @@ export const consentOptions = {
   ...jsonOption,
 }
 
+/** A file that must be written once the calls are mined. It is data, so that a resumed run can write it too. */
+export type FollowUp = { file: string; document: object } | { file: string; episode: Omit<Episode, 'at' | 'tx'> }
+
 /** The calls that will be sent, and their effects. */
 export interface Plan {
   calls: readonly PlannedCall[]
@@ -34,8 +38,9 @@ export interface Plan {
   before?: () => Promise<void>
   /** Work after the calls that is no fixed list, such as a deployment. Its `json` joins the command's document. */
   execute?: (sent: readonly SentCall[]) => Promise<{ json: Record<string, unknown>; text: string }>
-  /** The last step. It may return a note for people. */
+  /** The last step. It may return a note for people. A resumed run skips it, and applies `followUp`. */
   after?: (sent: readonly SentCall[]) => Promise<string> | Promise<void>
+  followUp?: FollowUp | undefined
   /** The output for people when nothing is sent. */
   unsentText?: string
   /** Runs after all was sent and printed. It throws if the command must fail. */
@@ -43,6 +48,7 @@ export interface Plan {
 }
 
 export interface Deps {
+  sending?: SendingContext | undefined
   network: Network
   account: Account
   /** The events and errors to decode. */

@@ -1,29 +1,46 @@
 /** Simulates and sends the calls of a user, for the SDK and the command line. It runs in Node and in a browser. */
 
-import { ExitCode, inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
+import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import { currencyName, formatNative } from '@nexus/runtime/chain-profiles'
-import { causeOf, explainFailure, isIndexing, revertDataOf } from '@nexus/runtime/failures'
+import { systemClock } from '@nexus/runtime/clock'
+import { explainFailure, revertDataOf } from '@nexus/runtime/failures'
 import { withGasMargin } from '@nexus/runtime/gas-margin'
+import { followEntry, MAX_LAG_MS } from '@nexus/runtime/transactions/follow'
+import type { Journal, JournalEntry } from '@nexus/runtime/transactions/journal'
+import { sendTransaction } from '@nexus/runtime/transactions/send'
 import {
   type Abi,
   type Account,
   type Address,
   type Chain,
-  ChainMismatchError,
   ContractFunctionRevertedError,
   createWalletClient,
+  encodeFunctionData,
   type Hash,
+  type Hex,
+  keccak256,
   type PublicClient,
   parseEventLogs,
   type TransactionReceipt,
   type Transport,
 } from 'viem'
-import { estimateContractGas } from 'viem/actions'
+import { estimateGas } from 'viem/actions'
 import { approvalSteps, isApproval } from './approval.ts'
 import type { PlannedCall } from './planned-call.ts'
 import { type Readable, reading } from './reading.ts'
 
+/** What an operation adds to the sending of its calls. */
+export interface SendingContext {
+  journal: Journal
+  /** The transactions that succeeded in an interrupted run, and that this run has not come to yet. */
+  done: JournalEntry[]
+  say?: ((line: string) => void) | undefined
+  /** How long to wait for each transaction. */
+  timeoutMs?: number | undefined
+}
+
 export interface Sender {
+  sending?: SendingContext | undefined
   network: Readable & { client: PublicClient<Transport, Chain> }
   account: Account
   /** The events and errors to decode. */
@@ -50,6 +67,20 @@ export function createWallet(client: PublicClient<Transport, Chain>, account: Ac
   return createWalletClient({ account, chain: client.chain, transport: withGasMargin(endpoint, MIN_MARGIN_GAS) })
 }
 
+const RECEIPT_WAIT_MS = 180_000
+
+/** The wallet and journal of a sender, for deployments: they wait as long as the chain makes blocks. */
+export function createWiring({ network, account, sending }: Omit<Sender, 'abi'>) {
+  const { journal, say, timeoutMs } = sending ?? {}
+  const client = network.client as PublicClient // it reads and waits, whatever its transport is
+  return { client, wallet: createWallet(network.client, account), journal, say, timeoutMs }
+}
+
+export const sendDeps = (sender: Omit<Sender, 'abi'>) => ({
+  ...createWiring(sender),
+  timeoutMs: sender.sending?.timeoutMs ?? RECEIPT_WAIT_MS,
+})
+
 /**
  * Runs a call without sending it. For an approval, it runs the first step.
  * @returns what the function would return
@@ -67,8 +98,47 @@ export async function simulateCall(sender: Sender, call: PlannedCall): Promise<u
 export async function sendCalls(sender: Sender, calls: readonly PlannedCall[]): Promise<SentCall[]> {
   const sent: SentCall[] = []
   for (const call of calls)
-    for (const step of await splitApproval(sender, call)) sent.push(await sendStep(sender, step))
+    for (const step of await splitApproval(sender, call)) sent.push(await sendStep(sender, step, sent.at(-1)))
   return sent
+}
+
+/** Like `sendCalls`, for the plan of an operation: a call that succeeded in an interrupted run is reported, and not sent again. */
+export async function sendPlan(sender: Sender, calls: readonly PlannedCall[]): Promise<SentCall[]> {
+  const sent: SentCall[] = []
+  for (const [n, call] of calls.entries()) {
+    const role = isApproval(call) ? 'approval' : 'step'
+    // An approval is done once the call after it has used it up.
+    const step = calls.find((other, at) => at >= n && !isApproval(other))
+    if (step && sender.sending?.done.length && findDone(sender, toRequest(step))) {
+      const receipt = await takeDone(sender, toRequest(call))
+      if (receipt) sent.push(await describeReceipt(sender, call, receipt))
+    } else
+      for (const part of await splitApproval(sender, call)) sent.push(await sendStep(sender, part, sent.at(-1), role))
+  }
+  return sent
+}
+
+type Request = { to?: Address; data: Hex }
+
+const toRequest = (call: PlannedCall): Request => ({ to: call.address, data: encodeFunctionData(call) })
+
+function findDone({ sending }: Pick<Sender, 'sending'>, { to, data }: Request): JournalEntry | undefined {
+  const dataHash = keccak256(data)
+  return sending?.done.find(entry => entry.dataHash === dataHash && entry.to?.toLowerCase() === to?.toLowerCase())
+}
+
+/** The receipt of the same transaction from an interrupted run. Each is given once. */
+export async function takeDone(sender: Omit<Sender, 'abi'>, request: Request): Promise<TransactionReceipt | undefined> {
+  const entry = findDone(sender, request)
+  if (!entry || !sender.sending) return undefined
+  const { sending } = sender
+  sending.done = sending.done.filter(other => other !== entry)
+  const outcome = await followEntry(sendDeps(sender), entry)
+  if (outcome.kind === 'mined' && outcome.receipt.status === 'success') return outcome.receipt
+  sending.journal.entries = sending.journal.entries.filter(other => other !== entry)
+  await sending.journal.save()
+  const [tx] = entry.hashes
+  throw inputError('replaced', `${entry.label}: a reorg has undone transaction ${tx}: send it again`, { tx })
 }
 
 const withErrors = (call: PlannedCall, abi: Abi): Abi => [
@@ -83,19 +153,19 @@ export async function splitApproval(sender: Sender, call: PlannedCall): Promise<
     simulateStep(sender, approval).then(
       () => false,
       error => {
-        if (error instanceof NexusError && error.code === 'would-revert') return true
+        if (isRevert(error)) return true
         throw error
       },
     )
   return approvalSteps(sender.network, sender.account.address, call, reverts)
 }
 
-async function simulateStep(sender: Sender, call: PlannedCall): Promise<unknown> {
+async function simulateStep(sender: Sender, call: PlannedCall, blockNumber?: bigint): Promise<unknown> {
   const { address, functionName, args } = call
   const { network, account } = sender
   const abi = withErrors(call, sender.abi)
   const { result } = await reading(() =>
-    network.client.simulateContract({ address, functionName, args, abi, account }).catch(error => {
+    network.client.simulateContract({ address, functionName, args, abi, account, blockNumber }).catch(error => {
       // Some nodes report a revert with a code that viem does not recognise.
       const data = revertDataOf(error)
       throw data === undefined || data === '0x' ? error : new ContractFunctionRevertedError({ abi, data, functionName })
@@ -112,12 +182,57 @@ async function addRevertSentence({ describeRevert }: Sender, error: unknown): Pr
   throw sentence ? new NexusError(exitCode, code, `${message}. ${sentence}`, { details }) : error
 }
 
-async function sendStep(sender: Sender, call: PlannedCall): Promise<SentCall> {
+async function sendStep(
+  sender: Sender,
+  call: PlannedCall,
+  previous?: SentCall,
+  role?: JournalEntry['role'],
+): Promise<SentCall> {
+  const { label } = call
+  const receipt = await reading(async () => {
+    const gas = await estimateAfter(sender, call, previous)
+    return sendTransaction(sendDeps(sender), label, { ...toRequest(call), gas }, role).catch(error =>
+      rethrowRevert(sender, call, error),
+    )
+  }).catch(error => explainNoEther(sender, label, error))
+  return describeReceipt(sender, call, receipt)
+}
+
+function rethrowRevert({ abi }: Sender, call: PlannedCall, error: unknown): never {
+  const data = error instanceof NexusError ? undefined : revertDataOf(error)
+  if (data === undefined) throw explainFailure(error)
+  throw new ContractFunctionRevertedError({ abi: withErrors(call, abi), data, functionName: call.functionName })
+}
+
+const isRevert = (error: unknown) => error instanceof NexusError && error.code === 'would-revert'
+
+/** Simulates a call, and estimates its gas. Each request may reach another replica, so a revert counts only on a block that has the call before. */
+async function estimateAfter(sender: Sender, call: PlannedCall, previous?: SentCall): Promise<bigint> {
+  const { client, wallet } = createWiring(sender)
+  const estimate = async (blockNumber?: bigint) => {
+    await simulateStep(sender, call, blockNumber)
+    const request = { ...toRequest(call), account: sender.account.address, blockNumber, prepare: false }
+    return reading(() => estimateGas(wallet, request).catch(error => rethrowRevert(sender, call, error)))
+  }
+  try {
+    return await estimate()
+  } catch (error) {
+    if (!previous || !isRevert(error)) throw error
+  }
+  const minBlock = BigInt(previous.blockNumber)
+  for (const untilMs = Date.now() + MAX_LAG_MS; ; await systemClock.sleep(client.pollingInterval)) {
+    try {
+      const head = await client.getBlockNumber()
+      return await estimate(head > minBlock ? head : minBlock)
+    } catch (error) {
+      if (isRevert(error) || Date.now() > untilMs) throw error
+    }
+  }
+}
+
+async function describeReceipt(sender: Sender, call: PlannedCall, receipt: TransactionReceipt): Promise<SentCall> {
   const { abi } = sender
   const { label } = call
-  await simulateStep(sender, call)
-  const hash = await reading(() => submit(sender, call)).catch(error => explainNoEther(sender, label, error))
-  const receipt = await waitForReceipt(sender, label, hash)
   const tx = receipt.transactionHash
   if (receipt.status !== 'success') {
     const message = `${label}: transaction ${tx} was mined but reverted: ${await explainRevert(sender, call, tx, receipt.gasUsed)}`
@@ -129,59 +244,6 @@ async function sendStep(sender: Sender, call: PlannedCall): Promise<SentCall> {
     args: log.args as Record<string, unknown>, // all our events name their arguments
   }))
   return { label, tx, blockNumber: `${receipt.blockNumber}`, gasUsed: Number(receipt.gasUsed), events }
-}
-
-/** EIP-1193: the user rejected the request. */
-const isRejection = (error: Error): error is Error => (error as { code?: unknown }).code === 4001
-
-async function submit({ network, account, abi }: Sender, call: PlannedCall): Promise<Hash> {
-  const { address, functionName, args, label } = call
-  const wallet = createWallet(network.client, account)
-  const request = { address, functionName, args, abi: withErrors(call, abi), account }
-  try {
-    // A browser wallet or a node would fill in its own estimate, without the margin.
-    const gas = account.type === 'json-rpc' ? await estimateContractGas(wallet, request) : undefined
-    return await wallet.writeContract({ ...request, gas })
-  } catch (error) {
-    if (causeOf(error, isRejection))
-      throw inputError('rejected', `${label}: the user rejected the transaction in the wallet`, {}, error)
-    if (causeOf(error, cause => cause instanceof ChainMismatchError)) {
-      const message = `${label}: the wallet is on another chain: switch it to chain ${network.client.chain.id}`
-      throw inputError('wrong-chain', message, { expected: { chainId: network.client.chain.id } }, error)
-    }
-    // viem calls every internal error of a wallet a revert.
-    throw explainFailure(error)
-  }
-}
-
-/** viem's own limit. */
-const RECEIPT_WAIT_MS = 180_000
-
-/** A wallet can send another transaction with the same nonce. Only the same call at a higher fee counts as this one. */
-async function waitForReceipt({ network }: Sender, label: string, tx: Hash) {
-  let isReplaced = false
-  const onReplaced = ({ reason }: { reason: string }) => {
-    isReplaced = reason !== 'repriced'
-  }
-  const { client } = network
-  const untilMs = Date.now() + RECEIPT_WAIT_MS
-  // viem gives up at the first error, but a node that is indexing will know the transaction later.
-  const wait = (): Promise<TransactionReceipt> =>
-    client
-      .waitForTransactionReceipt({ hash: tx, onReplaced, timeout: Math.max(1, untilMs - Date.now()) })
-      .catch(async error => {
-        if (!isIndexing(error) || Date.now() >= untilMs) throw error
-        await new Promise(resolve => setTimeout(resolve, client.pollingInterval))
-        return wait()
-      })
-  const receipt = await wait().catch(cause => {
-    const what = `${label}: transaction ${tx} was sent but is not in a block yet. It may still be mined: look it up before you send again`
-    throw tryAgainError('unknown', what, { tx }, cause)
-  })
-  if (!isReplaced) return receipt
-  const replacement = receipt.transactionHash
-  const message = `${label}: transaction ${tx} was cancelled or replaced by ${replacement}, which does something else`
-  throw inputError('replaced', message, { tx, replacement })
 }
 
 async function explainRevert(sender: Sender, call: PlannedCall, hash: Hash, gasUsed: bigint): Promise<string> {

@@ -5,7 +5,7 @@ import { planConsentBond } from '@nexus/governance/grievance/seller-bond'
 import type { Address, Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import { requireNetwork } from '../usage.ts'
-import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
+import { connectSender, type Prepared, sendAction, type WriteParameters } from '../write.ts'
 import type { GetPoolErrorCode } from './get-pool.ts'
 
 export interface AcceptPoolParameters extends WriteParameters {
@@ -30,8 +30,7 @@ export type AcceptPoolErrorCode = SendErrorCode | GetPoolErrorCode | 'not-manage
  * await acceptPool(client, { manifest, poolId })
  */
 export async function acceptPool(client: Client, parameters: AcceptPoolParameters): Promise<AcceptPoolReturnType> {
-  const { calls, ...accepted } = await prepareAcceptPool(client, parameters)
-  return { ...accepted, transactions: await sendPrepared(client, { ...parameters, calls }) }
+  return sendAction(client, parameters, 'acceptPool', () => prepareAcceptPool(client, parameters))
 }
 
 /**

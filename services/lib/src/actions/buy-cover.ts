@@ -7,7 +7,7 @@ import type { Address, Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import { type PurchaseParameters, planCoverPurchase } from '../purchase.ts'
 import { requireBoolean, requireParameters } from '../usage.ts'
-import { connectSender, type Prepared, sendPrepared } from '../write.ts'
+import { connectSender, type Prepared, sendAction } from '../write.ts'
 import type { GetCoverErrorCode } from './get-cover.ts'
 
 export type BuyCoverParameters = PurchaseParameters & {
@@ -45,17 +45,19 @@ export type BuyCoverErrorCode =
   | 'claims-end-early'
 
 /**
- * Buys a cover at the price of its offer. It approves exactly the premium, less any subsidy, first. Each call buys more, so look a transaction up before you
- * repeat one that ended with `unknown`. It refuses a cover that operators will not measure (`not-measured`).
+ * Buys a cover at the price of its offer. It approves exactly the premium, less any subsidy, first. Each call buys more, unless it resumes
+ * one that ended with `unknown`. It refuses a cover that operators will not measure (`not-measured`).
  * @throws NexusError with a `BuyCoverErrorCode`. The reason of `would-revert` is `Pools_NotOnSale`, `Pools_SoldOut`, `Pools_NotManager`,
  * `Pools_NotAccepted`, `Pools_NotSeller`, `Pools_BudgetSpent`, `Products_Delisted` or `Products_NoCommittee`.
  * @example
  * const { coverId, premiumAssets } = await buyCover(client, { manifest, poolId, sumInsuredAssets: parseUnits('1000', 6) })
  */
 export async function buyCover(client: Client, parameters: BuyCoverParameters): Promise<BuyCoverReturnType> {
-  const { calls, ...cover } = await prepareBuyCover(client, parameters)
-  if (parameters.allowUnmeasured !== true) requireMeasured(cover.measurement, `cover ${cover.coverId}`)
-  return { ...cover, transactions: await sendPrepared(client, { ...parameters, calls }) }
+  return sendAction(client, parameters, 'buyCover', async () => {
+    const { calls, ...cover } = await prepareBuyCover(client, parameters)
+    if (parameters.allowUnmeasured !== true) requireMeasured(cover.measurement, `cover ${cover.coverId}`)
+    return { ...cover, calls }
+  })
 }
 
 /**

@@ -3,7 +3,7 @@ import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import type { Client } from 'viem'
 import { type GroupPurchaseParameters, planMembersPurchase } from '../purchase.ts'
 import { requireBoolean, requireNetwork } from '../usage.ts'
-import { connectSender, type Prepared, sendPrepared } from '../write.ts'
+import { connectSender, type Prepared, sendAction } from '../write.ts'
 import type { BoughtCover, BuyCoverErrorCode, BuyCoverParameters } from './buy-cover.ts'
 
 export type BuyForMembersParameters = GroupPurchaseParameters & Pick<BuyCoverParameters, 'allowUnmeasured'>
@@ -26,9 +26,11 @@ export async function buyForMembers(
   client: Client,
   parameters: BuyForMembersParameters,
 ): Promise<BuyForMembersReturnType> {
-  const { calls, ...cover } = await prepareBuyForMembers(client, parameters)
-  if (parameters.allowUnmeasured !== true) requireMeasured(cover.measurement, `cover ${cover.coverId}`)
-  return { ...cover, transactions: await sendPrepared(client, { ...parameters, calls }) }
+  return sendAction(client, parameters, 'buyForMembers', async () => {
+    const { calls, ...cover } = await prepareBuyForMembers(client, parameters)
+    if (parameters.allowUnmeasured !== true) requireMeasured(cover.measurement, `cover ${cover.coverId}`)
+    return { ...cover, calls }
+  })
 }
 
 /**

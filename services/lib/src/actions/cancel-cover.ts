@@ -4,7 +4,7 @@ import { type CoverReference, resolveCoverId } from '@nexus/cover/onchain/pools/
 import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import type { Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
-import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
+import { connectSender, type Prepared, sendAction, type WriteParameters } from '../write.ts'
 import type { GetCoverErrorCode } from './get-cover.ts'
 
 export type CancelCoverParameters = WriteParameters &
@@ -33,8 +33,7 @@ export type CancelCoverErrorCode = SendErrorCode | GetCoverErrorCode | 'bad-amou
  * const { refundAssets } = await cancelCover(client, { manifest, coverId })
  */
 export async function cancelCover(client: Client, parameters: CancelCoverParameters): Promise<CancelCoverReturnType> {
-  const { calls, ...cancelled } = await prepareCancelCover(client, parameters)
-  return { ...cancelled, transactions: await sendPrepared(client, { ...parameters, calls }) }
+  return sendAction(client, parameters, 'cancelCover', () => prepareCancelCover(client, parameters))
 }
 
 /**

@@ -6,7 +6,7 @@ import {
   type RailStepParameters,
   type SentRailStep,
 } from '../rail-step.ts'
-import { sendPrepared } from '../write.ts'
+import { sendAction } from '../write.ts'
 
 export type CancelRailProposalParameters = RailStepParameters
 export type PrepareCancelRailProposalReturnType = PreparedRailStep
@@ -36,6 +36,8 @@ export async function cancelRailProposal(
   client: Client,
   parameters: CancelRailProposalParameters,
 ): Promise<CancelRailProposalReturnType> {
-  const { calls } = await prepareCancelRailProposal(client, parameters)
-  return { transactions: await sendPrepared(client, { ...parameters, calls }) }
+  return sendAction(client, parameters, 'cancelRailProposal', async () => {
+    const { calls } = await prepareCancelRailProposal(client, parameters)
+    return { calls }
+  })
 }

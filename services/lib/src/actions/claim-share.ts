@@ -4,7 +4,7 @@ import { readClaim } from '@nexus/cover/terms/distribution/list'
 import type { Address, Client } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import { requireNetwork } from '../usage.ts'
-import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
+import { connectSender, type Prepared, sendAction, type WriteParameters } from '../write.ts'
 
 export interface ClaimShareParameters extends WriteParameters {
   /** The parsed JSON of a household's claim: its line of the file that `nexus distribution list --proofs` wrote. */
@@ -48,6 +48,8 @@ export async function prepareClaimShare(
  * await claimShare(client, { manifest, claim: JSON.parse(line) })
  */
 export async function claimShare(client: Client, parameters: ClaimShareParameters): Promise<ClaimShareReturnType> {
-  const { calls, distribution } = await prepareClaimShare(client, parameters)
-  return { distribution, transactions: await sendPrepared(client, { ...parameters, calls }) }
+  return sendAction(client, parameters, 'claimShare', async () => {
+    const { calls, distribution } = await prepareClaimShare(client, parameters)
+    return { distribution, calls }
+  })
 }

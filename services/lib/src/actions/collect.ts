@@ -7,7 +7,7 @@ import type { Address, Client, Hex } from 'viem'
 import { parseRecipient } from '../account.ts'
 import type { SendErrorCode } from '../errors.ts'
 import { requireNetwork } from '../usage.ts'
-import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
+import { connectSender, type Prepared, sendAction, type WriteParameters } from '../write.ts'
 import type { GetCoverErrorCode } from './get-cover.ts'
 
 export type CollectParameters = WriteParameters & {
@@ -47,8 +47,7 @@ export type CollectErrorCode = SendErrorCode | GetCoverErrorCode
  * const { assets } = await collect(client, { manifest, coverId })
  */
 export async function collect(client: Client, parameters: CollectParameters): Promise<CollectReturnType> {
-  const { calls, ...collected } = await prepareCollect(client, parameters)
-  return { ...collected, transactions: await sendPrepared(client, { ...parameters, calls }) }
+  return sendAction(client, parameters, 'collect', () => prepareCollect(client, parameters))
 }
 
 /**

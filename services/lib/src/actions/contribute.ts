@@ -4,7 +4,7 @@ import { requireBalances } from '@nexus/funding/chain/payment'
 import { readRoundTokens } from '@nexus/funding/chain/tokens'
 import type { Address, Client } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
-import { connectSender, sendPrepared, type WriteParameters } from '../write.ts'
+import { connectSender, sendAction, type WriteParameters } from '../write.ts'
 import type { GetRoundErrorCode } from './get-round.ts'
 
 export interface ContributeParameters extends WriteParameters, ContributionRequest {
@@ -67,6 +67,5 @@ export async function prepareContribute(
  * })
  */
 export async function contribute(client: Client, parameters: ContributeParameters): Promise<ContributeReturnType> {
-  const { calls, ...facts } = await prepareContribute(client, parameters)
-  return { ...facts, transactions: await sendPrepared(client, { ...parameters, calls }) }
+  return sendAction(client, parameters, 'contribute', () => prepareContribute(client, parameters))
 }

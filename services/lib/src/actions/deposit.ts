@@ -6,7 +6,7 @@ import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import type { Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import { requireNetwork } from '../usage.ts'
-import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
+import { connectSender, type Prepared, sendAction, type WriteParameters } from '../write.ts'
 import type { GetPoolErrorCode } from './get-pool.ts'
 
 export interface DepositParameters extends WriteParameters {
@@ -38,8 +38,7 @@ export type DepositErrorCode = SendErrorCode | GetPoolErrorCode | 'bad-amount' |
  * await deposit(client, { manifest, poolId, assets: parseUnits('5000', 6) })
  */
 export async function deposit(client: Client, parameters: DepositParameters): Promise<DepositReturnType> {
-  const { calls, ...deposited } = await prepareDeposit(client, parameters)
-  return { ...deposited, transactions: await sendPrepared(client, { ...parameters, calls }) }
+  return sendAction(client, parameters, 'deposit', () => prepareDeposit(client, parameters))
 }
 
 /**

@@ -5,7 +5,7 @@ import { executionCall } from '@nexus/governance/nvm/execute'
 import type { Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import type { DecisionErrorCode } from '../governance-errors.ts'
-import { connectSender, sendPrepared, type WriteParameters } from '../write.ts'
+import { connectSender, sendAction, type WriteParameters } from '../write.ts'
 import { getDecision } from './get-decision.ts'
 
 export interface ExecuteDecisionParameters extends WriteParameters {
@@ -50,6 +50,8 @@ export async function executeDecision(
   client: Client,
   parameters: ExecuteDecisionParameters,
 ): Promise<ExecuteDecisionReturnType> {
-  const { calls } = await prepareExecuteDecision(client, parameters)
-  return { transactions: await sendPrepared(client, { ...parameters, calls }) }
+  return sendAction(client, parameters, 'executeDecision', async () => {
+    const { calls } = await prepareExecuteDecision(client, parameters)
+    return { calls }
+  })
 }

@@ -6,7 +6,7 @@ import {
   type RailStepParameters,
   type SentRailStep,
 } from '../rail-step.ts'
-import { sendPrepared } from '../write.ts'
+import { sendAction } from '../write.ts'
 
 export type ExecuteRailProposalParameters = RailStepParameters
 export type PrepareExecuteRailProposalReturnType = PreparedRailStep
@@ -36,6 +36,8 @@ export async function executeRailProposal(
   client: Client,
   parameters: ExecuteRailProposalParameters,
 ): Promise<ExecuteRailProposalReturnType> {
-  const { calls } = await prepareExecuteRailProposal(client, parameters)
-  return { transactions: await sendPrepared(client, { ...parameters, calls }) }
+  return sendAction(client, parameters, 'executeRailProposal', async () => {
+    const { calls } = await prepareExecuteRailProposal(client, parameters)
+    return { calls }
+  })
 }

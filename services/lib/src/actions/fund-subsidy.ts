@@ -5,7 +5,7 @@ import type { Address, Client, Hex } from 'viem'
 import { parseRecipient } from '../account.ts'
 import type { SendErrorCode } from '../errors.ts'
 import { requireNetwork } from '../usage.ts'
-import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
+import { connectSender, type Prepared, sendAction, type WriteParameters } from '../write.ts'
 import type { GetCoverErrorCode } from './get-cover.ts'
 
 export type FundSubsidyParameters = WriteParameters &
@@ -38,8 +38,7 @@ export type FundSubsidyErrorCode =
  * await fundSubsidy(client, { manifest, coverId, seller, assets: parseUnits('2000', 6) })
  */
 export async function fundSubsidy(client: Client, parameters: FundSubsidyParameters): Promise<FundSubsidyReturnType> {
-  const { calls, ...funded } = await prepareFundSubsidy(client, parameters)
-  return { ...funded, transactions: await sendPrepared(client, { ...parameters, calls }) }
+  return sendAction(client, parameters, 'fundSubsidy', () => prepareFundSubsidy(client, parameters))
 }
 
 /**

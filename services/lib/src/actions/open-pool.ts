@@ -8,7 +8,7 @@ import type { Address, Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import { prepareRehearsedOpening } from '../opening.ts'
 import { requireBoolean, requireNetwork } from '../usage.ts'
-import { type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
+import { type Prepared, sendAction, type WriteParameters } from '../write.ts'
 
 export interface OpenPoolParameters extends WriteParameters {
   /** The content of a pool file, with the terms of each offer inline. `createOffers` makes the offers from a design. */
@@ -105,10 +105,12 @@ export type OpenPoolErrorCode =
  * })
  */
 export async function openPool(client: Client, parameters: OpenPoolParameters): Promise<OpenPoolReturnType> {
-  const { calls, ...pool } = await prepareOpenPool(client, parameters)
-  if (calls.length > 0 && parameters.allowUnmeasured !== true)
-    for (const [offer, { measurement }] of pool.offers.entries()) requireMeasured(measurement, `offer ${offer}`)
-  return { ...pool, transactions: await sendPrepared(client, { ...parameters, calls }) }
+  return sendAction(client, parameters, 'openPool', async () => {
+    const { calls, ...pool } = await prepareOpenPool(client, parameters)
+    if (calls.length > 0 && parameters.allowUnmeasured !== true)
+      for (const [offer, { measurement }] of pool.offers.entries()) requireMeasured(measurement, `offer ${offer}`)
+    return { ...pool, calls }
+  })
 }
 
 /**

@@ -10,7 +10,7 @@ import { findSeat } from '@nexus/governance/seats'
 import type { Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import { requireNetwork } from '../usage.ts'
-import { connectSender, sendPrepared, type WriteParameters } from '../write.ts'
+import { connectSender, sendAction, type WriteParameters } from '../write.ts'
 
 export interface ProposeDecisionParameters extends WriteParameters, Rationale {
   /** The calls that the Safe will make. They determine the class, and so the votes and the delay. */
@@ -81,6 +81,8 @@ export async function proposeDecision(
   client: Client,
   parameters: ProposeDecisionParameters,
 ): Promise<ProposeDecisionReturnType> {
-  const { calls, decisionId } = await prepareProposeDecision(client, parameters)
-  return { decisionId, transactions: await sendPrepared(client, { ...parameters, calls }) }
+  return sendAction(client, parameters, 'proposeDecision', async () => {
+    const { calls, decisionId } = await prepareProposeDecision(client, parameters)
+    return { decisionId, calls }
+  })
 }

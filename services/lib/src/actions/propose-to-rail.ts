@@ -13,7 +13,7 @@ import type { Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import type { RailErrorCode } from '../governance-errors.ts'
 import { requireNetwork } from '../usage.ts'
-import { connectSender, sendPrepared, type WriteParameters } from '../write.ts'
+import { connectSender, sendAction, type WriteParameters } from '../write.ts'
 import type { RailParameters } from './get-rail-proposal.ts'
 
 export interface ProposeToRailParameters extends WriteParameters, RailParameters {
@@ -87,6 +87,8 @@ export async function proposeToRail(
   client: Client,
   parameters: ProposeToRailParameters,
 ): Promise<ProposeToRailReturnType> {
-  const { calls, proposalId } = await prepareProposeToRail(client, parameters)
-  return { proposalId, transactions: await sendPrepared(client, { ...parameters, calls }) }
+  return sendAction(client, parameters, 'proposeToRail', async () => {
+    const { calls, proposalId } = await prepareProposeToRail(client, parameters)
+    return { proposalId, calls }
+  })
 }

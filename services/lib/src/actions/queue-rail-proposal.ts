@@ -6,7 +6,7 @@ import {
   type RailStepParameters,
   type SentRailStep,
 } from '../rail-step.ts'
-import { sendPrepared } from '../write.ts'
+import { sendAction } from '../write.ts'
 
 export type QueueRailProposalParameters = RailStepParameters
 export type PrepareQueueRailProposalReturnType = PreparedRailStep
@@ -36,6 +36,8 @@ export async function queueRailProposal(
   client: Client,
   parameters: QueueRailProposalParameters,
 ): Promise<QueueRailProposalReturnType> {
-  const { calls } = await prepareQueueRailProposal(client, parameters)
-  return { transactions: await sendPrepared(client, { ...parameters, calls }) }
+  return sendAction(client, parameters, 'queueRailProposal', async () => {
+    const { calls } = await prepareQueueRailProposal(client, parameters)
+    return { calls }
+  })
 }

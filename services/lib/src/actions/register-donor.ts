@@ -4,7 +4,7 @@ import { requireAttestation } from '@nexus/funding/chain/donor'
 import { readRoundTokens } from '@nexus/funding/chain/tokens'
 import type { Address, Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
-import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
+import { connectSender, type Prepared, sendAction, type WriteParameters } from '../write.ts'
 import type { GetRoundErrorCode } from './get-round.ts'
 
 export interface RegisterDonorParameters extends WriteParameters {
@@ -52,6 +52,8 @@ export async function registerDonor(
   client: Client,
   parameters: RegisterDonorParameters,
 ): Promise<RegisterDonorReturnType> {
-  const { calls, attestation } = await prepareRegisterDonor(client, parameters)
-  return { attestation, transactions: await sendPrepared(client, { ...parameters, calls }) }
+  return sendAction(client, parameters, 'registerDonor', async () => {
+    const { calls, attestation } = await prepareRegisterDonor(client, parameters)
+    return { attestation, calls }
+  })
 }

@@ -4,7 +4,7 @@ import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import { type Client, zeroAddress } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import { requireNetwork } from '../usage.ts'
-import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
+import { connectSender, type Prepared, sendAction, type WriteParameters } from '../write.ts'
 import type { GetCoverErrorCode } from './get-cover.ts'
 
 export type SettleCoverParameters = WriteParameters & CoverReference
@@ -20,8 +20,7 @@ export type SettleCoverErrorCode = SendErrorCode | GetCoverErrorCode | 'cover-cl
  * const { status, payoutAssets } = await settleCover(client, { manifest, coverId })
  */
 export async function settleCover(client: Client, parameters: SettleCoverParameters): Promise<SettleCoverReturnType> {
-  const { calls, ...settlement } = await prepareSettleCover(client, parameters)
-  return { ...settlement, transactions: await sendPrepared(client, { ...parameters, calls }) }
+  return sendAction(client, parameters, 'settleCover', () => prepareSettleCover(client, parameters))
 }
 
 /**

@@ -14,7 +14,7 @@ import type { Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import type { DecisionErrorCode } from '../governance-errors.ts'
 import { requireNetwork } from '../usage.ts'
-import { connectSender, sendPrepared, type WriteParameters } from '../write.ts'
+import { connectSender, sendAction, type WriteParameters } from '../write.ts'
 
 export interface VoteOnDecisionParameters extends WriteParameters {
   decisionId: Hex
@@ -97,6 +97,8 @@ export async function voteOnDecision(
   client: Client,
   parameters: VoteOnDecisionParameters,
 ): Promise<VoteOnDecisionReturnType> {
-  const { calls, seat } = await prepareVoteOnDecision(client, parameters)
-  return { seatId: seat.seatId, transactions: await sendPrepared(client, { ...parameters, calls }) }
+  return sendAction(client, parameters, 'voteOnDecision', async () => {
+    const { calls, seat } = await prepareVoteOnDecision(client, parameters)
+    return { seatId: seat.seatId, calls }
+  })
 }

@@ -6,7 +6,7 @@ import type { RailProposalDescription } from '@nexus/governance/rail/describe'
 import { inputError } from '@nexus/kit/errors'
 import type { Client } from 'viem'
 import { isRevert, type SendErrorCode } from '../errors.ts'
-import { connectSender, sendPrepared, type WriteParameters } from '../write.ts'
+import { connectSender, sendAction, type WriteParameters } from '../write.ts'
 import { type GetRailProposalErrorCode, type GetRailProposalParameters, getRailProposal } from './get-rail-proposal.ts'
 
 export interface VoteOnRailProposalParameters extends WriteParameters, GetRailProposalParameters {
@@ -65,6 +65,8 @@ export async function voteOnRailProposal(
   client: Client,
   parameters: VoteOnRailProposalParameters,
 ): Promise<VoteOnRailProposalReturnType> {
-  const { calls, votes } = await prepareVoteOnRailProposal(client, parameters)
-  return { votes, transactions: await sendPrepared(client, { ...parameters, calls }) }
+  return sendAction(client, parameters, 'voteOnRailProposal', async () => {
+    const { calls, votes } = await prepareVoteOnRailProposal(client, parameters)
+    return { votes, calls }
+  })
 }

@@ -4,7 +4,7 @@ import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import type { Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import { requireNetwork } from '../usage.ts'
-import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
+import { connectSender, type Prepared, sendAction, type WriteParameters } from '../write.ts'
 import type { GetCoverErrorCode } from './get-cover.ts'
 
 export type WithdrawSubsidyParameters = WriteParameters & CoverReference
@@ -24,8 +24,7 @@ export async function withdrawSubsidy(
   client: Client,
   parameters: WithdrawSubsidyParameters,
 ): Promise<WithdrawSubsidyReturnType> {
-  const { calls, ...withdrawn } = await prepareWithdrawSubsidy(client, parameters)
-  return { ...withdrawn, transactions: await sendPrepared(client, { ...parameters, calls }) }
+  return sendAction(client, parameters, 'withdrawSubsidy', () => prepareWithdrawSubsidy(client, parameters))
 }
 
 /**

@@ -8,6 +8,9 @@ import { revertDataOf } from '@nexus/runtime/failures'
 import { isFinalAtOnce, readFinalized } from '@nexus/runtime/finalized'
 import { withGasMargin } from '@nexus/runtime/gas-margin'
 import { type OpenKey, openKey } from '@nexus/runtime/keystore'
+import { pollChain } from '@nexus/runtime/receipt'
+import { broadcast } from '@nexus/runtime/transactions/broadcast'
+import { signRequest } from '@nexus/runtime/transactions/sign'
 import { jsonOf } from '@nexus/runtime/transport'
 import {
   BaseError,
@@ -16,6 +19,7 @@ import {
   createWalletClient,
   custom,
   defineChain,
+  encodeFunctionData,
   getAddress,
   type Hex,
   isAddress,
@@ -200,14 +204,23 @@ export function tokenPayments(ask: Ask, settings: TokenSettings, clock: () => nu
     for (const row of rows) if (!(await isUsed(row.id))) open.push(row)
     for (let at = 0; at < open.length; at += MOST_AT_ONCE) {
       let nonce = await client.getTransactionCount({ address: payer, blockTag: 'latest' })
-      const sent: Hex[] = []
       for (const row of open.slice(at, at + MOST_AT_ONCE)) {
         const call = await callFor(account, row)
         if (!call) continue
-        const request = { ...call, nonce: nonce++ } as ContractFunctionParameters & { nonce: number }
-        sent.push(await wallet.writeContract({ ...request, account, chain }))
+        const data = encodeFunctionData(call as ContractFunctionParameters) // either of two functions
+        const { raw } = await signRequest(wallet, account, { to: asset, data, nonce: nonce++ })
+        const delivery = await broadcast(client, raw)
+        if (delivery.kind === 'refused') throw delivery.error
+        // Later nonces would wait behind one that is lost.
+        if (delivery.kind === 'unclear' && (await broadcast(client, raw)).kind === 'unclear') throw delivery.error
       }
-      await Promise.all(sent.map(hash => client.waitForTransactionReceipt({ hash, timeout: 120_000 })))
+      const ended = await pollChain(
+        { client, timeoutMs: 120_000 },
+        'pay',
+        null,
+        async () => (await client.getTransactionCount({ address: payer })) >= nonce,
+      )
+      if ('problem' in ended) break
     }
     for (const { id } of open) if (!(await isUsed(id))) throw unclear(`payment ${id}`, 200)
   }

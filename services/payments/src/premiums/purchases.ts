@@ -1,7 +1,8 @@
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { type Head, headOf, readChain } from '@nexus/runtime/chain'
 import { permanentBlock } from '@nexus/runtime/finality'
-import { type Hex, TransactionReceiptNotFoundError } from 'viem'
+import { readReceipt } from '@nexus/runtime/transactions/outcome'
+import type { Hex } from 'viem'
 import type { SellerDeps } from './deps.ts'
 import { changeSale, findSales, type Sale } from './sales.ts'
 
@@ -23,13 +24,7 @@ export function createPurchaseFollower(deps: SellerDeps): () => Promise<void> {
   const { client } = chain
   const spent = new Map<string, Spent>()
 
-  const readStatus = (hash: Hex) =>
-    readChain(() =>
-      client.getTransactionReceipt({ hash }).then(
-        ({ status }) => status,
-        error => (error instanceof TransactionReceiptNotFoundError ? undefined : Promise.reject(error)),
-      ),
-    )
+  const readStatus = async (hash: Hex) => (await readChain(() => readReceipt(client, hash)))?.status
 
   /** Gives a free nonce to a transaction that does nothing. */
   function useUp(nonce: number): void {

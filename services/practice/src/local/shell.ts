@@ -72,6 +72,7 @@ export function openShell({ rpc, layout }: { rpc: LocalRpc; layout: RunLayout },
   const network = {
     NEXUS_RPC: `${rpc.client.transport['url']}`,
     NEXUS_MANIFEST: path.resolve(layout.manifest),
+    NEXUS_JOURNAL: path.resolve(layout.root, 'transactions'),
   }
   const log = layout.log('commands')
   mkdirSync(path.dirname(log), { recursive: true })

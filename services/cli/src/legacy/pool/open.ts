@@ -53,7 +53,7 @@ async function deploy(options: OpenOptions, readPlan: (network: Network) => Prom
   await transact(options, async deps => planDeployment(deps, await readPlan(deps.network), options.calls))
 }
 
-async function planDeployment({ network, account }: Deps, plan: PoolPlan, callsFile: string): Promise<Plan> {
+async function planDeployment({ network, account, sending }: Deps, plan: PoolPlan, callsFile: string): Promise<Plan> {
   const { manifest } = network
   const { name, symbol, asset, settings } = plan
   const deployment: Deployment = {
@@ -75,7 +75,7 @@ async function planDeployment({ network, account }: Deps, plan: PoolPlan, callsF
     ['then', `whoever holds the powers sends the calls in ${callsFile}`],
   ])
   async function execute() {
-    const pool = await deployContract(network, account, deployment)
+    const pool = await deployContract(network, account, deployment, sending)
     const deployed = { pool, ...(await readPoolContracts(network, pool)) }
     const calls = openingCalls(manifest, { ...deployed, book: plan.book }, plan)
     await writeJson(

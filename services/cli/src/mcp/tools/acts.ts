@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
+import { sendPlan } from '@nexus/cover/onchain/send-calls'
 import { readKey } from '@nexus/edge-bridge/bridge'
 import { signOrder } from '@nexus/edge-bridge/outputs/order'
 import { bridgeFiles } from '@nexus/edge-bridge/setup'
@@ -29,8 +30,8 @@ import { answersOf, episodesOf, purseAbi, readSigned } from '../../agent/shared.
 import { requireTrusted } from '../../agent/suspicion.ts'
 import { now, people, reading, withLedgerOf } from '../../pay/shared.ts'
 import type { Network } from '../../shared/network.ts'
+import { withOperation } from '../../shared/operation.ts'
 import { signerOf } from '../../shared/signer.ts'
-import { send } from '../../shared/write.ts'
 import { ask } from '../../station/ask.ts'
 import { othersWords } from '../others-words.ts'
 import { own } from '../own-words.ts'
@@ -91,13 +92,19 @@ export const buyCover = tool({
   answer: ({ cover, ...wish }, world) =>
     acting(world, async (network, mandate, file) => {
       const deps = { network, account: await signerOf(world.acting().signer), abi: purseAbi }
-      const plan = await planPurchase(deps, file, mandate, { cover: cover as Hex, ...wish, seen: world.seen }) // `insuredBy` checks it
-      const effects = markAll(plan.effects ?? {}, text => markInLog(text, mandate))
-      if (plan.calls.length === 0) return { bought: false, ...effects }
-      await plan.before?.()
-      const sent = await send(deps, plan.calls)
-      await plan.after?.(sent)
-      return { bought: true, ...effects, transaction: sent[0]?.tx }
+      const intent = { command: 'nexus agent buy', mandate: file, cover, amount: wish.amount, holder: wish.holder }
+      return withOperation(deps, intent, async operation => {
+        const plan =
+          (await operation.resume()) ??
+          (await planPurchase(deps, file, mandate, { cover: cover as Hex, ...wish, seen: world.seen })) // `insuredBy` checks it
+        const effects = markAll(plan.effects ?? {}, text => markInLog(text, mandate))
+        if (plan.calls.length === 0) return { bought: false, ...effects }
+        await plan.before?.()
+        await operation.storePlan(plan)
+        const sent = await sendPlan(operation.deps, plan.calls)
+        await plan.after?.(sent)
+        return { bought: true, ...effects, transaction: sent[0]?.tx }
+      })
     }),
 })
 

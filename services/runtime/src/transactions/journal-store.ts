@@ -1,0 +1,25 @@
+import { existsSync } from 'node:fs'
+import { readFile, rm } from 'node:fs/promises'
+import { homedir } from 'node:os'
+import path from 'node:path'
+import { syncNames, writeFileDurably } from '@nexus/kit/durable'
+import type { JournalStore } from './journal.ts'
+
+/** Journals are state: clearing a cache must not lose them. */
+export function openJournalStore(): JournalStore {
+  const { NEXUS_JOURNAL, XDG_STATE_HOME, HOME } = process.env
+  const folder =
+    NEXUS_JOURNAL ||
+    path.join(XDG_STATE_HOME || path.join(HOME || homedir(), '.local', 'state'), 'nexus', 'transactions')
+  const locate = (name: string) => path.resolve(folder, `${name}.json`)
+  return {
+    locate,
+    read: async name => (existsSync(locate(name)) ? readFile(locate(name), 'utf8') : undefined),
+    async write(name, text) {
+      if (text !== undefined) return writeFileDurably(locate(name), Buffer.from(text), 0o600)
+      if (!existsSync(locate(name))) return
+      await rm(locate(name), { force: true })
+      syncNames(folder)
+    },
+  }
+}
