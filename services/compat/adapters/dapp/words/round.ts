@@ -1,8 +1,13 @@
-import ar from '../../../../../dapp/src/round/words/ar.json' with { type: 'json' }
-import en from '../../../../../dapp/src/round/words/en.json' with { type: 'json' }
-import es from '../../../../../dapp/src/round/words/es.json' with { type: 'json' }
-import fr from '../../../../../dapp/src/round/words/fr.json' with { type: 'json' }
-import sw from '../../../../../dapp/src/round/words/sw.json' with { type: 'json' }
+import arNow from '../../../../../dapp/src/round/words/ar.json' with { type: 'json' }
+import enNow from '../../../../../dapp/src/round/words/en.json' with { type: 'json' }
+import esNow from '../../../../../dapp/src/round/words/es.json' with { type: 'json' }
+import frNow from '../../../../../dapp/src/round/words/fr.json' with { type: 'json' }
+import swNow from '../../../../../dapp/src/round/words/sw.json' with { type: 'json' }
+import retired from './retired.json' with { type: 'json' }
 
-export { ar, en, es, fr, sw }
+export const ar = { ...arNow, ...retired.round.ar }
+export const en = { ...enNow, ...retired.round.en }
+export const es = { ...esNow, ...retired.round.es }
+export const fr = { ...frNow, ...retired.round.fr }
+export const sw = { ...swNow, ...retired.round.sw }
 export type RoundMessages = typeof en
