@@ -29,11 +29,22 @@ import { deliver } from '../services/relayer/support/cluster.ts'
 import { sealed } from '../services/relayer/support/parts.ts'
 import { eventually, getJson, type Service, serviceProcess } from '../support/process.ts'
 
-const MEMBERS = ['first', 'second', 'third', 'today'] as const
+const MEMBERS = ['first', 'second', 'third', 'fourth', 'today'] as const
 type Member = (typeof MEMBERS)[number]
 
-const FOLDERS = { first: 'run/operators/0', second: 'second', third: 'third/relayer', today: 'today/relayer' }
-const OTHER_CONFIGS = ['third/node.json', 'third/keeper/keeper.json', 'run/observatory/observatory.json']
+const FOLDERS = {
+  first: 'run/operators/0',
+  second: 'second',
+  third: 'third/relayer',
+  fourth: 'fourth/relayer',
+  today: 'today/relayer',
+}
+const OTHER_CONFIGS = [
+  'third/node.json',
+  'fourth/node.json',
+  'third/keeper/keeper.json',
+  'run/observatory/observatory.json',
+]
 const CLI = 'services/cli/src/main.ts'
 const JANUARY = seconds('2012-01-01')
 
@@ -69,12 +80,12 @@ describe('a committee with an operator of each release', function () {
   /** Makes the folders, and gives each the first release's sources and short waits. @returns the committee */
   async function enrol(rpc: LocalRpc, rpcUrl: string, registry: Hex) {
     const network = ['--rpc', rpcUrl, '--manifest', 'run/manifest.json']
-    const ports = await freePorts(6)
+    const ports = await freePorts(8)
     const first = read(configOf('first'))
     for (const member of MEMBERS)
       urls.set(member, `http://127.0.0.1:${member === 'first' ? first.listen.port : ports.pop()}`)
     await nexus('second', 'operator', 'init', '--dir', 'second', '--url', `${urls.get('second')}`, ...network)
-    for (const member of ['third', 'today'] as const) {
+    for (const member of ['third', 'fourth', 'today'] as const) {
       await nexus(member, 'node', 'add', 'relayer', '--dir', member, '--url', `${urls.get(member)}`, ...network)
       edit(`${member}/node.json`, { listen: { port: ports.pop() } })
     }
@@ -106,7 +117,7 @@ describe('a committee with an operator of each release', function () {
   }
 
   function serviceOf(member: Member): Service {
-    const isNode = member === 'third' || member === 'today'
+    const isNode = member !== 'first' && member !== 'second'
     const url = isNode ? `http://127.0.0.1:${read(`${member}/node.json`).listen.port}` : `${urls.get(member)}`
     const args = isNode ? ['node', 'run', '--dir', at(member)] : ['relayer', '--config', at(configOf(member))]
     const service = serviceProcess({ name: member, url, args, logFile: at(`${member}.log`), crashing: [] })
@@ -115,6 +126,7 @@ describe('a committee with an operator of each release', function () {
       first: [at('first-release/oracles/relayer/src/relayer.mjs'), at(configOf(member))],
       second: [cliOf(member), ...args],
       third: [cliOf(member), ...args],
+      fourth: [cliOf(member), ...args],
       today: undefined,
     }[member]
     services.set(member, { service, oldEntry })
@@ -148,7 +160,7 @@ describe('a committee with an operator of each release', function () {
       address: manifest.registry,
       abi: evidenceRegistryAbi,
       functionName: 'announceConfiguration',
-      args: [committee.map(one => one.operator), committee.map(one => one.pqPublicKeyHash), 3, activeFrom],
+      args: [committee.map(one => one.operator), committee.map(one => one.pqPublicKeyHash), 4, activeFrom],
     })
     await clock.moveTo(activeFrom)
     const mining = keepMining(rpc, 1_000)
@@ -200,16 +212,19 @@ describe('a committee with an operator of each release', function () {
     expect(await paymentsAfter(1, due.length)).to.deep.equal(due)
   })
 
-  it("anchors with the first release, the second and today's", async () => {
+  it("anchors with the first release, the second, the fourth and today's", async () => {
     await anchorWithout('third')
     await startAsReleased('third')
   })
 
-  it("anchors with the first release, the third and today's, while the second is upgraded", () => upgrade('second'))
+  it("anchors with the first release, the third, the fourth and today's, while the second is upgraded", () =>
+    upgrade('second'))
 
   it('anchors while the first is upgraded', () => upgrade('first'))
 
   it("anchors while the third's node is upgraded", () => upgrade('third'))
+
+  it("anchors while the fourth's node is upgraded", () => upgrade('fourth'))
 
   it('anchors with only the upgraded operators', async () => {
     await anchorWithout('today')

@@ -14,7 +14,7 @@ export function skipWithout(context: Mocha.Context, commit: string): void {
 /** Lays down the sources of a release, with the packages of this checkout in place of its own. */
 export function layRelease(commit: string, folder: string): void {
   mkdirSync(folder)
-  const parts = ['package.json', 'services', 'oracles', 'standards', 'packs', 'deploy', 'scripts']
+  const parts = ['package.json', 'services', 'oracles', 'standards', 'packs', 'deploy', 'scripts', 'test/support']
   const archive = execFileSync('git', ['archive', commit, ...parts], { maxBuffer: 2 ** 30 })
   execFileSync('tar', ['x', '-C', folder], { input: archive })
   const modules = path.join(folder, 'node_modules')

@@ -2,13 +2,16 @@
  * Records a release: `node test/releases/record.ts NAME CHECKOUT`, where CHECKOUT has the release, installed, and `npm start` has run in it.
  * Commands and modules that are looked at are that release's own. More arguments, such as `abis` or `contracts`, record these kinds only.
  */
+
 import { spawn } from 'node:child_process'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
 import { recordContractCode } from './contract-code.ts'
 import { recordEvidenceCode } from './evidence-code.ts'
+import { recordChain, recordFiles } from './kept/record.ts'
 import { keepRunFolder } from './run-folder.ts'
+import { recordSdk } from './sdk.ts'
 import { recordStoredRun } from './stored-run.ts'
 import type { Run } from './surface/documents.ts'
 import { kinds } from './surface/kinds.ts'
@@ -28,14 +31,15 @@ const nexus: Run = async (args, cwd) => {
 }
 
 // The first three releases exported every file. Of later ones, only the SDK is public.
-const exportsByList = !('./*' in JSON.parse(readFileSync(path.join(root, 'services/lib/package.json'), 'utf8')).exports)
+const exportsByList = () =>
+  !('./*' in JSON.parse(readFileSync(path.join(root, 'services/lib/package.json'), 'utf8')).exports)
 
 mkdirSync(path.join(folder, 'surface'), { recursive: true })
 if (only.length === 0) await recordEvidenceCode(name, root)
 if (only.length === 0 || only.includes('contracts')) recordContractCode(name, root)
 for (const [kind, { factsOf }] of Object.entries(kinds)) {
   if (only.length > 0 && !only.includes(kind)) continue
-  const isSdkOnly = kind === 'modules' && exportsByList
+  const isSdkOnly = kind === 'modules' && exportsByList()
   const facts = Object.entries(await factsOf({ root, nexus, ...(isSdkOnly && { recorded: ['@nexus/lib/index'] }) }))
   const lines = facts.map(([key, fact]) => `${JSON.stringify(key)}: ${JSON.stringify(fact)}`)
   writeFileSync(path.join(folder, 'surface', `${kind}.json`), `{\n${lines.join(',\n')}\n}\n`)
@@ -46,4 +50,6 @@ if (only.length === 0) {
   keepRunFolder({ folder }, run)
   recordStoredRun({ folder }, run)
 }
+for (const [kind, record] of Object.entries({ files: recordFiles, chain: recordChain, sdk: recordSdk }))
+  if (only.length === 0 || only.includes(kind)) await record({ name, folder }, root)
 process.exit() // modules that commands load may keep the process running

@@ -1,6 +1,7 @@
 import { DatabaseSync } from 'node:sqlite'
+import { pathToFileURL } from 'node:url'
 import type { Fact, Facts } from './fact.ts'
-import { load } from './resolve.ts'
+import { fileOf, importerIn, load } from './resolve.ts'
 
 /** The database of each program: the module that has its migrations, and their name there. */
 const databases = {
@@ -13,6 +14,7 @@ const databases = {
   'fiat-member': ['@nexus/fiat-bridge/member', 'memberMigrations'],
   payments: ['@nexus/payments/ledger', 'migrations'],
   sms: ['@nexus/sms/outbox', 'outboxMigrations'],
+  'gas-payer': ['@nexus/payments/passkeys/gas-payer', 'migrations'],
 } as const
 export type DatabaseName = keyof typeof databases
 
@@ -20,6 +22,11 @@ export type DatabaseName = keyof typeof databases
 export async function migrationsOf(root: string, database: DatabaseName): Promise<readonly string[]> {
   const [specifier, name] = databases[database]
   const module = await load<Record<string, readonly string[]>>(root, specifier)
+  if (module && !module[name] && database === 'gas-payer') {
+    // Releases did not export their list. Its other tables are those of the keeper.
+    const budget = new URL('budget.ts', pathToFileURL(fileOf(importerIn(root), specifier) ?? ''))
+    return [(await import(budget.href)).budgetMigration]
+  }
   return module?.[name] ?? []
 }
 

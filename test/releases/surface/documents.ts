@@ -8,7 +8,7 @@ import type { Fact, Facts } from './fact.ts'
 /** Runs `nexus` of the release that is looked at, in a folder. */
 export type Run = (args: readonly string[], cwd: string) => Promise<Ran>
 
-const terms = {
+export const terms = {
   version: 1,
   feed: `0x${'11'.repeat(32)}`,
   xDecimals: 2,

@@ -5,6 +5,7 @@ import { databasesOf } from './databases.ts'
 import { documentsOf, type Run } from './documents.ts'
 import type { Facts } from './fact.ts'
 import { graphqlOf } from './graphql.ts'
+import { listMessages } from './messages.ts'
 import { modulesOf } from './modules.ts'
 import { pagesOf } from './pages.ts'
 import { reportsOf } from './reports.ts'
@@ -12,6 +13,7 @@ import { routesOf } from './routes.ts'
 import { schemasOf } from './schemas.ts'
 import { metricsOf, serverRoutesOf } from './servers.ts'
 import { settingsOf } from './settings.ts'
+import { listTools } from './tools.ts'
 
 export interface Checkout {
   root: string
@@ -99,6 +101,16 @@ export const kinds: Readonly<Record<string, Kind>> = {
     title: 'addresses of web pages',
     factsOf: ({ root, recorded }) => pagesOf(root, recorded),
     advice: 'People have these addresses in messages and on paper: let the old address open the new page.',
+  },
+  tools: {
+    title: 'MCP tools, and their arguments',
+    factsOf: ({ root }) => listTools(root),
+    advice: 'Keep the old tool beside the new one, and make new arguments optional.',
+  },
+  messages: {
+    title: "keys of the web app's texts",
+    factsOf: ({ root }) => listMessages(root),
+    advice: 'Move the texts to services/compat/adapters/dapp/words/retired.json.',
   },
   graphql: {
     title: 'the GraphQL schema of the subgraph',

@@ -11,6 +11,7 @@ import { rehearsalLines, requireNoFailure, toStatement, wouldHavePaidLines } fro
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { type FeedSpecInput, feedSpecFor } from '@nexus/evidence/packs/feed-spec'
 import { bindSource, namedSource } from '@nexus/evidence/packs/named-sources'
+import { THIRD_RELEASE, withVersions } from '@nexus/evidence/packs/versions'
 import type { FeedSpec } from '@nexus/kit/feed'
 import { expect } from 'chai'
 import { startPublishers } from '../../support/publishers.ts'
@@ -244,6 +245,23 @@ describe('the rehearsal of a pool', () => {
     const refused = await rehearse(readBy('sources/csv/parse.ts', feed()), { rain: coded })
     expect(refused.text).to.include('operators get 1079.9, and the back-test of the same data refuses them')
     expect([...relabelled.causes, ...refused.causes]).to.deep.equal(['backtest-differs', 'backtest-differs'])
+  })
+
+  it('passes a weekday series that only the code of its feed gives an index', async () => {
+    const params = { operation: 'least', by: 'week', each: 'sum' }
+    const earlier = withVersions(catalogue, THIRD_RELEASE)
+    const spec = feed({
+      catalogue: earlier,
+      model: 'series',
+      params,
+      adapter: 'series',
+      options: { value: 'rain (mm)' },
+    })
+    const weekdays = rain('2026-01-01', '2026-06-01')
+      .split('\n')
+      .filter(row => new Date(row.slice(0, 10)).getUTCDay() % 6 !== 0)
+    const { causes, text } = await rehearse(sold(spec), { rain: weekdays.join('\n') })
+    expect(causes, text).to.deep.equal(['passed'])
   })
 
   it('fails if the source differs from the history that was priced', async () => {

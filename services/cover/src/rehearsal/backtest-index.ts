@@ -8,7 +8,6 @@ import type { FeedSpec } from '@nexus/kit/feed'
 import type { Window } from '@nexus/kit/observation'
 import { DAY } from '@nexus/kit/time'
 import { civilFromDays } from '../../../../oracles/shared/calendar.ts'
-import { UNKNOWN_UNIT } from '../backtest/earlier-code.ts'
 import { indexPhases, RAIN_MODEL } from '../backtest/history/seasons.ts'
 import { seasonDays } from '../backtest/season.ts'
 import { TOTAL_DECIMALS } from '../backtest/season-total.ts'
@@ -29,10 +28,7 @@ export interface BacktestIndexInput {
 export async function backtestIndex(input: BacktestIndexInput): Promise<string | null> {
   const { catalogue, feed } = input
   const source = catalogue.source(feed.source.adapter, feed.source.codeHash)
-  const newest = await computeIndex(input).catch(error => {
-    if (error instanceof NexusError && error.code === UNKNOWN_UNIT) return null
-    throw error
-  })
+  const newest = await computeIndex(input)
   const versions = { models: { [feed.model]: feed.modelVersion }, sources: { [source.adapter]: source.version } }
   return newest ?? computeIndex({ ...input, catalogue: withVersions(catalogue, versions) })
 }

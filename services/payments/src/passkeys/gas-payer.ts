@@ -37,7 +37,7 @@ export interface RunningGasPayer {
 }
 
 /** Applied in order; never edit one that was released. */
-const migrations = [callsMigration, alertsMigration, budgetMigration]
+export const migrations = [callsMigration, alertsMigration, budgetMigration]
 
 const IDLE_MS = 60_000
 

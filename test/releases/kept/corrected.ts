@@ -1,0 +1,16 @@
+import type { Release } from '../releases.ts'
+
+/** Results that a later release changed on purpose. Add one only if the old result was wrong, and list it in CHANGELOG.md. */
+const corrections: readonly { releases: string[]; line: RegExp; fields: RegExp }[] = [
+  // It gave no result on weekday data. The third release's record has the right one.
+  { releases: ['fourth'], line: /^cover backtest (weekdays\.json|ports\.json|port\.csv)/, fields: /./ },
+  // A missing day counted as dry, so that losing it paid. Its certificates still check.
+  { releases: ['second'], line: /^cover backtest (gaps|fallback|spell)\.json/, fields: /./ },
+  // A run without a stored file takes the newest model.
+  { releases: ['first', 'second'], line: /^index run/, fields: /^\.(version|codeHash) / },
+  // It did not find these.
+  { releases: ['third'], line: /^(nvm show|deploy verify)/, fields: /\.(rationale|name) was null/ },
+]
+
+export const isCorrected = ({ name }: Release, line: string, change: string): boolean =>
+  corrections.some(one => one.releases.includes(name) && one.line.test(line) && one.fields.test(change))

@@ -1,0 +1,74 @@
+import { spawnSync } from 'node:child_process'
+import { mkdirSync } from 'node:fs'
+import { expect } from 'chai'
+import { writeContractTypes } from '../../scripts/contract-types.ts'
+import { hasRecord, inFolder, readRecord } from './kept/workplace.ts'
+import { releases } from './releases.ts'
+import { listContracts, listEntries, type Sdk } from './sdk.ts'
+
+/** Each must fail to compile, or the comparison sees nothing. */
+const BREAKS = [
+  'None<Lost<Old.BuyCoverParameters, Omit<New.BuyCoverParameters, "allowUnmeasured">>>',
+  'None<Lost<Old.BuyCoverErrorCode, Exclude<New.BuyCoverErrorCode, "not-measured">>>',
+  'None<Lost<{ a: { b?: string | bigint }[] }, { a: { b?: bigint }[] }>>',
+  'Fits<Calls<typeof Old.buyCover>["args"], [unknown, New.BuyCoverParameters & { more: 1 }]>',
+  'Fits<Partial<New.BuyCoverReturnType>, Readable<Calls<typeof Old.buyCover>["result"]>>',
+]
+
+/** A program that uses every export as the release declared it, one use a line. */
+function writeCaller({ exports }: Sdk): string[] {
+  const checks = exports.flatMap(({ name, kind }) => {
+    if (kind === 'type') return [`None<Lost<Old.${name}, New.${name}>>`]
+    const [was, now] = ['Old', 'New'].map(side => `Calls<typeof ${side}.${name}>`)
+    return [
+      `None<Lost<${was}, ${now}>>`,
+      `Fits<${was}['args'], ${now}['args']>`,
+      `Fits<${now}['result'], Readable<${was}['result']>>`,
+    ]
+  })
+  return [
+    "import type * as Old from './services/lib/src/index.js'",
+    "import type * as New from '../../services/lib/src/index.ts'",
+    "import type { Calls, Fits, Lost, None, Readable } from '../../test/releases/sdk-types.ts'",
+    ...exports
+      .filter(one => one.isInBrowser)
+      .map(({ name }) => `export type { ${name} } from '../../services/lib/src/actions.ts'`),
+    ...checks.map((check, n) => `export type Check${n} = ${check}`),
+    ...BREAKS.flatMap((check, n) => ['// @ts-expect-error', `export type Break${n} = ${check}`]),
+  ]
+}
+
+for (const release of releases.filter(one => hasRecord(one, 'sdk')))
+  describe(`the npm package of the ${release.name} release`, () => {
+    it("a caller of its types compiles against today's (long)", async () => {
+      const sdk = readRecord<Sdk>(release, 'sdk')
+      const lines = writeCaller(sdk)
+      const config = {
+        extends: '../../tsconfig.json',
+        include: ['caller.ts', '../../services/*/src/**/*.d.ts'],
+        exclude: [],
+      }
+      const files = { ...sdk.declarations, 'caller.ts': lines.join('\n'), 'tsconfig.json': JSON.stringify(config) }
+      const compile = async (cwd: string) =>
+        spawnSync(process.execPath, ['node_modules/typescript-native/bin/tsc', '-p', cwd, '--checkers', '1'], {
+          encoding: 'utf8',
+        })
+      mkdirSync('.nexus', { recursive: true })
+      const { status, stdout, stderr } = await inFolder(files, compile, '.nexus')
+      expect(
+        status,
+        stdout.replace(/\S*caller\.ts\((\d+),\d+\)/g, (_, line) => `\n${lines[line - 1]}\n`) + stderr,
+      ).to.equal(0)
+    })
+
+    it('has its entries, ABIs and TypeChain factories (long)', async () => {
+      const { entries, contracts } = readRecord<Sdk>(release, 'sdk')
+      expect(listEntries('.')).to.include.members(entries)
+      await inFolder({}, async dist => {
+        writeContractTypes(dist)
+        const now = listContracts(dist)
+        expect(contracts).to.include.members(['coverPoolsAbi', 'CoverPools__factory'])
+        expect(contracts.filter(name => !now.includes(name))).to.deep.equal([])
+      })
+    })
+  })
