@@ -21,7 +21,7 @@ describe('a provider that pays in its own asset', () => {
   const connect = (fields: object) =>
     writeFileSync(at('to.json'), JSON.stringify({ url: platform.url, tokenFile: 'key', ...fields }))
   const paid = () =>
-    platform.disbursements.flatMap(({ asset, payments }) => payments.map(({ amount }) => `${amount} ${asset.code}`))
+    platform.disbursements.flatMap(({ asset, payments }) => payments.map(({ amount }) => `${amount} ${asset?.code}`))
 
   async function approve(options: string): Promise<void> {
     for (const line of [`import list.csv --country UG --by officer ${options}`, 'approve 1 --by manager']) {

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 interface Disbursement {
   id: string
   name: string
-  asset: (typeof ASSETS)[number]
+  asset?: (typeof ASSETS)[number]
   status: 'DRAFT' | 'READY' | 'STARTED'
   payments: { phone: string; amount: string; external_payment_id: string }[]
 }

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto'
 import { statSync } from 'node:fs'
 import { open } from 'node:fs/promises'
 import { readInputFile } from '@nexus/evidence/packs/input-file'
+import { readIntactFile } from '@nexus/evidence/packs/intact-file'
 import { MAX_INPUT_BYTES } from '@nexus/evidence/packs/limits'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
@@ -42,7 +43,7 @@ export async function readHistoryFiles(files: Files): Promise<History> {
   if (more.length === 0) return readHistoryFile(file)
   let text = ''
   for await (const piece of joined(files, async function* (one) {
-    yield tableText(await decodeIfParquet(one, await readInputFile(one)))
+    yield tableText(await decodeIfParquet(one, await readIntactFile(one)))
   }))
     text += piece
   return createHistory(file, new TextEncoder().encode(text))
