@@ -30,7 +30,7 @@ export const pages: { readonly [Screen in Route['screen']]: Page<Props<Screen>> 
   pools: page(async () => (await import('./pools/list-page.tsx')).PoolsPage),
   offerPool: page(async () => (await import('./pools/pool-page.tsx')).OfferPoolPage),
   poolCover: page(async () => (await import('./pools/cover-page.tsx')).PoolCoverPage),
-  offers: page(async () => (await import('./legacy/offers/page.tsx')).OffersPage),
+  offers: page(async () => (await import('./offers/page.tsx')).OffersPage),
   claim: page(async () => (await import('./claim/page.tsx')).ClaimPage),
   account: page(async () => (await import('./home/account.tsx')).AccountPage),
   evidence: page(async () => (await import('./evidence/page.tsx')).EvidencePage),

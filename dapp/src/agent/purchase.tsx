@@ -5,9 +5,11 @@ import type { AgentLink } from '@nexus/governance/agents/link'
 import { answerRight, yesCalls } from '@nexus/governance/agents/rights'
 import { type Address, isAddressEqual } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
+import { Findings, useFindings } from '../pools/findings.tsx'
 import { UnknownToken } from '../pools/unknown-token.tsx'
 import { usePoolsWords } from '../pools/words.ts'
 import type { Typed } from '../ui/form.tsx'
+import { Pending } from '../ui/pending.tsx'
 import { Action } from '../wallet/action.tsx'
 import { type Call, signTyped } from '../wallet/send.ts'
 import { Impossible } from '../wallet/sending.tsx'
@@ -34,6 +36,7 @@ export function Purchase({ link: { mandate }, wanted, state, asked, changed }: P
   const { cover, premium, balance, allowance, doesAgentGain, isYes } = asked
   const { pool } = cover
   const { holder, coverAssets, draft } = wanted
+  const { data: findings, error, again } = useFindings(cover, coverAssets)
   const amount = (assets: bigint) => formats.amount(locale, assets, pool.asset)
 
   const planOf = (answer: boolean) => async (account: Address, _: Typed, wallet: Wallet) => {
@@ -77,9 +80,10 @@ export function Purchase({ link: { mandate }, wanted, state, asked, changed }: P
       {isYes !== null && <p role="status">{say(isYes ? 'agent.was-yes' : 'agent.was-no')}</p>}
       {isYes === null && !isStopped && (
         <>
+          {findings ? <Findings findings={findings} /> : <Pending error={error} retry={again} />}
           <p>{say('agent.asks')}</p>
           <div className="actions">
-            {form(true)}
+            {findings && form(true)}
             {form(false)}
           </div>
         </>

@@ -1,5 +1,6 @@
 import { type CoverDescription, describeCover } from '@nexus/cover/onchain/pools/describe-cover'
 import { coverPoolsOf, type PoolHolding } from '@nexus/cover/onchain/pools/read'
+import { findRefusal } from '@nexus/cover/sale/findings'
 import { findPayout } from '@nexus/payout/reconstruct/find-payout'
 import type { Address, Hex } from 'viem'
 import type { Suite } from '../chain/open.ts'
@@ -18,6 +19,7 @@ import { Buy } from './buy.tsx'
 import { Cancel } from './cancel.tsx'
 import { CoverBadge, Seller, useOfferStats } from './cover-card.tsx'
 import { DocumentProblem, OfferDocument } from './document.tsx'
+import { Findings, useFindings } from './findings.tsx'
 import { History } from './history.tsx'
 import { Mine } from './mine.tsx'
 import { Parts, toPart } from './parts.tsx'
@@ -79,7 +81,11 @@ function CoverView({ cover, query, changed }: { cover: CoverDescription; query: 
   const stats = useOfferStats(cover)
   const given = new URLSearchParams(query)
   const proposed = { amount: given.get('amount') ?? '', holder: given.get('for') ?? '' }
-  const { coverId, pool, sale, suspension } = cover
+  const { coverId, pool, suspension } = cover
+  const { data: findings = [] } = useFindings(cover)
+  const refusal = findRefusal(findings)
+  const sale = refusal ? 'suspended' : cover.sale
+  const checked: CoverDescription = { ...cover, sale }
   const title = offersTitle(words, [cover])
   const place = offersPlace([cover])
   const isClosed = sale === 'closed'
@@ -95,7 +101,7 @@ function CoverView({ cover, query, changed }: { cover: CoverDescription; query: 
       className="pool-page"
       eyebrow={
         <>
-          <a href="#/offers">{say('offers.all')}</a> <CoverBadge offer={cover} />
+          <a href="#/offers">{say('offers.all')}</a> <CoverBadge offer={checked} />
         </>
       }
       title={<bdi>{title}</bdi>}
@@ -108,7 +114,7 @@ function CoverView({ cover, query, changed }: { cover: CoverDescription; query: 
           )}
           {formats.period(locale, cover.windowStartsAt, cover.windowEndsAt)}
           <br />
-          {nextText(words, cover)}
+          {!refusal && nextText(words, cover)}
         </>
       }
       actions={
@@ -124,12 +130,13 @@ function CoverView({ cover, query, changed }: { cover: CoverDescription; query: 
           resultStat(words, cover),
           ...stats,
           { label: say('document.seller'), value: <Seller pool={pool} /> },
-          !isClosed && { label: say('stat.until'), value: formats.moment(locale, cover.saleEndsAt) },
+          !isClosed && !refusal && { label: say('stat.until'), value: formats.moment(locale, cover.saleEndsAt) },
         ]}
       />
       {cover.status === 'paid' && cover.refundAssets > 0n && <p role="note">{say('basket.refund')}</p>}
       <UnknownToken pool={pool} />
       {suspension && <p role="note">{say(`sale.${suspension}`)}</p>}
+      {!suspension && refusal && <Findings findings={[refusal]} />}
       <DocumentProblem offer={cover} />
       <Split
         aside={
@@ -137,10 +144,11 @@ function CoverView({ cover, query, changed }: { cover: CoverDescription; query: 
             {(sale === 'on-sale' || sale === 'sold-out') && (
               <Card>
                 <Buy cover={cover} proposed={proposed} changed={changed} />
+                <Findings findings={findings} />
               </Card>
             )}
             {isClosed ? <History offer={cover} /> : mine}
-            <About cover={cover} />
+            <About cover={checked} />
           </>
         }
       >

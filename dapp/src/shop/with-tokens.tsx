@@ -71,6 +71,8 @@ export function BuyWithTokens({ cover, proposed, changed }: BuyProps) {
       'bad-amount': soldOut,
       'pack-suspended': () => money.say('buy.not-now'),
       'author-unpaid': () => money.say('buy.not-now'),
+      'not-measured': () => say('sale.not-measured'),
+      'feed-capped': () => say('sale.feed-capped'),
       'bad-address': () => say('buy.no-account'),
       'insufficient-balance': ({ balanceAssets, neededAssets }) =>
         money.say('buy.too-little', {

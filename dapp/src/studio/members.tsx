@@ -1,9 +1,10 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import { premiumOf, subsidyOf } from '@nexus/cover/onchain/pools/shares'
-import { useState } from 'react'
+import { Suspense, useState } from 'react'
 import { type Hex, parseEventLogs } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
+import { Findings, useFindings } from '../pools/findings.tsx'
 import { coversOnSale, readOffer } from '../pools/read.ts'
 import { UnknownToken } from '../pools/unknown-token.tsx'
 import { Account } from '../ui/account.tsx'
@@ -110,6 +111,7 @@ export function MembersPage({ coverId }: { coverId: Hex }) {
       title={say(isPlan(offer) ? 'plan.payees' : 'task.members')}
     >
       <UnknownToken pool={pool} />
+      <OfferFindings offer={offer} />
       {offer.sale !== 'on-sale' && offer.sale !== 'sold-out' && <p role="note">{say('members.not-on-sale')}</p>}
       <Split
         aside={
@@ -169,6 +171,17 @@ export function MembersPage({ coverId }: { coverId: Hex }) {
   )
 }
 
+function OfferFindings({ offer }: { offer: OfferDescription }) {
+  const { data: findings = [] } = useFindings(offer)
+  return (
+    findings.length > 0 && (
+      <Suspense>
+        <Findings findings={findings} />
+      </Suspense>
+    )
+  )
+}
+
 function Purchase({ offer, batch, changed }: { offer: OfferDescription; batch: Batch; changed(): void }) {
   const { say, locale } = useStudioWords()
   const { config } = useSuite()
@@ -180,7 +193,9 @@ function Purchase({ offer, batch, changed }: { offer: OfferDescription; batch: B
     <Sending
       name={`studio members ${coverId} ${batch.id}`}
       only="wallets"
-      plan={account => explained(compute('prepareBatch', config, batch, { account, coverId, beyondBonds }))}
+      plan={async account =>
+        (await explained(compute('prepareBatch', config, batch, { account, coverId, beyondBonds }))).calls
+      }
       changed={changed}
       result={logs =>
         say('members.done', {

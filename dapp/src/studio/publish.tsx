@@ -1,8 +1,10 @@
 /** The last step of a cover or a plan: what was checked, what will be published, and the wallet. */
+
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import type { Measurement } from '@nexus/cover/onchain/pools/measurement'
 import { coverIdOf, tokenIdText } from '@nexus/cover/onchain/pools/read'
 import type { FeedRehearsal } from '@nexus/cover/rehearsal/result'
+import { findRefusal } from '@nexus/cover/sale/findings'
 import { useEffect, useRef, useState } from 'react'
 import { type Address, type Hex, keccak256, parseEventLogs, stringify, toBytes } from 'viem'
 import { useSuite } from '../chain/suite.tsx'
@@ -42,7 +44,7 @@ export function Publish({ checked, back }: { checked: CheckedPool; back(): void 
       {say('publish.change')}
     </button>
   )
-  const wallet = checked.measurements.some(({ verdict }) => verdict === 'no') ? (
+  const wallet = findRefusal(checked.findings) ? (
     <>
       <p role="alert">{say('check.measured.no')}</p>
       {change}
@@ -79,7 +81,7 @@ export function Publish({ checked, back }: { checked: CheckedPool; back(): void 
   )
 }
 
-function Checks({ rehearsals, sharedSeasons, measurements, documents }: CheckedPool) {
+function Checks({ rehearsals, sharedSeasons, measurements, findings, documents }: CheckedPool) {
   const { say, locale } = useStudioWords()
   const rehearsed = (feed: FeedRehearsal, offer: number): TimelineStep => {
     const time =
@@ -111,6 +113,10 @@ function Checks({ rehearsals, sharedSeasons, measurements, documents }: CheckedP
             state: sharedSeasons > 0 ? 'done' : 'upcoming',
           },
           ...measurements.map(measured),
+          findings.some(({ code }) => code === 'no-waiting-period') && {
+            title: say('check.no-waiting'),
+            state: 'upcoming',
+          },
         ]}
       />
     </Card>

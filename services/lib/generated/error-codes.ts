@@ -139,6 +139,7 @@ export type NexusErrorCode =
   | 'exists'
   | 'fallback'
   | 'fee-not-paid'
+  | 'feed-capped'
   | 'feed-unknown'
   | 'fees-too-high'
   | 'file-changed'

@@ -51,6 +51,7 @@ export type {
   ShareDefinition,
 } from '@nexus/cover/onchain/pools/pool-file'
 // Governance
+export type { Finding, FindingCode } from '@nexus/cover/sale/findings'
 export type { CallInput } from '@nexus/governance/calls-file'
 export type { DecisionDescription } from '@nexus/governance/nvm/describe'
 export type { SeatHolder } from '@nexus/governance/nvm/holder'

@@ -1,10 +1,12 @@
-import { planOpening, requireInTime } from '@nexus/cover/onchain/pools/open'
+import { planOpening } from '@nexus/cover/onchain/pools/open'
 import { type ParsedPool, type PoolDefinition, parsePool } from '@nexus/cover/onchain/pools/pool-file'
 import { coverIdOf } from '@nexus/cover/onchain/pools/read'
 import { findOpenedStatements, withStatements } from '@nexus/cover/onchain/pools/rehearsed-pool'
 import { readSeller } from '@nexus/cover/onchain/pools/seller'
 import { simulateCall } from '@nexus/cover/onchain/send-calls'
 import { type Rehearsal, requireNoFailure, toStatement } from '@nexus/cover/rehearsal/result'
+import { checkTimes } from '@nexus/cover/sale/check-opening'
+import { type Overrides, requireNoRefusal } from '@nexus/cover/sale/findings'
 import { createFeedCatalogue } from '@nexus/cover/terms/complete-feed'
 import { planPoolBond } from '@nexus/governance/grievance/seller-bond'
 import { type Client, isAddressEqual } from 'viem'
@@ -16,6 +18,7 @@ type Sender = Awaited<ReturnType<typeof connectSender>>
 
 export interface OpeningParameters extends WriteParameters {
   pool: PoolDefinition
+  allowUnmeasured?: boolean | undefined
   skipRehearsal?: boolean | undefined
   loginFiles?: Readonly<Record<string, string>> | undefined
   onProgress?: ((name: string, n: number, all: number) => void) | undefined
@@ -26,39 +29,41 @@ export interface OpeningParameters extends WriteParameters {
  * @param rehearseWith in place of this process, as when a node has rehearsed the pool for a browser
  */
 export async function prepareRehearsedOpening(client: Client, parameters: OpeningParameters, rehearseWith = rehearse) {
-  const { pool: definition, skipRehearsal, loginFiles, onProgress: onOffer } = parameters
+  const { pool: definition, allowUnmeasured, skipRehearsal, loginFiles, onProgress: onOffer } = parameters
   const sender = await connectSender(client, parameters)
   const { network } = sender
   const pool = await parseFor(sender, definition)
   let statements = await findOpenedStatements(network, pool)
   let rehearsals: Rehearsal[] = []
   if (statements === null) {
-    await requireInTime(network, pool)
+    requireNoRefusal(await checkTimes(network, pool))
     if (skipRehearsal !== true)
       rehearsals = await rehearseWith(network, pool, { catalogue: getCatalogue(), loginFiles, onOffer })
     requireNoFailure(rehearsals)
     statements = pool.offers.map((_, n) => (rehearsals[n] ? toStatement(rehearsals[n]) : null))
   }
-  const opening = await plan(sender, await parseFor(sender, withStatements(definition, statements)))
-  if (opening.tooLate) throw opening.tooLate
+  const opening = await plan(sender, await parseFor(sender, withStatements(definition, statements)), {
+    allowUnmeasured,
+  })
   return { ...opening, offers: opening.offers.map((offer, n) => ({ ...offer, rehearsal: rehearsals[n] ?? null })) }
 }
 
-/** For `nexus pool offer`, which was released without refusals: it returns `tooLate`, and leaves the rehearsal to the caller. */
+/** For `nexus pool offer`, which was released without refusals: it only returns the findings, and leaves the rehearsal to the caller. */
 export async function prepareOpening(client: Client, parameters: WriteParameters & { pool: PoolDefinition }) {
   const sender = await connectSender(client, parameters)
   const pool = await parseFor(sender, parameters.pool)
   const hasDocuments = pool.offers.some(({ publicDocument }) => publicDocument)
   const statements = hasDocuments ? await findOpenedStatements(sender.network, pool) : null
-  return plan(sender, statements ? await parseFor(sender, withStatements(parameters.pool, statements)) : pool)
+  const stated = statements ? await parseFor(sender, withStatements(parameters.pool, statements)) : pool
+  return plan(sender, stated, { allowUnmeasured: true, allowLate: true })
 }
 
 const parseFor = ({ network, account }: Sender, definition: PoolDefinition): Promise<ParsedPool> =>
   parsePool(network, definition, { catalogue: createFeedCatalogue(getCatalogue()), sender: account.address })
 
-async function plan(sender: Sender, pool: ParsedPool) {
+async function plan(sender: Sender, pool: ParsedPool, overrides: Overrides) {
   const { network, account } = sender
-  const { poolId, isOpen, tooLate, calls: opening, offers } = await planOpening(network, pool)
+  const { poolId, isOpen, findings, calls: opening, offers } = await planOpening(network, pool, overrides)
   const bond = isOpen ? [] : await planPoolBond(network, pool, account.address)
   const calls = [...bond, ...opening]
   if (calls[0] && !calls[0].afterOthers) await simulateCall(sender, calls[0])
@@ -66,5 +71,5 @@ async function plan(sender: Sender, pool: ParsedPool) {
   const { manager, startsAt, paysDuringDispute, shares } = pool.terms
   const seller = isOpen ? await readSeller(network, poolId) : isAddressEqual(manager, account.address) ? manager : null
   const opened = { poolId, coverIds, asset: pool.asset, startsAt, manager, seller, paysDuringDispute, shares, offers }
-  return { calls, ...opened, tooLate, parsed: pool }
+  return { calls, ...opened, findings, parsed: pool }
 }

@@ -1,6 +1,5 @@
 import { type Member, planGroupPurchase, planPurchase } from '@nexus/cover/onchain/pools/buy'
 import { type CoverReference, resolveCoverId } from '@nexus/cover/onchain/pools/ids'
-import type { Sender } from '@nexus/cover/onchain/send-calls'
 import { type DistributionTerms, readList } from '@nexus/cover/terms/distribution/list'
 import { describeSellerBond } from '@nexus/governance/grievance/bond-for-buyers'
 import { inputError } from '@nexus/kit/errors'
@@ -18,17 +17,17 @@ export type PurchaseParameters = WriteParameters &
     households?: unknown
     /** Buys a cover of an early-action plan even if all plans together could then pay more than operators would lose. */
     beyondBonds?: boolean | undefined
+    /** Buys although `measurement.verdict` is `no`: operators will not measure the cover, or its feed is capped. */
+    allowUnmeasured?: boolean | undefined
   }
 
 /**
- * `prepareBuyCover` without the measurement, which waits for the operators' stores.
+ * Plans a purchase, and refuses it as `buyCover` does.
  * @param list in place of `households`, if the caller has read and checked the list itself
  */
-export const preparePurchase = async (client: Client, parameters: PurchaseParameters, list?: DistributionTerms) =>
-  planCoverPurchase(await connectSender(client, parameters), parameters, list)
-
-export async function planCoverPurchase(sender: Sender, parameters: PurchaseParameters, list?: DistributionTerms) {
-  const { sumInsuredAssets, holder, households, beyondBonds = false } = parameters
+export async function preparePurchase(client: Client, parameters: PurchaseParameters, list?: DistributionTerms) {
+  const sender = await connectSender(client, parameters)
+  const { sumInsuredAssets, holder, households } = parameters
   if (holder !== undefined && (households !== undefined || list))
     throw inputError('usage', 'a cover is bought for a `holder` or for `households`: give one of them')
   const coverId = await resolveCoverId(sender.network, parameters)
@@ -37,24 +36,21 @@ export async function planCoverPurchase(sender: Sender, parameters: PurchasePara
   return {
     coverId,
     sumInsuredAssets,
-    ...(await planPurchase(sender, { coverId, sumInsuredAssets, insured, beyondBonds })),
+    ...(await planPurchase(sender, { coverId, sumInsuredAssets, insured, overrides: parameters })),
     sellerBond: await describeSellerBond(sender.network, coverId),
   }
 }
 
 export type GroupPurchaseParameters = WriteParameters &
   CoverReference &
-  Pick<PurchaseParameters, 'beyondBonds'> & {
+  Pick<PurchaseParameters, 'beyondBonds' | 'allowUnmeasured'> & {
     /** 1 to 500 accounts, each with its own sum insured. */
     members: readonly Member[]
   }
 
-/** `prepareBuyForMembers` without the measurement. */
-export const prepareGroupPurchase = async (client: Client, parameters: GroupPurchaseParameters) =>
-  planMembersPurchase(await connectSender(client, parameters), parameters)
-
-export async function planMembersPurchase(sender: Sender, parameters: GroupPurchaseParameters) {
-  const { beyondBonds = false } = parameters
+/** Plans a purchase for members, and refuses it as `buyForMembers` does. */
+export async function prepareGroupPurchase(client: Client, parameters: GroupPurchaseParameters) {
+  const sender = await connectSender(client, parameters)
   if (!Array.isArray(parameters.members))
     throw inputError('usage', 'expected a list of { holder, sumInsuredAssets } in `members`')
   const members = parameters.members.map((member: Member, index) => ({
@@ -64,7 +60,7 @@ export async function planMembersPurchase(sender: Sender, parameters: GroupPurch
   const coverId = await resolveCoverId(sender.network, parameters)
   return {
     coverId,
-    ...(await planGroupPurchase(sender, { coverId, members, beyondBonds })),
+    ...(await planGroupPurchase(sender, { coverId, members, overrides: parameters })),
     sellerBond: await describeSellerBond(sender.network, coverId),
   }
 }

@@ -42,7 +42,8 @@ export async function deployCoverPools({ rpcUrl, manifest: recorded }: RecordedR
 
   async function publish(cover: Cover): Promise<Hex> {
     await publishTerms(cover) // with its feed and formula
-    const { feedId, formulaId, minEql } = parseTerms(termsOf(cover, asset)).terms as Terms
+    const { feedId, formulaId, minEql: wanted } = parseTerms(termsOf(cover, asset)).terms as Terms
+    const minEql = cover.feed.uncertainty === null ? 1 : wanted // such a feed reaches no higher level
     const product = {
       ...{ feedId, formulaId, minEql, insteadId: zeroHash, reportSeconds: 30 * DAY },
       ...{ acceptsProvisional: false, paysAnyReading: false },

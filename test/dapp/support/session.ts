@@ -12,7 +12,7 @@ let released: Promise<RecordedRun> | undefined
 let demo: Promise<RecordedRun> | undefined
 
 /** One browser for all files of tests. The calling suite is skipped where there is no Chromium. */
-async function sharedBrowser(suite: Mocha.Context): Promise<Browser> {
+export async function sharedBrowser(suite: Mocha.Context): Promise<Browser> {
   launched ??= launchChromium()
   const browser = await launched
   if (browser) return browser

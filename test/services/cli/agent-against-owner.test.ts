@@ -1,4 +1,5 @@
 // An agent with all keys of its mandate and its own log, and an owner who does only what docs/agents.md says.
+
 import { appendFileSync, copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -9,8 +10,9 @@ import { purseOf } from '@nexus/governance/agents/purse'
 import { readMandateNonce } from '@nexus/governance/agents/read-purse'
 import { type Account, accounts } from '@nexus/practice/local/accounts'
 import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
+import { suite } from '@nexus/practice/local/suite'
 import { expect } from 'chai'
-import { type Address, erc20Abi, type Hex, parseAbi, toHex } from 'viem'
+import { type Address, erc20Abi, type Hex, keccak256, parseAbi, toHex } from 'viem'
 import { planAnswer } from '../../../services/cli/src/agent/answer.ts'
 import { purseAbi } from '../../../services/cli/src/agent/shared.ts'
 import { planSign } from '../../../services/cli/src/agent/sign.ts'
@@ -44,7 +46,7 @@ describe('an agent that turns against its owner (long)', () => {
       xDecimals: 1,
       asset,
       coverAssets: '1',
-      minEql: 3,
+      minEql: 1,
       waitingSeconds: DAY,
       readings: 'whole',
       feed: {
@@ -75,6 +77,9 @@ describe('an agent that turns against its owner (long)', () => {
 
   before(async () => {
     world = await startRecords({ start: '2017-12-01T00:00:00Z' })
+    await suite(world.rpc, world.manifest).announceCommittee(
+      accounts.operators.map(({ address }) => keccak256(address)),
+    )
     asset = world.manifest.assets['nxUSD'] ?? expect.fail()
     const mint = parseAbi(['function mint(address to, uint256 assets)'])
     for (const { address: to } of [depositors[0], owner, agent])

@@ -14,9 +14,10 @@ import { openLedger } from '@nexus/payments/ledger'
 import { type Attack, attacksOn } from '@nexus/practice/agents/attacks'
 import { accounts } from '@nexus/practice/local/accounts'
 import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
+import { suite } from '@nexus/practice/local/suite'
 import { expect } from 'chai'
 import fc from 'fast-check'
-import { type Address, encodeFunctionData, erc20Abi, type Hex, parseAbi } from 'viem'
+import { type Address, encodeFunctionData, erc20Abi, type Hex, keccak256, parseAbi } from 'viem'
 import { checkListCases } from '../../support/list-cases.ts'
 import '../../support/fixed-seed.ts'
 import { openAssistant } from '../../support/assistant.ts'
@@ -41,6 +42,9 @@ describe('an agent with a purse (long)', () => {
 
   before(async () => {
     world = await startRecords({ start: '2017-12-01T00:00:00Z' })
+    await suite(world.rpc, world.manifest).announceCommittee(
+      accounts.operators.map(({ address }) => keccak256(address)),
+    )
     asset = world.manifest.assets['nxUSD'] ?? expect.fail()
     purse = purseOf(sponsor.address, agent.address)
     const mint = parseAbi(['function mint(address to, uint256 assets)'])
@@ -67,7 +71,7 @@ describe('an agent with a purse (long)', () => {
         ...{ source: { adapter: 'csv', dataset: 'village-rain', options: {} }, uncertainty: null },
       },
       formula: { rounding: 'down', knots: [{ x: '5 mm', below: '100 %', at: '100 %', above: '0 %' }] },
-      ...{ minEql: 3, waitingSeconds: DAY, reportingDeadline: '2018-09-01T00:00:00Z' },
+      ...{ minEql: 1, waitingSeconds: DAY, reportingDeadline: '2018-09-01T00:00:00Z' },
     }
     for (const [file, from, to] of [
       ['first.json', '2018-01-11', '2018-01-21'],

@@ -187,7 +187,9 @@ describe('a plan for results on chain', () => {
       /good +inspected until 2025-07-29\n +uninspected +earns nothing: it has had no inspection/,
     )
 
-    const { poolId, assets } = (await world.act(funder, 'plan', 'fund', file)).json().effects
+    const { poolId, assets, findings } = (await world.act(funder, 'plan', 'fund', file)).json().effects
+    // No operator has stated its work. A gift needs no waiting period.
+    expect(findings.map(({ code }: { code: string }) => code)).to.deep.equal(Array(2).fill('measurement-unknown'))
     expect(BigInt(assets)).to.equal(2n * (150n + 150n + 1_890n) * USD)
     const isIdle = async () => !(await world.nexus(funder, 'plan', 'fund', file, ...sending())).json().sent
     expect(await isIdle(), 'a repetition deposits nothing').to.equal(true)

@@ -1,14 +1,14 @@
 import type { Unit } from '@nexus/cover/onchain/asset'
 import { MAX_MEMBERS, type Member } from '@nexus/cover/onchain/pools/buy'
-import { requireMeasured } from '@nexus/cover/onchain/pools/measurement'
 import { readMembers } from '@nexus/cover/onchain/pools/members-table'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { readList } from '@nexus/cover/terms/distribution/list'
 import { inputError } from '@nexus/kit/errors'
+
 import type { ListWarning } from '@nexus/kit/tables/sheets'
-import { prepareBuyCover } from '@nexus/lib/actions/buy-cover'
-import { prepareBuyForMembers } from '@nexus/lib/actions/buy-for-members'
+
 import { connect } from '@nexus/lib/connect'
+import { prepareGroupPurchase, preparePurchase } from '@nexus/lib/purchase'
 import { readEvents } from '@nexus/runtime/events'
 import { type Address, type Hex, keccak256, stringify, toBytes } from 'viem'
 import { clientFor, type Site } from './site.ts'
@@ -127,13 +127,12 @@ export async function prepareBatch(
       )
   }
   const parameters = { ...purchase, manifest: site.manifest }
-  const { calls, measurement } = await ('members' in batch
-    ? prepareBuyForMembers(clientFor(site), { ...parameters, members: batch.members })
-    : prepareBuyCover(clientFor(site), {
+  const { calls, findings } = await ('members' in batch
+    ? prepareGroupPurchase(clientFor(site), { ...parameters, members: batch.members })
+    : preparePurchase(clientFor(site), {
         ...parameters,
         households: batch.households,
         sumInsuredAssets: batch.sums[0] ?? 0n,
       }))
-  requireMeasured(measurement, 'this cover')
-  return calls
+  return { calls, findings }
 }

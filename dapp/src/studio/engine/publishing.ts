@@ -1,8 +1,9 @@
-import { type Measurement, requireMeasured } from '@nexus/cover/onchain/pools/measurement'
+import type { Measurement } from '@nexus/cover/onchain/pools/measurement'
 import { planOpening } from '@nexus/cover/onchain/pools/open'
 import { type ParsedPool, parsePool } from '@nexus/cover/onchain/pools/pool-file'
 import { type Rehearsal, requireNoFailure, wouldHavePaidLines } from '@nexus/cover/rehearsal/result'
 import { listSoldFeeds } from '@nexus/cover/rehearsal/sold-feeds'
+import type { Finding } from '@nexus/cover/sale/findings'
 import { compareSeasons, rehearseOnNode } from '@nexus/cover/studio/rehearse'
 import { createFeedCatalogue } from '@nexus/cover/terms/complete-feed'
 import { decodeDocument, type OfferDocument } from '@nexus/cover/terms/offer-document'
@@ -21,6 +22,7 @@ export interface CheckedPool extends PoolDraft {
   /** Seasons in which the operators' data give the back-test's index. Null if there is no file to compare. */
   sharedSeasons: number | null
   measurements: Measurement[]
+  findings: Finding[]
   documents: OfferDocument[]
 }
 
@@ -33,8 +35,8 @@ export async function checkPool(site: Site, draft: PoolDraft): Promise<CheckedPo
   const network = await connect(clientFor(site), site.manifest)
   const catalogue = createFeedCatalogue(getCatalogue())
   const pool = await parsePool(network, draft.pool, { catalogue, sender: ANY_MANAGER })
-  const { tooLate, offers } = await planOpening(network, pool)
-  if (tooLate) throw tooLate
+  // The review shows what to ask operators for. `preparePool` refuses.
+  const { offers, findings } = await planOpening(network, pool, { allowUnmeasured: true })
   const sold = studioNodes.length > 0 ? await listSoldFeeds(network, pool) : []
   const rehearsals = sold.length > 0 ? await rehearseOnNode(studioNodes, sold) : []
   requireNoFailure(rehearsals, 'the rehearsal failed:')
@@ -50,6 +52,7 @@ export async function checkPool(site: Site, draft: PoolDraft): Promise<CheckedPo
     rehearsals,
     sharedSeasons: shared.length > 0 ? Math.min(...shared) : null,
     measurements: offers.map(({ measurement }) => measurement),
+    findings,
     documents: pool.offers.flatMap(
       ({ publicDocument }) => (publicDocument && decodeDocument(publicDocument.bytes)) ?? [],
     ),
@@ -60,7 +63,6 @@ export async function checkPool(site: Site, draft: PoolDraft): Promise<CheckedPo
 /** The calls that are still missing; none if this account has opened the pool. @throws NexusError as `openPool` */
 export async function preparePool(site: Site, { pool, rehearsals }: CheckedPool, account: Address) {
   const parameters = { manifest: site.manifest, account, pool }
-  const { calls, poolId, offers } = await prepareRehearsedOpening(clientFor(site), parameters, async () => rehearsals)
-  if (calls.length > 0) for (const [n, { measurement }] of offers.entries()) requireMeasured(measurement, `offer ${n}`)
+  const { calls, poolId } = await prepareRehearsedOpening(clientFor(site), parameters, async () => rehearsals)
   return { calls, poolId }
 }

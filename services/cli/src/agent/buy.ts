@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
-import { PACK_SUSPENSIONS, readPackSuspension } from '@nexus/cover/marketplace/sale'
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { checkSale } from '@nexus/cover/sale/check-sale'
+import { findingSummary, findRefusal, RULES } from '@nexus/cover/sale/findings'
 import { managerAbi, redeemArgs } from '@nexus/governance/agents/delegation'
 import { manager } from '@nexus/governance/agents/enforcers'
 import { addEpisode, type Episode, nextHash } from '@nexus/governance/agents/episodes'
@@ -28,7 +29,7 @@ export interface Wish {
 
 const now = () => new Date().toISOString()
 
-/** As the agent. What the mandate does not allow becomes a draft for its owner. */
+/** As the agent. What the mandate or the checks of a sale do not allow becomes a draft for its owner. */
 export async function planBuy(
   deps: Deps,
   file: string,
@@ -47,7 +48,7 @@ export async function planPurchase(
 ): Promise<Plan> {
   const { cover, reason, model, seen } = wish
   const holder = parseAddress(wish.holder)
-  const { asset, words } = await insuredBy(deps.network, cover)
+  const { offer, asset, words } = await insuredBy(deps.network, cover)
   const coverAssets = parseAmount(wish.amount, asset)
   const log = episodesOf(file)
   const request = { agent: mandate.agent.name, cover, holder, coverAssets: `${coverAssets}` }
@@ -73,8 +74,12 @@ export async function planPurchase(
           ]),
         }
   const refusal = planned ? await refusalOf(deps, planned) : NOT_LISTED
-  const suspension = refusal === null ? await readPackSuspension(deps.network, cover) : null
-  const because = suspension ? PACK_SUSPENSIONS[suspension] : refusal
+  const findings =
+    refusal === null
+      ? (await checkSale(deps.network, { coverId: offer.coverId, sumInsuredAssets: coverAssets })).findings
+      : []
+  const finding = findRefusal(findings)
+  const because = finding ? findingSummary(finding) : refusal
   const title = `Insure ${amountText(coverAssets, asset)} for ${holder}`
   if (because !== null) {
     const draft: Episode = { ...asked, kind: 'draft', because }
@@ -88,11 +93,16 @@ export async function planPurchase(
       ]),
     }
   }
+  const warnings = findings.map(findingSummary)
   const bond = await describeSellerBond(deps.network, cover)
   return {
     calls: planned ? [planned] : [],
-    effects: { ...request, episode: hash },
-    text: rows(title, [['cover', words], ...(bond ? [["seller's bond", sellerBondText(bond)] as const] : [])]),
+    effects: { ...request, episode: hash, warnings },
+    text: rows(title, [
+      ['cover', words],
+      ...(bond ? [["seller's bond", sellerBondText(bond)] as const] : []),
+      ...warnings.map(text => ['warning', text] as const),
+    ]),
     before: async () => {
       if ((await addEpisode(log, asked)) !== hash)
         throw inputError('another-episode', 'this agent did something else at the same time: try again')
@@ -115,7 +125,10 @@ const WORDS: Readonly<Record<string, string>> = {
 }
 
 /** False for the message of a revert, which a stranger's contract can write. */
-export const isKnownRefusal = (text: string): boolean => text === NOT_LISTED || Object.values(WORDS).includes(text)
+export const isKnownRefusal = (text: string): boolean =>
+  text === NOT_LISTED ||
+  Object.values(WORDS).includes(text) ||
+  Object.values(RULES).some(({ summary }) => summary === text)
 
 /** Null if the chain would let the agent do it. @throws what is not the contracts' refusal */
 async function refusalOf(deps: Deps, call: PlannedCall): Promise<string | null> {

@@ -1,9 +1,12 @@
 /** What an owner reads before a yes. All of it comes from the chain and the signed mandate; no name that a stranger chose is in it. */
+
 import { type Asset, amountText } from '@nexus/cover/onchain/asset'
 import { describeOffer, type OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
 import type { PartDescription } from '@nexus/cover/onchain/pools/describe-parts'
 import { parseCoverId } from '@nexus/cover/onchain/pools/ids'
 import { premiumOf } from '@nexus/cover/onchain/pools/shares'
+import { checkSale } from '@nexus/cover/sale/check-sale'
+import { type Finding, findingSummary } from '@nexus/cover/sale/findings'
 import { triggerOf } from '@nexus/cover/terms/trigger'
 import { unitOfFeed } from '@nexus/evidence/packs/units'
 import type { Mandate } from '@nexus/governance/agents/mandate'
@@ -32,12 +35,17 @@ export async function questionAbout(
   const gains = await gainRows(network, agent.account, offer, holder)
   const isListed = buy.some(line => BigInt(line.cover) === BigInt(cover))
   const premium = premiumOf(coverAssets, BigInt(offer.premiumPpm))
+  const { findings } = await checkSale(network, { coverId: offer.coverId, sumInsuredAssets: coverAssets })
+  const findingRows = (severity: Finding['severity'], label: string) =>
+    findings.filter(one => one.severity === severity).map((one): Row => [label, findingSummary(one)])
   const facts: Row[] = [
     ...gains,
     ...(pool.isAssetListed ? [] : [['WARNING', unlistedAssetText(pool)] as Row]),
+    ...findingRows('error', 'WARNING'),
     ['price', `${amountText(premium, pool.asset)}, ${priceText(offer)}`],
     ...triggerRows(offer),
     ['seller', sellerText(pool)],
+    ...findingRows('warning', 'note'),
     ['cover', `${offer.coverId}, which your mandate ${isListed ? 'lists' : 'does not list'}`],
   ]
   return { asset: pool.asset, doesAgentGain: gains.length > 0, facts }

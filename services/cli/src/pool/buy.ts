@@ -1,6 +1,5 @@
-/** What `nexus pool buy` shows before it sends. */
+/** What `nexus pool buy` shows before it sends. As released, it only warns of a cover that will not be measured. */
 import { type Asset, amountText, parseAmount } from '@nexus/cover/onchain/asset'
-import { checkCoverMeasurement } from '@nexus/cover/onchain/pools/measurement'
 import { readMembers } from '@nexus/cover/onchain/pools/members-table'
 import { assetOfPool } from '@nexus/cover/onchain/pools/read'
 import { readSeller } from '@nexus/cover/onchain/pools/seller'
@@ -14,7 +13,7 @@ import { readBytes } from '../shared/files.ts'
 import { rows } from '../shared/output.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { withAmountHints } from './hints.ts'
-import { measurementAdvice } from './measurement-text.ts'
+import { findingWarnings, measurementAdvice } from './measurement-text.ts'
 import { sending } from './plans.ts'
 import { NO_SELLER } from './terms-text.ts'
 
@@ -37,11 +36,9 @@ export async function planBuy(deps: Deps, poolId: Hex, purchase: Purchase): Prom
   const { members } = purchase
   const { insured, prepared } =
     members === undefined ? await forHolder(deps, poolId, purchase) : await forMembers(deps, poolId, purchase, members)
-  const { calls, coverId, asset, sumInsuredAssets, priceAssets, subsidyAssets, sellerBond } = prepared
+  const { calls, coverId, asset, sumInsuredAssets, priceAssets, subsidyAssets, sellerBond, findings } = prepared
   const seller = sellerBond?.seller ?? (await readSeller(network, poolId))
-  const measurements = network.manifest.publicStores
-    ? [await checkCoverMeasurement(network, coverId, asset.address)]
-    : []
+  const measurements = [prepared.measurement]
   const table = rows(`Insure ${amountText(sumInsuredAssets, asset)} for ${insured}`, [
     ['you pay', amountText(priceAssets, asset)],
     ...(subsidyAssets > 0n ? [['the sponsor pays', amountText(subsidyAssets, asset)] as const] : []),
@@ -49,8 +46,8 @@ export async function planBuy(deps: Deps, poolId: Hex, purchase: Purchase): Prom
     ...(seller ? [] : [['seller', NO_SELLER] as const]),
     ...(sellerBond ? [["seller's bond", sellerBondText(sellerBond)] as const] : []),
   ])
-  const text = [table, ...measurementAdvice(measurements, 'buy')].join('\n')
-  const effects = { assets: priceAssets, subsidyAssets, sumInsuredAssets, coverId, measurements, sellerBond }
+  const text = [table, ...findingWarnings(findings), ...measurementAdvice(measurements, 'buy')].join('\n')
+  const effects = { assets: priceAssets, subsidyAssets, sumInsuredAssets, coverId, measurements, findings, sellerBond }
   return { calls, effects, text }
 }
 
@@ -60,7 +57,7 @@ async function forHolder(deps: Deps, poolId: Hex, { offer, amount, holder, list,
   const listTerms = list === undefined ? undefined : (await openList(list)).terms
   const asset = await assetOfPool(deps.network, poolId)
   const sumInsuredAssets = parseAmount(amount, asset)
-  const parameters = { ...sending(deps), poolId, offer, sumInsuredAssets, holder, beyondBonds }
+  const parameters = { ...sending(deps), poolId, offer, sumInsuredAssets, holder, beyondBonds, allowUnmeasured: true }
   const prepared = await withAmountHints(asset, () => preparePurchase(deps.network.client, parameters, listTerms), list)
   return { insured: prepared.holder, prepared }
 }
@@ -74,7 +71,7 @@ async function forMembers(
   if (list !== undefined) throw inputError('usage', 'give either --members or --list')
   const asset = await assetOfPool(deps.network, poolId)
   const members = await readMembersFile(file, asset, amount, sheet)
-  const parameters = { ...sending(deps), poolId, offer, members, beyondBonds }
+  const parameters = { ...sending(deps), poolId, offer, members, beyondBonds, allowUnmeasured: true }
   const prepared = await withAmountHints(asset, () => prepareGroupPurchase(deps.network.client, parameters), file)
   return { insured: members.length === 1 ? '1 member' : `${members.length} members together`, prepared }
 }

@@ -1,4 +1,5 @@
 import type { Measurement } from '@nexus/cover/onchain/pools/measurement'
+import type { Finding, FindingCode } from '@nexus/cover/sale/findings'
 import { printable } from '@nexus/kit/printable'
 
 /** A few words for the row of an offer. */
@@ -8,11 +9,19 @@ export function measurementText({ verdict, operators, quorum }: Measurement): st
   return verdict === 'no' ? 'will NOT be measured' : `not checked whether it will be measured: ${count}`
 }
 
+type Act = 'sell' | 'buy' | 'commit the budget'
+
+/** The advice on measurements explains these, with their remedies. */
+const ADVISED: readonly FindingCode[] = ['not-measured', 'feed-capped', 'measurement-unknown']
+
+/** The warnings of a command that goes ahead despite its findings. @param file that the findings are about */
+export const findingWarnings = (findings: readonly Finding[], file?: string): string[] =>
+  findings
+    .filter(({ code }) => !ADVISED.includes(code))
+    .map(({ message }) => `Warning: ${file ? `${file}: ` : ''}${printable(message)}`)
+
 /** What to ask for, once for all offers that need it. Empty if every offer will be measured. */
-export function measurementAdvice(
-  measurements: readonly Measurement[],
-  act: 'sell' | 'buy' | 'commit the budget',
-): string[] {
+export function measurementAdvice(measurements: readonly Measurement[], act: Act): string[] {
   const lacking = measurements.filter(({ verdict }) => verdict !== 'yes')
   if (lacking.length === 0) return []
   const requests = lacking.flatMap(({ objections }) =>

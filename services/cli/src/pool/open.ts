@@ -19,7 +19,7 @@ import { type Row, rows } from '../shared/output.ts'
 import { lineProgress } from '../shared/progress.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { withPoolHints } from './hints.ts'
-import { measurementAdvice, measurementText } from './measurement-text.ts'
+import { findingWarnings, measurementAdvice, measurementText } from './measurement-text.ts'
 import { sending } from './plans.ts'
 import { parseNamed, readPoolFile, readPoolHistories, readPoolSources } from './pool-file.ts'
 import { combineText, depositorRows, windowsText } from './terms-text.ts'
@@ -39,29 +39,40 @@ export async function planCreatePool(
   const progress = lineProgress(process.stderr)
   const opening = await withPoolHints(
     () =>
-      prepareRehearsedOpening(deps.network.client, { ...sending(deps), pool, loginFiles, onProgress: progress.show }),
+      prepareRehearsedOpening(deps.network.client, {
+        ...sending(deps),
+        pool,
+        loginFiles,
+        allowUnmeasured: true,
+        onProgress: progress.show,
+      }),
     file,
   ).finally(progress.end)
-  if (opening.calls.length === 0) return withPoolHints(() => planOpenPool(deps, opening, loginFiles), file)
+  if (opening.calls.length === 0) return withPoolHints(() => planOpenPool(deps, file, opening, loginFiles), file)
   const rehearsals = opening.offers.flatMap(({ rehearsal }) => rehearsal ?? [])
   const notes = rehearsals.flatMap(({ status }, n) =>
     status === 'passed' ? [] : `Offer ${n} is sold as "not rehearsed".`,
   )
   const isUnstated = rehearsals.length > 0 && opening.parsed.offers.some(({ publicDocument }) => !publicDocument)
   if (isUnstated) notes.push('Buyers see the rehearsal only of an offer that has a document.')
-  return toPlan(opening, rehearsals, notes)
+  return toPlan(file, opening, rehearsals, notes)
 }
 
 /** A pool that was opened without a rehearsal is rehearsed now: its seller must learn whether it can pay. */
-async function planOpenPool(deps: Deps, opening: Opening, loginFiles: Record<string, string>): Promise<Plan> {
+async function planOpenPool(
+  deps: Deps,
+  file: string,
+  opening: Opening,
+  loginFiles: Record<string, string>,
+): Promise<Plan> {
   const { parsed, poolId } = opening
   const unstated = parsed.offers.flatMap(({ publicDocument }, n) =>
     publicDocument && decodeDocument(publicDocument.bytes)?.rehearsal ? [] : n,
   )
-  if (unstated.length === 0) return toPlan(opening, [], [])
+  if (unstated.length === 0) return toPlan(file, opening, [], [])
   const rehearsals = await rehearse(deps.network, parsed, { catalogue: loadCatalogue(), loginFiles })
   requireNoFailure(rehearsals, `the pool ${poolId} is already open, and its rehearsal fails, so it may never pay:`)
-  return toPlan(opening, rehearsals, [
+  return toPlan(file, opening, rehearsals, [
     ...unstated.map(n => `Offer ${n} stays "not rehearsed" for buyers: an open pool cannot change.`),
     'To sell it as rehearsed, open another pool with a document: change `startsAt`, and run this command again.',
   ])
@@ -71,10 +82,10 @@ export async function planOfferPool(deps: Deps, file: string): Promise<Plan> {
   const written = await readPoolFile(file)
   const pool = written?.sources || written?.histories ? { ...written, sources: {}, histories: [] } : written
   const opening = await withPoolHints(() => prepareOpening(deps.network.client, { ...sending(deps), pool }), file)
-  const { calls, parsed, tooLate } = opening
-  const notes = tooLate ? [`Warning: ${file}: ${tooLate.message}`] : []
+  const { calls, parsed } = opening
+  const notes: string[] = []
   let rehearsals: Rehearsal[] = []
-  if (calls.length === 0) return toPlan(opening, rehearsals, notes)
+  if (calls.length === 0) return toPlan(file, opening, rehearsals, notes)
   try {
     const sources = await readPoolSources(file, written, [])
     const histories = await readPoolHistories(file, written)
@@ -93,11 +104,12 @@ export async function planOfferPool(deps: Deps, file: string): Promise<Plan> {
     ...failureLines(rehearsals).map(line => `Warning: the rehearsal failed: ${line}`),
     'Warning: buyers will never see this pool as rehearsed. For that, open it with `nexus pool create` instead.',
   )
-  return toPlan(opening, rehearsals, notes)
+  return toPlan(file, opening, rehearsals, notes)
 }
 
-function toPlan(opening: Opening, rehearsals: readonly Rehearsal[], notes: readonly string[]): Plan {
-  const { calls, poolId, startsAt, manager, seller, offers, parsed } = opening
+function toPlan(file: string, opening: Opening, rehearsals: readonly Rehearsal[], notes: readonly string[]): Plan {
+  const { calls, poolId, startsAt, manager, seller, offers, parsed, findings } = opening
+  const warnings = [...findingWarnings(findings, file), ...notes]
   const measurements = offers.map(({ measurement }) => measurement)
   const table = rows(calls.length > 0 ? 'Open a pool with fixed offers' : 'This pool is already open; nothing to do', [
     ['pool', poolId],
@@ -114,7 +126,7 @@ function toPlan(opening: Opening, rehearsals: readonly Rehearsal[], notes: reado
     parsed.version === 1
       ? `The pool has no seller and no bond, because its manager ${manager} does not open it.`
       : `The pool sells nothing until its manager ${manager} runs: nexus pool accept ${poolId}`
-  const remarks = [...notes, ...(seller ? [] : [consent])]
+  const remarks = [...warnings, ...(seller ? [] : [consent])]
   const implausible = [...wouldHavePaidLines(rehearsals), ...implausibleOffers(parsed)]
   const text = [
     ...implausible,
@@ -124,7 +136,7 @@ function toPlan(opening: Opening, rehearsals: readonly Rehearsal[], notes: reado
   ]
   return {
     calls,
-    effects: { implausible, poolId, calls: calls.length, measurements, seller, rehearsals, warnings: notes },
+    effects: { implausible, poolId, calls: calls.length, measurements, seller, rehearsals, findings, warnings },
     text: text.join('\n'),
     ...(!seller && { after: async () => consent }),
   }

@@ -1,9 +1,9 @@
 /** What each command that writes to a pool shows before it sends. The SDK prepares the calls. */
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import type { Layer } from '@nexus/cover/onchain/pools/deposit'
-import { requireWithinBonds } from '@nexus/cover/onchain/pools/exposure'
 import { assetOfPool, coverIdOf, readOpenCover } from '@nexus/cover/onchain/pools/read'
 import type { Settlement } from '@nexus/cover/onchain/pools/settlement'
+import { requireWithinBonds } from '@nexus/cover/sale/check-bonds'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { prepareAcceptPool } from '@nexus/lib/actions/accept-pool'
 import { prepareCancelCover } from '@nexus/lib/actions/cancel-cover'

@@ -1,12 +1,12 @@
 /** Words for the terms of pools: sellers, premium shares, subsidies, baskets and windows. */
 
-import { PACK_SUSPENSIONS } from '@nexus/cover/marketplace/sale'
 import { type Asset, amountText } from '@nexus/cover/onchain/asset'
 import type { Combine, Windows } from '@nexus/cover/onchain/pools/basket'
 import type { PoolDescription } from '@nexus/cover/onchain/pools/describe-pool'
 import type { Subsidy } from '@nexus/cover/onchain/pools/ledger'
 import type { PremiumShare } from '@nexus/cover/onchain/pools/pool-terms'
 import type { Suspension } from '@nexus/cover/onchain/pools/sale'
+import { RULES } from '@nexus/cover/sale/findings'
 import { durationText } from '@nexus/kit/time'
 import type { Row } from '../shared/output.ts'
 
@@ -44,7 +44,8 @@ export const SUSPENSIONS: Readonly<Record<Suspension, string>> = {
   delisted: 'the registry has delisted its template',
   'no-committee': 'no committee of operators could measure it',
   'no-seller': 'its sponsor has not named a seller',
-  ...PACK_SUSPENSIONS,
+  'pack-suspended': RULES['pack-suspended'].summary,
+  'author-unpaid': RULES['author-unpaid'].summary,
 }
 
 export const subsidyText = ({ sponsor, bps, seller, budgetAssets }: Subsidy, asset: Asset): string =>

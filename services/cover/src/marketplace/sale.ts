@@ -11,11 +11,7 @@ import { coverAt, poolIdOf, readOpening } from '../onchain/pools/read.ts'
 import type { Readable } from '../onchain/reading.ts'
 import { type PackStanding, readStanding, requireCertified } from './standing.ts'
 
-export const PACK_SUSPENSIONS = {
-  'pack-suspended': 'its pack is suspended, or no longer certified',
-  'author-unpaid': 'the pool does not pay the author of its pack',
-} as const
-export type PackSuspension = keyof typeof PACK_SUSPENSIONS
+export type PackSuspension = 'pack-suspended' | 'author-unpaid'
 
 const ONE_BPS = 10_000
 
@@ -58,14 +54,6 @@ export async function readPackSuspension(network: Readable, coverId: Hex): Promi
   const packs = await readCoverPacks(network, await readCoverParts(network, offer))
   if (packs.length === 0) return null
   return findPackSuspension(network, packs, (await readOpening(network, poolIdOf(coverId))).terms.shares)
-}
-
-/** @throws NexusError `pack-suspended`, `author-unpaid` */
-export async function requirePackOnSale(network: Readable, coverId: Hex): Promise<void> {
-  const suspension = await readPackSuspension(network, coverId)
-  if (suspension === null) return
-  const message = `cover ${coverId} is not on sale: ${PACK_SUSPENSIONS[suspension]}. Choose another offer`
-  throw inputError(suspension, message, { coverId })
 }
 
 /**

@@ -10,13 +10,15 @@ const MAX_AGE_SECONDS = 3 * 86_400
 async function download(url: string): Promise<Uint8Array | undefined> {
   try {
     const response = await fetch(url, { signal: AbortSignal.timeout(TIMEOUT_MS) })
-    if (response.status !== 200) return void (await response.body?.cancel())
+    if (response.status !== 200 || !response.body) return void (await response.body?.cancel())
     const parts: Uint8Array[] = []
     let length = 0
-    for await (const part of response.body ?? []) {
-      length += part.length
-      if (length > MAX_STATEMENT_BYTES) return undefined
-      parts.push(part)
+    // Safari cannot iterate over a stream.
+    const reader = response.body.getReader()
+    for (let part = await reader.read(); !part.done; part = await reader.read()) {
+      length += part.value.length
+      if (length > MAX_STATEMENT_BYTES) return void (await reader.cancel())
+      parts.push(part.value)
     }
     return concatBytes(parts)
   } catch {

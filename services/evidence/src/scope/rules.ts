@@ -78,7 +78,7 @@ export function feedObjections(scope: Scope, feedId: Hex, feed: FeedSpec): Objec
     })
   for (const { name, address } of datasetsOf(feed)) {
     const dataset = scope.datasets.find(one => one.name === name)
-    const host = typeof address === 'string' ? URL.parse(address)?.host : undefined
+    const host = typeof address === 'string' && URL.canParse(address) ? new URL(address).host : undefined
     const isSigned = feed.source.adapter === SIGNED_SOURCE
     const remedy = allow(
       `${isSigned ? '--receiver' : '--source'} ${safeName(name)}=${host || isSigned ? 'URL' : 'FILE'}`,

@@ -1,19 +1,18 @@
 import type { Asset } from '@nexus/cover/onchain/asset'
 import type { Price } from '@nexus/cover/onchain/pools/buy'
-import { checkCoverMeasurement, type Measurement, requireMeasured } from '@nexus/cover/onchain/pools/measurement'
+import type { Measurement } from '@nexus/cover/onchain/pools/measurement'
 import type { SentCall } from '@nexus/cover/onchain/send-calls'
+import type { Finding } from '@nexus/cover/sale/findings'
 import type { SellerBond } from '@nexus/governance/grievance/bond-for-buyers'
 import type { Address, Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
-import { type PurchaseParameters, planCoverPurchase } from '../purchase.ts'
+import { requireAccepted } from '../findings.ts'
+import { type PurchaseParameters, preparePurchase } from '../purchase.ts'
 import { requireBoolean, requireParameters } from '../usage.ts'
-import { connectSender, type Prepared, sendAction } from '../write.ts'
+import { type Prepared, sendAction } from '../write.ts'
 import type { GetCoverErrorCode } from './get-cover.ts'
 
-export type BuyCoverParameters = PurchaseParameters & {
-  /** Lets `buyCover` go ahead although `measurement.verdict` is `no`. */
-  allowUnmeasured?: boolean | undefined
-}
+export type BuyCoverParameters = PurchaseParameters
 
 export interface BoughtCover extends Price {
   coverId: Hex
@@ -23,6 +22,8 @@ export interface BoughtCover extends Price {
   sumInsuredAssets: bigint
   /** Whether a quorum of operators has agreed to measure it. A cover without evidence pays nothing. */
   measurement: Measurement
+  /** What speaks against this purchase. Show them to the buyer. */
+  findings: Finding[]
   /** What pays for a complaint about this cover. Null if the chain takes no complaints, or the pool has no seller. */
   sellerBond: SellerBond | null
 }
@@ -37,6 +38,7 @@ export type BuyCoverErrorCode =
   | 'insufficient-balance'
   | 'plans-exceed-bonds'
   | 'not-measured'
+  | 'feed-capped'
   | 'pack-suspended'
   | 'author-unpaid'
   | 'bad-list'
@@ -46,7 +48,7 @@ export type BuyCoverErrorCode =
 
 /**
  * Buys a cover at the price of its offer. It approves exactly the premium, less any subsidy, first. Each call buys more, unless it resumes
- * one that ended with `unknown`. It refuses a cover that operators will not measure (`not-measured`).
+ * one that ended with `unknown`. It refuses a cover that operators will not measure (`not-measured`, `feed-capped`).
  * @throws NexusError with a `BuyCoverErrorCode`. The reason of `would-revert` is `Pools_NotOnSale`, `Pools_SoldOut`, `Pools_NotManager`,
  * `Pools_NotAccepted`, `Pools_NotSeller`, `Pools_BudgetSpent`, `Products_Delisted` or `Products_NoCommittee`.
  * @example
@@ -55,13 +57,13 @@ export type BuyCoverErrorCode =
 export async function buyCover(client: Client, parameters: BuyCoverParameters): Promise<BuyCoverReturnType> {
   return sendAction(client, parameters, 'buyCover', async () => {
     const { calls, ...cover } = await prepareBuyCover(client, parameters)
-    if (parameters.allowUnmeasured !== true) requireMeasured(cover.measurement, `cover ${cover.coverId}`)
+    requireAccepted(cover.findings, parameters)
     return { ...cover, calls }
   })
 }
 
 /**
- * Simulates a purchase, and returns its premium and the calls of `buyCover`. It sends nothing, and leaves `measurement` for you to judge.
+ * Simulates a purchase, and returns its premium and the calls of `buyCover`. It sends nothing, and leaves `measurement` and `findings` for you to judge.
  * @throws NexusError with a `BuyCoverErrorCode`
  * @example
  * const { calls, premiumAssets } = await prepareBuyCover(client, { manifest, account, coverId, sumInsuredAssets })
@@ -73,10 +75,5 @@ export async function prepareBuyCover(
   requireParameters(parameters, '{ manifest, coverId, sumInsuredAssets }')
   requireBoolean('beyondBonds', parameters.beyondBonds)
   requireBoolean('allowUnmeasured', parameters.allowUnmeasured)
-  const sender = await connectSender(client, parameters)
-  const purchase = await planCoverPurchase(sender, parameters)
-  return {
-    ...purchase,
-    measurement: await checkCoverMeasurement(sender.network, purchase.coverId, purchase.asset.address),
-  }
+  return preparePurchase(client, { ...parameters, allowUnmeasured: true })
 }

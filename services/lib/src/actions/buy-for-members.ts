@@ -1,12 +1,12 @@
-import { checkCoverMeasurement, requireMeasured } from '@nexus/cover/onchain/pools/measurement'
 import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import type { Client } from 'viem'
-import { type GroupPurchaseParameters, planMembersPurchase } from '../purchase.ts'
+import { requireAccepted } from '../findings.ts'
+import { type GroupPurchaseParameters, prepareGroupPurchase } from '../purchase.ts'
 import { requireBoolean, requireNetwork } from '../usage.ts'
-import { connectSender, type Prepared, sendAction } from '../write.ts'
-import type { BoughtCover, BuyCoverErrorCode, BuyCoverParameters } from './buy-cover.ts'
+import { type Prepared, sendAction } from '../write.ts'
+import type { BoughtCover, BuyCoverErrorCode } from './buy-cover.ts'
 
-export type BuyForMembersParameters = GroupPurchaseParameters & Pick<BuyCoverParameters, 'allowUnmeasured'>
+export type BuyForMembersParameters = GroupPurchaseParameters
 
 /** The amounts are those of all members together. */
 export type BoughtForMembers = Omit<BoughtCover, 'holder'>
@@ -28,7 +28,7 @@ export async function buyForMembers(
 ): Promise<BuyForMembersReturnType> {
   return sendAction(client, parameters, 'buyForMembers', async () => {
     const { calls, ...cover } = await prepareBuyForMembers(client, parameters)
-    if (parameters.allowUnmeasured !== true) requireMeasured(cover.measurement, `cover ${cover.coverId}`)
+    requireAccepted(cover.findings, parameters)
     return { ...cover, calls }
   })
 }
@@ -46,8 +46,5 @@ export async function prepareBuyForMembers(
   requireNetwork(client, parameters, '{ manifest, coverId, members }')
   requireBoolean('beyondBonds', parameters.beyondBonds)
   requireBoolean('allowUnmeasured', parameters.allowUnmeasured)
-  const sender = await connectSender(client, parameters)
-  const purchase = await planMembersPurchase(sender, parameters)
-  const measurement = await checkCoverMeasurement(sender.network, purchase.coverId, purchase.asset.address)
-  return { ...purchase, measurement }
+  return prepareGroupPurchase(client, { ...parameters, allowUnmeasured: true })
 }

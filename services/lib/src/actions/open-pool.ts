@@ -1,11 +1,13 @@
 import type { Asset } from '@nexus/cover/onchain/asset'
-import { type Measurement, requireMeasured } from '@nexus/cover/onchain/pools/measurement'
+import type { Measurement } from '@nexus/cover/onchain/pools/measurement'
 import type { PoolDefinition } from '@nexus/cover/onchain/pools/pool-file'
 import type { PremiumShare } from '@nexus/cover/onchain/pools/pool-terms'
 import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import type { Rehearsal } from '@nexus/cover/rehearsal/result'
+import type { Finding } from '@nexus/cover/sale/findings'
 import type { Address, Client, Hex } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
+import { requireAccepted } from '../findings.ts'
 import { prepareRehearsedOpening } from '../opening.ts'
 import { requireBoolean, requireNetwork } from '../usage.ts'
 import { type Prepared, sendAction, type WriteParameters } from '../write.ts'
@@ -43,6 +45,8 @@ export interface OpenedPool {
     /** The period and index of each feed, or why it has none. Null if the rehearsal was skipped, or the pool was open before. */
     rehearsal: Rehearsal | null
   }[]
+  /** What speaks against this pool. `details.offer` is the index of the offer. */
+  findings: Finding[]
 }
 
 export type PrepareOpenPoolReturnType = OpenedPool & Prepared
@@ -57,6 +61,7 @@ export type OpenPoolErrorCode =
   | 'bad-time'
   | 'too-late'
   | 'not-measured'
+  | 'feed-capped'
   | 'no-such-pack'
   | 'pack-not-certified'
   | 'pack-unavailable'
@@ -89,7 +94,7 @@ export type OpenPoolErrorCode =
  * raises the manager's bond for complaints. Anyone can do this; the manager also commits its bond until buyers have had their time to
  * complain. It is safe to repeat: a pool that is open sends nothing.
  * Before that, it rehearses each feed: the operators' code must give the back-test's index for the latest period of the source.
- * It refuses an offer that fails this (`rehearsal-failed`), that could never be sold (`too-late`), or that operators will not measure (`not-measured`), and terms that
+ * It refuses an offer that fails this (`rehearsal-failed`), that could never be sold (`too-late`), or that operators will not measure (`not-measured`, `feed-capped`), and terms that
  * the chain's contracts cannot enforce (`not-supported`).
  * @throws NexusError with an `OpenPoolErrorCode`
  * @example
@@ -107,14 +112,13 @@ export type OpenPoolErrorCode =
 export async function openPool(client: Client, parameters: OpenPoolParameters): Promise<OpenPoolReturnType> {
   return sendAction(client, parameters, 'openPool', async () => {
     const { calls, ...pool } = await prepareOpenPool(client, parameters)
-    if (calls.length > 0 && parameters.allowUnmeasured !== true)
-      for (const [offer, { measurement }] of pool.offers.entries()) requireMeasured(measurement, `offer ${offer}`)
+    if (calls.length > 0) requireAccepted(pool.findings, parameters)
     return { ...pool, calls }
   })
 }
 
 /**
- * Checks and rehearses a pool, and returns its ID and the calls of `openPool`. It sends nothing, and leaves each `measurement` for you to judge.
+ * Checks and rehearses a pool, and returns its ID and the calls of `openPool`. It sends nothing, and leaves each `measurement` and the `findings` for you to judge.
  * @throws NexusError with an `OpenPoolErrorCode`
  * @example
  * const { offers } = await prepareOpenPool(client, { manifest, pool })
@@ -127,6 +131,9 @@ export async function prepareOpenPool(
   requireNetwork(client, parameters, '{ manifest, pool }')
   requireBoolean('allowUnmeasured', parameters.allowUnmeasured)
   requireBoolean('skipRehearsal', parameters.skipRehearsal)
-  const { tooLate: _tooLate, parsed: _parsed, ...opening } = await prepareRehearsedOpening(client, parameters)
+  const { parsed: _parsed, ...opening } = await prepareRehearsedOpening(client, {
+    ...parameters,
+    allowUnmeasured: true,
+  })
   return opening
 }

@@ -6,7 +6,7 @@ import { readL1Fee } from '@nexus/runtime/l1-fee'
 import type { Hex } from 'viem'
 import type { SellerDeps } from './deps.ts'
 import { ensureAllowance, findUnminedSales } from './funds.ts'
-import { SOLD_OUT, whyNotAsk } from './offer.ts'
+import { SOLD_OUT, whyNotAsk, whyStop } from './offer.ts'
 import { type Change, changeSale, findSales, total } from './sales.ts'
 
 /** The gas limit of a purchase for one buyer, with room to spare. */
@@ -28,7 +28,7 @@ export async function admitSales(deps: SellerDeps, cover: Hex): Promise<void> {
   const promised = [...findSales(store, "state IN ('asked', 'paid')"), ...findUnminedSales(deps)]
   const offer = await deps.offers.read(cover)
   const { asset } = offer.pool
-  const closed = whyNotAsk(offer, account)
+  const closed = whyNotAsk(offer, account) ?? (await whyStop(deps.offers, cover))
   const { chainId } = chain.config
   const [tokens, ether, feeData, l1Fee, isApproved] = await Promise.all([
     readBalance(network, asset.address, account),

@@ -6,7 +6,7 @@ import { encodeFunctionData, type Hex } from 'viem'
 import { LACKS } from './admit.ts'
 import type { SellerDeps } from './deps.ts'
 import { ensureAllowance, findUnminedSales } from './funds.ts'
-import { SOLD_OUT, whyNotBuy } from './offer.ts'
+import { SOLD_OUT, whyNotBuy, whyStop } from './offer.ts'
 import { priceInAssets } from './price.ts'
 import { changeSale, findSales, type Sale, total } from './sales.ts'
 
@@ -24,7 +24,7 @@ export async function buyCovers(deps: SellerDeps, cover: Hex): Promise<void> {
   const insured = await findInsured(deps, cover, paid)
   const offer = await deps.offers.read(cover)
   const asset = offer.pool.asset.address
-  const closed = whyNotBuy(offer, account)
+  const closed = whyNotBuy(offer, account) ?? (await whyStop(deps.offers, cover))
   const balance =
     closed === null && (await ensureAllowance(deps, asset)) ? await readBalance(network, asset, account) : 0n
   const inAsset = unmined.filter(sale => sale.asset === asset)

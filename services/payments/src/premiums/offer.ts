@@ -5,6 +5,8 @@ import { readCoverParts } from '@nexus/cover/onchain/pools/parts'
 import { coverAt, coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { describeSale, type Sale } from '@nexus/cover/onchain/pools/sale'
 import { type Readable, reading } from '@nexus/cover/onchain/reading'
+import { checkSale } from '@nexus/cover/sale/check-sale'
+import { type Finding, findingSummary, findRefusal } from '@nexus/cover/sale/findings'
 import { inputError } from '@nexus/kit/errors'
 import type { Clock } from '@nexus/runtime/clock'
 import { type Address, type Hex, isAddressEqual } from 'viem'
@@ -16,8 +18,8 @@ export type Offer = Sale &
 export interface Offers {
   /** @throws NexusError `no-such-cover`, `not-supported`, and retryable ones of the chain */
   read(cover: Hex): Promise<Offer>
-  /** Whether operators will measure it, as they said within the last hour. */
-  measurement(cover: Hex, asset: Address): Promise<Measurement>
+  /** The findings of `checkSale`, by what operators have stated within the last hour. */
+  check(cover: Hex, sumInsuredAssets: bigint | null): Promise<Finding[]>
 }
 
 const MEASUREMENT_MS = 3_600_000
@@ -39,6 +41,14 @@ export function createOffers(network: Readable, clock: Clock): Offers {
     return offer
   }
 
+  async function readMeasurement(chain: Readable, cover: Hex, asset: Address): Promise<Measurement> {
+    const last = measured.get(cover)
+    if (last && clock.nowMs() - last.atMs < MEASUREMENT_MS) return last.measurement
+    const measurement = await checkCoverMeasurement(chain, cover, asset)
+    if (measurement.verdict !== 'no') measured.set(cover, { atMs: clock.nowMs(), measurement })
+    return measurement
+  }
+
   return {
     async read(id) {
       const { offer, products } = known.get(id) ?? {}
@@ -56,14 +66,15 @@ export function createOffers(network: Readable, clock: Clock): Offers {
       const pool = { ...offer.pool, endsAt, capacityAssets, readAt: Number(timestamp) }
       return { ...offer, pool, subsidy, ...(await describeSale(network, { pool, cover, subsidy, products })) }
     },
-    async measurement(cover, asset) {
-      const last = measured.get(cover)
-      if (last && clock.nowMs() - last.atMs < MEASUREMENT_MS) return last.measurement
-      const measurement = await checkCoverMeasurement(network, cover, asset)
-      if (measurement.verdict !== 'no') measured.set(cover, { atMs: clock.nowMs(), measurement })
-      return measurement
-    },
+    check: async (coverId, sumInsuredAssets) =>
+      (await checkSale(network, { coverId, sumInsuredAssets }, readMeasurement)).findings,
   }
+}
+
+/** Why sales that have started must not go on, or null. Their sums were checked at the start. */
+export async function whyStop(offers: Offers, cover: Hex): Promise<string | null> {
+  const refusal = findRefusal(await offers.check(cover, null))
+  return refusal ? findingSummary(refusal) : null
 }
 
 /** She needs time to enter her PIN, and we need time to buy. */

@@ -3,6 +3,7 @@ import { inputError } from '@nexus/kit/errors'
 import { type Alarm, listAlarms } from '@nexus/runtime/alarms'
 import { hash } from '@nexus/runtime/config'
 import type { FastifyInstance } from '@nexus/runtime/server'
+import { stringify } from 'viem'
 import { z } from 'zod'
 import { depositIdOf } from '../../providers/pawapay/deposits.ts'
 import { watchSales } from './alarms.ts'
@@ -92,12 +93,15 @@ export function serveSales(
       return reply.code(401).send({ code: 'wrong-token', message, details: {} })
     })
 
+    // Amounts are bigints, also in the details of a refusal.
+    routes.setReplySerializer(payload => stringify(payload))
+
     routes.post('/sales', { bodyLimit: 256 * 1_024 }, async ({ body, socket }) => {
       const request = parse(salesRequest, body)
       socket.setTimeout(START_TIMEOUT_MS)
       const outcomes = await enqueue(() => startSales(deps, request))
       onStarted()
-      return outcomes.map(one => ('problem' in one ? one : { ...one, priceAmount: `${one.priceAmount}` }))
+      return outcomes
     })
 
     routes.get('/sales/summary', async (): Promise<SalesSummary> => {

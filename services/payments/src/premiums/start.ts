@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto'
-import { requireWithinBonds } from '@nexus/cover/onchain/pools/exposure'
-import { requireMeasured } from '@nexus/cover/onchain/pools/measurement'
 import { maxOf } from '@nexus/cover/onchain/pools/shares'
+import { requireNoRefusal } from '@nexus/cover/sale/findings'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import type { Address, Hex } from 'viem'
 import type { Limits, Wallet } from '../../providers/pawapay/deposits.ts'
@@ -12,9 +11,10 @@ import { recipientIdOf } from '../fiat-bridge/order.ts'
 import { inTurns } from '../name-check.ts'
 import type { SoldOffer } from './config.ts'
 import type { SellerDeps } from './deps.ts'
+import { findUnminedSales } from './funds.ts'
 import { type Offer, whyNotAsk } from './offer.ts'
 import { quote } from './price.ts'
-import { addSale, findSales, isEnded, type Sale, type SaleState } from './sales.ts'
+import { addSale, findSales, isEnded, type Sale, type SaleState, total } from './sales.ts'
 
 export interface Buyer {
   /** A permanent ID, such as a member number. */
@@ -60,10 +60,10 @@ type Draft = Omit<Sale, 'payee'> & { phone: string }
  * Starts one sale for each buyer, and fixes its price. The seller's loops do the rest. A buyer has one sale of a cover, so a request can
  * be repeated at any time. Calls must not overlap.
  * @returns an outcome for each buyer, in their order
- * @throws NexusError `which-cover`, `not-measured`, `plans-exceed-bonds`, and retryable ones of the chain
+ * @throws NexusError `which-cover`, a finding's code, and retryable ones of the chain
  */
 export async function startSales(deps: SellerDeps, request: SalesRequest): Promise<Started[]> {
-  const { buyers, network } = deps
+  const { buyers } = deps
   const sold = chooseOffer(deps.config.offers, request.cover)
   buyers.refresh()
   let described: Promise<Offer> | undefined
@@ -76,14 +76,9 @@ export async function startSales(deps: SellerDeps, request: SalesRequest): Promi
       return { kind: 'unknown', problem: error.message } as const
     })
   })
-  if (described) {
-    const { asset } = (await described).pool
-    const sumAssets = drafts.reduce((sum, draft) => sum + ('kind' in draft ? 0n : draft.sumAssets), 0n)
-    if (sumAssets > 0n) {
-      requireMeasured(await deps.offers.measurement(sold.cover, asset.address), `cover ${sold.cover}`)
-      await requireWithinBonds(network, asset, BigInt(sold.cover), sumAssets)
-    }
-  }
+  await described // An offer that cannot be read fails the whole request.
+  const sumAssets = drafts.reduce((sum, draft) => sum + ('kind' in draft ? 0n : draft.sumAssets), 0n)
+  if (sumAssets > 0n) await requireSellable(deps, sold.cover, sumAssets)
 
   const outcomes: Started[] = []
   for (const [n, buyer] of request.buyers.entries()) {
@@ -91,6 +86,15 @@ export async function startSales(deps: SellerDeps, request: SalesRequest): Promi
     outcomes.push('kind' in draft ? draft : await keepSale(deps, request, buyer, draft))
   }
   return outcomes
+}
+
+/** The chain does not know the sales that are under way, so their sums are added. */
+async function requireSellable(deps: SellerDeps, cover: Hex, sumAssets: bigint): Promise<void> {
+  const underWay = [...findSales(deps.store, "state IN ('new', 'asked', 'paid')"), ...findUnminedSales(deps)]
+  const promised = underWay.filter(sale => sale.cover === cover)
+  const findings = await deps.offers.check(cover, sumAssets + total(promised, 'sumAssets'))
+  requireNoRefusal(findings)
+  for (const { code, message } of findings) deps.log.warn({ cover, code }, message)
 }
 
 async function keepSale(deps: SellerDeps, request: SalesRequest, given: Buyer, draft: Draft): Promise<Started> {

@@ -6,7 +6,7 @@ import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { inputError } from '@nexus/kit/errors'
 import { printable } from '@nexus/kit/printable'
 import { formatUtcSeconds } from '@nexus/kit/time'
-import { measurementAdvice } from '../../pool/measurement-text.ts'
+import { findingWarnings, measurementAdvice } from '../../pool/measurement-text.ts'
 import { required } from '../../shared/fields.ts'
 import { readDocument } from '../../shared/files.ts'
 import { type Row, rows } from '../../shared/output.ts'
@@ -25,7 +25,7 @@ export const fund = transaction({
       throw inputError('usage', `${file} has no "kind": "results". For an early-action plan, use nexus plan pool`)
     const plan = readResultsPlan(written, file)
     const funding = await planFunding(deps, plan, loadCatalogue())
-    const { calls, poolId, step, assets, missed, sites, measurements } = funding
+    const { calls, poolId, step, assets, missed, sites, measurements, findings } = funding
     const next = nextStep(file, plan, funding)
     const table = rows(titleOf(funding), [
       ['pool', poolId],
@@ -36,11 +36,12 @@ export const fund = transaction({
       ...resultsPlanText(plan).map(printable),
       '',
       table,
+      ...findingWarnings(findings, file),
       ...measurementAdvice(measurements, 'commit the budget'),
     ]
     return {
       calls,
-      effects: { poolId, step, assets, missed, sites, measurements },
+      effects: { poolId, step, assets, missed, sites, measurements, findings },
       text: [...text, ...(calls.length === 0 ? [next] : [])].join('\n'),
       after: async () => next,
     }

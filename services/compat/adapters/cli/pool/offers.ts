@@ -1,5 +1,5 @@
 import type { Asset } from '@nexus/cover/onchain/asset'
-import { requireWithinBonds } from '@nexus/cover/onchain/pools/exposure'
+import { requireWithinBonds } from '@nexus/cover/sale/check-bonds'
 import { withPoolHints } from '../../../../cli/src/pool/hints.ts'
 import type { Network } from '../../../../cli/src/shared/network.ts'
 

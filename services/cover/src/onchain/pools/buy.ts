@@ -1,7 +1,9 @@
 import { inputError } from '@nexus/kit/errors'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { type Address, type Hex, isAddressEqual } from 'viem'
-import { requirePackOnSale } from '../../marketplace/sale.ts'
+import type { OfferCheck } from '../../sale/check-offer.ts'
+import { checkSale } from '../../sale/check-sale.ts'
+import { type Overrides, requireNoRefusal } from '../../sale/findings.ts'
 import type { DistributionTerms } from '../../terms/distribution/list.ts'
 import type { Asset } from '../asset.ts'
 import { preparation } from '../distribution/calls.ts'
@@ -10,7 +12,6 @@ import type { PlannedCall } from '../planned-call.ts'
 import type { Readable } from '../reading.ts'
 import type { Sender } from '../send-calls.ts'
 import { buyCall, buyManyCall } from './calls.ts'
-import { requireWithinBonds } from './exposure.ts'
 import { planPayment, requireAmount } from './payment.ts'
 import { assetOfPool, coverAt, poolIdOf } from './read.ts'
 import { premiumOf, subsidyOf } from './shares.ts'
@@ -25,7 +26,7 @@ export interface Purchase {
   sumInsuredAssets: bigint
   /** The account that payouts go to, or a list of households that share them. */
   insured: Address | DistributionTerms
-  beyondBonds: boolean
+  overrides: Overrides
 }
 
 /** In base units of the pool's token. */
@@ -38,29 +39,35 @@ export interface Price {
   priceAssets: bigint
 }
 
-export interface PlannedPurchase extends Price {
+export interface PlannedPurchase extends Price, OfferCheck {
   calls: PlannedCall[]
   asset: Asset
   holder: Address
 }
 
 /**
- * @throws NexusError `bad-amount`, `no-such-pool`, `no-such-cover`, `plans-exceed-bonds`, `insufficient-balance`, `would-revert`; for a
+ * @throws NexusError `bad-amount`, `no-such-pool`, `no-such-cover`, `insufficient-balance`, `would-revert`, a finding's code; for a
  * list also `no-distributions`, `other-asset`, `claims-end-early`
  */
 export async function planPurchase(sender: Sender, purchase: Purchase): Promise<PlannedPurchase> {
   const { network } = sender
-  const { coverId, sumInsuredAssets, insured, beyondBonds } = purchase
+  const { coverId, sumInsuredAssets, insured, overrides } = purchase
   requireAmount(sumInsuredAssets, 'sum insured')
   const asset = await assetOfPool(network, poolIdOf(coverId))
   const { offer } = await coverAt(network, coverId)
-  await requirePackOnSale(network, coverId)
-  if (!beyondBonds) await requireWithinBonds(network, asset, BigInt(coverId), sumInsuredAssets)
+  const checked = await checkSale(network, { coverId, sumInsuredAssets })
+  requireNoRefusal(checked.findings, overrides)
   const { holder, calls } =
     typeof insured === 'string' ? { holder: insured, calls: [] } : await planList(network, insured, asset, offer.to)
   const price = await readPrice(network, coverId, premiumOf(sumInsuredAssets, BigInt(offer.premiumPpm)))
   const buy = buyCall(network.manifest, coverId, sumInsuredAssets, holder)
-  return { calls: [...calls, ...(await planPayment(sender, buy, asset, price.priceAssets))], asset, holder, ...price }
+  return {
+    calls: [...calls, ...(await planPayment(sender, buy, asset, price.priceAssets))],
+    asset,
+    holder,
+    ...price,
+    ...checked,
+  }
 }
 
 async function readPrice(network: Readable, coverId: Hex, premiumAssets: bigint): Promise<Price> {
@@ -75,7 +82,7 @@ export interface Member {
   sumInsuredAssets: bigint
 }
 
-export interface PlannedGroupPurchase extends Price {
+export interface PlannedGroupPurchase extends Price, OfferCheck {
   calls: PlannedCall[]
   asset: Asset
   /** Of all members together. */
@@ -88,7 +95,7 @@ export interface PlannedGroupPurchase extends Price {
  */
 export async function planGroupPurchase(
   sender: Sender,
-  { coverId, members, beyondBonds }: { coverId: Hex; members: readonly Member[]; beyondBonds: boolean },
+  { coverId, members, overrides }: { coverId: Hex; members: readonly Member[]; overrides: Overrides },
 ): Promise<PlannedGroupPurchase> {
   const { network } = sender
   requireMembers(members)
@@ -101,14 +108,20 @@ export async function planGroupPurchase(
     )
   const sums = members.map(member => member.sumInsuredAssets)
   const sumInsuredAssets = sums.reduce((total, sum) => total + sum)
-  await requirePackOnSale(network, coverId)
-  if (!beyondBonds) await requireWithinBonds(network, asset, BigInt(coverId), sumInsuredAssets)
+  const checked = await checkSale(network, { coverId, sumInsuredAssets })
+  requireNoRefusal(checked.findings, overrides)
   // Each member's premium is rounded up by itself.
   const premiumAssets = sums.reduce((total, sum) => total + premiumOf(sum, BigInt(offer.premiumPpm)), 0n)
   const price = await readPrice(network, coverId, premiumAssets)
   const holders = members.map(({ holder }) => holder)
   const buy = buyManyCall(network.manifest, coverId, sums, holders)
-  return { calls: await planPayment(sender, buy, asset, price.priceAssets), asset, sumInsuredAssets, ...price }
+  return {
+    calls: await planPayment(sender, buy, asset, price.priceAssets),
+    asset,
+    sumInsuredAssets,
+    ...price,
+    ...checked,
+  }
 }
 
 function requireMembers(members: readonly Member[]): void {

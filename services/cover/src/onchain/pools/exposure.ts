@@ -1,7 +1,5 @@
-import { verificationError } from '@nexus/kit/errors'
 import { readEvents } from '@nexus/runtime/events'
 import type { Address, Hex } from 'viem'
-import { type Asset, amountText } from '../asset.ts'
 import { quorumOfBonds } from '../bonds.ts'
 import { publishedFeed, unlessUnreadable } from '../feed.ts'
 import { type Readable, reading } from '../reading.ts'
@@ -53,29 +51,6 @@ export async function planExposure(network: Readable, asset: Address): Promise<P
   const bonds = await quorumOfBonds(network)
   const isSameToken = bonds?.asset.toLowerCase() === asset.toLowerCase()
   return { openAssets, bondAssets: bonds && isSameToken ? bonds.assets : null }
-}
-
-/**
- * Refuses a cover of a plan if all plans together could then pay more than operators would lose by a false reading.
- * @param moreAssets the sum insured that is not bought yet
- * @throws NexusError `plans-exceed-bonds`
- */
-export async function requireWithinBonds(
-  network: Readable,
-  asset: Asset,
-  coverId: bigint,
-  moreAssets: bigint,
-): Promise<void> {
-  if (!(await isOfPlan(network, coverId))) return
-  const exposure = await planExposure(network, asset.address)
-  if (isBelowBonds(exposure, moreAssets)) return
-  const { openAssets, bondAssets } = exposure
-  const text = (assets: bigint) => amountText(assets, asset)
-  throw verificationError(
-    'plans-exceed-bonds',
-    `${moreAssets > 0n ? 'with this cover, ' : ''}one false signature could make plans pay ${text(openAssets + moreAssets)}, and the operators who sign would lose ${text(bondAssets ?? 0n)}. Choose a smaller budget or a chain with higher bonds`,
-    { openAssets, bondAssets },
-  )
 }
 
 /** A basket counts if one of its parts is a plan. */

@@ -4,9 +4,7 @@ import { fetchStatements } from '@nexus/evidence/scope/fetch-statements'
 import { type Poll, pollOperators } from '@nexus/evidence/scope/quorum'
 import { type CoverWindow, levelObjection } from '@nexus/evidence/scope/rules'
 import type { Statement } from '@nexus/evidence/scope/statement'
-import { inputError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
-import { printable } from '@nexus/kit/printable'
 import { readEvents } from '@nexus/runtime/events'
 import type { Hex } from 'viem'
 import { publishedFeed, unlessUnreadable } from '../feed.ts'
@@ -168,19 +166,4 @@ export function combineMeasurements(parts: readonly Measurement[]): Measurement 
   if (!worst) throw new Error('an offer has no parts')
   const objections = new Map(parts.flatMap(part => part.objections).map(one => [`${one.reason} ${one.remedy}`, one]))
   return { ...worst, objections: [...objections.values()] }
-}
-
-const MAX_NAME_CHARACTERS = 60
-
-/** @param subject names the offer in the error @throws NexusError `not-measured` if the verdict is `no` */
-export function requireMeasured(measurement: Measurement, subject: string): void {
-  const { verdict, untrusted, objections } = measurement
-  if (verdict !== 'no') return
-  const dataset = untrusted ? ` on the dataset ${JSON.stringify(untrusted.dataset.slice(0, MAX_NAME_CHARACTERS))}` : ''
-  const reasons = [...new Set(objections.map(({ reason }) => printable(reason)))].join('; ')
-  throw inputError(
-    'not-measured',
-    `operators will not measure ${subject}${dataset}, so it would pay nothing${reasons && `: ${reasons}`}. Use a dataset that they read (a design's \`station\` names it, or else its \`name\`), or ask them for the remedies in \`details.measurement.objections\`. To go ahead anyway, pass \`allowUnmeasured: true\``,
-    { measurement },
-  )
 }

@@ -1,4 +1,5 @@
 /** The funder's two steps: to deposit the budget before the pool starts, and then to commit it to the payee. */
+
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { registerOf } from '@nexus/evidence/stations/register/contract'
 import { inputError, verificationError } from '@nexus/kit/errors'
@@ -15,6 +16,7 @@ import { planOpening } from '../../onchain/pools/open.ts'
 import { parsePool } from '../../onchain/pools/pool-file.ts'
 import { coverAt, coverIdOf, coverPoolsOf } from '../../onchain/pools/read.ts'
 import type { Sender } from '../../onchain/send-calls.ts'
+import type { Finding } from '../../sale/findings.ts'
 import { createFeedCatalogue } from '../../terms/complete-feed.ts'
 import { MONEY_DECIMALS } from './pays.ts'
 import { createResultsPool } from './pool.ts'
@@ -34,6 +36,7 @@ export interface Funding {
   missed: Window[]
   sites: SiteState[]
   measurements: Measurement[]
+  findings: Finding[]
 }
 
 /**
@@ -51,8 +54,10 @@ export async function planFunding(sender: Sender, plan: ResultsPlan, catalogue: 
   })
   const parsed = await parsePool(network, definition, { catalogue: createFeedCatalogue(catalogue) })
   const { asset } = parsed
-  const { poolId, isOpen, tooLate, calls, offers } = await planOpening(network, parsed)
-  if (tooLate)
+  // The budget of a site without evidence returns to the funder, so a warning is enough. A late plan gets its own advice.
+  const overrides = { allowUnmeasured: true, allowLate: true }
+  const { poolId, isOpen, calls, offers, findings } = await planOpening(network, parsed, overrides)
+  if (findings.some(({ code }) => code === 'too-late'))
     throw inputError(
       'too-late',
       `deposits for this plan ended at ${formatUtcSeconds(plan.startsAt)}, and its pool is not open: set "depositBy" or the periods to later days. If you have deposited, use the same file, account and version of Nexus as then`,
@@ -63,7 +68,7 @@ export async function planFunding(sender: Sender, plan: ResultsPlan, catalogue: 
     period: { from, to },
     assets: toAssets(basket?.limit ?? 0n, asset),
   }))
-  const known = { poolId, asset, sites, measurements: offers.map(({ measurement }) => measurement) }
+  const known = { poolId, asset, sites, findings, measurements: offers.map(({ measurement }) => measurement) }
   const pool = isOpen ? await describePool(network, poolId) : null
   if (pool === null || pool.state === 'funding') {
     const lacking = sum(covers) - (pool?.capitalAssets ?? 0n)

@@ -1,0 +1,65 @@
+import { formatUtcSeconds } from '@nexus/kit/time'
+import {
+  checkMeasurement,
+  combineMeasurements,
+  type Measurement,
+  toOfferedWindow,
+} from '../onchain/pools/measurement.ts'
+import type { ParsedPool } from '../onchain/pools/pool-file.ts'
+import { type Readable, reading } from '../onchain/reading.ts'
+import { checkOffer } from './check-offer.ts'
+import { createFinding, type Finding } from './findings.ts'
+
+export interface OpeningCheck {
+  offers: { windowStartsAt: number; windowEndsAt: number; measurement: Measurement }[]
+  /** Those about one offer have its index in `details.offer`. */
+  findings: Finding[]
+}
+
+/** Finds what speaks against a pool that the contract would open, or has opened. */
+export async function checkOpening(
+  network: Readable,
+  pool: ParsedPool,
+  { poolId, isOpen }: { poolId: bigint; isOpen: boolean },
+): Promise<OpeningCheck> {
+  const { asset } = pool.terms
+  const findings = isOpen ? [] : await checkTimes(network, pool)
+  const windows = pool.offers.flatMap(({ parts }) => parts.map(part => toOfferedWindow(part, part.document.feed)))
+  const measurements = await checkMeasurement(network, { poolId, asset, offers: windows })
+  const offers: OpeningCheck['offers'] = []
+  for (const [index, offer] of pool.terms.offers.entries()) {
+    const parts = pool.offers[index]?.parts ?? []
+    const stated = combineMeasurements(measurements.splice(0, parts.length))
+    const checked = await checkOffer(network, { subject: `offer ${index}`, offer, parts, stated })
+    findings.push(...checked.findings.map(one => ({ ...one, details: { ...one.details, offer: index } })))
+    offers.push({
+      windowStartsAt: Math.min(...parts.map(({ from }) => from)),
+      windowEndsAt: Math.max(...parts.map(({ to }) => to)),
+      measurement: checked.measurement,
+    })
+  }
+  return { offers, findings }
+}
+
+/** The contract also opens a pool that can take no deposit, and offers that are never on sale. */
+export async function checkTimes(
+  { client }: Readable,
+  { terms: { startsAt, offers } }: ParsedPool,
+): Promise<Finding[]> {
+  const now = Number((await reading(() => client.getBlock())).timestamp)
+  const [start, today] = [formatUtcSeconds(startsAt), formatUtcSeconds(now)]
+  if (startsAt <= now) {
+    const message = `startsAt is ${start}, and the chain's time is already ${today}. Deposits end at startsAt, so the pool could get no capital: choose a later time`
+    return [createFinding('too-late', message, { startsAt, now })]
+  }
+  return offers.flatMap(({ from, waitingSeconds }, offer) => {
+    const saleEndsAt = from - waitingSeconds
+    if (saleEndsAt > startsAt) return []
+    const problem =
+      saleEndsAt <= now
+        ? `the chain's time is already ${today}: choose a later window`
+        : `sales only begin at startsAt, ${start}: choose an earlier startsAt, a later window or a shorter waiting period`
+    const message = `offer ${offer}: its window starts at ${formatUtcSeconds(from)}, so its sale ends at ${formatUtcSeconds(Math.max(0, saleEndsAt))}, and ${problem}`
+    return createFinding('too-late', message, { offer, saleEndsAt, startsAt, now })
+  })
+}

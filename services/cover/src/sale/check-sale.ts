@@ -1,0 +1,45 @@
+import type { Hex } from 'viem'
+import { readPackSuspension } from '../marketplace/sale.ts'
+import { checkCoverMeasurement } from '../onchain/pools/measurement.ts'
+import { readCoverParts } from '../onchain/pools/parts.ts'
+import { assetOfPool, coverAt, poolIdOf } from '../onchain/pools/read.ts'
+import type { Readable } from '../onchain/reading.ts'
+import { checkBonds } from './check-bonds.ts'
+import { checkOffer, type OfferCheck } from './check-offer.ts'
+import { createFinding, type Finding, RULES } from './findings.ts'
+
+export interface WantedSale {
+  coverId: Hex
+  /** Null checks only what holds for every sum. */
+  sumInsuredAssets: bigint | null
+}
+
+/**
+ * Finds what speaks against a sale that the contract would allow.
+ * @param readMeasurement for a service that caches what operators have stated
+ * @throws NexusError `no-such-cover`, and retryable ones of the chain
+ */
+export async function checkSale(
+  network: Readable,
+  { coverId, sumInsuredAssets }: WantedSale,
+  readMeasurement = checkCoverMeasurement,
+): Promise<OfferCheck> {
+  const { offer } = await coverAt(network, coverId)
+  const asset = await assetOfPool(network, poolIdOf(coverId))
+  const [{ parts }, stated, packFindings, bondFindings] = await Promise.all([
+    readCoverParts(network, offer),
+    readMeasurement(network, coverId, asset.address),
+    checkPacks(network, coverId),
+    sumInsuredAssets === null ? [] : checkBonds(network, asset, BigInt(coverId), sumInsuredAssets),
+  ])
+  const subject = `cover ${coverId}`
+  const { measurement, findings } = await checkOffer(network, { subject, offer, parts, stated })
+  return { measurement, findings: [...packFindings, ...bondFindings, ...findings] }
+}
+
+async function checkPacks(network: Readable, coverId: Hex): Promise<Finding[]> {
+  const code = await readPackSuspension(network, coverId)
+  if (code === null) return []
+  const message = `cover ${coverId} is not on sale: ${RULES[code].summary}. Choose another offer`
+  return [createFinding(code, message, { coverId })]
+}

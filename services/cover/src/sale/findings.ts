@@ -1,0 +1,83 @@
+/** What the checks of an opening or a sale can find, and which findings stop it. */
+import { inputError, type NexusError, verificationError } from '@nexus/kit/errors'
+
+/** Each lets a caller go ahead despite some findings. It gets them all the same. */
+export interface Overrides {
+  allowUnmeasured?: boolean | undefined
+  beyondBonds?: boolean | undefined
+  allowLate?: boolean | undefined
+}
+
+export type FindingCode =
+  | 'too-late'
+  | 'pack-suspended'
+  | 'author-unpaid'
+  | 'plans-exceed-bonds'
+  | 'not-measured'
+  | 'feed-capped'
+  | 'measurement-unknown'
+  | 'no-waiting-period'
+
+export interface Finding {
+  code: FindingCode
+  /** An `error` stops the action, unless the caller overrides it. A `warning` never does. */
+  severity: 'error' | 'warning'
+  /** What is wrong, and what to do. It can quote the feed's publisher. */
+  message: string
+  details: Record<string, unknown>
+}
+
+interface Rule {
+  severity: Finding['severity']
+  override?: keyof Overrides
+  /** It quotes nobody, so an agent or an SMS can pass it on. */
+  summary: string
+}
+
+export const RULES: Readonly<Record<FindingCode, Rule>> = {
+  'too-late': { severity: 'error', override: 'allowLate', summary: 'it could never be sold' },
+  'pack-suspended': { severity: 'error', summary: 'its pack is suspended, or no longer certified' },
+  'author-unpaid': { severity: 'error', summary: 'the pool does not pay the author of its pack' },
+  'plans-exceed-bonds': {
+    severity: 'error',
+    override: 'beyondBonds',
+    summary: 'one false reading could make plans pay more than its operators would lose',
+  },
+  'not-measured': {
+    severity: 'error',
+    override: 'allowUnmeasured',
+    summary: 'operators will not measure this cover, so it would pay nothing',
+  },
+  'feed-capped': {
+    severity: 'error',
+    override: 'allowUnmeasured',
+    summary: 'its feed is capped below the evidence level on which it pays',
+  },
+  'measurement-unknown': { severity: 'warning', summary: 'too few operators have stated whether they measure it' },
+  'no-waiting-period': { severity: 'warning', summary: 'it has no waiting period' },
+}
+
+export const createFinding = (code: FindingCode, message: string, details: Finding['details'] = {}): Finding => ({
+  code,
+  severity: RULES[code].severity,
+  message,
+  details,
+})
+
+export const findingSummary = ({ code }: Finding): string => RULES[code].summary
+
+/** The first finding that stops the action. */
+export const findRefusal = (findings: readonly Finding[], overrides: Overrides = {}): Finding | undefined =>
+  findings.find(({ code }) => {
+    const { severity, override } = RULES[code]
+    return severity === 'error' && !(override && overrides[override])
+  })
+
+export const findingError = ({ code, message, details }: Finding): NexusError =>
+  (code === 'plans-exceed-bonds' ? verificationError : inputError)(code, message, details)
+
+/** @throws NexusError with the code of the first finding that stops the action */
+export function requireNoRefusal(findings: readonly Finding[], overrides: Overrides = {}): void {
+  const refusal = findRefusal(findings, overrides)
+  if (refusal) throw findingError(refusal)
+}

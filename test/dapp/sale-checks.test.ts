@@ -1,0 +1,112 @@
+import type { FindingCode } from '@nexus/cover/sale/findings'
+import { accounts } from '@nexus/practice/local/accounts'
+import { USD } from '@nexus/practice/local/scenario'
+import { serveWebApplication } from '@nexus/practice/local/web-application'
+import { createLog } from '@nexus/runtime/log'
+import { expect } from 'chai'
+import type { Browser, Page } from 'playwright-core'
+import { getAddress } from 'viem'
+import { openSeller, type Seller } from '../services/premiums/seller.ts'
+import { saleCases } from '../services/sale/cases.ts'
+import { type Market, openMarket } from '../services/sale/market.ts'
+import { readerOf } from './support/keyboard.ts'
+import { builtPages } from './support/recorded-run.ts'
+import { phone } from './support/screens.ts'
+import { inspect } from './support/selling-site.ts'
+import { sharedBrowser } from './support/session.ts'
+import { installWallet } from './support/wallet.ts'
+
+const { sponsor: buyer } = accounts
+const WORDS: Partial<Record<FindingCode, string>> = {
+  'not-measured': 'Operators will not measure this cover',
+  'feed-capped': 'not approved at the quality that it needs',
+  'measurement-unknown': 'We could not confirm that operators will measure',
+  'no-waiting-period': 'This cover has no waiting period',
+  'plans-exceed-bonds': 'could make all plans together pay 50,030',
+  'author-unpaid': 'does not pay the author',
+  'pack-suspended': 'its pack is suspended',
+}
+
+describe("the checks of a sale on the household's page", () => {
+  let browser: Browser
+  let market: Market
+  let seller: Seller
+  let site: Awaited<ReturnType<typeof serveWebApplication>>
+  let page: Page
+
+  before(async function () {
+    browser = await sharedBrowser(this)
+    market = await openMarket()
+    const { chain, manifest } = market.world
+    const offers = [{ cover: market.cover('sound'), name: 'Maize', rate: '125' }]
+    seller = await openSeller(market.world, { name: 'shop', rpcUrl: chain.url, offers, shop: {} })
+    await seller.start()
+    site = await serveWebApplication({
+      log: createLog('web pages', 'silent'),
+      folder: await builtPages(),
+      config: { rpcUrls: [chain.url], manifest, relayers: [], shops: [`${seller.url()}/shop`] },
+      listen: { host: '127.0.0.1', port: 0 },
+    })
+  })
+  after(async () => {
+    await Promise.all([site?.stop(), seller?.close()])
+    await market?.stop()
+  })
+  afterEach(() => page?.context().close())
+
+  async function open(where: string): Promise<void> {
+    const context = await browser.newContext({ locale: 'en-KE', ...phone })
+    await context.addInitScript('delete ReadableStream.prototype[Symbol.asyncIterator]') // as in Safari
+    await installWallet(context, market.world.chain.url, buyer.privateKey)
+    page = await context.newPage()
+    await page.goto(`${site.url}/#/${where}`)
+  }
+  const pay = () => page.getByRole('button', { name: 'Continue with Test Wallet' }).click()
+  const says = (code: FindingCode) =>
+    page
+      .getByText(WORDS[code] ?? code)
+      .first()
+      .waitFor()
+
+  for (const one of saleCases)
+    it(`find ${one.finding ?? 'nothing'} for ${one.name}`, async () => {
+      const coverId = await market.arrange(one)
+      const sells = one.refusedBy === 'nobody'
+      const hasForm = sells || one.finding === 'plans-exceed-bonds' // which depends on the sum
+      await open(`cover/${coverId}?amount=80&for=${buyer.address}`)
+      if (hasForm) await pay()
+      if (one.finding) await says(one.finding)
+      if (sells) await page.locator('.sending .done').waitFor()
+      for (const text of ['On sale', 'Buy this cover'])
+        expect(await page.getByText(text, { exact: true }).count(), text).to.equal(hasForm ? 1 : 0)
+      expect(await market.insured(buyer.address, coverId)).to.equal(sells ? 80n * USD : 0n)
+      if (one.offer === 'unread') await inspect(page, 'not-measured')
+    })
+
+  it('run again before the wallet opens', async () => {
+    await open(`cover/${market.cover('instant')}?amount=80`)
+    await says('no-waiting-period')
+    await market.cap('instant', 1)
+    await pay()
+    await says('feed-capped')
+  })
+
+  it('are shown to a cooperative before it opens its table', async () => {
+    await open(`studio/members/${market.cover('unread')}`)
+    await says('not-measured')
+  })
+
+  it('let her buy a sound cover by mobile money', async () => {
+    await open(`cover/${market.cover('sound')}`)
+    const reader = await readerOf(page, 'en')
+    await reader.write('fact.sum', '10000')
+    await reader.write('shop.number', '0712 000 150')
+    await reader.press('send.go-on')
+    await reader.reads('shop.terms')
+    await reader.press('shop.pay')
+    await reader.reads('shop.covered')
+    const holder = getAddress(`${await page.locator('.sending .done code').textContent()}`)
+    expect(await market.insured(holder, market.cover('sound'))).to.equal(80n * USD)
+    expect(seller.movesOn('254712000150')).to.deep.equal([-50_000])
+  })
+})

@@ -1,0 +1,36 @@
+import type { FindingCode } from '@nexus/cover/sale/findings'
+
+export interface Case {
+  name: string
+  /** Its offer in `market.ts`. */
+  offer: 'sound' | 'unread' | 'capped' | 'basket' | 'patchy' | 'instant' | 'plan' | 'unpaid' | 'lake' | 'late'
+  finding: FindingCode | null
+  /** `strict faces` are all but the released commands and the SDK's `prepare…` twins, which warn. */
+  refusedBy: 'nobody' | 'strict faces' | 'all'
+}
+
+const ofOffers: Case[] = [
+  { name: 'a sound offer, whose feed is capped at its own level', offer: 'sound', finding: null, refusedBy: 'nobody' },
+  { name: 'a dataset that no operator reads', offer: 'unread', finding: 'not-measured', refusedBy: 'strict faces' },
+  { name: "a feed capped below the offer's level", offer: 'capped', finding: 'feed-capped', refusedBy: 'strict faces' },
+  { name: 'a basket whose last part is capped', offer: 'basket', finding: 'feed-capped', refusedBy: 'strict faces' },
+  {
+    name: 'a quorum that needs a silent operator',
+    offer: 'patchy',
+    finding: 'measurement-unknown',
+    refusedBy: 'nobody',
+  },
+  { name: 'no waiting period', offer: 'instant', finding: 'no-waiting-period', refusedBy: 'nobody' },
+]
+
+export const openingCases: Case[] = [
+  ...ofOffers,
+  { name: 'a sale that ends before it begins', offer: 'late', finding: 'too-late', refusedBy: 'all' },
+]
+
+export const saleCases: Case[] = [
+  ...ofOffers,
+  { name: 'a plan beyond the bonds', offer: 'plan', finding: 'plans-exceed-bonds', refusedBy: 'all' },
+  { name: "a pool without the author's share", offer: 'unpaid', finding: 'author-unpaid', refusedBy: 'all' },
+  { name: 'a suspended pack', offer: 'lake', finding: 'pack-suspended', refusedBy: 'all' },
+]
