@@ -1,4 +1,4 @@
-import { scaleDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { z } from 'zod'
 
 const MAX_DECIMALS = 9
@@ -25,13 +25,32 @@ export const decimalsOf = (text: string): number => text.split('.')[1]?.length ?
 /** Without the noise of floats: 12.3, not 12.299999999999999. */
 export const decimalText = (value: number): string => value.toFixed(MAX_DECIMALS).replace(/\.?0+$/, '')
 
-/** The value with the digits that were measured, or null if the sensor has none. */
-export function convert(number: number, { scale, offset, missing }: Conversion): string | null {
-  if (Number.isNaN(number) || Math.abs(number) > 2 ** 32 || missing.includes(number)) return null // 3.4e38 is no measurement
-  const text = decimalText(number)
+/** text × scale + offset, exactly. */
+export function applyScale(text: string, scale: string, offset: string): string {
   const decimals = Math.max(decimalsOf(text) + decimalsOf(scale), decimalsOf(offset))
   const product = scaleDecimal(text, decimalsOf(text)) * scaleDecimal(scale, decimals - decimalsOf(text))
-  const units = product + scaleDecimal(offset, decimals)
-  const dropped = Math.max(0, decimals - MAX_DECIMALS)
-  return unscaleDecimal(units / 10n ** BigInt(dropped), decimals - dropped)
+  return unscaleDecimal(product + scaleDecimal(offset, decimals), decimals)
+}
+
+/** Doubles hold all integers below this, and it is more than any meter counts, even in Wh or ml. */
+export const MAX_NUMBER = 1e15
+const DIGITS = 15
+
+/** The digits that a double can hold, up to 9 decimals. */
+export function significantText(number: number): string {
+  const wholeDigits = Math.trunc(Math.abs(number)).toString().length
+  return trimDecimal(number.toFixed(Math.min(MAX_DECIMALS, DIGITS - wholeDigits)))
+}
+
+/** The number with the fewest digits that is the same in 32 bits: 12.3, where JavaScript has 12.300000190734863. */
+export function shortestFloat(value: number): number {
+  let digits = 1
+  while (digits < 9 && Math.fround(Number(value.toPrecision(digits))) !== value) digits++
+  return Number(value.toPrecision(digits))
+}
+
+/** Only scales a number; null if the sensor has none. Readings go through `convertValue`. */
+export function convert(number: number, { scale, offset, missing }: Conversion, max = 2 ** 32): string | null {
+  if (!(Math.abs(number) <= max) || missing.includes(number)) return null // 3.4e38 is no measurement
+  return applyScale(significantText(number), scale, offset).replace(/(?<=\.\d{9})\d+/, '')
 }

@@ -15,11 +15,12 @@ import { requirePrivate } from '@nexus/runtime/private-file'
 import { createServer } from '@nexus/runtime/server'
 import { openStore } from '@nexus/runtime/sqlite'
 import { httpTransport } from '@nexus/runtime/transport'
-import { createAccess } from './access.ts'
+import { createAccess, findAccessWarning } from './access.ts'
 import { createWatch } from './alerts/watch.ts'
 import type { BridgeConfig } from './config.ts'
 import { importFolder } from './files/import.ts'
 import { openHeld } from './held.ts'
+import { MAX_MESSAGE_BYTES } from './intake/message.ts'
 import { downlinkOf } from './lorawan/downlink.ts'
 import { openFrames } from './lorawan/frames.ts'
 import { reportDevice, takeUplink } from './lorawan/take.ts'
@@ -39,6 +40,10 @@ import type { SendStep } from './send.ts'
 import { MAX_DRIFT_SECONDS } from './sending.ts'
 import { addSensorThings } from './sensorthings/routes.ts'
 import { openSpool } from './spool.ts'
+import { createLinks } from './state/links.ts'
+import { openRefusals } from './state/refusals.ts'
+import { serveSources } from './state/serve.ts'
+import { createSources } from './state/sources.ts'
 import { openTail } from './tail.ts'
 import { countersOf, openTotals } from './totals.ts'
 import { receiversOf } from './uplinks/config.ts'
@@ -60,8 +65,6 @@ export interface RunningBridge {
   mqttUrl?: string
   stop(): Promise<void>
 }
-
-const MAX_BODY_BYTES = 512 * 1_024
 
 export { MAX_DRIFT_SECONDS }
 
@@ -98,7 +101,14 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
     life.add('disk', watchDisk(folder, config.minFreeBytes))
     const totals = openTotals(store)
     const tail = openTail(store, spool, key, countersOf(totals, devices))
+    const links = createLinks()
+    const refusals = openRefusals(store, clock, devices)
+    const { refuse } = refusals
+    const startedMs = monotonic.nowMs()
+    const uptime = () => (monotonic.nowMs() - startedMs) / 1_000
+    const readSources = createSources({ devices, spool, links, refusals, uptime }, config.alerts)
     const take = createReceiver({
+      refuse,
       ...{ spool, clock, key, devices, own: { tail, totals, atomically: store.atomically } },
       requireRoom: () => requireRoom(folder, config.minFreeBytes),
     })
@@ -107,13 +117,13 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
       devices.filter(device => !device.key),
     )
     const time = openOwnClock({ store, tail, clock, monotonic, hasReceiver })
-    const uplinks = { take, devices, store, spool, totals, frames: openFrames(store) }
+    const uplinks = { take, devices, store, spool, totals, refuse, frames: openFrames(store) }
     for (const device of devices) reportDevice(uplinks, device)
     const metrics = createMetrics('nexus_edge_bridge')
     const drift = metrics.gauge('clock_behind_seconds', 'By how much our clock is behind that of the receiver.')
     const server = createServer(log, metrics, {
       tls: config.tls,
-      mostBodyBytes: MAX_BODY_BYTES,
+      mostBodyBytes: MAX_MESSAGE_BYTES,
       requestTimeoutMs: 30_000,
       mostConnections: 256,
       readiness: () => ({
@@ -159,18 +169,23 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
       warnings?.wake()
     }
     const access = createAccess(config.loggers)
+    const unbound = findAccessWarning(config)
+    if (unbound) log.warn({ remedy: unbound.remedy }, unbound.found)
+    serveSources(server, { readSources, metrics, clock })
     addRoutes(server, { take, commit, spool, clock, devices, access, isLast: !hasReceiver }, onStored)
     addSensorThings(server, { devices, spool })
-    addPage(server, { devices, spool, clock, lowBattery: config.alerts?.lowBattery, warnings: warnings?.html })
+    addPage(server, { devices, spool, clock, readSources, warnings: warnings?.html })
     const token = config.lorawan?.token
     if (token) addUplinkRoute(server, { token, commit, take: json => takeUplink(uplinks, json) }, onStored)
     for (const controller of config.modbus) {
-      const poll = createPoll({ ...take, time, store, totals, onStored }, controller)
-      repeat(`modbus ${controller.host}`, 10_000, () => poll(clock.nowMs()))
+      const reportLink = links.add('modbus', `${controller.host}:${controller.port}/${controller.unit}`)
+      const poll = createPoll({ ...take, time, store, totals, onStored, refuse, reportLink }, controller)
+      repeat(`modbus ${controller.host}`, 10_000, signal => poll(clock.nowMs(), signal))
     }
     for (const one of config.opcua) {
       const connect = connectTo(one, folder)
-      const poll = createOpcuaPoll({ ...take, time, store, spool, devices, connect, onStored }, one)
+      const reportLink = links.add('opcua', one.endpoint)
+      const poll = createOpcuaPoll({ ...take, time, store, spool, devices, connect, onStored, refuse, reportLink }, one)
       repeat(`opcua ${one.endpoint}`, 10_000, signal => poll(clock.nowMs(), signal))
     }
     for (const one of config.probes) {
@@ -179,17 +194,22 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
     }
     const idOf = (name: string) => devices.find(device => device.name === name)?.id ?? '0x'
     const has = (name: string, at: number) => spool.readingsAt(idOf(name), at).length > 0
-    for (const folder of config.folders)
+    for (const folder of config.folders) {
+      const reportLink = links.add('files', folder.folder)
       repeat(`files ${folder.folder}`, config.sendMs, async signal => {
-        await importFolder({ ...take, has, totals, store, commit, onStored, clock }, folder, signal)
+        await importFolder({ ...take, has, totals, store, commit, onStored, clock, refuse, reportLink }, folder, signal)
         return undefined
       })
+    }
     const outputs = { server, store, key, clock, elapsedMs: monotonic.nowMs, life, repeat }
     startOutputs(outputs, config.outputs, warnings?.ordered)
     if (config.alerts) {
       const transport = httpTransport()
       life.add('transport of alerts', () => transport.close())
-      const watch = createWatch({ store, spool, devices, transport, sender: ownKey.slice(2, 12) }, config.alerts)
+      const watch = createWatch(
+        { store, spool, devices, transport, readSources, sender: ownKey.slice(2, 12) },
+        config.alerts,
+      )
       repeat('alerts', config.alerts.checkMs, async () => void (await watch(Math.floor(clock.nowMs() / 1_000))))
     }
     const url = await serve(server, config.listen)
@@ -205,7 +225,7 @@ export async function startBridge(config: BridgeConfig, deps: BridgeDeps = {}): 
       held.settle(name, at, Math.floor(clock.nowMs() / 1_000) + MAX_AHEAD_SECONDS)
       return { topic: `${topic}/stored`, json: { ...stored, at } }
     }
-    const deps = { takeMessage, held, commit, clock, log, onStored }
+    const deps = { takeMessage, held, commit, clock, log, onStored, refuse, links }
     const mqttUrl = await startMqtt(config, deps, life, ownKey.slice(2, 22))
     repeat('held', config.sendMs, async () => void retryHeld(deps))
     return { url, ...(mqttUrl ? { mqttUrl } : {}) }

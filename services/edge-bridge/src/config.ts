@@ -14,6 +14,7 @@ import {
 import { z } from 'zod'
 import { accessSchema } from './access.ts'
 import { folderSchema } from './files/config.ts'
+import { messageSchema } from './intake/message.ts'
 import { lorawanDeviceSchema, lorawanSchema } from './lorawan/config.ts'
 import { modbusSchema } from './modbus/config.ts'
 import { opcuaSchema } from './opcua/config.ts'
@@ -39,6 +40,10 @@ export const deviceSchema = z.strictObject({
   ranges: rangesSchema.optional(),
   /** It sends by LoRaWAN. */
   lorawan: lorawanDeviceSchema.optional(),
+  /** It sends its maker's JSON by HTTP or MQTT. */
+  message: messageSchema.optional(),
+  /** It is silent after so long without a reading. Left out: as in `alerts`, or two hours. */
+  silentSeconds: z.int().min(60).optional(),
 })
 export type DeviceConfig = z.infer<typeof deviceSchema>
 
@@ -99,41 +104,51 @@ const bridgeFields = z.strictObject({
 const withReceivers = bridgeFields.superRefine(checkReceivers)
 
 /** The bridge signs its own measurements. */
-export const bridgeSchema = withReceivers.superRefine(({ devices, modbus, opcua, probes, folders }, context) => {
-  const isOurs = (device: string) => devices.some(({ name, key }) => name === device && !key)
-  folders.forEach(({ device }, i) => {
-    if (isOurs(device)) return
-    const path = ['folders', i, 'device']
-    context.addIssue({ code: 'custom', path, message: `"${device}" is not among the devices without a key` })
-  })
-  probes.forEach(({ device }, i) => {
-    const isTwice = probes.findIndex(one => one.device === device) < i
-    if (isOurs(device) && !isTwice) return
-    const message = isTwice
-      ? `"${device}" has another probe: add a device for each`
-      : `"${device}" is not among the devices without a key`
-    context.addIssue({ code: 'custom', path: ['probes', i, 'device'], message })
-  })
-  const read = new Set(modbus.flatMap(({ registers }) => registers.map(({ device, metric }) => `${device} ${metric}`)))
-  opcua.forEach(({ nodes }, i) => {
-    nodes.forEach(({ device, metric }, j) => {
-      const isTwice = read.has(`${device} ${metric}`)
-      read.add(`${device} ${metric}`)
-      if (isOurs(device) && !isTwice) return
-      const message = isTwice
-        ? `"${device}" has another source of ${metric}: add a device for each`
-        : `"${device}" is not among the devices without a key`
-      context.addIssue({ code: 'custom', path: ['opcua', i, 'nodes', j, 'device'], message })
+export const bridgeSchema = withReceivers.superRefine(
+  ({ devices, modbus, opcua, probes, folders, loggers }, context) => {
+    loggers.logins?.forEach((login, i) => {
+      const unknown = login.devices.find(name => !devices.some(device => device.name === name))
+      const path = ['loggers', 'logins', i, 'devices']
+      if (unknown !== undefined)
+        context.addIssue({ code: 'custom', path, message: `"${unknown}" is not among the devices` })
     })
-  })
-  modbus.forEach(({ registers }, i) => {
-    registers.forEach(({ device }, j) => {
+    const isOurs = (device: string) => devices.some(({ name, key }) => name === device && !key)
+    folders.forEach(({ device }, i) => {
       if (isOurs(device)) return
-      const path = ['modbus', i, 'registers', j, 'device']
+      const path = ['folders', i, 'device']
       context.addIssue({ code: 'custom', path, message: `"${device}" is not among the devices without a key` })
     })
-  })
-})
+    probes.forEach(({ device }, i) => {
+      const isTwice = probes.findIndex(one => one.device === device) < i
+      if (isOurs(device) && !isTwice) return
+      const message = isTwice
+        ? `"${device}" has another probe: add a device for each`
+        : `"${device}" is not among the devices without a key`
+      context.addIssue({ code: 'custom', path: ['probes', i, 'device'], message })
+    })
+    const read = new Set(
+      modbus.flatMap(({ registers }) => registers.map(({ device, metric }) => `${device} ${metric}`)),
+    )
+    opcua.forEach(({ nodes }, i) => {
+      nodes.forEach(({ device, metric }, j) => {
+        const isTwice = read.has(`${device} ${metric}`)
+        read.add(`${device} ${metric}`)
+        if (isOurs(device) && !isTwice) return
+        const message = isTwice
+          ? `"${device}" has another source of ${metric}: add a device for each`
+          : `"${device}" is not among the devices without a key`
+        context.addIssue({ code: 'custom', path: ['opcua', i, 'nodes', j, 'device'], message })
+      })
+    })
+    modbus.forEach(({ registers }, i) => {
+      registers.forEach(({ device }, j) => {
+        if (isOurs(device)) return
+        const path = ['modbus', i, 'registers', j, 'device']
+        context.addIssue({ code: 'custom', path, message: `"${device}" is not among the devices without a key` })
+      })
+    })
+  },
+)
 export type BridgeConfig = z.infer<typeof bridgeSchema>
 
 /** @throws NexusError `bad-config` */

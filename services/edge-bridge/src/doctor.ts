@@ -6,12 +6,13 @@ import { MIN_FREE_BYTES } from '@nexus/runtime/disk'
 import { examineCommon } from '@nexus/runtime/doctor/examine'
 import type { SharedChecks } from '@nexus/runtime/doctor/shared'
 import { bad, type Finding, good, unknown, warning } from '@nexus/runtime/finding'
-import { listenHost } from '@nexus/runtime/listen-address'
+import { listenHost, localUrl } from '@nexus/runtime/listen-address'
 import { httpTransport, jsonOf, type Transport } from '@nexus/runtime/transport'
-import { isForAnybody } from './access.ts'
+import { findAccessWarning, isForAnybody } from './access.ts'
 import { MAX_DRIFT_SECONDS, readKey } from './bridge.ts'
 import type { BridgeConfig } from './config.ts'
 import { checkOpcua } from './opcua/doctor.ts'
+import { checkSources } from './state/doctor.ts'
 import { isStick, nameOf, type ReceiverConfig, receiversOf, withoutPassword } from './uplinks/config.ts'
 import { hasStick } from './uplinks/stick.ts'
 import { STICK_FOLDER } from './uplinks/stick-files.ts'
@@ -38,18 +39,27 @@ export async function examine(config: BridgeConfig, shared?: SharedChecks): Prom
   // a gateway's report has these
   const { waiting = 0, receivers = [] } = (report ?? {}) as { waiting?: number; receivers?: ReceiverState[] }
   const transport = httpTransport(config.tls)
+  const [url, local] = [localUrl(config), httpTransport(config.tls, { acceptsMoved: true })]
   try {
     return [
       checkKey(config.keyFile),
       ...findings,
       ...(waiting > 0 ? [good('bridge', `${waiting} readings wait for the receiver`)] : []),
       ...checkAccess(config),
+      ...(report && url
+        ? await checkSources(
+            url,
+            local,
+            findings.map(({ found }) => found),
+          )
+        : []),
       ...(await checkOpcua(config.opcua, path.dirname(config.databaseFile))),
       ...(await checkReceivers(config, receivers, transport)),
       ...(await checkWarnings(config.warnings, url => stateOf(url, transport))),
     ]
   } finally {
     transport.close()
+    local.close()
   }
 }
 
@@ -63,9 +73,12 @@ function checkKey(file: string): Finding {
   }
 }
 
-function checkAccess({ devices, listen, loggers }: BridgeConfig): Finding[] {
+function checkAccess(config: BridgeConfig): Finding[] {
+  const { devices, listen, loggers } = config
+  const unbound = findAccessWarning(config)
   const signs = devices.some(({ key }) => !key)
-  if (!signs || !isForAnybody(loggers) || ['127.0.0.1', '::1', 'localhost'].includes(listenHost(listen.host))) return []
+  if (!signs || !isForAnybody(loggers) || ['127.0.0.1', '::1', 'localhost'].includes(listenHost(listen.host)))
+    return unbound ? [warning('loggers', unbound.found, unbound.remedy)] : []
   const remedy = 'Set "loggers" in bridge.json: see docs/stations.md.'
   return [bad('loggers', 'anybody who reaches this address can send readings that it signs', remedy)]
 }

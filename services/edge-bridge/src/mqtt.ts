@@ -1,15 +1,19 @@
 import { MAX_AHEAD_SECONDS } from '@nexus/evidence/stations/signed/batch'
-import { ExitCode, NexusError, tryAgainError } from '@nexus/kit/errors'
+import { ExitCode, inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
+import { maxMessageEntries, parseLimitedJson } from '@nexus/kit/json-limits'
 import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
 import type { Clock } from '@nexus/runtime/clock'
 import type { Commit } from '@nexus/runtime/group-commit'
 import type { Lifecycle } from '@nexus/runtime/lifecycle'
 import type { Log } from '@nexus/runtime/log'
 import { createAccess } from './access.ts'
-import { type Answer, startBroker, subscribe, type Take } from './brokers.ts'
+import { type Answer, deviceIn, startBroker, subscribe, subscriptionName, type Take } from './brokers.ts'
 import type { BridgeConfig } from './config.ts'
 import type { Held } from './held.ts'
-import { UPLINK_TOPICS } from './lorawan/uplink.ts'
+import { MAX_MESSAGE_BYTES } from './intake/message.ts'
+import { isUplink, parseUplink, UPLINK_TOPICS } from './lorawan/uplink.ts'
+import type { Links } from './state/links.ts'
+import { type Refuse, recordingRefusal } from './state/refusals.ts'
 
 export interface MqttDeps {
   /** @param name of the device, as its topic has it. @returns what to tell it */
@@ -19,6 +23,8 @@ export interface MqttDeps {
   clock: Clock
   log: Log
   onStored: () => void
+  refuse?: Refuse
+  links?: Links
 }
 
 const RETRY_MS = 1_000
@@ -85,9 +91,6 @@ function takeSome(deps: MqttDeps, messages: readonly Message[]): Taken {
   return { answers }
 }
 
-/** readings/ahero, and of LoRaWAN networks application/…/device/…/event/up and v3/…/devices/…/up */
-const deviceIn = (topic: string): string => /\/devices?\/([^/]+)\//.exec(topic)?.[1] ?? topic.split('/').at(-1) ?? ''
-
 /** Tries again what is held. Killed in between, it may repeat a reading, which counts once. */
 export function retryHeld(deps: MqttDeps): void {
   for (const name of deps.held.names()) takeDue(deps, name)
@@ -120,8 +123,9 @@ const reportHeld = (name: string) =>
  */
 function settle(deps: MqttDeps, name: string, payload: Uint8Array, topic: string): Answer | undefined {
   const { takeMessage, held, clock, log } = deps
-  const json = parse(payload)
+  let json: unknown
   try {
+    json = recordingRefusal(deps.refuse, name, () => parse(payload))
     const answer = takeMessage(name, json, topic)
     clearAlarm('bad-message', name)
     return answer
@@ -142,17 +146,31 @@ function settle(deps: MqttDeps, name: string, payload: Uint8Array, topic: string
   }
 }
 
+/** With the limits of HTTP. @throws NexusError `bad-reading` */
 function parse(payload: Uint8Array): unknown {
+  if (payload.length > MAX_MESSAGE_BYTES) throw inputError('bad-reading', `it has more than ${MAX_MESSAGE_BYTES} bytes`)
   try {
-    return JSON.parse(new TextDecoder().decode(payload))
+    return parseLimitedJson(new TextDecoder().decode(payload), maxMessageEntries(payload.length))
+  } catch (cause) {
+    throw inputError('bad-reading', cause instanceof RangeError ? cause.message : 'it is not JSON', {}, cause)
+  }
+}
+
+/** An uplink names its device itself, whatever its topic says. */
+function findUplinkDevice(devices: BridgeConfig['devices'], payload: Uint8Array): string | undefined {
+  try {
+    const json = parse(payload)
+    if (!isUplink(json)) return undefined
+    const { devEui } = parseUplink(json)
+    return devices.find(({ lorawan }) => lorawan?.devEui === devEui)?.name
   } catch {
-    return undefined // the schema says what is expected
+    return undefined // nothing of it will be signed
   }
 }
 
 /** Takes messages from all brokers in the configuration. @returns where our own listens, if there is one */
 export async function startMqtt(
-  { mqtt, lorawan, loggers }: BridgeConfig,
+  { mqtt, lorawan, loggers, devices }: BridgeConfig,
   deps: MqttDeps,
   life: Lifecycle,
   clientId: string,
@@ -160,10 +178,19 @@ export async function startMqtt(
   const stopping = new AbortController()
   const take = createTake(deps, stopping.signal)
   const listenTo = async (broker: string, topics: string, name: string) =>
-    life.add(name, await subscribe({ broker, topics, clientId: `${name}-${clientId}` }, take, deps.log))
+    life.add(
+      name,
+      await subscribe(
+        { broker, topics, clientId: `${name}-${clientId}` },
+        take,
+        deps.log,
+        deps.links?.add('mqtt', subscriptionName(broker, topics)),
+      ),
+    )
   if (mqtt?.broker) await listenTo(mqtt.broker, `${mqtt.topic}/+`, 'nexus')
   if (lorawan?.broker) await listenTo(lorawan.broker, UPLINK_TOPICS[lorawan.network], 'uplinks')
-  const own = mqtt?.listen && (await startBroker(mqtt.listen, take, createAccess(loggers)))
+  const findDevice = (topic: string, payload: Uint8Array) => findUplinkDevice(devices, payload) ?? deviceIn(topic)
+  const own = mqtt?.listen && (await startBroker(mqtt.listen, take, createAccess(loggers), findDevice))
   if (own) life.add('broker', own.stop)
   life.add('messages', () => stopping.abort())
   return own?.url

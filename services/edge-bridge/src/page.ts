@@ -1,11 +1,11 @@
 import { escapeHtml, Markup } from '@nexus/kit/markup'
 import { htmlPage } from '@nexus/kit/page'
-import { DAY } from '@nexus/kit/time'
 import type { Clock } from '@nexus/runtime/clock'
 import type { FastifyInstance } from '@nexus/runtime/server'
-import { findingsIn, LOOK_BACK_SECONDS } from './alerts/findings.ts'
 import type { DeviceConfig } from './config.ts'
 import type { Spool } from './spool.ts'
+import type { LinkState } from './state/links.ts'
+import { createSources, type DeviceState, type ReadSources } from './state/sources.ts'
 
 const STYLE = `
 body{font:16px/1.5 system-ui;margin:1rem auto;max-width:56rem;padding:0 1rem}table{border-collapse:collapse;width:100%}
@@ -15,7 +15,7 @@ th,td{text-align:left;padding:.4rem .6rem;border-bottom:1px solid #ccc}svg{width
 interface Gauge {
   name: string
   place: DeviceConfig['place']
-  /** Seconds since the last reading; undefined if there was none. */
+  /** Seconds since the last good reading; undefined if there was none. */
   age: number | undefined
   /** Of the last 24 hours, in mm; undefined if it has no rain gauge. */
   rain: number | undefined
@@ -28,22 +28,26 @@ interface Deps {
   spool: Spool
   clock: Clock
   lowBattery?: number | undefined
+  readSources?: ReadSources
   /** Goes above the gauges: markup. */
   warnings?: (() => string) | undefined
 }
 
-const SILENT_SECONDS = 7_200
 /** Many readers cost no more than one. */
 const SAME_PAGE_MS = 10_000
-/** A gauge with so little while the others have rain may be blocked. */
-const DRY = { mm: 0.2, othersMm: 5 }
 
 /** A page for people who look after a few gauges: what each has measured, and which needs a visit. */
 export function addPage(server: FastifyInstance, deps: Deps): void {
+  const { readSources = createSources(deps, deps) } = deps
   let last = { untilMs: Number.NEGATIVE_INFINITY, html: '' }
   server.get('/', async (_, reply) => {
     const now = deps.clock.nowMs()
-    if (now > last.untilMs) last = { untilMs: now + SAME_PAGE_MS, html: pageOf(gaugesOf(deps), deps.warnings?.()) }
+    if (now > last.untilMs) {
+      const seconds = Math.floor(now / 1_000)
+      const { devices, links } = readSources(seconds)
+      const above = `${deps.warnings?.() ?? ''}${links.map(linkLine).join('')}`
+      last = { untilMs: now + SAME_PAGE_MS, html: pageOf(listGauges(deps.devices, devices, seconds), above) }
+    }
     return reply
       .type('text/html; charset=utf-8')
       .header('content-security-policy', "default-src 'none'; style-src 'unsafe-inline'")
@@ -51,32 +55,28 @@ export function addPage(server: FastifyInstance, deps: Deps): void {
   })
 }
 
-function gaugesOf({ devices, spool, clock, lowBattery }: Deps): Gauge[] {
-  const now = Math.floor(clock.nowMs() / 1_000)
-  const gauges = devices.slice(0, MAX_GAUGES).map(({ id, name, place }): Gauge => {
-    const { sequence, at } = spool.headOf(id)
-    const since = spool.readingsSince(id, now - DAY)
-    const rain = since.filter(({ metric }) => metric === 'rain')
-    const recent = since.filter(one => one.at >= at - LOOK_BACK_SECONDS)
-    const found = findingsIn(name, recent, lowBattery).map(({ message }) => message.replace(`${name}: `, ''))
-    const age = sequence === 0 ? undefined : Math.max(0, now - at)
-    return {
-      ...{ name, place, age },
-      rain: rain.length === 0 ? undefined : rain.reduce((sum, { value }) => sum + Number(value ?? 0), 0),
-      battery: since.findLast(({ metric }) => metric === 'battery')?.value ?? undefined,
+function linkLine({ kind, name, isConnected, problem }: LinkState): string {
+  const state = isConnected ? 'connected' : `<strong>${escapeHtml(problem ?? 'no answer yet')}</strong>`
+  return `<p>${kind} ${escapeHtml(name)}: ${state}</p>`
+}
+
+/** Of many gauges, those with a problem are shown. */
+function listGauges(devices: readonly DeviceConfig[], states: readonly DeviceState[], now: number): Gauge[] {
+  const gauges = states.map(
+    ({ name, lastReadingAt, lastGoodAt, rain, battery, problems }, i): Gauge => ({
+      name,
+      place: devices[i]?.place,
+      age: lastGoodAt === null ? undefined : Math.max(0, now - lastGoodAt),
+      rain: rain?.mm,
+      battery: battery ?? undefined,
       problems: [
-        ...(age === undefined ? ['nothing has come yet'] : age > SILENT_SECONDS ? [`silent for ${ageText(age)}`] : []),
-        ...found,
-        ...(rain.some(({ value }) => value === null) ? ['some rain is unknown'] : []),
+        ...(lastReadingAt === null && problems.length === 0 ? ['nothing has come yet'] : []),
+        ...problems.map(({ message }) => message.replace(`${name}: `, '').replace(/^no readings/, 'silent')),
+        ...(rain?.isComplete === false ? ['some rain is unknown'] : []),
       ],
-    }
-  })
-  return gauges.map((gauge, i) => {
-    const others = gauges.flatMap(({ rain }, n) => (n === i || rain === undefined ? [] : [rain])).sort((a, b) => a - b)
-    const middle = others[Math.floor(others.length / 2)] ?? 0
-    const isDry = gauge.rain !== undefined && gauge.rain <= DRY.mm && middle >= DRY.othersMm
-    return isDry ? { ...gauge, problems: [...gauge.problems, `dry, others have ${mm(middle)}: blocked?`] } : gauge
-  })
+    }),
+  )
+  return gauges.sort((a, b) => Math.sign(b.problems.length) - Math.sign(a.problems.length)).slice(0, MAX_GAUGES)
 }
 
 const MAX_GAUGES = 200
@@ -100,7 +100,7 @@ function pageOf(gauges: readonly Gauge[], warnings = ''): string {
     { title: 'Gauges', style: STYLE, refreshSeconds: 300 },
     new Markup(`${warnings}<h1>${gauges.length} gauges, ${ill.length === 0 ? 'all good' : `${ill.length} to look after`}</h1>
 ${mapOf(gauges)}
-<table><thead><tr><th>Gauge</th><th>Rain, 24 hours</th><th>Battery</th><th>Last reading</th><th>State</th></tr></thead>
+<table><thead><tr><th>Gauge</th><th>Rain, 24 hours</th><th>Battery</th><th>Last good reading</th><th>State</th></tr></thead>
 <tbody>${rows.map(row => `<tr>${row}</tr>`).join('\n')}</tbody></table>`),
   )
 }

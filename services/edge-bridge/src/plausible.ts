@@ -68,6 +68,14 @@ export function valueInRange(site: Site, { metric, value }: Pick<Reading, 'metri
   return null
 }
 
+export function findValueBefore(spool: Spool, device: Hex, metric: Metric, at: number): Reading | undefined {
+  const newest = (top: number) =>
+    spool
+      .readingsOf(device, metric, { from: 0, to: at, top, skip: 0, newestFirst: true })
+      .find(one => one.value !== null)
+  return newest(1) ?? newest(MAX_LOOKED_AT)
+}
+
 /** An alarm about a register lasts so long, so that the next reading does not end it before anybody has seen it. */
 const ALARM_SECONDS = DAY
 const lastJumps = new Map<string, number>()
@@ -76,11 +84,7 @@ const lastJumps = new Map<string, number>()
 export function watchRegister(spool: Spool, site: Site, { at, metric, value, unit }: Omit<Reading, 'sequence'>): void {
   const rate = rateOf(metric)
   if (rate === undefined || value === null) return
-  const newest = (top: number) =>
-    spool
-      .readingsOf(site.id, metric, { from: 0, to: at, top, skip: 0, newestFirst: true })
-      .find(one => one.value !== null)
-  const before = newest(1) ?? newest(MAX_LOOKED_AT)
+  const before = findValueBefore(spool, site.id, metric, at)
   if (!before) return
   const subject = `${site.name} ${metric}`
   const rise = Number(value) - Number(before.value)

@@ -1,4 +1,5 @@
 import type { KeyObject } from 'node:crypto'
+import { continues } from '@nexus/evidence/stations/quality'
 import { type Acknowledgement, signAcknowledgement } from '@nexus/evidence/stations/signed/acknowledgement'
 import {
   type Batch,
@@ -8,22 +9,22 @@ import {
   signBatch,
   verifyBatch,
 } from '@nexus/evidence/stations/signed/batch'
-import { encodeBody, isRegister, METRICS, type Metric, type Reading } from '@nexus/evidence/stations/signed/reading'
+import { encodeBody, METRICS, type Metric, type Reading } from '@nexus/evidence/stations/signed/reading'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
-import { rangeOf, requireUnit } from '@nexus/evidence/stations/units'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
 import type { Clock } from '@nexus/runtime/clock'
 import type { Store } from '@nexus/runtime/sqlite'
 import { z } from 'zod'
-import { conversionFields } from './amounts.ts'
 import type { DeviceConfig } from './config.ts'
-import { checkTotal } from './meter-fields.ts'
-import { inUnitOfMetric } from './meter-values.ts'
+import { metricSchema } from './intake/mapping.ts'
+import { errorCodeText, isCounter, measure } from './intake/measure.ts'
+import { type MessageValue, parseBody, readMessage } from './intake/message.ts'
 import type { OwnClock } from './own-clock.ts'
-import { doubtIn, valueInRange, watchRegister } from './plausible.ts'
+import { doubtIn, findValueBefore, valueInRange, watchRegister } from './plausible.ts'
 import type { Spool } from './spool.ts'
+import { type Refuse, recordingRefusal } from './state/refusals.ts'
 import type { Draft, Tail } from './tail.ts'
 import type { Totals } from './totals.ts'
 
@@ -36,15 +37,15 @@ export interface ReceiveDeps {
   own?: { tail: Tail; totals: Totals; atomically: Store['atomically'] }
   /** @throws NexusError `disk-full` */
   requireRoom: () => void
+  refuse?: Refuse
 }
 
 const hex = (bytes: number) => z.templateLiteral(['0x', z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))])
-const metric = z.enum(Object.keys(METRICS) as [Metric, ...Metric[]])
 const batchSchema = z.object({
   device: hex(32),
   previous: hex(32),
   readings: z.array(
-    z.object({ sequence: z.int(), at: z.int(), metric, value: z.string().nullable(), unit: z.string() }),
+    z.object({ sequence: z.int(), at: z.int(), metric: metricSchema, value: z.string().nullable(), unit: z.string() }),
   ),
   signature: hex(64),
   /** The last reading that we have, as the sender knows. If others follow than the next one, those in between are lost. */
@@ -52,15 +53,6 @@ const batchSchema = z.object({
   /** The sender's clock, in unix milliseconds. */
   sentAt: z.number().optional(),
 })
-const plainFields = z.object({
-  at: z.union([z.int(), z.iso.datetime({ offset: true }).transform(text => Math.floor(Date.parse(text) / 1_000))]),
-  metric,
-  value: z.union([z.string(), z.number().transform(String), z.boolean().transform(String), z.null()]),
-  unit: z.string(),
-  /** The value is that of a counter. */
-  isTotal: conversionFields.isTotal.optional(),
-})
-const plainSchema = plainFields.superRefine(checkTotal)
 
 /** Takes signed readings, or readings of a device for which this bridge signs. What is answered is on the disk. */
 export interface Receiver {
@@ -87,9 +79,11 @@ export interface Measured {
   metric: Metric
   /** Decimal text, or null if the sensor gave no value. */
   value: string | null
+  /** As in `Converted`. */
+  isCode?: boolean | undefined
 }
 
-export function createReceiver({ spool, clock, key, devices, own, requireRoom }: ReceiveDeps): Receiver {
+export function createReceiver({ spool, clock, key, devices, own, requireRoom, refuse }: ReceiveDeps): Receiver {
   const ownKey = publicKeyOf(key)
   const atomically = own?.atomically ?? (<T>(work: () => T) => work())
   const byId = new Map(devices.map(device => [device.id, device]))
@@ -129,17 +123,39 @@ export function createReceiver({ spool, clock, key, devices, own, requireRoom }:
   }
 
   /** Impossible values are never signed: they are missing, and their owner hears of it. */
-  const withoutDoubt = <T extends Omit<Reading, 'sequence'>>(name: string, device: Hex, reading: T): T => {
-    const doubt = doubtIn(spool, device, reading)
-    if (doubt === undefined) {
-      if (reading.metric === 'rain') clearAlarm('impossible', name)
-      const site = byName.get(name) ?? { name, id: device }
-      const checked = { ...reading, value: valueInRange(site, reading) }
-      watchRegister(spool, site, checked)
-      return checked
+  const withoutDoubt = (name: string, device: Hex, reading: Omit<Reading, 'sequence'>, isCode = false) => {
+    const { metric, value, at } = reading
+    const missing = (reason: string) => {
+      refuse?.(name, `${metric}: ${reason}`, at)
+      return { ...reading, value: null }
     }
-    raiseAlarm({ code: 'impossible', subject: name, message: `${name}: ${doubt}. It was not counted as rain` })
-    return { ...reading, value: null }
+    const doubt = doubtIn(spool, device, reading)
+    if (doubt !== undefined) {
+      raiseAlarm({ code: 'impossible', subject: name, message: `${name}: ${doubt}. It was not counted as rain` })
+      return missing(doubt)
+    }
+    if (metric === 'rain') clearAlarm('impossible', name)
+    const site = byName.get(name) ?? { name, id: device }
+    const checked = { ...reading, value: valueInRange(site, reading) }
+    if (checked.value === null && value !== null) return missing(`${value} is outside the range of the site`)
+    if (isCode && !continues(Number(findValueBefore(spool, device, metric, at)?.value), Number(value)))
+      return missing(errorCodeText(value))
+    watchRegister(spool, site, checked)
+    return checked
+  }
+
+  /** @returns nothing for a value that is stored already: its sender has missed our answer */
+  const draftValue = (name: string, device: Hex, at: number, { mapping, converted }: MessageValue): Draft[] => {
+    const known = spool.readingsAt(device, at).find(one => one.metric === mapping.metric)
+    if (known && isCounter(mapping)) return []
+    const [measured] = measure({ totals: own?.totals, refuse }, { device: name, at }, mapping, converted)
+    if (!measured) return []
+    const { metric, value, isCode } = measured
+    const reading = withoutDoubt(name, device, { at, metric, value, unit: METRICS[metric].unit }, isCode)
+    if (!known) return [{ ...reading, clock: null }]
+    if (encodeBody({ ...reading, sequence: known.sequence }).equals(encodeBody(known))) return []
+    const details = { name, at, before: known.value, now: value }
+    throw inputError('contradicts', `${name} sent ${known.value} before for this time, and now ${value}`, details)
   }
 
   const ownDevice = (name: string) => {
@@ -171,53 +187,34 @@ export function createReceiver({ spool, clock, key, devices, own, requireRoom }:
         })
       return store(batch, device.key ?? ownKey, { sentAt })
     },
-    takePlain: (name, json) =>
-      atomically(() => {
-        const device = ownDevice(name)
-        const { isTotal: counts = false, ...sent } = parse(plainSchema, json, 'bad-reading')
-        const isTotal = isRegister(sent.metric) ? false : counts
-        const plain = inSignedUnit(sent)
-        const known = spool.readingsAt(device, plain.at).find(one => one.metric === plain.metric)
-        if (known && isTotal) return acknowledge(device)
-        const value =
-          isTotal && own ? own.totals.since(name, plain.metric, plain.value, plain.at, isTotal) : plain.value
-        if (value === undefined) return acknowledge(device) // a later total contains it
-        const reading = withoutDoubt(name, device, { ...plain, value })
-        if (known) {
-          if (encodeBody({ ...reading, sequence: known.sequence }).equals(encodeBody(known))) return acknowledge(device) // it has missed our answer
-          throw inputError('contradicts', `${name} sent ${known.value} before for this time, and now ${plain.value}`, {
-            ...{ name, at: plain.at, before: known.value, now: plain.value },
-          })
-        }
-        return add(device, [{ ...reading, clock: null }], nowSeconds())
-      }),
+    takePlain(name, json) {
+      const device = ownDevice(name)
+      return recordingRefusal(refuse, name, () =>
+        atomically(() => {
+          const { at, values } = readMessage(json, byName.get(name)?.message, spool.headOf(device).at)
+          const drafts = values.flatMap(value => draftValue(name, device, at, value))
+          return drafts.length === 0 ? acknowledge(device) : add(device, drafts, nowSeconds())
+        }),
+      )
+    },
     takeMeasured(name, values, time) {
       const device = ownDevice(name)
       const shown = spool.shownOf(device).at
       const { at, clock } =
         typeof time === 'number' ? { at: time, clock: null } : (time ?? { at: nowSeconds(), clock: null })
       const isOurs = typeof time !== 'number'
-      const drafts = values.map(({ metric, value }): Draft => {
+      const drafts = values.map(({ metric, value, isCode }): Draft => {
         // our clock was set back, and nobody can change what others have seen: the amount would count at a wrong time
         const isMisplaced = metric === 'rain' && isOurs && at < shown - MAX_AHEAD_SECONDS
         const draft = {
           ...{ at: isOurs ? Math.max(at, shown) : at, metric, unit: METRICS[metric].unit },
           value: isMisplaced ? null : value,
         }
-        return { ...withoutDoubt(name, device, draft), clock }
+        return { ...withoutDoubt(name, device, draft, isCode), clock }
       })
       add(device, drafts, isOurs ? Number.MAX_SAFE_INTEGER : nowSeconds())
     },
   }
-}
-
-/** Meters may use any unit that the packs know. Gauges send the signed one. @throws NexusError `unknown-unit`, `bad-decimal` */
-function inSignedUnit(reading: Omit<Reading, 'sequence'>): Omit<Reading, 'sequence'> {
-  const { metric, value } = reading
-  if (!rangeOf(metric)) return reading
-  requireUnit(metric, reading.unit)
-  const converted = value === null || metric === 'running' ? value : inUnitOfMetric(value, reading)
-  return { ...reading, value: converted, unit: METRICS[metric].unit }
 }
 
 /** @throws NexusError `bad-batch`, `oversized` */
@@ -225,12 +222,5 @@ export function parseBatch(json: unknown): Batch & { sentAt?: number | undefined
   const readings = typeof json === 'object' && json !== null && 'readings' in json ? json.readings : undefined
   if (Array.isArray(readings) && readings.length > MAX_READINGS)
     throw verificationError('oversized', `${readings.length} readings in one batch: expected 1 to ${MAX_READINGS}`)
-  return parse(batchSchema, json, 'bad-batch')
-}
-
-function parse<T>(schema: z.ZodType<T>, json: unknown, code: string): T {
-  const parsed = schema.safeParse(json)
-  if (parsed.success) return parsed.data
-  const [issue] = parsed.error.issues
-  throw inputError(code, `${issue?.path.join('.') || 'the body'}: ${issue?.message}`, { path: issue?.path.join('.') })
+  return parseBody(batchSchema, json, 'bad-batch')
 }

@@ -31,7 +31,7 @@ export function addRoutes(
   server.post('/batches', async request => answer(await commit(() => take.takeBatch(request.body))))
   server.post<{ Params: { name: string } }>('/readings/:name', async (request, reply) => {
     const { socket, headers, params, body } = request
-    if (!access.isAllowed(socket.remoteAddress, passwordIn(headers.authorization)))
+    if (!access.isAllowed(socket.remoteAddress, passwordIn(headers.authorization), params.name))
       return reply.code(401).send({
         code: 'not-allowed',
         message: 'this gateway signs only for its own loggers: see "loggers" in its bridge.json',

@@ -9,7 +9,8 @@ import { uplinksMigration } from './lorawan/repeats.ts'
 import { actsMigration } from './outputs/acts.ts'
 import { clocksMigration } from './own-clock.ts'
 import { driftsMigration, gapsMigration, migrations, shownMigration } from './spool-schema.ts'
-import { fallsMigration, totalsMigration, totalTimesMigration } from './totals.ts'
+import { refusalsMigration } from './state/refusals.ts'
+import { badTotalsMigration, fallsMigration, totalsMigration, totalTimesMigration } from './totals.ts'
 import { cursorsMigration } from './uplinks/cursors.ts'
 import { warningsMigration } from './warnings/book.ts'
 
@@ -36,4 +37,6 @@ export const schema = [
   cursorsMigration,
   lossesMigration,
   lastValuesMigration,
+  badTotalsMigration,
+  refusalsMigration,
 ]

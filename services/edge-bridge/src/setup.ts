@@ -6,9 +6,10 @@ import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import { fromHex, type Hex, sha256Hex } from '@nexus/kit/canonical'
 import { syncNames } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
+import { readJsonFile } from '@nexus/kit/read-file'
 import { parseConfig, readConfig } from '@nexus/runtime/config'
 import { z } from 'zod'
-import { PRIVATE_NETWORKS } from './access.ts'
+import { createLogin, PRIVATE_NETWORKS } from './access.ts'
 import { bridgeSchema, type DeviceConfig, deviceSchema } from './config.ts'
 import type { folderSchema } from './files/config.ts'
 import type { ReceiverConfig } from './uplinks/config.ts'
@@ -68,7 +69,7 @@ export async function acceptDevices(folder: string, devicesFile: string): Promis
     throw inputError('name-taken', `${file} already has another device "${taken.name}": rename one of them`, {
       name: taken.name,
     })
-  const written = JSON.parse(readFileSync(file, 'utf8')) as object // as its owner wrote it
+  const written = readJsonFile(file) as object // as its owner wrote it
   const text = jsonText({ ...written, devices: [...config.devices, ...added] })
   await writeFileDurably(file, new TextEncoder().encode(text), 0o600)
   return added
@@ -92,7 +93,7 @@ export async function addDevice(
 ): Promise<boolean> {
   const [file, devicesFile] = [path.join(dir, bridgeFiles.config), path.join(dir, bridgeFiles.devices)]
   const config = readConfig(file, bridgeSchema)
-  const written = JSON.parse(readFileSync(file, 'utf8')) as Settings // its schema has passed
+  const written = readJsonFile(file) as Settings // its schema has passed
   const own = publicKeyOf(createPrivateKey(readFileSync(path.join(dir, config.keyFile))))
   const device = { name, id: deviceId(key ?? own, name), ...(key ? { key } : {}) }
   const isNew = !config.devices.some(one => one.name === name)
@@ -106,6 +107,32 @@ export async function addDevice(
   }
   await write(file, next)
   return isNew
+}
+
+/**
+ * Gives each of these devices a login of its own, unless it has one. Only the hash is stored.
+ * @param isRequired whether loggers need their login. Left out: as before, and no for the gateway's first logins
+ * @returns the new passwords, by device
+ */
+export async function addLogins(
+  dir: string,
+  names: readonly string[],
+  isRequired?: boolean,
+): Promise<Record<string, string>> {
+  const file = path.join(dir, bridgeFiles.config)
+  const { logins, loginsOptional = logins === undefined } = readConfig(file, bridgeSchema).loggers
+  const added = names
+    .filter(name => !logins?.some(({ devices }) => devices.includes(name)))
+    .map(name => ({ name, ...createLogin(name) }))
+  if (added.length === 0 && !isRequired) return {}
+  const written = readJsonFile(file) as Settings // its schema has passed
+  const loggers = {
+    ...written.loggers,
+    logins: [...(logins ?? []), ...added.map(({ login }) => login)],
+    loginsOptional: isRequired ? false : loginsOptional,
+  }
+  await writeFileDurably(file, new TextEncoder().encode(jsonText({ ...written, loggers })), 0o600)
+  return Object.fromEntries(added.map(({ name, password }) => [name, password]))
 }
 
 /** The same wherever it is computed, and different for two devices that one gateway signs for. */

@@ -22,6 +22,10 @@ export const fallsMigration = `
   ALTER TABLE totals ADD COLUMN fellTo REAL;
   ALTER TABLE totals ADD COLUMN fellAt INTEGER`
 
+/** Earlier releases stored a total as it came. One that was no number, or had float noise, blocked all later ones. */
+export const badTotalsMigration = `
+  DELETE FROM totals WHERE total GLOB '*[^0-9.-]*' OR total NOT GLOB '*[0-9]' OR total GLOB '*.??????????*'`
+
 /** Registers that count up for ever, or from midnight on, such as the tips of a rain gauge. */
 export interface Totals {
   /**
@@ -32,6 +36,8 @@ export interface Totals {
   since(device: string, metric: string, total: string | null, at: number, kind?: IsTotal): string | null | undefined
   /** The logger says that its sensor has no value. Undefined for a short time; then null, since a dead sensor counts nothing. */
   sensorFailed(device: string, metric: string, at: number): null | undefined
+  /** The last total that counted. */
+  last(device: string, metric: string): string | undefined
   forget(device: string): void
   /** The last amount was given at this time. The next one contains `amount` too: null if nobody knows how much. */
   goBack(device: string, metric: string, at: number, amount: string | null): void
@@ -68,6 +74,8 @@ export const openTotals = (store: Store): Totals => ({
       store.run('UPDATE totals SET total = ?, at = ? WHERE device = ? AND metric = ?', total, at, ...of)
     } else store.run('DELETE FROM totals WHERE device = ? AND metric = ?', ...of)
   },
+  last: (device, metric) =>
+    store.get<Known>('SELECT total FROM totals WHERE device = ? AND metric = ?', device, metric)?.total,
   forget: device => void store.run('DELETE FROM totals WHERE device = ?', device),
   sensorFailed(device, metric, at) {
     const known = store.get<Known>('SELECT * FROM totals WHERE device = ? AND metric = ?', device, metric)

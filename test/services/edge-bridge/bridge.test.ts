@@ -87,7 +87,7 @@ describe('A bridge', () => {
       return waiting === 0 || undefined
     })
     expect((await post(`${gateway}/readings/ahero`, { ...plain, at: plain.at - 1 })).json.code).to.equal('reordered')
-    expect((await post(`${gateway}/readings/ahero`, { ...plain, at: plain.at + 1, unit: 'in' })).json.code).to.equal(
+    expect((await post(`${gateway}/readings/ahero`, { ...plain, at: plain.at + 1, unit: 'V' })).json.code).to.equal(
       'wrong-unit',
     )
     expect((await post(`${gateway}/readings/ahero`, { at: 1 })).json.code).to.equal('bad-reading')
@@ -163,7 +163,12 @@ describe('A bridge', () => {
   it('is examined: what is wrong comes with its remedy', async () => {
     const { receiver } = await pair([{ name: 'ahero' }])
     const well = await examine(configOf('receiver'))
-    expect(well.map(({ check, state }) => `${check} ${state}`)).to.deep.equal(['key good', 'disk good', 'bridge good'])
+    expect(well.map(({ check, state }) => `${check} ${state}`)).to.deep.equal([
+      'key good',
+      'disk good',
+      'bridge good',
+      'device unknown',
+    ])
     const other = publicKeyOf(newKey())
     const stranger = createServer((_, response) => response.end('{}')).listen(0, '127.0.0.1')
     await once(stranger, 'listening')

@@ -1,6 +1,6 @@
 import { execFile, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { globSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
@@ -8,7 +8,10 @@ import { promisify } from 'node:util'
 import { startBridge } from '@nexus/edge-bridge/bridge'
 import { readBridgeConfig } from '@nexus/edge-bridge/config'
 import { bridgeFiles, writeBridge } from '@nexus/edge-bridge/setup'
+import type { SourcesState } from '@nexus/edge-bridge/state/sources'
 import type { Batch } from '@nexus/evidence/stations/signed/batch'
+import { clearAlarm, listAlarms } from '@nexus/runtime/alarms'
+import { systemClock } from '@nexus/runtime/clock'
 import { silentLog } from '@nexus/runtime/log'
 import { freePorts } from '@nexus/runtime/ports'
 import { expect } from 'chai'
@@ -37,12 +40,16 @@ describe('A gateway and Mosquitto, which many loggers use', () => {
   })
   afterEach(async () => {
     for (const stop of stops.splice(0).reverse()) await stop()
+    for (const { code, subject } of listAlarms()) clearAlarm(code, subject)
     rmSync(folder, { recursive: true, force: true })
   })
 
-  const gateway = async (mqtt: { listen: { host: string; port: number } } | { broker: string }) => {
+  const gateway = async (
+    mqtt: { listen: { host: string; port: number } } | { broker: string },
+    clock = systemClock,
+  ) => {
     writeBridge(folder, { devices: [{ name: 'ahero' }], listen: { host: '127.0.0.1', port: 0 }, mqtt })
-    const bridge = await startBridge(readBridgeConfig(path.join(folder, bridgeFiles.config)), { log: silentLog })
+    const bridge = await startBridge(readBridgeConfig(path.join(folder, bridgeFiles.config)), { log: silentLog, clock })
     stops.push(bridge.stop)
     return bridge
   }
@@ -122,6 +129,72 @@ describe('A gateway and Mosquitto, which many loggers use', () => {
     expect(await storedIn(url)).to.deep.equal(Array.from({ length: count }, (_, i) => rainAt(i + 1)))
   })
 
+  const alarmsAt = async (url: string) =>
+    JSON.stringify((await getJson<{ alarms?: object[] }>(`${url}/ready`))?.alarms ?? [])
+  const alarm = (url: string, words: string) =>
+    eventually(words, async () => (await alarmsAt(url)).includes(words) || undefined)
+  const connected = (url: string) =>
+    eventually(
+      'the subscription',
+      async () => (await getJson<SourcesState>(`${url}/sources`))?.links[0]?.isConnected || undefined,
+    )
+  const collects = async (url: string, port: number, n: number) => {
+    await connected(url)
+    await publish(`${port}`, n)
+    await eventually(`reading ${n}`, async () => (await storedIn(url)).length === n || undefined)
+    expect(await alarmsAt(url)).to.equal('[]')
+  }
+
+  it('goes on after a refused connection, a restart and a message that is too large', async () => {
+    const [port = 0] = await freePorts(1)
+    let stop = await runMosquitto(port, 'allow_anonymous false\n')
+    const { url } = await gateway({ broker: `mqtt://nexus:secret@127.0.0.1:${port}` })
+    await alarm(url, 'Not authorized')
+    expect(await alarmsAt(url)).not.to.contain('secret')
+    await stop()
+    stop = await runMosquitto(port)
+    await collects(url, port, 1)
+    await stop('SIGKILL')
+    await alarm(url, 'no readings come from the MQTT broker')
+    await runMosquitto(port)
+    await collects(url, port, 2)
+    const client = await connectAsync(`mqtt://127.0.0.1:${port}`)
+    stops.push(() => client.endAsync(true))
+    await client.publishAsync('readings/ahero', Buffer.alloc(5_000_000, '1'), { qos: 1 })
+    await alarm(url, 'more than 524288 bytes')
+    await collects(url, port, 3)
+  })
+
+  it('raises an alarm while its subscription is denied', async function () {
+    const [plugin] = globSync('/usr/{lib,lib/*,local/lib}/mosquitto_dynamic_security.so')
+    if (!plugin) {
+      console.log('      skipped: this Mosquitto has no plugin for dynamic security')
+      this.skip()
+    }
+    const [port = 0] = await freePorts(1)
+    const rules = path.join(folder, 'rules.json')
+    writeFileSync(rules, JSON.stringify({ defaultACLAccess: { subscribe: false }, clients: [], groups: [], roles: [] }))
+    const stop = await runMosquitto(port, `plugin ${plugin}\nplugin_opt_config_file ${rules}\n`)
+    const { url } = await gateway({ broker: `mqtt://127.0.0.1:${port}` })
+    await alarm(url, 'it denies the subscription')
+    await stop()
+    await runMosquitto(port)
+    await collects(url, port, 1)
+  })
+
+  it('raises an alarm if an ACL file grants the subscription, and withholds the messages', async () => {
+    const [port = 0] = await freePorts(1)
+    const rules = path.join(folder, 'acl')
+    writeFileSync(rules, 'topic write readings/#\n')
+    await runMosquitto(port, `acl_file ${rules}\n`)
+    let nowMs = Date.now()
+    const { url } = await gateway({ broker: `mqtt://127.0.0.1:${port}` }, { ...systemClock, nowMs: () => nowMs })
+    await connected(url)
+    await publish(`${port}`, 1)
+    nowMs += 7_201_000
+    await alarm(url, 'the rights to its topic')
+  })
+
   async function startMosquitto(): Promise<string> {
     const [port = 0] = await freePorts(1)
     await runMosquitto(port)
@@ -132,7 +205,8 @@ describe('A gateway and Mosquitto, which many loggers use', () => {
   async function runMosquitto(port: number, settings = '', environment: NodeJS.ProcessEnv = env) {
     const config = path.join(folder, 'mosquitto.conf')
     // As another user, which it takes if it is started by root, it could not write here.
-    writeFileSync(config, `listener ${port} 127.0.0.1\nallow_anonymous true\nuser root\n${settings}`)
+    const anonymous = settings.includes('allow_anonymous') ? '' : 'allow_anonymous true\n'
+    writeFileSync(config, `listener ${port} 127.0.0.1\n${anonymous}user root\n${settings}`)
     const broker = spawn('mosquitto', ['-c', config], { env: { ...environment, PATH: env.PATH }, stdio: 'ignore' })
     const stop = async (signal: NodeJS.Signals = 'SIGTERM') => {
       const isRunning = broker.exitCode === null && broker.signalCode === null

@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { gateway } from '@nexus/edge-bridge/role'
-import { acceptDevices, addDevice, bridgeFiles, type NewBridge, writeBridge } from '@nexus/edge-bridge/setup'
+import { acceptDevices, addDevice, addLogins, bridgeFiles, type NewBridge, writeBridge } from '@nexus/edge-bridge/setup'
 import { STICK_FOLDER } from '@nexus/edge-bridge/uplinks/stick-files'
 import { newFolder } from '@nexus/evidence/relayer/operator/new-folder'
 import type { Hex } from '@nexus/kit/canonical'
@@ -34,6 +34,7 @@ const initOptions = {
     'address',
     'Take readings by MQTT too: at host:port, or from another broker, such as mqtt://192.168.1.10',
   ),
+  requireLogin: flag('Take readings by HTTP and MQTT only with the password of their device'),
   ...gatewayOptions,
 }
 
@@ -46,15 +47,20 @@ export const init = action({
 })
 
 export const add = action({
-  description: 'Add a logger to a gateway. Then let the receiver accept devices.json again, and restart both.',
+  description:
+    'Add a logger to a gateway, and give it a password if it has none. Then let the receiver accept devices.json again, and restart both.',
   example: 'kibos --dir gateway',
   args: { device: required('name', 'Name of the logger. With its own key: name=0x…', parseDevice) },
   options: gatewayOptions,
   async run({ device, dir, json }) {
     const isNew = await addDevice(dir, device)
     const devices = path.join(dir, bridgeFiles.devices)
-    emit(json === true, { name: device.name, isNew, devices }, () =>
-      isNew ? `Added. The receiver needs ${devices}` : `The gateway has "${device.name}" already`,
+    const passwords = await addLogins(dir, device.key ? [] : [device.name])
+    emit(json === true, { name: device.name, isNew, devices, passwords }, () =>
+      [
+        isNew ? `Added. The receiver needs ${devices}` : `The gateway has "${device.name}" already`,
+        ...passwordLines(passwords),
+      ].join('\n'),
     )
   },
 })
@@ -120,7 +126,12 @@ async function runInit(options: Input<typeof initOptions>): Promise<void> {
     ...(stick && receiverKey ? { receivers: [{ name: 'receiver', key: receiverKey, paths }] } : {}),
   }
   const [folder, key] = await newFolder(dir, temporary => writeBridge(temporary, bridge))
-  emit(json === true, { folder, key }, () =>
+  const passwords = await addLogins(
+    folder,
+    device.flatMap(one => (one.key ? [] : [one.name])),
+    options.requireLogin,
+  )
+  emit(json === true, { folder, key, passwords }, () =>
     [
       rows(`New ${receiverKey ? 'gateway' : 'receiver'} in ${folder}`, [
         ['public key', key],
@@ -129,10 +140,14 @@ async function runInit(options: Input<typeof initOptions>): Promise<void> {
           : []),
       ]),
       ...(stick ? [`Give each stick an empty folder ${STICK_FOLDER}: the gateway writes nowhere else.`] : []),
+      ...passwordLines(passwords),
       `Start it: nexus station run --dir ${dir}`,
     ].join('\n'),
   )
 }
+
+const passwordLines = (passwords: Record<string, string>): string[] =>
+  Object.entries(passwords).map(([name, password]) => `Password of ${name}, shown only now: ${password}`)
 
 function parseDevice(text: string): NewBridge['devices'][number] {
   const [name = '', key] = text.split('=')

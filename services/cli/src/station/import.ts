@@ -46,7 +46,11 @@ const importOptions = {
   ),
   window: optional('hours', 'Each value is the rain of so many hours, and rows come more often', oneOf(WINDOWS)),
   sparse: flag('The logger writes no row while it is dry'),
-  zone: optional('offset', "Time zone of the logger's clock, such as +03:00 (default: as the file says, or UTC)"),
+  quality: optional('column=flags', 'Column of quality flags, and the good ones, such as status=0,200', parseQuality),
+  zone: optional(
+    'offset',
+    "Time zone of the logger's clock, such as +03:00 or Africa/Nairobi (default: as the file says, or UTC)",
+  ),
   dates: datesField,
   stamp: withDefault(
     optional('which', 'The time of a row is the end of its interval, or the beginning', oneOf(['end', 'begin'])),
@@ -97,6 +101,12 @@ async function isConfirmed(): Promise<boolean> {
   }
 }
 
+function parseQuality(text: string): { column: string; good: string[] } {
+  const [column, flags] = text.split('=')
+  if (column && flags !== undefined) return { column, good: flags.split(',').map(one => one.trim()) }
+  throw inputError('usage', `invalid --quality "${text}": expected a column and its good flags, such as status=0,200`)
+}
+
 function hintsOf(folder: string, options: Options): MappingHints {
   const { device, files, time, zone, dates, stamp, scale, decimal, total, window, sparse, unit = [] } = options
   const metrics = Object.keys(METRICS) as Metric[]
@@ -125,5 +135,6 @@ function hintsOf(folder: string, options: Options): MappingHints {
     total,
     windowSeconds,
     isSparse: sparse,
+    quality: options.quality,
   }
 }

@@ -1,11 +1,10 @@
-import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
 import { z } from 'zod'
 import { conversionFields } from '../amounts.ts'
-import { checkTotal, checkUnit } from '../meter-fields.ts'
+import { checkTotal, checkUnit, goodFlags, metricSchema } from '../intake/mapping.ts'
 
 const columnSchema = z
   .strictObject({
-    metric: z.enum(Object.keys(METRICS) as [Metric, ...Metric[]]),
+    metric: metricSchema,
     column: z.string().min(1),
     /** The whole name of the column when the mapping was confirmed. A file without it is set aside. */
     header: z.string().optional(),
@@ -22,6 +21,8 @@ const columnSchema = z
     windowSeconds: z.int().min(60).max(86_400).optional(),
     /** The logger writes no row while it is dry. */
     isSparse: z.boolean().optional(),
+    /** The column that judges this one. Left out, such columns are found by their names. */
+    quality: z.strictObject({ column: z.string().min(1), good: goodFlags }).optional(),
   })
   .superRefine(checkTotal)
   .superRefine((value, context) => {

@@ -1,11 +1,14 @@
 import path from 'node:path'
-import { asCounted, isRegister } from '@nexus/evidence/stations/signed/reading'
+import { asCounted } from '@nexus/evidence/stations/signed/reading'
 import { NexusError } from '@nexus/kit/errors'
 import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
 import { type Clock, systemClock } from '@nexus/runtime/clock'
 import type { Commit } from '@nexus/runtime/group-commit'
 import type { Store } from '@nexus/runtime/sqlite'
+import { measure } from '../intake/measure.ts'
 import type { Measured, Receiver } from '../receive.ts'
+import type { ReportLink } from '../state/links.ts'
+import type { Refuse } from '../state/refusals.ts'
 import type { Totals } from '../totals.ts'
 import type { FolderConfig } from './config.ts'
 import { addProblem, type NewValue, scanFolder } from './scan.ts'
@@ -22,6 +25,8 @@ export interface ImportDeps {
   store: Store
   commit: Commit
   onStored: () => void
+  refuse?: Refuse
+  reportLink?: ReportLink
   clock?: Pick<Clock, 'nowMs'>
 }
 
@@ -32,11 +37,14 @@ const MAX_NAMED_FILES = 3
 /** Signs what is new in the files of a folder, in the order of time. An alarm lasts while a file or row is set aside. @returns how many times */
 export async function importFolder(deps: ImportDeps, config: FolderConfig, signal?: AbortSignal): Promise<number> {
   const { folder } = config
+  let unreadable: string | undefined
   const { count, problems } = await takeFolder(deps, config, signal).catch(error => {
     if (!(error instanceof NexusError && error.code === 'no-such-folder')) throw error
+    unreadable = error.message
     return { count: 0, problems: [error.message] }
   })
   if (signal?.aborted) return 0
+  deps.reportLink?.(unreadable)
   const more = problems.length > MAX_NAMED_FILES ? [`${problems.length - MAX_NAMED_FILES} more files`] : []
   const message = `${folder}: ${[...problems.slice(0, MAX_NAMED_FILES), ...more].join('; ')}. Mend or remove the file, or run nexus station import again`
   if (problems.length === 0) clearAlarm('files', folder)
@@ -77,19 +85,11 @@ export async function takeFolder(
 }
 
 /** @returns false if the readings came too late */
-function take(
-  { takeMeasured, totals, store }: ImportDeps,
-  device: string,
-  at: number,
-  row: readonly NewValue[],
-): boolean {
+function take(deps: ImportDeps, device: string, at: number, row: readonly NewValue[]): boolean {
   try {
-    store.atomically(() => {
-      const measured = row.flatMap((one): Measured[] => {
-        const value = amountOf(totals, device, one)
-        return value === undefined ? [] : [{ metric: one.config.metric, value }]
-      })
-      if (measured.length > 0) takeMeasured(device, measured, at)
+    deps.store.atomically(() => {
+      const measured = row.flatMap(one => measureCell(deps, device, one))
+      if (measured.length > 0) deps.takeMeasured(device, measured, at)
     })
     return true
   } catch (error) {
@@ -98,11 +98,10 @@ function take(
   }
 }
 
-function amountOf(totals: Totals, device: string, { config, at, value }: NewValue): string | null | undefined {
-  const { metric, isTotal } = config
-  if (!isTotal || isRegister(metric)) return value
-  if (value === null) return totals.sensorFailed(device, metric, at)
-  const amount = totals.since(device, metric, value, at, isTotal)
+function measureCell(deps: ImportDeps, device: string, cell: NewValue): Measured[] {
+  const { config, at } = cell
+  const measured = measure(deps, { device, at }, config, cell)
+  if (config.isTotal !== true || config.metric !== 'rain') return measured
   // rows can come at any pace, as with a row for each tip: the counter covers every pause
-  return amount && isTotal === true && metric === 'rain' ? asCounted(amount) : amount
+  return measured.map(({ metric, value }) => ({ metric, value: value && asCounted(value) }))
 }

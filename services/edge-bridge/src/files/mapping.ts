@@ -12,7 +12,7 @@ import { Refusal } from '@nexus/kit/tables/refusal'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { parseConfig } from '@nexus/runtime/config'
 import { type FolderConfig, folderSchema } from './config.ts'
-import { notesOnRegister, notesOnUnused } from './notes.ts'
+import { notesOnFlags, notesOnRegister, notesOnScale, notesOnUnused } from './notes.ts'
 import { contentOf, isAboutFile, stationIn, tableIn } from './read.ts'
 import { headerOf, type Series } from './series.ts'
 import { listFiles } from './states.ts'
@@ -30,6 +30,7 @@ export interface MappingHints
   total?: 'ever' | 'midnight' | 'none' | undefined
   windowSeconds?: number | undefined
   isSparse?: boolean | undefined
+  quality?: ColumnOfValue['quality']
 }
 
 export interface Proposal {
@@ -121,6 +122,7 @@ function mappingOf(table: InstrumentTable, hints: MappingHints, now: number): Om
     notes.push(doubt)
   }
   notes.push(...series.flatMap(notesOnRegister), ...notesOnUnused(table, series))
+  notes.push(...series.flatMap(notesOnScale), ...new Set(series.flatMap(one => notesOnFlags(table, one))))
   const faults = [...timed.faults, ...series.flatMap(one => one.faults)]
   return { config, notes, badLines: new Set(faults.map(({ line }) => line)).size }
 }
@@ -186,7 +188,7 @@ function mappingOfColumn(
   const given = hints.units[metric] ?? (isMain ? hints.units.any : undefined)
   const kind = metric === 'rain' ? kindOfRain(table, place, usualInterval(rows), found, hints) : {}
   const decimal = hints.decimal ?? decimalOfColumn(rows, place)
-  const value = { metric, column, header, scale, decimal, unit: given, ...kind }
+  const value = { metric, column, header, scale, decimal, unit: given, quality: hints.quality, ...kind }
   const stated = statedUnit(table, place, metric)
   if (stated.kind === 'counts' && scale === undefined)
     throw inputError('which-scale', `"${header}" counts tips: how much ${metric} is one? Add --scale 0.2, for 0.2 mm`)

@@ -1,8 +1,11 @@
 import type { InstrumentTable } from '@nexus/evidence/stations/instrument'
+import { findFlagColumns, isKnownFlag } from '@nexus/evidence/stations/quality'
 import { isRegister, METRICS } from '@nexus/evidence/stations/signed/reading'
 import { trimDecimal } from '@nexus/kit/decimal'
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { findScaleChange } from '../intake/scale-change.ts'
 import type { Series } from './series.ts'
+import type { Point } from './unit-steps.ts'
 
 const MAX_NAMED = 8
 /** A rise so many times as fast as nine in ten others is worth a look. */
@@ -44,4 +47,37 @@ export function notesOnRegister({ name, config: { metric }, cells }: Series): st
   }
   const [falls, jumps] = [steps.filter(({ pace }) => pace < 0), steps.filter(({ pace }) => pace > JUMP * high)]
   return [...note('falls', falls), ...note('jumps', jumps)]
+}
+
+export function notesOnScale({ config: { metric, isTotal }, cells }: Series): string[] {
+  const points: Point[] = []
+  let before = Number.NaN
+  for (const { at, value } of cells) {
+    if (value === null) continue
+    const number = Number(value) - (metric === 'rain' && isTotal ? before : 0)
+    if (metric !== 'rain' || number > 0) points.push({ at, value: number })
+    before = Number(value)
+  }
+  const change = findScaleChange(metric, points)
+  return change ? [change] : []
+}
+
+/** Names the flags that make values missing, and those whose meaning only the logger's manual has. */
+export function notesOnFlags({ columns, rows }: InstrumentTable, { name, config }: Series): string[] {
+  if (config.quality) return []
+  return findFlagColumns(columns, columns.indexOf(name)).flatMap(({ place, isBad, hasCodes }) => {
+    const seen = new Set<string>()
+    for (const { cells } of rows) seen.add(cells[place] ?? '')
+    const bad = [...seen].filter(isBad)
+    const unknown = hasCodes && seen.size > 1 ? [...seen].filter(flag => !isKnownFlag(flag)) : []
+    const column = `"${columns[place]}"`
+    return [
+      ...(bad.length > 0 ? [`values are missing where ${column} is ${some(bad)}`] : []),
+      ...(unknown.length > 0
+        ? [
+            `values count where ${column} is ${some(unknown)}; otherwise list the good flags: --quality COLUMN=FLAG,FLAG`,
+          ]
+        : []),
+    ]
+  })
 }

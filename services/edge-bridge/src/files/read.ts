@@ -120,7 +120,9 @@ function requireSameSource(table: InstrumentTable, { zone, confirmed }: FolderCo
   const station = stationIn(table)
   if (confirmed?.station && station && plainName(station) !== plainName(confirmed.station))
     throw refuse(`it is of the station "${station}", not "${confirmed.station}"`)
-  if (confirmed && zone && table.zone && table.zone !== zone && table.zone !== confirmed.zone)
+  // earlier releases did not read the names of zones, so they confirmed none
+  const isUnconfirmed = !/^[+-]/.test(table.zone ?? '') && (confirmed?.zone ?? '+00:00') === '+00:00'
+  if (confirmed && !isUnconfirmed && zone && table.zone && table.zone !== zone && table.zone !== confirmed.zone)
     throw refuse(`its clock is at ${table.zone}, not at ${zone}`)
 }
 

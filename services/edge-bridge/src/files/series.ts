@@ -2,14 +2,13 @@ import type { InstrumentTable } from '@nexus/evidence/stations/instrument'
 import { inUnit, isEventLog, seriesOf } from '@nexus/evidence/stations/instrument-readings'
 import { type Fault, placeOfValue, type TimedRows } from '@nexus/evidence/stations/instrument-times'
 import { type Cell, unitOfColumn } from '@nexus/evidence/stations/instrument-values'
-import { asCounted, isRegister, MAX_DECIMALS } from '@nexus/evidence/stations/signed/reading'
+import { asCounted, MAX_DECIMALS } from '@nexus/evidence/stations/signed/reading'
 import type { Unit } from '@nexus/evidence/stations/units'
 import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
-import { convert, decimalsOf } from '../amounts.ts'
-import { convertLarge, inUnitOfMetric } from '../meter-values.ts'
+import { convertValue } from '../intake/convert.ts'
 import type { ColumnConfig } from './config.ts'
 import { findUnitChange } from './unit-change.ts'
 
@@ -60,7 +59,7 @@ export function seriesIn(
       'which-unit',
       `"${name}" names no unit, and ${change}. If its unit is still "${unit.name}", remove "watchUnit" from bridge.json`,
     )
-  const converted = written.map(cell => ({ ...cell, value: signedValue(cell.value, config, unit) }))
+  const converted = written.map(cell => convertCell(cell, config, unit))
   const isOfEvents = config.metric === 'rain' && (config.isSparse || (config.isTotal === true && isEventLog(table)))
   let cells = onePerTime(converted, isOfEvents ? (config.isTotal ? 'highest' : 'sum') : 'same', faults)
   if (!isOfEvents && 2 * cells.length < written.length)
@@ -70,21 +69,13 @@ export function seriesIn(
   return { config, name, cells, faults }
 }
 
-function signedValue(number: string | null, config: ColumnConfig, unit: Unit): string | null {
-  const { metric, scale, offset } = config
-  if (number === null || metric === 'running') return number
-  const scaled = (text: string | null) =>
-    (isRegister(metric) ? convertLarge : convert)(Number(text), { scale, offset, missing: [] })
+/** The reader of the column has judged its flags and error codes. */
+function convertCell(cell: Cell, { metric, scale, offset, isTotal, unit: given }: ColumnConfig, unit: Unit): Cell {
+  if (cell.value === null || metric === 'running') return cell
   // without `unit`, scale and offset apply to what the file's own unit gives
-  const value =
-    config.unit === undefined
-      ? scaled(inUnit(number, metric, unit))
-      : metric === 'temperature'
-        ? inUnit(scaled(number), metric, unit)
-        : inUnitOfMetric(scaled(number), config)
-  if (metric !== 'rain' || value === null) return value
-  if (value.startsWith('-')) return null
-  return decimalsOf(value) === MAX_DECIMALS ? value.slice(0, -1) : value // all decimals would mean "counted"
+  const number = given === undefined ? inUnit(cell.value, metric, unit) : cell.value
+  const { value, reason } = convertValue(number, { metric, scale, offset, isTotal, unit: given })
+  return value === null ? { ...cell, value, reason } : { ...cell, value }
 }
 
 /** Two tips can fall into one second. Other rows of one time must agree. */

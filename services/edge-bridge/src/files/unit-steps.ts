@@ -12,7 +12,7 @@ export const lastValuesMigration = `CREATE TABLE lastFileValues (
   key TEXT PRIMARY KEY, at INTEGER NOT NULL, value REAL NOT NULL
 ) STRICT`
 
-interface Point {
+export interface Point {
   at: number
   /** In the signed unit. */
   value: number
@@ -20,12 +20,12 @@ interface Point {
 export type LastValues = Map<string, Point>
 
 /** Smaller steps are ordinary. Power and flow are absent: they can step by any factor. */
-const MIN_STEP: Partial<Record<Metric, number>> = { level: 0.3, temperature: 15, energy: 10, volume: 10 }
+export const MIN_STEP: Partial<Record<Metric, number>> = { level: 0.3, temperature: 15, energy: 10, volume: 10 }
 const NEAR_SHARE = 0.1
 const NEAR_DEGREES = 5
 /** A flood keeps moving in the next rows. After a change of unit, they move by less than this share of the step. */
 const CALM_SHARE = 0.25
-const NEXT_ROWS = 3
+export const NEXT_ROWS = 3
 const RETRY_SECONDS = 600
 const ADVICE = 'If the unit has changed, move the older files away and import with --unit'
 
@@ -71,7 +71,11 @@ export function saveLastValues(store: Store, lastValues: LastValues): void {
 }
 
 /** A file that only grew still has the last row, so no flood in it is taken for a change of unit. */
-function findOtherUnit({ metric, unit }: ColumnConfig, last: Point, points: readonly Point[]): string | undefined {
+export function findOtherUnit(
+  { metric, unit }: Pick<ColumnConfig, 'metric' | 'unit'>,
+  last: Point,
+  points: readonly Point[],
+): string | undefined {
   const [first, ...next] = points.filter(({ at }) => at >= last.at).slice(0, 1 + NEXT_ROWS)
   if (unit === undefined || !first || first.at - last.at > DAY) return undefined
   const step = Math.abs(first.value - last.value)

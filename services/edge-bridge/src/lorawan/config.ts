@@ -1,7 +1,5 @@
-import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
 import { z } from 'zod'
-import { conversionFields } from '../amounts.ts'
-import { checkTotal, checkUnit } from '../meter-fields.ts'
+import { fieldSchema } from '../intake/mapping.ts'
 
 /** How uplinks of LoRaWAN devices come. */
 export const lorawanSchema = z
@@ -25,21 +23,6 @@ export const lorawanDeviceSchema = z.strictObject({
   /** The device sends an amount of rain so often, and never in between. Left out, any lost frame may have held one. */
   everySeconds: z.int().min(10).max(86_400).optional(),
   /** Where the network's decoder puts the values of a device that does not sign. */
-  values: z
-    .array(
-      z
-        .strictObject({
-          metric: z.enum(Object.keys(METRICS) as [Metric, ...Metric[]]),
-          /** Its name, or a path such as rain.total. */
-          field: z.string().min(1),
-          ...conversionFields,
-          /** Of the number after scale and offset. Left out, that of the metric. */
-          unit: z.string().optional(),
-        })
-        .superRefine(checkTotal)
-        .superRefine(checkUnit),
-    )
-    .max(16)
-    .default([]),
+  values: z.array(fieldSchema).max(16).default([]),
 })
 export type LorawanDevice = z.infer<typeof lorawanDeviceSchema>

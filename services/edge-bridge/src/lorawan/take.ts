@@ -1,16 +1,16 @@
 import type { Head } from '@nexus/evidence/stations/signed/batch'
 import { isOfSignature } from '@nexus/evidence/stations/signed/frames'
-import { isRegister } from '@nexus/evidence/stations/signed/reading'
-import { stateOf } from '@nexus/evidence/stations/units'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { clearAlarm, raiseAlarm } from '@nexus/runtime/alarms'
 import type { Store } from '@nexus/runtime/sqlite'
-import { convert } from '../amounts.ts'
 import type { DeviceConfig } from '../config.ts'
-import { convertLarge, inUnitOfMetric } from '../meter-values.ts'
-import type { Measured, Receiver } from '../receive.ts'
+import { quoted } from '../intake/convert.ts'
+import { measure } from '../intake/measure.ts'
+import { convertFields } from '../intake/message.ts'
+import type { Receiver } from '../receive.ts'
 import type { Spool } from '../spool.ts'
+import { type Refuse, recordingRefusal } from '../state/refusals.ts'
 import type { Totals } from '../totals.ts'
 import type { LorawanDevice } from './config.ts'
 import { countFields, reportFields } from './fields.ts'
@@ -26,6 +26,7 @@ export interface UplinkDeps {
   spool: Spool
   totals: Totals
   frames: Frames
+  refuse?: Refuse
 }
 
 /** So many frames wait only if one of those before them was lost. */
@@ -34,9 +35,6 @@ const MANY_FRAMES = 50
 const FIRST_NETWORKS = Date.UTC(2015, 0) / 1_000
 const MAX_LATE_SECONDS = 30 * DAY
 const RECENT_READINGS = 50
-const MAX_QUOTED_CHARACTERS = 40
-/** `Number` would also read 0x10 and 0b11. */
-const DECIMAL = /^[+-]?(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?$/i
 
 type Field = LorawanDevice['values'][number]
 
@@ -54,9 +52,12 @@ export function takeUplink(deps: UplinkDeps, json: unknown): Head | undefined {
     throw inputError('unknown-device', `no device in the configuration has the devEui ${uplink.devEui}: add it`, {
       devEui: uplink.devEui,
     })
-  if (device.key) return takeFrame(deps, device, uplink.payload)
-  takeDecoded(deps, device, device.lorawan, uplink)
-  return undefined
+  const { name, key, lorawan } = device
+  return recordingRefusal(deps.refuse, name, () => {
+    if (key) return takeFrame(deps, device, uplink.payload)
+    takeDecoded(deps, device, lorawan, uplink)
+    return undefined
+  })
 }
 
 function takeFrame(
@@ -124,26 +125,20 @@ const amountsIn = ({ values }: LorawanDevice, { decoded }: Uplink): Field[] =>
   values.filter(one => isAmount(one) && fieldOf(decoded, one.field) !== undefined)
 
 function sign(deps: UplinkDeps, device: DeviceConfig, lorawan: LorawanDevice, uplink: Uplink): void {
-  const { take, store, spool, totals } = deps
+  const { take, store, spool } = deps
   const { id, name } = device
   let { at } = uplink
   while (spool.readingsAt(id, at).length > 0) at++ // an amount needs a time of its own to count in a day
   if (lorawan.values.some(isAmount) && at > spool.headOf(id).at) markLoss(deps, device, lorawan, { ...uplink, at })
-  const measured = lorawan.values.flatMap((field): Measured[] => {
-    const found = fieldOf(uplink.decoded, field.field)
-    if (found === undefined) return [] // devices do not send all values each time
-    const { metric, isTotal } = field
-    const read = valueIn(found, field)
-    const value = isTotal && !isRegister(metric) ? totals.since(name, metric, read, uplink.at, isTotal) : read
-    if (value === undefined) return []
-    return [{ metric, value: metric === 'rain' && value?.startsWith('-') ? null : value }]
-  })
+  const measured = convertFields(uplink.decoded, lorawan.values).flatMap(({ mapping, converted }) =>
+    measure(deps, { device: name, at: uplink.at }, mapping, converted),
+  )
   if (measured.length === 0) return
   take.takeMeasured(name, measured, at)
   const [amount] = amountsIn(lorawan, uplink)
   if (!amount || spool.readingsAt(id, at).findLast(({ metric }) => metric === 'rain')?.value !== null) return
   const found = fieldOf(uplink.decoded, amount.field)
-  const cause = `"${amount.field}" was ${JSON.stringify(found).slice(0, MAX_QUOTED_CHARACTERS)}. Check the sensor, the decoder and the scale`
+  const cause = `"${amount.field}" was ${quoted(found)}. Check the sensor, the decoder and the scale`
   rememberLoss(store, name, at, cause)
   if (found === null || amount.missing.includes(Number(found))) return // the sensor says that it has no value
   raiseAlarm({ code: 'impossible', subject: name, message: `${name}: an amount was not counted as rain: ${cause}` })
@@ -171,13 +166,6 @@ function markLoss(
     take.takeMeasured(name, [{ metric: 'rain', value: null }], at)
     rememberLoss(store, name, at, loss.cause)
   }
-}
-
-function valueIn(found: unknown, field: Field): string | null {
-  if (field.metric === 'running') return typeof found === 'object' ? null : (stateOf(String(found)) ?? null)
-  const number = typeof found === 'string' && DECIMAL.test(found.trim()) ? Number(found) : found
-  if (typeof number !== 'number') return null
-  return inUnitOfMetric((isRegister(field.metric) ? convertLarge : convert)(number, field), field)
 }
 
 /** Raises the alarm. @returns the error for the network */

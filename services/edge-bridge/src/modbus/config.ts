@@ -1,7 +1,5 @@
-import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
 import { z } from 'zod'
-import { conversionFields } from '../amounts.ts'
-import { checkTotal, checkUnit } from '../meter-fields.ts'
+import { checkTotal, checkUnit, goodFlags, mappingFields } from '../intake/mapping.ts'
 
 export const modbusAddressSchema = z.strictObject({
   host: z.string().min(1),
@@ -15,7 +13,7 @@ export type ModbusAddress = z.infer<typeof modbusAddressSchema>
 const registerFields = z.strictObject({
   /** The device whose reading it is. */
   device: z.string(),
-  metric: z.enum(Object.keys(METRICS) as [Metric, ...Metric[]]),
+  ...mappingFields,
   /** Counted from 0: what some manuals call 40001 or 30001. */
   register: z.int().min(0).max(65_535),
   table: z.enum(['holding', 'input', 'coil', 'discrete']).default('holding'),
@@ -24,9 +22,8 @@ const registerFields = z.strictObject({
   bit: z.int().min(0).max(15).optional(),
   /** Which word of a value of 32 or 64 bits comes first. */
   firstWord: z.enum(['high', 'low']).default('high'),
-  ...conversionFields,
-  /** Of the number after scale and offset. Left out, that of the metric. */
-  unit: z.string().optional(),
+  /** A register of 16 bits in the same table that says whether the value is good. */
+  quality: z.strictObject({ register: z.int().min(0).max(65_535), good: goodFlags }).optional(),
   everySeconds: z.int().min(1).max(86_400).default(600),
 })
 const registerSchema = registerFields

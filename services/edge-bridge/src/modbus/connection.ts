@@ -1,5 +1,6 @@
 import { once } from 'node:events'
 import { connect } from 'node:net'
+import { setTimeout } from 'node:timers/promises'
 import { tryAgainError } from '@nexus/kit/errors'
 import { ModbusTCPClient, UserRequestError } from 'jsmodbus'
 import type { ModbusAddress } from './config.ts'
@@ -28,3 +29,35 @@ export async function withModbus<T>(
 /** The device has answered, and refuses this one request: others can work. */
 export const isModbusRefusal = (error: unknown): boolean =>
   error instanceof UserRequestError && error.err === 'ModbusException'
+
+const EXCEPTIONS: Readonly<Record<number, string>> = {
+  4: 'it reports a failure of its own: check the device',
+  5: 'it is busy',
+  6: 'it is busy',
+  10: 'the converter has no path to it: check "unit" and the settings of the converter',
+  11: 'it does not answer the converter: check its power, its cable and "unit"',
+}
+/** Illegal function, address and value. */
+const WRONG_REQUEST = [1, 2, 3]
+
+/** @param asked such as `holding register 3` */
+export function explainRefusal(error: unknown, asked: string): string {
+  const code = error instanceof UserRequestError ? Number(error.response?.body?.code) : Number.NaN
+  if (WRONG_REQUEST.includes(code)) return `it has no ${asked}: correct the configuration`
+  return `${EXCEPTIONS[code] ?? `it refuses to read ${asked}`} (exception ${code})`
+}
+
+const lastTurns = new Map<string, Promise<unknown>>()
+/** A converter needs a moment to notice that a connection has ended. */
+const RELEASE_MS = 100
+
+/** Devices behind one converter share a serial line, and many converters take one connection only. So they are read in turn. */
+export function inTurn<T>({ host, port }: ModbusAddress, work: () => Promise<T>): Promise<T> {
+  const address = `${host.toLowerCase()}:${port}`
+  const before = lastTurns.get(address)
+  const turn = before ? before.then(() => setTimeout(RELEASE_MS)).then(work) : work()
+  const end = () => lastTurns.get(address) === ended && lastTurns.delete(address)
+  const ended: Promise<unknown> = turn.then(end, end)
+  lastTurns.set(address, ended)
+  return turn
+}

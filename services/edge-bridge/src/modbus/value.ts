@@ -1,19 +1,22 @@
-import { type Conversion, convert } from '../amounts.ts'
-import { convertLarge, shortestFloat } from '../meter-values.ts'
+import { type Conversion, convert, MAX_NUMBER, shortestFloat } from '../amounts.ts'
 import type { ModbusRegister } from './config.ts'
 
 type Form = Conversion & Pick<ModbusRegister, 'type' | 'firstWord' | 'bit'>
 
 export const registersOf = (type: ModbusRegister['type']): number => Number(type.slice(-2)) / 16
 
-/** The value in these registers, or null if the sensor has none. */
-export function decodeRegisters(bytes: Buffer, { type, firstWord, bit, ...conversion }: Form): string | null {
+/** The number or bit in these registers. Null for a broken answer, or a number that stands for no value. */
+export function decodeNumber(bytes: Buffer, { type, firstWord, bit, missing }: Form): number | null {
   if (bytes.length !== 2 * registersOf(type)) return null
-  const ordered = firstWord === 'low' ? Buffer.from(bytes).reverse().swap16() : bytes
-  const number = numberOf(ordered, type)
-  if (type.endsWith('64')) return convertLarge(number, conversion)
-  if (bit === undefined) return convert(number, conversion)
-  return conversion.missing.includes(number) ? null : convert((number >> bit) & 1, { ...conversion, missing: [] })
+  const number = numberOf(firstWord === 'low' ? Buffer.from(bytes).reverse().swap16() : bytes, type)
+  if (missing.includes(number)) return null
+  return bit === undefined ? number : (number >> bit) & 1
+}
+
+/** As `decodeNumber`, with scale and offset. */
+export function decodeRegisters(bytes: Buffer, form: Form): string | null {
+  const max = form.type.endsWith('64') ? MAX_NUMBER - 1 : undefined
+  return convert(decodeNumber(bytes, form) ?? Number.NaN, { ...form, missing: [] }, max)
 }
 
 function numberOf(bytes: Buffer, type: ModbusRegister['type']): number {

@@ -1,7 +1,7 @@
 import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
 import { z } from 'zod'
 import { conversionFields } from '../amounts.ts'
-import { checkUnit } from '../meter-fields.ts'
+import { checkUnit } from '../intake/mapping.ts'
 
 /** An amount would count again each time it is read. */
 const AMOUNTS = ['rain', 'down']

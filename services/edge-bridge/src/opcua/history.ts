@@ -6,6 +6,7 @@ export interface Point {
   /** Unix seconds. */
   at: number
   value: string | null
+  isCode?: boolean | undefined
 }
 
 /** The start of the interval of a node in which a time lies. Each interval has one reading at most. */
@@ -43,16 +44,16 @@ export function followHistory(
     // A state holds until it changes, but only while the server was there to see a change: nobody knows when it stopped.
     const holdUntil = (at: number) => {
       for (; next < at; next += everySeconds)
-        if (held && held.at >= startedAt) points.push({ at: next, value: held.value })
+        if (held && held.at >= startedAt) points.push({ at: next, value: held.value, isCode: held.isCode })
     }
     const refusal = await session.history(node.node, from, to, sample => {
       const at = Math.floor((sample.atMs ?? Number.NaN) / 1_000)
       if (!(at >= from && at < to)) return
       if (node.history === 'changes') {
         holdUntil(at)
-        if (at >= (held?.at ?? at)) held = { at, value: readingOf(sample, node).value }
+        if (at >= (held?.at ?? at)) held = { at, ...readingOf(sample, node) }
       } else if (at >= next) {
-        points.push({ at, value: readingOf(sample, node).value })
+        points.push({ at, ...readingOf(sample, node) })
         next = intervalOf(node, at) + everySeconds
       }
     })

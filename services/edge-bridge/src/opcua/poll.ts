@@ -6,6 +6,8 @@ import type { Store } from '@nexus/runtime/sqlite'
 import type { OwnClock } from '../own-clock.ts'
 import type { Receiver } from '../receive.ts'
 import type { Spool } from '../spool.ts'
+import type { ReportLink } from '../state/links.ts'
+import type { Refuse } from '../state/refusals.ts'
 import type { OpcuaConfig, OpcuaNode } from './config.ts'
 import { problemOf, withOpcua } from './connection.ts'
 import { followHistory, intervalOf, type Outage, type Point } from './history.ts'
@@ -23,6 +25,8 @@ export interface OpcuaDeps {
   devices: readonly { name: string; id: Hex }[]
   connect: Connect
   onStored: () => void
+  refuse?: Refuse
+  reportLink?: ReportLink
 }
 
 export type Connect = (work: (session: Session) => Promise<void>, signal?: AbortSignal) => Promise<void>
@@ -72,6 +76,7 @@ export function createOpcuaPoll(deps: OpcuaDeps, config: OpcuaConfig) {
 
   const reportNode = (node: OpcuaNode, problem: string | undefined) => {
     if (problem === undefined) return void clearAlarm('opcua-node', nameOf(node))
+    deps.refuse?.(node.device, `${node.metric}: ${problem}`)
     const message = `${node.node} gives no ${node.metric} for ${node.device}: ${problem}`
     raiseAlarm({ code: 'opcua-node', subject: nameOf(node), message })
   }
@@ -97,7 +102,7 @@ export function createOpcuaPoll(deps: OpcuaDeps, config: OpcuaConfig) {
       const usable = found.filter(({ at }) => at >= head.at).sort((a, b) => a.at - b.at)
       store.atomically(() => {
         for (const [at, points] of Map.groupBy(usable, point => point.at)) {
-          const values = points.map(({ outage, value }) => ({ metric: outage.node.metric, value }))
+          const values = points.map(({ outage, value, isCode }) => ({ metric: outage.node.metric, value, isCode }))
           takeMeasured(device, values, { at, clock: null })
         }
       })
@@ -148,11 +153,11 @@ export function createOpcuaPoll(deps: OpcuaDeps, config: OpcuaConfig) {
     const read = nodes.flatMap((node, i) => {
       const [sample, last] = [samples[i], lastOf(node)]
       if (!sample) return []
-      const { value, problem } = liveReadingOf(sample, node, serverNow ?? now.at)
+      const { value, isCode, problem } = liveReadingOf(sample, node, serverNow ?? now.at)
       reportNode(node, problem)
       if (now.at - (gapsTold.get(node) ?? 0) >= DAY) clearAlarm('opcua-history', nameOf(node))
       const isRepeated = last && intervalOf(node, last.at) === intervalOf(node, now.at)
-      return isRepeated ? [] : [{ device: node.device, metric: node.metric, value }]
+      return isRepeated ? [] : [{ device: node.device, metric: node.metric, value, isCode }]
     })
     store.atomically(() => {
       for (const [device, values] of Map.groupBy(read, one => one.device)) takeMeasured(device, values, now)
@@ -185,12 +190,14 @@ export function createOpcuaPoll(deps: OpcuaDeps, config: OpcuaConfig) {
         for (const node of due) polled.set(node, intervalNow(node))
         isDone = true
       }, signal)
+      deps.reportLink?.(undefined)
       if (!isDone) return RETRY_MS
       clearAlarm('opcua', subject)
       return untilNext()
     } catch (error) {
       if (signal?.aborted) return RETRY_MS
       const { found, remedy } = problemOf(error)
+      deps.reportLink?.(found)
       raiseAlarm({ code: 'opcua', subject, message: `${subject} gives no values: ${found}. ${remedy}`.trim() })
       if (error instanceof NexusError && error.code === 'not-fetched') return FETCH_AGAIN_MS
       return Math.min(RETRY_MS, ...due.map(({ everySeconds }) => everySeconds * 1_000))

@@ -1,6 +1,7 @@
 import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
 import { unitOf, unitsOf } from '@nexus/evidence/stations/units'
-import { convertLarge, inUnitOfMetric, shortestFloat } from '../meter-values.ts'
+import { shortestFloat } from '../amounts.ts'
+import { type Converted, convertValue } from '../intake/convert.ts'
 import type { OpcuaNode } from './config.ts'
 
 /** A value as a server gives it. */
@@ -34,12 +35,12 @@ function numberOf({ dataType, value }: Sample, metric: Metric): number | undefin
 }
 
 /** The value to sign. Only a number with the status `Good` is one: servers send their last value with other statuses. */
-export function readingOf(sample: Sample, node: OpcuaNode): { value: string | null; problem?: string } {
+export function readingOf(sample: Sample, node: OpcuaNode): Omit<Converted, 'reason'> & { problem?: string } {
   if (sample.status !== 'Good') return { value: null, problem: `its status is ${sample.status}` }
   const number = numberOf(sample, node.metric)
   if (number === undefined) return { value: null, problem: 'its value is no single number' }
-  const value = inUnitOfMetric(convertLarge(number, node), node)
-  return value === null ? { value, problem: `its value ${number} is no measurement` } : { value }
+  const { reason, ...converted } = convertValue(number, node)
+  return reason === undefined ? converted : { value: null, problem: `its value ${reason}` }
 }
 
 /** A controller stamps its values by its own clock, which can differ from the server's. */

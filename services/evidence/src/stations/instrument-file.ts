@@ -13,6 +13,7 @@ import {
   tipsIn,
 } from './instrument-readings.ts'
 import { statedUnit } from './instrument-units.ts'
+import { isZone } from './zones.ts'
 
 /** Enough to see whether a gauge works. For evidence, `nexus station import` asks. */
 const USUAL_TIP_MM = 0.2
@@ -35,7 +36,7 @@ export async function readInstrumentFile(
       named === undefined
         ? columnsOf(found).filter(({ metric }) => metric === 'rain' || (metric === 'battery' && hasVolts(found)))
         : [{ metric: 'rain', column: named, ...(isCount ? { isTotal: true } : {}) }]
-    const zone = found.zone ?? offsetText(offset)
+    const zone = found.zone !== null && isZone(found.zone) ? found.zone : offsetText(offset)
     const { readings, badLines } = readingsIn(found, { values, zone, ...(dates ? { dates } : {}) })
     const isTotal = values.find(({ metric }) => metric === 'rain')?.isTotal !== undefined
     const records = Map.groupBy(readings, ({ at }) => at)

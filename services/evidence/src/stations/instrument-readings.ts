@@ -41,6 +41,8 @@ const NAMES: Readonly<Record<Metric, RegExp>> = {
 }
 /** Columns about a value. */
 const NO_VALUE = /rate\b|intensit|duration|flag|quality/
+/** These are, too, but for the state of a machine. */
+const STATUS = /status|\b(?:qc|valid)\b/
 const SINCE_MIDNIGHT = /today|since ?midnight|daily ?total/i
 
 /** A column that counts tips, each of which is some rain. */
@@ -54,7 +56,10 @@ export const onlyValueIn = ({ columns }: InstrumentTable): string | undefined =>
 /** The columns whose names say this metric. */
 export function columnsNamed({ columns }: InstrumentTable, metric: Metric): string[] {
   const isOther = (name: string) => metric !== 'flow' && NO_VALUE.test(name.replaceAll('_', ' '))
-  const some = columns.filter(name => NAMES[metric].test(plainName(name)) && !isOther(plainName(name)))
+  const isStatus = (name: string) => metric !== 'running' && STATUS.test(plainName(name).replaceAll('_', ' '))
+  const some = columns.filter(
+    name => !isStatus(name) && NAMES[metric].test(plainName(name)) && !isOther(plainName(name)),
+  )
   // rain of the last hour and of the last day are one gauge
   const windows = some.map(name => windowIn(name) ?? Number.NaN)
   const shortest = some.filter((_, i) => windows[i] === Math.min(...windows))

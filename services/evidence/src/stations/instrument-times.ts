@@ -3,7 +3,8 @@ import { type DateOrder, dateOrderOf } from '@nexus/kit/tables/dates'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { columnNamed, hasSeveralSensors, type InstrumentTable, partsOfDate } from './instrument.ts'
-import { parseOffset, timestampReader } from './timestamps.ts'
+import { timestampReader } from './timestamps.ts'
+import { parseZone, type Zone } from './zones.ts'
 
 export interface TimeMap {
   /** Of date and time. Found by their names if left out. */
@@ -55,12 +56,12 @@ export function timedRows(table: InstrumentTable, map: TimeMap, latest = Number.
   requireYearLast(written)
   const dated = written.map(row => ({ ...row, date: plainTime(row.date) }))
   const dates = orderOf(dated, map.dates)
-  const offset = parseOffset(map.zone ?? table.zone ?? 'UTC')
-  const toSeconds = timestampReader(offset, dates)
+  const zone = parseZone(map.zone ?? table.zone ?? 'UTC')
+  const toSeconds = zonedReader(zone, dates)
   const faults = (table.brokenLines ?? []).map(line => ({ line, reason: 'it has more cells than there are columns' }))
   const [past, future]: [TimedRow[], TimedRow[]] = [[], []]
   for (const { line, cells, date } of dated) {
-    const at = toSeconds(date)
+    const at = toSeconds(date, past.at(-1)?.at)
     if (at === null) faults.push({ line, reason: `no time can be read in "${cells.join().slice(0, 60)}"` })
     else (at > latest ? future : past).push({ line, at, cells })
   }
@@ -71,7 +72,23 @@ export function timedRows(table: InstrumentTable, map: TimeMap, latest = Number.
   const rows = past.filter(row => !strays.has(row)).sort((a, b) => a.at - b.at)
   const hasTimeOfDay = dated.some(({ date }) => date.includes(':'))
   const hasOwnOffsets = dated.every(({ date }) => WITH_OFFSET.test(date))
-  return { rows, faults, offset, dates, hasTimeOfDay, hasOwnOffsets, future }
+  return { rows, faults, offset: zone(rows[0]?.at ?? 0), dates, hasTimeOfDay, hasOwnOffsets, future }
+}
+
+function zonedReader(zone: Zone, dates: DateOrder | null): (text: string, after?: number) => number | null {
+  const read = timestampReader(0, dates)
+  return (text, after) => {
+    const local = read(text)
+    return local === null || WITH_OFFSET.test(text) ? local : local - zone(local, after)
+  }
+}
+
+/** One time of day with its date, as a row would have it. Null if it cannot be read, or has no offset and there is no zone. */
+export function readTime(written: string, { zone, dates }: Omit<TimeMap, 'time'>, after?: number): number | null {
+  const text = plainTime(written)
+  if (!text.includes(':') || (zone === undefined && !WITH_OFFSET.test(text))) return null
+  if (dates === undefined && /^\d\d?[-/]\d/.test(text)) return null
+  return zonedReader(parseZone(zone ?? 'UTC'), dates ?? null)(text, after)
 }
 
 /** The median of the seconds between rows; 0 for fewer than two times. @param rows in the order of time */

@@ -2,8 +2,9 @@ import { inputError } from '@nexus/kit/errors'
 import { plainNumber } from '@nexus/kit/tables/numbers'
 import type { InstrumentTable } from './instrument.ts'
 import { type Decimal, decimalShown, markOf } from './instrument-marks.ts'
-import type { Fault, TimedRow } from './instrument-times.ts'
+import { type Fault, placeOf, type TimedRow } from './instrument-times.ts'
 import { NUMBER_AND_UNIT, statedUnit, unitIn, whichUnit } from './instrument-units.ts'
+import { continues, type Flag, type FlagColumn, findFlagColumns, isBadFlag, isErrorCode } from './quality.ts'
 import { isRegister, METRICS, type Metric } from './signed/reading.ts'
 import { rangeOf, requireUnit, stateOf, type Unit } from './units.ts'
 
@@ -21,6 +22,8 @@ export interface ColumnOfValue {
   decimal?: Decimal | undefined
   /** Numbers that mean "no value". */
   missing?: readonly number[] | undefined
+  /** The column that judges this one. Left out, such columns are found by their names. */
+  quality?: { column: string; good: readonly Flag[] } | undefined
 }
 
 /** A number as the file has it; null for no value. */
@@ -28,12 +31,10 @@ export interface Cell {
   line: number
   at: number
   value: string | null
+  /** Why it has none. */
+  reason?: string | undefined
 }
 
-/** What loggers write for a broken sensor. */
-const CODE = /^(?:-?(?:[679]999|9{5,}|999)(?:\.(?:0+|9+))?|-99(?:\.[09]+)?|-?3276[78]|65535|-777|-?8888)$/
-/** A counter or a river passes such a number: it is a value if the one before was so near. */
-const NEAR = 0.05
 /** No interval has so much rain. */
 const MAX_AMOUNT = 999
 
@@ -77,7 +78,7 @@ export function cellsOfColumn(
   table: InstrumentTable,
   rows: readonly TimedRow[],
   place: number,
-  { metric, isTotal, header, decimal, scale = '1', missing = [] }: ColumnOfValue,
+  { metric, isTotal, header, decimal, scale = '1', missing = [], quality }: ColumnOfValue,
 ): { cells: Cell[]; faults: Fault[] } {
   const stated = statedUnit(table, place, metric)
   const parts = partsOf(rows, place)
@@ -103,16 +104,26 @@ export function cellsOfColumn(
     if (number === null || missing.includes(Number(number))) return null
     const value = Number(number)
     if (metric === 'rain' && (value < 0 || (!isTotal && value >= MAX_AMOUNT))) return null
-    if (CODE.test(number) && !(Math.abs(value - before) <= NEAR * Math.abs(value))) return null
+    if (isErrorCode(number) && !continues(before, value)) return null
     before = value
     return number
   }
+  const flags: FlagColumn[] = quality
+    ? [{ place: placeOf(table.columns, quality.column, 'the quality'), isBad: cell => isBadFlag(cell, quality.good) }]
+    : findFlagColumns(table.columns, place)
   const cells = rows.flatMap(({ line, at, cells: all }, i): Cell[] => {
     const text = all[place]
-    if (text !== undefined)
-      return [{ line, at, value: metric === 'running' ? (stateOf(text) ?? null) : numberIn(text, i, line) }]
-    faults.push({ line, reason: 'it is broken off' })
-    return []
+    if (text === undefined) {
+      faults.push({ line, reason: 'it is broken off' })
+      return []
+    }
+    const flag = flags.find(one => one.isBad(all[one.place] ?? ''))?.place
+    if (flag !== undefined)
+      return [{ line, at, value: null, reason: `"${table.columns[flag]}" is "${all[flag] ?? ''}"` }]
+    const value = metric === 'running' ? (stateOf(text) ?? null) : numberIn(text, i, line)
+    return [
+      value === null ? { line, at, value, reason: `"${text.slice(0, 40)}" is no measurement` } : { line, at, value },
+    ]
   })
   return { cells, faults }
 }

@@ -10,7 +10,7 @@ export interface InstrumentTable {
   station: string | null
   columns: readonly string[]
   rows: readonly { line: number; cells: readonly string[] }[]
-  /** The offset of its clock, such as +03:00, if the file says it. */
+  /** The zone of its clock, such as +03:00 or Africa/Nairobi, if the file says it. */
   zone: string | null
   /** Texts that stand for no value. */
   missing: readonly string[]
@@ -78,6 +78,14 @@ const pairOf = (text: string): [string, string] => {
   return [text.slice(0, at).trim(), text.slice(at + 1).trim()]
 }
 
+const ZRXP_ZONES = new Map([
+  ['UTC', '+00:00'],
+  ['UTC0', '+00:00'],
+  ['GMT', '+00:00'],
+  ['GMT0', '+00:00'],
+  ['MEZ', '+01:00'],
+])
+
 /** Kisters: what begins with # describes the rows below it. Only the first series is read. */
 function zrxpIn(lines: readonly string[]): InstrumentTable | null {
   const isHead = (text: string) => text.startsWith('#')
@@ -93,14 +101,14 @@ function zrxpIn(lines: readonly string[]): InstrumentTable | null {
   const fieldOf = (name: string) => fields.find(text => text.startsWith(name))?.slice(name.length)
   const layout = /^\((.*)\)$/.exec(fieldOf('LAYOUT') ?? '')?.[1] ?? 'timestamp,value'
   const unit = fieldOf('CUNIT') ?? ''
-  const [, sign = '+', hours = '0', minutes = '00'] = /^UTC([+-])(\d{1,2}):?(\d{2})?$/.exec(fieldOf('TZ') ?? '') ?? []
+  const zone = fieldOf('TZ')?.trim()
   return {
     station: fieldOf('SNAME') ?? fieldOf('SANR') ?? null,
     columns: layout.split(',').map(name => (name === 'value' ? `${fieldOf('CNAME') ?? name} [${unit}]` : name)),
     rows: lines
       .slice(first, after < 0 ? undefined : after)
       .flatMap((text, i) => (text.trim() === '' ? [] : [{ line: first + i + 1, cells: text.trim().split(/\s+/) }])),
-    zone: fieldOf('TZ') === undefined ? null : `${sign}${hours.padStart(2, '0')}:${minutes}`,
+    zone: zone ? (ZRXP_ZONES.get(zone.toUpperCase()) ?? zoneIn([zone]) ?? zone) : null,
     missing: [fieldOf('RINVAL') ?? '-777'],
     units: layout.split(',').map(name => (name === 'value' ? unit : '')),
   }
@@ -187,6 +195,9 @@ const wis2boxUnit = (column: string): string =>
   /^total[ _]precipitation/i.test(column) ? 'kg/m2' : /temperature/i.test(column) ? 'K' : ''
 
 function zoneIn(columns: readonly string[]): string | null {
+  const [named] =
+    /\b(?:Africa|America|Asia|Atlantic|Australia|Etc|Europe|Indian|Pacific)\/[\w/+-]+/.exec(columns.join(' ')) ?? []
+  if (named) return named
   const [, sign, hours = '', minutes = '00'] =
     /(?:GMT|UTC) ?([+-])(\d{1,2})(?::?(\d{2}))?/i.exec(columns.join(' ')) ?? []
   return sign === undefined ? null : `${sign}${hours.padStart(2, '0')}:${minutes}`

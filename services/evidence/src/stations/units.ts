@@ -58,10 +58,16 @@ export function unitOf(metric: Metric, text: string): Unit | undefined {
 export const unknownUnitText = (metric: Metric, text: string): string =>
   `unknown unit "${text}" for ${metric}; use one of: ${unitNames(metric).join(', ')}`
 
+/** An import asks for the same unit in every row. */
+const lastUnits = new Map<Metric, { text: string; unit: Unit }>()
+
 /** @throws NexusError `unknown-unit` */
 export function requireUnit(metric: Metric, text: string): Unit {
+  const last = lastUnits.get(metric)
+  if (last?.text === text) return last.unit
   const unit = unitOf(metric, text)
   if (!unit) throw inputError('unknown-unit', unknownUnitText(metric, text), { metric, unit: text })
+  lastUnits.set(metric, { text, unit })
   return unit
 }
 

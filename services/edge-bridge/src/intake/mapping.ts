@@ -1,7 +1,35 @@
-import { isRegister, type Metric } from '@nexus/evidence/stations/signed/reading'
+/** The settings that say what a device's number means. Each input adds where it finds the number. */
+import { isRegister, METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
 import { rangeOf, unitNames, unitOf, unknownUnitText } from '@nexus/evidence/stations/units'
-import type { z } from 'zod'
-import type { IsTotal } from './amounts.ts'
+import { z } from 'zod'
+import { conversionFields, type IsTotal } from '../amounts.ts'
+
+export const metricSchema = z.enum(Object.keys(METRICS) as [Metric, ...Metric[]]) // it has keys
+
+export const mappingFields = {
+  metric: metricSchema,
+  ...conversionFields,
+  /** Of the number after scale and offset. Left out, that of the metric. */
+  unit: z.string().optional(),
+}
+
+/** The quality flags of a good value. With any other flag, or none, the value is missing. */
+export const goodFlags = z
+  .array(z.union([z.string(), z.number(), z.boolean()]))
+  .min(1)
+  .max(64)
+
+/** A value in JSON: in a LoRaWAN decoder's result, or in a logger's own message. */
+export const fieldSchema = z
+  .strictObject({
+    ...mappingFields,
+    /** Its name, or a path such as rain.total. */
+    field: z.string().min(1),
+    quality: z.strictObject({ field: z.string().min(1), good: goodFlags }).optional(),
+  })
+  .superRefine(checkTotal)
+  .superRefine(checkUnit)
+export type FieldMapping = z.infer<typeof fieldSchema>
 
 /** Refuses `isTotal` where differences would be signed as a register, a rate or a state. */
 export function checkTotal(

@@ -1,0 +1,99 @@
+/** The one converter: files, MQTT, HTTP, LoRaWAN, Modbus and OPC UA all pass their values through it. */
+import { inUnit } from '@nexus/evidence/stations/instrument-readings'
+import { type Flag, isBadFlag, isErrorCode } from '@nexus/evidence/stations/quality'
+import { isRegister, MAX_DECIMALS, METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
+import { type Range, requireUnit, stateOf } from '@nexus/evidence/stations/units'
+import { trimDecimal } from '@nexus/kit/decimal'
+import {
+  applyScale,
+  type Conversion,
+  decimalsOf,
+  type IsTotal,
+  MAX_NUMBER,
+  shortestFloat,
+  significantText,
+} from '../amounts.ts'
+
+export interface Mapping extends Partial<Conversion> {
+  metric: Metric
+  unit?: string | undefined
+  isTotal?: IsTotal | undefined
+  quality?: { good: readonly Flag[] } | undefined
+  /** The sender writes the signed format, in which trailing zeros have a meaning. */
+  keepsDigits?: boolean
+}
+
+export interface Converted {
+  /** Decimal text in the signed unit, or null if it is missing. A total is still a total. */
+  value: string | null
+  /** Why it is missing. */
+  reason?: string | undefined
+  /** Loggers use its number as an error code. It counts only if it continues the value before. */
+  isCode?: boolean | undefined
+}
+
+/** In signed units. `plausible.ts` judges meters, and the rain of an interval, since it knows the site and its past. */
+const BOUNDS: Partial<Record<Metric, Range>> = {
+  rain: [0, 2 ** 32],
+  temperature: [-100, 300],
+  battery: [-100, 1_500],
+  level: [-500, 6_000],
+  down: [0, 2 ** 32],
+}
+/** `Number` would also read 0x10 and 0b11. */
+const NUMBER = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i
+const SIGNED_FORMAT = /^-?\d{1,15}(?:\.\d{1,9})?$/
+const MAX_DIGITS = 18
+const MAX_QUOTED = 40
+
+const missing = (reason: string): Converted => ({ value: null, reason })
+export const quoted = (raw: unknown): string =>
+  (typeof raw === 'number' ? `${raw}` : (JSON.stringify(raw) ?? 'absent')).slice(0, MAX_QUOTED)
+
+/**
+ * Makes a device's value one in the signed unit. A bad value is missing, with its reason.
+ * @param flag the device's word on its quality
+ * @throws NexusError `unknown-unit`
+ */
+export function convertValue(raw: unknown, mapping: Mapping, flag?: unknown): Converted {
+  const { metric, scale = '1', offset = '0', isTotal, quality, keepsDigits } = mapping
+  const unit = requireUnit(metric, mapping.unit ?? METRICS[metric].unit)
+  if (isBadFlag(flag, quality?.good)) return missing(`its quality flag is ${quoted(flag)}`)
+  if (raw === null) return missing('the sensor gave no value')
+  const number = readNumber(raw, metric)
+  if (!(Math.abs(number) < (isRegister(metric) ? MAX_NUMBER : 2 ** 32)))
+    return missing(`${quoted(raw)} is no measurement`)
+  if (mapping.missing?.includes(number)) return missing(`${number} stands for no value`)
+  const isVerbatim = keepsDigits && typeof raw === 'string' && SIGNED_FORMAT.test(raw)
+  const text = isVerbatim ? raw : significantText(number)
+  const value = fitDigits(inUnit(applyScale(text, scale, offset), metric, unit) ?? '')
+  if (value === null) return missing(`${text} has too many digits`)
+  const [min, max] = BOUNDS[metric] ?? [-Infinity, Infinity]
+  // a counter in a signed register goes on below 0
+  if (!isTotal && (Number(value) < min || Number(value) > max))
+    return missing(`${value} ${METRICS[metric].unit} is ${Number(value) < min ? `below ${min}` : `above ${max}`}`)
+  const isUnchanged = Number(value) === number
+  // all decimals would mean "counted"
+  if (metric === 'rain' && decimalsOf(value) === MAX_DECIMALS && !(isVerbatim && isUnchanged))
+    return { value: value.slice(0, -1) }
+  // 999 mm of a river, -99 tenths of a degree and 999 kW are ordinary
+  const isOrdinary = Math.abs(number) < 1_000 && (!isUnchanged || metric === 'power' || metric === 'flow')
+  return isErrorCode(text) && !isOrdinary ? { value, isCode: true } : { value }
+}
+
+function readNumber(raw: unknown, metric: Metric): number {
+  const state = metric === 'running' && (typeof raw === 'string' || typeof raw === 'boolean') ? stateOf(raw) : undefined
+  if (state !== undefined) return Number(state)
+  const number = typeof raw === 'string' && NUMBER.test(raw.trim()) ? Number(raw) : raw
+  if (typeof number !== 'number') return Number.NaN
+  // a logger has computed in 32 bits, and printed 64
+  return Math.fround(number) === number && decimalsOf(`${number}`) > MAX_DECIMALS ? shortestFloat(number) : number
+}
+
+/** A reading holds 18 digits, and a large register needs no billionths. */
+function fitDigits(value: string): string | null {
+  const [whole = '', fraction = ''] = value.split('.')
+  const room = MAX_DIGITS - whole.replace('-', '').length
+  if (room < 0) return null
+  return fraction.length <= room ? value : trimDecimal(`${whole}.${fraction.slice(0, room)}0`)
+}

@@ -1,0 +1,39 @@
+import { continues } from '@nexus/evidence/stations/quality'
+import { isRegister } from '@nexus/evidence/stations/signed/reading'
+import type { Measured } from '../receive.ts'
+import type { Refuse } from '../state/refusals.ts'
+import type { Totals } from '../totals.ts'
+import type { Converted, Mapping } from './convert.ts'
+
+export interface MeasureDeps {
+  totals?: Totals | undefined
+  refuse?: Refuse | undefined
+}
+
+export const errorCodeText = (value: string | null): string => `${value} comes from an error code of the logger`
+
+/** The gateway signs the differences of such a total. It signs a meter's register as shown. */
+export const isCounter = ({ metric, isTotal }: Mapping): boolean => Boolean(isTotal) && !isRegister(metric)
+
+/**
+ * Makes a running total an amount, and records why a value is missing.
+ * @returns what to sign: nothing if a later amount will contain it
+ */
+export function measure(
+  { totals, refuse }: MeasureDeps,
+  { device, at }: { device: string; at: number },
+  mapping: Mapping,
+  { value, reason, isCode }: Converted,
+): Measured[] {
+  const { metric, isTotal } = mapping
+  const record = (why: string) => refuse?.(device, `${metric}: ${why}`, at)
+  if (value === null) record(reason ?? 'the sensor gave no value')
+  if (!totals || !isCounter(mapping)) return [isCode ? { metric, value, isCode } : { metric, value }]
+  const isError = isCode && !continues(Number(totals.last(device, metric)), Number(value))
+  if (isError) record(errorCodeText(value))
+  const amount =
+    value === null || isError
+      ? totals.sensorFailed(device, metric, at)
+      : totals.since(device, metric, value, at, isTotal)
+  return amount === undefined ? [] : [{ metric, value: amount }]
+}

@@ -1,0 +1,94 @@
+/** A logger's JSON message, by HTTP or MQTT: one plain reading, or its maker's format with a mapping. */
+import { readTime } from '@nexus/evidence/stations/instrument-times'
+import { rangeOf, unitOf, unknownUnitText } from '@nexus/evidence/stations/units'
+import { isZone } from '@nexus/evidence/stations/zones'
+import { inputError, verificationError } from '@nexus/kit/errors'
+import { z } from 'zod'
+import { conversionFields } from '../amounts.ts'
+import { fieldOf } from '../lorawan/uplink.ts'
+import { type Converted, convertValue, type Mapping, quoted } from './convert.ts'
+import { checkTotal, type FieldMapping, fieldSchema, metricSchema } from './mapping.ts'
+
+/** For HTTP and MQTT alike. A full batch of signed readings has a fifth of it. */
+export const MAX_MESSAGE_BYTES = 512 * 1_024
+
+export const messageSchema = z.strictObject({
+  /** The field with unix seconds, unix milliseconds, or date and time. */
+  time: z.string().min(1),
+  /** Of times without an offset. */
+  zone: z.string().refine(isZone, 'UTC, an offset such as +03:00, or a name such as Africa/Nairobi').optional(),
+  dates: z.enum(['dmy', 'mdy']).optional(),
+  values: z
+    .array(fieldSchema)
+    .min(1)
+    .max(16)
+    .refine(
+      all => new Set(all.map(({ metric }) => metric)).size === all.length,
+      'each metric once: add a device for a second sensor',
+    ),
+})
+export type MessageMapping = z.infer<typeof messageSchema>
+
+const plainSchema = z
+  .object({
+    at: z.union([z.int(), z.iso.datetime({ offset: true }).transform(text => Math.floor(Date.parse(text) / 1_000))]),
+    metric: metricSchema,
+    value: z.union([z.string(), z.number(), z.boolean(), z.null()]),
+    unit: z.string(),
+    /** The value is that of a counter. */
+    isTotal: conversionFields.isTotal.optional(),
+    quality: z.unknown().optional(),
+  })
+  .superRefine(checkTotal)
+
+export interface MessageValue {
+  mapping: Mapping
+  converted: Converted
+}
+
+/** Devices do not send all values each time, so an absent field gives nothing. */
+export const convertFields = (json: unknown, fields: readonly FieldMapping[]): MessageValue[] =>
+  fields.flatMap(mapping => {
+    const raw = fieldOf(json, mapping.field)
+    const flag = mapping.quality && fieldOf(json, mapping.quality.field)
+    return raw === undefined ? [] : [{ mapping, converted: convertValue(raw, mapping, flag) }]
+  })
+
+/** @param lastAt of the device's last reading. @throws NexusError `bad-reading`, `wrong-unit`, `unknown-unit` */
+export function readMessage(
+  json: unknown,
+  own: MessageMapping | undefined,
+  lastAt: number,
+): { at: number; values: MessageValue[] } {
+  if (own) {
+    const values = convertFields(json, own.values)
+    if (values.length > 0) return { at: readMessageTime(fieldOf(json, own.time), own, lastAt), values }
+    const names = own.values.map(({ field }) => `"${field}"`).join(', ')
+    throw inputError('bad-reading', `the message has none of the fields ${names}: correct "message" in bridge.json`)
+  }
+  const { at, metric, value, unit, isTotal, quality } = parseBody(plainSchema, json, 'bad-reading')
+  if (!rangeOf(metric) && !unitOf(metric, unit))
+    throw verificationError('wrong-unit', unknownUnitText(metric, unit), { metric, unit })
+  const mapping = { metric, unit, isTotal, keepsDigits: true }
+  return { at, values: [{ mapping, converted: convertValue(value, mapping, quality) }] }
+}
+
+function readMessageTime(raw: unknown, own: MessageMapping, lastAt: number): number {
+  const text = typeof raw === 'string' || typeof raw === 'number' ? `${raw}`.slice(0, 100) : ''
+  const [, seconds] = /^(\d{10})(?:\d{3}|\.\d+)?$/.exec(text) ?? []
+  // a repeated message must get the same time
+  const at = seconds === undefined ? readTime(text, own, lastAt - 1) : Number(seconds)
+  if (at !== null) return at
+  throw inputError(
+    'bad-reading',
+    `"${own.time}" is ${quoted(raw)}: expected unix time, or date and time. Set "zone" for a time without an offset, and "dates" if the year comes last`,
+  )
+}
+
+/** @throws NexusError with this code, which names the first wrong field */
+export function parseBody<T>(schema: z.ZodType<T>, json: unknown, code: string): T {
+  const parsed = schema.safeParse(json)
+  if (parsed.success) return parsed.data
+  const [issue] = parsed.error.issues
+  throw inputError(code, `${issue?.path.join('.') || 'the body'}: ${issue?.message}`, { path: issue?.path.join('.') })
+}
