@@ -303,6 +303,19 @@ describe('the inputs of a gateway', () => {
     expect(await preview(file('CST')).catch((error: Error) => error.message)).to.contain('"CST": give --zone')
   })
 
+  it('read a long table in pieces, and lose or repeat no row (long)', async () => {
+    const rows = Array.from(
+      { length: 280 * 144 + 1 },
+      (_, n) => `${iso(timeAt(n - 280 * 144))},${n % 2 === 0 ? '0.2' : '0'}\r\n`,
+    )
+    writeFileSync(path.join(folder, 'a.csv'), `time,Rain (mm)\r\n${rows.join('')}`)
+    writeFileSync(path.join(folder, 'copy.csv'), `time,Rain (mm)\r\n${rows.slice(-15_000).join('')}`)
+    const config = folderSchema.parse({ folder, device: 'a', values: [{ metric: 'rain', column: 'Rain' }] })
+    const { count, days, problems } = await previewFolder(config, START)
+    expect([count, problems]).to.deep.equal([rows.length, []])
+    expect(days.map(({ value }) => value)).to.deep.equal(Array(280).fill('14.4'))
+  })
+
   it('point out a change of unit within a file, but no storm and no flood', async () => {
     const notes = async (header: string, values: number[]) => (await preview(table(header, values))).notes
     const tips = (size: number, more = 0) =>

@@ -13,7 +13,8 @@ const HIGHEST_DAYS = 3
 const MISSING_DAYS = 5
 
 /** So that everybody sees at once whether time zone, dates, unit and kind are right. */
-export function importText({ config, file, notes }: Proposal, { readings, days, problems }: Preview): string {
+export function importText({ config, file, notes }: Proposal, preview: Preview): string {
+  const { count, days, problems } = preview
   const { device, values } = config
   const edge = (name: string, one?: InstrumentReading): Row[] =>
     one ? [[name, `${formatUtcSeconds(one.at)} ${one.metric} ${trimDecimal(one.value ?? 'no value')}`]] : []
@@ -29,10 +30,10 @@ export function importText({ config, file, notes }: Proposal, { readings, days, 
   const which = others.length > 0 ? `${others.join(', ')} and the last` : 'the last'
   const part = shown.length < byDate.size ? `; these are ${which}` : ''
   return [
-    rows(`${file}: ${readings.length} readings of "${device}"`, [
+    rows(`${file}: ${count} readings of "${device}"`, [
       ...values.map((value): Row => [value.metric, columnText(value)]),
-      ...edge('first', readings[0]),
-      ...edge('last', readings.at(-1)),
+      ...edge('first', preview.first),
+      ...edge('last', preview.last),
       ...listed('note', notes),
       ...listed('problem', problems),
     ]),

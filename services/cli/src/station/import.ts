@@ -78,14 +78,14 @@ async function run(folder: string, options: Options): Promise<void> {
   const proposal = await proposeMapping(hintsOf(folder, options), now)
   const { config, file, badLines, notes } = proposal
   const preview = await previewFolder(config, now)
-  const { readings, days, problems } = preview
-  if (readings.length === 0)
+  const { count, days, problems } = preview
+  if (count === 0)
     throw inputError('no-readings', problems[0] ?? `${folder} has no file with times and values`, { folder })
   if (!json) process.stdout.write(`${importText(proposal, preview)}\n`)
   const isAsking = !json && !yes && process.stdin.isTTY && process.stdout.isTTY
   const isSaved = !dryRun && (!isAsking || (await isConfirmed()))
   if (isSaved) await addFolder(dir, config)
-  const found = { file, columns: config.values, readings: readings.length, badLines, days, notes, problems, isSaved }
+  const found = { file, columns: config.values, readings: count, badLines, days, notes, problems, isSaved }
   emit(json, found, () =>
     isSaved ? `If this is right, start the gateway again: nexus station run --dir ${dir}` : 'Nothing was changed.',
   )

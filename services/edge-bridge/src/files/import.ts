@@ -63,14 +63,18 @@ export async function takeFolder(
   const now = Math.floor(clock.nowMs() / 1_000)
   const { states, changed, values, hasOtherValues, lastValues } = await scanFolder(store, config, now)
   if (hasOtherValues) await commit(() => deps.totals.forget(config.device)) // two different counters have no difference
-  const times = [...Map.groupBy(values, ({ at }) => at)].filter(([at]) => !has(config.device, at))
   const late: FileState[] = []
-  for (let i = 0; i < times.length && !signal?.aborted; i += TIMES_TOGETHER) {
-    const some = times.slice(i, i + TIMES_TOGETHER)
-    const refused = await commit(() => some.filter(([at, row]) => !take(deps, config.device, at, row)))
-    late.push(...refused.flatMap(([, [first]]) => first?.file ?? []))
+  let count = 0
+  for (const piece of values) {
+    const times = [...Map.groupBy(piece, ({ at }) => at)].filter(([at]) => !has(config.device, at))
+    for (let i = 0; i < times.length && !signal?.aborted; i += TIMES_TOGETHER) {
+      const some = times.slice(i, i + TIMES_TOGETHER)
+      const refused = await commit(() => some.filter(([at, row]) => !take(deps, config.device, at, row)))
+      late.push(...refused.flatMap(([, [first]]) => first?.file ?? []))
+    }
+    if (signal?.aborted) return { count: 0, problems: [] }
+    count += times.length
   }
-  if (signal?.aborted) return { count: 0, problems: [] }
   for (const [file, rows] of Map.groupBy(late, one => one))
     addProblem(file, `${rows.length} rows are older than readings that others have already, and were left out`)
   if (changed.length > 0)
@@ -81,7 +85,7 @@ export async function takeFolder(
   const problems = states.flatMap(({ path: file, problem }) =>
     problem === null ? [] : [`${path.relative(config.folder, file)}: ${problem}`],
   )
-  return { count: times.length - late.length, problems }
+  return { count: count - late.length, problems }
 }
 
 /** @returns false if the readings came too late */

@@ -5,6 +5,7 @@ import { columnsNamed, columnsOf, isEventLog, seriesOf, tipsIn } from '@nexus/ev
 import { placeOfValue, type TimedRows, timedRows, usualInterval } from '@nexus/evidence/stations/instrument-times'
 import { statedFactor, statedUnit, whichUnit } from '@nexus/evidence/stations/instrument-units'
 import { type ColumnOfValue, decimalOfColumn, unitOfColumn } from '@nexus/evidence/stations/instrument-values'
+import { splitRows } from '@nexus/evidence/stations/long-table'
 import { MAX_AHEAD_SECONDS } from '@nexus/evidence/stations/signed/batch'
 import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
 import { inputError, NexusError } from '@nexus/kit/errors'
@@ -12,9 +13,9 @@ import { Refusal } from '@nexus/kit/tables/refusal'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { parseConfig } from '@nexus/runtime/config'
 import { type FolderConfig, folderSchema } from './config.ts'
-import { notesOnFlags, notesOnRegister, notesOnScale, notesOnUnused } from './notes.ts'
+import { notesOnFlags, notesOnUnused, notesOnValues } from './notes.ts'
 import { contentOf, isAboutFile, stationIn, tableIn } from './read.ts'
-import { headerOf, type Series } from './series.ts'
+import { headerOf, type LongSeries } from './series.ts'
 import { listFiles } from './states.ts'
 import { findUnitChange } from './unit-change.ts'
 import { showsUnitSteps } from './unit-steps.ts'
@@ -53,19 +54,27 @@ const MAX_OFFSET = 14 * 3_600
  * @throws NexusError where the file can mean several things. The message names the option that settles it
  */
 export async function proposeMapping(hints: MappingHints, now: number): Promise<Proposal> {
-  const tables: { file: string; table: InstrumentTable }[] = []
+  const tables: { file: string; length: number; table?: InstrumentTable }[] = []
   const errors: Error[] = []
-  for (const { file } of await listFiles(hints.folder, hints.files))
+  const files = await listFiles(hints.folder, hints.files)
+  for (const { file } of files)
     try {
       const { table } = await tableIn(file)
-      if (table) tables.push({ file: path.relative(hints.folder, file), table })
+      // of several tables, only one is in memory at a time
+      if (table)
+        tables.push({
+          file: path.relative(hints.folder, file),
+          length: table.rows.length,
+          ...(files.length === 1 && { table }),
+        })
     } catch (error) {
       errors.push(named(error, path.basename(file)))
     }
   const withoutColumn: Error[] = []
-  for (const { file, table } of tables.sort((a, b) => b.table.rows.length - a.table.rows.length))
+  for (const { file, table: kept } of tables.sort((a, b) => b.length - a.length))
     try {
-      return { file, ...mappingOf(table, hints, now) }
+      const table = kept ?? (await tableIn(path.join(hints.folder, file))).table
+      if (table) return { file, ...mappingOf(table, hints, now) }
     } catch (error) {
       if (!(error instanceof NexusError && error.code === 'which-column')) throw named(error, file)
       withoutColumn.push(named(error, file)) // loggers write tables about themselves, too
@@ -114,20 +123,21 @@ function mappingOf(table: InstrumentTable, hints: MappingHints, now: number): Om
   const dates = timed.dates ?? undefined
   const entry = { folder: path.resolve(folder), device, files, time, zone, dates, stamp, values, confirmed }
   const config = parseConfig(entry, folderSchema)
-  const { series } = contentOf(table, config, 0, now)
+  const { series } = contentOf(table, config, 0, now, timed)
   const rain = series.find(one => one.config.metric === 'rain')
   if (rain && !rain.config.isSparse && !rain.config.isAmount && !isEventLog(table) && hasOnlyWetRows(rain)) {
     const doubt = `"${rain.name}" has rows only while it rains. If no row means dry, add --sparse`
     if (!rain.config.isTotal) throw inputError('which-kind', `${doubt}; otherwise --total none`)
     notes.push(doubt)
   }
-  notes.push(...series.flatMap(notesOnRegister), ...notesOnUnused(table, series))
-  notes.push(...series.flatMap(notesOnScale), ...new Set(series.flatMap(one => notesOnFlags(table, one))))
+  notes.push(...series.flatMap(notesOnValues), ...notesOnUnused(table, series))
+  notes.push(...new Set(series.flatMap(one => notesOnFlags(table, one))))
   const faults = [...timed.faults, ...series.flatMap(one => one.faults)]
   return { config, notes, badLines: new Set(faults.map(({ line }) => line)).size }
 }
 
-function hasOnlyWetRows({ cells, config }: Series): boolean {
+function hasOnlyWetRows({ cells: all, config }: LongSeries): boolean {
+  const [cells = []] = all.pieces()
   const dry = cells.filter(({ value }, i) => Number(value) === (config.isTotal ? Number(cells[i - 1]?.value) : 0))
   const interval = usualInterval(cells)
   const hasPause = cells.some(({ at }, i) => at - (cells[i - 1]?.at ?? at) > 6 * interval)
@@ -187,7 +197,11 @@ function mappingOfColumn(
   const scale = isMain ? hints.scale : undefined
   const given = hints.units[metric] ?? (isMain ? hints.units.any : undefined)
   const kind = metric === 'rain' ? kindOfRain(table, place, usualInterval(rows), found, hints) : {}
-  const decimal = hints.decimal ?? decimalOfColumn(rows, place)
+  const decimal =
+    hints.decimal ??
+    splitRows(rows)
+      .map(piece => decimalOfColumn(piece.rows, place))
+      .find(Boolean)
   const value = { metric, column, header, scale, decimal, unit: given, quality: hints.quality, ...kind }
   const stated = statedUnit(table, place, metric)
   if (stated.kind === 'counts' && scale === undefined)
@@ -199,18 +213,19 @@ function mappingOfColumn(
       `"${header}" names the factor "${factor}". ${isMain ? 'Add' : `Import it alone with --${metric}, and add`} --unit and --scale: 0.1 if the numbers are tenths of that unit, 10 if tens, 1 if they need no factor`,
     )
   const unit = unitOfColumn(table, place, value).name
-  const readCells = () => seriesOf(table, rows, place, value).cells
+  const readPieces = () => splitRows(rows).map(piece => seriesOf(table, piece.rows, place, value).cells)
   const isBareRain = metric === 'rain' && stated.kind === 'none' && scale === undefined
   const isBareOther = showsUnitSteps(metric) && stated.kind === 'none'
-  const watchUnit = isBareOther || (isBareRain && !findUnitChange(readCells(), { ...value, unit })) || undefined
+  const watchUnit =
+    isBareOther || (isBareRain && !readPieces().some(cells => findUnitChange(cells, { ...value, unit }))) || undefined
   if (given !== undefined || metric === 'running') return { ...value, unit, watchUnit }
   if (stated.kind === 'known' && stated.unit.name !== unit)
     throw whichUnit(metric, header, `is in ${stated.unit.name}, which is converted without --scale`)
   if (stated.kind === 'known' || scale !== undefined) return { ...value, unit }
   if (stated.kind === 'unclear') throw whichUnit(metric, header, `has the unknown unit "${stated.text}"`)
   if (metric === 'level') throw whichUnit(metric, header, 'names no unit') // feet look like metres
-  const numbers = readCells().flatMap(cell => cell.value ?? [])
-  const doubt = doubtAboutUnit(metric, numbers.map(Number))
+  const numbers = readPieces().flatMap(cells => cells.flatMap(cell => cell.value ?? []))
+  const doubt = doubtAboutUnit(metric, Array.from(numbers, Number))
   if (doubt) throw whichUnit(metric, header, `names no unit, and ${doubt}`)
   notes.push(`"${header}" names no unit, and is taken as ${unit}; otherwise add --unit ${metric}=UNIT`)
   return { ...value, unit, watchUnit }

@@ -4,7 +4,8 @@ import { isRegister, METRICS } from '@nexus/evidence/stations/signed/reading'
 import { trimDecimal } from '@nexus/kit/decimal'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { findScaleChange } from '../intake/scale-change.ts'
-import type { Series } from './series.ts'
+import type { Value } from './cell-list.ts'
+import type { LongSeries } from './series.ts'
 import type { Point } from './unit-steps.ts'
 
 const MAX_NAMED = 8
@@ -17,7 +18,7 @@ const some = (all: readonly string[]): string =>
   `${all.slice(0, MAX_NAMED).join(', ')}${all.length > MAX_NAMED ? `, and ${all.length - MAX_NAMED} more` : ''}`
 
 /** Names the columns of numbers that are not signed. */
-export function notesOnUnused({ columns, rows }: InstrumentTable, series: readonly Series[]): string[] {
+export function notesOnUnused({ columns, rows }: InstrumentTable, series: readonly LongSeries[]): string[] {
   const unused = columns.filter(
     (name, i) =>
       !NO_MEASURE.test(name) &&
@@ -28,8 +29,12 @@ export function notesOnUnused({ columns, rows }: InstrumentTable, series: readon
   return [`not used: ${some(unused.map(name => `"${name}"`))}; an option such as --level names a column`]
 }
 
+export const notesOnValues = (series: LongSeries): string[] => [
+  ...series.cells.pieces().flatMap(cells => [...notesOnRegister(series, cells), ...notesOnScale(series, cells)]),
+]
+
 /** Names the times at which a register falls or jumps. Its daily values do not show them. */
-export function notesOnRegister({ name, config: { metric }, cells }: Series): string[] {
+function notesOnRegister({ name, config: { metric } }: LongSeries, cells: readonly Value[]): string[] {
   if (!isRegister(metric)) return []
   const known = cells.flatMap(({ at, value }) => (value === null ? [] : [{ at, value }]))
   const steps = known.slice(1).map((to, i) => {
@@ -49,7 +54,7 @@ export function notesOnRegister({ name, config: { metric }, cells }: Series): st
   return [...note('falls', falls), ...note('jumps', jumps)]
 }
 
-export function notesOnScale({ config: { metric, isTotal }, cells }: Series): string[] {
+function notesOnScale({ config: { metric, isTotal } }: LongSeries, cells: readonly Value[]): string[] {
   const points: Point[] = []
   let before = Number.NaN
   for (const { at, value } of cells) {
@@ -63,7 +68,7 @@ export function notesOnScale({ config: { metric, isTotal }, cells }: Series): st
 }
 
 /** Names the flags that make values missing, and those whose meaning only the logger's manual has. */
-export function notesOnFlags({ columns, rows }: InstrumentTable, { name, config }: Series): string[] {
+export function notesOnFlags({ columns, rows }: InstrumentTable, { name, config }: LongSeries): string[] {
   if (config.quality) return []
   return findFlagColumns(columns, columns.indexOf(name)).flatMap(({ place, isBad, hasCodes }) => {
     const seen = new Set<string>()

@@ -1,13 +1,21 @@
 import { type DayValue, dailyValues, NO_VALUE } from '@nexus/evidence/stations/daily-values'
 import type { InstrumentReading } from '@nexus/evidence/stations/instrument-readings'
+import { PIECE_ROWS } from '@nexus/evidence/stations/long-table'
+import type { Metric } from '@nexus/evidence/stations/signed/reading'
+import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { openStore } from '@nexus/runtime/sqlite'
 import { schema } from '../schema.ts'
 import { openTotals } from '../totals.ts'
+import { CellList, type Value } from './cell-list.ts'
 import type { FolderConfig } from './config.ts'
 import { takeFolder } from './import.ts'
 
 export interface Preview {
-  readings: InstrumentReading[]
+  /** Made when it is read. `count`, `first` and `last` need no memory. */
+  readonly readings: InstrumentReading[]
+  count: number
+  first: InstrumentReading | undefined
+  last: InstrumentReading | undefined
   days: DayValue[]
   /** Files and rows that would be set aside. */
   problems: string[]
@@ -18,11 +26,19 @@ const NO_TOTAL = 'the total began anew between two rows, or had no value'
 /** What a new gateway would sign with this mapping. It runs the gateway's own import, and stores nothing. @param now unix seconds */
 export async function previewFolder(config: FolderConfig, now: number): Promise<Preview> {
   const store = openStore(':memory:', schema)
-  const readings: InstrumentReading[] = []
+  const lists = new Map(config.values.map(({ metric }) => [metric, new CellList()]))
+  const seen: Pick<Preview, 'count' | 'first' | 'last'> = { count: 0, first: undefined, last: undefined }
   try {
     const { problems } = await takeFolder(
       {
-        takeMeasured: (_, values, at) => void readings.push(...values.map(value => ({ ...value, at: Number(at) }))),
+        takeMeasured(_, values, at) {
+          for (const { metric, value } of values) {
+            seen.last = { metric, value, at: Number(at) }
+            seen.first ??= seen.last
+            seen.count++
+            lists.get(metric)?.push(seen.last)
+          }
+        },
         has: () => false,
         totals: openTotals(store),
         store,
@@ -34,11 +50,36 @@ export async function previewFolder(config: FolderConfig, now: number): Promise<
     )
     const isTotal = config.values.some(value => value.metric === 'rain' && value.isTotal)
     // a reading does not say why it has no value
-    const days = dailyValues(readings).map(day =>
-      isTotal && day.metric === 'rain' && day.reason === NO_VALUE ? { ...day, reason: NO_TOTAL } : day,
-    )
-    return { readings, days, problems }
+    const days = [...lists]
+      .flatMap(([metric, cells]) => listDays(metric, cells))
+      .map(day => (isTotal && day.metric === 'rain' && day.reason === NO_VALUE ? { ...day, reason: NO_TOTAL } : day))
+    return {
+      ...seen,
+      days,
+      problems,
+      get readings() {
+        return [...lists].flatMap(([metric, cells]) => toReadings(metric, cells)).sort((a, b) => a.at - b.at)
+      },
+    }
   } finally {
     store.close()
   }
+}
+
+const toReadings = (metric: Metric, cells: Iterable<Value>): InstrumentReading[] =>
+  Array.from(cells, ({ at, value }) => ({ metric, value, at }))
+
+/** Piece by piece, each with the readings of the days around it. */
+function listDays(metric: Metric, cells: CellList): DayValue[] {
+  const days: DayValue[] = []
+  for (let start = 0; start < cells.length; start += PIECE_ROWS) {
+    const [from, to] = [cells.at(start)?.at ?? 0, cells.at(start + PIECE_ROWS)?.at]
+    const end = to === undefined ? cells.length : cells.countUntil(to + 2 * DAY) + 1
+    const around = toReadings(metric, cells.range(cells.countUntil(from - 2 * DAY) - 1, end))
+    const done = days.at(-1)?.date ?? ''
+    days.push(
+      ...dailyValues(around).filter(({ date }) => date > done && (to === undefined || date < formatUtcSeconds(to))),
+    )
+  }
+  return days
 }

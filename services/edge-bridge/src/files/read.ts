@@ -7,17 +7,19 @@ import {
 } from '@nexus/evidence/stations/instrument'
 import { doubtAboutKind } from '@nexus/evidence/stations/instrument-kinds'
 import { isEventLog } from '@nexus/evidence/stations/instrument-readings'
-import { type Fault, timedRows, usualInterval } from '@nexus/evidence/stations/instrument-times'
+import { type Fault, type TimedRows, timedRows, usualInterval } from '@nexus/evidence/stations/instrument-times'
+import { splitRows } from '@nexus/evidence/stations/long-table'
 import { MAX_AHEAD_SECONDS } from '@nexus/evidence/stations/signed/batch'
 import { inputError, NexusError } from '@nexus/kit/errors'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { DAY } from '@nexus/kit/time'
-import type { FolderConfig } from './config.ts'
-import { type Series, seriesIn } from './series.ts'
+import { CellList, type Value } from './cell-list.ts'
+import type { ColumnConfig, FolderConfig } from './config.ts'
+import { type LongSeries, seriesIn } from './series.ts'
 
 export interface FileContent {
-  series: Series[]
+  series: LongSeries[]
   /** What was left out. */
   notes: string[]
   /** When the next row that lies in the future is due, in unix seconds. */
@@ -28,6 +30,8 @@ export interface FileContent {
 const REPORTED_SECONDS = 7 * DAY
 /** Rows that were signed before help to judge new ones. */
 const CONTEXT_SECONDS = 2 * DAY
+/** The same for the piece before. */
+const CONTEXT_ROWS = 200
 const STATION_COLUMN = /^(?:station(?:[ _]?(?:id|name))?|wsi_local)$/
 
 export const isAboutFile = (error: unknown): error is Error => error instanceof NexusError || error instanceof Refusal
@@ -40,7 +44,7 @@ export async function tableIn(
   file: string,
   isGrowing = false,
 ): Promise<{ table: InstrumentTable | null; isWhole: boolean }> {
-  const text = instrumentText(await readInputFile(file))
+  const text = await readInputFile(file).then(instrumentText)
   const isWhole = !isGrowing || text.endsWith('\n')
   const whole = isWhole ? text : text.slice(0, text.lastIndexOf('\n') + 1)
   const table = instrumentTable(whole)
@@ -55,11 +59,20 @@ export const stationIn = (table: InstrumentTable): string | undefined =>
 
 function stationsInRows({ columns, rows }: InstrumentTable): string[] {
   const place = columns.findIndex(name => STATION_COLUMN.test(plainName(name)))
-  return [...new Set(rows.flatMap(({ cells }) => cells[place] || []))]
+  if (place < 0) return []
+  const stations = new Set<string>()
+  for (const { cells } of rows) stations.add(cells[place] ?? '')
+  return [...stations].filter(Boolean)
 }
 
 /** @param until the rows up to this time were taken before. @throws NexusError, Refusal if the table does not fit the mapping */
-export function contentOf(table: InstrumentTable, config: FolderConfig, until: number, now: number): FileContent {
+export function contentOf(
+  table: InstrumentTable,
+  config: FolderConfig,
+  until: number,
+  now: number,
+  known?: TimedRows,
+): FileContent {
   requireSameSource(table, config)
   if (config.stamp === 'begin' && hasSeveralSensors(table))
     throw inputError(
@@ -67,44 +80,72 @@ export function contentOf(table: InstrumentTable, config: FolderConfig, until: n
       'its sensors can have different intervals: for --stamp begin, save one sensor a file',
     )
   const latest = now + MAX_AHEAD_SECONDS
-  const timed = timedRows(table, config, latest)
+  const timed = known ?? timedRows(table, config, latest)
   const { rows, future } = timed
-  const notes: string[] = []
-  const all = config.values.flatMap(value => {
-    try {
-      return [seriesIn(table, timed, value)]
-    } catch (error) {
-      // a battery in per cent must not stop the rain
-      const isMinor = config.values.length > 1 && (value.metric === 'battery' || value.metric === 'temperature')
-      if (!(isMinor && error instanceof NexusError && error.code === 'which-unit')) throw error
-      notes.push(`${value.metric} is left out: ${error.message}`)
-      return []
-    }
+  const last = rows.at(-1)?.at ?? 0
+  const shift = config.stamp === 'begin' && rows.length > 0 ? intervalOf(rows, config) : 0
+  const { series, notes, doubt } = readColumns(table, timed, config, {
+    shift,
+    latest,
+    judgeFrom: Math.min(until, last - CONTEXT_SECONDS),
   })
-  const faults = [...timed.faults, ...all.flatMap(one => one.faults)].sort((a, b) => a.line - b.line)
+  const faults = [...timed.faults, ...series.flatMap(one => one.faults)].sort((a, b) => a.line - b.line)
   const damaged = new Set(faults.map(({ line }) => line)).size - future.length
   if (damaged > 1 && 2 * damaged > table.rows.length)
     throw inputError('no-readings', `most rows cannot be read; ${faultText(faults)}`)
-  const last = rows.at(-1)?.at ?? 0
-  for (const one of all) requireKind(one, Math.min(until, last - CONTEXT_SECONDS))
+  if (doubt) throw inputError('which-kind', doubt)
   const firstRecent = rows.find(({ at }) => at > Math.min(until, last - REPORTED_SECONDS))
   const isGrown = firstRecent !== rows[0] && (rows[0]?.line ?? 0) < (firstRecent?.line ?? 0)
   const recent = faults.filter(({ line }) => !isGrown || line >= (firstRecent?.line ?? 0) - 1)
   if (recent.length > 0) notes.push(`rows are set aside; ${faultText(recent)}`)
-  const shift = config.stamp === 'begin' && rows.length > 0 ? intervalOf(rows, config) : 0
   const due = [...future, ...rows.filter(({ at }) => at + shift > latest)].map(({ at }) => at + shift)
-  const series = all.map(one => ({
-    ...one,
-    cells: one.cells.map(cell => ({ ...cell, at: cell.at + shift })).filter(({ at }) => at <= latest),
-  }))
   return { series, notes, retryAt: due.length === 0 ? null : due.reduce((a, b) => Math.min(a, b)) }
 }
 
-/** @param from earlier values are not looked at. @throws NexusError `which-kind` */
-export function requireKind({ name, config, cells }: Omit<Series, 'faults'>, from = 0): void {
-  const points = cells.flatMap(({ at, value }) => (value === null || at <= from ? [] : [{ at, value: Number(value) }]))
-  const doubt = doubtAboutKind(name, config, points)
-  if (doubt) throw inputError('which-kind', doubt)
+function readColumns(
+  table: InstrumentTable,
+  timed: TimedRows,
+  { values }: FolderConfig,
+  { shift, latest, judgeFrom }: { shift: number; latest: number; judgeFrom: number },
+) {
+  const all = new Set(values.map((config): LongSeries => ({ config, name: '', cells: new CellList(), faults: [] })))
+  const notes: string[] = []
+  let doubt: string | undefined
+  // in a log of events, an empty cell has the count of any earlier row
+  const pieces = isEventLog(table)
+    ? [{ rows: timed.rows, after: Number.NEGATIVE_INFINITY }]
+    : splitRows(timed.rows, CONTEXT_ROWS)
+  for (const { rows, after } of pieces)
+    for (const long of all)
+      try {
+        const { name, cells, faults } = seriesIn(table, { ...timed, rows }, long.config)
+        doubt ??= findKindDoubt(name, long.config, cells, judgeFrom)
+        long.name = name
+        long.faults = long.faults.concat(faults)
+        for (const { at, value, reason } of cells)
+          if (at > after && at + shift <= latest) long.cells.push({ at: at + shift, value, reason })
+      } catch (error) {
+        // a battery in per cent must not stop the rain
+        const { metric } = long.config
+        const isMinor = values.length > 1 && (metric === 'battery' || metric === 'temperature')
+        if (!(isMinor && error instanceof NexusError && error.code === 'which-unit')) throw error
+        notes.push(`${metric} is left out: ${error.message}`)
+        all.delete(long)
+      }
+  return { series: [...all], notes, doubt }
+}
+
+/** Why a column is not what its mapping says. @param from earlier values are not looked at */
+export function findKindDoubt(
+  name: string,
+  config: ColumnConfig,
+  cells: readonly Value[],
+  from = 0,
+): string | undefined {
+  const points = cells
+    .filter(({ at, value }) => value !== null && at > from)
+    .map(({ at, value }) => ({ at, value: Number(value) }))
+  return doubtAboutKind(name, config, points)
 }
 
 function intervalOf(rows: readonly { at: number }[], { confirmed }: FolderConfig): number {

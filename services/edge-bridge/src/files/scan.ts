@@ -1,16 +1,17 @@
 import path from 'node:path'
 import { usualInterval } from '@nexus/evidence/stations/instrument-times'
-import type { Cell } from '@nexus/evidence/stations/instrument-values'
+import { PIECE_ROWS } from '@nexus/evidence/stations/long-table'
 import { sha256Hex } from '@nexus/kit/canonical'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
 import type { Store } from '@nexus/runtime/sqlite'
+import type { Value } from './cell-list.ts'
 import type { ColumnConfig, FolderConfig } from './config.ts'
-import { contentOf, type FileContent, isAboutFile, requireKind, tableIn } from './read.ts'
+import { contentOf, type FileContent, findKindDoubt, isAboutFile, tableIn } from './read.ts'
 import { type FileState, listFiles, stateOf } from './states.ts'
 import { type LastValues, withoutUnitSteps } from './unit-steps.ts'
 
 /** A value of a row that has not been taken yet. */
-export interface NewValue extends Cell {
+export interface NewValue extends Value {
   config: ColumnConfig
   file: FileState
 }
@@ -20,8 +21,8 @@ export interface Scan {
   states: FileState[]
   /** Those that were read now. */
   changed: FileState[]
-  /** One for each column and time, in the order of time. */
-  values: NewValue[]
+  /** One for each column and time, in the order of time. They come in pieces, and can be read once. */
+  values: Iterable<NewValue[]>
   /** Columns, units or scales have been changed since the last scan. */
   hasOtherValues: boolean
   /** To be saved with the states. */
@@ -59,14 +60,11 @@ export async function scanFolder(store: Store, config: FolderConfig, now: number
   }
   const { fitting, lastValues } = withoutUnitSteps({ store, device: config.device, states, now }, reads)
   const taken = withoutOverlaps(fitting, states)
-  const values = merged(taken)
-  try {
-    // files of one row each show their kind only together
-    if (taken.length > 1)
-      for (const [column, cells] of Map.groupBy(values, value => value.config))
-        requireKind({ name: column.header ?? column.column, config: column, cells })
-  } catch (error) {
-    for (const { file } of taken) setAside(file, error)
+  const merge = createMerge(taken)
+  // files of one row each show their kind only together
+  const doubt = taken.length > 1 ? findDoubt(merge()) : undefined
+  if (doubt) {
+    for (const { file } of taken) file.problem = `the file is set aside: ${doubt}`
     return { states, changed, values: [], hasOtherValues, lastValues: new Map() }
   }
   for (const { file, series, notes, retryAt } of taken) {
@@ -74,7 +72,7 @@ export async function scanFolder(store: Store, config: FolderConfig, now: number
     file.retryAt = retryAt
     for (const note of notes) addProblem(file, note)
   }
-  return { states, changed, values, hasOtherValues, lastValues }
+  return { states, changed, values: merge(), hasOtherValues, lastValues }
 }
 
 const hashOf = (value: unknown): string => sha256Hex(Buffer.from(JSON.stringify(value))).slice(2, 18)
@@ -95,7 +93,7 @@ function withoutOverlaps(reads: readonly Read[], states: readonly FileState[]): 
     const rain = read.series.find(({ config }) => config.metric === 'rain' && !config.isTotal && !config.isSparse)
     const cells = rain?.cells ?? []
     const interval = cells.length < 3 ? null : usualInterval(cells)
-    return { read, interval, since: cells[0]?.at ?? 0, until: cells.at(-1)?.at ?? 0 }
+    return { read, interval, since: cells.at(0)?.at ?? 0, until: cells.at(-1)?.at ?? 0 }
   })
   const ends = new Map(states.map(file => [file, file.until]))
   const rank = ({ read, interval }: (typeof spans)[number]) => (read.file.interval === null ? (interval ?? 0) : -1)
@@ -120,23 +118,53 @@ function withoutOverlaps(reads: readonly Read[], states: readonly FileState[]): 
     })
 }
 
+function findDoubt(pieces: Iterable<NewValue[]>): string | undefined {
+  for (const values of pieces)
+    for (const [column, cells] of Map.groupBy(values, value => value.config)) {
+      const doubt = findKindDoubt(column.header ?? column.column, column, cells)
+      if (doubt) return doubt
+    }
+  return undefined
+}
+
 /** Copies of a file have the same rows. Where files differ, nobody knows the value. */
-function merged(reads: readonly Read[]): NewValue[] {
-  const found = new Map<string, NewValue>()
+function createMerge(reads: readonly Read[]): () => Generator<NewValue[]> {
+  const columns = reads.flatMap(({ file, series }) =>
+    series.map(({ config, cells }) => ({ file, config, cells, until: file.until })),
+  )
+  const ends = findPieceEnds(columns.map(({ cells, until }) => cells.range(cells.countUntil(until))))
   const contradicting = new Set<FileState>()
-  for (const { file, series } of reads)
-    for (const { config, cells } of series)
-      for (const cell of cells) {
-        if (cell.at <= file.until) continue
-        const key = `${cell.at} ${config.metric}`
-        const known = found.get(key)
-        if (!known) found.set(key, { ...cell, config, file })
-        else if (known.config === config && Number(known.value ?? -1) !== Number(cell.value ?? -1)) {
-          known.value = null
-          const other = path.basename(known.file.path)
-          if (!contradicting.has(file)) addProblem(file, `${other} has another value for ${formatUtcSeconds(cell.at)}`)
-          contradicting.add(file)
+  return function* () {
+    for (const [n, end] of ends.entries()) {
+      const found = new Map<string, NewValue>()
+      for (const { file, config, cells, until } of columns)
+        for (const { at, value, reason } of cells.range(
+          cells.countUntil(Math.max(until, ends[n - 1] ?? until)),
+          cells.countUntil(end),
+        )) {
+          const key = `${at} ${config.metric}`
+          const known = found.get(key)
+          if (!known) found.set(key, { at, value, reason, config, file })
+          else if (known.config === config && Number(known.value ?? -1) !== Number(value ?? -1)) {
+            known.value = null
+            known.reason = 'two files have different values'
+            const other = path.basename(known.file.path)
+            if (!contradicting.has(file)) addProblem(file, `${other} has another value for ${formatUtcSeconds(at)}`)
+            contradicting.add(file)
+          }
         }
-      }
-  return [...found.values()].sort((a, b) => a.at - b.at)
+      yield [...found.values()].sort((a, b) => a.at - b.at)
+    }
+  }
+}
+
+const SAMPLE_EVERY = 100
+
+/** Times that divide the values into pieces. The last piece is no shorter than the others: a short one could look like another kind. */
+function findPieceEnds(columns: readonly Iterable<Value>[]): number[] {
+  const times: number[] = []
+  let count = 0
+  for (const cells of columns) for (const { at } of cells) if (count++ % SAMPLE_EVERY === 0) times.push(at)
+  const ends = times.sort((a, b) => a - b).filter((_, n) => n % (PIECE_ROWS / SAMPLE_EVERY) === 0)
+  return [...ends.slice(1, -1), Number.POSITIVE_INFINITY]
 }

@@ -8,7 +8,8 @@ import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { durationText, formatUtcSeconds } from '@nexus/kit/time'
-import { convertValue } from '../intake/convert.ts'
+import { type Converted, convertValue } from '../intake/convert.ts'
+import type { CellList } from './cell-list.ts'
 import type { ColumnConfig } from './config.ts'
 import { findUnitChange } from './unit-change.ts'
 
@@ -19,6 +20,11 @@ export interface Series {
   name: string
   cells: Cell[]
   faults: Fault[]
+}
+
+/** A series of any length. */
+export interface LongSeries extends Omit<Series, 'cells'> {
+  cells: CellList
 }
 
 const HOUR = 3_600
@@ -59,7 +65,7 @@ export function seriesIn(
       'which-unit',
       `"${name}" names no unit, and ${change}. If its unit is still "${unit.name}", remove "watchUnit" from bridge.json`,
     )
-  const converted = written.map(cell => convertCell(cell, config, unit))
+  const converted = convertCells(written, config, unit)
   const isOfEvents = config.metric === 'rain' && (config.isSparse || (config.isTotal === true && isEventLog(table)))
   let cells = onePerTime(converted, isOfEvents ? (config.isTotal ? 'highest' : 'sum') : 'same', faults)
   if (!isOfEvents && 2 * cells.length < written.length)
@@ -70,16 +76,27 @@ export function seriesIn(
 }
 
 /** The reader of the column has judged its flags and error codes. */
-function convertCell(cell: Cell, { metric, scale, offset, isTotal, unit: given }: ColumnConfig, unit: Unit): Cell {
-  if (cell.value === null || metric === 'running') return cell
-  // without `unit`, scale and offset apply to what the file's own unit gives
-  const number = given === undefined ? inUnit(cell.value, metric, unit) : cell.value
-  const { value, reason } = convertValue(number, { metric, scale, offset, isTotal, unit: given })
-  return value === null ? { ...cell, value, reason } : { ...cell, value }
+function convertCells(
+  cells: Cell[],
+  { metric, scale, offset, isTotal, unit: given }: ColumnConfig,
+  unit: Unit,
+): Cell[] {
+  if (metric === 'running') return cells
+  const mapping = { metric, scale, offset, isTotal, unit: given }
+  const known = new Map<string, Converted>()
+  return cells.map(cell => {
+    const { line, at, value: text } = cell
+    if (text === null) return cell
+    // without `unit`, scale and offset apply to what the file's own unit gives
+    const converted = known.get(text) ?? convertValue(given === undefined ? inUnit(text, metric, unit) : text, mapping)
+    known.set(text, converted)
+    return { line, at, value: converted.value, reason: converted.reason }
+  })
 }
 
 /** Two tips can fall into one second. Other rows of one time must agree. */
 function onePerTime(cells: readonly Cell[], rule: 'same' | 'sum' | 'highest', faults: Fault[]): Cell[] {
+  if (cells.every(({ at }, i) => at !== cells[i - 1]?.at)) return [...cells]
   return [...Map.groupBy(cells, ({ at }) => at).values()].flatMap(([first, ...others]): Cell[] => {
     if (!first || others.length === 0) return first ? [first] : []
     const all = [first, ...others]

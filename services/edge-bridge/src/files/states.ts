@@ -1,5 +1,6 @@
 import { readdir, stat } from 'node:fs/promises'
 import path from 'node:path'
+import { setFlagsFromString } from 'node:v8'
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
 
@@ -54,17 +55,29 @@ export function saveState(store: Store, state: FileState): void {
 /** With old workbooks, which are not read: their owner must hear of it. */
 const DATA = /^(?!\.|~\$).*\.(?:dat|csv|txt|tsv|xlsx?|ods|zrxp?|mis)$/i
 
+const LARGE_BYTES = 4 * 1_024 ** 2
+
+/** V8 lets garbage grow to several times what is in use. A gateway's small computer has no room for that with years of files. */
+function keepHeapSmall(folderBytes: number): void {
+  if (folderBytes < LARGE_BYTES) return
+  setFlagsFromString('--heap-growing-percent=10')
+  setFlagsFromString('--semi-space-growth-factor=1')
+}
+
 /** @param pattern of the files' names. @throws NexusError `no-such-folder` */
 export async function listFiles(folder: string, pattern = '*'): Promise<{ file: string; modifiedMs: number }[]> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true }).catch((cause: Error) => {
     throw inputError('no-such-folder', `${folder} cannot be read: ${cause.message}`, { folder }, cause)
   })
   const found = []
+  let bytes = 0
   for (const entry of entries) {
     if (!entry.isFile() || !DATA.test(entry.name) || !path.matchesGlob(entry.name, pattern)) continue
     const file = path.join(entry.parentPath, entry.name)
     const info = await stat(file).catch(() => undefined) // it was just moved away
+    bytes += info?.size ?? 0
     if (info) found.push({ file, modifiedMs: Math.floor(info.mtimeMs) })
   }
+  keepHeapSmall(bytes)
   return found.sort((a, b) => (a.file < b.file ? -1 : 1))
 }

@@ -5,7 +5,7 @@ import { requireUnit, toSignedUnit, unitNames } from '@nexus/evidence/stations/u
 import { DAY } from '@nexus/kit/time'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { ColumnConfig } from './config.ts'
-import type { Series } from './series.ts'
+import type { LongSeries } from './series.ts'
 import type { FileState } from './states.ts'
 
 export const lastValuesMigration = `CREATE TABLE lastFileValues (
@@ -32,7 +32,7 @@ const ADVICE = 'If the unit has changed, move the older files away and import wi
 export const showsUnitSteps = (metric: Metric): boolean => MIN_STEP[metric] !== undefined
 
 /** Sets aside a file whose unit seems to have changed, and those after it: they have nothing to be compared with. */
-export function withoutUnitSteps<Read extends { file: FileState; series: Series[] }>(
+export function withoutUnitSteps<Read extends { file: FileState; series: LongSeries[] }>(
   { store, device, states, now }: { store: Store; device: string; states: readonly FileState[]; now: number },
   reads: readonly Read[],
 ): { fitting: Read[]; lastValues: LastValues } {
@@ -45,8 +45,13 @@ export function withoutUnitSteps<Read extends { file: FileState; series: Series[
       if (!config.watchUnit || !showsUnitSteps(config.metric)) return []
       const key = JSON.stringify([device, config.metric, config.column, config.unit, config.scale, config.offset])
       const last = lastValues.get(key) ?? store.get<Point>('SELECT at, value FROM lastFileValues WHERE key = ?', key)
-      const points = cells.flatMap(({ at, value }) => (value === null ? [] : [{ at, value: Number(value) }]))
-      const end = points.at(-1)
+      const points: Point[] = []
+      let end: Point | undefined
+      for (const { at, value } of cells) {
+        if (value === null) continue
+        end = { at, value: Number(value) }
+        if (last && at >= last.at && points.length <= NEXT_ROWS) points.push(end)
+      }
       if (!end || end.at <= Math.max(file.until, last?.at ?? 0)) return []
       return [{ name, config, key, end, other: last && findOtherUnit(config, last, points) }]
     })

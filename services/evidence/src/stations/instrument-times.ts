@@ -3,6 +3,7 @@ import { type DateOrder, dateOrderOf } from '@nexus/kit/tables/dates'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import { columnNamed, hasSeveralSensors, type InstrumentTable, partsOfDate } from './instrument.ts'
+import { withTime } from './long-table.ts'
 import { timestampReader } from './timestamps.ts'
 import { parseZone, type Zone } from './zones.ts'
 
@@ -52,7 +53,7 @@ const HOUR = 3_600
  */
 export function timedRows(table: InstrumentTable, map: TimeMap, latest = Number.POSITIVE_INFINITY): TimedRows {
   const textOf = timeReader(table, map.time)
-  const written = table.rows.map(({ line, cells }) => ({ line, cells, date: textOf(cells) }))
+  const written = firstOfEachDay(table, textOf)
   requireYearLast(written)
   const dated = written.map(row => ({ ...row, date: plainTime(row.date) }))
   const dates = orderOf(dated, map.dates)
@@ -60,19 +61,35 @@ export function timedRows(table: InstrumentTable, map: TimeMap, latest = Number.
   const toSeconds = zonedReader(zone, dates)
   const faults = (table.brokenLines ?? []).map(line => ({ line, reason: 'it has more cells than there are columns' }))
   const [past, future]: [TimedRow[], TimedRow[]] = [[], []]
-  for (const { line, cells, date } of dated) {
+  let [hasTimeOfDay, hasOwnOffsets] = [false, true]
+  for (const row of table.rows) {
+    const { line, cells } = row
+    const date = plainTime(textOf(cells))
+    hasTimeOfDay ||= date.includes(':')
+    hasOwnOffsets &&= WITH_OFFSET.test(date)
     const at = toSeconds(date, past.at(-1)?.at)
     if (at === null) faults.push({ line, reason: `no time can be read in "${cells.join().slice(0, 60)}"` })
-    else (at > latest ? future : past).push({ line, at, cells })
+    else (at > latest ? future : past).push(withTime(row, at))
   }
   for (const { line, at } of future) faults.push({ line, reason: `${formatUtcSeconds(at)} is in the future` })
   const strays = straysIn(past)
   for (const { line, at } of strays)
     faults.push({ line, reason: `${formatUtcSeconds(at)} does not fit the times around it` })
-  const rows = past.filter(row => !strays.has(row)).sort((a, b) => a.at - b.at)
-  const hasTimeOfDay = dated.some(({ date }) => date.includes(':'))
-  const hasOwnOffsets = dated.every(({ date }) => WITH_OFFSET.test(date))
+  const rows = (strays.size === 0 ? past : past.filter(row => !strays.has(row))).sort((a, b) => a.at - b.at)
   return { rows, faults, offset: zone(rows[0]?.at ?? 0), dates, hasTimeOfDay, hasOwnOffsets, future }
+}
+
+/** Further rows of a day say nothing new about the order of day, month and year. */
+function firstOfEachDay({ rows }: InstrumentTable, textOf: (cells: readonly string[]) => string) {
+  const found: { line: number; date: string }[] = []
+  let last: string | undefined
+  for (const { line, cells } of rows) {
+    const date = textOf(cells)
+    const day = date.replace(/\d\d?:\d\d(?::\d\d)?|(?<=^\d{8})\d{6}$/, '')
+    if (day !== last) found.push({ line, date })
+    last = day
+  }
+  return found
 }
 
 function zonedReader(zone: Zone, dates: DateOrder | null): (text: string, after?: number) => number | null {
@@ -92,9 +109,22 @@ export function readTime(written: string, { zone, dates }: Omit<TimeMap, 'time'>
 }
 
 /** The median of the seconds between rows; 0 for fewer than two times. @param rows in the order of time */
-export function usualInterval(rows: readonly { at: number }[]): number {
-  const gaps = rows.map(({ at }, i) => at - (rows[i - 1]?.at ?? at)).filter(gap => gap > 0)
-  return gaps.sort((a, b) => a - b)[Math.floor((gaps.length - 1) / 2)] ?? 0
+export function usualInterval(rows: Iterable<{ at: number }>): number {
+  const counts = new Map<number, number>()
+  let [before, total] = [Number.POSITIVE_INFINITY, 0]
+  for (const { at } of rows) {
+    if (at > before) {
+      counts.set(at - before, (counts.get(at - before) ?? 0) + 1)
+      total++
+    }
+    before = at
+  }
+  let seen = 0
+  for (const [gap, count] of [...counts].sort(([a], [b]) => a - b)) {
+    seen += count
+    if (2 * seen >= total) return gap
+  }
+  return 0
 }
 
 /** By name, or else by number. @throws NexusError `which-column` */
@@ -197,7 +227,7 @@ function orderOf(cells: readonly { date: string; line: number }[], given?: DateO
 
 /** Rows with a wrong clock: one whose neighbours follow each other without it, and those that go back by more than a year. */
 function straysIn(inFile: readonly TimedRow[]): Set<TimedRow> {
-  const rising = inFile.filter(({ at }, i) => at > (inFile[i - 1]?.at ?? at)).length
+  const rising = inFile.reduce((count, { at }, i) => count + Number(at > (inFile[i - 1]?.at ?? at)), 0)
   const falling = inFile.filter(({ at }, i) => at < (inFile[i - 1]?.at ?? at)).length
   const strays = new Set<TimedRow>()
   if (Math.min(rising, falling) > 1 + inFile.length / 10) return strays // sorted by something else

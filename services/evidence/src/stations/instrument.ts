@@ -3,6 +3,7 @@ import { plainName } from '@nexus/kit/tables/dialect'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { tableText } from '@nexus/kit/tables/table-text'
 import { isUnit, locationAbove, unitInLine, unitsAbove } from './instrument-head.ts'
+import { indexLines, LazyRow, PIECE_ROWS } from './long-table.ts'
 
 /** A file as an instrument writes it: columns with names, whatever their form. */
 export interface InstrumentTable {
@@ -38,7 +39,8 @@ const WESTERN = 'windows-1252'
 
 /** The text of an instrument's file. Where its power failed, it can have zeros. @throws Refusal */
 export function instrumentText(bytes: Uint8Array): string {
-  const sound = bytes.subarray(0, START_BYTES).includes(0) ? bytes : bytes.filter(byte => byte !== 0)
+  const sound =
+    bytes.subarray(0, START_BYTES).includes(0) || !bytes.includes(0) ? bytes : bytes.filter(byte => byte !== 0)
   // m² and m³ would be taken for words of other languages
   const western = tableText(sound, WESTERN)
   if (/(?<!\p{L})[cdk]?m[²³](?!\p{L})/u.test(western)) return western
@@ -53,8 +55,23 @@ export function instrumentText(bytes: Uint8Array): string {
 
 /** Null if no line has a date and a value. @throws NexusError `other-columns` if a second header has other columns */
 export function instrumentTable(text: string): InstrumentTable | null {
-  const lines = text.replace(/^\uFEFF/, '').split(/\r\n|\r|\n/)
-  return messagesIn(lines) ?? zrxpIn(lines) ?? misIn(lines) ?? delimitedIn(lines)
+  const whole = text.replace(/^\uFEFF/, '')
+  const lines = whole.split(/\r\n|\r|\n/)
+  const lineAt = lines.length > PIECE_ROWS ? indexLines(whole, lines.length) : undefined
+  return messagesIn(lines) ?? zrxpIn(lines, lineAt) ?? misIn(lines, lineAt) ?? delimitedIn(lines, lineAt)
+}
+
+/** Only a long table has it. */
+type LineAt = ((line: number) => string) | undefined
+
+/** A function of its own, so that the rows do not keep all lines in memory. @param delimiter left out: white space */
+function rowMaker(
+  lineAt: LineAt,
+  delimiter?: string,
+): (line: number, cells: string[]) => InstrumentTable['rows'][number] {
+  if (!lineAt) return (line, cells) => ({ line, cells })
+  const read = (line: number) => (delimiter ? cellsIn(lineAt(line), delimiter) : lineAt(line).trim().split(/\s+/))
+  return line => new LazyRow(line, read)
 }
 
 /** Vaisala: (S:MAWS;D:261215;T:001000;PR1M:0.2), where each value has its name. */
@@ -87,7 +104,7 @@ const ZRXP_ZONES = new Map([
 ])
 
 /** Kisters: what begins with # describes the rows below it. Only the first series is read. */
-function zrxpIn(lines: readonly string[]): InstrumentTable | null {
+function zrxpIn(lines: readonly string[], lineAt: LineAt): InstrumentTable | null {
   const isHead = (text: string) => text.startsWith('#')
   const begin = lines.findIndex(isHead)
   if (begin < 0 || !lines.slice(begin, begin + MAX_HEAD_LINES).some(text => text.includes('|*|'))) return null
@@ -101,13 +118,14 @@ function zrxpIn(lines: readonly string[]): InstrumentTable | null {
   const fieldOf = (name: string) => fields.find(text => text.startsWith(name))?.slice(name.length)
   const layout = /^\((.*)\)$/.exec(fieldOf('LAYOUT') ?? '')?.[1] ?? 'timestamp,value'
   const unit = fieldOf('CUNIT') ?? ''
+  const makeRow = rowMaker(lineAt)
   const zone = fieldOf('TZ')?.trim()
   return {
     station: fieldOf('SNAME') ?? fieldOf('SANR') ?? null,
     columns: layout.split(',').map(name => (name === 'value' ? `${fieldOf('CNAME') ?? name} [${unit}]` : name)),
     rows: lines
       .slice(first, after < 0 ? undefined : after)
-      .flatMap((text, i) => (text.trim() === '' ? [] : [{ line: first + i + 1, cells: text.trim().split(/\s+/) }])),
+      .flatMap((text, i) => (text.trim() === '' ? [] : [makeRow(first + i + 1, text.trim().split(/\s+/))])),
     zone: zone ? (ZRXP_ZONES.get(zone.toUpperCase()) ?? zoneIn([zone]) ?? zone) : null,
     missing: [fieldOf('RINVAL') ?? '-777'],
     units: layout.split(',').map(name => (name === 'value' ? unit : '')),
@@ -118,7 +136,7 @@ const tagIn = (text: string, name: string): string | undefined =>
   text.startsWith('<') ? new RegExp(`<${name}>([^<]+)`).exec(text)?.[1]?.trim() : undefined
 
 /** OTT: a line with <SENSOR> stands above the rows of each sensor. Each gets a column, which is empty in the rows of the others. */
-function misIn(lines: readonly string[]): InstrumentTable | null {
+function misIn(lines: readonly string[], lineAt: LineAt): InstrumentTable | null {
   const tagged = (name: string) => [...new Set(lines.flatMap(text => tagIn(text.trim(), name) ?? []))]
   const ids = tagged('SENSOR')
   if (ids.length === 0) return null
@@ -127,7 +145,7 @@ function misIn(lines: readonly string[]): InstrumentTable | null {
     throw inputError('other-source', `it has rows of ${stations.slice(0, 3).join(', ')}: save one station a file`)
   const sensors = ['', '', ...ids]
   if (ids.length === 1) {
-    const table = delimitedIn(lines)
+    const table = delimitedIn(lines, lineAt)
     return table?.columns.length === sensors.length ? { ...table, sensors, delimiter: undefined } : table
   }
   const rows: { line: number; cells: string[] }[] = []
@@ -157,7 +175,7 @@ interface Body {
   isData: (cells: readonly string[]) => boolean
 }
 
-function delimitedIn(lines: readonly string[]): InstrumentTable | null {
+function delimitedIn(lines: readonly string[], lineAt: LineAt): InstrumentTable | null {
   const head = lines.slice(0, MAX_LOOKED_AT)
   const [body] = DELIMITERS.flatMap(delimiter => bodyIn(head, delimiter) ?? []).sort((a, b) => b.count - a.count)
   if (body === undefined) return null
@@ -176,7 +194,7 @@ function delimitedIn(lines: readonly string[]): InstrumentTable | null {
   const [, tag] = /<STATION>([^<]+)/.exec(head[0] ?? '') ?? []
   const [, title] = /^"?Plot Title: ([^"]*)"?/.exec(head[0] ?? '') ?? []
   const isWis2box = columns.some(name => /^wsi[ _]local/i.test(name))
-  const { rows, brokenLines } = rowsIn(lines, body, above, names)
+  const { rows, brokenLines } = rowsIn(lines, body, above, names, lineAt)
   return {
     station: (isToa5 ? above[0]?.[1] : (tag ?? title ?? locationAbove(above)))?.trim() || null,
     columns,
@@ -228,12 +246,19 @@ function bodyIn(lines: readonly string[], delimiter: string): Body | undefined {
   return { delimiter, first, width, count: largest.length, isData }
 }
 
-function rowsIn(lines: readonly string[], body: Body, above: readonly string[][], names: readonly string[][]) {
+function rowsIn(
+  lines: readonly string[],
+  body: Body,
+  above: readonly string[][],
+  names: readonly string[][],
+  lineAt: LineAt,
+) {
   const { delimiter, first, width, isData } = body
+  const makeRow = rowMaker(lineAt, delimiter)
   const textOf = (cells: readonly string[]) => cells.slice(0, filled(cells)).join('\n')
   const header = new Set(above.map(textOf))
   const named = names.length === 0 ? width : Math.max(...names.map(cells => cells.length))
-  const rows: { line: number; cells: string[] }[] = []
+  const rows: InstrumentTable['rows'][number][] = []
   const brokenLines: number[] = []
   for (let line = first + 1; line <= lines.length; line++) {
     const cells = cellsIn(lines[line - 1] ?? '', delimiter)
@@ -246,7 +271,8 @@ function rowsIn(lines: readonly string[], body: Body, above: readonly string[][]
       throw inputError('other-columns', `line ${line} begins a table in ${unit}: give it a file of its own`)
     if (filled(cells) > named) brokenLines.push(line)
     // a power cut can have broken off the last cell of a short row
-    else rows.push({ line, cells: cells.length < width && filled(cells) === cells.length ? cells.slice(0, -1) : cells })
+    else if (cells.length < width && filled(cells) === cells.length) rows.push({ line, cells: cells.slice(0, -1) })
+    else rows.push(makeRow(line, cells))
   }
   return { rows, brokenLines }
 }
@@ -275,6 +301,10 @@ export function partsOfDate(columns: readonly string[]): number[] | undefined {
 
 function cellsIn(text: string, delimiter: string): string[] {
   if (!text.includes('"')) return text.split(delimiter).map(cell => cell.trim())
+  // Campbell quotes only the time
+  const closing = text.indexOf('"', 1)
+  if (text[0] === '"' && text[closing + 1] === delimiter && !text.includes('"', closing + 1))
+    return [text.slice(1, closing).trim(), ...cellsIn(text.slice(closing + 2), delimiter)]
   const cells: string[] = []
   // with a delimiter before it, an empty first cell is found too
   const pattern = new RegExp(`[${delimiter}](?: *"((?:[^"]|"")*)"|([^${delimiter}]*))`, 'g')
