@@ -1,4 +1,4 @@
-import { mkdirSync, renameSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { type RunningBridge, readKey, startBridge } from '@nexus/edge-bridge/bridge'
 import { readBridgeConfig } from '@nexus/edge-bridge/config'
 import { bridgeFiles, writeBridge } from '@nexus/edge-bridge/setup'
@@ -11,6 +11,7 @@ import { START, signBatch } from '@nexus/evidence/stations/signed/batch'
 import { METRICS } from '@nexus/evidence/stations/signed/reading'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import { getCover } from '@nexus/lib/actions/get-cover'
+import { makeReport } from '@nexus/payout/report/report'
 import { accounts } from '@nexus/practice/local/accounts'
 import { DAY, seconds, USD } from '@nexus/practice/local/scenario'
 import { suite } from '@nexus/practice/local/suite'
@@ -18,6 +19,7 @@ import { silentLog } from '@nexus/runtime/log'
 import { httpTransport } from '@nexus/runtime/transport'
 import { expect } from 'chai'
 import { erc20Abi, type Hex, keccak256, parseAbi, toHex, zeroHash } from 'viem'
+import { duckdb } from '../formats/peers.ts'
 import { auditJson } from '../reconstruct/auditor.ts'
 import { anchorReport } from './anchor-report.ts'
 import { type RecordsWorld, startRecords } from './records.ts'
@@ -145,6 +147,54 @@ describe('a plan for results on chain', () => {
     return aepIds
   }
 
+  async function checkExports(): Promise<void> {
+    const activity = {
+      identifier: 'XE-EXAMPLE-1',
+      title: 'Kitui',
+      description: 'Pumps and a grid',
+      reportingOrg: { ref: 'XE-EXAMPLE', type: '21', name: 'Example Relief' },
+      recipient: { name: 'Kitui Water' },
+      country: 'KE',
+      sector: '14030',
+      currencies: { nxUSD: 'USD' },
+    }
+    writeFileSync(world.file('activity.json'), JSON.stringify(activity))
+    const period = ['--from', '2025-01-01', '--to', '2026-01-01']
+    await world.read('report', 'donor', ...period, '--iati', world.file('activity.json'), '--out', world.file('donor'))
+    await world.read('report', 'verify', world.file('donor'))
+    const report = JSON.parse(readFileSync(world.file('donor/report.json'), 'utf8'))
+    // one pump has 98.36 %, the other none
+    expect(report.tables.covers[0]).to.include({
+      kWh: '2013',
+      uptime: '49.18',
+      funder: funder.address,
+      recipient: payee.address,
+    })
+    const iati = readFileSync(world.file('donor/iati.xml'), 'utf8').replace(/\n */g, '')
+    for (const text of [
+      'value="2013"',
+      'value="49.18"',
+      `role="1"><narrative>${funder.address}`,
+      'role="4"><narrative>Kitui Water',
+    ])
+      expect(iati).to.include(text)
+    const chain = { client: world.rpc.client, manifest: world.manifest }
+    const earlier = await makeReport(chain, {
+      audience: 'donor',
+      period: report.period,
+      pools: null,
+      pages: null,
+      version: 2,
+    })
+    expect(earlier.tables.covers[0], 'a stored report is recomputed as it was').not.to.have.any.keys('kWh', 'funder')
+
+    await world.read('report', 'parquet', '--out', world.file('tables'))
+    const values = await duckdb(`SET file_search_path = '${world.file('tables')}';
+      SELECT r.value::DOUBLE FROM 'payouts.parquet' JOIN 'payout_readings.parquet' l USING (payout_id)
+      JOIN 'readings.parquet' r ON r.aep_id = l.aep_id ORDER BY 1`)
+    expect(values.flat().map(Number)).to.deep.equal([0, 98.36, 2_013])
+  }
+
   it('pays what inspected sites have shown, and returns the rest (long)', async () => {
     const mint = {
       address: token(),
@@ -239,6 +289,8 @@ describe('a plan for results on chain', () => {
       expect(report).to.include(line)
     const { ok, steps } = await auditJson(tx, world.chain.url, world.file('packs'))
     expect(ok, `a stranger's script: ${JSON.stringify(steps.filter(step => !step.ok))}`).to.equal(true)
+
+    await checkExports()
 
     renameSync(world.file(`packs/${aepId}.zip`), world.file('gone.zip'))
     const lacking = await world.nexus(payee, 'plan', 'report', poolId, ...store, ...world.on)

@@ -363,7 +363,7 @@ describe('an outage cover in the formats of others (long)', () => {
     expect(xpath('string(//transaction[transaction-type/@code=2]/description)')).to.include(NAME)
   })
 
-  it('is three tables that DuckDB joins, exact to the last unit', async () => {
+  it('is tables that DuckDB joins, exact to the last unit', async () => {
     await w.run('report parquet --out tables')
     const [, query = ''] = /```sql([^`]*)```/.exec(readFileSync('docs/formats.md', 'utf8')) ?? []
     const ask = (sql: string) => duckdb(`SET file_search_path = '${w.file('')}'; ${sql}`)

@@ -32,7 +32,7 @@ export const parquet = action({
   options: {
     ...lookOptions,
     to: optional('date', 'Read only what happened before this day (default: everything)'),
-    out: required('folder', 'New folder for the three files'),
+    out: required('folder', 'New folder for the files'),
   },
   async run(options) {
     await requireAbsent(options.out)

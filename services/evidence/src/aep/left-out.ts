@@ -1,7 +1,7 @@
 import type { Hex } from '@nexus/kit/canonical'
 import { parse } from '../../../../oracles/sources/stations/v2/parse.ts'
 import { isMeterMetric } from '../../../../oracles/sources/stations/v5/meters.ts'
-import { parse as parseMeter } from '../../../../oracles/sources/stations/v5/parse.ts'
+import { parse as parseMeter } from '../../../../oracles/sources/stations/v6/parse.ts'
 import { forkOf } from '../stations/records/fork.ts'
 import { parseRecords } from '../stations/records/history.ts'
 import { SIGNED_SOURCE } from './eql.ts'

@@ -118,6 +118,8 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/stations/v4/parse.ts'),
   '0x1c38b452a35809f89521dda7f8214f8ab7afd1873786b856fb61e0c3fea128d6': () =>
     import('../../../../oracles/sources/stations/v5/parse.ts'),
+  '0xd33fae24bb3108db4f9ff709207d9c31f58c43797ebfe5f137c5223543183371': () =>
+    import('../../../../oracles/sources/stations/v6/parse.ts'),
   '0xc4ad38efa3fa19c5b843e680d38cf016c03c52ea4720f5e2dba4e228f930ef91': () =>
     import('../../../../oracles/sources/storm-csv/parse.ts'),
   '0xdee892773291f4cdfdce873fa957c4dd811c744b49310d090eaa816621cd7a10': () =>

@@ -20,6 +20,16 @@ export interface IatiActivity {
   /** Default: 2, implementation. */
   status?: string | number | undefined
   humanitarian?: boolean | undefined
+  /** Default: the accounts that pay for results, if there are any. */
+  funder?: IatiOrganisation | undefined
+  /** Default: the accounts that are paid for results. */
+  recipient?: IatiOrganisation | undefined
+}
+
+export interface IatiOrganisation {
+  name: string
+  ref?: string | undefined
+  type?: string | number | undefined
 }
 
 const text = z.string().trim().min(1).max(10_000)
@@ -29,6 +39,12 @@ const code = (pattern: RegExp, expected: string) =>
     value => (typeof value === 'number' ? `${value}` : value),
     z.string().toUpperCase().regex(pattern, expected),
   )
+
+const organisation = z.strictObject({
+  name: text,
+  ref: reference.optional(),
+  type: code(/^\d\d$/, 'an organisation type such as 21').optional(),
+})
 
 const schema = z
   .strictObject({
@@ -56,6 +72,8 @@ const schema = z
       .optional(),
     status: code(/^[1-6]$/, 'an activity status from 1 to 6').optional(),
     humanitarian: z.boolean().optional(),
+    funder: organisation.optional(),
+    recipient: organisation.optional(),
   })
   .refine(({ identifier, reportingOrg }) => identifier.startsWith(`${reportingOrg.ref}-`), {
     path: ['identifier'],

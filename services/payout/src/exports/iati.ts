@@ -3,13 +3,16 @@ import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
 import { escaped } from '@nexus/kit/markup'
 import type { Report } from '../report/report.ts'
-import type { IatiActivity } from './iati-activity.ts'
+import type { IatiActivity, IatiOrganisation } from './iati-activity.ts'
 
 const TransactionType = { incomingFunds: 1, outgoingCommitment: 2, disbursement: 3, expenditure: 4 } as const
 const ACCOUNTABLE_ROLE = 2
+/** Funding and implementing. */
+const ROLES = { funder: 1, recipient: 4 } as const
 const ACTUAL_START = 2
 const OUTPUT_RESULT = 1
 const UNIT_MEASURE = 1
+const PERCENT_MEASURE = 2
 /** Enough for each token. */
 const DECIMALS = 36
 
@@ -78,11 +81,20 @@ function sumByDay({ tables }: Report, { currencies }: IatiActivity) {
   return [...sums.values()].filter(({ units }) => units !== 0n).sort((a, b) => a.day.localeCompare(b.day))
 }
 
+function participants({ tables }: Report, activity: IatiActivity, side: keyof typeof ROLES): Lines[] {
+  const accounts = new Set(tables.covers.flatMap(row => (row[side] ? `${row[side]}`.split(' ') : [])))
+  const named = activity[side]
+  const all: IatiOrganisation[] = named ? [named] : [...accounts].map(name => ({ name }))
+  return all.map(({ ref, type, name }) =>
+    element('participating-org', { ref, type, role: ROLES[side] }, narrative(name)),
+  )
+}
+
 /** Each figure of the report is an indicator. */
 function resultElement({ figures, period, lastBlock }: Report): Lines {
   const lastDay = new Date(Date.parse(period.to) - 1).toISOString().slice(0, 10)
   const indicators = figures.map(({ title, unit, value }) =>
-    element('indicator', { measure: UNIT_MEASURE }, [
+    element('indicator', { measure: unit === '%' ? PERCENT_MEASURE : UNIT_MEASURE }, [
       element('title', {}, narrative(unit ? `${title} (${unit})` : title, 'en')),
       element('period', {}, [
         element('period-start', { 'iso-date': period.from.slice(0, 10) }),
@@ -115,6 +127,8 @@ export function toIati(report: Report, activity: IatiActivity): string {
       element('title', {}, narrative(activity.title)),
       element('description', {}, narrative(activity.description)),
       element('participating-org', { ref, type, role: ACCOUNTABLE_ROLE }, narrative(name)),
+      ...participants(report, activity, 'funder'),
+      ...participants(report, activity, 'recipient'),
       element('activity-status', { code: status }),
       element('activity-date', { type: ACTUAL_START, 'iso-date': report.period.from.slice(0, 10) }),
       element('recipient-country', { code: activity.country, percentage: 100 }),

@@ -11,7 +11,7 @@ import { findBlocksBefore, listReadings, type Reading } from './readings.ts'
 export interface ParquetExport {
   /** The last block that was read. */
   blockNumber: bigint
-  tables: Record<'covers' | 'readings' | 'payouts', { rowCount: number; bytes: Uint8Array }>
+  tables: Record<'covers' | 'readings' | 'payouts' | 'payout_readings', { rowCount: number; bytes: Uint8Array }>
 }
 
 const tokenColumns: Columns<{ asset: Asset }> = {
@@ -53,7 +53,7 @@ const readingColumns: Columns<Reading> = {
   tx_hash: ['text', row => row.tx],
 }
 
-const payoutColumns: Columns<MoneyFact & { dueAt: number }> = {
+const payoutColumns: Columns<MoneyFact & { dueAt: number; id: number }> = {
   cover_id: ['text', row => row.cover],
   pool_id: ['text', row => row.pool],
   aep_id: ['text', row => row.aepId],
@@ -62,6 +62,12 @@ const payoutColumns: Columns<MoneyFact & { dueAt: number }> = {
   assets: ['assets', row => row.assets],
   ...tokenColumns,
   tx_hash: ['text', row => row.tx],
+  payout_id: ['integer', row => row.id],
+}
+
+const payoutReadingColumns: Columns<{ id: number; aepId: string }> = {
+  payout_id: ['integer', row => row.id],
+  aep_id: ['text', row => row.aepId],
 }
 
 /** @param to a UTC date or time, exclusive */
@@ -83,7 +89,10 @@ export async function createParquetExport(chain: Chain, to: string | undefined):
   const payouts = await Promise.all(
     money
       .filter(({ kind }) => kind === 'payout due' || kind === 'compensation')
-      .map(async payout => ({ ...payout, dueAt: await blockTime(payout.block) })),
+      .map(async (payout, n) => ({ ...payout, id: n + 1, dueAt: await blockTime(payout.block) })),
+  )
+  const payoutReadings = payouts.flatMap(({ id, aepId: last, aepIds = last ? [last] : [] }) =>
+    [...new Set(aepIds)].map(aepId => ({ id, aepId })),
   )
   const metadata = {
     'nexus.chain_id': `${chain.manifest.chainId}`,
@@ -100,6 +109,7 @@ export async function createParquetExport(chain: Chain, to: string | undefined):
       covers: await write(covers, coverColumns),
       readings: await write(await listReadings(chain, blocks), readingColumns),
       payouts: await write(payouts, payoutColumns),
+      payout_readings: await write(payoutReadings, payoutReadingColumns),
     },
   }
 }

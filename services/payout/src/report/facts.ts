@@ -1,6 +1,7 @@
 import type { Asset } from '@nexus/cover/onchain/asset'
 import type { Readable } from '@nexus/cover/onchain/reading'
 import type { Subject } from '@nexus/cover/onchain/subjects'
+import type { ResultUnit } from '@nexus/cover/plan/results/pays'
 import type { Hex } from 'viem'
 
 /** Where something happened. */
@@ -28,7 +29,17 @@ export interface CoverFact extends Subject {
   sumInsuredAssets?: bigint | undefined
   /** The most that it can still pay; 0 once it is closed. */
   atRiskAssets: bigint
+  /** Of its pool. This and the next two are absent for earlier contracts. */
+  manager?: Hex
+  /** For whom it was bought. A report names them only as the recipients of a payment for results. */
+  buyers?: readonly Hex[]
+  /** Its evidence, with the block in which each was first counted. */
+  counted?: ReadonlyMap<Hex, bigint>
+  results?: ResultsFact
 }
+
+/** For each site: its result in hundredths of the unit, and the block in which it was counted. */
+export type ResultsFact = { unit: ResultUnit; value: bigint; block: bigint }[]
 
 /** Money that came into a pool. */
 const incoming = ['deposit', 'premium', 'repayment', 'compensation', 'subsidy budget'] as const
@@ -57,6 +68,8 @@ export interface MoneyFact extends Place {
   cover?: Hex
   /** The evidence that a payout rests on. */
   aepId?: Hex
+  /** All of it, where a payout is that of a basket. */
+  aepIds?: Hex[]
   /** The account that was paid. Reports give it a number instead. */
   paidTo?: Hex
 }
@@ -90,7 +103,7 @@ export interface Blocks {
   last: { number: bigint; hash: Hex; timestamp: bigint }
 }
 
-/** Of the format of a report. Version 2 is the donor's: it has reasons, and what reached people. */
-export type ReportVersion = 1 | 2
+/** Of the format of a report. Version 2 is the donor's: it has reasons, and what reached people. Version 3 adds paid results. */
+export type ReportVersion = 1 | 2 | 3
 
 export type Chain = Readable

@@ -1,5 +1,6 @@
 import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import type { ReportVersion } from './facts.ts'
+import { resultFigures } from './results.ts'
 import type { Row, TableName, Tables } from './tables.ts'
 
 export const audiences = ['supervisor', 'donor', 'climate'] as const
@@ -170,6 +171,7 @@ const figures: Record<Audience, (tables: Tables, version: ReportVersion) => Figu
         sums(toPeople),
       ),
       ...(version > 1 ? reached(tables) : []),
+      ...resultFigures(tables.covers),
       count('people', 'People or groups who were paid', 'payments', peopleIn([...toPeople, ...orders])),
       ...timeToPay(tables),
       count('orders', 'Payments to bank accounts and phones', 'orders', orders.length),

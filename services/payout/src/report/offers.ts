@@ -40,7 +40,10 @@ interface Cover extends OfferedProduct {
   isOpen: boolean
   /** The second version states its refund in an event of its own. */
   hasRefund: boolean
-  counted: Set<Hex>
+  counted: Map<Hex, bigint>
+  buyers: Set<Hex>
+  /** The readings of its last settlement. */
+  listed?: { tx: Hex; aepIds: Hex[] }
   /** The last rise of its payout. */
   due?: MoneyFact | undefined
 }
@@ -91,6 +94,9 @@ export async function factsOfOffers(chain: Chain, { first, last }: Blocks): Prom
             pool,
             asset,
             holders,
+            manager,
+            buyers: [...cover.buyers],
+            counted: cover.counted,
             sumInsuredAssets: cover.soldAssets,
             ...found,
           }))
@@ -134,7 +140,8 @@ async function follow(logs: readonly PoolLog[], tokens: ReadonlyMap<bigint, Asse
           payoutWad: 0n,
           isOpen: true,
           hasRefund: false,
-          counted: new Set(),
+          counted: new Map(),
+          buyers: new Set(),
         })
     } else if (log.eventName === 'TransferSingle') {
       const { id, from, value } = log.args
@@ -148,6 +155,7 @@ async function follow(logs: readonly PoolLog[], tokens: ReadonlyMap<bigint, Asse
       const cover = covers.get(id)
       if (!cover) continue
       if (log.eventName === 'CoverBought') {
+        cover.buyers.add(log.args.holder)
         cover.soldAssets += log.args.coverAssets
         cover.premiumAssets += log.args.premiumAssets
         add(id, 'premium', log.args.premiumAssets)
@@ -164,7 +172,10 @@ async function follow(logs: readonly PoolLog[], tokens: ReadonlyMap<bigint, Asse
         if (due) cover.due = due
         else if (cover.due?.tx === log.transactionHash && !cover.counted.has(aepId) && (await partsOf(cover)).isBasket)
           cover.due.aepId = aepId
-        cover.counted.add(aepId)
+        if (cover.listed?.tx !== log.transactionHash) cover.listed = { tx: log.transactionHash, aepIds: [] }
+        cover.listed.aepIds.push(aepId)
+        if (due && (await partsOf(cover)).isBasket) due.aepIds = cover.listed.aepIds
+        if (!cover.counted.has(aepId)) cover.counted.set(aepId, log.blockNumber)
         cover.payoutWad = payoutWad
       } else if (log.eventName === 'ProductReplaced') {
         cover.productId = log.args.productId

@@ -7,6 +7,7 @@ import { blocksOf } from './blocks.ts'
 import type { Chain, Facts, ReportVersion } from './facts.ts'
 import { type Audience, audiences, type Figure, figuresOf } from './figures.ts'
 import { factsOfOffers } from './offers.ts'
+import { withResults } from './results.ts'
 import { tableNames, tablesOf } from './tables.ts'
 
 const row = z.record(z.string(), z.union([z.string(), z.number(), z.null()]))
@@ -14,7 +15,7 @@ const row = z.record(z.string(), z.union([z.string(), z.number(), z.null()]))
 /** A report as a file. */
 export const reportSchema = z.strictObject({
   format: z.literal('nexus-report'),
-  version: z.literal([1, 2]),
+  version: z.literal([1, 2, 3]),
   audience: z.enum(audiences),
   chainId: z.int(),
   /** Hash of block 0. */
@@ -56,7 +57,7 @@ export interface ReportRequest {
 /** Computes a report from the events of the chain: whoever repeats it gets the same. */
 export const makeReport = (
   chain: Chain,
-  { audience, period, pools, pages, lastBlock, version = audience === 'donor' ? 2 : 1 }: ReportRequest,
+  { audience, period, pools, pages, lastBlock, version: stated }: ReportRequest,
 ): Promise<Report> =>
   reading(async () => {
     const [from, to] = [parseUtcSeconds(period.from), parseUtcSeconds(period.to)]
@@ -64,7 +65,11 @@ export const makeReport = (
     const blocks = await blocksOf(chain, from, to, lastBlock)
     const { number, hash, timestamp } = blocks.last
     const found = await Promise.all([factsOfOffers(chain, blocks), factsOfEarlier(chain, blocks)])
-    const tables = await tablesOf(chain, blocks, choose(found, pools), { version, isOfAllPools: pools === null })
+    const facts = choose(found, pools)
+    if (audience === 'donor' && (stated ?? 3) === 3) facts.covers = await withResults(chain, blocks, facts.covers)
+    // Without results it stays a report that earlier releases can verify.
+    const version = stated ?? (audience !== 'donor' ? 1 : facts.covers.some(({ results }) => results) ? 3 : 2)
+    const tables = await tablesOf(chain, blocks, facts, { version, isOfAllPools: pools === null })
     return {
       format: 'nexus-report',
       version,

@@ -7,6 +7,7 @@ import { complaintsIn, disputesIn, measuredUntil } from './cases.ts'
 import type { Blocks, Chain, Facts, MoneyKind, Place, ReportVersion } from './facts.ts'
 import { type Order, ordersIn, paymentsIn, returnedOrders } from './people.ts'
 import { describeReason } from './reasons.ts'
+import { describeResults } from './results.ts'
 
 /** Amounts are decimals in the token that `unit` names. Times are RFC 3339, in UTC. */
 export type Row = Record<string, string | number | null>
@@ -31,7 +32,7 @@ interface Form {
   isOfAllPools: boolean
 }
 
-/** Every fact of a period, in rows that people can read and spreadsheets can add up. They name no account. */
+/** Every fact of a period, in rows that people can read and spreadsheets can add up. They name no account, but the two sides of a payment for results. */
 export async function tablesOf(
   chain: Chain,
   blocks: Blocks,
@@ -84,10 +85,11 @@ export async function tablesOf(
     pools: facts.pools.map(({ pool, asset, heldBefore, heldAssets }) => ({
       ...{ pool, before: decimalOf(heldBefore, asset), ...amount(heldAssets, asset) },
     })),
-    covers: facts.covers.map(({ id, name, pool, asset, peril, place, from, to, holders, atRiskAssets }) => ({
+    covers: facts.covers.map(({ id, name, pool, asset, peril, place, from, to, holders, atRiskAssets, ...rest }) => ({
       ...{ cover: id, pool, peril, data: place, from: formatUtcSeconds(from), to: formatUtcSeconds(to), holders },
       ...amount(atRiskAssets, asset),
       ...(name !== undefined && { name }),
+      ...describeResults(rest, blocks),
     })),
     premiums: await moneyRows(
       'premium',

@@ -46,7 +46,7 @@ export const levels = (days: readonly string[]): Level[] =>
 
 /** A batch for each day. The first reading is that of midnight before. */
 export function signedBy({ device, privateKey }: Gauge, given: readonly Level[], metric = 'level'): SignedBatch[] {
-  const unit = { level: 'm', down: 'min' }[metric] ?? 'mm'
+  const unit = { level: 'm', down: 'min', energy: 'kWh' }[metric] ?? 'mm'
   const readings = [{ at: FIRST, value: given[0]?.value ?? null }, ...given].map((one, n) => ({
     sequence: n + 1,
     ...one,

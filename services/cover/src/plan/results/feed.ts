@@ -9,7 +9,7 @@ import type { ResultsPlan, ResultsSite } from './read.ts'
 /** The feed of one site: operators compute its result for each period. */
 export function feedOfSite(
   plan: ResultsPlan,
-  { site, pays, rated }: ResultsSite,
+  { site, pays, rated, meter }: ResultsSite,
   catalogue: Catalogue,
   register: Address,
 ) {
@@ -28,6 +28,7 @@ export function feedOfSite(
       inspectionDays,
       lateDays,
       ...(rated !== null && { rated }),
+      ...meter,
     },
     dataset,
     datasetVersion: 'as signed',

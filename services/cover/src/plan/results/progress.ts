@@ -10,7 +10,7 @@ import { CAUSES, type Cause } from '../../../../../oracles/sources/stations/v5/m
 import type { Readable } from '../../onchain/reading.ts'
 
 /** The time that earned nothing, by its cause. */
-export type LostSeconds = Record<Cause, number>
+export type LostSeconds = Record<Cause, number> & { replaced?: number }
 
 export interface Progress extends Window {
   /** In hundredths of its unit. */
@@ -26,8 +26,10 @@ export interface ProgressDeps {
 }
 
 export function lostSecondsOf(days: readonly Observation[]): LostSeconds {
-  const total = (cause: Cause) => days.reduce((sum, { attributes }) => sum + Number(attributes[cause] ?? 0), 0)
-  return Object.fromEntries(CAUSES.map(cause => [cause, total(cause)])) as LostSeconds // has each cause
+  const total = (cause: keyof LostSeconds) =>
+    days.reduce((sum, { attributes }) => sum + Number(attributes[cause] ?? 0), 0)
+  const causes = total('replaced') > 0 ? ([...CAUSES, 'replaced'] as const) : CAUSES
+  return Object.fromEntries(causes.map(cause => [cause, total(cause)])) as LostSeconds // has each cause
 }
 
 /**

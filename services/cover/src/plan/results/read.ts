@@ -17,7 +17,15 @@ export interface ResultsSite {
   /** Decimal text in kW or m3/h; null for uptime. */
   rated: string | null
   past: readonly number[] | null
+  /** What the plan says about its register, as options of the feed. */
+  meter?: { step?: string; rollsOverAt?: string }
 }
+
+/** Before version 6 of the source, each pair of readings was judged by itself. */
+export const paysByRegister = ({ versions }: Pick<WrittenResultsPlan, 'versions'>): boolean =>
+  Number.parseInt(versions?.sources?.['stations'] ?? '5', 10) >= 6
+
+export const REGISTER_VERSION = '"versions": { "sources": { "stations": "6.0.0" } }'
 
 type Rules = Pick<
   WrittenResultsPlan,
@@ -105,6 +113,10 @@ function readSite(plan: WrittenResultsPlan, written: WrittenResultsPlan['sites']
   const isLikePlan = plan.pays === undefined || parsePays(plan.pays).unit === pays.unit
   const past = written.past ?? (isLikePlan ? plan.past : undefined) ?? null
   const { rate } = RESULTS[pays.unit]
+  const { step, rollsOverAt } = written
+  const hasMeter = (step ?? rollsOverAt) !== undefined
+  if (hasMeter && (rate === null || !paysByRegister(plan)))
+    throw refuse(`has "step" or "rollsOverAt", which need a price per kWh or m3, and ${REGISTER_VERSION}`)
   if (rate === null) {
     if (written.rated !== undefined) throw refuse('is paid for uptime: remove "rated"')
     if (past?.some(result => result > 100)) throw refuse('has a past uptime above 100 %')
@@ -114,5 +126,6 @@ function readSite(plan: WrittenResultsPlan, written: WrittenResultsPlan['sites']
     /^([1-9]\d{0,6}(?:\.\d{1,2})?|0\.\d{1,3}) ?(\S+)$/.exec(written.rated ?? plan.rated ?? '') ?? []
   if (Number(rated) === 0 || unit?.replace('³', '3') !== rate)
     throw refuse(`is paid per ${pays.unit}, so it needs a rating in ${rate}, such as "rated": "30 ${rate}"`)
-  return { name, site, pays, rated, past }
+  const meter = { ...(step && { step: `${step}` }), ...(rollsOverAt && { rollsOverAt: `${rollsOverAt}` }) }
+  return { name, site, pays, rated, past, ...(hasMeter && { meter }) }
 }

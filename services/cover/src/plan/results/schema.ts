@@ -16,6 +16,8 @@ const ofSites = {
     .describe('Results of earlier periods, in the unit of "pays". They give the expected payment.'),
 }
 
+const amount = z.number().min(0.000001).max(999_999_999_999)
+
 const site = z.strictObject({
   name: text(60),
   site: z
@@ -25,6 +27,8 @@ const site = z.strictObject({
   pays: ofSites.pays.optional(),
   rated: ofSites.rated.optional(),
   past: ofSites.past.optional(),
+  step: amount.optional().describe('One step of the register in kWh or m3, if it is more than 1.'),
+  rollsOverAt: amount.optional().describe('The kWh or m3 at which the register shows 0 again: 100000 for five digits.'),
 })
 
 /** A plan that pays for results, as a file has it. */
@@ -55,7 +59,7 @@ export const resultsSchema = z.strictObject({
   pays: ofSites.pays.optional(),
   rated: ofSites.rated.optional(),
   past: ofSites.past.optional(),
-  maxPauseMinutes: z.int().min(1).max(90).describe('A longer time between two readings earns nothing.'),
+  maxPauseMinutes: z.int().min(1).max(90).describe('For uptime: a longer time between two readings earns nothing.'),
   inspectionDays: z.int().min(1).max(3_650).describe('How long a passed inspection is valid.'),
   lateDays: z.int().min(3).max(60).describe('How long after a period its last readings are awaited.'),
   sites: z.array(site).min(1).max(3_200).describe('A site without "pays", "rated" or "past" has those of the plan.'),

@@ -6,7 +6,7 @@ import { amountText } from '../../onchain/asset.ts'
 import { payoutAt } from '../../terms/formula.ts'
 import { periodText } from '../../terms/offer-document.ts'
 import { MONEY_DECIMALS, RESULT_DECIMALS } from './pays.ts'
-import type { ResultsPlan, ResultsSite } from './read.ts'
+import { paysByRegister, REGISTER_VERSION, type ResultsPlan, type ResultsSite } from './read.ts'
 
 const WAD = 10n ** 18n
 
@@ -16,10 +16,12 @@ export const windowText = ({ from, to }: Window): string =>
 export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`
 
 /** What earns nothing. The public document of each period says the same. */
-export const ruleSentences = ({ maxPauseMinutes, inspectionDays, lateDays }: ResultsPlan): string[] => [
-  `Silence earns nothing: readings must be at most ${maxPauseMinutes} minutes apart. The last ones of a period are awaited for up to ${lateDays} days.`,
+export const ruleSentences = ({ maxPauseMinutes, inspectionDays, lateDays, versions }: ResultsPlan): string[] => [
+  `Silence earns ${paysByRegister({ versions }) ? 'no uptime' : 'nothing'}: readings must be at most ${maxPauseMinutes} minutes apart. The last ones of a period are awaited for up to ${lateDays} days.`,
   `A site earns only for ${inspectionDays} days after a passed inspection, and until its logger or sensor is replaced. A failed inspection cancels all time since the last passed one, unless that was paid already.`,
-  'A register that falls, or rises faster than its rating, earns nothing for that stretch.',
+  paysByRegister({ versions })
+    ? 'A register earns its rise over each day or longer gap, up to its rating and one step. What a reset or replaced meter never reported is unpaid.'
+    : 'A register that falls, or rises faster than its rating, earns nothing for that stretch.',
   'What is not earned goes back to the funder.',
 ]
 
@@ -50,6 +52,11 @@ export function resultsPlanText(plan: ResultsPlan): string[] {
     `${name} (${place}) pays ${payee} for ${counted(periods.length, 'period')}, ${windowText(whole)}.`,
     ...[...formulas].map(([text, same]) => `In each period, ${text}: ${same.map(site => site.name).join(', ')}`),
     ...ruleSentences(plan),
+    ...(paysByRegister(plan) || sites.every(({ rated }) => rated === null)
+      ? []
+      : [
+          `Warning: these rules pay nothing for gaps or for a coarse register. Unless the plan is funded already, add ${REGISTER_VERSION}`,
+        ]),
     `Maximum payment: ${money(maxMicros)}`,
     expectedMicros === null
       ? 'Expected payment: unknown. Give each site, or the plan, its "past" results'

@@ -1,6 +1,7 @@
 import { NexusError, verificationError } from '@nexus/kit/errors'
 import { jsonOf, type Transport } from '@nexus/runtime/transport'
 import { isBatch, type SignedBatch } from '../../../../../oracles/sources/stations/records.ts'
+import { CONTEXT_SECONDS, findOpening, MAX_GAP_SECONDS } from '../../../../../oracles/sources/stations/v6/reach.ts'
 import type { Head } from '../signed/batch.ts'
 import { verifyNext } from './history.ts'
 import type { RegisteredStation } from './register.ts'
@@ -48,6 +49,33 @@ export async function fetchBatches(
     batches.push(batch)
     if (head.at >= to) return batches
     after = head.sequence
+  }
+}
+
+/**
+ * The batches before `later` that the value of a register needs. A gateway signs readings without a value while its meter is away, so the
+ * opening value can lie far back.
+ */
+export async function fetchOpening(
+  deps: FetchDeps,
+  station: RegisteredStation,
+  later: readonly SignedBatch[],
+  { metric, from }: { metric: string; from: number },
+): Promise<SignedBatch[]> {
+  const [next] = later
+  const [first] = next?.readings ?? []
+  if (!next || !first || first.sequence === 1) return []
+  let earlier: SignedBatch[] = []
+  for (let reached = Math.min(first.at, from); ; ) {
+    const opening = findOpening(
+      [...earlier, ...later].flatMap(({ readings }) => readings),
+      metric,
+      from,
+    )
+    const wanted = (opening ?? from - Math.min(4 * (from - reached), MAX_GAP_SECONDS)) - CONTEXT_SECONDS - 1
+    if (reached <= wanted) return earlier
+    earlier = await fetchBatches(deps, station, next.device, { from: wanted, to: first.at + 1 })
+    reached = wanted
   }
 }
 

@@ -1,13 +1,21 @@
 import type { SignedBatch, Station } from '../../../../../oracles/sources/stations/records.ts'
+import { CONTEXT_SECONDS, findOpening, MAX_GAP_SECONDS } from '../../../../../oracles/sources/stations/v6/reach.ts'
+import { isRegister } from '../signed/reading.ts'
 import { contradict, type Fork, forkOf, leftOut, verifyFork } from './fork.ts'
 import { devicesIn, firstOf, hashAt, isNear, lastOf, type RecordsWindow, verifyNext } from './history.ts'
+
+/** The metric says whether readings long before the window matter. */
+type Wanted = RecordsWindow & { metric?: string }
+
+const isEarlier = (batch: SignedBatch, window: Wanted): boolean =>
+  isRegister(window.metric ?? '') && !isNear(batch, window) && (batch.readings.at(-1)?.at ?? window.from) < window.from
 
 /**
  * INV-DEV-11: a station with what two sides know of its readings. Signed readings prove themselves, so it does not matter who shows them.
  * The register's part is taken from `mine`.
  * @throws NexusError what is wrong with the readings of the other side: then none of them counts
  */
-export function joinReadings(mine: Station, theirs: Station, window: RecordsWindow): Station {
+export function joinReadings(mine: Station, theirs: Station, window: Wanted): Station {
   if (forkOf(mine)) return mine
   const fork = forkOf(theirs)
   if (fork) {
@@ -18,7 +26,8 @@ export function joinReadings(mine: Station, theirs: Station, window: RecordsWind
   const devices = devicesIn(mine, window)
   const known = new Set(mine.batches.map(idOf))
   const more = theirs.batches.filter(
-    batch => devices.includes(batch.device) && isNear(batch, window) && !known.has(idOf(batch)),
+    batch =>
+      devices.includes(batch.device) && (isNear(batch, window) || isEarlier(batch, window)) && !known.has(idOf(batch)),
   )
   for (const batch of more) verifyNext(mine, batch)
   return more.length === 0 ? mine : withHistories(mine, [...mine.batches, ...more], window)
@@ -27,7 +36,7 @@ export function joinReadings(mine: Station, theirs: Station, window: RecordsWind
 const idOf = (batch: SignedBatch): string => `${firstOf(batch)} ${batch.signature}`
 
 /** A station with one history for each of its loggers, or left out if one has signed two. Each batch was verified by itself. */
-export function withHistories(station: Station, batches: readonly SignedBatch[], window: RecordsWindow): Station {
+export function withHistories(station: Station, batches: readonly SignedBatch[], window: Wanted): Station {
   const histories: SignedBatch[] = []
   for (const device of devicesIn(station, window)) {
     const found = historyOf(
@@ -35,7 +44,8 @@ export function withHistories(station: Station, batches: readonly SignedBatch[],
       window,
     )
     if ('fork' in found) return leftOut(station, found.fork)
-    histories.push(...found.history)
+    const earlier = batches.filter(batch => batch.device === device && isEarlier(batch, window))
+    histories.push(...extendBack(found.history, earlier, window))
   }
   return { ...station, batches: histories }
 }
@@ -61,6 +71,29 @@ function historyOf(
   const sizeOf = (part: readonly SignedBatch[]) =>
     part.flatMap(({ readings }) => readings).filter(({ at }) => at > from && at <= to).length
   return { history: parts.reduce((best, part) => (sizeOf(part) >= sizeOf(best) ? part : best), []) }
+}
+
+/** A register's history goes back to before its opening value. Only batches that its hashes lead to are added, so no gap can be feigned. */
+function extendBack(
+  history: readonly SignedBatch[],
+  earlier: readonly SignedBatch[],
+  { from, metric = '' }: Wanted,
+): SignedBatch[] {
+  const newestFirst = history.toReversed()
+  let opening = findOpening(
+    history.flatMap(({ readings }) => readings),
+    metric,
+    from,
+  )
+  for (const batch of earlier.toSorted((a, b) => lastOf(b) - lastOf(a) || firstOf(a) - firstOf(b))) {
+    const oldest = newestFirst.at(-1)
+    if (!oldest || (oldest.readings[0]?.at ?? 0) < (opening ?? from - MAX_GAP_SECONDS) - CONTEXT_SECONDS) break
+    const isBefore = firstOf(batch) < firstOf(oldest) && lastOf(batch) < lastOf(oldest)
+    if (!isBefore || !canFollow(batch, oldest) || contradict(batch, oldest)) continue
+    newestFirst.splice(-1, 1, after(oldest, lastOf(batch)), batch)
+    opening ??= findOpening(batch.readings, metric, from)
+  }
+  return newestFirst.reverse()
 }
 
 /** Nothing is missing between them, and time does not go back. */

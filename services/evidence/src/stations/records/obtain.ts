@@ -4,8 +4,8 @@ import { httpTransport, type Transport } from '@nexus/runtime/transport'
 import type { PublicClient } from 'viem'
 import type { SignedBatch, Station, StationRecords } from '../../../../../oracles/sources/stations/records.ts'
 import { isMeterMetric, MAX_PAUSE_SECONDS } from '../../../../../oracles/sources/stations/v5/meters.ts'
-import { METRICS, type Metric } from '../signed/reading.ts'
-import { fetchBatches } from './fetch.ts'
+import { isRegister, METRICS, type Metric } from '../signed/reading.ts'
+import { fetchBatches, fetchOpening } from './fetch.ts'
 import { devicesIn, type RecordsWindow } from './history.ts'
 import { withHistories } from './join.ts'
 import { type Register, type RegisteredStation, readStation } from './register.ts'
@@ -51,8 +51,10 @@ export async function obtainRecords(
       const station = await readStation(register, site, METRICS[metric].code, number)
       const batches: SignedBatch[] = []
       for (const device of devicesIn(station, window))
-        batches.push(...(await fetchFromAll({ transport, receivers, asOf, isMeter, warn }, station, device, window)))
-      stations.push(withHistories({ ...station, batches: [] }, batches, window))
+        batches.push(
+          ...(await fetchFromAll({ transport, receivers, asOf, isMeter, metric, warn }, station, device, window)),
+        )
+      stations.push(withHistories({ ...station, batches: [] }, batches, { ...window, metric }))
     }
     return { version: 1, register: address, block: Number(number), asOf, ...window, metric, stations }
   } finally {
@@ -74,12 +76,13 @@ interface Receivers {
   receivers: readonly string[]
   asOf: number
   isMeter: boolean
+  metric?: Metric
   warn: (message: string) => void
 }
 
 /** The receivers' readings of a device. Each has only a part, or the same. */
 export async function fetchFromAll(
-  { transport, receivers, asOf, isMeter, warn }: Receivers,
+  { transport, receivers, asOf, isMeter, metric, warn }: Receivers,
   station: RegisteredStation,
   device: Hex,
   window: RecordsWindow,
@@ -96,6 +99,8 @@ export async function fetchFromAll(
       const deps = { transport, receiver: receiver.replace(/\/+$/, ''), warn }
       const found = await fetchBatches(deps, station, device, near)
       all.push(...found)
+      if (metric && isRegister(metric))
+        all.push(...(await fetchOpening(deps, station, found, { metric, from: window.from })))
       isAnswered = true
       isWhole ||= (found.at(-1)?.readings.at(-1)?.at ?? 0) >= window.to
     } catch (error) {

@@ -1,0 +1,67 @@
+import { unitOfFeed } from '@nexus/cover/plan/results/feed'
+import { RESULT_DECIMALS, type ResultUnit } from '@nexus/cover/plan/results/pays'
+import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import { listReadings } from '../exports/readings.ts'
+import type { Blocks, Chain, CoverFact, ResultsFact } from './facts.ts'
+import type { Figure } from './figures.ts'
+import type { Row } from './tables.ts'
+
+/** Gives the covers whose counted readings are all results of sites their `results`. */
+export async function withResults(chain: Chain, blocks: Blocks, covers: readonly CoverFact[]): Promise<CoverFact[]> {
+  if (!covers.some(({ counted }) => counted?.size)) return [...covers]
+  const readings = new Map((await listReadings(chain, blocks)).map(reading => [reading.aepId, reading]))
+  return covers.map(cover => {
+    const sites = new Map<string, ResultsFact[number]>()
+    for (const [aepId, block] of cover.counted ?? []) {
+      const reading = readings.get(aepId)
+      const unit = reading?.feed?.decimals === RESULT_DECIMALS ? unitOfFeed(reading.feed) : null
+      if (!reading || !unit) return cover
+      // a revision takes the place of the reading before it
+      const key = `${reading.feedId} ${reading.from}`
+      const isSound = reading.state !== 'void' && reading.provedFalseAt === null
+      if (isSound) sites.set(key, { unit, value: reading.value, block: sites.get(key)?.block ?? block })
+    }
+    return sites.size === 0 ? cover : { ...cover, results: [...sites.values()] }
+  })
+}
+
+const decimal = (hundredths: bigint): string => trimDecimal(unscaleDecimal(hundredths, RESULT_DECIMALS))
+const sum = (values: readonly bigint[]): bigint => values.reduce((total, one) => total + one, 0n)
+
+/** The columns of a cover that pays for results. Like its payouts, results belong to the period in which they were counted. */
+export function describeResults(
+  { results, manager, buyers = [] }: Pick<CoverFact, 'results' | 'manager' | 'buyers'>,
+  { first }: Blocks,
+): Row {
+  if (!results) return {}
+  const values = (unit: ResultUnit) =>
+    results.flatMap(one => (one.unit === unit && one.block >= first ? [one.value] : []))
+  const [energy, water, uptimes] = [values('kWh'), values('m3'), values('%')]
+  return {
+    funder: manager ?? null,
+    recipient: buyers.join(' '),
+    ...(energy.length > 0 && { kWh: decimal(sum(energy)) }),
+    ...(water.length > 0 && { m3: decimal(sum(water)) }),
+    ...(uptimes.length > 0 && {
+      uptime: decimal(sum(uptimes) / BigInt(uptimes.length)),
+      'sites with uptime': uptimes.length,
+    }),
+  }
+}
+
+/** Means are rounded down. */
+export function resultFigures(covers: readonly Row[]): Figure[] {
+  const figure = (column: string, title: string, unit: string): Figure[] => {
+    const rows = covers.filter(row => column in row)
+    if (rows.length === 0) return []
+    const weight = (row: Row) => (unit === '%' ? BigInt(row['sites with uptime'] ?? 1) : 1n)
+    const total = sum(rows.map(row => weight(row) * scaleDecimal(`${row[column]}`, RESULT_DECIMALS)))
+    const value = decimal(unit === '%' ? total / sum(rows.map(weight)) : total)
+    return [{ id: column, token: null, title, value, unit, table: 'covers' }]
+  }
+  return [
+    ...figure('kWh', 'Energy delivered', 'kWh'),
+    ...figure('m3', 'Water delivered', 'm3'),
+    ...figure('uptime', 'Uptime, mean of sites and periods', '%'),
+  ]
+}
