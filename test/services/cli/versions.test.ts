@@ -58,6 +58,16 @@ describe('the versions of sealed code in a design', () => {
     ])
   })
 
+  it('let index run add up weekdays, unless one of them is absent', async () => {
+    const line =
+      'index run series --input port.csv value=calls operation=sum by=month each=sum --from 2003-04-01 --to 2003-05-01 --json'
+    const index = async () => JSON.parse((await nexus(line.split(' '), { cwd })).stdout).index.value
+    const april = read('port.csv').match(/(?<=2003-04-..,)\d+/g) ?? []
+    expect(await index()).to.equal(`${april.map(Number).reduce((sum, calls) => sum + calls)}.0`)
+    write('port.csv', read('port.csv').replace(/2003-04-02,.*\n/, ''))
+    expect(await index()).to.equal(null)
+  })
+
   it('do not go back to code that takes -9999 for a measurement', async () => {
     write('port.csv', read('port.csv').replace(/2003-04-01,\d+/, '2003-04-01,-9999'))
     for (const design of ['weekdays', 'ports'])

@@ -22,6 +22,7 @@ import { checkMagnitudeTypes } from './magnitude-types.ts'
 import { checkUnit } from './plausible.ts'
 import { refusalAsInputError } from './refusal.ts'
 import { adapterFor } from './source-of-file.ts'
+import { THIRD_RELEASE, withVersions } from './versions.ts'
 import { reasonsOf } from './waiting.ts'
 
 export interface IndexRunOptions {
@@ -80,6 +81,10 @@ export async function runIndex(options: IndexRunOptions): Promise<IndexRun> {
     const whole = { window: asked, ...(await computeIndex({ catalogue, feed, window: asked, inputs })) }
     const later = from === undefined ? await fromFirstValue({ catalogue, feed, inputs }, whole) : null
     const { window, dataset, result, read } = later ?? whole
+    if (model.id === 'series' && result.index.value === null && lacksOnlyClosedDays(dataset, window)) {
+      const earlier = withVersions(catalogue, { models: THIRD_RELEASE.models })
+      if (earlier.model(model.id) !== model) return await runIndex({ ...options, catalogue: earlier })
+    }
     checkMagnitudeTypes(model, feed.params, dataset)
     checkUnit(dataset, read.map(({ understood }) => understood).join(), feed.source.options)
     ran = { model, source, feed, window, result, read, waitingFor: reasonsOf(result) }
@@ -92,6 +97,22 @@ export async function runIndex(options: IndexRunOptions): Promise<IndexRun> {
   const nothing = passedOver ? refusal(`nothing in it is of use (${Object.keys(quality.excluded).join(', ')})`) : null
   if (nothing) throw nothing
   return ran
+}
+
+/** Whether the window lacks only such weekdays as never have a row in four weeks or more. The third release's model accepts that. */
+function lacksOnlyClosedDays({ observations }: Computed['dataset'], { from, to }: Window): boolean {
+  const days = new Set<number>()
+  for (const { time, value } of observations) {
+    const day = parseDay(time)
+    if (day === null || value === null) return false
+    days.add(day)
+  }
+  const weekday = (day: number) => ((day % 7) + 7) % 7
+  const open = new Set([...days].map(weekday))
+  if (open.size === 0 || open.size === 7 || days.size < 4 * open.size) return false
+  for (let day = Math.ceil(from / SECONDS_PER_DAY); day < to / SECONDS_PER_DAY; day++)
+    if (open.has(weekday(day)) && !days.has(day)) return false
+  return true
 }
 
 /** Data that begin with missing days cover the time from their first value on. Null if that gives no index either. */
