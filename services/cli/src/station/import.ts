@@ -46,7 +46,11 @@ const importOptions = {
   ),
   window: optional('hours', 'Each value is the rain of so many hours, and rows come more often', oneOf(WINDOWS)),
   sparse: flag('The logger writes no row while it is dry'),
-  zone: optional('offset', "Time zone of the logger's clock, such as +03:00 (default: as the file says, or UTC)"),
+  quality: optional('column=flags', 'Column of quality flags, and the good ones, such as status=0,200', parseQuality),
+  zone: optional(
+    'offset',
+    "Time zone of the logger's clock, such as +03:00 or Africa/Nairobi (default: as the file says, or UTC)",
+  ),
   dates: datesField,
   stamp: withDefault(
     optional('which', 'The time of a row is the end of its interval, or the beginning', oneOf(['end', 'begin'])),
@@ -74,14 +78,14 @@ async function run(folder: string, options: Options): Promise<void> {
   const proposal = await proposeMapping(hintsOf(folder, options), now)
   const { config, file, badLines, notes } = proposal
   const preview = await previewFolder(config, now)
-  const { readings, days, problems } = preview
-  if (readings.length === 0)
+  const { count, days, problems } = preview
+  if (count === 0)
     throw inputError('no-readings', problems[0] ?? `${folder} has no file with times and values`, { folder })
   if (!json) process.stdout.write(`${importText(proposal, preview)}\n`)
   const isAsking = !json && !yes && process.stdin.isTTY && process.stdout.isTTY
   const isSaved = !dryRun && (!isAsking || (await isConfirmed()))
   if (isSaved) await addFolder(dir, config)
-  const found = { file, columns: config.values, readings: readings.length, badLines, days, notes, problems, isSaved }
+  const found = { file, columns: config.values, readings: count, badLines, days, notes, problems, isSaved }
   emit(json, found, () =>
     isSaved ? `If this is right, start the gateway again: nexus station run --dir ${dir}` : 'Nothing was changed.',
   )
@@ -95,6 +99,12 @@ async function isConfirmed(): Promise<boolean> {
   } finally {
     questions.close()
   }
+}
+
+function parseQuality(text: string): { column: string; good: string[] } {
+  const [column, flags] = text.split('=')
+  if (column && flags !== undefined) return { column, good: flags.split(',').map(one => one.trim()) }
+  throw inputError('usage', `invalid --quality "${text}": expected a column and its good flags, such as status=0,200`)
 }
 
 function hintsOf(folder: string, options: Options): MappingHints {
@@ -125,5 +135,6 @@ function hintsOf(folder: string, options: Options): MappingHints {
     total,
     windowSeconds,
     isSparse: sparse,
+    quality: options.quality,
   }
 }

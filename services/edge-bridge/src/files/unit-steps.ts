@@ -5,14 +5,14 @@ import { requireUnit, toSignedUnit, unitNames } from '@nexus/evidence/stations/u
 import { DAY } from '@nexus/kit/time'
 import type { Store } from '@nexus/runtime/sqlite'
 import type { ColumnConfig } from './config.ts'
-import type { Series } from './series.ts'
+import type { LongSeries } from './series.ts'
 import type { FileState } from './states.ts'
 
 export const lastValuesMigration = `CREATE TABLE lastFileValues (
   key TEXT PRIMARY KEY, at INTEGER NOT NULL, value REAL NOT NULL
 ) STRICT`
 
-interface Point {
+export interface Point {
   at: number
   /** In the signed unit. */
   value: number
@@ -20,19 +20,19 @@ interface Point {
 export type LastValues = Map<string, Point>
 
 /** Smaller steps are ordinary. Power and flow are absent: they can step by any factor. */
-const MIN_STEP: Partial<Record<Metric, number>> = { level: 0.3, temperature: 15, energy: 10, volume: 10 }
+export const MIN_STEP: Partial<Record<Metric, number>> = { level: 0.3, temperature: 15, energy: 10, volume: 10 }
 const NEAR_SHARE = 0.1
 const NEAR_DEGREES = 5
 /** A flood keeps moving in the next rows. After a change of unit, they move by less than this share of the step. */
 const CALM_SHARE = 0.25
-const NEXT_ROWS = 3
+export const NEXT_ROWS = 3
 const RETRY_SECONDS = 600
 const ADVICE = 'If the unit has changed, move the older files away and import with --unit'
 
 export const showsUnitSteps = (metric: Metric): boolean => MIN_STEP[metric] !== undefined
 
 /** Sets aside a file whose unit seems to have changed, and those after it: they have nothing to be compared with. */
-export function withoutUnitSteps<Read extends { file: FileState; series: Series[] }>(
+export function withoutUnitSteps<Read extends { file: FileState; series: LongSeries[] }>(
   { store, device, states, now }: { store: Store; device: string; states: readonly FileState[]; now: number },
   reads: readonly Read[],
 ): { fitting: Read[]; lastValues: LastValues } {
@@ -45,8 +45,13 @@ export function withoutUnitSteps<Read extends { file: FileState; series: Series[
       if (!config.watchUnit || !showsUnitSteps(config.metric)) return []
       const key = JSON.stringify([device, config.metric, config.column, config.unit, config.scale, config.offset])
       const last = lastValues.get(key) ?? store.get<Point>('SELECT at, value FROM lastFileValues WHERE key = ?', key)
-      const points = cells.flatMap(({ at, value }) => (value === null ? [] : [{ at, value: Number(value) }]))
-      const end = points.at(-1)
+      const points: Point[] = []
+      let end: Point | undefined
+      for (const { at, value } of cells) {
+        if (value === null) continue
+        end = { at, value: Number(value) }
+        if (last && at >= last.at && points.length <= NEXT_ROWS) points.push(end)
+      }
       if (!end || end.at <= Math.max(file.until, last?.at ?? 0)) return []
       return [{ name, config, key, end, other: last && findOtherUnit(config, last, points) }]
     })
@@ -71,7 +76,11 @@ export function saveLastValues(store: Store, lastValues: LastValues): void {
 }
 
 /** A file that only grew still has the last row, so no flood in it is taken for a change of unit. */
-function findOtherUnit({ metric, unit }: ColumnConfig, last: Point, points: readonly Point[]): string | undefined {
+export function findOtherUnit(
+  { metric, unit }: Pick<ColumnConfig, 'metric' | 'unit'>,
+  last: Point,
+  points: readonly Point[],
+): string | undefined {
   const [first, ...next] = points.filter(({ at }) => at >= last.at).slice(0, 1 + NEXT_ROWS)
   if (unit === undefined || !first || first.at - last.at > DAY) return undefined
   const step = Math.abs(first.value - last.value)

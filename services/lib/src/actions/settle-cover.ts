@@ -4,7 +4,7 @@ import type { SentCall } from '@nexus/cover/onchain/send-calls'
 import { type Client, zeroAddress } from 'viem'
 import type { SendErrorCode } from '../errors.ts'
 import { requireNetwork } from '../usage.ts'
-import { connectSender, type Prepared, sendPrepared, type WriteParameters } from '../write.ts'
+import { connectSender, type Prepared, sendAction, type WriteParameters } from '../write.ts'
 import type { GetCoverErrorCode } from './get-cover.ts'
 
 export type SettleCoverParameters = WriteParameters & CoverReference
@@ -23,8 +23,8 @@ export type SettleCoverErrorCode = SendErrorCode | GetCoverErrorCode | 'cover-cl
 export async function settleCover(client: Client, parameters: SettleCoverParameters): Promise<SettleCoverReturnType> {
   const transactions: SentCall[] = []
   for (;;) {
-    const { calls, ...settlement } = await prepareSettleCover(client, parameters)
-    transactions.push(...(await sendPrepared(client, { ...parameters, calls })))
+    const settlement = await sendAction(client, parameters, 'settleCover', () => prepareSettleCover(client, parameters))
+    transactions.push(...settlement.transactions)
     if (!settlement.isStep) return { ...settlement, transactions }
   }
 }
