@@ -232,7 +232,7 @@ describe('a keeper of pools with fixed offers', () => {
     const { aepId, prove } = await anchorLie(w, 0n, window)
     await disputes.connect(bob).dispute(aepId, aepId)
     await time.increase(4 * DAY)
-    await start({ bonds: w.bonds.target, disputeBond: disputes.target })
+    await start({ bonds: w.bonds.target })
     await eventually('the bonds to be named', async () => (await disputes.operatorBonds())[0])
     await seen()
     await prove()

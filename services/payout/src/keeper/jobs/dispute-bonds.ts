@@ -1,7 +1,8 @@
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
 import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import type { Hex } from '@nexus/kit/canonical'
-import { zeroAddress } from 'viem'
+import { isAddress, zeroAddress } from 'viem'
 import { type ContractCall, DAY, eventsOf, type Job, type Step, sourceOf, type View } from '../tasks/job.ts'
 import { possible } from './possible.ts'
 
@@ -10,20 +11,19 @@ const KIND = 'dispute-bond'
 /**
  * Pays out the bonds of disputes that have ended, and the disputer's reward, which lapses when lost bonds are divided.
  * Each dispute costs its opener a bond, so this work has no budget.
- * @param address DisputeBond
+ * @param registry its events name the DisputeBond of each dispute, which may be newer than the configuration
  * @param bonds EvidenceBonds, if the network has it
  */
-export function createDisputeBondsJob(address: Hex, bonds: Hex | undefined): Job {
-  const disputes = { address, abi: disputeBondAbi } as const
-  const opened = sourceOf('dispute-bonds', address, eventsOf(disputeBondAbi, 'DisputeBonded'), ({ args }) => [
+export function createDisputeBondsJob(registry: Hex, bonds: Hex | undefined): Job {
+  const opened = sourceOf('dispute-bonds', registry, eventsOf(evidenceRegistryAbi, 'AepDisputed'), ({ args }) => [
     { kind: KIND, id: args.aepId, value: args.disputer },
   ])
   const faultEvents = eventsOf(evidenceBondsAbi, 'EvidenceProvedFalse', 'DeclaredCulpable')
   const faults = bonds && sourceOf('faults', bonds, faultEvents, ({ args }) => [{ kind: KIND, id: args.aepId }])
 
   /** Whether the contract has yet to learn who knows false evidence. Earlier versions cannot learn it. */
-  async function lacksBonds(view: View): Promise<boolean> {
-    const [known] = await view.simulate<readonly Hex[]>([{ ...disputes, functionName: 'operatorBonds' }])
+  async function lacksBonds(view: View, address: Hex): Promise<boolean> {
+    const [known] = await view.simulate<readonly Hex[]>([{ address, abi: disputeBondAbi, functionName: 'operatorBonds' }])
     return known?.ok === true && !known.result.some(one => one.toLowerCase() === bonds?.toLowerCase())
   }
 
@@ -31,7 +31,12 @@ export function createDisputeBondsJob(address: Hex, bonds: Hex | undefined): Job
     kind: KIND,
     sources: faults ? [opened, faults] : [opened],
     async plan(aepId, view) {
-      if (view.values(KIND, aepId).length === 0) return {}
+      // The last: earlier releases noted who paid the bond, from an event before the registry's.
+      const address = view.values(KIND, aepId).at(-1)
+      if (!address || !isAddress(address)) return {}
+      const disputes = { address, abi: disputeBondAbi } as const
+      const [disputer] = await view.simulate<Hex>([{ ...disputes, functionName: 'disputerOf', args: [aepId] }])
+      if (!disputer?.ok) return {} // the founder disputes without a bond
       const step = (call: ContractCall, what: string): Step => ({
         key: `${call.functionName}-dispute:${aepId}`,
         call,
@@ -40,7 +45,7 @@ export function createDisputeBondsJob(address: Hex, bonds: Hex | undefined): Job
       })
       const lookAt = view.head.timestamp + DAY
       // First and alone: without it, `settle` forfeits a bond that should be kept.
-      if (bonds && (await lacksBonds(view))) {
+      if (bonds && (await lacksBonds(view, address))) {
         const add = step({ ...disputes, functionName: 'addOperatorBonds', args: [bonds] }, 'protect the bond')
         const steps = await possible(view, [add])
         if (steps.length > 0) return { steps, lookAt }
@@ -53,11 +58,8 @@ export function createDisputeBondsJob(address: Hex, bonds: Hex | undefined): Job
         const call = { address: bonds, abi: evidenceBondsAbi, functionName: 'rewardDisputer', args: [address, aepId] }
         payouts.push(step(call, 'pay the reward'))
       }
-      const [steps, disputer] = await Promise.all([
-        possible(view, payouts),
-        view.read<Hex>({ ...disputes, functionName: 'disputerOf', args: [aepId] }),
-      ])
-      return { steps, lookAt: disputer === zeroAddress && steps.length === 0 ? undefined : lookAt }
+      const steps = await possible(view, payouts)
+      return { steps, lookAt: disputer.result === zeroAddress && steps.length === 0 ? undefined : lookAt }
     },
   }
 }

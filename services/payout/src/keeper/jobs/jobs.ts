@@ -158,7 +158,7 @@ export function createJobs(deps: JobsDeps) {
     )
   }
   // Before the division of bonds, which ends the time for rewards and reports.
-  if (disputeBond) jobs.push(createDisputeBondsJob(disputeBond, bonds))
+  if (disputeBond || bonds) jobs.push(createDisputeBondsJob(config.chain.registry, bonds))
   if (bonds && book && pools)
     jobs.push(createLossesJob({ client: chain.client, store, bonds, book, pools, coverIds: () => tasks.ids(HOLDERS) }))
   if (bonds) jobs.push(createCompensationJob(bonds))
