@@ -54,7 +54,7 @@ export interface Registry {
   /** Any announced configuration; the last announcement of a version counts. */
   configurationOf(version: number): Configuration | undefined
   anchor(aepId: Hex): AnchorRecord | undefined
-  /** In the order of their sequences: each but the first is a revision. */
+  /** Oldest first: each but the first is a revision. A void pack can have a higher sequence than its replacement. */
   anchorsOfWindow(feedId: Hex, from: number, to: number): AnchorRecord[]
   /** Of windows inside this one, in the order of their sequences. */
   anchorsWithin(feedId: Hex, from: number, to: number): AnchorRecord[]
@@ -228,7 +228,7 @@ export function createRegistry(
     anchorsOfWindow: (feedId, from, to) =>
       store
         .all<AnchorRow>(
-          'SELECT * FROM anchors WHERE feed_id = ? AND from_s = ? AND to_s = ? ORDER BY sequence',
+          'SELECT * FROM anchors WHERE feed_id = ? AND from_s = ? AND to_s = ? ORDER BY block_number, sequence',
           feedId,
           from,
           to,

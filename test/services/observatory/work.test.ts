@@ -121,6 +121,17 @@ describe('an observatory at work on a job', () => {
     expect(sent.map(({ url }) => url).sort()).to.deep.equal(['http://a/packs', 'http://b/packs'])
   })
 
+  it('keeps offering the replacement of a void pack that has a far higher sequence', async () => {
+    const { report } = (await sealed()).pack
+    const lie = anchorOf(report, { aepId: `0x${'aa'.repeat(32)}`, sequence: 1_500_000_000 })
+    const later = anchorOf(report, { aepId: `0x${'bb'.repeat(32)}`, sequence: 4, to: WINDOW.to + 1 })
+    Object.assign(registry.fake, { latest: 4, anchors: [later, lie] })
+    registry.registry.stateOf = async aepId => (aepId === lie.aepId ? 'void' : 'none')
+    await pass()
+    await pass()
+    expect(made).to.deep.equal([5])
+  })
+
   it('asks the chain nothing while it waits for the source, and seals under no sequence that events have missed', async () => {
     const published = produced
     produced = () => Promise.reject(tryAgainError('source-unavailable', 'not yet'))

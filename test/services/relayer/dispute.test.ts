@@ -182,7 +182,7 @@ describe('a relayer that disputes false evidence', () => {
   it('goes on disputing while the bond of a dispute without a ruling is kept', async () => {
     const bond = { address: contract, abi: disputeBondAbi } as const
     await w.rpc.send(sponsor, { ...bond, functionName: 'addOperatorBonds', args: [w.manifest.operatorBonds] })
-    await w.clock.moveBy(14 * 86_400)
+    await w.clock.moveBy(18 * DAY) // the extended dispute holds the whole window
     const report = await said()
     const fourth = named('fourth')
     await anchorReport(w, { ...report, value: 3n, aepRoot: fourth, sequence: 5 }, { signing: 5 })

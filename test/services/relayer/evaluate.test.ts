@@ -189,6 +189,15 @@ describe('what an operator finds when it does the work again', () => {
     expect(differencesOf(verdict)[0]).to.include({ check: 'sequence', theirs: '4294967295' })
   })
 
+  it('goes on after many packs of earlier windows, but not from a sequence that liars chose', async () => {
+    const { report } = (await sealed()).pack
+    const anchors = [60, 120, 1_000].map(sequence => anchorOf(report, { sequence, to: WINDOW.to - 1 }))
+    const kinds: string[] = []
+    for (const sequence of [184, 185, 1_001])
+      kinds.push((await judge(await sealed({ sequence }), { registry: { latest: 4, anchors } })).kind)
+    expect(kinds).to.deep.equal(['agrees', 'differs', 'differs'])
+  })
+
   it('takes the number of ten minutes as a sequence for a day, so that a feed can go on after operators were restored', async () => {
     const slot = Date.UTC(2027, 2, 1) / 600_000
     const pack = await sealed({ sequence: slot })

@@ -7,9 +7,31 @@ import { accounts } from '@nexus/practice/local/accounts'
 import { ownArtifact } from '@nexus/runtime/create2'
 import { expect } from 'chai'
 import type { Hex } from 'viem'
+import { releases } from '../../releases/releases.ts'
+import { startCluster } from './support/cluster.ts'
+import { startNetwork } from './support/village.ts'
 import { BOND, startWatching, type Watching } from './support/watching.ts'
 
 const { deployer, sponsor } = accounts
+
+async function anchorCopies(w: Watching): Promise<Hex[]> {
+  const copies: Hex[] = []
+  for (let n = 0; n < 7; n++) copies.push(await w.anchor({ value: 31n }))
+  return copies
+}
+
+describe('a relayer with the contracts, configuration and database of the fourth release (long)', () => {
+  let w: Watching
+  after(() => w?.stop())
+
+  it('disputes all seven copies of a lie, and not the truth among them', async () => {
+    w = await startWatching(await startNetwork(releases.find(({ name }) => name === 'fourth')))
+    await w.fund(8)
+    const all = [await w.anchor({ value: 315n }), ...(await anchorCopies(w))]
+    await w.pass()
+    expect(await w.states(...all)).to.deep.equal(['anchored', ...Array(7).fill('disputed')])
+  })
+})
 
 describe('a relayer that watches anchors with no setting for it (INV-REL-19) (long)', () => {
   let w: Watching
@@ -30,9 +52,8 @@ describe('a relayer that watches anchors with no setting for it (INV-REL-19) (lo
   const doctor = async () => (await examine(w.config)).find(({ check }) => check === 'disputes')
 
   before(async () => {
-    w = await startWatching()
-    contract = await deployDisputes()
-    await grant(contract)
+    w = await startWatching(await startCluster('watch'))
+    contract = w.manifest.disputeBond ?? '0x'
   })
   beforeEach(() => w.reset())
   after(() => w?.stop())
@@ -77,12 +98,17 @@ describe('a relayer that watches anchors with no setting for it (INV-REL-19) (lo
     expect([await w.states(lie), allowance]).to.deep.equal([['disputed'], 0n])
   })
 
-  it('disputes all seven copies of a lie, and not the truth among them', async () => {
-    await w.fund(8)
-    const copies: Hex[] = []
-    for (let n = 0; n < 8; n++) copies.push(await w.anchor({ value: n === 0 ? 315n : 31n }))
+  it('holds seven copies of a lie with one bond, and disputes the next if a ruling upholds one', async () => {
+    await w.fund(7)
+    const [first = '0x', ...others] = await anchorCopies(w)
     await w.pass()
-    expect(await w.states(...copies)).to.deep.equal(['anchored', ...Array(7).fill('disputed')])
+    await w.clock.moveBy(2 * w.challengeSeconds)
+    await w.pass()
+    expect(await w.states(first, ...others)).to.deep.equal(['disputed', ...Array(6).fill('anchored')])
+    await w.rule(first, 'upheld')
+    await w.pass()
+    await w.clock.moveBy(2 * w.challengeSeconds)
+    expect(await w.states(...others)).to.deep.equal(['disputed', ...Array(5).fill('anchored')])
   })
 
   it('spends its only bond on the lie that pays, although another came first', async () => {
@@ -173,6 +199,19 @@ describe('a relayer that watches anchors with no setting for it (INV-REL-19) (lo
     await w.anchor({ value: 31n })
     await w.pass(1)
     expect([w.source.requests, w.alarms()]).to.deep.equal([0, {}])
+  })
+
+  it('holds its committee as the last resort, and then disputes one lie so that there can be a ruling', async () => {
+    const lies = [await w.anchor({ value: 31n }), await w.anchor({ day: 0, value: 31n })]
+    await w.pass()
+    expect(await w.holds(), 'people have time to send tokens').to.deep.equal([])
+    await w.clock.moveBy(w.challengeSeconds / 2)
+    await w.pass()
+    await w.clock.moveBy(2 * w.challengeSeconds)
+    expect(await w.states(...lies)).to.deep.equal(['anchored', 'anchored'])
+    await w.fund(2)
+    await w.pass(4)
+    expect(await w.states(...lies)).to.have.members(['disputed', 'anchored'])
   })
 
   it('reports a lie that became final while it was away', async () => {

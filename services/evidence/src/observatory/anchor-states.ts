@@ -1,5 +1,7 @@
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import type { Hex } from '@nexus/kit/canonical'
-import type { Chain } from '@nexus/runtime/chain'
+import type { Chain, Head } from '@nexus/runtime/chain'
+import { readMulticall } from '@nexus/runtime/multicall'
 import { type AnchorState, type Registry, readStates } from '@nexus/runtime/registry'
 import { createRotation } from '@nexus/runtime/rotation'
 import type { Job } from './config.ts'
@@ -13,15 +15,47 @@ const ANCHORS_A_PASS = 80
  * @returns a function that gives the registry for one pass
  */
 export function createAnchorStates(
-  { chain, registry, state }: { chain: Chain; registry: Registry; state: Pick<State, 'job'> },
+  { chain, registry, state }: { chain: Chain; registry: Registry; state: Pick<State, 'job' | 'settle'> },
   address: Hex,
 ): (jobs: readonly Job[]) => Promise<Registry> {
   const rotation = createRotation<Hex>(ANCHORS_A_PASS)
   let states = new Map<Hex, AnchorState>()
+  /** Final packs that were read since the last proof. */
+  let verified = { falseCount: 0, aepIds: new Set<Hex>() }
+  /** Earlier registries never void a final pack. */
+  let hasProofs = true
+
+  /** A proof voids even a final pack. Its job is then open again. */
+  async function reopenVoided(head: Head, jobs: readonly Job[]): Promise<void> {
+    const finals = jobs.flatMap(job => {
+      const record = state.job(job)
+      return record.state === 'final' && record.aepId ? { job, aepId: record.aepId } : []
+    })
+    if (finals.length === 0) return
+    const [falseCount] = await readMulticall<number>(chain, head, [
+      { address, abi: evidenceRegistryAbi, functionName: 'falseCount' },
+    ])
+    hasProofs = falseCount !== undefined
+    if (!falseCount) return
+    if (falseCount !== verified.falseCount) verified = { falseCount, aepIds: new Set() }
+    const unread = finals.filter(({ aepId }) => !verified.aepIds.has(aepId))
+    const read = await readStates(
+      chain,
+      head,
+      address,
+      unread.map(({ aepId }) => aepId),
+    )
+    for (const { job, aepId } of unread)
+      if (read.get(aepId) === 'void') {
+        state.settle(job, 'anchored', aepId)
+        states.delete(aepId)
+      } else if (read.has(aepId)) verified.aepIds.add(aepId)
+  }
 
   return async jobs => {
     const head = registry.head()
     if (!head) return registry
+    if (hasProofs) await reopenVoided(head, jobs)
     const next = new Map<Hex, AnchorState>()
     const open: Hex[] = []
     for (const job of jobs) {

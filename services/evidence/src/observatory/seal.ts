@@ -11,7 +11,7 @@ import { readDocument } from '../aep/pack.ts'
 import { unzipPack } from '../aep/zip.ts'
 import { PLAN } from '../packs/feed-sources.ts'
 import { retryAfterMs } from '../packs/fetch.ts'
-import { isInReach, slotOf } from '../relayer/sequences.ts'
+import { isInReach, latestAmong, slotOf } from '../relayer/sequences.ts'
 import { commonSequence, type SealedPack } from './chains.ts'
 import type { Job } from './config.ts'
 import type { JobOutcome, WorkDeps } from './outcome.ts'
@@ -37,9 +37,10 @@ export async function isStillGood(deps: WorkDeps, job: Job, record: JobRecord, r
   if (state !== 'sealed' || aepId === null || sequence === null || sealedAtMs === null) return false
   // From the events of this pass: with hundreds of packs under way, a request for each would be too many.
   const known = registry.anchorsWithin?.(job.feedId, 0, Number.MAX_SAFE_INTEGER)
-  const latest = known ? (known.at(-1)?.sequence ?? 0) : await registry.latestSequence(job.feedId)
+  const latest = known ? latestAmong(known) : await registry.latestSequence(job.feedId)
+  const isTaken = latest >= sequence || known?.some(anchor => anchor.sequence === sequence)
   // the pack itself may have been anchored since the last look
-  const isOvertaken = latest >= sequence && (await registry.stateOf(aepId)) === 'none'
+  const isOvertaken = isTaken && (await registry.stateOf(aepId)) === 'none'
   const offeredAtMs = Math.max(sealedAtMs, deps.others?.upSinceMs() ?? 0)
   const isLate = clock.nowMs() - offeredAtMs >= config.delivery.abandonMs
   const why = isOvertaken
@@ -113,7 +114,7 @@ export async function seal(
   // Thousands of jobs can wait for their source for days. A retry goes by the events, and asks the chain only once it has a pack.
   const isRetry = record.state !== 'sealed' && record.nextAttemptAtMs > 0
   const known = isRetry ? registry.anchorsWithin?.(feedId, 0, Number.MAX_SAFE_INTEGER) : undefined
-  const latest = known ? (known.at(-1)?.sequence ?? 0) : await registry.latestSequence(feedId)
+  const latest = known ? latestAmong(known) : await registry.latestSequence(feedId)
   const attempt = { corrected, turn, assumedLatest: known && latest }
   const next = Math.max(latest, state.lastSequence(feedId)) + 1
   const restart = await restartOf(deps, record)

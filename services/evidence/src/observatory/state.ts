@@ -8,7 +8,8 @@ import type { Job } from './config.ts'
 
 /**
  * `waiting` → `sealed` → `anchored` → `final`. `waiting` → `no-index` → `sealed` when the data come later. `sealed` → `sealed` when the pack was
- * not anchored in time, or its sequence went to another one; `anchored` → `sealed` when a dispute has voided the anchor.
+ * not anchored in time, or its sequence went to another one; `anchored` → `sealed` when a dispute has voided the anchor; `final` → `anchored`
+ * when a proof has.
  */
 export type JobState = 'waiting' | 'no-index' | 'sealed' | 'anchored' | 'final'
 

@@ -1,5 +1,4 @@
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
-import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { isFinal } from '@nexus/chain/states'
 import type { Hex } from '@nexus/kit/canonical'
 import { DAY } from '@nexus/kit/time'
@@ -8,13 +7,13 @@ import { type Head, headOf } from '@nexus/runtime/chain'
 import { errorFields } from '@nexus/runtime/log'
 import type { AnchorRecord, Registry } from '@nexus/runtime/registry'
 import type { Sender } from '@nexus/runtime/sender'
-import { type Blocked, extendDisputes, openDisputes } from './disputes/act.ts'
+import { type Blocked, extendDisputes, holdCommittee, openDisputes } from './disputes/act.ts'
 import { createDisputeAlarms, type Findings, NOTHING_FOUND } from './disputes/alarms.ts'
 import { watchBonds } from './disputes/bonds.ts'
 import { type CheckerDeps, createChecker } from './disputes/checker.ts'
 import { type Contracts, openContracts } from './disputes/contracts.ts'
-import { isUrgent, type Lie, planDisputes, type Rules } from './disputes/policy.ts'
-import { readStandings, type WatchedAnchor } from './disputes/standing.ts'
+import { isUrgent, type Lie, planCommitteeHolds, planDisputes, type Rules } from './disputes/policy.ts'
+import { readSettings, readStandings, type WatchedAnchor } from './disputes/standing.ts'
 
 export interface DisputeDeps extends CheckerDeps {
   registry: Pick<Registry, 'anchor' | 'stateOf' | 'configuration' | 'configurationOf'>
@@ -42,17 +41,9 @@ const MAX_SENDING_MS = 600_000
 export function watchAnchors(deps: WatchDeps) {
   const { clock, chain, contracts } = deps
   const [checker, bonds, setAlarms] = [createChecker(deps), watchBonds(deps), createDisputeAlarms(deps.log)]
-  let challengeSeconds: number | undefined
+  let settings: Omit<Rules, 'now'> | undefined
+  let wereBlocked = new Set<Hex>()
   let dueSinceMs = new Map<Hex, number>()
-
-  async function readRules(head: Head): Promise<Rules> {
-    const registry = { address: contracts.registry, abi: evidenceRegistryAbi }
-    challengeSeconds ??= await createBatchReader(chain, head).read<number>({
-      ...registry,
-      functionName: 'challengeSeconds',
-    })
-    return { now: head.timestamp, challengeSeconds }
-  }
 
   async function readUndecided(head: Head, anchors: readonly AnchorRecord[]): Promise<WatchedAnchor[]> {
     const undecided: WatchedAnchor[] = []
@@ -90,16 +81,23 @@ export function watchAnchors(deps: WatchDeps) {
       .map(lie => ({ lie, obstacle: 'its transaction is not mined. Run `nexus node doctor`.' }))
   }
 
-  async function act(head: Head, lies: readonly Lie[]): Promise<Blocked[]> {
-    const { dispute, extend } = planDisputes(lies)
+  async function act(head: Head, lies: readonly Lie[], rules: Rules): Promise<Blocked[]> {
+    const { dispute, extend } = planDisputes(lies, rules)
     const failed = (due: readonly Lie[]) => (error: unknown) =>
       due.map(lie => ({ lie, obstacle: `${errorFields(error).error}.` }))
     const room = deps.maxOpen - (await bonds.settle(head, bonds.list()))
-    return [
+    const blocked = [
       ...(await openDisputes(deps, head, dispute, room).catch(failed(dispute))),
       ...(await extendDisputes(deps, head, extend).catch(failed(extend))),
-      ...findDelayed([...dispute, ...extend]),
     ]
+    // One failed request is no reason for a hold.
+    const stuck = blocked.map(({ lie }) => lie).filter(({ aepId }) => wereBlocked.has(aepId))
+    wereBlocked = new Set(blocked.map(({ lie }) => lie.aepId))
+    for (const lie of planCommitteeHolds(stuck, rules))
+      await holdCommittee(deps, head, lie).catch(error =>
+        deps.log.warn(errorFields(error), 'committee not held, will retry'),
+      )
+    return [...blocked, ...findDelayed([...dispute, ...extend])]
   }
 
   const listAnchors = async () => {
@@ -121,8 +119,10 @@ export function watchAnchors(deps: WatchDeps) {
         head = await headOf(chain)
         anchors = await readUndecided(head, await listAnchors())
       }
-      const { lies, unchecked } = classify(anchors, await readRules(head))
-      setAlarms({ lies, unchecked, blocked: await act(head, lies) })
+      settings ??= await readSettings(chain, head, contracts.registry)
+      const rules = { ...settings, now: head.timestamp }
+      const { lies, unchecked } = classify(anchors, rules)
+      setAlarms({ lies, unchecked, blocked: await act(head, lies, rules) })
     },
   }
 }

@@ -11,13 +11,14 @@ import type { Catalogue } from '../packs/catalogue.ts'
 import { PLAN } from '../packs/feed-sources.ts'
 import { isProvisional } from '../packs/provisional.ts'
 import type { Compute, OwnReading, OwnReadings } from './own-reading.ts'
-import { isInReach, MOST_SEQUENCES_AHEAD } from './sequences.ts'
+import { isInReach, lastInReach, MOST_SEQUENCES_AHEAD } from './sequences.ts'
 import { withRecordsOf } from './signed-records.ts'
 import type { Difference, OwnInput, PackRecord } from './state.ts'
 
 export interface EvaluateDeps {
   catalogue: Catalogue
-  registry: Pick<Registry, 'head' | 'sync' | 'latestSequence' | 'anchorsOfWindow' | 'stateOf'>
+  registry: Pick<Registry, 'head' | 'sync' | 'latestSequence' | 'anchorsOfWindow' | 'stateOf'> &
+    Partial<Pick<Registry, 'anchorsWithin'>>
   readings: OwnReadings
   compute: Compute
   /** How old an own copy may be when a pack disagrees with it. */
@@ -100,9 +101,11 @@ const differ = (check: string, mine: string, theirs: string): Difference[] =>
 async function sequenceDifferences({ registry }: EvaluateDeps, claims: Claims): Promise<Difference[]> {
   const latest = await registry.latestSequence(claims.feedId)
   const { sequence } = claims
-  return isInReach(sequence, latest, registry.head()?.timestamp ?? 0)
-    ? []
-    : [{ check: 'sequence', mine: `${latest + 1} to ${latest + MOST_SEQUENCES_AHEAD}`, theirs: String(sequence) }]
+  if (isInReach(sequence, latest, registry.head()?.timestamp ?? 0)) return []
+  const anchors = registry.anchorsWithin?.(claims.feedId, 0, Number.MAX_SAFE_INTEGER) ?? []
+  const max = lastInReach(anchors, latest) + MOST_SEQUENCES_AHEAD
+  if (latest < sequence && sequence <= max) return []
+  return [{ check: 'sequence', mine: `${latest + 1} to ${max}`, theirs: String(sequence) }]
 }
 
 /** A second pack of a window must name the one it corrects, and say something new. */

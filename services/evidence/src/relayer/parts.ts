@@ -1,5 +1,6 @@
 import path from 'node:path'
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
+import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import type { Hex } from '@nexus/kit/canonical'
 import { openCalls } from '@nexus/runtime/calls'
@@ -128,7 +129,7 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
     clock,
     log,
     config: config.transactions,
-    errors: [...evidenceRegistryAbi, ...disputeBondAbi],
+    errors: [...evidenceRegistryAbi, ...disputeBondAbi, ...evidenceBondsAbi],
     onStep,
   })
   const peers = createPeers(transport, operator, config.peers, {

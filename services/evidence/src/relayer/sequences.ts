@@ -19,3 +19,24 @@ export function isInReach(sequence: number, latest: number, nowSeconds: number):
   const isSlot = sequence >= FIRST_SLOT && sequence <= now && sequence > now - SLOTS_OPEN
   return isSlot || sequence <= latest + MOST_SEQUENCES_AHEAD
 }
+
+interface Anchored {
+  sequence: number
+  to: number
+}
+
+/** The sequence that the registry compares with. An anchor of an earlier window does not raise it. @param anchors of one feed, by sequence */
+export function latestAmong(anchors: readonly Anchored[]): number {
+  const end = anchors.reduce((max, { to }) => Math.max(max, to), 0)
+  return anchors.findLast(({ to }) => to === end)?.sequence ?? 0
+}
+
+/**
+ * Packs of earlier windows use up sequences and leave the latest where it is. After a committee's packs are voided, there can be more of
+ * them than are in reach. So the reach counts from the last one that was itself in reach. @param anchors of one feed, by sequence
+ */
+export const lastInReach = (anchors: readonly Anchored[], latest: number): number =>
+  anchors.reduce(
+    (last, { sequence }) => (sequence > last && sequence <= last + MOST_SEQUENCES_AHEAD ? sequence : last),
+    latest,
+  )

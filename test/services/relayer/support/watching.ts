@@ -15,9 +15,8 @@ import { createLifecycle } from '@nexus/runtime/lifecycle'
 import { silentLog as log } from '@nexus/runtime/log'
 import { type Hex, keccak256, toHex, zeroHash } from 'viem'
 import { anchorReport } from '../../cli/anchor-report.ts'
-import { startCluster } from './cluster.ts'
 import { operatorWithKey } from './parts.ts'
-import { sellVillageCover } from './village.ts'
+import { type Network, sellVillageCover } from './village.ts'
 
 export const BOND = 500_000_000n
 const honest = accounts.operators[6] as Account // there are seven
@@ -35,17 +34,18 @@ const HEALTHY: Source = { rain: '31.5', isLive: false, isDown: false, requests: 
 export type Watching = Awaited<ReturnType<typeof startWatching>>
 
 /** The seventh operator's relayer, whose loops a test runs step by step, while five others anchor what they like. */
-export async function startWatching() {
-  const cluster = await startCluster('watch')
+export async function startWatching(cluster: Network) {
   const { rpc, manifest, clock } = cluster
   const village = await sellVillageCover(cluster)
   const config = readRelayerConfig(cluster.layout.operator(6).config)
   config.peers = []
+  config.chain.rpcUrls = [cluster.chain.url]
   config.sources = { 'village-rain': { ...ORIGIN, kind: 'pinned', path: 'rain.csv' } }
   const { account, signDigest } = await openKey(config.operator)
   const operator = account.address.toLowerCase() as Hex // still hex
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   const token = { address: cluster.actions.asset, abi: testStablecoinAbi } as const
+  const configVersion = await rpc.client.readContract({ ...registry, functionName: 'currentConfigVersion' })
   const source = { ...HEALTHY }
   let [nowMs, sequence] = [Date.now(), 0]
   const readBalance = () => rpc.client.readContract({ ...token, functionName: 'balanceOf', args: [operator] })
@@ -121,7 +121,7 @@ export async function startWatching() {
         eql: 1,
         flags: Number(isProvisional),
       }
-      await anchorReport(cluster, report, { signing: 5 })
+      await anchorReport(cluster, report, { signing: 5, configVersion })
       if (isShown) {
         relayer.parts.state.addReceived(report, nowMs)
         relayer.parts.state.archive(aepRoot, nowMs)
@@ -133,6 +133,7 @@ export async function startWatching() {
     fund: (bonds: number, to = operator) =>
       rpc.send(accounts.sponsor, { ...token, functionName: 'mint', args: [to, BigInt(bonds) * BOND] }),
     bondsLeft: async () => Number((await readBalance()) / BOND),
+    holds: () => rpc.client.readContract({ ...registry, functionName: 'committeeHolds', args: [configVersion] }),
     states: (...aepIds: Hex[]) => Promise.all(aepIds.map(relayer.parts.registry.stateOf)),
     alarms: () =>
       Object.fromEntries(listAlarms().flatMap(({ code, message }) => (ALARMS.includes(code) ? [[code, message]] : []))),

@@ -4,6 +4,7 @@ import type { Address } from 'viem'
 import { type Network, type NetworkOptions, openNetwork, reading } from '../../shared/network.ts'
 import { asVerdict } from '../../shared/refusal.ts'
 import { checkAppeals, checkArbiters, checkCommons, checkIssuer, checkLimit, checkReserve } from './complaints.ts'
+import { checkPoolRules, checkRegistryRules } from './earlier-contracts.ts'
 import { checkBonds, checkCommittee, checkStores } from './evidence.ts'
 import { checkHandOver } from './hand-over.ts'
 import { WAIT } from './remedy.ts'
@@ -23,6 +24,8 @@ const checks: Readonly<Record<string, (network: Network) => Promise<Finding>>> =
   limit: checkLimit,
   commons: checkCommons,
   'hand-over': checkHandOver,
+  registry: checkRegistryRules,
+  pools: checkPoolRules,
 }
 
 /** What a network still needs before a cover, a round and a complaint work. A check that fails holds up no other. */

@@ -1,4 +1,5 @@
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
+import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import type { Hex } from '@nexus/kit/canonical'
 import type { Call } from '@nexus/runtime/calls'
 import type { Chain, Head } from '@nexus/runtime/chain'
@@ -110,4 +111,17 @@ export async function extendDisputes(deps: ActDeps, head: Head, lies: readonly L
     blocked.push(...block([lie], obstacle))
   }
   return blocked
+}
+
+/** Holds all open packs of the committee that anchored a lie. The contract allows that once, and only to its operators. */
+export async function holdCommittee(deps: ActDeps, head: Head, lie: Lie): Promise<void> {
+  const { configVersion } = lie
+  const to = await deps.contracts.findCommitteeBonds(head, configVersion)
+  if (!to) return
+  const data = encodeFunctionData({
+    abi: evidenceBondsAbi,
+    functionName: 'holdCommittee',
+    args: [configVersion, hashReason(lie)],
+  })
+  sendAbout(deps, head, lie, { key: `hold-committee:${configVersion}`, to, data }, 'holding the committee')
 }

@@ -1,5 +1,6 @@
 import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { disputeBondAbi } from '@nexus/chain/abi/DisputeBond'
+import { evidenceBondsAbi } from '@nexus/chain/abi/EvidenceBonds'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { termsStoreAbi } from '@nexus/chain/abi/TermsStore'
 import type { Hex } from '@nexus/kit/canonical'
@@ -30,6 +31,7 @@ const EVENTS = [
   getAbiItem({ abi: accessManagerAbi, name: 'TargetFunctionRoleUpdated' }),
 ] as const
 const DISPUTE = toFunctionSelector(getAbiItem({ abi: evidenceRegistryAbi, name: 'dispute' }))
+const HOLD_COMMITTEE = toFunctionSelector(getAbiItem({ abi: evidenceRegistryAbi, name: 'holdCommittee' }))
 /** A longer search goes on at the next call, so that it holds up no alarm. */
 const MAX_RANGES = 200
 
@@ -120,6 +122,13 @@ export function openContracts(chain: Chain, store: Store, { registry, fromBlock,
         const call = { address, abi: disputeBondAbi, functionName: 'isBrief', args: [aepId] }
         const [isBrief] = await readMulticall<boolean>(chain, head, [call])
         return isBrief ? address : undefined
+      }),
+    /** The contract that has the bonds of a committee. */
+    findCommitteeBonds: (head: Head, configVersion: number): Promise<Hex | undefined> =>
+      findAuthorised(head, HOLD_COMMITTEE, async address => {
+        const call = { address, abi: evidenceBondsAbi, functionName: 'committeeOf', args: [configVersion] }
+        const [committeeId = zeroHash] = await readMulticall<Hex>(chain, head, [call])
+        return committeeId === zeroHash ? undefined : address
       }),
     /** For configurations that name no pools. A feed's ID is its hash, so no store can give a false one. */
     findTermsStore: (head: Head): Promise<Hex | undefined> =>

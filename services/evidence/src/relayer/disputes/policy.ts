@@ -1,19 +1,53 @@
+/** What an honest operator does about lies. It needs no chain. */
+import { windowKey } from '@nexus/runtime/unpaid/events'
 import type { WatchedAnchor } from './standing.ts'
 
 /** An anchor that this operator's data contradict, and that nobody has ruled on. */
 export type Lie = WatchedAnchor & { reason: string }
+type Facts = Pick<Lie, 'feedId' | 'from' | 'to' | 'configVersion' | 'state' | 'finalAt' | 'isBrief'>
 
 export interface Rules {
   /** By the chain's clock. */
   now: number
   challengeSeconds: number
+  /** Whether a dispute holds its whole window, and an operator can hold its committee. Not so in earlier registries. */
+  hasHolds: boolean
 }
 
 /** The first half of a challenge window is for sources to catch up and for people to help. The second is for getting a transaction in. */
 export const isUrgent = ({ finalAt }: Pick<Lie, 'finalAt'>, { now, challengeSeconds }: Rules): boolean =>
   finalAt - now <= challengeSeconds / 2
 
-/** Each copy of a lie can pay, so each needs a dispute. A stranger's brief one is not enough: the stranger may be a friend of the liars. */
-export function planDisputes(lies: readonly Lie[]): { dispute: Lie[]; extend: Lie[] } {
-  return { dispute: lies.filter(({ state }) => state === 'anchored'), extend: lies.filter(({ isBrief }) => isBrief) }
+/**
+ * The lies to dispute, in the given order, as far as the bonds go; and the brief disputes to extend, since a stranger who opened one may
+ * be a friend of the liars.
+ */
+export function planDisputes<T extends Facts>(lies: readonly T[], rules: Rules): { dispute: T[]; extend: T[] } {
+  const extend = lies.filter(({ isBrief }) => isBrief)
+  const undisputed = lies.filter(({ state }) => state === 'anchored')
+  if (!rules.hasHolds) return { dispute: undisputed, extend } // each copy can pay
+
+  // A held pack gets a whole challenge window after its hold.
+  const exposed = undisputed.filter(({ finalAt }) => finalAt - rules.now <= rules.challengeSeconds)
+  const dispute = earliestBy(exposed, lie => `${windowKey(lie)} ${lie.configVersion}`)
+  // Institutions rule only on disputed packs, so each committee needs one even if all its lies are held.
+  const accused = new Set(
+    [...dispute, ...lies.filter(({ state }) => state === 'disputed')].map(lie => lie.configVersion),
+  )
+  const unheard = undisputed.filter(({ configVersion }) => !accused.has(configVersion))
+  return { dispute: [...dispute, ...earliestBy(unheard, lie => lie.configVersion)], extend }
 }
+
+/**
+ * A hold on a committee delays true payouts too, and risks the operator's own bond. So it is the last resort.
+ * @param blocked those of `planDisputes` that the operator cannot dispute or extend
+ * @returns one lie for each committee to hold
+ */
+export function planCommitteeHolds<T extends Facts>(blocked: readonly T[], rules: Rules): T[] {
+  const urgent = blocked.filter(lie => rules.hasHolds && isUrgent(lie, rules))
+  return earliestBy(urgent, lie => lie.configVersion)
+}
+
+/** Of each group, the lie that is final first. */
+const earliestBy = <T extends Facts>(lies: readonly T[], key: (lie: T) => unknown): T[] =>
+  [...Map.groupBy(lies, key).values()].map(group => group.reduce((a, b) => (b.finalAt < a.finalAt ? b : a)))

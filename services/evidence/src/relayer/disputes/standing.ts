@@ -1,6 +1,7 @@
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { anchorStateOf } from '@nexus/chain/states'
 import type { Hex } from '@nexus/kit/canonical'
+import { createBatchReader } from '@nexus/runtime/batch-reader'
 import type { Chain, Head } from '@nexus/runtime/chain'
 import { readMulticall } from '@nexus/runtime/multicall'
 import type { AnchorRecord, AnchorState } from '@nexus/runtime/registry'
@@ -18,6 +19,16 @@ export interface Standing {
   isDecided: boolean
 }
 export type WatchedAnchor = AnchorRecord & Standing
+
+/** What never changes in a registry. */
+export async function readSettings(chain: Chain, head: Head, address: Hex) {
+  const reader = createBatchReader(chain, head)
+  const [challengeSeconds, holdSeconds] = await Promise.all([
+    reader.read<number>({ address, abi: evidenceRegistryAbi, functionName: 'challengeSeconds' }),
+    reader.ask({ address, abi: evidenceRegistryAbi, functionName: 'holdSeconds' }),
+  ])
+  return { challengeSeconds, hasHolds: holdSeconds.ok }
+}
 
 /** Leaves out anchors whose block the endpoint has not reached. */
 export async function readStandings(

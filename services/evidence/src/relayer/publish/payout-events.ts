@@ -20,6 +20,7 @@ export const payoutEvents = [
   getAbiItem({ abi: windowRegistryAbi, name: 'DisputeExtended' }),
   getAbiItem({ abi: windowRegistryAbi, name: 'AepUpheld' }),
   getAbiItem({ abi: windowRegistryAbi, name: 'AepVoided' }),
+  getAbiItem({ abi: windowRegistryAbi, name: 'AepMarkedFalse' }),
   getAbiItem({ abi: windowRegistryAbi, name: 'Paused' }),
   getAbiItem({ abi: windowRegistryAbi, name: 'PauseExtended' }),
   getAbiItem({ abi: windowRegistryAbi, name: 'Stopped' }),
@@ -94,6 +95,7 @@ export function entriesOf({ eventName, args, transactionHash }: PayoutEvent, poo
     case 'DisputeExtended':
     case 'AepUpheld':
     case 'AepVoided':
+    case 'AepMarkedFalse':
       return [{ key: `pack ${args.aepId}` }]
     case 'Paused':
     case 'PauseExtended':

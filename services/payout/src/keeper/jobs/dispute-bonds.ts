@@ -23,7 +23,9 @@ export function createDisputeBondsJob(registry: Hex, bonds: Hex | undefined): Jo
 
   /** Whether the contract has yet to learn who knows false evidence. Earlier versions cannot learn it. */
   async function lacksBonds(view: View, address: Hex): Promise<boolean> {
-    const [known] = await view.simulate<readonly Hex[]>([{ address, abi: disputeBondAbi, functionName: 'operatorBonds' }])
+    const [known] = await view.simulate<readonly Hex[]>([
+      { address, abi: disputeBondAbi, functionName: 'operatorBonds' },
+    ])
     return known?.ok === true && !known.result.some(one => one.toLowerCase() === bonds?.toLowerCase())
   }
 
