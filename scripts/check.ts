@@ -116,6 +116,7 @@ const loose: Step[] = [
     run: [bin('solhint/solhint.js'), '--max-warnings', '0', '--noPoster', 'contracts/**/*.sol'],
     reads: solidity,
   },
+  { name: 'lint: Solidity, by forge', run: ['scripts/forge-lint.ts'], reads: solidity },
   {
     name: 'format: Solidity',
     run: [bin('prettier/bin/prettier.cjs'), '--check', '{contracts,test}/**/*.sol'],

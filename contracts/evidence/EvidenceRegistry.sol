@@ -225,8 +225,9 @@ contract EvidenceRegistry is IEvidenceRegistry, IBriefDisputes, IEvidenceHolds, 
     }
 
     /// @inheritdoc IEvidenceRegistry
-    function stateOf(AepId aepId) external view returns (AnchorState state) {
-        (, state) = _resolve(aepId, _anchors[aepId].word);
+    function stateOf(AepId aepId) external view returns (AnchorState) {
+        (, AnchorState state) = _resolve(aepId, _anchors[aepId].word);
+        return state;
     }
 
     /// @inheritdoc IEvidenceHolds

@@ -51,6 +51,7 @@ const calledFunctions: Record<string, string[]> = {
   ],
   CoverPools: ['coverLedgerOf', 'coverOf', 'poolOf'],
   ERC20Metadata: ['decimals', 'symbol'],
+  EvidenceRegistry: ['anchorOf'],
   NexusValidationModule: ['lostSeats', 'ruleOf'],
   OperatorBonds: ['potOf'],
   QuadraticRound: ['matchedOf'],

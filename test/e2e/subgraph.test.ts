@@ -2,12 +2,16 @@ import assert from 'node:assert/strict'
 import { chmodSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { type Manifest, readManifest } from '@nexus/chain/manifest'
 import { formulaId } from '@nexus/cover/terms/formula'
+import { roleId } from '@nexus/governance/powers/roles'
 import type { Hex } from '@nexus/kit/canonical'
 import { operatorRecords } from '@nexus/payout/reconstruct/operator-records'
 import { findPrograms } from '@nexus/practice/indexer/platform'
 import { type Indexer, startIndexer } from '@nexus/practice/indexer/start'
+import { accounts } from '@nexus/practice/local/accounts'
 import { handOver } from '@nexus/practice/local/governance/hand-over'
 import { runLayout } from '@nexus/practice/local/layout'
 import { deployReleased } from '@nexus/practice/local/released/deployment'
@@ -194,6 +198,22 @@ describe('the subgraph beside a local chain', () => {
       '{pools(where:{totalJuniorShares:"0",totalShares_gt:"0"}){season{number}}}',
     )
     assert.deepEqual(pools, [{ season: { number: 3 } }], 'the junior layer lost all in the second season')
+  })
+
+  it('follows a hold on a committee, and a proof against it', async () => {
+    const { deployer, governor } = accounts
+    const access = { address: manifest.accessManager, abi: accessManagerAbi }
+    const asBonds = (functionName: string, ...args: unknown[]) =>
+      rpc.send(governor, { address: manifest.registry, abi: evidenceRegistryAbi, functionName, args })
+    await rpc.send(deployer, { ...access, functionName: 'grantRole', args: [roleId('COMMITTEE'), governor.address, 0] })
+    const lie = await told.anchorAgain('before the hold')
+    await asBonds('holdCommittee', 3, governor.address)
+    await told.anchorAgain('during the hold')
+    await assertEqualToChain()
+    await asBonds('liftHold', 3, governor.address)
+    await asBonds('markFalse', lie)
+    await told.clock.moveBy(60)
+    await assertEqualToChain()
   })
 
   it('has who decides, and what was decided, as the contracts have it', async () => {

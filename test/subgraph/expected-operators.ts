@@ -1,3 +1,4 @@
+import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
 import { operatorBondsAbi } from '@nexus/chain/abi/OperatorBonds'
 import type { Manifest } from '@nexus/chain/manifest'
 import type { Hex, PublicClient } from 'viem'
@@ -12,7 +13,7 @@ interface Configuration {
   activeUntil: string | null
 }
 interface Aep {
-  state: string
+  id: string
   signers: { id: string }[]
   dispute: unknown
   configuration: { id: string }
@@ -48,7 +49,7 @@ function timeOf(id: string, configurations: readonly Configuration[]) {
 /** Operators and their bonds, by the views of the registry and of the contract for bonds. */
 export async function expectedOperators(
   client: PublicClient,
-  { operatorBonds: address }: Manifest,
+  { operatorBonds: address, registry }: Manifest,
   configurations: readonly Configuration[],
   aeps: readonly Aep[],
 ) {
@@ -64,6 +65,7 @@ export async function expectedOperators(
     logs(address, abi, 'PotDivided'),
     logs(address, abi, 'CommitteeBonded'),
   ])
+  const voided = await logs(registry, evidenceRegistryAbi, 'AepVoided') // not those voided with their committee
   const isKnown = (account: string) =>
     configurations.some(({ operators }) => operators.some(({ id }) => id === low(account)))
 
@@ -76,7 +78,7 @@ export async function expectedOperators(
         ...{ id, signatureCount: signed.length, missedCount: inOffice.length - signed.length },
         takenOverCount: inOffice.filter(aep => !signed.includes(aep) && leaderOf(aep, configurations) === id).length,
         disputedCount: signed.filter(({ dispute }) => dispute !== null).length,
-        voidedCount: signed.filter(({ state }) => state === 'VOID').length,
+        voidedCount: signed.filter(aep => voided.some(({ args }) => args.aepId === aep.id)).length,
         slashedBondCount: slashed.filter(({ args }) => low(args.operator) === id).length,
         ...timeOf(id, configurations),
       }

@@ -43,6 +43,12 @@ dataSources:
           handler: handleAepUpheld
         - event: AepVoided(indexed bytes32,indexed address,bytes32)
           handler: handleAepVoided
+        - event: WindowHeld(indexed bytes32,indexed uint40,indexed uint40,uint32,uint40,uint40)
+          handler: handleWindowHeld
+        - event: CommitteeHeld(indexed uint32,indexed address,uint40,uint40)
+          handler: handleCommitteeHeld
+        - event: CommitteeDiscredited(indexed uint32)
+          handler: handleCommitteeDiscredited
         - event: Paused(indexed address,uint40)
           handler: handlePaused
         - event: PauseExtended(indexed address,uint40,indexed bytes32)

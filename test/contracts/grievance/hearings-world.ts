@@ -1,5 +1,6 @@
 import type { Wallet } from 'ethers'
-import { type Report, roles } from '../evidence/world.ts'
+import { CHALLENGE, keyHashesOf, type Report, roles } from '../evidence/world.ts'
+import { ACCUSE, BOND, empower, REWARD } from '../staking/world.ts'
 import {
   anchor,
   commitmentFor,
@@ -80,4 +81,27 @@ export async function vote(w: Heard & { panel: Wallet[] }, votes: readonly numbe
     if (!silent.includes(seat)) await explain(w, arbiter, value)
     await reveal(w, arbiter, value)
   }
+}
+
+/** A bonded committee anchored a report, and the chain made no block until it was final. */
+export async function finalInOutage() {
+  const w = await signedAgain()
+  const { authority, registry, operators, quorum } = w.evidence
+  const settings = { asset: w.token, bondAssets: BOND, rewardAssets: REWARD, accuseSeconds: ACCUSE }
+  const deployBonds = () => ethers.deployContract('EvidenceBonds', [authority, registry, settings, w.commons, []])
+  const bonds = await deployBonds()
+  await empower(w.evidence, bonds as never) // it has the functions of the frozen contract
+  await authority.setTargetFunctionRole(bonds, [bonds.interface.getFunction('declareFalse').selector], CASES)
+  await w.token.connect(w.stranger).approve(bonds, 20n * BOND)
+  async function rotate(number: number) {
+    const content = [operators, keyHashesOf(operators), quorum, number] as const
+    for (const one of operators) await bonds.connect(w.stranger).post(await bonds.committeeIdOf(...content), one)
+    await bonds.connect((await roles()).curator).announce(...content, (await time.latest()) + CHALLENGE + DAY)
+    await time.increase(CHALLENGE + DAY)
+  }
+  await rotate(1)
+  const report = { ...w.evidence.report, configVersion: 2, sequence: 3, aepRoot: hash('unseen') }
+  await anchor(w.evidence, report)
+  await time.increase(CHALLENGE)
+  return { ...w, bonds, deployBonds, rotate, report, aepId: report.aepRoot }
 }

@@ -1,35 +1,12 @@
 import { expect } from 'chai'
-import { CHALLENGE, keyHashesOf, roles, State } from '../evidence/world.ts'
-import { ACCUSE, BOND, empower, REWARD, signedBy } from '../staking/world.ts'
-import { FALSE, signedAgain, TRUE, vote } from './hearings-world.ts'
-import { anchor, credit, DAY, ethers, hash, networkHelpers, terms } from './world.ts'
+import { State } from '../evidence/world.ts'
+import { signedBy } from '../staking/world.ts'
+import { FALSE, finalInOutage, TRUE, vote } from './hearings-world.ts'
+import { credit, DAY, ethers, hash, networkHelpers, terms } from './world.ts'
 
 const { time } = networkHelpers
 const FEE = 5n * terms.rewardAssets
-const [COMMITTEE, CASES] = [15n, 62n]
-
-/** A bonded committee anchored a report, and the chain made no block until it was final. */
-async function finalInOutage() {
-  const w = await signedAgain()
-  const { authority, registry, operators, quorum } = w.evidence
-  const settings = { asset: w.token, bondAssets: BOND, rewardAssets: REWARD, accuseSeconds: ACCUSE }
-  const deployBonds = () => ethers.deployContract('EvidenceBonds', [authority, registry, settings, w.commons, []])
-  const bonds = await deployBonds()
-  await empower(w.evidence, bonds as never) // it has the functions of the frozen contract
-  await authority.setTargetFunctionRole(bonds, [bonds.interface.getFunction('declareFalse').selector], CASES)
-  await w.token.connect(w.stranger).approve(bonds, 20n * BOND)
-  async function rotate(number: number) {
-    const content = [operators, keyHashesOf(operators), quorum, number] as const
-    for (const one of operators) await bonds.connect(w.stranger).post(await bonds.committeeIdOf(...content), one)
-    await bonds.connect((await roles()).curator).announce(...content, (await time.latest()) + CHALLENGE + DAY)
-    await time.increase(CHALLENGE + DAY)
-  }
-  await rotate(1)
-  const report = { ...w.evidence.report, configVersion: 2, sequence: 3, aepRoot: hash('unseen') }
-  await anchor(w.evidence, report)
-  await time.increase(CHALLENGE)
-  return { ...w, bonds, deployBonds, rotate, report, aepId: report.aepRoot }
-}
+const COMMITTEE = 15n
 
 describe('INV-GRV-20: a hearing on final evidence that nobody disputed', () => {
   let w: Awaited<ReturnType<typeof finalInOutage>>

@@ -118,6 +118,15 @@ describe('a bridge that pays orders', () => {
     rmSync(phones, { recursive: true })
   })
 
+  it('releases the escrow that stayed in place of a lost bond', async () => {
+    world.add(1, orderOf(1, await payee(iban(100))))
+    await world.work()
+    await world.work()
+    for (const event of ['BondLost', 'EscrowBonded', 'OrderPaid']) applyEvent(world.store, event, word(1), 0)
+    await world.work()
+    expect(world.calls).to.include('releaseBond 1')
+  })
+
   it('releases the bond of a payment that was not returned in time', async () => {
     const released = async (since: number) => {
       applyEvent(world.store, 'OrderPaid', word(1), since)

@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs'
+import { accessManagerAbi } from '@nexus/chain/abi/AccessManager'
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { railFactoryAbi } from '@nexus/chain/abi/RailFactory'
 import { readFeed } from '@nexus/cover/onchain/pools/describe-offer'
+import { roleId } from '@nexus/governance/powers/roles'
 import { planRailOpening } from '@nexus/governance/rail/rail-file'
 import { parseUtcSeconds } from '@nexus/kit/time'
 import { buyCover, createOffers, deposit, getCover, openPool } from '@nexus/lib/actions'
@@ -400,5 +402,24 @@ describe('an outage cover in the formats of others (long)', () => {
       name: `Outage of ${NAME}`,
       x_nexus_hours: `${PAYOUT}`,
     })
+  })
+
+  it('tells of an open pack that is voided with its committee, and keeps the false incident as revoked', async () => {
+    const open = await measure(3)
+    const access = { address: w.manifest.accessManager, abi: accessManagerAbi }
+    await w.rpc.send(deployer, {
+      ...access,
+      functionName: 'grantRole',
+      args: [roleId('COMMITTEE'), deployer.address, 0],
+    })
+    await w.rpc.send(deployer, { ...w.registry, functionName: 'markFalse', args: [aepId] })
+    await w.node.moveTo(parseUtcSeconds('2025-06-01'))
+    await runKeeper()
+    const told = () => receiver.taken('/place').filter(({ data }) => data.reading?.aepId === open)
+    await eventually('the second notice', async () => told()[1])
+    await keeper?.stop()
+    expect(told().map(({ type }) => type)).to.deep.equal(['evidence.anchored', 'evidence.voided'])
+    const { objects } = JSON.parse(await w.run('report stix'))
+    expect([objects.length, objects[1].revoked]).to.deep.equal([3, true])
   })
 })

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net'
 import { expect } from 'chai'
 import type { CommonsFund, GrievancePanels } from '../../../types/ethers-contracts/index.ts'
 import { OWN_KEY, signed, unpacked } from '../../contracts/grievance/beacon.ts'
-import { withHearings } from '../../contracts/grievance/hearings-world.ts'
+import { FALSE, finalInOutage, vote, withHearings } from '../../contracts/grievance/hearings-world.ts'
 import {
   commit,
   DAY,
@@ -102,6 +102,21 @@ describe('a keeper of complaints (long)', () => {
     await time.increase(DAY)
     await receives(w.token, w.complainant.address, before + 1_000n * UNIT)
     await keeper.noAlarm('payout-late')
+  })
+
+  it('draws the panel on undisputed evidence, and has its votes counted', async () => {
+    const w = await finalInOutage()
+    const chain = { ...(await chainOf(w)), hearings: w.hearings.target }
+    await w.hearings.connect(w.filer).openUndisputed(w.aepId, w.bonds)
+    await networkHelpers.mine(Number(terms.appealDrawBlocks) + 1)
+    await keeper.start(chain)
+    const caseId = await w.hearings.caseOf(w.aepId)
+    await eventually('the panel', async () => (await w.panels.seatsOf(caseId, 1)).length || undefined)
+    const seats = [...(await w.panels.seatsOf(caseId, 1))]
+    const panel = seats.flatMap(({ arbiter }) => w.arbiters.filter(one => one.address === arbiter))
+    await vote({ ...w, again: w.aepId, caseId, panel }, [FALSE, FALSE, FALSE, FALSE, FALSE])
+    await time.increase(HOUR)
+    await eventually('the finding', async () => (await w.bonds.isCulpable(w.aepId)) || undefined)
   })
 
   it('fetches the random numbers of a complaint and a hearing, from the server whose signature the beacon takes', async () => {

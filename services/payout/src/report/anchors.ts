@@ -17,6 +17,10 @@ export async function readPastAnchors(chain: Chain, { last }: Blocks) {
     }),
     client.readContract({ ...registry, functionName: 'challengeSeconds' }),
   ])
-  const anchors = await replayAnchors(events, { challengeSeconds, now: Number(last.timestamp), blockTime: blockTimes(chain) })
+  const anchors = await replayAnchors(events, {
+    challengeSeconds,
+    now: Number(last.timestamp),
+    blockTime: blockTimes(chain),
+  })
   return { events, anchors }
 }
