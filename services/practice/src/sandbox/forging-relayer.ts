@@ -5,10 +5,10 @@ import { unzipPack } from '@nexus/evidence/aep/zip'
 import { produceAep } from '@nexus/evidence/observatory/produce'
 import { loadCatalogue } from '@nexus/evidence/packs/catalogue'
 import { computeIndex } from '@nexus/evidence/packs/compute'
-import type { RelayerConfig } from '@nexus/evidence/relayer/config'
+import { disputesSchema, type RelayerConfig } from '@nexus/evidence/relayer/config'
 import { type RunningRelayer, startRelayer } from '@nexus/evidence/relayer/relayer'
 import type { Hex } from '@nexus/kit/canonical'
-import { parseUtcSeconds } from '@nexus/kit/time'
+import { DAY_MS, parseUtcSeconds } from '@nexus/kit/time'
 import { systemClock } from '@nexus/runtime/clock'
 import { httpTransport } from '@nexus/runtime/transport'
 import { forgeResult } from './forge.ts'
@@ -63,7 +63,9 @@ export async function startForgingRelayer(config: RelayerConfig): Promise<Runnin
     const targets = [relayer.url, ...config.peers.map(peer => peer.url)]
     await Promise.all(targets.map(url => offer(url, forged.zip)))
   }
-  const relayer = await startRelayer(config, {
+  // Its model contradicts every true anchor. If it watched them, it would hold the committee.
+  const settings = { ...config, disputes: disputesSchema.parse({ checkMs: DAY_MS }) }
+  const relayer = await startRelayer(settings, {
     compute: forgedCompute,
     onStep(step, subject) {
       const aepId = subject as Hex // of this step
