@@ -201,7 +201,7 @@ export async function expectedGrievances(client: PublicClient, manifest: Manifes
     const index = Number(caseId) - 1
     const closedIn = since(index, ({ state }) => state === CLOSED)
     const overIn = instance === 2 ? closedIn : since(index, c => STATES[c.state] === 'APPEALABLE')
-    const isRuled = revealedCount > 0 && overIn !== undefined
+    const isRuled = 2 * revealedCount > (instance === 2 ? panel.size : 0) && overIn !== undefined // INV-GRV-17
     const drawBlock = (await caseAt(caseId, log.blockNumber)).drawBlock
     const { hash: blockHash } = await client.getBlock({ blockNumber: drawBlock })
     grievancePanels.push({
