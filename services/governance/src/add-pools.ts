@@ -101,7 +101,7 @@ async function findEarlierContracts(client: PublicClient, manifest: Manifest): P
       'the manifest lacks CoverPools, PoolCompensation or the bonds. This network is older than pools: deploy a new one with `nexus deploy`',
     )
   if ((await readPoolsVersionAt(client, pools)) !== 1)
-    throw inputError('has-new-pools', "this manifest has today's pools already: there is nothing to add")
+    throw inputError('has-new-pools', 'this manifest has pools of the second version: there is nothing to add')
   return { pools, compensation, bonds, disputes }
 }
 

@@ -210,7 +210,7 @@ describe('a keeper after the settlement', () => {
       const history = packs.map(({ args }) => ({ aepId: args.aepId, listedAt: args.listedAt }))
       await s.w.pools.settle(flood, history)
       const first = await ethers.provider.getBlockNumber()
-      const gas = { maxPerDay: 500_000 }
+      const gas = { maxPerDay: 520_000 } // for the settlement and four holders of the flood
       await keeper.start(s.chain, { gas })
       const waiting = () => keeper.shows('work that waits', ({ skipped }) => skipped[0])
       expect((await waiting()).why).to.equal('it waits for the gas budget "covers"')
@@ -219,7 +219,7 @@ describe('a keeper after the settlement', () => {
       await keeper.start(s.chain, { gas })
       await waiting()
       await keeper.settled()
-      expect((await keeper.spent(first)).gas).to.be.within(250_000n, 501_000n)
+      expect((await keeper.spent(first)).gas).to.be.within(450_000n, 521_000n)
 
       await time.increase(HOUR)
       expect((await keeper.alarm('payout-late')).message).to.include('the gas budget "covers" is used up')
