@@ -1,56 +1,75 @@
+import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import type { Cell } from '@nexus/evidence/stations/instrument-values'
 import { PIECE_ROWS } from '@nexus/evidence/stations/long-table'
 
 export type Value = Omit<Cell, 'line'>
 
-const BLOCK = 4_096
-const MAX_SHARED_TEXTS = 10_000
+/** The seconds since the value before, the value, and why there is none. */
+type Entry = [seconds: number, value: string | null, reason?: string]
+interface Block {
+  /** The index after its last value. */
+  end: number
+  lastAt: number
+  packed: string
+}
 
-/** The values of a column in order of time, in 16 bytes each. As objects they would need five times as much. */
+const BLOCK_LENGTH = 1_024
+
+function pack(values: readonly Value[]): string {
+  const entries = values.map(({ at, value, reason }, i): Entry => {
+    const seconds = at - (values[i - 1]?.at ?? 0)
+    return reason === undefined ? [seconds, value] : [seconds, value, reason]
+  })
+  return deflateRawSync(JSON.stringify(entries), { level: 1, memLevel: 4 }).toString('latin1')
+}
+
+function unpack({ packed }: Block): Value[] {
+  const entries = JSON.parse(inflateRawSync(Buffer.from(packed, 'latin1')).toString()) as Entry[] // as `pack` wrote them
+  let at = 0
+  return entries.map(([seconds, value, reason]) => {
+    at += seconds
+    return { at, value, reason }
+  })
+}
+
+/** The values of a column in order of time, compressed. Ten years of them would fill a gateway's memory as objects. */
 export class CellList implements Iterable<Value> {
   length = 0
-  /** Blocks, because one long array is copied whenever it grows. */
-  readonly #blocks: { times: number[]; values: (string | { reason: string | undefined })[] }[] = []
-  readonly #texts = new Map<string, string>()
+  #firstAt = Number.POSITIVE_INFINITY
+  readonly #blocks: Block[] = []
+  readonly #open: Value[] = []
 
-  push({ at, value, reason }: Value): void {
-    if (this.length++ % BLOCK === 0) this.#blocks.push({ times: [], values: [] })
-    const block = this.#blocks.at(-1)
-    block?.times.push(at)
-    block?.values.push(value === null ? { reason: reason && this.#share(reason) } : this.#share(value))
+  push(value: Value): void {
+    if (this.length++ === 0) this.#firstAt = value.at
+    if (this.#open.push(value) === BLOCK_LENGTH) this.flush()
   }
 
-  /** Sensors repeat their values. */
-  #share(text: string): string {
-    const known = this.#texts.get(text)
-    if (known === undefined && this.#texts.size < MAX_SHARED_TEXTS) this.#texts.set(text, text)
-    return known ?? text
+  /** Compresses the last values too. */
+  flush(): void {
+    const last = this.#open.at(-1)
+    if (last) this.#blocks.push({ end: this.length, lastAt: last.at, packed: pack(this.#open.splice(0)) })
   }
 
   /** @param index below 0: from the end */
   at(index: number): Value | undefined {
-    const place = index < 0 ? this.length + index : index
-    const block = this.#blocks[Math.floor(place / BLOCK)]
-    const [at, value] = [block?.times[place % BLOCK], block?.values[place % BLOCK]]
-    if (at === undefined || value === undefined) return undefined
-    return typeof value === 'string' ? { at, value } : { at, value: null, reason: value.reason }
+    const [value] = this.range(index < 0 ? this.length + index : index)
+    return value
   }
 
   /** How many are of this time or earlier. */
   countUntil(time: number): number {
-    let [low, high] = [0, this.length]
-    while (low < high) {
-      const middle = Math.floor((low + high) / 2)
-      if ((this.at(middle)?.at ?? time) <= time) low = middle + 1
-      else high = middle
-    }
-    return low
+    if (time < this.#firstAt) return 0
+    this.flush()
+    const block = this.#blocks.find(({ lastAt }) => lastAt > time)
+    return block ? block.end - unpack(block).filter(({ at }) => at > time).length : this.length
   }
 
   *range(start: number, end = this.length): Generator<Value> {
-    for (let index = Math.max(0, start); index < end; index++) {
-      const value = this.at(index)
-      if (value) yield value
+    this.flush()
+    let first = 0
+    for (const block of this.#blocks) {
+      if (block.end > start && first < end) yield* unpack(block).slice(Math.max(0, start - first), end - first)
+      first = block.end
     }
   }
 

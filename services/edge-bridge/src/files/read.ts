@@ -1,3 +1,5 @@
+import { stat } from 'node:fs/promises'
+import { collectGarbage } from './small-heap.ts'
 import { readInputFile } from '@nexus/evidence/packs/input-file'
 import {
   hasSeveralSensors,
@@ -44,7 +46,13 @@ export async function tableIn(
   file: string,
   isGrowing = false,
 ): Promise<{ table: InstrumentTable | null; isWhole: boolean }> {
-  const text = await readInputFile(file).then(instrumentText)
+  const size = await stat(file).then(found => found.size, () => 0) // reading says what is wrong
+  collectGarbage(size)
+  const text = await readInputFile(file).then(bytes => {
+ collectGarbage(size)
+ return instrumentText(bytes)
+ })
+  collectGarbage(size)
   const isWhole = !isGrowing || text.endsWith('\n')
   const whole = isWhole ? text : text.slice(0, text.lastIndexOf('\n') + 1)
   const table = instrumentTable(whole)
@@ -132,6 +140,7 @@ function readColumns(
         notes.push(`${metric} is left out: ${error.message}`)
         all.delete(long)
       }
+  for (const { cells } of all) cells.flush()
   return { series: [...all], notes, doubt }
 }
 

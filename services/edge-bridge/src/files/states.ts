@@ -1,8 +1,8 @@
 import { readdir, stat } from 'node:fs/promises'
 import path from 'node:path'
-import { setFlagsFromString } from 'node:v8'
 import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
+import { keepHeapSmall } from './small-heap.ts'
 
 /** How far each file has been read. Rows that somebody changes later are not read again: a signed reading does not change. */
 export const filesMigration = `CREATE TABLE files (
@@ -54,15 +54,6 @@ export function saveState(store: Store, state: FileState): void {
 
 /** With old workbooks, which are not read: their owner must hear of it. */
 const DATA = /^(?!\.|~\$).*\.(?:dat|csv|txt|tsv|xlsx?|ods|zrxp?|mis)$/i
-
-const LARGE_BYTES = 4 * 1_024 ** 2
-
-/** V8 lets garbage grow to several times what is in use. A gateway's small computer has no room for that with years of files. */
-function keepHeapSmall(folderBytes: number): void {
-  if (folderBytes < LARGE_BYTES) return
-  setFlagsFromString('--heap-growing-percent=10')
-  setFlagsFromString('--semi-space-growth-factor=1')
-}
 
 /** @param pattern of the files' names. @throws NexusError `no-such-folder` */
 export async function listFiles(folder: string, pattern = '*'): Promise<{ file: string; modifiedMs: number }[]> {

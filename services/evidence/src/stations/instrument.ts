@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer'
 import { inputError } from '@nexus/kit/errors'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { Refusal } from '@nexus/kit/tables/refusal'
@@ -35,10 +36,14 @@ const MAX_LOOKED_AT = 2_000
 
 /** Other files, such as workbooks and UTF-16, have zeros at once. */
 const START_BYTES = 64
+const LONG_BYTES = 1_024 ** 2
+const LINE_FEED = 10
 const WESTERN = 'windows-1252'
 
 /** The text of an instrument's file. Where its power failed, it can have zeros. @throws Refusal */
 export function instrumentText(bytes: Uint8Array): string {
+  // finding the encoding makes several copies
+  if (bytes.length > LONG_BYTES && !bytes.includes(0) && bytes.includes(LINE_FEED) && isUtf8(bytes)) return new TextDecoder().decode(bytes)
   const sound =
     bytes.subarray(0, START_BYTES).includes(0) || !bytes.includes(0) ? bytes : bytes.filter(byte => byte !== 0)
   // m² and m³ would be taken for words of other languages

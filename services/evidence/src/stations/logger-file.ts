@@ -1,3 +1,4 @@
+import { type FlagColumn, findFlagColumns } from './quality.ts'
 import { type DateOrder, dateOrderOf } from '../../../../oracles/shared/intake/dates.ts'
 import { type Dialect, dialectOf, plainName } from '../../../../oracles/shared/intake/dialect.ts'
 import { plainNumber } from '../../../../oracles/shared/intake/numbers.ts'
@@ -81,7 +82,8 @@ function openTable(path: string, { text }: Block, settings: ReadSettings): (Dial
   if (columns === null) return null
   const dates = rows.slice(1).map((fields, i) => ({ date: dateIn(fields, columns), line: lines[i + 1] ?? 0 }))
   const toSeconds = timestampReader(settings.offset, settings.dates ?? orderOf(dates))
-  return { ...dialect, read: rowReader(columns, toSeconds, { station: ownName, table: environment?.table ?? '' }) }
+  const flags = findFlagColumns(rows[0] ?? [], columns.rain)
+  return { ...dialect, read: rowReader(columns, flags, toSeconds, { station: ownName, table: environment?.table ?? '' }) }
 }
 
 /** The first line of a TOA5 file: `"TOA5","Ahero","CR1000","12345","CR1000.Std.32","CPU:rain.CR1","51234","Table1"`. */
@@ -127,6 +129,7 @@ function orderOf(cells: readonly { date: string; line: number }[]): DateOrder | 
 
 function rowReader(
   columns: LoggerColumns,
+  flags: readonly FlagColumn[],
   toSeconds: (text: string) => number | null,
   own: { station: string; table: string },
 ): ReadRow {
@@ -146,7 +149,7 @@ function rowReader(
     }
     const station = columns.station === null ? own.station : (fields[columns.station] ?? '').trim() || own.station
     const battery = columns.battery === null ? Number.NaN : amount(fields[columns.battery] ?? '')
-    const rain = amount(cell)
+    const rain = flags.some(({ place, isBad }) => isBad(fields[place]?.trim() ?? '')) ? Number.NaN : amount(cell)
     if (rain === null || battery === null) return 'bad'
     return { station, table: own.table, at, rain: rain * mmPerUnit, battery }
   }

@@ -11,6 +11,8 @@ export const PIECE_ROWS = 26_000
 /** A row that splits its line whenever its cells are read. */
 export class LazyRow implements Row {
   readonly line: number
+  /** 0 until `withTime` sets it. A second object for the time would double the memory. */
+  at = 0
   readonly #read: ReadCells
 
   constructor(line: number, read: ReadCells) {
@@ -21,31 +23,17 @@ export class LazyRow implements Row {
   get cells(): readonly string[] {
     return this.#read(this.line)
   }
-}
 
-class LazyTimedRow implements TimedRow {
-  readonly at: number
-  readonly #row: Row
-
-  constructor(row: Row, at: number) {
-    this.at = at
-    this.#row = row
-  }
-
-  get line(): number {
-    return this.#row.line
-  }
-
-  get cells(): readonly string[] {
-    return this.#row.cells
+  withTime(at: number): TimedRow {
+    const row = this.at === 0 && at !== 0 ? this : new LazyRow(this.line, this.#read)
+    // V8 keeps a small integer within its object, but allocates the result of arithmetic on doubles
+    row.at = (at | 0) === at ? at | 0 : at
+    return row
   }
 }
-
-/** V8 keeps a small integer within its object, but allocates the result of arithmetic on doubles. */
-const compact = (at: number): number => ((at | 0) === at ? at | 0 : at)
 
 export const withTime = (row: Row, at: number): TimedRow =>
-  row instanceof LazyRow ? new LazyTimedRow(row, compact(at)) : { line: row.line, at, cells: row.cells }
+  row instanceof LazyRow ? row.withTime(at) : { line: row.line, at, cells: row.cells }
 
 /** Finds a line by its number, from 1, without a string for each. It keeps its line end. */
 export function indexLines(text: string, count: number): (line: number) => string {

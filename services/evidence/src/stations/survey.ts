@@ -1,3 +1,4 @@
+import { readIntactFile } from '../packs/intact-file.ts'
 import { stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { inputError } from '@nexus/kit/errors'
@@ -64,7 +65,7 @@ export async function stationsIn(folder: string, file: string | null): Promise<R
 }
 
 async function readTable<T>(file: string, read: (bytes: Uint8Array) => T): Promise<T> {
-  const bytes = await readInputFile(file)
+  const bytes = await readIntactFile(file)
   try {
     return read(bytes)
   } catch (error) {
