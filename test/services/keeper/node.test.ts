@@ -188,14 +188,14 @@ describe('a node, which runs several services', () => {
       const { findings } = JSON.parse(stdout) as { findings: { check: string; state: string }[] }
       return { status, findings: findings.map(({ check, state }) => `${check} ${state}`) }
     }
-    const gateway = { status: 0, findings: ['key good', 'disk good', 'bridge good'] }
+    const gateway = { status: 0, findings: ['key good', 'disk good', 'bridge good', 'device unknown'] }
     expect(await examined('station', 'doctor', '--dir', 'gauges')).to.deep.equal(gateway)
     expect(await examined('node', 'doctor', '--dir', 'gauges')).to.deep.equal(gateway)
     expect(await examined('node', 'doctor', '--config', 'gauges/bridge.json')).to.deep.equal(gateway)
     const config = json(path.join(folder, 'gauges', 'bridge.json'))
     writeFileSync(path.join(folder, 'gauges', 'other.json'), JSON.stringify({ ...config, keyFile: 'gone.pem' }))
     const ill = await examined('node', 'doctor', '--config', 'gauges/other.json')
-    expect(ill).to.deep.equal({ status: 3, findings: ['key bad', 'disk good', 'bridge good'] })
+    expect(ill).to.deep.equal({ status: 3, findings: ['key bad', 'disk good', 'bridge good', 'device unknown'] })
   })
 
   it('is copied whole while it runs, without passphrases', async () => {

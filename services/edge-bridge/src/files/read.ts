@@ -1,5 +1,4 @@
 import { stat } from 'node:fs/promises'
-import { collectGarbage } from './small-heap.ts'
 import { readInputFile } from '@nexus/evidence/packs/input-file'
 import {
   hasSeveralSensors,
@@ -19,6 +18,7 @@ import { DAY } from '@nexus/kit/time'
 import { CellList, type Value } from './cell-list.ts'
 import type { ColumnConfig, FolderConfig } from './config.ts'
 import { type LongSeries, seriesIn } from './series.ts'
+import { collectGarbage } from './small-heap.ts'
 
 export interface FileContent {
   series: LongSeries[]
@@ -46,12 +46,15 @@ export async function tableIn(
   file: string,
   isGrowing = false,
 ): Promise<{ table: InstrumentTable | null; isWhole: boolean }> {
-  const size = await stat(file).then(found => found.size, () => 0) // reading says what is wrong
+  const size = await stat(file).then(
+    found => found.size,
+    () => 0,
+  ) // reading says what is wrong
   collectGarbage(size)
   const text = await readInputFile(file).then(bytes => {
- collectGarbage(size)
- return instrumentText(bytes)
- })
+    collectGarbage(size)
+    return instrumentText(bytes)
+  })
   collectGarbage(size)
   const isWhole = !isGrowing || text.endsWith('\n')
   const whole = isWhole ? text : text.slice(0, text.lastIndexOf('\n') + 1)

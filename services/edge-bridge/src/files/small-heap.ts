@@ -18,5 +18,6 @@ export function keepHeapSmall(folderBytes: number): void {
 
 /** Before a step that copies so many bytes. */
 export function collectGarbage(bytes: number): void {
-  if (isSmall && bytes >= LARGE_BYTES) runInNewContext('gc({ type: "major", execution: "sync", flavor: "last-resort" })')
+  if (isSmall && bytes >= LARGE_BYTES)
+    runInNewContext('gc({ type: "major", execution: "sync", flavor: "last-resort" })')
 }

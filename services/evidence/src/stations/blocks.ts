@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs'
-import { MAX_RECORD_LENGTH } from '../../../../oracles/shared/intake/records.ts'
 import { tableText } from '@nexus/kit/tables/table-text'
+import { MAX_RECORD_LENGTH } from '../../../../oracles/shared/intake/records.ts'
 import { decodeText, encodingOf } from '../../../../oracles/shared/intake/text.ts'
 import { isZip } from '../../../../oracles/shared/intake/zip.ts'
 import { Refusal } from '../../../../oracles/shared/refusal.ts'

@@ -1,6 +1,7 @@
 import { readdir } from 'node:fs/promises'
 import { basename, extname, join, relative } from 'node:path'
 import { inputError, NexusError } from '@nexus/kit/errors'
+import { Refusal as TableRefusal } from '@nexus/kit/tables/refusal'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { DateOrder } from '../../../../oracles/shared/intake/dates.ts'
 import { plainName } from '../../../../oracles/shared/intake/dialect.ts'
@@ -68,7 +69,7 @@ export async function readFolder(settings: FolderSettings): Promise<Folder> {
       else problems.push(`${name}: no columns of time and rain`)
       if (badLines > 0) problems.push(`${name}: ${badLines} damaged lines left out, the first is line ${firstBadLine}`)
     } catch (error) {
-      const isOfFile = error instanceof Refusal || error instanceof NexusError
+      const isOfFile = error instanceof Refusal || error instanceof TableRefusal || error instanceof NexusError
       if (!isOfFile && (error as NodeJS.ErrnoException).syscall === undefined) throw error
       problems.push(`${name}: ${(error as Error).message}`)
     }

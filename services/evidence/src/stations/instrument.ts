@@ -43,7 +43,8 @@ const WESTERN = 'windows-1252'
 /** The text of an instrument's file. Where its power failed, it can have zeros. @throws Refusal */
 export function instrumentText(bytes: Uint8Array): string {
   // finding the encoding makes several copies
-  if (bytes.length > LONG_BYTES && !bytes.includes(0) && bytes.includes(LINE_FEED) && isUtf8(bytes)) return new TextDecoder().decode(bytes)
+  if (bytes.length > LONG_BYTES && !bytes.includes(0) && bytes.includes(LINE_FEED) && isUtf8(bytes))
+    return new TextDecoder().decode(bytes)
   const sound =
     bytes.subarray(0, START_BYTES).includes(0) || !bytes.includes(0) ? bytes : bytes.filter(byte => byte !== 0)
   // m² and m³ would be taken for words of other languages

@@ -1,4 +1,3 @@
-import { type FlagColumn, findFlagColumns } from './quality.ts'
 import { type DateOrder, dateOrderOf } from '../../../../oracles/shared/intake/dates.ts'
 import { type Dialect, dialectOf, plainName } from '../../../../oracles/shared/intake/dialect.ts'
 import { plainNumber } from '../../../../oracles/shared/intake/numbers.ts'
@@ -10,6 +9,7 @@ import { type LoggerColumns, loggerColumns, unitBelow } from './columns.ts'
 import type { FileSummary, Reading, ReadSettings } from './file-records.ts'
 import { readInstrumentFile } from './instrument-file.ts'
 import { readSoundRecords } from './lines.ts'
+import { type FlagColumn, findFlagColumns } from './quality.ts'
 import { timestampReader } from './timestamps.ts'
 
 export type { FileSummary, Reading, ReadSettings }
@@ -83,7 +83,10 @@ function openTable(path: string, { text }: Block, settings: ReadSettings): (Dial
   const dates = rows.slice(1).map((fields, i) => ({ date: dateIn(fields, columns), line: lines[i + 1] ?? 0 }))
   const toSeconds = timestampReader(settings.offset, settings.dates ?? orderOf(dates))
   const flags = findFlagColumns(rows[0] ?? [], columns.rain)
-  return { ...dialect, read: rowReader(columns, flags, toSeconds, { station: ownName, table: environment?.table ?? '' }) }
+  return {
+    ...dialect,
+    read: rowReader(columns, flags, toSeconds, { station: ownName, table: environment?.table ?? '' }),
+  }
 }
 
 /** The first line of a TOA5 file: `"TOA5","Ahero","CR1000","12345","CR1000.Std.32","CPU:rain.CR1","51234","Table1"`. */
