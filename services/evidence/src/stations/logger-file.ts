@@ -9,6 +9,7 @@ import { type LoggerColumns, loggerColumns, unitBelow } from './columns.ts'
 import type { FileSummary, Reading, ReadSettings } from './file-records.ts'
 import { readInstrumentFile } from './instrument-file.ts'
 import { readSoundRecords } from './lines.ts'
+import { type FlagColumn, findFlagColumns } from './quality.ts'
 import { timestampReader } from './timestamps.ts'
 
 export type { FileSummary, Reading, ReadSettings }
@@ -81,7 +82,11 @@ function openTable(path: string, { text }: Block, settings: ReadSettings): (Dial
   if (columns === null) return null
   const dates = rows.slice(1).map((fields, i) => ({ date: dateIn(fields, columns), line: lines[i + 1] ?? 0 }))
   const toSeconds = timestampReader(settings.offset, settings.dates ?? orderOf(dates))
-  return { ...dialect, read: rowReader(columns, toSeconds, { station: ownName, table: environment?.table ?? '' }) }
+  const flags = findFlagColumns(rows[0] ?? [], columns.rain)
+  return {
+    ...dialect,
+    read: rowReader(columns, flags, toSeconds, { station: ownName, table: environment?.table ?? '' }),
+  }
 }
 
 /** The first line of a TOA5 file: `"TOA5","Ahero","CR1000","12345","CR1000.Std.32","CPU:rain.CR1","51234","Table1"`. */
@@ -127,6 +132,7 @@ function orderOf(cells: readonly { date: string; line: number }[]): DateOrder | 
 
 function rowReader(
   columns: LoggerColumns,
+  flags: readonly FlagColumn[],
   toSeconds: (text: string) => number | null,
   own: { station: string; table: string },
 ): ReadRow {
@@ -146,7 +152,7 @@ function rowReader(
     }
     const station = columns.station === null ? own.station : (fields[columns.station] ?? '').trim() || own.station
     const battery = columns.battery === null ? Number.NaN : amount(fields[columns.battery] ?? '')
-    const rain = amount(cell)
+    const rain = flags.some(({ place, isBad }) => isBad(fields[place]?.trim() ?? '')) ? Number.NaN : amount(cell)
     if (rain === null || battery === null) return 'bad'
     return { station, table: own.table, at, rain: rain * mmPerUnit, battery }
   }

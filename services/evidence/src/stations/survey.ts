@@ -3,7 +3,7 @@ import { basename, join } from 'node:path'
 import { inputError } from '@nexus/kit/errors'
 import type { DateOrder } from '../../../../oracles/shared/intake/dates.ts'
 import { plainName } from '../../../../oracles/shared/intake/dialect.ts'
-import { readInputFile } from '../packs/input-file.ts'
+import { readIntactFile } from '../packs/intact-file.ts'
 import { refusalAsInputError } from '../packs/refusal.ts'
 import { readFolder } from './folder.ts'
 import { type LeftOutDay, type StationStatus, type StatusInput, statusOf } from './status.ts'
@@ -64,7 +64,7 @@ export async function stationsIn(folder: string, file: string | null): Promise<R
 }
 
 async function readTable<T>(file: string, read: (bytes: Uint8Array) => T): Promise<T> {
-  const bytes = await readInputFile(file)
+  const bytes = await readIntactFile(file)
   try {
     return read(bytes)
   } catch (error) {
