@@ -1,8 +1,6 @@
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto'
 import { BlockList, isIPv6 } from 'node:net'
-import { listenHost } from '@nexus/runtime/listen-address'
 import { z } from 'zod'
-import type { BridgeConfig } from './config.ts'
 
 /** Addresses that no stranger on the internet has: what new gateways begin with. */
 export const PRIVATE_NETWORKS = [
@@ -84,25 +82,4 @@ export function passwordIn(header = ''): string {
   if (kind?.toLowerCase() !== 'basic') return text
   const both = Buffer.from(text, 'base64').toString()
   return both.slice(both.indexOf(':') + 1)
-}
-
-/** Says so if one logger could send readings in the name of another. */
-export function findAccessWarning({
-  devices,
-  listen,
-  mqtt,
-  loggers,
-}: BridgeConfig): { found: string; remedy: string } | undefined {
-  const bound = new Set(loggers.logins?.flatMap(login => login.devices))
-  const isShared = loggers.password !== undefined
-  const open = devices.filter(({ name, key }) => !key && (!requiresLogins(loggers) || (isShared && !bound.has(name))))
-  const isLocal = [listen, mqtt?.listen ?? listen].every(({ host }) =>
-    ['127.0.0.1', '::1', 'localhost'].includes(listenHost(host)),
-  )
-  if (open.length === 0 || (isLocal && !isShared)) return undefined
-  return {
-    found: `any logger can send readings as "${open[0]?.name}"${open.length > 1 ? ` and ${open.length - 1} more` : ''}`,
-    remedy:
-      'Give each logger its own password: nexus station add NAME makes one. Then set "loginsOptional" to false in bridge.json.',
-  }
 }

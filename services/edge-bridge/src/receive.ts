@@ -9,7 +9,7 @@ import {
   signBatch,
   verifyBatch,
 } from '@nexus/evidence/stations/signed/batch'
-import { encodeBody, METRICS, type Metric, type Reading } from '@nexus/evidence/stations/signed/reading'
+import { encodeBody, METRICS, type Reading } from '@nexus/evidence/stations/signed/reading'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import type { Hex } from '@nexus/kit/canonical'
 import { inputError, verificationError } from '@nexus/kit/errors'
@@ -19,7 +19,7 @@ import type { Store } from '@nexus/runtime/sqlite'
 import { z } from 'zod'
 import type { DeviceConfig } from './config.ts'
 import { metricSchema } from './intake/mapping.ts'
-import { errorCodeText, isCounter, measure } from './intake/measure.ts'
+import { errorCodeText, isCounter, type Measured, measure } from './intake/measure.ts'
 import { type MessageValue, parseBody, readMessage } from './intake/message.ts'
 import type { OwnClock } from './own-clock.ts'
 import { doubtIn, findValueBefore, valueInRange, watchRegister } from './plausible.ts'
@@ -75,13 +75,7 @@ interface StoreOptions {
   head?: Head
 }
 
-export interface Measured {
-  metric: Metric
-  /** Decimal text, or null if the sensor gave no value. */
-  value: string | null
-  /** As in `Converted`. */
-  isCode?: boolean | undefined
-}
+export type { Measured }
 
 export function createReceiver({ spool, clock, key, devices, own, requireRoom, refuse }: ReceiveDeps): Receiver {
   const ownKey = publicKeyOf(key)

@@ -1,9 +1,16 @@
 import { continues } from '@nexus/evidence/stations/quality'
-import { isRegister } from '@nexus/evidence/stations/signed/reading'
-import type { Measured } from '../receive.ts'
+import { isRegister, type Metric } from '@nexus/evidence/stations/signed/reading'
 import type { Refuse } from '../state/refusals.ts'
 import type { Totals } from '../totals.ts'
 import type { Converted, Mapping } from './convert.ts'
+
+export interface Measured {
+  metric: Metric
+  /** Decimal text, or null if the sensor gave no value. */
+  value: string | null
+  /** As in `Converted`. */
+  isCode?: boolean | undefined
+}
 
 export interface MeasureDeps {
   totals?: Totals | undefined

@@ -1,8 +1,10 @@
 /** Ten years of a logger are half a million rows. As cells they need ten times the memory of their text, so they are read in pieces. */
-import type { InstrumentTable } from './instrument.ts'
-import type { TimedRow } from './instrument-times.ts'
 
-type Row = InstrumentTable['rows'][number]
+interface Row {
+  line: number
+  cells: readonly string[]
+}
+type TimedRow = Row & { at: number }
 export type ReadCells = (line: number) => readonly string[]
 
 /** Half a year of a row every ten minutes. */

@@ -1,6 +1,7 @@
+import { RESULT_DECIMALS } from '@nexus/cover/plan/results/pays'
 import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import type { ReportVersion } from './facts.ts'
-import { resultFigures } from './results.ts'
+import { formatResult, sumResults } from './results.ts'
 import type { Row, TableName, Tables } from './tables.ts'
 
 export const audiences = ['supervisor', 'donor', 'climate'] as const
@@ -211,4 +212,21 @@ const figures: Record<Audience, (tables: Tables, version: ReportVersion) => Figu
       ...held(tables),
     ]
   },
+}
+
+/** Means are rounded down. */
+function resultFigures(covers: readonly Row[]): Figure[] {
+  const figure = (column: string, title: string, unit: string): Figure[] => {
+    const rows = covers.filter(row => column in row)
+    if (rows.length === 0) return []
+    const weight = (row: Row) => (unit === '%' ? BigInt(row['sites with uptime'] ?? 1) : 1n)
+    const total = sumResults(rows.map(row => weight(row) * scaleDecimal(`${row[column]}`, RESULT_DECIMALS)))
+    const value = formatResult(unit === '%' ? total / sumResults(rows.map(weight)) : total)
+    return [{ id: column, token: null, title, value, unit, table: 'covers' }]
+  }
+  return [
+    ...figure('kWh', 'Energy delivered', 'kWh'),
+    ...figure('m3', 'Water delivered', 'm3'),
+    ...figure('uptime', 'Uptime, mean of sites and periods', '%'),
+  ]
 }

@@ -1,10 +1,8 @@
 import { unitOfFeed } from '@nexus/cover/plan/results/feed'
 import { RESULT_DECIMALS, type ResultUnit } from '@nexus/cover/plan/results/pays'
-import { scaleDecimal, trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
+import { trimDecimal, unscaleDecimal } from '@nexus/kit/decimal'
 import { listReadings } from '../exports/readings.ts'
 import type { Blocks, Chain, CoverFact, ResultsFact } from './facts.ts'
-import type { Figure } from './figures.ts'
-import type { Row } from './tables.ts'
 
 /** Gives the covers whose counted readings are all results of sites their `results`. */
 export async function withResults(chain: Chain, blocks: Blocks, covers: readonly CoverFact[]): Promise<CoverFact[]> {
@@ -25,14 +23,14 @@ export async function withResults(chain: Chain, blocks: Blocks, covers: readonly
   })
 }
 
-const decimal = (hundredths: bigint): string => trimDecimal(unscaleDecimal(hundredths, RESULT_DECIMALS))
-const sum = (values: readonly bigint[]): bigint => values.reduce((total, one) => total + one, 0n)
+export const formatResult = (hundredths: bigint): string => trimDecimal(unscaleDecimal(hundredths, RESULT_DECIMALS))
+export const sumResults = (values: readonly bigint[]): bigint => values.reduce((total, one) => total + one, 0n)
 
 /** The columns of a cover that pays for results. Like its payouts, results belong to the period in which they were counted. */
 export function describeResults(
   { results, manager, buyers = [] }: Pick<CoverFact, 'results' | 'manager' | 'buyers'>,
   { first }: Blocks,
-): Row {
+): Record<string, string | number | null> {
   if (!results) return {}
   const values = (unit: ResultUnit) =>
     results.flatMap(one => (one.unit === unit && one.block >= first ? [one.value] : []))
@@ -40,28 +38,11 @@ export function describeResults(
   return {
     funder: manager ?? null,
     recipient: buyers.join(' '),
-    ...(energy.length > 0 && { kWh: decimal(sum(energy)) }),
-    ...(water.length > 0 && { m3: decimal(sum(water)) }),
+    ...(energy.length > 0 && { kWh: formatResult(sumResults(energy)) }),
+    ...(water.length > 0 && { m3: formatResult(sumResults(water)) }),
     ...(uptimes.length > 0 && {
-      uptime: decimal(sum(uptimes) / BigInt(uptimes.length)),
+      uptime: formatResult(sumResults(uptimes) / BigInt(uptimes.length)),
       'sites with uptime': uptimes.length,
     }),
   }
-}
-
-/** Means are rounded down. */
-export function resultFigures(covers: readonly Row[]): Figure[] {
-  const figure = (column: string, title: string, unit: string): Figure[] => {
-    const rows = covers.filter(row => column in row)
-    if (rows.length === 0) return []
-    const weight = (row: Row) => (unit === '%' ? BigInt(row['sites with uptime'] ?? 1) : 1n)
-    const total = sum(rows.map(row => weight(row) * scaleDecimal(`${row[column]}`, RESULT_DECIMALS)))
-    const value = decimal(unit === '%' ? total / sum(rows.map(weight)) : total)
-    return [{ id: column, token: null, title, value, unit, table: 'covers' }]
-  }
-  return [
-    ...figure('kWh', 'Energy delivered', 'kWh'),
-    ...figure('m3', 'Water delivered', 'm3'),
-    ...figure('uptime', 'Uptime, mean of sites and periods', '%'),
-  ]
 }
