@@ -59,7 +59,11 @@ export async function findByNonce(client: OutcomeReader, from: Address, nonce: n
     else before = middle
   }
   const { transactions } = await client.getBlock({ blockNumber: BigInt(block), includeTransactions: true })
-  return { block, transaction: transactions.find(one => isAddressEqual(one.from, from) && one.nonce === nonce) }
+  return {
+    block,
+    transaction: transactions.find(one => isAddressEqual(one.from, from) && one.nonce === nonce),
+    hasAuthorization: transactions.some(one => one.authorizationList?.some(signed => signed.nonce === nonce)),
+  }
 }
 
 /** Searches the account's mined transactions for a call. @throws if the node does not answer, or has forgotten the states */
@@ -71,7 +75,9 @@ export async function findOutcome(client: OutcomeReader, trace: Trace): Promise<
   if (used === trace.countBefore) return { kind: 'waiting', notUntil: head }
   const first = trace.nonce ?? (await readCount(client, from, notUntil))
   for (let nonce = first; nonce < used; nonce++) {
-    const { block, transaction } = await findByNonce(client, from, nonce, head)
+    const { block, transaction, hasAuthorization } = await findByNonce(client, from, nonce, head)
+    // A node that is making a block can answer for its head with the next state.
+    if (!transaction && !hasAuthorization && block === head) return { kind: 'waiting', notUntil }
     const isSame =
       transaction && transaction.to?.toLowerCase() === to?.toLowerCase() && keccak256(transaction.input) === dataHash
     if (isSame && block > notUntil) {
