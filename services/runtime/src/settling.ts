@@ -29,15 +29,17 @@ export function createSettling({
   /** Whether a used nonce went to none of these transactions. The block must show that, unless the node has forgotten its state. */
   async function wentElsewhere(nonce: number, attempts: readonly Attempt[], head: Head): Promise<boolean> {
     try {
-      const { transaction } = await findByNonce(client, account.address, nonce, Number(head.number))
-      untracedSinceMs.delete(nonce)
-      return attempts.every(({ hash }) => hash !== transaction?.hash)
+      const { transaction, isProven } = await findByNonce(client, account.address, nonce, Number(head.number))
+      if (isProven) {
+        untracedSinceMs.delete(nonce)
+        return attempts.every(({ hash }) => hash !== transaction?.hash)
+      }
     } catch (error) {
       if (!isRefusal(error)) throw error
-      const sinceMs = untracedSinceMs.get(nonce) ?? clock.nowMs()
-      untracedSinceMs.set(nonce, sinceMs)
-      return clock.nowMs() - sinceMs >= MAX_RECEIPT_LAG_MS
     }
+    const sinceMs = untracedSinceMs.get(nonce) ?? clock.nowMs()
+    untracedSinceMs.set(nonce, sinceMs)
+    return clock.nowMs() - sinceMs >= MAX_RECEIPT_LAG_MS
   }
 
   /** Whether any of these transactions is in a block now; their calls learn it. */

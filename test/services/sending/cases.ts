@@ -15,6 +15,8 @@ export interface Fault {
   staleReads?: number
   /** So many requests for the pending nonce get one too few. */
   staleNonces?: number
+  /** So many requests for the head get the block before the payment, whose count already includes the payment. */
+  earlyCounts?: number
   /** It answers nothing more after the payment, until it is healed. */
   goesDown?: true
   /** It never passes the payment on. */
@@ -33,6 +35,7 @@ export const cases: Record<string, Fault> = {
   'has the receipt late': { lateReceipts: 2 },
   'loses its answer and has the receipt late': { answer: 'lost', lateReceipts: 2 },
   'reads from a replica that lags': { staleReads: 1, staleNonces: 1 },
+  'counts the payment before its block': { earlyCounts: 1, lateReceipts: 1 },
   'goes down with the payment': { answer: 'lost', goesDown: true },
 }
 
@@ -52,6 +55,7 @@ export async function startEndpoint(chainUrl: string) {
   let stale = { block: '', reads: 0 }
   let paid = Promise.withResolvers<Hex | undefined>()
   let hasStruck = false
+  let isBuilding = false
 
   async function send(method: string, params: unknown[]): Promise<unknown> {
     const [given] = params as [Hex | { data?: Hex }] // signed, or for the wallet
@@ -72,6 +76,12 @@ export async function startEndpoint(chainUrl: string) {
     if (method === 'eth_getTransactionReceipt' && hasStruck && fault.lateReceipts && fault.lateReceipts--) return null
     if (method === 'eth_getTransactionCount' && params[1] === 'pending' && fault.staleNonces && fault.staleNonces--)
       return `0x${Math.max(0, Number(await chain(method, params)) - 1).toString(16)}`
+    if (method === 'eth_blockNumber') {
+      isBuilding = Boolean(hasStruck && fault.earlyCounts && fault.earlyCounts--)
+      if (isBuilding) return stale.block
+    }
+    if (method === 'eth_getTransactionCount' && isBuilding && params[1] === stale.block)
+      return chain(method, [params[0], 'latest'])
     const readsLatest = ['eth_call', 'eth_estimateGas'].includes(method) && (params[1] ?? 'latest') === 'latest'
     return chain(method, readsLatest && stale.reads-- > 0 ? [params[0], stale.block] : params)
   }

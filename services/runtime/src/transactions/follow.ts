@@ -63,7 +63,7 @@ export async function followEntry(deps: FollowDeps, entry: JournalEntry): Promis
     : 'the wallet may have sent the transaction, but gave no hash'
   const advice = record
     ? `repeat the same command or call, which resumes it and sends nothing twice. Its record is ${record}`
-    : 'look it up before you send again'
+    : `look it up before you send again${journal ? '. The journal cannot be written, so a new run cannot resume it, and would send it a second time' : ''}`
   throw tryAgainError(
     'unknown',
     `${entry.label}: ${what}. It may still be mined: ${advice}`,

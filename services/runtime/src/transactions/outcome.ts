@@ -1,5 +1,6 @@
 /** Finds what became of a transaction, under whatever hash. A missing receipt proves nothing: a replica may lag. */
 import { type Address, type Hex, isAddressEqual, keccak256, type PublicClient, type TransactionReceipt } from 'viem'
+import { recoverAuthorizationAddress } from 'viem/utils'
 
 export type OutcomeReader = Pick<
   PublicClient,
@@ -46,7 +47,8 @@ const readCount = (client: OutcomeReader, address: Address, block: number) =>
 /**
  * Finds the block that used a nonce. It searches backwards, because full nodes forget old states.
  * @param usedAt a block in which the nonce is used up
- * @returns no transaction if an authorization (EIP-7702) used it
+ * @returns no transaction if an authorization (EIP-7702) used it. `isProven` is false if the block shows neither:
+ *   while a node builds a block, it can give the new count for the block before
  */
 export async function findByNonce(client: OutcomeReader, from: Address, nonce: number, usedAt: number) {
   const isUsed = async (block: number) => (await readCount(client, from, block)) > nonce
@@ -59,11 +61,15 @@ export async function findByNonce(client: OutcomeReader, from: Address, nonce: n
     else before = middle
   }
   const { transactions } = await client.getBlock({ blockNumber: BigInt(block), includeTransactions: true })
-  return {
-    block,
-    transaction: transactions.find(one => isAddressEqual(one.from, from) && one.nonce === nonce),
-    hasAuthorization: transactions.some(one => one.authorizationList?.some(signed => signed.nonce === nonce)),
-  }
+  const transaction = transactions.find(one => isAddressEqual(one.from, from) && one.nonce === nonce)
+  if (transaction) return { block, transaction, isProven: true }
+  const authorities = await Promise.all(
+    transactions
+      .flatMap(one => one.authorizationList ?? [])
+      .filter(authorization => authorization.nonce === nonce)
+      .map(authorization => recoverAuthorizationAddress({ authorization }).catch(() => null)), // blocks can hold invalid ones
+  )
+  return { block, transaction, isProven: authorities.some(one => one !== null && isAddressEqual(one, from)) }
 }
 
 /** Searches the account's mined transactions for a call. @throws if the node does not answer, or has forgotten the states */
@@ -75,15 +81,14 @@ export async function findOutcome(client: OutcomeReader, trace: Trace): Promise<
   if (used === trace.countBefore) return { kind: 'waiting', notUntil: head }
   const first = trace.nonce ?? (await readCount(client, from, notUntil))
   for (let nonce = first; nonce < used; nonce++) {
-    const { block, transaction, hasAuthorization } = await findByNonce(client, from, nonce, head)
-    // A node that is making a block can answer for its head with the next state.
-    if (!transaction && !hasAuthorization && block === head) return { kind: 'waiting', notUntil }
+    const { block, transaction, isProven } = await findByNonce(client, from, nonce, head)
     const isSame =
       transaction && transaction.to?.toLowerCase() === to?.toLowerCase() && keccak256(transaction.input) === dataHash
     if (isSame && block > notUntil) {
       const receipt = await readReceipt(client, transaction.hash)
       return receipt ? { kind: 'mined', receipt } : { kind: 'waiting', notUntil, isInBlock: true }
     }
+    if (nonce === trace.nonce && !isProven) return { kind: 'waiting', notUntil }
     if (nonce === trace.nonce) return { kind: 'replaced', by: transaction?.hash ?? null }
     if (nonce - first >= MAX_READ && block - 1 > notUntil) return { kind: 'waiting', notUntil: block - 1 }
   }
