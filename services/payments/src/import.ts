@@ -51,6 +51,8 @@ export interface Imported {
   missing: number
   /** Imports that nobody had approved, and that this one replaces. */
   replaced: number[]
+  /** People of the replaced imports who are not in this one. Absent if there are none. */
+  dropped?: number
   problems: Problem[]
   /** Who is paid where and when, if this is done by place. */
   waves: Wave[]
@@ -87,7 +89,7 @@ export function importPeople(store: Store, request: ImportRequest): Imported {
     const replaces = places.get(person.row) ?? null
     return { ...person, id: paymentId(purpose, person, replaces), replaces }
   }
-  const result = {
+  const result: Omit<Imported, 'number' | 'waves' | 'replaced'> = {
     people: planned.length,
     total: planned.reduce((sum, { amount }) => sum + amount, 0n),
     known,
@@ -106,6 +108,8 @@ export function importPeople(store: Store, request: ImportRequest): Imported {
   )
   if (same) return { number: same.number, ...result, waves, replaced: [] }
   if (request.isAgent) requireOwnDrafts(waiting, by)
+  const dropped = countDropped(store, waiting, planned)
+  if (dropped > 0) result.dropped = dropped
   for (const { number } of waiting) {
     store.run('DELETE FROM waves WHERE payment IN (SELECT id FROM payments WHERE import = ?)', number)
     store.run('DELETE FROM payments WHERE import = ?', number)
@@ -143,6 +147,18 @@ export function importPeople(store: Store, request: ImportRequest): Imported {
   if (waves.length > 0) keepWaves(store, waves, planned.map(toPayment))
   carryHits(store, number)
   return { number, ...result, waves, replaced }
+}
+
+function countDropped(store: Store, waiting: readonly ImportRow[], planned: readonly Person[]): number {
+  if (waiting.length === 0) return 0
+  // Two sheets can both number their people from 1, and a correction can change a phone number.
+  const accounts = new Set(planned.values().map(({ to }) => to))
+  const names = new Map(planned.values().map(({ person, name }) => [person, name]))
+  let dropped = 0
+  for (const { number } of waiting)
+    for (const { person, name, destination } of eachPayment(store, number))
+      if (!accounts.has(destination) && names.get(person) !== name) dropped++
+  return dropped
 }
 
 /** Corrections and retries of a payout that was screened are screened too. */

@@ -73,6 +73,12 @@ describe('the ledger of payments', () => {
     expect(add(four, { retry: true })).to.deep.include({ number: null, people: 0, known: 4 })
   })
 
+  it('counts the people who lose their payment when another list replaces theirs', () => {
+    add(four)
+    expect(add(changed('B', '0712000022', 200))).not.to.have.property('dropped')
+    expect(add([...four.slice(0, 1), ['E', '0712000005']])).to.include({ dropped: 3 })
+  })
+
   it('replaces an import that nobody approved, and says what changed in one that was', () => {
     add(four)
     expect(add(changed('B', '0712000002', 200))).to.deep.include({ number: 2, people: 4, replaced: [1] })

@@ -149,6 +149,7 @@ describe('A list of households', () => {
     ['no weights', `account,name\n${a},Ana\n`, /no column of weights/],
     ['no accounts', `name,weight\nAna,1\n`, /no column of accounts/],
     ['no households', 'account,weight\n', /no households below the header/],
+    ['a weight with many decimals', `account,weight\n${a},22500000\n${c},4500.000000000001\n`, /digits.* in line 3/],
     ['weights beyond 64 bits', `account,weight\n${a},18446744073709551615\n${c},1\n`, /too many digits/],
   ]
   for (const [what, text, message] of refused)

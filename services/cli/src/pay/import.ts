@@ -73,6 +73,8 @@ export async function importFile(given: string, options: ImportOptions): Promise
           ({ place, day, people: n }, before) => `Wave ${before + 1}: ${place}, ${people(n)}, ${weekdayOf(day)} ${day}`,
         ),
         replaced.length > 0 && `Replaces import ${replaced.join(', ')}, which nobody had approved`,
+        done.dropped !== undefined &&
+          `Warning: ${people(done.dropped)} of that import will NOT be paid. If they should be, put all on one sheet, or import them with a --purpose of their own`,
         ...done.breaches.map(findingText),
         dryRun ? 'Nothing was written' : nextStep(number, done.breaches.length > 0, needsLogin),
       ),

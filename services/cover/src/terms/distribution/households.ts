@@ -158,6 +158,7 @@ function readWeights(forEachRow: ForEachRow, mark: DecimalMark) {
     return { whole, fraction: fraction.replace(/0+$/, '') }
   }
   let [decimals, totalWeight] = [0, 0n]
+  let longest = ''
   const scale = ({ whole, fraction }: { whole: string; fraction: string }) =>
     BigInt(whole + fraction.padEnd(decimals, '0'))
   forEachRow(row => {
@@ -166,11 +167,15 @@ function readWeights(forEachRow: ForEachRow, mark: DecimalMark) {
     if (digits.fraction.length > decimals) {
       totalWeight *= 10n ** BigInt(digits.fraction.length - decimals)
       decimals = digits.fraction.length
+      longest = `, such as "${excerpt(row.cell('weight'))}" in line ${row.line}`
     }
     totalWeight += scale(digits)
   })
   if (totalWeight >= 2n ** 64n)
-    throw new Refusal('weights-too-large', 'the weights have too many digits together: round them to fewer decimals')
+    throw new Refusal(
+      'weights-too-large',
+      `the weights have too many digits together${longest}: round them to fewer decimals`,
+    )
   const weigh = (row: Row): bigint => {
     const digits = readDigits(row)
     if (digits) return scale(digits)
