@@ -20,6 +20,7 @@ const { sponsor: buyer } = accounts
 const WORDS: Partial<Record<FindingCode, string>> = {
   'not-measured': 'Operators will not measure this cover',
   'feed-capped': 'not approved at the quality that it needs',
+  'never-pays': 'pays nothing, whatever is measured',
   'measurement-unknown': 'We could not confirm that operators will measure',
   'no-waiting-period': 'This cover has no waiting period',
   'plans-exceed-bonds': 'could make all plans together pay 50,030',

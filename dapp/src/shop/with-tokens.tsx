@@ -73,6 +73,7 @@ export function BuyWithTokens({ cover, proposed, changed }: BuyProps) {
       'author-unpaid': () => money.say('buy.not-now'),
       'not-measured': () => say('sale.not-measured'),
       'feed-capped': () => say('sale.feed-capped'),
+      'never-pays': () => say('sale.never-pays'),
       'bad-address': () => say('buy.no-account'),
       'insufficient-balance': ({ balanceAssets, neededAssets }) =>
         money.say('buy.too-little', {

@@ -44,9 +44,10 @@ export function Publish({ checked, back }: { checked: CheckedPool; back(): void 
       {say('publish.change')}
     </button>
   )
-  const wallet = findRefusal(checked.findings) ? (
+  const refusal = findRefusal(checked.findings)
+  const wallet = refusal ? (
     <>
-      <p role="alert">{say('check.measured.no')}</p>
+      <p role="alert">{say(refusal.code === 'never-pays' ? 'check.never-pays' : 'check.measured.no')}</p>
       {change}
     </>
   ) : (

@@ -23,6 +23,7 @@ export type SendErrorCode =
   | 'no-ether'
   | 'rejected'
   | 'replaced'
+  | 'unfinished-run'
   | 'reverted'
   | 'unknown'
 

@@ -1,5 +1,4 @@
-import { isApproval } from '@nexus/cover/onchain/approval'
-import { type Operation, operationId, runOperation } from '@nexus/cover/onchain/operation'
+import { callsId, type Operation, operationId, runOperation } from '@nexus/cover/onchain/operation'
 import type { PlannedCall } from '@nexus/cover/onchain/planned-call'
 import { type Sender, type SentCall, sendPlan } from '@nexus/cover/onchain/send-calls'
 import { eventsAndErrorsAbi } from '@nexus/governance/contracts'
@@ -52,11 +51,7 @@ async function describeRevert(errorName: string, args: readonly string[]): Promi
 export async function sendPrepared(client: Client, parameters: WriteParameters & Prepared): Promise<SentCall[]> {
   const sender = await connectSender(client, parameters)
   const { calls } = parameters
-  // Calls that are prepared again lack the approval that was mined.
-  const intent = calls
-    .filter(call => !isApproval(call))
-    .map(({ address, functionName, args }) => [address, functionName, args])
-  const id = operationId(parameters.manifest, sender.account.address, intent)
+  const id = callsId(parameters.manifest, sender.account.address, calls)
   return runOperation(id, readOptions(parameters), async sending => {
     await sending.resume(sender)
     return sendPlan({ ...sender, sending }, calls)
@@ -79,7 +74,7 @@ export async function sendAction<P extends Prepared>(
     const stored = isInterrupted ? await sending.resume(await connectSender(client, parameters)) : undefined
     const prepared = stored ?? (await prepare())
     const sender = await connectSender(client, parameters)
-    await sending.storePlan(prepared)
+    await sending.storePlan(sender, prepared)
     const { calls, ...facts } = prepared
     return { ...facts, transactions: await sendPlan({ ...sender, sending }, calls) }
   })

@@ -3,7 +3,20 @@ import type { FindingCode } from '@nexus/cover/sale/findings'
 export interface Case {
   name: string
   /** Its offer in `market.ts`. */
-  offer: 'sound' | 'unread' | 'capped' | 'basket' | 'patchy' | 'instant' | 'plan' | 'unpaid' | 'lake' | 'late'
+  offer:
+    | 'sound'
+    | 'unread'
+    | 'capped'
+    | 'basket'
+    | 'patchy'
+    | 'instant'
+    | 'plan'
+    | 'unpaid'
+    | 'lake'
+    | 'late'
+    | 'empty'
+    | 'negative'
+    | 'brief'
   finding: FindingCode | null
   /** `strict faces` are all but the released commands and the SDK's `prepare…` twins, which warn. */
   refusedBy: 'nobody' | 'strict faces' | 'all'
@@ -20,11 +33,14 @@ const ofOffers: Case[] = [
     finding: 'measurement-unknown',
     refusedBy: 'nobody',
   },
+  { name: 'a rule that pays 0 %', offer: 'empty', finding: 'never-pays', refusedBy: 'strict faces' },
   { name: 'no waiting period', offer: 'instant', finding: 'no-waiting-period', refusedBy: 'nobody' },
 ]
 
 export const openingCases: Case[] = [
   ...ofOffers,
+  { name: 'a payout under 0 mm', offer: 'negative', finding: 'never-pays', refusedBy: 'strict faces' },
+  { name: 'a wait of 14 seconds', offer: 'brief', finding: 'no-waiting-period', refusedBy: 'nobody' },
   { name: 'a sale that ends before it begins', offer: 'late', finding: 'too-late', refusedBy: 'all' },
 ]
 

@@ -20,6 +20,7 @@ export const SUM_ASSETS = 80n * USD
 const WORDS: Record<FindingCode, RegExp> = {
   'too-late': /so its sale ends at/,
   'not-measured': /will not measure|"village\\?" is not listed/,
+  'never-pays': /pays nothing at any possible index/,
   'feed-capped': /is capped/,
   'measurement-unknown': /too few operators have stated|"patchy\\?" is not listed/,
   'no-waiting-period': /no waiting period/,

@@ -54,6 +54,9 @@ function planTerms() {
   return { ...terms[0]?.json, waitingSeconds: DAY }
 }
 
+const payingUnder = (x: string, below: string) =>
+  rainTerms('kisumu', { formula: { rounding: 'down', knots: [{ x, below, at: '0 %', above: '0 %' }] } })
+
 const OFFERS: Partial<Record<Case['offer'], object>> = {
   sound: { terms: rainTerms('kisumu') },
   unread: { terms: rainTerms('village') },
@@ -61,10 +64,13 @@ const OFFERS: Partial<Record<Case['offer'], object>> = {
   basket: { parts: ['kisumu', 'kitui'].map(name => ({ terms: rainTerms(name), limit: 1 })), combine: 'sum', limit: 2 },
   patchy: { terms: rainTerms('patchy') },
   instant: { terms: rainTerms('siaya', { waitingSeconds: 0 }) },
+  brief: { terms: rainTerms('siaya', { waitingSeconds: 14 }) },
+  empty: { terms: payingUnder('20 mm', '0 %') },
+  negative: { terms: payingUnder('0 mm', '100 %') },
   plan: { terms: planTerms() },
   late: { terms: rainTerms('kisumu', { waitingSeconds: 200 * DAY }) },
 }
-const ON_SALE = ['sound', 'unread', 'capped', 'basket', 'patchy', 'instant', 'plan'] as const
+const ON_SALE = ['sound', 'unread', 'capped', 'basket', 'patchy', 'instant', 'plan', 'empty'] as const
 
 /** A pool file. Each cover costs 5 %. */
 export function poolWith(names: readonly Case['offer'][], startsAt: string) {

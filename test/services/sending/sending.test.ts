@@ -349,6 +349,43 @@ describe('sending a payment (long)', () => {
     expect([await insured(first), await insured(second)]).to.deep.equal([SUM, SUM])
   })
 
+  it('pays once if the repetition is typed in another way', async () => {
+    const [holder, file] = [holderFor('retyped'), world.file('retyped.csv')]
+    const args = (amount: string, table = file) => [
+      'pool',
+      'buy',
+      poolId,
+      '--offer',
+      '0',
+      '--amount',
+      amount,
+      '--members',
+      table,
+    ]
+    writeFileSync(file, `name,account\nAchieng,${holder}\n`)
+    const paid = endpoint.arm(DOWN)
+    expect(await run(buyer, args('80 nxUSD'), true)).to.include({ code: 'unknown' })
+    endpoint.heal()
+    const dryRun = () => nexus([...args('80 nxUSD'), ...on(), '--dry-run'], { env: envFor(buyer) })
+    expect((await dryRun()).stderr).to.contain(await paid)
+    expect(await run(buyer, args('80000000'))).to.include({ code: 'unfinished-run' })
+    expect(await run(buyer, args('80.00nxUSD', file.replace('retyped', './retyped')))).to.equal(undefined)
+    expect(await insured(holder)).to.equal(SUM)
+    const { stdout, stderr } = await dryRun()
+    expect(stdout + stderr)
+      .to.contain('already hold this cover: 1 of 1')
+      .and.not.contain('interrupted')
+    expect(await run(buyer, args('80000000'))).to.equal(undefined)
+    expect(await insured(holder), 'a second purchase that is meant').to.equal(2n * SUM)
+  })
+
+  it('says that nothing can resume, if the journal cannot be written', async () => {
+    const env = { ...envFor(buyer, true), NEXUS_JOURNAL: `${world.manifestFile}/journal` }
+    void endpoint.arm(DOWN)
+    const { stderr } = await nexus([...buying(holderFor('no record')), ...on(), '--yes'], { env })
+    expect(stderr).to.contain('would send it a second time')
+  })
+
   it('sends, and warns, if the journal cannot be written', async () => {
     const holder = holderFor('no journal')
     const env = { ...envFor(buyer), NEXUS_JOURNAL: `${world.manifestFile}/journal` }

@@ -1,5 +1,6 @@
 /** What `nexus pool buy` shows before it sends. As released, it only warns of a cover that will not be measured. */
 import { type Asset, amountText, parseAmount } from '@nexus/cover/onchain/asset'
+import { findInsuredMembers } from '@nexus/cover/onchain/pools/insured-members'
 import { readMembers } from '@nexus/cover/onchain/pools/members-table'
 import { assetOfPool } from '@nexus/cover/onchain/pools/read'
 import { readSeller } from '@nexus/cover/onchain/pools/seller'
@@ -34,7 +35,7 @@ interface Purchase {
 export async function planBuy(deps: Deps, poolId: Hex, purchase: Purchase): Promise<Plan> {
   const { network } = deps
   const { members } = purchase
-  const { insured, prepared } =
+  const { insured, prepared, warnings } =
     members === undefined ? await forHolder(deps, poolId, purchase) : await forMembers(deps, poolId, purchase, members)
   const { calls, coverId, asset, sumInsuredAssets, priceAssets, subsidyAssets, sellerBond, findings } = prepared
   const seller = sellerBond?.seller ?? (await readSeller(network, poolId))
@@ -46,7 +47,7 @@ export async function planBuy(deps: Deps, poolId: Hex, purchase: Purchase): Prom
     ...(seller ? [] : [['seller', NO_SELLER] as const]),
     ...(sellerBond ? [["seller's bond", sellerBondText(sellerBond)] as const] : []),
   ])
-  const text = [table, ...findingWarnings(findings), ...measurementAdvice(measurements, 'buy')].join('\n')
+  const text = [table, ...warnings, ...findingWarnings(findings), ...measurementAdvice(measurements, 'buy')].join('\n')
   const effects = { assets: priceAssets, subsidyAssets, sumInsuredAssets, coverId, measurements, findings, sellerBond }
   return { calls, effects, text }
 }
@@ -59,7 +60,7 @@ async function forHolder(deps: Deps, poolId: Hex, { offer, amount, holder, list,
   const sumInsuredAssets = parseAmount(amount, asset)
   const parameters = { ...sending(deps), poolId, offer, sumInsuredAssets, holder, beyondBonds, allowUnmeasured: true }
   const prepared = await withAmountHints(asset, () => preparePurchase(deps.network.client, parameters, listTerms), list)
-  return { insured: prepared.holder, prepared }
+  return { insured: prepared.holder, prepared, warnings: [] }
 }
 
 async function forMembers(
@@ -73,7 +74,10 @@ async function forMembers(
   const members = await readMembersFile(file, asset, amount, sheet)
   const parameters = { ...sending(deps), poolId, offer, members, beyondBonds, allowUnmeasured: true }
   const prepared = await withAmountHints(asset, () => prepareGroupPurchase(deps.network.client, parameters), file)
-  return { insured: members.length === 1 ? '1 member' : `${members.length} members together`, prepared }
+  const holders = await findInsuredMembers(deps.network, prepared.coverId, members)
+  const warning = `Warning: members who already hold this cover: ${holders.length} of ${members.length}, such as ${holders[0]}. This purchase adds to their sums. If ${file} is a corrected table, keep only what is missing`
+  const warnings = holders.length > 0 ? [warning] : []
+  return { insured: members.length === 1 ? '1 member' : `${members.length} members together`, prepared, warnings }
 }
 
 /** @param each the sum insured of every member */

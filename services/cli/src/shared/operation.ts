@@ -5,6 +5,7 @@ import path from 'node:path'
 import { abandonOperation, type Operation, operationId, runOperation } from '@nexus/cover/onchain/operation'
 import { makeFolder } from '@nexus/kit/durable'
 import { inputError, NexusError, tryAgainError } from '@nexus/kit/errors'
+import { type Journal, openJournal } from '@nexus/runtime/transactions/journal'
 import { openJournalStore } from '@nexus/runtime/transactions/journal-store'
 import { followedBy } from './follow-up.ts'
 import type { Deps, Plan, SentCall } from './write.ts'
@@ -28,28 +29,50 @@ export interface CommandOperation {
 
 const say = (line: string) => void process.stderr.write(`${line}\n`)
 
+/** Gives paths and amounts one spelling. A path is known by its extension, since an output exists only in the repetition. */
+function normalize(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(normalize)
+  if (typeof value !== 'string' || value.includes('://')) return value
+  if (/\.[a-z]\w+$/i.test(value)) return path.resolve(value)
+  const [, whole, fraction = '', symbol] = /^(?!0x)(\d+)(?:\.(\d+))?\s*([a-z]\S*)$/i.exec(value.trim()) ?? []
+  return whole ? `${BigInt(whole)}.${fraction.replace(/0+$/, '')} ${symbol}` : value
+}
+
+function commandId({ network, account }: Deps, intent: Record<string, unknown>): string {
+  const normalized = Object.entries(intent).map(([name, value]) => [name, normalize(value)])
+  return operationId(network.manifest, account.address, Object.fromEntries(normalized))
+}
+
+const listSent = ({ entries }: Journal): string[] =>
+  entries.filter(({ state }) => state !== 'refused').map(({ label, hashes }) => `${label}: ${hashes[0]}`)
+
+/** For a dry run, whose "nothing was sent" would mislead after an interruption. */
+export async function warnIfInterrupted(deps: Deps, intent: Record<string, unknown>): Promise<void> {
+  const sent = listSent(await openJournal(openJournalStore(), commandId(deps, intent)))
+  if (sent.length > 0)
+    say(['Warning: without --dry-run, this command resumes an interrupted run, which sent:', ...sent].join('\n  '))
+}
+
 /** @param intent the command's name and input @throws NexusError `run-in-progress` */
 export async function withOperation<T>(
   deps: Deps,
   intent: Record<string, unknown>,
   work: (operation: CommandOperation) => Promise<T>,
 ): Promise<T> {
-  const id = operationId(deps.network.manifest, deps.account.address, intent)
+  const id = commandId(deps, intent)
   const unlock = await lock(id)
   try {
     return await runOperation<StoredPlan, T>(id, { say, timeoutMs: readTimeoutMs() }, operation =>
       work({
         deps: { ...deps, sending: operation },
-        interrupted: operation.journal.entries
-          .filter(({ state }) => state !== 'refused')
-          .map(({ label, hashes }) => `${label}: ${hashes[0]}`),
+        interrupted: listSent(operation.journal),
         postpone() {
           operation.isPostponed = true
         },
         resume: () => resume(deps, operation),
         async storePlan({ calls, effects, text, json = {}, followUp, execute }) {
           if (execute) return // it reads from the chain what is left to do
-          await operation.storePlan({
+          await operation.storePlan(deps, {
             calls,
             effects,
             text,
@@ -93,7 +116,7 @@ async function hashFiles(values: readonly unknown[]): Promise<Record<string, str
     if (typeof file !== 'string' || !existsSync(file) || !statSync(file).isFile()) continue
     const hash = createHash('sha256')
     for await (const chunk of createReadStream(file)) hash.update(chunk)
-    hashes[file] = hash.digest('hex')
+    hashes[path.resolve(file)] = hash.digest('hex')
   }
   return hashes
 }

@@ -9,7 +9,7 @@ import { invocation } from './define.ts'
 import { type NamedPlan, type RoleOptions, resolveNamedPlan } from './named-calls.ts'
 import { type NetworkOptions, openNetwork, reading } from './network.ts'
 import { networkOptions } from './network-options.ts'
-import { type CommandOperation, withOperation } from './operation.ts'
+import { type CommandOperation, warnIfInterrupted, withOperation } from './operation.ts'
 import { emit } from './output.ts'
 import { asVerdict } from './refusal.ts'
 import { namesKey, noKeyError, type SignerOptions, signerOf, signerOptions } from './signer.ts'
@@ -66,9 +66,9 @@ export function transact(
   }
   const run = async () => {
     const opened = await openDeps(options, settings)
-    const maySend = (settings.signer || namesKey(options)) && !options.dryRun && !options.asCalls
-    const intent = maySend && readIntent(settings)
-    const sent = await (intent ? withOperation(opened, intent, resumeOrSend) : planAndSend(opened))
+    const intent = (settings.signer || namesKey(options)) && !options.asCalls && readIntent(settings)
+    if (intent && options.dryRun) await warnIfInterrupted(opened, intent)
+    const sent = await (intent && !options.dryRun ? withOperation(opened, intent, resumeOrSend) : planAndSend(opened))
     await sent?.verify?.()
   }
   return settings.revertIsInputError ? run() : asVerdict(run)

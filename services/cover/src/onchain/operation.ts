@@ -8,6 +8,7 @@ import {
   encodeRecord,
   type Journal,
   type JournalEntry,
+  type JournalStore,
   openJournal,
   readRecord,
   withMemoryFallback,
@@ -15,6 +16,7 @@ import {
 import { openJournalStore } from '@nexus/runtime/transactions/journal-store'
 import { resumeTransactions } from '@nexus/runtime/transactions/send'
 import { type Address, keccak256, stringToBytes } from 'viem'
+import { isApproval } from './approval.ts'
 import type { PlannedCall } from './planned-call.ts'
 import { reading } from './reading.ts'
 import { type Sender, type SendingContext, sendDeps } from './send-calls.ts'
@@ -28,8 +30,14 @@ export interface Operation<P extends StoredPlan> extends SendingContext {
   isPostponed?: true
   /** Settles the transactions of an interrupted run. @returns its plan, if more than approvals came of it */
   resume(sender: Sender): Promise<P | undefined>
-  /** Call it before the first of the calls is sent. */
-  storePlan(plan: P): Promise<void>
+  /** Call it before the first of the calls is sent. @throws NexusError `unfinished-run` */
+  storePlan(sender: Sender, plan: P): Promise<void>
+}
+
+interface PlanRecord<P> {
+  plan: P
+  /** The record that leads from the plan's calls to this operation. */
+  indexName: string
 }
 
 const DEVELOPMENT_CHAINS = [31_337, 1_337]
@@ -43,6 +51,16 @@ export function operationId(manifest: Manifest, account: Address, intent: unknow
   const { chainId, genesis, deployedAtBlock } = manifest
   const text = JSON.stringify([chainId, genesis, deployedAtBlock, account.toLowerCase(), intent], canonical)
   return keccak256(stringToBytes(text)).slice(2, 34)
+}
+
+/** Identifies calls without their approvals: a new plan lacks one that was mined. */
+export function callsId(manifest: Manifest, account: Address, calls: readonly PlannedCall[]): string {
+  const steps = calls.filter(call => !isApproval(call))
+  return operationId(
+    manifest,
+    account,
+    steps.map(({ address, functionName, args }) => [address, functionName, args]),
+  )
 }
 
 function canonical(this: Record<string, unknown>, key: string, value: unknown): unknown {
@@ -86,6 +104,11 @@ async function runAlone<P extends StoredPlan, T>(
   async function clear(): Promise<void> {
     journal.entries = []
     await journal.save()
+    await deletePlan()
+  }
+  async function deletePlan(): Promise<void> {
+    const stored = await readRecord<PlanRecord<P>>(store, planName)
+    if (stored && (await readRecord(store, stored.indexName)) === id) await store.write(stored.indexName, undefined)
     await store.write(planName, undefined)
   }
   const operation: Operation<P> = {
@@ -97,11 +120,15 @@ async function runAlone<P extends StoredPlan, T>(
       await resumeTransactions(sendDeps({ ...sender, sending: operation }))
       if (!journal.entries.some(matters)) await clear()
       operation.done = [...journal.entries]
-      return readRecord<P>(store, planName)
+      return (await readRecord<PlanRecord<P>>(store, planName))?.plan
     },
-    async storePlan(plan) {
-      const isStored = plan.calls.length > 0 && plan.calls.length <= MAX_STORED_CALLS
-      await store.write(planName, isStored ? encodeRecord({ ...plan, calls: plan.calls.map(withShortAbi) }) : undefined)
+    async storePlan(sender, plan) {
+      if (plan.calls.length === 0 || plan.calls.length > MAX_STORED_CALLS) return deletePlan()
+      const indexName = `${callsId(sender.network.manifest, sender.account.address, plan.calls)}.calls`
+      const otherId = await readRecord<string>(store, indexName)
+      if (otherId && !turns.has(otherId)) await requireFinished(sender, store, otherId)
+      await store.write(planName, encodeRecord({ plan: { ...plan, calls: plan.calls.map(withShortAbi) }, indexName }))
+      await store.write(indexName, encodeRecord(id))
     },
   }
   try {
@@ -110,9 +137,20 @@ async function runAlone<P extends StoredPlan, T>(
     return result
   } catch (error) {
     if (!journal.entries.some(matters)) await clear()
-    else if (error instanceof NexusError && DEAD_ENDS.includes(error.code)) await store.write(planName, undefined)
+    else if (error instanceof NexusError && DEAD_ENDS.includes(error.code)) await deletePlan()
     throw error
   }
+}
+
+/** Other arguments can mean the same calls: base units for an amount, a default spelled out, a copy of a file. */
+async function requireFinished(sender: Sender, store: JournalStore, id: string): Promise<void> {
+  const journal = await openJournal(store, id)
+  const entry = journal.entries.findLast(({ role, state }) => role === 'step' && state !== 'refused')
+  if (!entry || (await wasReset(sender, journal))) return
+  const [tx = null] = entry.hashes
+  const record = journal.locate()
+  const message = `an unfinished run with other arguments has sent the same calls (${entry.label}: ${tx ?? 'no hash yet'}), so nothing was sent now. Repeat that run with its own arguments to finish it${record ? `. To pay once more without that, delete ${record}` : ''}`
+  throw inputError('unfinished-run', message, { tx, journal: record })
 }
 
 /** Ends an operation whose input has changed since it was interrupted, and tells the user what it had sent. */

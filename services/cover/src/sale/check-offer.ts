@@ -8,6 +8,8 @@ import { type Readable, reading } from '../onchain/reading.ts'
 import { createFinding, type Finding, RULES } from './findings.ts'
 
 const LOWEST_CAP = 1
+/** A shorter wait keeps no forecast out, and was probably meant in days. */
+const MIN_WAITING_SECONDS = 3_600
 const MAX_NAME_CHARACTERS = 60
 
 export interface OfferCheck {
@@ -78,7 +80,8 @@ async function findCappedFeeds({ client, manifest }: Readable, parts: readonly P
 
 function checkWaitingPeriod({ subject, offer }: Offered): Finding[] {
   // A donor's plan is a gift: it has no price that a forecast could make too low.
-  if (offer.waitingSeconds > 0 || offer.premiumPpm === 0) return []
-  const message = `${subject} has no waiting period, so people can buy it when a forecast already shows the loss, at the cost of the pool's investors. Its seller prevents that with \`waitingSeconds\` in the terms of a new offer`
+  if (offer.waitingSeconds >= MIN_WAITING_SECONDS || offer.premiumPpm === 0) return []
+  const beyond = offer.waitingSeconds > 0 ? ` beyond ${offer.waitingSeconds} s` : ''
+  const message = `${subject} has no waiting period${beyond}, so people can buy it when a forecast already shows the loss, at the cost of the pool's investors. Its seller prevents that with \`waitingSeconds\` in the terms of a new offer`
   return [createFinding('no-waiting-period', message)]
 }

@@ -1,4 +1,5 @@
 import { formatUtcSeconds } from '@nexus/kit/time'
+import { combineModes } from '../onchain/pools/basket.ts'
 import {
   checkMeasurement,
   combineMeasurements,
@@ -8,6 +9,7 @@ import {
 import type { ParsedPool } from '../onchain/pools/pool-file.ts'
 import { type Readable, reading } from '../onchain/reading.ts'
 import { checkOffer } from './check-offer.ts'
+import { checkPayoutRule } from './check-payout.ts'
 import { createFinding, type Finding } from './findings.ts'
 
 export interface OpeningCheck {
@@ -31,6 +33,9 @@ export async function checkOpening(
     const parts = pool.offers[index]?.parts ?? []
     const stated = combineMeasurements(measurements.splice(0, parts.length))
     const checked = await checkOffer(network, { subject: `offer ${index}`, offer, parts, stated })
+    const curves = parts.map(({ document }) => [{ formula: document.formula, model: document.feed?.model }])
+    const combine = combineModes[pool.offers[index]?.basket?.combine ?? 0]
+    checked.findings.push(...checkPayoutRule(`offer ${index}`, combine, curves))
     findings.push(...checked.findings.map(one => ({ ...one, details: { ...one.details, offer: index } })))
     offers.push({
       windowStartsAt: Math.min(...parts.map(({ from }) => from)),

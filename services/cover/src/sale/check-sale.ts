@@ -1,11 +1,12 @@
 import type { Hex } from 'viem'
 import { readPackSuspension } from '../marketplace/sale.ts'
 import { checkCoverMeasurement } from '../onchain/pools/measurement.ts'
-import { readCoverParts } from '../onchain/pools/parts.ts'
-import { assetOfPool, coverAt, poolIdOf } from '../onchain/pools/read.ts'
+import { type PartProduct, readCoverParts } from '../onchain/pools/parts.ts'
+import { assetOfPool, coverAt, formulaOf, poolIdOf } from '../onchain/pools/read.ts'
 import type { Readable } from '../onchain/reading.ts'
 import { checkBonds } from './check-bonds.ts'
 import { checkOffer, type OfferCheck } from './check-offer.ts'
+import { checkPayoutRule } from './check-payout.ts'
 import { createFinding, type Finding, RULES } from './findings.ts'
 
 export interface WantedSale {
@@ -26,7 +27,7 @@ export async function checkSale(
 ): Promise<OfferCheck> {
   const { offer } = await coverAt(network, coverId)
   const asset = await assetOfPool(network, poolIdOf(coverId))
-  const [{ parts }, stated, packFindings, bondFindings] = await Promise.all([
+  const [{ parts, combine }, stated, packFindings, bondFindings] = await Promise.all([
     readCoverParts(network, offer),
     readMeasurement(network, coverId, asset.address),
     checkPacks(network, coverId),
@@ -34,6 +35,9 @@ export async function checkSale(
   ])
   const subject = `cover ${coverId}`
   const { measurement, findings } = await checkOffer(network, { subject, offer, parts, stated })
+  const readCurve = async ({ product }: PartProduct) => ({ formula: await formulaOf(network, product) })
+  const curves = await Promise.all(parts.map(part => Promise.all([part, ...part.fallbacks].map(readCurve))))
+  findings.push(...checkPayoutRule(subject, combine, curves))
   return { measurement, findings: [...packFindings, ...bondFindings, ...findings] }
 }
 

@@ -15,6 +15,7 @@ export type FindingCode =
   | 'plans-exceed-bonds'
   | 'not-measured'
   | 'feed-capped'
+  | 'never-pays'
   | 'measurement-unknown'
   | 'no-waiting-period'
 
@@ -53,6 +54,7 @@ export const RULES: Readonly<Record<FindingCode, Rule>> = {
     override: 'allowUnmeasured',
     summary: 'its feed is capped below the evidence level on which it pays',
   },
+  'never-pays': { severity: 'error', override: 'allowUnmeasured', summary: 'it pays nothing at any possible index' },
   'measurement-unknown': { severity: 'warning', summary: 'too few operators have stated whether they measure it' },
   'no-waiting-period': { severity: 'warning', summary: 'it has no waiting period' },
 }

@@ -39,6 +39,7 @@ export type BuyCoverErrorCode =
   | 'plans-exceed-bonds'
   | 'not-measured'
   | 'feed-capped'
+  | 'never-pays'
   | 'pack-suspended'
   | 'author-unpaid'
   | 'bad-list'

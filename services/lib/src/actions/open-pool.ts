@@ -62,6 +62,7 @@ export type OpenPoolErrorCode =
   | 'too-late'
   | 'not-measured'
   | 'feed-capped'
+  | 'never-pays'
   | 'no-such-pack'
   | 'pack-not-certified'
   | 'pack-unavailable'
