@@ -1,5 +1,5 @@
 import { alertsMigration } from '@nexus/runtime/alerts/journal'
-import { fileStatesMigration, filesMigration } from './files/states.ts'
+import { fileStatesMigration, filesMigration, takenRowsMigration } from './files/states.ts'
 import { lastValuesMigration } from './files/unit-steps.ts'
 import { heldMigration, heldUntilMigration } from './held.ts'
 import { fieldsMigration } from './lorawan/fields.ts'
@@ -39,4 +39,5 @@ export const schema = [
   lastValuesMigration,
   badTotalsMigration,
   refusalsMigration,
+  takenRowsMigration,
 ]

@@ -1,12 +1,12 @@
 import { createPrivateKey, generateKeyPairSync } from 'node:crypto'
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
 import { publicKeyOf } from '@nexus/evidence/stations/signed/signature'
 import { fromHex, type Hex, sha256Hex } from '@nexus/kit/canonical'
 import { syncNames } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
-import { readJsonFile } from '@nexus/kit/read-file'
+import { readJsonFile, readLimited } from '@nexus/kit/read-file'
 import { parseConfig, readConfig } from '@nexus/runtime/config'
 import { z } from 'zod'
 import { createLogin, PRIVATE_NETWORKS } from './access.ts'
@@ -84,6 +84,14 @@ export const addFolder = (dir: string, entry: z.input<typeof folderSchema>): Pro
     folders: [...(settings.folders ?? []).filter(({ folder }) => folder !== entry.folder), entry],
   }))
 
+/** Whether the gateway has run, and follows files of this device. */
+export function hasImported(dir: string, device: string): boolean {
+  const file = path.join(dir, bridgeFiles.config)
+  if (!existsSync(file)) return false
+  const { folders, databaseFile } = readConfig(file, bridgeSchema)
+  return folders.some(one => one.device === device) && existsSync(path.resolve(dir, databaseFile))
+}
+
 /** Adds a device to a gateway, and to the file with which its receiver accepts it. @returns false if the gateway has it already */
 export async function addDevice(
   dir: string,
@@ -94,7 +102,7 @@ export async function addDevice(
   const [file, devicesFile] = [path.join(dir, bridgeFiles.config), path.join(dir, bridgeFiles.devices)]
   const config = readConfig(file, bridgeSchema)
   const written = readJsonFile(file) as Settings // its schema has passed
-  const own = publicKeyOf(createPrivateKey(readFileSync(path.join(dir, config.keyFile))))
+  const own = publicKeyOf(createPrivateKey(readLimited(path.join(dir, config.keyFile))))
   const device = { name, id: deviceId(key ?? own, name), ...(key ? { key } : {}) }
   const isNew = !config.devices.some(one => one.name === name)
   const next = change({ ...written, devices: [...(written.devices ?? []), ...(isNew ? [device] : [])] })

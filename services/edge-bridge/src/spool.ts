@@ -176,9 +176,10 @@ export function openSpool(store: Store): Spool {
         UNION ALL SELECT hash FROM gaps WHERE device = ?1 AND sequence = ?2`
       return store.get<{ hash: Hex }>(found, device, sequence)?.hash
     },
+    // Left to itself, SQLite reads all readings of the device.
     readingsAt: (device, at) =>
       store
-        .all<ReadingRow>('SELECT body FROM readings WHERE device = ? AND at = ?', device, at)
+        .all<ReadingRow>('SELECT body FROM readings INDEXED BY readings_at WHERE device = ? AND at = ?', device, at)
         .map(({ body }) => decodeBody(body)),
     readingsSince: (device, at) =>
       store

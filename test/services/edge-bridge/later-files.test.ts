@@ -30,11 +30,13 @@ describe('A gateway that follows a folder', () => {
   let store: Store
   let written = 0
   const signed = new Map<number, (string | null)[]>()
+  const refusals: string[] = []
   const database = () => path.join(folder, 'readings.sqlite')
   beforeEach(() => {
     folder = mkdtempSync(path.join(tmpdir(), 'nexus-later-'))
     store = openStore(':memory:', schema)
     signed.clear()
+    refusals.length = 0
   })
   const forgetAlarms = () => {
     for (const { code, subject } of listAlarms()) clearAlarm(code, subject)
@@ -62,6 +64,7 @@ describe('A gateway that follows a folder', () => {
         store,
         commit: async work => work(),
         onStored: () => {},
+        refuse: (_, reason) => void refusals.push(reason),
         clock: { nowMs: () => now * 1_000 },
       },
       config,
@@ -192,6 +195,56 @@ describe('A gateway that follows a folder', () => {
     expect(await look(config, 0)).to.equal(0)
     await look(config)
     expect([sum(), alarm()]).to.deep.equal([60, ''])
+  })
+
+  for (const change of [{ zone: '-05:00' }, { stamp: 'begin' }] as const)
+    it(`signs no row twice after a correction to ${JSON.stringify(change)}`, async () => {
+      write('a.csv', csv('Rain', amountAt, hours(0, 16)))
+      const config = await confirmed()
+      await look(config)
+      write('a.csv', csv('Rain', amountAt, hours(0, 48)))
+      await look({ ...config, ...change })
+      expect([signed.size, sum()]).to.deep.equal([49, 40])
+      expect(refusals.join()).to.include('a.csv: signed rows have other times')
+    })
+
+  it('reports a signed row that has changed, but no file that grows or drops old rows', async () => {
+    const config = stored({ metric: 'rain', column: 'Rain' })
+    for (const when of [hours(0, 24), hours(0, 30), hours(10, 36)]) {
+      write('a.csv', csv('Rain', amountAt, when))
+      await look(config)
+    }
+    expect(refusals).to.deep.equal([])
+    write(
+      'a.csv',
+      csv('Rain', hour => (hour === 20 ? 5 : amountAt(hour)), hours(10, 48)),
+    )
+    await look(config)
+    expect([sum(), refusals.length]).to.deep.equal([40, 1])
+  })
+
+  for (const count of [72, 26_100])
+    it(`heeds the flags of ${count} rows, of which the first has a line break`, async () => {
+      const status = (hour: number) => (hour === 0 ? '"checked, ""fine""\r\nby Ann"' : hour === 0.5 ? 'INVALID' : 'OK')
+      write(
+        'a.csv',
+        csv('Status,Rain', hour => `${status(hour)},0`, hours(0, count / 120, 1 / 120)),
+      )
+      await look(await confirmed())
+      expect([signed.get(FIRST), signed.get(FIRST + 1_800), alarm()]).to.deep.equal([['0'], [null], ''])
+    })
+
+  it('takes a register that shows 0 at night, once it is told so', async () => {
+    write(
+      'a.csv',
+      csv('Energy (kWh)', hour => (hour % 24 < 6 ? 0 : 500 + hour), hours(0, 200)),
+    )
+    const { config } = await proposeMapping(
+      { folder, device: 'ahero', stamp: 'end', columns: {}, units: {}, missing: [0] },
+      NOW,
+    )
+    await look(config)
+    expect([29, 30].map(hour => signed.get(FIRST + hour * 3_600))).to.deep.equal([[null], ['530']])
   })
 
   it('keeps an alarm for a folder that is gone', async () => {

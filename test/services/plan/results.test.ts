@@ -129,6 +129,10 @@ describe('a plan for results', () => {
         { name: 'Grid', site: siteId(1), rated: '30 kW' },
       ])
     expect(() => readSitesTable(Buffer.from('name,site\na,1.2E+76\n'))).to.throw('line 2')
+    const meter = (max: string) =>
+      readSitesTable(Buffer.from(`name,site,Step,Rolls over at\na,${siteId(0)},10,${max}\n`))
+    expect(meter('100000')[0]).to.include({ step: 10, rollsOverAt: 100_000 })
+    expect(() => meter('100.000')).to.throw('line 2: invalid rollsOverAt')
     expect(() => readSitesTable(Buffer.from('pump,id\na,b\n'))).to.throw('"name" and "site"')
   })
 

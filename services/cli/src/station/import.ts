@@ -1,6 +1,6 @@
 import { type MappingHints, proposeMapping } from '@nexus/edge-bridge/files/mapping'
 import { previewFolder } from '@nexus/edge-bridge/files/preview'
-import { addFolder } from '@nexus/edge-bridge/setup'
+import { addFolder, hasImported } from '@nexus/edge-bridge/setup'
 import { METRICS, type Metric } from '@nexus/evidence/stations/signed/reading'
 import { inputError } from '@nexus/kit/errors'
 import { action } from '../shared/define.ts'
@@ -47,6 +47,7 @@ const importOptions = {
   window: optional('hours', 'Each value is the rain of so many hours, and rows come more often', oneOf(WINDOWS)),
   sparse: flag('The logger writes no row while it is dry'),
   quality: optional('column=flags', 'Column of quality flags, and the good ones, such as status=0,200', parseQuality),
+  missing: optional('numbers', 'Numbers that mean "no value" in any column, such as 99.9,-9.99', parseMissing),
   zone: optional(
     'offset',
     "Time zone of the logger's clock, such as +03:00 or Africa/Nairobi (default: as the file says, or UTC)",
@@ -77,6 +78,8 @@ async function run(folder: string, options: Options): Promise<void> {
   const now = Math.floor(Date.now() / 1_000)
   const proposal = await proposeMapping(hintsOf(folder, options), now)
   const { config, file, badLines, notes } = proposal
+  if (hasImported(dir, config.device))
+    notes.push('this device was imported before: the days below show the files, but signed readings stay as they are')
   const preview = await previewFolder(config, now)
   const { count, days, problems } = preview
   if (count === 0)
@@ -105,6 +108,12 @@ function parseQuality(text: string): { column: string; good: string[] } {
   const [column, flags] = text.split('=')
   if (column && flags !== undefined) return { column, good: flags.split(',').map(one => one.trim()) }
   throw inputError('usage', `invalid --quality "${text}": expected a column and its good flags, such as status=0,200`)
+}
+
+function parseMissing(text: string): number[] {
+  const numbers = text.split(',').map(one => one.trim())
+  if (numbers.every(one => /^-?\d+(?:\.\d+)?$/.test(one))) return numbers.map(Number)
+  throw inputError('usage', `invalid --missing "${text}": expected numbers, such as 99.9,-9.99`)
 }
 
 function hintsOf(folder: string, options: Options): MappingHints {
@@ -136,5 +145,6 @@ function hintsOf(folder: string, options: Options): MappingHints {
     windowSeconds,
     isSparse: sparse,
     quality: options.quality,
+    missing: options.missing,
   }
 }

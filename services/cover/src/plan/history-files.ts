@@ -1,9 +1,10 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import { readIntactFile } from '@nexus/evidence/packs/intact-file'
 import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { inputError } from '@nexus/kit/errors'
+import { readLimited } from '@nexus/kit/read-file'
 import type { DateOrder } from '@nexus/kit/tables/dates'
 import { Refusal } from '@nexus/kit/tables/refusal'
 import { parseDay } from '../../../../oracles/shared/calendar.ts'
@@ -79,7 +80,7 @@ function issueDays(pattern: string): readonly number[] {
 function firstAndLastDay(plan: Plan, name: string, file: string): readonly number[] {
   const source = plan.sources[name]
   if (source?.kind !== 'gauge') return []
-  const observations = readValues(new Uint8Array(readFileSync(file)), source.options, file)
+  const observations = readValues(new Uint8Array(readLimited(file)), source.options, file)
   return [observations[0], observations.at(-1)].flatMap(one => parseDay(one?.time.slice(0, 10) ?? '') ?? [])
 }
 
@@ -88,7 +89,7 @@ function warningDays(plan: Plan, name: string, file: string): readonly number[] 
   const source = plan.sources[name]
   if (source?.kind !== 'warning') return []
   try {
-    const { observations } = parseWarnings(new Uint8Array(readFileSync(file)), source.options)
+    const { observations } = parseWarnings(new Uint8Array(readLimited(file)), source.options)
     const days = observations.flatMap(({ time }) => parseDay(time.slice(0, 10)) ?? []).sort((a, b) => a - b)
     return [...days.slice(0, 1), ...days.slice(-1).map(day => day + 1)]
   } catch (error) {

@@ -16,7 +16,15 @@ const CHANGING = ['rain', 'temperature', 'power', 'flow']
 /** Batteries with less are of another kind, whose limit has to be set. */
 const MIN_TWELVE_VOLT = 9
 
-/** Findings in the readings of one device since `LOOK_BACK_SECONDS`. @param readings in order of time */
+/** The readings since `LOOK_BACK_SECONDS`. A sensor that reports seldom needs more to show that it is stuck. */
+export function selectRecent(readings: readonly Reading[], lastAt: number): Reading[] {
+  return [...Map.groupBy(readings, ({ metric }) => metric).values()].flatMap(all => {
+    const count = all.filter(({ at }) => at >= lastAt - LOOK_BACK_SECONDS).length
+    return count === 0 ? [] : all.slice(-Math.max(count, MIN_FROZEN_READINGS))
+  })
+}
+
+/** Findings in the recent readings of one device. @param readings in order of time */
 export function findingsIn(name: string, readings: readonly Reading[], lowBattery?: number): Finding[] {
   const findings: Finding[] = []
   const add = (kind: string, message: string) => findings.push({ kind, subject: name, message: `${name}: ${message}` })

@@ -61,7 +61,7 @@ export async function takeFolder(
 ): Promise<{ count: number; problems: string[] }> {
   const { store, commit, has, clock = systemClock } = deps
   const now = Math.floor(clock.nowMs() / 1_000)
-  const { states, changed, values, hasOtherValues, lastValues } = await scanFolder(store, config, now)
+  const { states, changed, values, hasOtherValues, lastValues, corrected } = await scanFolder(store, config, now)
   if (hasOtherValues) await commit(() => deps.totals.forget(config.device)) // two different counters have no difference
   const late: FileState[] = []
   let count = 0
@@ -81,6 +81,10 @@ export async function takeFolder(
     await commit(() => {
       for (const file of changed) saveState(store, file)
       saveLastValues(store, lastValues)
+      for (const file of corrected) {
+        const name = path.relative(config.folder, file.path)
+        deps.refuse?.(config.device, `${name}: signed rows have other times or values now. The signed ones stay`, now)
+      }
     })
   const problems = states.flatMap(({ path: file, problem }) =>
     problem === null ? [] : [`${path.relative(config.folder, file)}: ${problem}`],

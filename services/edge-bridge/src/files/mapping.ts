@@ -32,6 +32,7 @@ export interface MappingHints
   windowSeconds?: number | undefined
   isSparse?: boolean | undefined
   quality?: ColumnOfValue['quality']
+  missing?: ColumnOfValue['missing']
 }
 
 export interface Proposal {
@@ -202,7 +203,8 @@ function mappingOfColumn(
     splitRows(rows)
       .map(piece => decimalOfColumn(piece.rows, place))
       .find(Boolean)
-  const value = { metric, column, header, scale, decimal, unit: given, quality: hints.quality, ...kind }
+  const { quality, missing } = hints
+  const value = { metric, column, header, scale, decimal, unit: given, quality, missing, ...kind }
   const stated = statedUnit(table, place, metric)
   if (stated.kind === 'counts' && scale === undefined)
     throw inputError('which-scale', `"${header}" counts tips: how much ${metric} is one? Add --scale 0.2, for 0.2 mm`)

@@ -94,7 +94,7 @@ export function contentOf(
   const timed = known ?? timedRows(table, config, latest)
   const { rows, future } = timed
   const last = rows.at(-1)?.at ?? 0
-  const shift = config.stamp === 'begin' && rows.length > 0 ? intervalOf(rows, config) : 0
+  const shift = findShift(rows, config)
   const { series, notes, doubt } = readColumns(table, timed, config, {
     shift,
     latest,
@@ -160,7 +160,9 @@ export function findKindDoubt(
   return doubtAboutKind(name, config, points)
 }
 
-function intervalOf(rows: readonly { at: number }[], { confirmed }: FolderConfig): number {
+/** The seconds from the time of a row to the end of its interval. */
+export function findShift(rows: readonly { at: number }[], { stamp, confirmed }: FolderConfig): number {
+  if (stamp !== 'begin' || rows.length === 0) return 0
   const interval = (rows.length < 3 && confirmed?.intervalSeconds) || usualInterval(rows)
   if (interval === 0) throw inputError('no-readings', 'a single row does not say when its interval ends')
   return interval

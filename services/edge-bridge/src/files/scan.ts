@@ -8,6 +8,7 @@ import type { Value } from './cell-list.ts'
 import type { ColumnConfig, FolderConfig } from './config.ts'
 import { contentOf, type FileContent, findKindDoubt, isAboutFile, tableIn } from './read.ts'
 import { type FileState, listFiles, stateOf } from './states.ts'
+import { compareTaken, encodeClock, findTakenUntil } from './taken-rows.ts'
 import { type LastValues, withoutUnitSteps } from './unit-steps.ts'
 
 /** A value of a row that has not been taken yet. */
@@ -27,6 +28,8 @@ export interface Scan {
   hasOtherValues: boolean
   /** To be saved with the states. */
   lastValues: LastValues
+  /** Files whose signed rows have other times or values now. */
+  corrected: Set<FileState>
 }
 
 interface Read extends FileContent {
@@ -43,17 +46,24 @@ export async function scanFolder(store: Store, config: FolderConfig, now: number
   let hasOtherValues = false
   const [states, changed]: [FileState[], FileState[]] = [[], []]
   const reads: Read[] = []
+  const corrected = new Set<FileState>()
+  const clock = encodeClock(config)
   for (const { file: name, modifiedMs } of await listFiles(config.folder, config.files)) {
     const file = { ...stateOf(store, name) }
     states.push(file)
     const isDue = file.retryAt !== null && file.retryAt <= now
-    if (file.modifiedMs === modifiedMs && file.mapping === mapping && !isDue) continue
+    if (file.modifiedMs === modifiedMs && file.mapping === mapping && file.clock && !isDue) continue
+    file.clock ??= clock
     hasOtherValues ||= file.mapping !== null && !file.mapping.startsWith(ofValues)
     changed.push(Object.assign(file, { modifiedMs, mapping, retryAt: null, problem: null }))
     try {
       const { table, isWhole } = await tableIn(name, Date.now() - modifiedMs <= WRITING_MS)
       if (!isWhole) file.modifiedMs = 0 // look again
-      if (table) reads.push({ ...contentOf(table, config, file.until, now), file })
+      if (!table) continue
+      const until = findTakenUntil(table, file, config)
+      reads.push({ ...contentOf(table, config, until, now), file })
+      if (until > file.until) corrected.add(file)
+      Object.assign(file, { until, clock })
     } catch (error) {
       setAside(file, error)
     }
@@ -65,14 +75,17 @@ export async function scanFolder(store: Store, config: FolderConfig, now: number
   const doubt = taken.length > 1 ? findDoubt(merge()) : undefined
   if (doubt) {
     for (const { file } of taken) file.problem = `the file is set aside: ${doubt}`
-    return { states, changed, values: [], hasOtherValues, lastValues: new Map() }
+    return { states, changed, values: [], hasOtherValues, lastValues: new Map(), corrected }
   }
   for (const { file, series, notes, retryAt } of taken) {
+    const { isChanged, checksums } = compareTaken(file, series)
+    if (isChanged) corrected.add(file)
+    file.checksums = checksums
     file.until = Math.max(file.until, ...series.map(({ cells }) => cells.at(-1)?.at ?? 0))
     file.retryAt = retryAt
     for (const note of notes) addProblem(file, note)
   }
-  return { states, changed, values: merge(), hasOtherValues, lastValues }
+  return { states, changed, values: merge(), hasOtherValues, lastValues, corrected }
 }
 
 const hashOf = (value: unknown): string => sha256Hex(Buffer.from(JSON.stringify(value))).slice(2, 18)

@@ -44,8 +44,9 @@ export function placeIn(table: InstrumentTable, { metric, column, header }: Colu
   const places = columns.flatMap((_, i) => (plainName(headerOf(table, i)) === plainName(header) ? [i] : []))
   const [place] = places
   const names = table.sensors?.filter(Boolean).map(id => `sensor ${id}`) ?? columns
+  const advice = table.sensors ? '' : '. If the logger has changed, move the older files away before you import again'
   if (place === undefined)
-    throw inputError('which-column', `it has no column "${header}" for ${metric}, but ${names.join(' | ')}`)
+    throw inputError('which-column', `it has no column "${header}" for ${metric}, but ${names.join(' | ')}${advice}`)
   return places.length === 1 ? place : placeOfValue(table, column, metric)
 }
 

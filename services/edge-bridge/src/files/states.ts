@@ -16,6 +16,10 @@ export const fileStatesMigration = `
   ALTER TABLE files ADD COLUMN retryAt INTEGER;
   ALTER TABLE files ADD COLUMN problem TEXT`
 
+export const takenRowsMigration = `
+  ALTER TABLE files ADD COLUMN clock TEXT;
+  ALTER TABLE files ADD COLUMN checksums TEXT`
+
 /** Times are unix seconds. */
 export interface FileState {
   path: string
@@ -32,6 +36,10 @@ export interface FileState {
   retryAt: number | null
   /** Why it, or some of its rows, are set aside. */
   problem: string | null
+  /** JSON: the settings by which `until` was dated. */
+  clock?: string | null
+  /** JSON: of each metric's values up to `until`. */
+  checksums?: string | null
 }
 
 export const stateOf = (store: Store, file: string): FileState =>
@@ -47,9 +55,20 @@ export const stateOf = (store: Store, file: string): FileState =>
   }
 
 export function saveState(store: Store, state: FileState): void {
-  const { path: file, modifiedMs, until, mapping, since, interval, retryAt, problem } = state
-  const insert = 'INSERT OR REPLACE INTO files VALUES (?, ?, ?, ?, ?, ?, ?, ?)'
-  store.run(insert, file, modifiedMs, until, mapping, since, interval, retryAt, problem)
+  const {
+    path: file,
+    modifiedMs,
+    until,
+    mapping,
+    since,
+    interval,
+    retryAt,
+    problem,
+    clock = null,
+    checksums = null,
+  } = state
+  const insert = 'INSERT OR REPLACE INTO files VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)'
+  store.run(insert, file, modifiedMs, until, mapping, since, interval, retryAt, problem, clock, checksums)
 }
 
 /** With old workbooks, which are not read: their owner must hear of it. */

@@ -31,7 +31,10 @@ export type MessageMapping = z.infer<typeof messageSchema>
 
 const plainSchema = z
   .object({
-    at: z.union([z.int(), z.iso.datetime({ offset: true }).transform(text => Math.floor(Date.parse(text) / 1_000))]),
+    at: z.union(
+      [z.int(), z.iso.datetime({ offset: true }).transform(text => Math.floor(Date.parse(text) / 1_000))],
+      'expected unix seconds, or a time with an offset, such as 2026-01-05T08:00:00Z',
+    ),
     metric: metricSchema,
     value: z.union([z.string(), z.number(), z.boolean(), z.null()]),
     unit: z.string(),
@@ -67,6 +70,10 @@ export function readMessage(
     throw inputError('bad-reading', `the message has none of the fields ${names}: correct "message" in bridge.json`)
   }
   const { at, metric, value, unit, isTotal, quality } = parseBody(plainSchema, json, 'bad-reading')
+  // Other fields are ignored, but without this one a counter would be signed as an amount.
+  const [misspelt] = Object.entries(json ?? {}).find(([key, flag]) => flag && /^is[ _-]?total$/i.test(key)) ?? []
+  if (misspelt && !isTotal && (metric === 'rain' || metric === 'down'))
+    throw inputError('bad-reading', `unknown field "${misspelt}": write "isTotal"`)
   if (!rangeOf(metric) && !unitOf(metric, unit))
     throw verificationError('wrong-unit', unknownUnitText(metric, unit), { metric, unit })
   const mapping = { metric, unit, isTotal, keepsDigits: true }

@@ -4,7 +4,7 @@ import { type Daily, dailyRain } from '@nexus/evidence/stations/neighbours'
 import { silenceAfter } from '@nexus/evidence/stations/rules'
 import { METRICS, type Metric, type Reading } from '@nexus/evidence/stations/signed/reading'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
-import { type Finding, findingsIn, LOOK_BACK_SECONDS } from '../alerts/findings.ts'
+import { type Finding, findingsIn, selectRecent } from '../alerts/findings.ts'
 import type { DeviceConfig } from '../config.ts'
 import { findScaleChange } from '../intake/scale-change.ts'
 import type { Spool } from '../spool.ts'
@@ -41,7 +41,7 @@ const findLastGood = (readings: readonly Reading[]): number | null =>
 export function readRecent(spool: Spool, { id, name }: DeviceConfig, lowBattery: number | undefined): Recent {
   const { sequence, at } = spool.headOf(id)
   const all = spool.readingsSince(id, at - DAY)
-  const lastHours = all.filter(one => one.at >= at - LOOK_BACK_SECONDS)
+  const lastHours = selectRecent(all, at)
   return {
     sequence,
     at,

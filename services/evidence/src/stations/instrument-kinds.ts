@@ -82,7 +82,7 @@ function doubtAboutRegister(points: Points): string | undefined {
     return value < before && (points[i + 1]?.value ?? 0) < before
   })
   if (lasting.length < 2 || falls.length < days / 4) return undefined
-  return 'falls again and again, so it is not the register of the meter. Name the column that only counts up'
+  return 'falls again and again, so it is not the register of the meter. Name the column that only counts up, or add --missing 0 if it shows 0 while the device sleeps'
 }
 
 /** A total starts again at one time of day, or seldom. */

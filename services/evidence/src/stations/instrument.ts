@@ -63,8 +63,40 @@ export function instrumentText(bytes: Uint8Array): string {
 export function instrumentTable(text: string): InstrumentTable | null {
   const whole = text.replace(/^\uFEFF/, '')
   const lines = whole.split(/\r\n|\r|\n/)
-  const lineAt = lines.length > PIECE_ROWS ? indexLines(whole, lines.length) : undefined
+  const isJoined = joinQuotedLines(lines)
+  const lineAt = lines.length > PIECE_ROWS ? indexLines(isJoined ? lines.join('\n') : whole, lines.length) : undefined
   return messagesIn(lines) ?? zrxpIn(lines, lineAt) ?? misIn(lines, lineAt) ?? delimitedIn(lines, lineAt)
+}
+
+const MAX_ROW_LINES = 20
+const hasOpenCell = (text: string): boolean =>
+  /(?:^|[\t;,|]) ?"[^"]*$/.test(text.replaceAll('""', '')) && text.split('"').length % 2 === 0
+const hasDate = (text: string): boolean => text.split(/[\t;,|"]/).some(cell => DATE.test(cell.trim()))
+
+/** Makes one line of a row with line breaks in a quoted cell. Empty lines keep the numbers of later ones. @returns whether there was one */
+function joinQuotedLines(lines: string[]): boolean {
+  let isJoined = false
+  lines.forEach((first, start) => {
+    let row = first
+    let end = start + 1
+    for (; hasOpenCell(row); end++) {
+      const next = lines[end]
+      // a power cut leaves a quote open too, and then another row follows
+      if (
+        next === undefined ||
+        end - start === MAX_ROW_LINES ||
+        DATE.test(next.replace(/^"/, '')) ||
+        (hasDate(row) && hasDate(next))
+      )
+        return
+      row += ` ${next}`
+    }
+    if (row === first || !hasDate(row)) return
+    lines.fill('', start, end)
+    lines[start] = row
+    isJoined = true
+  })
+  return isJoined
 }
 
 /** Only a long table has it. */

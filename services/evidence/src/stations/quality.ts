@@ -1,7 +1,8 @@
 /** How loggers say that a value is bad: by a code in its place, or by a flag beside it. */
 import { plainName } from '@nexus/kit/tables/dialect'
 
-const CODE = /^(?:-?(?:[679]999|9{5,}|999)(?:\.(?:0+|9+))?|-99(?:\.[09]+)?|-?3276[78]|65535|-777|-?8888)$/
+const CODE =
+  /^(?:-?(?:[679]999|9{5,}|999)(?:\.(?:0+|9+))?|-99(?:\.[09]+)?|-?3276[78]|65535|-?214748364[78]|4294967295|-777|-?8888)$/
 const NEAR_SHARE = 0.05
 
 export const isErrorCode = (number: string): boolean => CODE.test(number)

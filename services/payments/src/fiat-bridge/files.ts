@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto'
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { writeFileDurably } from '@nexus/evidence/aep/durable'
+import { readLimited } from '@nexus/kit/read-file'
 import type { Store } from '@nexus/runtime/sqlite'
 import { readAccount, readPhone } from '../destination.ts'
 import { isBic, storedIbanProblem } from '../iso20022/iban.ts'
@@ -39,7 +40,7 @@ function isOtherFolder(store: Store, folder: string): boolean {
     mkdirSync(folder, { recursive: true, mode: 0o700 })
     writeFileSync(file, randomUUID(), { mode: 0o600, flush: true })
   }
-  const id = readFileSync(file, 'utf8')
+  const id = readLimited(file).toString()
   const known = store.get<{ id: string }>('SELECT id FROM answer_folder')
   if (known?.id === id) return false
   store.run('DELETE FROM answer_folder')

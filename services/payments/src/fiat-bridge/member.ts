@@ -1,8 +1,9 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { signReport } from '@nexus/evidence/relayer/signatures'
 import type { Hex } from '@nexus/kit/canonical'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { inputError } from '@nexus/kit/errors'
+import { readLimited } from '@nexus/kit/read-file'
 import { connectChain, headOf, requireChainId } from '@nexus/runtime/chain'
 import { parseConfig } from '@nexus/runtime/config'
 import { followMigration } from '@nexus/runtime/follow'
@@ -84,7 +85,7 @@ export function claimSequence(store: Store, answers: Answers): boolean {
 
 /** Order IDs of a file that people keep. It is read each time, so that they need not restart anything. */
 const unpaidIn = (file: string | undefined): Set<string> =>
-  new Set(file !== undefined && existsSync(file) ? readFileSync(file, 'utf8').toLowerCase().split(/\s+/) : [])
+  new Set(file !== undefined && existsSync(file) ? readLimited(file).toString().toLowerCase().split(/\s+/) : [])
 
 /** Signs answers on orders for the payment committee, after it has looked at the answers of the provider's bank itself. */
 export async function startMember(config: MemberConfig, deps: { log?: Log } = {}): Promise<Running> {

@@ -1,7 +1,8 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { writeFileDurably } from '@nexus/kit/durable'
 import { inputError } from '@nexus/kit/errors'
+import { readLimited } from '@nexus/kit/read-file'
 import { usedHeaders } from '../import-list.ts'
 import { columnsOf } from '../lists/columns.ts'
 import type { Mapping } from '../lists/header.ts'
@@ -31,7 +32,7 @@ export function readPayees(folder: string, bytes: Uint8Array, template: Template
 
 function readMappings(file: string): Map<string, Mapping> {
   try {
-    return new Map(existsSync(file) ? Object.entries(JSON.parse(readFileSync(file, 'utf8'))) : [])
+    return new Map(existsSync(file) ? Object.entries(JSON.parse(readLimited(file).toString())) : [])
   } catch (cause) {
     throw inputError(
       'vault-damaged',

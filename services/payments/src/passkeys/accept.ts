@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs'
 import { passkeyAccountsAbi } from '@nexus/chain/abi/PasskeyAccounts'
 import { inputError } from '@nexus/kit/errors'
+import { readLimited } from '@nexus/kit/read-file'
 import { type Chain, readChain } from '@nexus/runtime/chain'
 import { explainFailure, revertDataOf } from '@nexus/runtime/failures'
 import { describeRevert, type Sender } from '@nexus/runtime/sender'
@@ -77,7 +77,7 @@ async function budgetsOf({ chain, settings }: AcceptDeps, { account, calls }: Or
   const { accounts } = settings.chain
   const [first] = calls
   const only = first && calls.length === 1 && isAddressEqual(first.to, accounts) ? accountsCallOf(first.data) : null
-  const members = settings.membersFile ? readFileSync(settings.membersFile, 'utf8').toLowerCase() : ''
+  const members = settings.membersFile ? readLimited(settings.membersFile).toString().toLowerCase() : ''
   const concerned = only?.functionName === 'support' ? [account, only.args[0]] : [account]
   const isMember = concerned.some(one => members.includes(one.toLowerCase()))
   const budgets: BudgetName[] = isMember ? ['members', 'strangers'] : ['strangers']

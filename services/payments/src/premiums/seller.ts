@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs'
 import { readManifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
+import { readLimited } from '@nexus/kit/read-file'
 import { requireChainId } from '@nexus/runtime/chain'
 import type { Frame } from '@nexus/runtime/frame'
 import type { Metrics } from '@nexus/runtime/metrics'
@@ -39,7 +39,7 @@ const MIN_TOKEN_LENGTH = 16
 
 function readToken(file: string): string {
   requirePrivate(file)
-  const token = readFileSync(file, 'utf8').trim()
+  const token = readLimited(file).toString().trim()
   if (token.length >= MIN_TOKEN_LENGTH) return token
   throw inputError('bad-config', `${file} needs a random token of at least ${MIN_TOKEN_LENGTH} characters`, { file })
 }

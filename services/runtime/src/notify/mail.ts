@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { readLimited } from '@nexus/kit/read-file'
 import { createTransport } from 'nodemailer'
 import type { MailConfig } from '../alerts/config.ts'
 import type { Reply, Transport } from './transport.ts'
@@ -13,7 +13,7 @@ export interface Mail {
 }
 
 export function mailTransport({ host, port, user, passwordFile, from }: Omit<MailConfig, 'to'>): Transport<Mail> {
-  const pass = passwordFile && readFileSync(passwordFile, 'utf8').trim()
+  const pass = passwordFile && readLimited(passwordFile).toString().trim()
   const smtp = createTransport({
     host,
     port,

@@ -45,7 +45,7 @@ export function createResultsPlan(catalogue: Catalogue, { from, ...given }: NewR
 const SITE_COLUMNS = ['site', 'site id']
 
 /**
- * Reads a CSV file in any usual form, or the first sheet of a workbook, with the columns `name` and `site`, and maybe `pays` and `rated`.
+ * Reads a CSV file in any usual form, or the first sheet of a workbook, with the columns `name` and `site`, and maybe `pays`, `rated`, `step` and `rollsOverAt`.
  * @throws Refusal
  */
 export function readSitesTable(bytes: Uint8Array): WrittenSite[] {
@@ -73,8 +73,20 @@ export function readSitesTable(bytes: Uint8Array): WrittenSite[] {
         `line ${line}: expected a name, and the ID that nexus station announce printed, not "${excerpt(name)}" and "${excerpt(site)}"`,
         { line },
       )
-    sites.push({ name, site, ...(pays && { pays }), ...(rated && { rated }) })
+    const written: WrittenSite = { name, site, ...(pays && { pays }), ...(rated && { rated }) }
+    for (const key of ['step', 'rollsOverAt'] as const) {
+      const cell = tidy(fields[columns.findIndex(one => one.replaceAll(/[ _-]/g, '') === key.toLowerCase())])
+      if (cell !== '') written[key] = readAmount(cell, key, line)
+    }
+    sites.push(written)
   })
   if (sites.length === 0) throw new Refusal('no-rows', 'there are no sites below the header')
   return sites
+}
+
+/** 100.000 can be a hundred, or a hundred thousand. */
+function readAmount(cell: string, column: string, line: number): number {
+  if (/^(?![1-9]\d{0,2}[.,]\d{3}$)\d+(?:[.,]\d+)?$/.test(cell)) return Number(cell.replace(',', '.'))
+  const message = `line ${line}: invalid ${column} "${excerpt(cell)}": expected kWh or m3 as a plain number, such as 100000`
+  throw new Refusal('bad-site', message, { line })
 }
