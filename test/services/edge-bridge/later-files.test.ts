@@ -51,7 +51,7 @@ describe('A gateway that follows a folder', () => {
     writeFileSync(path.join(folder, name), text)
     utimesSync(path.join(folder, name), 0, FIRST + ++written)
   }
-  const look = (config: FolderConfig, now = NOW) =>
+  const look = (config: FolderConfig, now = NOW, crashAt = Infinity) =>
     importFolder(
       {
         takeMeasured: (_, values, at) =>
@@ -62,7 +62,7 @@ describe('A gateway that follows a folder', () => {
         has: (_, at) => signed.has(at),
         totals: openTotals(store),
         store,
-        commit: async work => work(),
+        commit: async work => (signed.size < crashAt ? work() : Promise.reject(new Error('power cut'))),
         onStored: () => {},
         refuse: (_, reason) => void refusals.push(reason),
         clock: { nowMs: () => now * 1_000 },
@@ -245,6 +245,14 @@ describe('A gateway that follows a folder', () => {
     )
     await look(config)
     expect([29, 30].map(hour => signed.get(FIRST + hour * 3_600))).to.deep.equal([[null], ['530']])
+  })
+
+  it('goes on after an interruption, also if the first readings are forwarded and deleted', async () => {
+    write('a.csv', csv('Rain', amountAt, hours(1, 240)))
+    const config = await confirmed()
+    expect(await look(config, NOW, 100).catch(String)).to.include('power cut')
+    signed.clear()
+    expect([await look(config), sum(), refusals]).to.deep.equal([140, 120, []])
   })
 
   it('keeps an alarm for a folder that is gone', async () => {

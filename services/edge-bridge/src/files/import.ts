@@ -12,7 +12,7 @@ import type { Refuse } from '../state/refusals.ts'
 import type { Totals } from '../totals.ts'
 import type { FolderConfig } from './config.ts'
 import { addProblem, type NewValue, scanFolder } from './scan.ts'
-import { type FileState, saveState } from './states.ts'
+import { type FileState, saveState, stateOf } from './states.ts'
 import { saveLastValues } from './unit-steps.ts'
 
 export { filesMigration } from './states.ts'
@@ -69,7 +69,16 @@ export async function takeFolder(
     const times = [...Map.groupBy(piece, ({ at }) => at)].filter(([at]) => !has(config.device, at))
     for (let i = 0; i < times.length && !signal?.aborted; i += TIMES_TOGETHER) {
       const some = times.slice(i, i + TIMES_TOGETHER)
-      const refused = await commit(() => some.filter(([at, row]) => !take(deps, config.device, at, row)))
+      const refused = await commit(() => {
+        const tooLate = some.filter(([at, row]) => !take(deps, config.device, at, row))
+        // late rows are reported at the end, so a restart must find them again
+        if (late.length + tooLate.length === 0)
+          saveProgress(
+            store,
+            some.flatMap(([, row]) => row),
+          )
+        return tooLate
+      })
       late.push(...refused.flatMap(([, [first]]) => first?.file ?? []))
     }
     if (signal?.aborted) return { count: 0, problems: [] }
@@ -90,6 +99,12 @@ export async function takeFolder(
     problem === null ? [] : [`${path.relative(config.folder, file)}: ${problem}`],
   )
   return { count: count - late.length, problems }
+}
+
+/** An interrupted import goes on from here. The readings cannot tell: the gateway deletes old ones once they are confirmed. */
+function saveProgress(store: Store, taken: readonly NewValue[]): void {
+  for (const [file, until] of new Map(taken.map(({ file, at }) => [file, at])))
+    saveState(store, { ...stateOf(store, file.path), until, clock: file.clock ?? null, checksums: null })
 }
 
 /** @returns false if the readings came too late */
