@@ -82,7 +82,7 @@ describe('measurements and operators on the web pages', () => {
     await page.getByRole('textbox').fill(session.run.outcome.governance.rail.citedAep)
     await page.getByRole('button', { name: 'Show' }).click()
     await page.getByText('This is void').waitFor()
-    await page.getByText('It was found wrong').waitFor()
+    await page.getByText(/It was found wrong/).waitFor()
   })
 
   it('list what each operator signed, and what it refused to sign', async () => {
