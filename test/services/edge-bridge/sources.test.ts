@@ -95,6 +95,17 @@ describe("the state of a gateway's sources", () => {
     expect(await alarms()).to.deep.equal(['frozen b energy', 'silent b', 'silent d'])
   })
 
+  it('says that a counter fell back after a spike', async () => {
+    await start()
+    for (const total of [100, 101, 131, 101, 102]) {
+      now += HOUR
+      await post('a', reading(total, { isTotal: true }))
+    }
+    const { refused } = (await devices())[0] ?? expect.fail()
+    expect(refused?.count).to.equal(1)
+    expect(refused?.reason).to.contain('the counter fell from 131 to 102')
+  })
+
   it('has an MQTT message that is too large or too deep as refused', async () => {
     await start()
     expect(await publish('a', reading(1, { more: 'x'.repeat(3_000_000) }))).to.equal(false)

@@ -36,11 +36,14 @@ export function measure(
   const record = (why: string) => refuse?.(device, `${metric}: ${why}`, at)
   if (value === null) record(reason ?? 'the sensor gave no value')
   if (!totals || !isCounter(mapping)) return [isCode ? { metric, value, isCode } : { metric, value }]
-  const isError = isCode && !continues(Number(totals.last(device, metric)), Number(value))
+  const last = totals.last(device, metric)
+  const isError = isCode && !continues(Number(last), Number(value))
   if (isError) record(errorCodeText(value))
   const amount =
     value === null || isError
       ? totals.sensorFailed(device, metric, at)
       : totals.since(device, metric, value, at, isTotal)
+  if (amount === null && value !== null && !isError && isTotal !== 'daily' && Number(value) < Number(last))
+    record(`the counter fell from ${last} to ${value}. Unless it was reset, the amount before that was a spike`)
   return amount === undefined ? [] : [{ metric, value: amount }]
 }
