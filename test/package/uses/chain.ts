@@ -1,13 +1,17 @@
+import { execFile } from 'node:child_process'
 import { once } from 'node:events'
 import { globSync } from 'node:fs'
 import { createServer } from 'node:http'
+import path from 'node:path'
 import { buffer } from 'node:stream/consumers'
+import { promisify } from 'node:util'
 import { post } from '@nexus/practice/indexer/json-rpc'
 import { findPrograms } from '@nexus/practice/indexer/platform'
 import { localRpc } from '@nexus/practice/local/rpc'
 import { freePorts } from '@nexus/runtime/ports'
 import { expect } from 'chai'
 import { parseAbi } from 'viem'
+import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts'
 import { releaseNamed } from '../../releases/releases.ts'
 import { layRunFolder, runFolderFiles } from '../../releases/run-folder.ts'
 import { storedRun } from '../../releases/stored-run.ts'
@@ -45,6 +49,29 @@ async function startBucket({ defer }: User) {
 const programs = findPrograms({ platform: process.platform, arch: process.arch, uid: undefined }, '')
 
 export const withChains: readonly Use[] = [
+  {
+    title: 'anchors a reading on anvil with nexus/testing',
+    loads: ['@noble/post-quantum'],
+    async run({ command, defer, env }) {
+      const key = generatePrivateKey()
+      const node = await startPlainNode({ rich: [privateKeyToAddress(key)], blockTime: 0.1 })
+      defer(node.stop)
+      const program = `
+        import { anchorReading, deployNexus } from 'nexus/testing'
+        import { createClient, http } from '${import.meta.resolve('viem')}'
+        import { privateKeyToAccount } from '${import.meta.resolve('viem/accounts')}'
+        const client = createClient({ account: privateKeyToAccount('${key}'), transport: http('${node.url}'), pollingInterval: 50 })
+        const { manifest } = await deployNexus(client)
+        const { aepId } = await anchorReading(client, { manifest, feedId: '0x' + '11'.repeat(32), from: 1, to: 2, value: 3n })
+        console.log(JSON.stringify({ address: manifest.registry, args: [aepId] }))`
+      const options = { cwd: path.resolve(command, '../../..'), env }
+      const { stdout } = await promisify(execFile)(process.execPath, ['--input-type=module', '-e', program], options)
+      const abi = parseAbi(['function stateOf(bytes32) view returns (uint8)'])
+      expect(await node.client.readContract({ ...JSON.parse(stdout), abi, functionName: 'stateOf' }), 'final').to.equal(
+        3,
+      )
+    },
+  },
   {
     title: 'deploys a network with EAS, after a rehearsal',
     loads: ['@nomicfoundation/ignition-core', '@safe-global/safe-singleton-factory', 'hardhat', 'viem'],
