@@ -70,7 +70,8 @@ for (const { folder, name } of workspaces) {
     .digest('hex')
   const stamp = path.join(root, folder, '.compat', key)
   if (existsSync(stamp)) continue
-  alone(path.join(root, '.node'), () => {
+  // Not the lock of `.node`: bootstrap.mjs holds that one while npm runs this script.
+  alone(path.join(root, '.node', 'compat'), () => {
     if (existsSync(stamp)) return
     rmSync(path.dirname(stamp), { recursive: true, force: true })
     for (const [subpath, target] of targets) {
