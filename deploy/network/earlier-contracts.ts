@@ -2,9 +2,9 @@
 import { coverPoolsAbi } from '@nexus/chain/abi/CoverPools'
 import { coverProductsAbi } from '@nexus/chain/abi/CoverProducts'
 import { evidenceRegistryAbi } from '@nexus/chain/abi/EvidenceRegistry'
+import type { Readable } from '@nexus/cover/onchain/reading'
 import { unlessRefused } from '@nexus/cover/onchain/unless-refused'
 import { type Finding, good, warning } from '@nexus/runtime/finding'
-import type { Network } from '../../shared/network.ts'
 
 const NEW_NETWORK =
   'make a new network with `nexus deploy` in another folder, sell new covers there, and run this one until its covers have ended'
@@ -28,7 +28,7 @@ const POOL_WEAKNESSES = [
 
 const answers = async (read: () => Promise<unknown>): Promise<boolean> => !('refusal' in (await unlessRefused(read)))
 
-export async function checkRegistryRules({ client, manifest }: Network): Promise<Finding> {
+export async function checkRegistryRules({ client, manifest }: Readable): Promise<Finding> {
   const registry = { address: manifest.registry, abi: evidenceRegistryAbi } as const
   if (await answers(() => client.readContract({ ...registry, functionName: 'holdSeconds' })))
     return good('registry', 'one dispute holds all copies of a lie, and a proof voids the open packs of its committee')
@@ -42,7 +42,7 @@ export async function checkRegistryRules({ client, manifest }: Network): Promise
   )
 }
 
-export async function checkPoolRules({ client, manifest }: Network): Promise<Finding> {
+export async function checkPoolRules({ client, manifest }: Readable): Promise<Finding> {
   const address = manifest.contracts?.['CoverPools']
   if (!address)
     return warning(
