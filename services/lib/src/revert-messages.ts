@@ -191,7 +191,7 @@ export const refusalWords: Readonly<Record<string, (...args: string[]) => string
   Evidence_AlreadyHeld: (committee, operator) =>
     `Operator ${operator} has used its one hold on committee ${committee}. Dispute each false window instead.`,
   Evidence_NotHeld: (committee, operator) =>
-    `${operator} has placed no hold on committee ${committee}. Check the address.`,
+    `Operator ${operator} has placed no hold on committee ${committee}. Check the address.`,
   Evidence_Discredited: committee =>
     `The open packs of committee ${committee} are void already, so there is nothing to hold or to release.`,
   Evidence_SequenceTooHigh: (sequence, max) =>
