@@ -65,19 +65,25 @@ export async function killedEachTime(
   for (let run = 0; ; run++) {
     let isKilled = false
     let left = 1
+    const killed = Promise.withResolvers<never>()
+    // A killed process runs no further. After an error it would, and would wait for the endpoint to return.
+    const die = () => {
+      killed.reject(new Killed())
+      return new Promise<never>(() => {})
+    }
     const request: SimulatedChain['request'] = async (method, ...params) => {
-      if (isKilled) throw new Killed()
+      if (isKilled) return die()
       if (method !== 'eth_sendRawTransaction') return chain.request(method, ...params)
       isKilled = left-- === 0
-      if (isKilled) throw new Killed()
+      if (isKilled) return die()
       sent++
       const hash = await chain.request(method, ...params)
       isKilled = run % 2 === 0
-      if (isKilled) throw new Killed()
+      if (isKilled) return die()
       return hash
     }
     let failure: unknown
-    await job(request).catch(error => {
+    await Promise.race([job(request), killed.promise]).catch(error => {
       failure = error
     })
     if (!failure) return sent
