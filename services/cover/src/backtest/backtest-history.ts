@@ -1,67 +1,17 @@
-import type { CatalogueModel } from '@nexus/evidence/packs/catalogue'
-import { withVersions } from '@nexus/evidence/packs/versions'
-import { inputError } from '@nexus/kit/errors'
-import { designVersions } from '../design/versions.ts'
 import { backtest } from './backtest.ts'
 import { changed, detrended, parseChange } from './detrend.ts'
-import { codeWarnings, skipsMissingDays } from './earlier-code.ts'
-import { withFallback } from './fallback.ts'
 import { fittedLoss } from './fitted.ts'
 import { fileName } from './history/file-name.ts'
-import { inspectData } from './history/inspect.ts'
-import { withMissingDayRain } from './history/missing-days.ts'
-import { measureRain } from './history/rain-scale.ts'
-import { countsMissingDays, type HistoryData, indexPhases, RAIN_MODEL, readHistory } from './history/seasons.ts'
-import { type Memo, NO_MEMO } from './memo.ts'
+import { measureHistory } from './measure.ts'
 import { premiumOf } from './premium.ts'
 import type { Report } from './report.ts'
 import type { Study } from './study.ts'
 
-const SERIES = 'series'
-
 /** Back-tests a cover on the history of one place: index and payout of each year, burn cost, premium. */
 export async function backtestHistory(study: Study): Promise<Report> {
-  const { file, historyHash, losses, memo = NO_MEMO } = study
-  const { index, limit, loadings, adapter, settings, versions } = study.design
-  const catalogue = withVersions(study.catalogue, versions)
-  const isOneOfMany = study.station !== undefined && study.sealedReaderOnly !== true
-  const reading = [historyHash, study.bytes.length, file, study.station, index.model, adapter, settings, versions]
-  const cached: Memo = (key, compute) => memo([reading, key], compute)
-  const history = await cached(['history'], () =>
-    readHistory({ ...study, ...study.design, catalogue, file, model: index.model, isOneOfMany }),
-  )
-  const option = study.design.file === null ? '`maxMissingDays`' : 'maxMissingDays in the design'
-  if (study.design.maxMissingDays > 0 && history.model && !countsMissingDays(history.model))
-    throw inputError(
-      'no-effect',
-      history.model.id === SERIES
-        ? `a series accepts missing values with the setting maxMissing: use it in place of ${option}`
-        : `${history.model.id} has no missing days: leave out ${option}`,
-    )
-  const model = history.model ?? catalogue.model(RAIN_MODEL)
-  const isSkipping = skipsMissingDays(model)
-  const design = isSkipping ? study.design : withMissingDayRain(study.design, history, cached)
-  const { phases, fallback: other } = design
-  // a fallback without a history fills in days that nobody knows here: on average, they are as the others
-  const isFilled = other !== null && other.history === null
-  const lostDayMm = isSkipping ? '0' : 'mean'
-  const asIndexed =
-    index.model === null && (isFilled || isSkipping)
-      ? phases.map(phase => ({ ...phase, params: { lostDayMm } }))
-      : phases
-  const seasons = asIndexed.map(({ season, params }) => [season, params])
-  const indexed = await cached(['indexes', seasons, design.maxMissingDays], () =>
-    indexPhases(history, asIndexed, design.maxMissingDays),
-  )
-  const measured = { ...design, losses, phases: phases.map((phase, n) => ({ ...phase, seasons: indexed[n] ?? [] })) }
-  const { cover, fallback } = (await withFallback(
-    { ...study, catalogue, design: { ...design, phases: asIndexed } },
-    history,
-    measured,
-  )) ?? {
-    cover: measured,
-    fallback: null,
-  }
+  const { cover, facts } = await measureHistory(study)
+  const { design } = facts
+  const { index, limit, loadings } = design
   const asItWas = backtest(cover)
   const { detrend: isDetrended = false, climateChange } = design.written
   const change = climateChange === undefined ? 0n : parseChange(`${climateChange}`)
@@ -71,35 +21,18 @@ export async function backtestHistory(study: Study): Promise<Report> {
   const found = isAdjusted ? backtest(counted) : asItWas
   return {
     ...found,
-    design,
-    source: fileName(file),
-    understood: history.understood,
-    historyHash,
-    ...cached(['inspection'], () => inspectData(history.dataset)),
-    // a series in mm can be a level, or the water in the soil
-    rain:
-      index.model === SERIES || index.model === 'learned' ? null : cached(['rain'], () => measureRain(history.dataset)),
+    ...facts,
+    source: fileName(study.file),
+    historyHash: study.historyHash,
     unadjusted: isAdjusted ? asItWas.expectedLoss.assets : null,
     unused: [
-      ...(history.isMissingUnused ? [`missing=${history.options['missing']} has no effect: no value is that`] : []),
+      ...facts.unused,
       ...(isDetrended && found.trends.every(trend => trend === null)
         ? ['`detrend` has no effect: a trend needs 10 years']
         : []),
     ],
-    code: describeCode(history, model),
-    versions: designVersions(catalogue, { ...design.written, format: history.source.adapter }),
-    codeWarnings: codeWarnings(study.catalogue, { source: history.source, model }),
     station: study.station ?? null,
-    fallback,
     premium: found.counted === 0 ? null : premiumOf(found.expectedLoss.assets, limit.assets, loadings),
     fittedLoss: index.unit === 'mm' ? fittedLoss(counted) : null,
   }
 }
-
-/** The part of a history that a report keeps: without its measurements, which 1,000 places could not keep. */
-const describeCode = ({ source, options, params }: HistoryData, model: CatalogueModel): Report['code'] => ({
-  source: { adapter: source.adapter, version: source.version, codeHash: source.codeHash },
-  model: { id: model.id, version: model.version, codeHash: model.codeHash, paramSchema: model.paramSchema },
-  options,
-  params,
-})

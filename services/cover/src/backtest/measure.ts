@@ -1,0 +1,87 @@
+import type { CatalogueModel } from '@nexus/evidence/packs/catalogue'
+import { withVersions } from '@nexus/evidence/packs/versions'
+import { inputError } from '@nexus/kit/errors'
+import { designVersions } from '../design/versions.ts'
+import { codeWarnings, skipsMissingDays } from './earlier-code.ts'
+import { withFallback } from './fallback.ts'
+import { inspectData } from './history/inspect.ts'
+import { withMissingDayRain } from './history/missing-days.ts'
+import { measureRain } from './history/rain-scale.ts'
+import { countsMissingDays, type HistoryData, indexPhases, RAIN_MODEL, readHistory } from './history/seasons.ts'
+import type { Measured } from './measured.ts'
+import { type Memo, NO_MEMO } from './memo.ts'
+import type { Report } from './report.ts'
+import type { Study } from './study.ts'
+
+const SERIES = 'series'
+
+/** Reads the history of one place, and computes the index of each phase in each year. */
+export async function measureHistory(study: Study): Promise<Measured> {
+  const { file, historyHash, losses, memo = NO_MEMO } = study
+  const { index, adapter, settings, versions } = study.design
+  const catalogue = withVersions(study.catalogue, versions)
+  const isOneOfMany = study.station !== undefined && study.sealedReaderOnly !== true
+  const reading = [historyHash, study.bytes.length, file, study.station, index.model, adapter, settings, versions]
+  const cached: Memo = (key, compute) => memo([reading, key], compute)
+  const history = await cached(['history'], () =>
+    readHistory({ ...study, ...study.design, catalogue, file, model: index.model, isOneOfMany }),
+  )
+  const option = study.design.file === null ? '`maxMissingDays`' : 'maxMissingDays in the design'
+  if (study.design.maxMissingDays > 0 && history.model && !countsMissingDays(history.model))
+    throw inputError(
+      'no-effect',
+      history.model.id === SERIES
+        ? `a series accepts missing values with the setting maxMissing: use it in place of ${option}`
+        : `${history.model.id} has no missing days: leave out ${option}`,
+    )
+  const model = history.model ?? catalogue.model(RAIN_MODEL)
+  const isSkipping = skipsMissingDays(model)
+  const design = isSkipping ? study.design : withMissingDayRain(study.design, history, cached)
+  const { phases, fallback: other } = design
+  // a fallback without a history fills in days that nobody knows here: on average, they are as the others
+  const isFilled = other !== null && other.history === null
+  const lostDayMm = isSkipping ? '0' : 'mean'
+  const asIndexed =
+    index.model === null && (isFilled || isSkipping)
+      ? phases.map(phase => ({ ...phase, params: { lostDayMm } }))
+      : phases
+  const seasons = asIndexed.map(({ season, params }) => [season, params])
+  const indexed = await cached(['indexes', seasons, design.maxMissingDays], () =>
+    indexPhases(history, asIndexed, design.maxMissingDays),
+  )
+  const complete = async (data: HistoryData, found: typeof indexed) => {
+    const cover = { ...design, losses, phases: phases.map((phase, n) => ({ ...phase, seasons: found[n] ?? [] })) }
+    const asked = { ...study, catalogue, design: { ...design, phases: asIndexed } }
+    return (await withFallback(asked, data, cover)) ?? { cover, fallback: null }
+  }
+  const { cover, fallback } = await complete(history, indexed)
+  // a series in mm can be a level, or the water in the soil
+  const canBeRain = index.model !== SERIES && index.model !== 'learned'
+  return {
+    cover,
+    dataset: history.dataset,
+    async replay(transform) {
+      const data = { ...history, dataset: transform(history.dataset) }
+      return (await complete(data, await indexPhases(data, asIndexed, design.maxMissingDays))).cover
+    },
+    facts: {
+      design,
+      understood: history.understood,
+      ...cached(['inspection'], () => inspectData(history.dataset)),
+      rain: canBeRain ? cached(['rain'], () => measureRain(history.dataset)) : null,
+      unused: history.isMissingUnused ? [`missing=${history.options['missing']} has no effect: no value is that`] : [],
+      code: describeCode(history, model),
+      versions: designVersions(catalogue, { ...design.written, format: history.source.adapter }),
+      codeWarnings: codeWarnings(study.catalogue, { source: history.source, model }),
+      fallback,
+    },
+  }
+}
+
+/** The part of a history that a report keeps: without its measurements, which 1,000 places could not keep. */
+const describeCode = ({ source, options, params }: HistoryData, model: CatalogueModel): Report['code'] => ({
+  source: { adapter: source.adapter, version: source.version, codeHash: source.codeHash },
+  model: { id: model.id, version: model.version, codeHash: model.codeHash, paramSchema: model.paramSchema },
+  options,
+  params,
+})

@@ -1,0 +1,25 @@
+import type { Dataset } from '@nexus/kit/observation'
+import type { BacktestInput } from './backtest.ts'
+import type { Report } from './report.ts'
+
+/** The indexes of one place, before any price. */
+export interface Measured {
+  cover: BacktestInput
+  dataset: Dataset
+  /** The indexes of a changed history, such as a detrended one, by the same code. The fallback's history stays as it is. */
+  replay(transform: (dataset: Dataset) => Dataset): Promise<BacktestInput>
+  facts: Pick<
+    Report,
+    | 'design'
+    | 'understood'
+    | 'isWeak'
+    | 'stuck'
+    | 'unitOfData'
+    | 'rain'
+    | 'unused'
+    | 'code'
+    | 'versions'
+    | 'codeWarnings'
+    | 'fallback'
+  >
+}

@@ -1,0 +1,4 @@
+import { DEFAULT_OPERATORS_PERCENT, type WrittenDesign } from './schema.ts'
+
+/** What every new design states. A stored design without these fields keeps its results. */
+export const NEW_DESIGN = { operatorsPercent: DEFAULT_OPERATORS_PERCENT } satisfies Partial<WrittenDesign>
