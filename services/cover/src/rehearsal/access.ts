@@ -4,31 +4,17 @@ import { writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { SIGNED_SOURCE } from '@nexus/evidence/aep/eql'
 import type { Catalogue } from '@nexus/evidence/packs/catalogue'
-import { fallbackOf, PLAN } from '@nexus/evidence/packs/feed-sources'
+import { type FeedDataset, listDatasets, PLAN } from '@nexus/evidence/packs/feed-sources'
 import { accessOf, type SourceAccess } from '@nexus/evidence/packs/fetch'
 import { findNamedSource } from '@nexus/evidence/packs/named-sources'
 import { sha256Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
-import type { Params } from '@nexus/kit/observation'
 import { DAY, formatUtcSeconds } from '@nexus/kit/time'
-import { partsOf } from '../../../../oracles/shared/parts.ts'
 import { decodeIfParquet } from '../backtest/history/parquet.ts'
 import type { RehearsalSource } from './result.ts'
 
-/** One of the datasets that a feed reads. */
-export interface FeedDataset {
-  adapter: string
-  dataset: string
-  options: Params
-}
-
-/** Each source of a plan; the station and then its fallback; or the only one. */
-export function listDatasets(feed: FeedSpec): FeedDataset[] {
-  const { adapter, dataset, options } = feed.source
-  if (adapter === PLAN) return [...partsOf(options)].map(([name, own]) => ({ adapter, dataset: name, options: own }))
-  return [dataset, fallbackOf(feed) ?? []].flat().map(name => ({ adapter, dataset: name, options }))
-}
+export { type FeedDataset, listDatasets }
 
 /** Operators state the licence. It decides only between the levels 2 and 3. */
 const licence = 'none'

@@ -4,6 +4,7 @@ import { createAlarmGroup } from '@nexus/runtime/alarm-group'
 import type { Log } from '@nexus/runtime/log'
 import type { Catalogue } from '../packs/catalogue.ts'
 import { PLAN } from '../packs/feed-sources.ts'
+import { expectedWaitSeconds } from '../packs/source-delay.ts'
 import type { Job } from './config.ts'
 import type { Correction } from './corrections.ts'
 import type { Skipped } from './derive.ts'
@@ -30,14 +31,12 @@ export function watchJobs(catalogue: Catalogue, log: Log): (chains: readonly Pas
   const setSkipped = createAlarmGroup('cover-not-measured', log)
   const setLate = createAlarmGroup('window-late', log)
   const setCorrected = createAlarmGroup('source-corrected', log)
-  const sources = catalogue.packs().flatMap(pack => pack.sources)
 
-  function lateAfterSeconds({ feed: { source, params } }: Job): number {
+  function lateAfterSeconds({ feed }: Job): number {
+    const { source, params } = feed
     // a plan that is evaluated through the next day has its 0 only then
     if (source.adapter === PLAN) return PLAN_LATE_SECONDS + (params['everyMinutes'] === undefined ? 0 : 86_400)
-    const hours = sources.filter(({ adapter }) => adapter === source.adapter).map(one => one.settlesAfterHours ?? 0)
-    const ofDataset = catalogue.datasets().find(({ id }) => id === source.dataset)?.settlesAfterHours
-    return LATE_SECONDS + 3_600 * (ofDataset ?? Math.max(0, ...hours))
+    return LATE_SECONDS + expectedWaitSeconds(catalogue, feed)
   }
 
   const skippedIn = ({ skipped, assets }: PassState) =>

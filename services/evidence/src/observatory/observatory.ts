@@ -30,6 +30,7 @@ import { type ChainWork, createUptime, oneAtATime, otherChains } from './chains.
 import type { Job, ObservatoryConfig } from './config.ts'
 import { watchCorrections } from './corrections.ts'
 import { jobKey, type Skipped } from './derive.ts'
+import { feedWaits } from './feed-waits.ts'
 import { followCovers } from './follow-covers.ts'
 import { createLines } from './lines.ts'
 import { operatorScopes } from './operators.ts'
@@ -176,7 +177,11 @@ function assemble(
     const written = config.jobs.filter(job => job.chains?.includes(chainId) ?? true)
     const coversOf = (coverPools: Hex): NonNullable<ChainParts['covers']> => {
       const gauges = isFirst ? metrics : createMetrics('nexus_observatory') // the metrics have no label for the chain
-      const unpaid = watchUnpaid({ chain, store: database, registry, looks, clock, log, metrics: gauges }, settings)
+      const readWait = feedWaits(chain, coverPools, catalogue)
+      const unpaid = watchUnpaid(
+        { chain, store: database, registry, looks, clock, log, metrics: gauges, readWait },
+        settings,
+      )
       keep('sold covers', { close: unpaid.stop })
       const scope = scopeConfigSchema.parse({ catalogue: config.usesCatalogue, packs: config.addedPacks })
       const own = scopeOf({ sources: config.sources, chain: settings, scope }, catalogue)

@@ -1,17 +1,56 @@
-import type { FeedSpec } from '@nexus/kit/feed'
+import type { FeedSpec, SourceSpec } from '@nexus/kit/feed'
 import { partsOf } from '../../../../oracles/shared/parts.ts'
 
 /** The source that reads several others. */
 export const PLAN = 'plan'
+/** The source that reads the variables of an expression, and their fallbacks. */
+export const VARIABLES = 'variables'
 
 /** The dataset that stands in for the feed's own; null if the feed has none. */
 export const fallbackOf = ({ source }: FeedSpec): string | null =>
   typeof source.options['fallback'] === 'string' ? source.options['fallback'] : null
 
-/** The datasets that a feed reads, each with the address that the feed names for it. A plan's `source.dataset` is no dataset's name. */
-export function datasetsOf(feed: FeedSpec): { name: string; address: unknown }[] {
+/** One of the datasets that a feed reads. */
+export interface FeedDataset extends Omit<SourceSpec, 'codeHash'> {
+  /** In a feed of variables: `rain` or `rain-fallback`. The names of its inputs begin with it. */
+  part?: string
+}
+
+/** Each source of a plan; each variable and its fallback; the station and then its fallback; or the only one. */
+export function listDatasets(feed: FeedSpec): FeedDataset[] {
   const { adapter, dataset, options } = feed.source
-  if (adapter === PLAN) return [...partsOf(options)].map(([name, own]) => ({ name, address: own['address'] }))
-  const fallback = fallbackOf(feed)
-  return [{ name: dataset, address: options['address'] }, ...(fallback ? [{ name: fallback, address: null }] : [])]
+  if (adapter === PLAN) return [...partsOf(options)].map(([name, own]) => ({ adapter, dataset: name, options: own }))
+  if (adapter === VARIABLES)
+    return [...partsOf(options)].map(([part, { reader, dataset: name, ...own }]) => ({
+      part,
+      adapter: `${reader}`,
+      dataset: `${name}`,
+      options: own,
+    }))
+  return [dataset, fallbackOf(feed) ?? []].flat().map(name => ({ adapter, dataset: name, options }))
+}
+
+/** The datasets that a feed reads, each with the address that the feed names for it. A plan's `source.dataset` is no dataset's name. */
+export const datasetsOf = (feed: FeedSpec): { name: string; address: unknown }[] =>
+  listDatasets(feed).map(({ dataset, options }, n) => ({
+    name: dataset,
+    address: n > 0 && dataset === fallbackOf(feed) ? null : options['address'],
+  }))
+
+export interface VariableSource extends Omit<FeedDataset, 'part'> {
+  fallback?: Omit<FeedDataset, 'part'> | undefined
+}
+
+/** The source of a feed that reads these variables, for `feedSpecFor`. */
+export function variablesSource(variables: Readonly<Record<string, VariableSource>>): FeedDataset {
+  const parts = Object.entries(variables).flatMap(([name, { fallback, ...own }]) => [
+    [name, own] as const,
+    ...(fallback ? [[`${name}-fallback`, fallback] as const] : []),
+  ])
+  const options = parts.flatMap(([part, source]) =>
+    Object.entries({ ...source.options, reader: source.adapter, dataset: source.dataset })
+      .filter(([, value]) => value !== null && value !== undefined && value !== '')
+      .map(([name, value]) => [`${part}.${name}`, `${value}`] as const),
+  )
+  return { adapter: VARIABLES, dataset: parts[0]?.[1].dataset ?? '', options: Object.fromEntries(options) }
 }

@@ -3,6 +3,7 @@ import { canonicalJson } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import type { Params } from '@nexus/kit/observation'
 import type { DatasetEntry } from './manifest.ts'
+import { findMirror, toMirror } from './mirrors.ts'
 import type { Choice, Service, Variable } from './service.ts'
 
 export type NamedSource = DatasetEntry & { service: Service }
@@ -137,10 +138,9 @@ export function choicesInLink({ id, options, service }: Described, link: string)
 
 /** The options with which a mirror is asked instead of the publisher. The feed keeps the publisher's address. */
 export function atMirror(source: NamedSource, options: Params, mirror: string | null): Params {
-  const [published, { address }] = [publisherUrl(source), options]
-  if (mirror === null || published === null || typeof address !== 'string') return options
-  const isPublishers = address.startsWith(asFolder(published)) && !address.startsWith(asFolder(mirror))
-  return isPublishers ? { ...options, address: asFolder(mirror) + address.slice(asFolder(published).length) } : options
+  const { address } = options
+  if (typeof address !== 'string') return options
+  return { ...options, address: toMirror(findMirror({ baseUrl: mirror }, publisherUrl(source)), address) }
 }
 
 const asFolder = (url: string): string => url.replace(/\/?$/, '/')

@@ -115,6 +115,8 @@ export async function allPages(
   first: Document,
   get: (url: string) => Promise<Document>,
   paging?: Paging,
+  /** A mirror passes on the publisher's links. */
+  relink = (url: string) => url,
 ): Promise<readonly Document[]> {
   const json = jsonOf(first)
   const read = [fhir, ogc, arcgis, dhis2, ...(paging ? [described(paging)] : [])].find(
@@ -133,7 +135,7 @@ export async function allPages(
     documents.push(document)
     pages.push(page)
     const hash = sha256Hex(document.bytes)
-    const next = page.next === null ? null : onSameServer(page.next, document.url)
+    const next = page.next === null ? null : onSameServer(relink(page.next), document.url)
     if (seen.has(hash) || (next !== null && documents.some(({ url }) => url === next)))
       throw inputError('source-refused', `${first.url} repeats a page after page ${pages.length}`, details)
     seen.add(hash)

@@ -12,7 +12,7 @@ import type { AskOptions, SourceDocument } from './source-documents.ts'
 /** Terms accept evidence for 210 days after a season, and it needs up to 44 to become final. */
 export const MAX_WAIT_DAYS = 150
 /** So long after the source's usual delay, operators hold to the first final answer. */
-const HOLD_DAYS = 14
+export const HOLD_DAYS = 14
 
 /** Covers of older parsers were sold on the source's present answer, so their sources do not count as revising. */
 export async function revisingService(catalogue: Catalogue, { source }: FeedSpec): Promise<Service | null> {

@@ -8,7 +8,8 @@ import { type FetchRules, rulesOf } from './fetch-rules.ts'
 import { type Answer, type Document, type DownloadOptions, download } from './http.ts'
 import { MAX_INPUT_BYTES } from './limits.ts'
 import { type Credentials, readLogin } from './login.ts'
-import { atMirror, choicesIn, findNamedSource, type NamedSource, namedSources, publisherUrl } from './named-sources.ts'
+import { findMirror, toMirror, toPublisher } from './mirrors.ts'
+import { choicesIn, findNamedSource, type NamedSource, namedSources, publisherUrl } from './named-sources.ts'
 import { allPages } from './paging.ts'
 import { refusalAsInputError } from './refusal.ts'
 import type { Patience } from './send.ts'
@@ -23,6 +24,8 @@ const AGGREGATES: ReadonlySet<string> = new Set(['Bundle', 'Measure', 'MeasureRe
 export interface HttpAccess extends Omit<FetchRules, 'paging'> {
   kind: 'http'
   baseUrl: string | null
+  /** The start of the feed's address for which `baseUrl` stands in. */
+  replaces?: string | undefined
   licence: string
   /** Holds the login for the server of `baseUrl`. */
   loginFile?: string | undefined
@@ -124,21 +127,29 @@ export async function askSource(
   const { request, askedSpan, tooMany, readsParts } = await catalogue
     .source(feed.source.adapter, feed.source.codeHash)
     .loadRequest()
-  const { baseUrl } = access
   // A login under the name of a source is guarded as that source's, whatever address the feed names.
   const ofLogin = access.loginFile ? namedSources(catalogue).find(({ id }) => id === feed.source.dataset) : undefined
   const named = findNamedSource(catalogue, feed.source) ?? ofLogin ?? null
   const rules = rulesFor(named, access)
   // Covers of older parsers were sold before the descriptions, perhaps on a dataset that merely has the name of one.
   const login = readsParts || access.loginFile ? loginFor(named, feed.source, access, rules) : undefined
-  const options = named ? atMirror(named, feed.source.options, baseUrl) : feed.source.options
+  const { options } = feed.source
+  const address = typeof options['address'] === 'string' ? options['address'] : null
+  const publisher = named && address !== null ? publisherUrl(named) : null
+  const listed = findMirror(access, publisher)
+  // Requests and packs keep the feed's address. Only the download goes to the mirror.
+  const mirror = address !== null && toMirror(listed, address) !== address ? listed : null
+  const baseUrl = mirror?.published.slice(0, -1) ?? access.baseUrl ?? publisher
   const ofCommand = interactive && commandOptions({ ...interactive, fetch })
   const shared = { fetch, timeoutMs, clock, rules, login, maxBytes: rest.maxBytes ?? MAX_INPUT_BYTES }
   let bytesBefore = 0
   let headers = {}
 
   async function get(url: string, more: Partial<DownloadOptions> = {}): Promise<Answer> {
-    const answer = await download({ url, headers }, { ...shared, ...more, ...ofCommand, bytesBefore })
+    const answer = await download(
+      { url: toMirror(mirror, url), headers },
+      { ...shared, ...more, ...ofCommand, bytesBefore },
+    )
     if (answer.kind === 'refused') return answer
     if (login || named?.service.aggregatesOnly) requireAggregates(answer)
     bytesBefore += answer.bytes.length
@@ -163,11 +174,11 @@ export async function askSource(
   const documents: SourceDocument[] = []
   for (const [n, first] of parts.entries()) {
     const part = parts.length === 1 ? '' : `-${numbered(n, String(parts.length).length)}`
-    const pages = readsParts ? await allPages(first, laterPage, rules.paging) : [first]
+    const pages = readsParts ? await allPages(first, laterPage, rules.paging, url => toMirror(mirror, url)) : [first]
     for (const [page, { url, bytes, retrievedAt }] of pages.entries())
       documents.push({
         suffix: pages.length === 1 ? part : `${part}.page-${numbered(page, 3)}`,
-        url,
+        url: toPublisher(mirror, url),
         bytes,
         retrievedAt,
       })

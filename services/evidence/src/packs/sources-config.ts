@@ -10,6 +10,8 @@ const accessSchema = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('http'),
     baseUrl: url.nullable().default(null),
+    /** The start of the feeds' addresses for which `baseUrl` stands in. Default: that of a named source's publisher. */
+    replaces: url.optional(),
     licence: z.string().min(1),
     /** A token, or `Basic user:password`, in a file that only its owner can read. */
     loginFile: z.string().min(1).optional(),

@@ -20,6 +20,7 @@ import { watchUnpaid } from '@nexus/runtime/unpaid/watch'
 import type { ReceiptSigner } from '../aep/receipt.ts'
 import { withPackSources } from '../marketplace/source.ts'
 import { createSuspensionCheck } from '../marketplace/suspension.ts'
+import { feedWaits } from '../observatory/feed-waits.ts'
 import { loadCatalogue } from '../packs/catalogue.ts'
 import { openCollection } from '../packs/collection.ts'
 import { computeIndex } from '../packs/compute.ts'
@@ -120,7 +121,9 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
   })
   const looks = createPoller(config.chain, clock)
   const { metrics } = instruments
-  const unpaid = watchUnpaid({ chain, store: database, registry, looks, clock, log, metrics }, config.chain)
+  const catalogue = withPackSources(loadCatalogue(config.packsDir), config.scope?.packs)
+  const readWait = feedWaits(chain, config.chain.coverPools, catalogue)
+  const unpaid = watchUnpaid({ chain, store: database, registry, looks, clock, log, metrics, readWait }, config.chain)
   life.add('unpaid covers', unpaid.stop)
   const sender = createSender({
     chain,
@@ -137,7 +140,6 @@ export function openParts(config: RelayerConfig, deps: RelayerDeps, identity: Id
     packTimeoutMs: Math.max(60_000, config.attestation.peerTimeoutMs),
     mostPackBytes: config.packs.mostBytes,
   })
-  const catalogue = withPackSources(loadCatalogue(config.packsDir), config.scope?.packs)
   const parse = parseOnce()
   const compute: Compute =
     deps.compute ?? ((feed, window, inputs) => computeIndex({ catalogue, feed, window, inputs, parse }))

@@ -5,7 +5,7 @@ import { countWindows, hasWindow } from '@nexus/runtime/pools/windows'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import { PUBLIC_LICENCES, SIGNED_SOURCE } from '../aep/eql.ts'
 import { readPackReference } from '../marketplace/reference.ts'
-import { datasetsOf } from '../packs/feed-sources.ts'
+import { datasetsOf, listDatasets } from '../packs/feed-sources.ts'
 import type { Scope } from './scope.ts'
 import { contains, type FeedWindow, isScheduled, scheduleFor, statedWindows } from './windows.ts'
 
@@ -76,21 +76,23 @@ export function feedObjections(scope: Scope, feedId: Hex, feed: FeedSpec): Objec
       reason: `model ${quoted(feed.model)} ${feed.modelVersion.slice(0, 16)} or its parser is not installed`,
       remedy: 'Operators upgrade to the version of Nexus that the cover was designed with',
     })
-  for (const { name, address } of datasetsOf(feed)) {
+  for (const source of listDatasets(feed)) {
+    const [name, address] = [source.dataset, source.options['address']]
     const dataset = scope.datasets.find(one => one.name === name)
     const host = typeof address === 'string' && URL.canParse(address) ? new URL(address).host : undefined
-    const isSigned = feed.source.adapter === SIGNED_SOURCE
+    const isSigned = source.adapter === SIGNED_SOURCE
     const remedy = allow(
       `${isSigned ? '--receiver' : '--source'} ${safeName(name)}=${host || isSigned ? 'URL' : 'FILE'}`,
     )
     if (!dataset) objections.push({ reason: `the dataset ${quoted(name)} is not listed`, remedy })
-    else if (host && dataset.host && host !== dataset.host)
+    else if (host && dataset.host && host !== dataset.host && host !== dataset.replaces)
       objections.push({
         reason: `the dataset ${quoted(name)} is read from ${dataset.host}, not ${quoted(host)}`,
-        remedy,
+        remedy: `If that is a mirror, operators add "replaces" to its entry in "sources". Otherwise: ${remedy}`,
       })
   }
-  return objections
+  // Several variables can be of one dataset.
+  return [...new Map(objections.map(objection => [objection.reason, objection])).values()]
 }
 
 /** The objection if evidence of a feed cannot reach the level that a cover demands (standards/eql.md). */

@@ -5,7 +5,8 @@ import { z } from 'zod'
 import { packDatasetName } from '../marketplace/reference.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
 import type { SourceAccess } from '../packs/fetch.ts'
-import { needsNoSetup } from '../packs/named-sources.ts'
+import { findMirror } from '../packs/mirrors.ts'
+import { namedSources, needsNoSetup, publisherUrl } from '../packs/named-sources.ts'
 import type { Sources } from '../packs/sources-config.ts'
 import { MAX_POOLS, MAX_SCHEDULES, type ScheduleConfig, type ScopeConfig } from './config.ts'
 
@@ -25,7 +26,15 @@ export type Schedule = z.infer<typeof scheduleSchema>
 /** The work that an operator does. It is public, so it has no paths, URLs or secrets. */
 export const scopeSchema = z.object({
   /** `host` is null for a file, and for field stations. */
-  datasets: z.array(z.object({ name: z.string(), host: z.string().nullable(), licence: z.string() })),
+  datasets: z.array(
+    z.object({
+      name: z.string(),
+      host: z.string().nullable(),
+      licence: z.string(),
+      /** The host in feeds for which the operator asks `host`. */
+      replaces: z.string().optional(),
+    }),
+  ),
   /** Hashes of the models and parsers that the operator has installed. */
   code: z.array(hash),
   /** Null: any feed on these datasets. */
@@ -58,6 +67,13 @@ export const toSchedule = ({ feed, from, to, windowHours, stepHours = windowHour
 const hostOf = (access: { kind: SourceAccess['kind']; baseUrl?: string | null }): string | null =>
   access.baseUrl ? new URL(access.baseUrl).host : null
 
+function describeDataset(catalogue: Catalogue, name: string, access: SourceAccess): Scope['datasets'][number] {
+  const dataset = { name, host: hostOf(access), licence: access.licence }
+  const named = namedSources(catalogue).find(({ id }) => id === name)
+  const mirror = access.kind === 'http' && findMirror(access, named && publisherUrl(named))
+  return mirror ? { ...dataset, replaces: new URL(mirror.published).host } : dataset
+}
+
 /** The scope that a service's configuration gives it. */
 export function scopeOf({ sources, chain, feeds, scope }: ScopeSettings, catalogue: Catalogue): Scope {
   const builtIn = scope?.catalogue === false ? [] : catalogue.datasets().filter(needsNoSetup)
@@ -65,7 +81,7 @@ export function scopeOf({ sources, chain, feeds, scope }: ScopeSettings, catalog
     ...builtIn
       .filter(({ id }) => !Object.hasOwn(sources, id))
       .map(({ id, access, licence }) => ({ name: id, host: hostOf(access), licence })),
-    ...Object.entries(sources).map(([name, access]) => ({ name, host: hostOf(access), licence: access.licence })),
+    ...Object.entries(sources).map(([name, access]) => describeDataset(catalogue, name, access)),
   ]
   const packs = scope?.packs?.map(pack => ({
     componentId: pack.componentId,

@@ -7,6 +7,7 @@ import { indexRoundsAbi } from '@nexus/chain/abi/IndexRounds'
 import { policyBookAbi } from '@nexus/chain/abi/PolicyBook'
 import { riskPoolAbi } from '@nexus/chain/abi/RiskPool'
 import { seasonPoolAbi } from '@nexus/chain/abi/SeasonPool'
+import { feedWaits } from '@nexus/evidence/observatory/feed-waits'
 import { alertsMigration } from '@nexus/runtime/alerts/journal'
 import { callsMigration, openCalls } from '@nexus/runtime/calls'
 import { type Chain, connectChain, readChain, requireChainId, standsStill } from '@nexus/runtime/chain'
@@ -199,6 +200,7 @@ export async function startKeeper(config: KeeperConfig, deps: KeeperDeps = {}): 
     const unpaid = watchUnpaid(
       {
         ...{ chain, store: database, registry, looks: passes.looks, clock, log, metrics },
+        readWait: feedWaits(chain, config.chain.coverPools),
         onOpen(open) {
           const { coverPools } = config.chain
           if (coverPools && addPoolCovers(database, open.get(coverPools) ?? []) > 0) passes.tellNews()

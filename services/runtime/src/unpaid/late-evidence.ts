@@ -6,6 +6,10 @@ import type { SoldWindow } from './cover.ts'
 
 /** Field stations report within three days. The shortest reporting deadline is 30. */
 export const LATE_EVIDENCE_SECONDS = 4 * 86_400
+/** For operators to measure and sign once the data are there. */
+const SIGNING_SECONDS = 86_400
+/** However long a feed says that its source takes, the alarm comes while evidence can still count. */
+const LAST_CALL_SECONDS = 14 * 86_400
 
 export interface LateEvidence {
   coverId: string
@@ -19,11 +23,22 @@ export const byImportance = (a: SoldWindow, b: SoldWindow): number =>
 /**
  * The covers that have waited too long for evidence, the most important first.
  * @param assets the tokens that matter; anyone can sell covers in a token of their own
+ * @param waits by feed, the seconds that its sources take after a window
  */
-export function lateEvidence(sold: readonly SoldWindow[], now: number, assets?: readonly Hex[]): LateEvidence[] {
+export function lateEvidence(
+  sold: readonly SoldWindow[],
+  now: number,
+  assets?: readonly Hex[],
+  waits?: ReadonlyMap<Hex, number>,
+): LateEvidence[] {
   const late = sold
     .filter(({ pool }) => !pool || !assets || assets.includes(pool.asset))
     .filter(({ waitsSince = now }) => now - waitsSince >= LATE_EVIDENCE_SECONDS)
+    .filter(({ feedId, to, expiresAt, waitsSince = now }) => {
+      // A fallback or a replacement begins to wait long after its window.
+      const dueAt = Math.min(to, waitsSince) + (waits?.get(feedId) ?? 0) + SIGNING_SECONDS
+      return now >= dueAt || now >= expiresAt - LAST_CALL_SECONDS
+    })
     .sort(byImportance)
   // A basket has waited as long as its latest part.
   return [...Map.groupBy(late, ({ coverId }) => coverId)].map(([coverId, parts]) => ({

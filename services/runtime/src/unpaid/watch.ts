@@ -1,3 +1,4 @@
+import type { Hex } from '@nexus/kit/canonical'
 import { tryAgainError } from '@nexus/kit/errors'
 import { clearAlarm, raiseAlarm } from '../alarms.ts'
 import type { Chain, Head } from '../chain.ts'
@@ -30,6 +31,8 @@ export interface UnpaidDeps {
   clock: Clock
   log: Log
   metrics: Metrics
+  /** The seconds that the sources of a feed take after a window. Its evidence is not late before. */
+  readWait?(feedId: Hex): Promise<number>
   /** Told of the covers that the contracts' state calls open. */
   onOpen?(open: Found['open']): void
 }
@@ -81,7 +84,19 @@ export function watchUnpaid(deps: UnpaidDeps, contracts: EventsOptions): UnpaidW
   let search = { atMs: 0, waitMs: idleMs }
 
   const late = watchLateEvidence(log)
-  const lateNow = () => (last ? lateEvidence(last.found.sold, last.head.timestamp, contracts.assets) : [])
+  const waits = new Map<Hex, number>()
+  const lateNow = () => (last ? lateEvidence(last.found.sold, last.head.timestamp, contracts.assets, waits) : [])
+
+  /** Only for covers that would be late. A feed that cannot be read excuses nothing, and is read again at the next check. */
+  async function readWaits({ sold }: Found, now: number): Promise<void> {
+    const overdue = new Set(lateEvidence(sold, now, contracts.assets).map(({ coverId }) => coverId))
+    for (const feedId of new Set(sold.filter(({ coverId }) => overdue.has(coverId)).map(one => one.feedId)))
+      try {
+        if (deps.readWait && !waits.has(feedId)) waits.set(feedId, await deps.readWait(feedId))
+      } catch (error) {
+        log.debug({ feedId, ...errorFields(error) }, 'the delay of a feed could not be read')
+      }
+  }
 
   async function find(head: Head, { isAfresh }: { isAfresh: boolean }): Promise<Found> {
     stopping.signal.throwIfAborted()
@@ -118,6 +133,7 @@ export function watchUnpaid(deps: UnpaidDeps, contracts: EventsOptions): UnpaidW
     if (found.doubts.length > 0) found = await searchEvents(head)
     else if (found.refusals.length > 0) found = await find(head, { isAfresh: true }) // it may have kept a closed cover
     if (found.doubts.length === 0) search = { atMs: 0, waitMs: idleMs }
+    await readWaits(found, head.timestamp)
     last = { found, head, atMs: clock.nowMs() }
     deps.onOpen?.(found.open)
   }

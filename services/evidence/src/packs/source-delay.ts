@@ -1,0 +1,53 @@
+/** How long after a window the data of a feed come. Alarms and reporting deadlines follow from it. */
+import type { FeedSpec } from '@nexus/kit/feed'
+import { DAY } from '@nexus/kit/time'
+import type { Catalogue } from './create-catalogue.ts'
+import { type FeedDataset, listDatasets, PLAN } from './feed-sources.ts'
+import { findGridSource } from './grid-sources.ts'
+import { choicesIn, findNamedSource } from './named-sources.ts'
+import { HOLD_DAYS } from './revisions.ts'
+import type { Step } from './service.ts'
+
+/** A window can end on the first day of a period, whose value comes only after its last. */
+const REST_OF_PERIOD: Partial<Record<Step, number>> = { week: 6, month: 30 }
+
+const DEFAULT_GAP_DAYS = 30
+
+/** Strangers write feeds, so a number of days can be any text. */
+const readDays = (value: unknown): number => (/^\d{1,5}$/.test(`${value}`) ? Number(value) : 0)
+
+function describeDelay(catalogue: Catalogue, feed: FeedSpec, source: FeedDataset) {
+  const named = findNamedSource(catalogue, source) ?? findGridSource(catalogue, feed, source)
+  const variable = named?.service.variables[choicesIn(named, source.options)?.['variable'] ?? '']
+  const step = variable?.step ?? named?.service.step ?? 'day'
+  const days =
+    (named?.service.delayDays ?? 0) + (REST_OF_PERIOD[step] ?? 0) + readDays(source.options['finalAfterDays'])
+  const readers = catalogue.packs().flatMap(pack => pack.sources.filter(({ adapter }) => adapter === source.adapter))
+  const hours =
+    catalogue.datasets().find(({ id }) => id === source.dataset)?.settlesAfterHours ??
+    Math.max(0, ...readers.map(({ settlesAfterHours = 0 }) => settlesAfterHours))
+  return {
+    seconds: Math.max(days * DAY, hours * 3_600, readDays(source.options['lateDays']) * DAY),
+    isRevised: Boolean(named?.service.revisions),
+  }
+}
+
+/** From the end of a window until all sources of the feed have final values, by their own word. A plan takes each reading as it comes. */
+export const sourceDelaySeconds = (catalogue: Catalogue, feed: FeedSpec): number =>
+  feed.source.adapter === PLAN
+    ? 0
+    : Math.max(0, ...listDatasets(feed).map(source => describeDelay(catalogue, feed, source).seconds))
+
+/** The sources' delay, or the time for which the feed leaves a gap open. Evidence is not late before. */
+export const expectedWaitSeconds = (catalogue: Catalogue, feed: FeedSpec): number =>
+  Math.max(
+    sourceDelaySeconds(catalogue, feed),
+    readDays(feed.params['gapDays'] ?? (feed.model === 'expression' ? DEFAULT_GAP_DAYS : 0)) * DAY,
+  )
+
+/** The longest that an operator may wait after a window. Operators who hold different answers of a source agree only when that hold ends. */
+export function longestWaitSeconds(catalogue: Catalogue, feed: FeedSpec): number {
+  if (feed.source.adapter === PLAN) return DAY
+  const isRevised = listDatasets(feed).some(source => describeDelay(catalogue, feed, source).isRevised)
+  return expectedWaitSeconds(catalogue, feed) + (isRevised ? HOLD_DAYS * DAY : 0)
+}
