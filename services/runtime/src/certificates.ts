@@ -7,14 +7,14 @@ const CODE = 'certificate-expires'
 const DAY_MS = 86_400_000
 const WARNING_DAYS = 30
 
+/** The certificates that a service trusts, in PEM. */
+export const readTrusted = ({ caFile, peerCertificates = [] }: TlsFiles): Buffer =>
+  Buffer.from([...peerCertificates, readLimited(caFile).toString()].join('\n'))
+
 /** Reads the service's own certificate and those that it trusts. @returns those that expire, the first one first */
-export function certificatesOf({ certFile, caFile }: TlsFiles): X509Certificate[] {
-  const texts = [certFile, caFile].flatMap(
-    file =>
-      readLimited(file)
-        .toString()
-        .match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [],
-  )
+export function certificatesOf(tls: TlsFiles): X509Certificate[] {
+  const all = `${readLimited(tls.certFile)}\n${readTrusted(tls)}`
+  const texts = all.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []
   return texts.map(text => new X509Certificate(text)).sort((a, b) => a.validToDate.getTime() - b.validToDate.getTime())
 }
 

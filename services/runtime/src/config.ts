@@ -73,7 +73,10 @@ export const listenSchema = z.strictObject({
 
 /** Mutual TLS: the certificate authority is that of the registered operators. */
 export const tlsSchema = z.strictObject({ certFile: z.string(), keyFile: z.string(), caFile: z.string() })
-export type TlsFiles = z.infer<typeof tlsSchema>
+export type TlsFiles = z.infer<typeof tlsSchema> & {
+  /** From the cards of peers, in PEM. They are trusted beside those of `caFile`. */
+  peerCertificates?: readonly string[]
+}
 
 export const chainSchema = z.strictObject({
   chainId: z.int().positive(),

@@ -5,7 +5,7 @@ import { readLimited } from '@nexus/kit/read-file'
 import { type FastifyInstance, fastify } from 'fastify'
 import { listAlarms } from './alarms.ts'
 import { limitJsonBodies } from './body-limits.ts'
-import { certificatesOf, lookAtCertificates } from './certificates.ts'
+import { certificatesOf, lookAtCertificates, readTrusted } from './certificates.ts'
 import type { TlsFiles } from './config.ts'
 import { fullestDisk, isFull } from './disk.ts'
 import { listenHost, probesPort } from './listen-address.ts'
@@ -58,7 +58,7 @@ export function createServer(log: Log, metrics: Metrics, options: ServerOptions)
           ...limits,
           cert: readLimited(tls.certFile),
           key: readLimited(tls.keyFile),
-          ca: readLimited(tls.caFile),
+          ca: readTrusted(tls),
           requestCert: true,
           rejectUnauthorized: true,
           minVersion: 'TLSv1.3',

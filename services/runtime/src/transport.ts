@@ -4,6 +4,7 @@ import { Agent as HttpsAgent, request as httpsRequest } from 'node:https'
 import { checkServerIdentity, type PeerCertificate } from 'node:tls'
 import { NexusError, tryAgainError } from '@nexus/kit/errors'
 import { readLimited } from '@nexus/kit/read-file'
+import { readTrusted } from './certificates.ts'
 import type { TlsFiles } from './config.ts'
 
 export interface Outgoing {
@@ -45,9 +46,9 @@ export function httpTransport(tls?: TlsFiles, { acceptsMoved = false }: Transpor
   const keys = tls && {
     cert: readLimited(tls.certFile),
     key: readLimited(tls.keyFile),
-    ca: readLimited(tls.caFile),
+    ca: readTrusted(tls),
     minVersion: 'TLSv1.3' as const,
-    ...(acceptsMoved ? { checkServerIdentity: identityCheck(readLimited(tls.caFile).toString()) } : {}),
+    ...(acceptsMoved ? { checkServerIdentity: identityCheck(readTrusted(tls).toString()) } : {}),
   }
   const http = new HttpAgent({ keepAlive: true, maxSockets: 16, maxFreeSockets: 4 })
   const https = new HttpsAgent({ keepAlive: true, maxSockets: 16, maxFreeSockets: 4, ...keys })

@@ -21,8 +21,9 @@ import { replicaSchema } from '@nexus/runtime/replica'
 import { coverContractsSchema } from '@nexus/runtime/unpaid/config'
 import { z } from 'zod'
 import type { AddedPack } from '../marketplace/added.ts'
+import { networkSchema, resolveNetwork } from '../network/settings.ts'
 import { resolveSources, type Sources, sourcesSchema } from '../packs/sources-config.ts'
-import { readRelayerConfig } from '../relayer/config.ts'
+import { type RelayerConfig, readRelayerConfig } from '../relayer/config.ts'
 
 const jobSchema = z
   .strictObject({
@@ -85,6 +86,8 @@ export const observatorySchema = z.strictObject({
       maxRequestsPerMinute: z.int().min(1).default(30),
     })
     .optional(),
+  /** Where it learns of new contracts and operators. Left out, only this file counts. */
+  network: networkSchema.optional(),
   /** Who is told of alarms, and how. */
   alerts: channelsSchema.optional(),
   logLevel: logLevelSchema,
@@ -105,6 +108,7 @@ export type ObservatoryConfig = Omit<z.infer<typeof observatorySchema>, 'sources
   jobs: Job[]
   /** The certificate that it shows to relayers, if its own server has no `tls`. */
   clientTls?: TlsFiles | undefined
+  ownRelayer?: Pick<RelayerConfig, 'operator' | 'peers'> | undefined
   /** False: the operator allows no dataset of the catalogue. */
   usesCatalogue?: boolean | undefined
   /** The marketplace packs of its operator. */
@@ -113,7 +117,7 @@ export type ObservatoryConfig = Omit<z.infer<typeof observatorySchema>, 'sources
 
 /** What an observatory takes from the relayer beside it. */
 function fromRelayer(file: string) {
-  const { listen, tls, peers, sources, scope, packsDir } = readRelayerConfig(file)
+  const { listen, tls, peers, sources, scope, packsDir, network, operator } = readRelayerConfig(file)
   const host = { '0.0.0.0': '127.0.0.1', '::': '::1' }[listen.host] ?? listen.host
   const own = `${tls ? 'https' : 'http'}://${host.includes(':') ? `[${host}]` : host}:${listen.port}`
   return {
@@ -123,6 +127,8 @@ function fromRelayer(file: string) {
     usesCatalogue: scope?.catalogue,
     addedPacks: scope?.packs,
     packsDir,
+    network,
+    ownRelayer: { operator, peers },
   }
 }
 
@@ -164,9 +170,12 @@ export function readObservatoryConfig(file: string): ObservatoryConfig {
       usesCatalogue: operator.usesCatalogue,
       addedPacks: operator.addedPacks,
       packsDir: operator.packsDir,
+      network: operator.network,
+      ownRelayer: operator.ownRelayer,
     }),
     ...resolveTls(config, at),
     ...resolveAlerts(config, at),
+    ...resolveNetwork(config, at),
     ...(config.packsDir === undefined ? {} : { packsDir: at(config.packsDir) }),
     storeDir: at(config.storeDir),
     databaseFile: at(config.databaseFile),

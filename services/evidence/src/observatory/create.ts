@@ -3,6 +3,7 @@ import path from 'node:path'
 import type { Manifest } from '@nexus/chain/manifest'
 import { inputError } from '@nexus/kit/errors'
 import { type CoversManifest, coverContractsOf } from '@nexus/runtime/unpaid/config'
+import type { NewNetworkSettings } from '../network/settings.ts'
 import { readRelayerConfig } from '../relayer/config.ts'
 import { newFolder } from '../relayer/operator/new-folder.ts'
 import type { Registration } from '../relayer/operator/registration.ts'
@@ -11,6 +12,8 @@ export interface NewObservatory {
   /** Must not exist, or be empty. */
   folder: string
   rpcUrls: readonly string[]
+  /** Where it learns of new contracts and operators. */
+  network?: NewNetworkSettings | undefined
   manifest: Pick<Manifest, 'chainId' | 'registry' | 'deployedAtBlock'> & CoversManifest
   port: number
   /** Also serves the studio of the web app, on this port. */
@@ -55,6 +58,7 @@ export async function createObservatory(options: NewObservatory): Promise<{ fold
       fromBlock: manifest.deployedAtBlock,
       ...contracts,
     },
+    network: options.network,
     listen: { port },
     studio: studioPort === undefined ? undefined : { listen: { port: studioPort } },
     relayers: operators.length > 0 ? operators.map(({ url }) => url) : undefined,

@@ -1,6 +1,8 @@
 import { runUntilStopped } from '@nexus/runtime/lifecycle'
 import { withReplica } from '@nexus/runtime/replica'
+import { followOnce, startFollowing } from '../network/run.ts'
 import { readObservatoryConfig } from './config.ts'
+import { observatoryFollower } from './follower.ts'
 import { type JobReport, type ObservatoryDeps, observeOnce, startObservatory } from './observatory.ts'
 
 const configOf = (file: string, replica = process.env['NEXUS_REPLICA']) =>
@@ -12,7 +14,17 @@ export const runObservatory = (
   onServing: (observatory: { url: string }) => void,
   deps: ObservatoryDeps = {},
   replica?: string,
-): Promise<void> => runUntilStopped(() => startObservatory(configOf(configFile, replica), deps), onServing)
+): Promise<void> =>
+  runUntilStopped(
+    () =>
+      startFollowing(
+        observatoryFollower,
+        () => configOf(configFile, replica),
+        config => startObservatory(config, deps),
+        deps,
+      ),
+    onServing,
+  )
 
 export const runObservatoryOnce = (configFile: string, replica?: string): Promise<JobReport[]> =>
-  observeOnce(configOf(configFile, replica))
+  followOnce(observatoryFollower, configOf(configFile, replica)).then(config => observeOnce(config))

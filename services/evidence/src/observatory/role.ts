@@ -2,9 +2,11 @@ import { type FileRules, tlsFiles } from '@nexus/runtime/backup/named-files'
 import { requireRestored } from '@nexus/runtime/backup/restored'
 import type { SharedChecks } from '@nexus/runtime/doctor/shared'
 import type { Role } from '@nexus/runtime/node/role'
+import { adoptedFile, networkFiles } from '../network/files.ts'
 import { sourceFiles } from '../packs/source-files.ts'
 
 const files: FileRules = {
+  ...networkFiles,
   ...tlsFiles,
   ...sourceFiles,
   relayerConfig: 'external',
@@ -24,7 +26,13 @@ export const observatory = {
   },
   async doctor(file, shared?: SharedChecks) {
     const { readObservatoryConfig } = await import('./config.ts')
-    return (await import('./doctor.ts')).examineObservatory(readObservatoryConfig(file), shared)
+    const { examineObservatory } = await import('./doctor.ts')
+    const { observatoryFollower } = await import('./follower.ts')
+    const { examineFollowing } = await import('../network/doctor.ts')
+    return examineFollowing(observatoryFollower, readObservatoryConfig(file), config =>
+      examineObservatory(config, shared),
+    )
   },
   files,
+  beside: [adoptedFile('observatory.db')],
 } satisfies Role<{ url: string }>

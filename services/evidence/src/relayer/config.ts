@@ -15,6 +15,7 @@ import {
 } from '@nexus/runtime/config'
 import { coverContractsSchema } from '@nexus/runtime/unpaid/config'
 import { z } from 'zod'
+import { networkSchema, resolveNetwork } from '../network/settings.ts'
 import { resolveSources, type Sources, sourcesSchema } from '../packs/sources-config.ts'
 import { scopeConfigSchema } from '../scope/config.ts'
 import { bucketSchema, publishSchema, resolveBucket, resolvePublish } from './publish/config.ts'
@@ -109,6 +110,8 @@ export const relayerSchema = z.strictObject({
   /** The relayer disputes false evidence of others also without these settings. Its account pays the bonds. */
   disputes: disputesSchema.optional(),
   transactions: transactionsSchema.prefault({}),
+  /** Where it learns of new contracts and operators. Left out, only this file counts. */
+  network: networkSchema.optional(),
   /** Who is told of alarms, and how. */
   alerts: channelsSchema.optional(),
   logLevel: logLevelSchema,
@@ -129,6 +132,7 @@ export function readRelayerConfig(file: string): RelayerConfig {
     },
     ...resolveTls(config, at),
     ...resolveAlerts(config, at),
+    ...resolveNetwork(config, at),
     ...resolvePublish(config, at),
     ...(config.packsDir === undefined ? {} : { packsDir: at(config.packsDir) }),
     packs: {

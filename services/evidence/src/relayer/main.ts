@@ -1,5 +1,7 @@
 import { runUntilStopped } from '@nexus/runtime/lifecycle'
+import { startFollowing } from '../network/run.ts'
 import { readRelayerConfig } from './config.ts'
+import { relayerFollower } from './follower.ts'
 import { type RelayerDeps, startRelayer } from './relayer.ts'
 
 /** Runs a relayer until it is told to stop. `onServing` learns where it listens. */
@@ -7,4 +9,14 @@ export const runRelayer = (
   configFile: string,
   onServing: (relayer: { url: string; operator: string }) => void,
   deps: RelayerDeps = {},
-): Promise<void> => runUntilStopped(() => startRelayer(readRelayerConfig(configFile), deps), onServing)
+): Promise<void> =>
+  runUntilStopped(
+    () =>
+      startFollowing(
+        relayerFollower,
+        () => readRelayerConfig(configFile),
+        config => startRelayer(config, deps),
+        deps,
+      ),
+    onServing,
+  )

@@ -2,10 +2,12 @@ import { type FileRules, tlsFiles } from '@nexus/runtime/backup/named-files'
 import { requireRestored } from '@nexus/runtime/backup/restored'
 import type { SharedChecks } from '@nexus/runtime/doctor/shared'
 import type { Role } from '@nexus/runtime/node/role'
+import { adoptedFile, networkFiles } from '../network/files.ts'
 import { sourceFiles } from '../packs/source-files.ts'
 import { operatorFiles } from './operator/files.ts'
 
 const files: FileRules = {
+  ...networkFiles,
   ...tlsFiles,
   ...sourceFiles,
   'operator.keystoreFile': 'fixed',
@@ -26,7 +28,10 @@ export const relayer = {
   },
   async doctor(file, shared?: SharedChecks) {
     const { readRelayerConfig } = await import('./config.ts')
-    return (await import('./operator/doctor/doctor.ts')).examine(readRelayerConfig(file), shared)
+    const { examine } = await import('./operator/doctor/doctor.ts')
+    const { relayerFollower } = await import('./follower.ts')
+    const { examineFollowing } = await import('../network/doctor.ts')
+    return examineFollowing(relayerFollower, readRelayerConfig(file), config => examine(config, shared))
   },
   backup: {
     kind: 'own',
@@ -34,6 +39,6 @@ export const relayer = {
     restore: async (from, to): Promise<string> => (await import('./operator/backup.ts')).restore(from, undefined, to),
   },
   files,
-  beside: [operatorFiles.registration],
+  beside: [operatorFiles.registration, operatorFiles.card, adoptedFile(operatorFiles.database)],
   markCopy: async file => (await import('./operator/mark-copy.ts')).markCopy(file),
 } satisfies Role<{ url: string; operator: string }>

@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { networkSchema, resolveNetwork } from '@nexus/evidence/network/settings'
 import { channelsSchema, resolveAlerts } from '@nexus/runtime/alerts/config'
 import { address, chainSchema, payingServiceSchema, readPayingConfig, resolveFrom, url } from '@nexus/runtime/config'
 import { replicaSchema } from '@nexus/runtime/replica'
@@ -76,6 +77,8 @@ export const keeperSchema = payingServiceSchema.extend({
   subscriptions: subscriptionsSchema.optional(),
   /** Its share of the work, among several keepers. */
   replica: replicaSchema.optional(),
+  /** Where it learns of new contracts and operators. Left out, only this file counts. */
+  network: networkSchema.optional(),
   /** Who is told of alarms, and how. */
   alerts: channelsSchema.optional(),
   /** Open evidence is held for its policies when their reporting deadline is nearer than this. */
@@ -97,6 +100,7 @@ export function readKeeperConfig(file: string): KeeperConfig {
   return {
     ...config,
     ...resolveAlerts(config, at),
+    ...resolveNetwork(config, at),
     ...(config.officers && { officers: Object.fromEntries(officers) }),
     ...(config.subscriptions && { subscriptions: resolveSubscriptions(config.subscriptions, at) }),
     listsDir: at(config.listsDir ?? 'lists'),

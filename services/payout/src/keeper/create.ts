@@ -3,6 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { hasEvidenceBonds } from '@nexus/chain/frozen'
 import type { Manifest } from '@nexus/chain/manifest'
+import type { NewNetworkSettings } from '@nexus/evidence/network/settings'
 import { newFolder } from '@nexus/evidence/relayer/operator/new-folder'
 import { encryptKey } from '@nexus/runtime/keystore'
 import { coverContractsOf } from '@nexus/runtime/unpaid/config'
@@ -16,6 +17,8 @@ export interface NewKeeper {
   /** Must not exist, or be empty. */
   folder: string
   rpcUrls: readonly string[]
+  /** Where it learns of new contracts and operators. */
+  network?: NewNetworkSettings | undefined
   manifest: Manifest
   port: number
   /** Relayers that give evidence packs. With them, the keeper also accuses operators whose report contradicts its pack. */
@@ -42,7 +45,7 @@ export async function createKeeper(options: NewKeeper): Promise<{ folder: string
 }
 
 /** The content of keeper.json. */
-export function configurationOf({ rpcUrls, manifest, port, relayers }: Omit<NewKeeper, 'folder'>) {
+export function configurationOf({ rpcUrls, manifest, port, relayers, network }: Omit<NewKeeper, 'folder'>) {
   const { chainId, registry, termsStore, deployedAtBlock, contracts, pools, operatorBonds, grievance } = manifest
   const seasonPools = Object.keys(manifest.seasonPools ?? {}).flatMap(name => pools[name] ?? [])
   return {
@@ -68,6 +71,7 @@ export function configurationOf({ rpcUrls, manifest, port, relayers }: Omit<NewK
     },
     ...(grievance ? { drandUrls: DRAND_URLS } : {}),
     ...(operatorBonds && relayers.length > 0 ? { accuse: { bonds: operatorBonds, packs: relayers } } : {}),
+    ...(network && { network }),
     listen: { port },
     databaseFile: 'keeper.db',
   }

@@ -1,6 +1,8 @@
+import { startFollowing } from '@nexus/evidence/network/run'
 import { runUntilStopped } from '@nexus/runtime/lifecycle'
 import { withReplica } from '@nexus/runtime/replica'
 import { readKeeperConfig } from './config.ts'
+import { keeperFollower } from './follower.ts'
 import { type KeeperDeps, startKeeper } from './keeper.ts'
 
 /** Runs a keeper until it is told to stop. `onServing` learns where it listens. @param replica `INDEX/COUNT` */
@@ -10,4 +12,13 @@ export const runKeeper = (
   deps: KeeperDeps = {},
   replica = process.env['NEXUS_REPLICA'],
 ): Promise<void> =>
-  runUntilStopped(() => startKeeper(withReplica(readKeeperConfig(configFile), replica), deps), onServing)
+  runUntilStopped(
+    () =>
+      startFollowing(
+        keeperFollower,
+        () => withReplica(readKeeperConfig(configFile), replica),
+        config => startKeeper(config, deps),
+        deps,
+      ),
+    onServing,
+  )

@@ -9,6 +9,7 @@ import { openStore } from '@nexus/runtime/sqlite'
 import { type CoversManifest, coverContractsOf } from '@nexus/runtime/unpaid/config'
 import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts'
 import { pqKeyHashOf } from '../../aep/receipt.ts'
+import type { NewNetworkSettings } from '../../network/settings.ts'
 import { DEFAULT_MAX_PACKS_PER_DAY } from '../../scope/config.ts'
 import { readRelayerConfig } from '../config.ts'
 import type { BucketConfig, PublishConfig } from '../publish/config.ts'
@@ -26,6 +27,8 @@ export interface NewOperator {
   url: string
   listen: { host: string; port: number }
   rpcUrls: readonly string[]
+  /** Where it learns of new contracts and operators. */
+  network?: NewNetworkSettings | undefined
   manifest: Pick<Manifest, 'chainId' | 'registry' | 'registries' | 'deployedAtBlock' | 'disputeBond'> & CoversManifest
   /** To attest; left out, every feed that can be recomputed here. */
   feeds?: readonly Hex[] | undefined
@@ -86,6 +89,7 @@ async function fill(folder: string, options: NewOperator): Promise<Registration>
     ...configurationOf(options, isSecure),
     packs: options.packsS3 && { s3: options.packsS3 },
     publish: options.publish,
+    network: options.network,
     ...(elsewhere ? { ownRelayers: [elsewhere.url] } : {}),
   })
   const registration: Registration = {

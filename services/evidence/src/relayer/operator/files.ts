@@ -2,6 +2,7 @@
 export const operatorFiles = {
   config: 'relayer.json',
   registration: 'operator.json',
+  card: 'card.json',
   keystore: 'keystore.json',
   passphrase: 'passphrase',
   pqKey: 'ml-dsa-65.pem',

@@ -4,6 +4,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import { leastQuorum } from '@nexus/kit/report'
 import { address, hash, parseConfig, readConfig, url } from '@nexus/runtime/config'
+import { cardSchema } from '@nexus/runtime/network/card'
 import { z } from 'zod'
 import { pqKeyHashOf } from '../../aep/receipt.ts'
 import { publicUrlSchema } from '../publish/config.ts'
@@ -37,12 +38,18 @@ const registrationSchema = z
   })
 export type Registration = z.infer<typeof registrationSchema>
 
+/** A card is a registration with more fields. */
+function unwrapCard(json: unknown): unknown {
+  const card = cardSchema.safeParse(json).data
+  return card ? Object.fromEntries(Object.entries(card).filter(([name]) => name in registrationSchema.shape)) : json
+}
+
 /** Reads files of one registration or a list of them. @returns them in order of address, as the registry wants them */
 export function readRegistrations(files: readonly string[]): Registration[] {
   const all = files.flatMap(file => {
     const found = readConfig(file, z.unknown())
     const list = Array.isArray(found) ? found : [found]
-    return list.map(one => parseConfig(one, registrationSchema, file))
+    return list.map(one => parseConfig(unwrapCard(one), registrationSchema, file))
   })
   const sorted = all.sort((a, b) => (a.operator < b.operator ? -1 : 1))
   const twice = sorted.find(({ operator }, index) => operator === sorted[index + 1]?.operator)

@@ -1,0 +1,62 @@
+import { createBatchReader } from '@nexus/runtime/batch-reader'
+import { type Chain, headOf } from '@nexus/runtime/chain'
+import { type Adopted, withContracts } from './adopted.ts'
+import { createAuthority, readAccessManager } from './authority.ts'
+import { adoptContracts } from './contracts.ts'
+import type { Follower, FollowingConfig, Obstacle, ServiceConfig } from './follower.ts'
+import { adoptOperators, readMembers } from './operators.ts'
+import type { Published } from './published.ts'
+
+/** Compares the published files with the chain. It writes nothing. @throws NexusError, retryable, if the chain cannot be read */
+export async function planUpdate<Config extends ServiceConfig>(
+  chain: Chain,
+  follower: Follower<Config>,
+  config: FollowingConfig<Config>,
+  { manifest, cards }: Published,
+  before: Adopted,
+): Promise<{ adopted: Adopted; obstacles: Obstacle[] }> {
+  const { chainId, registry } = config.chain
+  const { accessManager, source } = config.network
+  const reader = createBatchReader(chain, await headOf(chain))
+  const [manager, members, configured] = await Promise.all([
+    readAccessManager(reader, registry),
+    readMembers(reader, registry),
+    follower.listConfigured(config),
+  ])
+  const others = members.filter(one => !configured.includes(one))
+  const { operators, obstacles } = await adoptOperators(follower, config, others, cards, before.operators)
+  const withoutContracts = (...more: Obstacle[]) => ({
+    adopted: { ...before, operators },
+    obstacles: [...more, ...obstacles],
+  })
+  if (manager !== accessManager)
+    return withoutContracts({
+      subject: 'accessManager',
+      found: `the registry's access manager is ${manager}, not the pinned ${accessManager}`,
+      remedy: 'If the network has decided that, change network.accessManager.',
+    })
+  if (!manifest) return withoutContracts()
+  if (`${manifest.chainId} ${manifest.registry} ${manifest.accessManager}`.toLowerCase() !== before.pins)
+    return withoutContracts({
+      subject: 'manifest',
+      found: `the manifest at ${source} is not of the pinned network, with the registry ${registry} on chain ${chainId}`,
+      remedy: "Check network.source, and tell the network's admin.",
+    })
+  const authority = createAuthority(reader, registry, accessManager)
+  const found = await adoptContracts(authority, follower, config, manifest, before.contracts)
+  return {
+    adopted: { ...before, operators, contracts: found.contracts },
+    obstacles: [...found.obstacles, ...obstacles],
+  }
+}
+
+/** The configuration that the service runs with. */
+export function applyAdopted<Config extends ServiceConfig>(
+  follower: Follower<Config>,
+  config: Config,
+  { contracts, operators }: Adopted,
+): Config {
+  const used = operators.filter(({ isMember }) => isMember || follower.uses === 'stores')
+  const cards = used.sort((a, b) => Number(b.isMember) - Number(a.isMember)).map(({ card }) => card)
+  return follower.withCards({ ...config, chain: withContracts(config.chain, contracts) }, cards)
+}
