@@ -20,7 +20,8 @@ export function Findings({ findings }: { findings: readonly Finding[] }) {
   const severities = new Map(findings.map(({ code, severity }) => [code, severity]))
   return [...severities].map(
     ([code, severity]) =>
-      code !== 'too-late' && (
+      code !== 'too-late' &&
+      code !== 'underpriced' && (
         <p key={code} role={severity === 'error' ? 'note' : undefined}>
           {say(`sale.${code}`)}
         </p>

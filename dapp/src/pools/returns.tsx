@@ -1,3 +1,4 @@
+import { findUnderpriced } from '@nexus/cover/onchain/pools/losses'
 import {
   type LayerReturns,
   type PoolWithOffers,
@@ -23,14 +24,22 @@ export function Returns({ whole }: { whole: PoolWithOffers }) {
   const layers = replayYears(portfolio)
   if (portfolio.covers.every(cover => cover.sumInsuredAssets === 0n)) return null
   if (layers.length === 0 && pool.state !== 'funding') return null
+  const underpriced = findUnderpriced(offers).length
+  const warning = underpriced > 0 && (
+    <p role="note">
+      <strong>{say('returns.underpriced', { count: underpriced, all: offers.length })}</strong>
+    </p>
+  )
   if (layers.length === 0)
     return (
       <Card title={say('returns.title')}>
+        {warning}
         <p role="note">{say('returns.unknown')}</p>
       </Card>
     )
   return (
     <Card title={say('returns.title')}>
+      {warning}
       <p className="source">{say(pool.state === 'ended' ? 'returns.sold' : 'returns.sold-out')}</p>
       {pool.state === 'funding' && terms.seniorPerJunior > 0 && (
         <Choices
@@ -55,7 +64,8 @@ export function Returns({ whole }: { whole: PoolWithOffers }) {
       ))}
       <p className="source">
         {say('past.claim')}{' '}
-        {offers.some(offer => offer.untrustedDocument?.backtest?.isAdjusted) && say('document.adjusted')}
+        {offers.some(({ untrustedDocument: stated }) => stated?.backtest?.isAdjusted || stated?.price?.payoutsPpm) &&
+          say('document.adjusted')}
       </p>
     </Card>
   )

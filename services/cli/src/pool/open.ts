@@ -1,6 +1,8 @@
 /** The two commands that open a pool. `create` refuses one that fails its rehearsal. `offer` was released without that, and only warns. */
+
 import { implausibleText } from '@nexus/cover/backtest/implausible'
 import { combineModes } from '@nexus/cover/onchain/pools/basket'
+import { canListPools, listingAdvice } from '@nexus/cover/onchain/pools/listing'
 import type { ParsedPool } from '@nexus/cover/onchain/pools/pool-file'
 import {
   failureLines,
@@ -55,7 +57,7 @@ export async function planCreatePool(
   )
   const isUnstated = rehearsals.length > 0 && opening.parsed.offers.some(({ publicDocument }) => !publicDocument)
   if (isUnstated) notes.push('Buyers see the rehearsal only of an offer that has a document.')
-  return toPlan(file, opening, rehearsals, notes)
+  return toPlan(deps, file, opening, rehearsals, notes)
 }
 
 /** A pool that was opened without a rehearsal is rehearsed now: its seller must learn whether it can pay. */
@@ -69,10 +71,10 @@ async function planOpenPool(
   const unstated = parsed.offers.flatMap(({ publicDocument }, n) =>
     publicDocument && decodeDocument(publicDocument.bytes)?.rehearsal ? [] : n,
   )
-  if (unstated.length === 0) return toPlan(file, opening, [], [])
+  if (unstated.length === 0) return toPlan(deps, file, opening, [], [])
   const rehearsals = await rehearse(deps.network, parsed, { catalogue: loadCatalogue(), loginFiles })
   requireNoFailure(rehearsals, `the pool ${poolId} is already open, and its rehearsal fails, so it may never pay:`)
-  return toPlan(file, opening, rehearsals, [
+  return toPlan(deps, file, opening, rehearsals, [
     ...unstated.map(n => `Offer ${n} stays "not rehearsed" for buyers: an open pool cannot change.`),
     'To sell it as rehearsed, open another pool with a document: change `startsAt`, and run this command again.',
   ])
@@ -85,7 +87,7 @@ export async function planOfferPool(deps: Deps, file: string): Promise<Plan> {
   const { calls, parsed } = opening
   const notes: string[] = []
   let rehearsals: Rehearsal[] = []
-  if (calls.length === 0) return toPlan(file, opening, rehearsals, notes)
+  if (calls.length === 0) return toPlan(deps, file, opening, rehearsals, notes)
   try {
     const sources = await readPoolSources(file, written, [])
     const histories = await readPoolHistories(file, written)
@@ -104,10 +106,16 @@ export async function planOfferPool(deps: Deps, file: string): Promise<Plan> {
     ...failureLines(rehearsals).map(line => `Warning: the rehearsal failed: ${line}`),
     'Warning: buyers will never see this pool as rehearsed. For that, open it with `nexus pool create` instead.',
   )
-  return toPlan(file, opening, rehearsals, notes)
+  return toPlan(deps, file, opening, rehearsals, notes)
 }
 
-function toPlan(file: string, opening: Opening, rehearsals: readonly Rehearsal[], notes: readonly string[]): Plan {
+function toPlan(
+  deps: Deps,
+  file: string,
+  opening: Opening,
+  rehearsals: readonly Rehearsal[],
+  notes: readonly string[],
+): Plan {
   const { calls, poolId, startsAt, manager, seller, offers, parsed, findings } = opening
   const warnings = [...findingWarnings(findings, file), ...notes]
   const measurements = offers.map(({ measurement }) => measurement)
@@ -134,11 +142,13 @@ function toPlan(file: string, opening: Opening, rehearsals: readonly Rehearsal[]
     ...(remarks.length > 0 ? ['', ...remarks] : []),
     ...measurementAdvice(measurements, 'sell'),
   ]
+  const next = seller ? [] : [consent]
+  if (calls.length > 0 && canListPools(deps.network.manifest)) next.push(`Next: ${listingAdvice(opening)}`)
   return {
     calls,
     effects: { implausible, poolId, calls: calls.length, measurements, seller, rehearsals, findings, warnings },
     text: text.join('\n'),
-    ...(!seller && { after: async () => consent }),
+    ...(next.length > 0 && { after: async () => next.join('\n') }),
   }
 }
 

@@ -1,4 +1,5 @@
 /** What each command that writes to a pool shows before it sends. The SDK prepares the calls. */
+
 import { amountText, parseAmount } from '@nexus/cover/onchain/asset'
 import type { Layer } from '@nexus/cover/onchain/pools/deposit'
 import { assetOfPool, coverIdOf, readOpenCover } from '@nexus/cover/onchain/pools/read'
@@ -16,6 +17,7 @@ import type { NamedPlan } from '../shared/named-calls.ts'
 import { rows } from '../shared/output.ts'
 import type { Deps, Plan } from '../shared/write.ts'
 import { withAmountHints, withPoolHints } from './hints.ts'
+import { outlookRows } from './outlook-text.ts'
 import { bondLimitRows, depositorRows, SUSPENSIONS } from './terms-text.ts'
 import { poolText, windowText } from './text.ts'
 
@@ -53,6 +55,7 @@ export async function planDeposit(
     ],
     ...(pool.awaitsConsent ? [['sales', `none so far: ${SUSPENSIONS['no-consent']}`] as const] : []),
     ...depositorRows(pool),
+    ...outlookRows(await getPool(network.client, { manifest: network.manifest, poolId })),
   ])
   return { calls, effects: { assets, paysDuringDispute: pool.paysDuringDispute, shares: pool.shares }, text }
 }

@@ -1,4 +1,5 @@
 /** Renders the descriptions of pools and covers for the terminal. */
+
 import { amountText } from '@nexus/cover/onchain/asset'
 import type { CoverReading, CoverStep } from '@nexus/cover/onchain/pools/describe-cover'
 import type { OfferDescription } from '@nexus/cover/onchain/pools/describe-offer'
@@ -15,6 +16,7 @@ import type { GetCoverReturnType } from '@nexus/lib/actions/get-cover'
 import type { GetPoolReturnType } from '@nexus/lib/actions/get-pool'
 import { type Row, rows } from '../shared/output.ts'
 import { wordingRows } from '../shared/wording.ts'
+import { outlookRows } from './outlook-text.ts'
 import {
   bondLimitRows,
   combineText,
@@ -178,6 +180,7 @@ export function poolText(pool: GetPoolReturnType): string {
     ['seller', sellerText(pool)],
     ...(pool.awaitsConsent ? [['awaits', `nexus pool accept, by ${pool.manager}`] as const] : []),
     ...depositorRows(pool),
+    ...outlookRows(pool),
   ])
   const offerTexts = offers.map(offer =>
     rows(`Offer ${offer.offer}: cover ${offer.coverId}`, [

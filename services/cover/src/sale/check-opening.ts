@@ -8,8 +8,10 @@ import {
 } from '../onchain/pools/measurement.ts'
 import type { ParsedPool } from '../onchain/pools/pool-file.ts'
 import { type Readable, reading } from '../onchain/reading.ts'
+import { decodeDocument } from '../terms/offer-document.ts'
 import { checkOffer } from './check-offer.ts'
 import { checkPayoutRule } from './check-payout.ts'
+import { checkPrice, underpricingText } from './check-price.ts'
 import { createFinding, type Finding } from './findings.ts'
 
 export interface OpeningCheck {
@@ -36,6 +38,13 @@ export async function checkOpening(
     const curves = parts.map(({ document }) => [{ formula: document.formula, model: document.feed?.model }])
     const combine = combineModes[pool.offers[index]?.basket?.combine ?? 0]
     checked.findings.push(...checkPayoutRule(`offer ${index}`, combine, curves))
+    const bytes = pool.offers[index]?.publicDocument?.bytes
+    const price = { offer: index, premiumPpm: offer.premiumPpm }
+    const loss = bytes && checkPrice(price, pool.terms.shares, decodeDocument(bytes))
+    if (loss) {
+      const message = `${underpricingText(loss)}. Investors are told so. Raise premiumPercent, unless the capital is a gift`
+      checked.findings.push(createFinding('underpriced', message, { ...loss }))
+    }
     findings.push(...checked.findings.map(one => ({ ...one, details: { ...one.details, offer: index } })))
     offers.push({
       windowStartsAt: Math.min(...parts.map(({ from }) => from)),

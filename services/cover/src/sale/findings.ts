@@ -18,6 +18,7 @@ export type FindingCode =
   | 'never-pays'
   | 'measurement-unknown'
   | 'no-waiting-period'
+  | 'underpriced'
 
 export interface Finding {
   code: FindingCode
@@ -56,6 +57,7 @@ export const RULES: Readonly<Record<FindingCode, Rule>> = {
   },
   'never-pays': { severity: 'error', override: 'allowUnmeasured', summary: 'it pays nothing at any possible index' },
   'measurement-unknown': { severity: 'warning', summary: 'too few operators have stated whether they measure it' },
+  underpriced: { severity: 'warning', summary: 'it is priced below its expected loss' },
   'no-waiting-period': { severity: 'warning', summary: 'it has no waiting period' },
 }
 

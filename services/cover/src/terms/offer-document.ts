@@ -90,6 +90,17 @@ export const offerDocumentSchema = z.strictObject({
     })
     .nullable()
     .describe('Null if the offer was not priced from a back-test.'),
+  price: z
+    .strictObject({
+      expectedLossPpm: z.int().min(0).max(1_000_000).describe('For the year of the cover.'),
+      payoutsPpm: z
+        .array(z.int().min(0).max(1_000_000).nullable())
+        .max(MAX_LISTED_YEARS)
+        .optional()
+        .describe("The years of the back-test, moved to the climate of the cover's year. Absent if nothing was moved."),
+    })
+    .optional()
+    .describe('Absent if the offer has no technical price.'),
   rehearsal: rehearsalSchema.nullable().optional().describe('Null or absent if the offer was not rehearsed.'),
 })
 
@@ -227,6 +238,8 @@ function findContradiction(document: OfferDocument, facts: OfferFacts): string |
   const past = document.backtest
   if (past && (past.paidYears > past.years || past.years > past.lastYear - past.firstYear + 1)) return 'backtest'
   if (past && !agreesWithYears(past, document.limit)) return 'backtest'
+  const moved = document.price?.payoutsPpm
+  if (moved && moved.length !== past?.payoutsPpm?.length) return 'price'
   const { rehearsal } = document
   if (rehearsal && !(Date.parse(rehearsal.from) < Date.parse(rehearsal.to))) return 'rehearsal'
   return null

@@ -8,6 +8,7 @@ import {
   type ShareHolding,
 } from '@nexus/cover/onchain/pools/describe-pool'
 import { parsePoolId } from '@nexus/cover/onchain/pools/ids'
+import { type PoolOutlook, readOutlook } from '@nexus/cover/onchain/pools/outlook'
 import type { Address, Client, Hex } from 'viem'
 import { parseRecipient } from '../account.ts'
 import { connect, type NetworkParameters } from '../connect.ts'
@@ -26,6 +27,8 @@ export interface GetPoolReturnType extends PoolDescription {
   deposits: Deposits | null
   /** Null unless the `depositor` has premium shares. */
   shareHolding: ShareHolding | null
+  /** Expected return, listing and the season's result. `getPool` always sets it. */
+  outlook?: PoolOutlook
 }
 
 export type GetPoolErrorCode = ChainErrorCode | 'no-cover-pools' | 'bad-pool-id' | 'no-such-pool' | 'bad-address'
@@ -48,5 +51,5 @@ export async function getPool(client: Client, parameters: GetPoolParameters): Pr
     depositor && readDeposits(network, poolId, depositor),
     depositor && readShareHolding(network, pool, depositor),
   ])
-  return { ...pool, offers, deposits, shareHolding }
+  return { ...pool, offers, deposits, shareHolding, outlook: await readOutlook(network, pool, offers) }
 }

@@ -41,8 +41,6 @@ export async function offerCovers(deps: NetworkDeps, covers: readonly Cover[], s
     asset: ASSET,
     manager: underwriter.address,
     startsAt: formatUtcSeconds(startsAt),
-    seniorPerJunior: 4,
-    juniorPremiumPercent: 300,
     complaintBond: amount(COMPLAINT_BOND),
     sources: Object.fromEntries(gauges.map(({ feed }) => [feed.source.dataset, null])),
     offers,

@@ -42,20 +42,31 @@ export interface YearReturn {
 
 const sum = (values: readonly bigint[]) => values.reduce((total, value) => total + value, 0n)
 
-/** The returns of each layer with capital. Only years with a result for every cover count: without any, the list is empty. */
-export function replayYears(portfolio: Portfolio): LayerReturns[] {
-  const { juniorAssets, seniorAssets } = portfolio
-  const covers = portfolio.covers.filter(cover => cover.sumInsuredAssets > 0n)
+/** The depositors' part of all premiums. */
+export function earnedPremium({ covers, sharedBps }: Portfolio): bigint {
   const premiums = covers.map(cover => premiumOf(cover.sumInsuredAssets, BigInt(cover.premiumPpm)))
-  const earnedAssets = sum(premiums.map(premium => premium - (premium * BigInt(portfolio.sharedBps)) / ONE_BPS))
-  const juniorPremiumPercent = BigInt(portfolio.juniorPremiumPercent)
-  const results = [...(covers[0]?.payoutsPpm.keys() ?? [])].flatMap(year => {
+  return sum(premiums.map(premium => premium - (premium * BigInt(sharedBps)) / ONE_BPS))
+}
+
+/** What all covers pay together, in each year that has a result for all of them. */
+export function payoutsByYear(portfolio: Portfolio): { year: number; payoutAssets: bigint }[] {
+  const covers = portfolio.covers.filter(cover => cover.sumInsuredAssets > 0n)
+  return [...(covers[0]?.payoutsPpm.keys() ?? [])].flatMap(year => {
     const payouts = covers.flatMap(({ sumInsuredAssets, payoutsPpm }) => {
       const ppm = payoutsPpm.get(year)
       return ppm === undefined ? [] : payoutOf(sumInsuredAssets, BigInt(ppm) * WAD_PER_PPM)
     })
-    if (payouts.length < covers.length) return []
-    const freeAssets = juniorAssets + seniorAssets + earnedAssets - sum(payouts)
+    return payouts.length < covers.length ? [] : { year, payoutAssets: sum(payouts) }
+  })
+}
+
+/** The returns of each layer with capital. Only years with a result for every cover count: without any, the list is empty. */
+export function replayYears(portfolio: Portfolio): LayerReturns[] {
+  const { juniorAssets, seniorAssets } = portfolio
+  const earnedAssets = earnedPremium(portfolio)
+  const juniorPremiumPercent = BigInt(portfolio.juniorPremiumPercent)
+  const results = payoutsByYear(portfolio).map(({ year, payoutAssets }) => {
+    const freeAssets = juniorAssets + seniorAssets + earnedAssets - payoutAssets
     const layers = layersOf({ freeAssets, earnedAssets, juniorAssets, seniorAssets, juniorPremiumPercent })
     return { year, freeAssets, layers }
   })
@@ -126,10 +137,12 @@ export function soldOutPortfolio({ pool, terms, offers }: PoolWithOffers, isSeni
   }
 }
 
-const startYear = ({ windowStartsAt }: OfferDescription) => new Date(windowStartsAt * 1000).getUTCFullYear()
+export const startYear = ({ windowStartsAt }: OfferDescription) => new Date(windowStartsAt * 1000).getUTCFullYear()
 
 /** @param yearsLater a cover that starts a year after the pool's first one is paired with the following past year */
 function pastPayouts({ untrustedDocument }: OfferDescription, yearsLater: number): Map<number, number> {
-  const { firstYear = 0, payoutsPpm = [] } = untrustedDocument?.backtest ?? {}
+  const { backtest, price } = untrustedDocument ?? {}
+  const firstYear = backtest?.firstYear ?? 0
+  const payoutsPpm = price?.payoutsPpm ?? backtest?.payoutsPpm ?? []
   return new Map(payoutsPpm.flatMap((ppm, n) => (ppm === null ? [] : [[firstYear + n - yearsLater, ppm] as const])))
 }

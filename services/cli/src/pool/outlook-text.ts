@@ -1,0 +1,36 @@
+import { amountText } from '@nexus/cover/onchain/asset'
+import { listingAdvice } from '@nexus/cover/onchain/pools/listing'
+import { underpricingText } from '@nexus/cover/sale/check-price'
+import type { GetPoolReturnType } from '@nexus/lib/actions/get-pool'
+import type { Row } from '../shared/output.ts'
+
+const percent = (wad: bigint) => `${(Number(wad) / 1e16).toFixed(1)} %`
+const signed = (wad: bigint) => `${wad > 0n ? '+' : ''}${percent(wad)}`
+
+/** What depositors can expect, and what they got. */
+export function outlookRows(pool: GetPoolReturnType): Row[] {
+  if (!pool.outlook) return []
+  const { underpriced, losses, layers, isListed, season } = pool.outlook
+  const lines = underpriced.map((one): Row => ['WARNING', underpricingText(one)])
+  if (losses)
+    lines.push([
+      'expected',
+      `a return of ${signed(losses.premiumWad - losses.expectedLossWad)} on all capital for the season, by the seller's figures${pool.state === 'ended' ? '' : ', if the pool fills and sells out evenly'}`,
+    ])
+  for (const { layer, expectedReturnWad, worst, years } of layers)
+    lines.push([
+      layers.length > 1 ? `past ${layer}` : 'past years',
+      `${signed(expectedReturnWad)} on average over ${years.length} ${years.length === 1 ? 'year' : 'years'}; worst ${signed(worst.returnWad)} in ${worst.year}`,
+    ])
+  if (isListed) lines.push(['listed', "yes: operators' bonds repay false evidence that came after the listing"])
+  if (isListed === false && !season?.returns.length) lines.push(['listed', `no: ${listingAdvice(pool)}`])
+  if (!season) return lines
+  const { lossRatioWad, payoutAssets, premiumAssets, openCovers } = season
+  lines.push([
+    'loss ratio',
+    `${lossRatioWad === null ? 'none' : percent(lossRatioWad)}: payouts of ${amountText(payoutAssets, pool.asset)} for premiums of ${amountText(premiumAssets, pool.asset)}${openCovers > 0 ? `; covers still open: ${openCovers}` : ''}`,
+  ])
+  for (const { layer, returnWad } of season.returns)
+    lines.push(['realised', `a return of ${signed(returnWad)} on ${layer} capital`])
+  return lines
+}

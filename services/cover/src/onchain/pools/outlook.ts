@@ -1,0 +1,37 @@
+import type { Underpricing } from '../../sale/check-price.ts'
+import type { Readable } from '../reading.ts'
+import type { OfferDescription } from './describe-offer.ts'
+import type { PoolDescription } from './describe-pool.ts'
+import { readIsListed } from './listing.ts'
+import { findUnderpriced, type PoolLosses, poolLosses } from './losses.ts'
+import { readOpening } from './read.ts'
+import { type LayerReturns, replayYears, soldOutPortfolio } from './returns.ts'
+import { readSeasonReport, type SeasonReport } from './season-report.ts'
+
+/** What an investor asks about a pool. `underpriced`, `losses` and `layers` rest on the seller's figures. */
+export interface PoolOutlook {
+  underpriced: Underpricing[]
+  losses: PoolLosses | null
+  /** The past years of each layer, if the pool fills and sells out. */
+  layers: LayerReturns[]
+  /** Whether operators' bonds repay false evidence. Null on a network that lists no pools. */
+  isListed: boolean | null
+  season: SeasonReport | null
+}
+
+export async function readOutlook(
+  network: Readable,
+  pool: PoolDescription,
+  offers: readonly OfferDescription[],
+): Promise<PoolOutlook> {
+  const { terms } = await readOpening(network, pool.poolId)
+  const whole = { pool, terms, offers }
+  const [isListed, season] = await Promise.all([readIsListed(network, pool.poolId), readSeasonReport(network, whole)])
+  return {
+    underpriced: findUnderpriced(offers),
+    losses: poolLosses(whole),
+    layers: replayYears(soldOutPortfolio(whole, true)),
+    isListed,
+    season,
+  }
+}

@@ -1,0 +1,55 @@
+/** How a pool's season has turned out, from the chain alone. */
+
+import { type Readable, reading } from '../reading.ts'
+import { readCoverLedger } from './ledger.ts'
+import { coverPoolsOf } from './read.ts'
+import type { PoolWithOffers } from './returns.ts'
+import { coverStatuses } from './settle.ts'
+import { layersOf, WAD } from './shares.ts'
+
+export interface SeasonReport {
+  /** Covers that hold capital still. The loss ratio leaves them out. */
+  openCovers: number
+  /** Of closed covers, less refunds, and before the premium shares. */
+  premiumAssets: bigint
+  payoutAssets: bigint
+  /** Payouts over premiums. Null without a premium. */
+  lossRatioWad: bigint | null
+  /** What each layer gets back over its deposits, less 1. Empty until sales have ended and every sold cover is closed. */
+  returns: { layer: 'junior' | 'senior'; returnWad: bigint }[]
+}
+
+/** Null until a cover that was sold has closed. */
+export async function readSeasonReport(
+  { client, manifest }: Readable,
+  { pool, terms, offers }: PoolWithOffers,
+): Promise<SeasonReport | null> {
+  const sold = offers.filter(offer => offer.sumInsuredAssets > 0n)
+  const closed = sold.filter(offer => offer.status !== 'open')
+  if (closed.length === 0) return null
+  const pools = coverPoolsOf(manifest)
+  let [premiumAssets, payoutAssets] = [0n, 0n]
+  for (const offer of closed) {
+    const cover = { status: coverStatuses.indexOf(offer.status) }
+    // The description has only the holders' part of a refund.
+    const ledger = offer.subsidy && (await readCoverLedger({ client, manifest }, offer.coverId, cover, pool.version))
+    const toSponsor = ledger?.subsidy ? (ledger.subsidy.paidAssets * ledger.refundWad) / WAD : 0n
+    premiumAssets += offer.premiumAssets - offer.refundAssets - toSponsor
+    payoutAssets += offer.payoutAssets ?? 0n
+  }
+  const state = await reading(() =>
+    client.readContract({ ...pools, functionName: 'poolOf', args: [BigInt(pool.poolId)] }),
+  )
+  const worth = layersOf({ ...state, juniorPremiumPercent: BigInt(terms.juniorPremiumPercent) })
+  const openCovers = sold.length - closed.length
+  const isOver = pool.state === 'ended' && openCovers === 0
+  return {
+    openCovers,
+    premiumAssets,
+    payoutAssets,
+    lossRatioWad: premiumAssets === 0n ? null : (payoutAssets * WAD) / premiumAssets,
+    returns: (['junior', 'senior'] as const)
+      .filter(layer => isOver && pool[`${layer}Assets`] > 0n)
+      .map(layer => ({ layer, returnWad: (worth[layer] * WAD) / pool[`${layer}Assets`] - WAD })),
+  }
+}
