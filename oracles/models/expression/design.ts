@@ -1,0 +1,68 @@
+/** What a designer asks of a rule. The model does not import this file, so it is not sealed. */
+import { format } from '../../shared/decimal.ts'
+import type { Window } from '../../types.ts'
+import type { Data } from './data.ts'
+import { decide } from './decide.ts'
+import { compare, type Exact, max, min, ONE, round } from './exact.ts'
+import { load } from './load.ts'
+import { findNeeds } from './needs.ts'
+import { known, rangeAt } from './ranges.ts'
+import type { Rule } from './rule.ts'
+import { aggregate } from './series.ts'
+import { argument, listVariables, type Node } from './syntax.ts'
+
+/** Without data every outcome is possible, so this finds each stretch that can leave the season. @throws Refusal */
+export function checkPeriod(rule: Rule, window: Window): void {
+  decide(rule, { source: new Map(), gauges: [], fallback: new Map() }, window)
+}
+
+/** Whether a payout can be certain well before the season ends. A wrong answer changes only when a cover pays, never how much. */
+export function canPayEarly(rule: Rule): boolean {
+  const shares = rule.payout?.corners.map(({ share }) => share) ?? []
+  const direction = findDirection(rule, rule.root)
+  if (direction === 0 || [...rule.variables.values()].some(({ calendar }) => calendar === 'year')) return false
+  return compare(shares.at(direction > 0 ? -1 : 0) ?? 0, 0) > 0
+}
+
+/** 1 if later days tend only to raise a number, -1 if only to lower it, else 0. */
+function findDirection(rule: Rule, node: Node): number {
+  if (node.kind !== 'call') return 0
+  const { name, args } = node
+  const first = argument(node, 0)
+  if (name === 'count') return 1
+  if (name === 'sum')
+    return first.kind === 'variable' && compare(rule.variables.get(first.name)?.min ?? 0, 0) < 0 ? 0 : 1
+  if (args.length === 1 && (name === 'min' || name === 'max')) return name === 'max' ? 1 : -1
+  if (!['+', '-', '*', '/', 'neg', 'min', 'max', 'clip', '>', '>=', '<', '<=', 'and', 'or'].includes(name)) return 0
+  const lowers = (n: number) => (n === 0 ? ['neg', '<', '<='] : ['-', '/', '>', '>=']).includes(name)
+  const directions = args.flatMap((arg, n) =>
+    listVariables(arg).length === 0 ? [] : [findDirection(rule, arg) * (lowers(n) ? -1 : 1)],
+  )
+  return new Set(directions).size === 1 ? (directions[0] ?? 0) : 0
+}
+
+/** A feed is published on chain, so a longer list becomes one mean for all. */
+const MAX_MEANS = 366
+
+/** The parameter `fill`: the mean of each period over past seasons. Null if some period never had a value. */
+export function longTermMeans(rule: Rule, data: Data, name: string, windows: readonly Window[]): string | null {
+  const variable = rule.variables.get(name)
+  if (variable === undefined || !rule.fillable.has(name) || windows.length === 0) return null
+  const seasons = [data.source, ...data.gauges].flatMap(source =>
+    windows.map(window => {
+      const tally = { total: 0, unknown: 0, used: new Set<never>() }
+      const view = { rule, source, fallback: null, fills: false, until: Infinity, tally }
+      return load(view, variable, findNeeds(rule, window).season)
+    }),
+  )
+  const length = Math.min(...seasons.map(({ low }) => low.length))
+  const samples = Array.from({ length }, (_, n) =>
+    seasons.map(season => rangeAt(season, n)).flatMap(({ low, high }) => (compare(low, high) === 0 ? [low] : [])),
+  )
+  if (samples.some(sample => sample.length === 0)) return null
+  const mean = (values: readonly Exact[]) => rangeAt(aggregate(known(values), 'mean'), 0).low
+  const means = (length > MAX_MEANS ? [samples.flat()] : samples).map(mean)
+  const isSmall = compare(means.reduce(max), ONE) < 0 && compare(means.reduce(min), -ONE) > 0
+  const decimals = isSmall ? 3 : 1
+  return means.map(value => format(round(value, decimals) ?? 0n, decimals)).join()
+}

@@ -1,0 +1,151 @@
+/** Lays readings on the calendar of their variable. What is not known becomes a range. */
+import { formatInstant } from '../../shared/calendar.ts'
+import { Refusal } from '../../shared/refusal.ts'
+import type { Observation, Window } from '../../types.ts'
+import { listPeriods, MAX_VALUES } from './calendars.ts'
+import type { Readings, Source } from './data.ts'
+import { compare, type Exact, max, spend } from './exact.ts'
+import { fromRanges, type Occurrence, type Range, type Values } from './ranges.ts'
+import type { Rule } from './rule.ts'
+import type { Variable } from './variables.ts'
+
+/** What an evaluation has read. */
+export interface Tally {
+  total: number
+  unknown: number
+  used: Set<Observation>
+}
+
+/** The data that one evaluation may use. */
+export interface View {
+  rule: Rule
+  source: Source
+  fallback: Source | null
+  fills: boolean
+  /** Later days have not come. */
+  until: number
+  tally: Tally
+}
+
+export function findPeriods(
+  { periods }: Rule,
+  { name, calendar, holidays }: Variable,
+  window: Window,
+): readonly Window[] {
+  const key = `${name} ${window.from} ${window.to}`
+  const cached = periods.get(key)
+  if (cached) return cached
+  const listed = listPeriods(calendar, window, holidays)
+  if (listed.length <= 366) periods.set(key, listed)
+  return listed
+}
+
+function firstRowFrom({ times }: Readings, time: number): number {
+  let [low, high] = [0, times.length]
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if ((times[middle] ?? Infinity) < time) low = middle + 1
+    else high = middle
+  }
+  return low
+}
+
+const possible = (variable: Variable, value: Exact | null): Exact | null =>
+  value !== null && compare(value, variable.min) >= 0 && compare(value, variable.max) <= 0 ? value : null
+
+function noteUsed({ tally }: View, { observations }: Readings, row: number): void {
+  const observation = observations?.[row]
+  if (observation) tally.used.add(observation)
+}
+
+/** @throws Refusal */
+export function load(view: View, variable: Variable, window: Window): Values {
+  if (variable.calendar === 'event') return loadEvents(view, variable, window)
+  const { rule, tally, until } = view
+  const { name, fill } = variable
+  const periods = findPeriods(rule, variable, window)
+  spend(4 * periods.length)
+  const low = new Array<Exact>(periods.length).fill(variable.min)
+  const due = periods.findLastIndex(({ to }) => to <= until) + 1
+
+  /** @returns the positions that are still unknown */
+  function take(readings: Readings | undefined, positions: readonly number[] | null): readonly number[] {
+    if (readings === undefined) return positions ?? Array.from({ length: due }, (_, n) => n)
+    const { times } = readings
+    const gaps: number[] = []
+    let row = firstRowFrom(readings, periods[0]?.from ?? 0)
+    for (let n = 0; n < (positions?.length ?? due); n++) {
+      const position = positions?.[n] ?? n
+      const { from, to } = periods[position] ?? window
+      while ((times[row] ?? Infinity) < from) row++
+      if ((times[row + 1] ?? Infinity) < to) throw tooFrequent(variable, from)
+      const hasRow = (times[row] ?? Infinity) < Math.min(to, readings.to)
+      const value = hasRow ? possible(variable, readings.value(row)) : null
+      const floor = value ?? (hasRow ? possible(variable, readings.atLeast?.(row) ?? null) : null)
+      if (value === null) gaps.push(position)
+      if (floor === null) continue
+      low[position] = positions ? max(low[position] ?? floor, floor) : floor
+      noteUsed(view, readings, row)
+    }
+    return gaps
+  }
+
+  let gaps = take(view.source.get(name), null)
+  tally.total += due
+  tally.unknown += gaps.length
+  if (view.fallback) gaps = take(view.fallback.get(name), gaps)
+  // Seasons differ by a leap day, or by two working days.
+  const fits = fill.length === 1 || (fill.length > 1 && Math.abs(fill.length - periods.length) <= 2)
+  if (view.fills && fits && gaps.length <= rule.maxFilled && 2 * gaps.length < periods.length) {
+    for (const n of gaps) low[n] = max(low[n] ?? variable.min, fill[n] ?? fill.at(-1) ?? variable.min)
+    gaps = []
+  }
+  if (gaps.length === 0 && due === periods.length) return { low, high: low, periods }
+  const high = [...low].fill(variable.max, due)
+  for (const n of gaps) high[n] = variable.max
+  return { low, high, periods }
+}
+
+const tooFrequent = ({ name, calendar }: Variable, time: number): Refusal =>
+  new Refusal(
+    'wrong-calendar',
+    `${name} has several values in the ${calendar} from ${formatInstant(time * 1_000).slice(0, 16)}: state the calendar of its data, and use resample`,
+    { param: `${name}.calendar` },
+  )
+
+/** Events of two sources cannot be matched, so a fallback's table counts whole or not at all. */
+function loadEvents(view: View, variable: Variable, window: Window): Values {
+  const own = readEvents(view, variable, window, view.source.get(variable.name))
+  view.tally.total += Math.max(1, own.values.low.length)
+  view.tally.unknown += own.unknown
+  if (own.unknown === 0 || !view.fallback) return own.values
+  const other = readEvents(view, variable, window, view.fallback.get(variable.name))
+  return other.unknown === 0 ? other.values : own.values
+}
+
+function readEvents(view: View, variable: Variable, window: Window, readings: Readings | undefined) {
+  const bounds = { low: variable.min, high: variable.max }
+  const ranges: Range[] = []
+  const occurs: Occurrence[] = []
+  const end = Math.min(window.to, view.until)
+  if (readings) {
+    const [first, last] = [firstRowFrom(readings, window.from), firstRowFrom(readings, Math.min(end, readings.to))]
+    if (last - first > MAX_VALUES)
+      throw new Refusal('too-costly', `${variable.name} has more than ${MAX_VALUES} events`)
+    for (let row = first; row < last; row++) {
+      const value = possible(variable, readings.value(row))
+      const floor = value ?? possible(variable, readings.atLeast?.(row) ?? null)
+      ranges.push({ low: floor ?? bounds.low, high: value ?? bounds.high })
+      occurs.push(floor === null ? 'maybe' : 'once')
+      if (floor !== null) noteUsed(view, readings, row)
+    }
+  }
+  const isComplete = readings !== undefined && readings.from <= window.from && readings.to >= end
+  const unknown = ranges.filter(({ low, high }) => low !== high).length + (isComplete ? 0 : 1)
+  if (!isComplete || end < window.to) {
+    ranges.push(bounds)
+    occurs.push('any')
+  }
+  const { low, high } = fromRanges(ranges)
+  return { values: { low, high, occurs }, unknown }
+}

@@ -1,0 +1,47 @@
+/** What operators must know of the model `expression`, which has no clock and sees no chain. */
+import type { FeedSpec } from '@nexus/kit/feed'
+import type { IndexResult, Window } from '@nexus/kit/observation'
+import { DAY } from '@nexus/kit/time'
+import { compare } from '../../../../oracles/models/expression/exact.ts'
+import type { ExpressionResult } from '../../../../oracles/models/expression/index.ts'
+import { findSeason } from '../../../../oracles/models/expression/needs.ts'
+import { shareAt } from '../../../../oracles/models/expression/payout.ts'
+import { type Rule, readRule } from '../../../../oracles/models/expression/rule.ts'
+import { Refusal } from '../../../../oracles/shared/refusal.ts'
+
+export const EXPRESSION = 'expression'
+
+export const isExpressionResult = (result: IndexResult): result is ExpressionResult => 'notBefore' in result
+
+const rules = new WeakMap<FeedSpec['params'], Rule>()
+
+/** Null for another model. Strangers write feeds, so also null for one that the model refuses: measuring it says why. */
+function askRule<T>({ model, params }: FeedSpec, ask: (rule: Rule) => T): T | null {
+  if (model !== EXPRESSION) return null
+  try {
+    const rule = rules.get(params) ?? readRule(params)
+    rules.set(params, rule)
+    return ask(rule)
+  } catch (error) {
+    if (error instanceof Refusal) return null
+    throw error
+  }
+}
+
+/** The end of the season to which the feed counts this window. */
+export const findSeasonEnd = (feed: FeedSpec, window: Window): number =>
+  askRule(feed, rule => findSeason(rule, window).to) ?? window.to
+
+/** Whether the window's reading states only what is certain so far. */
+export const isInterim = (feed: FeedSpec, window: Window): boolean => findSeasonEnd(feed, window) > window.to
+
+/** Until when the publisher can fill the gaps of a season, in unix seconds. Null for another model. */
+export const findGapDeadline = (feed: FeedSpec, window: Window): number | null =>
+  askRule(feed, ({ gapDays }) => window.to + gapDays * DAY)
+
+/** Whether an index pays something, and more than each of the others. */
+export const paysMore = (feed: FeedSpec, index: bigint, others: readonly bigint[]): boolean =>
+  askRule(feed, ({ payout }) => {
+    if (payout === null) return false
+    return [0, ...others.map(other => shareAt(payout, other))].every(share => compare(shareAt(payout, index), share) > 0)
+  }) ?? false
