@@ -19,6 +19,7 @@ const names: Readonly<Record<string, MessageKey>> = {
   'river-level': 'index.river-level',
   uptime: 'index.uptime',
   learned: 'index.learned',
+  expression: 'index.expression',
   plan: 'index.plan',
   spi: 'index.spi',
   'quake-max-magnitude': 'index.quake-max-magnitude',

@@ -43,5 +43,7 @@ export const findGapDeadline = (feed: FeedSpec, window: Window): number | null =
 export const paysMore = (feed: FeedSpec, index: bigint, others: readonly bigint[]): boolean =>
   askRule(feed, ({ payout }) => {
     if (payout === null) return false
-    return [0, ...others.map(other => shareAt(payout, other))].every(share => compare(shareAt(payout, index), share) > 0)
+    return [0, ...others.map(other => shareAt(payout, other))].every(
+      share => compare(shareAt(payout, index), share) > 0,
+    )
   }) ?? false

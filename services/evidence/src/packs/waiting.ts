@@ -6,6 +6,7 @@ import { parseInstant, SECONDS_PER_DAY } from '../../../../oracles/shared/calend
 import type { Catalogue } from './catalogue.ts'
 import { isCollected } from './collected-name.ts'
 import { type Computed, type NamedInput, runCode } from './compute.ts'
+import { isExpressionResult } from './expression.ts'
 import { PLAN } from './feed-sources.ts'
 import { isProvisional } from './provisional.ts'
 
@@ -38,7 +39,7 @@ export const waitingFor = async (input: WaitingInput): Promise<readonly string[]
  */
 export async function review(input: WaitingInput): Promise<Review> {
   const { result } = input.computed
-  const own = [...stillGrowing(input), ...stillAhead(input), ...reasonsOf(result)]
+  const own = [...stillGrowing(input), ...stillAhead(input), ...openGaps(input), ...reasonsOf(result)]
   if (own.length > 0 || result.index.scaled === null) return { waitingFor: own, objections: [], isWrong: false }
   return askNewerCode(input)
 }
@@ -87,6 +88,20 @@ function stillAhead(input: WaitingInput): string[] {
           `the sources were read at ${formatUtcSeconds(asOf)}, before the window ended: a plan goes by this machine's clock, not the chain's`,
         ]
       : []),
+  ]
+}
+
+/** The rule for gaps counts only for data that were obtained after the time that the feed states. */
+function openGaps({ inputs, computed: { result } }: WaitingInput): string[] {
+  if (!isExpressionResult(result) || result.notBefore === null) return []
+  const { notBefore, range, quality } = result
+  const isLate = ({ retrievedAt }: WaitingInput['inputs'][number]) =>
+    retrievedAt === null || seconds(retrievedAt) >= notBefore
+  // Of answers that were collected over time, only the last can be late.
+  if (inputs.some(isLate) && inputs.every(input => isCollected(input.name) || isLate(input))) return []
+  const unknown = quality.missingDays === 0 ? '' : ` (unknown values: ${quality.missingDays})`
+  return [
+    `the index can be from ${range.low ?? 'any low'} to ${range.high ?? 'any high'}${unknown}. The rule for gaps needs data as of ${formatUtcSeconds(notBefore)} or later`,
   ]
 }
 

@@ -1,4 +1,4 @@
-import { formula, payoutWad } from '@nexus/cover/terms/formula'
+import { formula, payoutAt } from '@nexus/cover/terms/formula'
 import { expect } from 'chai'
 import fc from 'fast-check'
 import { run } from '../../../../oracles/models/expression/index.ts'
@@ -100,7 +100,7 @@ describe('expressions, for any data', () => {
     fc.assert(
       fc.property(fc.uniqueArray(knot, { minLength: 1, maxLength: 5, selector: ({ x }) => x }), index, (some, low) => {
         const knots = some.toSorted((a, b) => Number(a.x - b.x))
-        const pays = (x: bigint) => payoutWad(formula({ rounding: 'down', xDecimals: 1, knots }), x)
+        const pays = (x: bigint) => payoutAt(formula('down', 1, knots), x).payoutWad
         const payout = readPayout(formatPayout(knots, 1), 1)
         for (let x = -16n; x < 16n; x++) {
           expect(pays(clamp(payout, x))).to.equal(pays(x))
@@ -108,7 +108,7 @@ describe('expressions, for any data', () => {
         }
         const all = [0n, 1n, 2n, 3n, 4n].map(n => pays(low + n))
         const lowest = findLowest(payout, { low, high: low + 4n })
-        expect(pays(lowest.x)).to.equal(all.reduce((a, b) => (b < a ? b : a)))
+        expect(pays(lowest.x)).to.equal(all.toSorted((a, b) => Number(a - b))[0])
         expect(lowest.isLevel).to.equal(new Set(all).size === 1)
       }),
     )
