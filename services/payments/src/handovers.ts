@@ -1,5 +1,6 @@
 import type { Store } from '@nexus/runtime/sqlite'
 import { CLOSED_FILE, isClosedFile, ledgerHistory } from './history.ts'
+import { recordHandover } from './journal/payments.ts'
 import type { Notes } from './notes.ts'
 
 /** What `syncPayments` keeps in place of folders. No table has a name or a number of a person. */
@@ -71,6 +72,12 @@ export function releaseFile(
   number: number,
   { name, text }: { name: string; text: string },
 ): string | null {
+  const waiting = store.get<Handover>(
+    "SELECT * FROM handovers WHERE import = ? AND file = ? AND state = 'waiting'",
+    number,
+    name,
+  )
+  if (waiting) recordHandover(store, waiting.fileId, text)
   if (isClosedFile(ledgerHistory(store), text)) return CLOSED_FILE
   store.run("UPDATE handovers SET state = 'withheld' WHERE import = ? AND file = ? AND state = 'waiting'", number, name)
   const found = store.get<Handover>('SELECT * FROM handovers WHERE import = ? AND file = ?', number, name)

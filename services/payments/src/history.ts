@@ -1,11 +1,12 @@
 import type { Store } from '@nexus/runtime/sqlite'
 import { heardOf } from './heard.ts'
+import { SENT_ELSEWHERE } from './journal/tables.ts'
 import { paymentId } from './payment-id.ts'
 import type { Word } from './verdict.ts'
 
 /** What a ledger knows of payments that are about to leave. */
 export interface History {
-  /** INV-PAY-10: whether a payment was ever refused, or decided by people. Another may have taken its place, so it never leaves again. */
+  /** INV-PAY-10: whether a payment was ever refused, held after a restore, or decided by people. Another may have taken its place, so it never leaves again. */
   isClosed(id: string): boolean
   /** The reason of its last refusal, which can be empty; undefined if it was never refused. */
   refusalOf(id: string): string | undefined
@@ -35,7 +36,10 @@ export function ledgerHistory(store: Store): History {
     return earlier ? [earlier, ...replacedBy(earlier)] : []
   }
   return {
-    isClosed: id => heardOf(store, id).some(({ said }) => said === 'found paid' || REFUSALS.includes(said)),
+    isClosed: id =>
+      heardOf(store, id).some(
+        ({ said, source }) => said === 'found paid' || REFUSALS.includes(said) || source.startsWith(SENT_ELSEWHERE),
+      ),
     refusalOf: id => heardOf(store, id).findLast(({ said }) => REFUSALS.includes(said))?.reason,
     isDecidedUnpaid(id) {
       const words = heardOf(store, id).map(({ said }) => said)
@@ -80,4 +84,4 @@ export const isAnsweredFile = (store: Store, text: string): boolean =>
     .values()
     .some(id => heardOf(store, id).some(({ said }) => !NOT_OF_PROVIDER.includes(said)))
 
-export const CLOSED_FILE = 'not sent again, because payments in it were refused or decided'
+export const CLOSED_FILE = 'not sent again, because payments in it were refused or decided, or are held after a restore'

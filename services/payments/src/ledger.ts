@@ -15,6 +15,8 @@ import { paymentFeesMigration, statedFeesMigration } from './fees.ts'
 import { handoversMigration } from './handovers.ts'
 import { heardDetailsMigration, heardMigration } from './heard.ts'
 import { wholeFileMigration } from './iso20022/whole-file.ts'
+import { openLedgerJournal } from './journal/payments.ts'
+import { journalMigration } from './journal/tables.ts'
 import { identityMigration } from './ledger-identity.ts'
 import { limitsMigration } from './limit-findings.ts'
 import { listsMigration } from './lists/mappings.ts'
@@ -151,6 +153,7 @@ export const migrations = [
   deskMigration,
   cashMigration,
   missingListsMigration,
+  journalMigration,
 ]
 
 const FILE = 'payments.db'
@@ -164,7 +167,7 @@ export const hasLedger = (folder: string): boolean => isPostgresUrl(folder) || e
  */
 export function openLedger(folder: string | null, options: KeyOptions = {}): Store {
   if (folder === null) return unlockTrial(openStore(':memory:', migrations))
-  return unlock(openTables(folder), folder, options)
+  return openLedgerJournal(unlock(openTables(folder), folder, options), folder, options)
 }
 
 /** Encrypts a ledger's personal data, all or nothing. @returns how many rows had plain text, and where the key was first */

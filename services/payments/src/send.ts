@@ -6,6 +6,7 @@ import { refuseReplaced } from './approval.ts'
 import { requireNoMissingList, retriesVouchers } from './cash/missing-lists.ts'
 import { currencyDecimals } from './currency.ts'
 import { transfersText } from './iso20022/transfers.ts'
+import { heldParts, holdPayment, type Leaving, recordImport, requireJournal } from './journal/payments.ts'
 import { eachPayment, type ImportRow, importOf, type Payment, paymentsOf } from './ledger.ts'
 import { type ColumnValue, isBank, paysCash, type TableTemplate } from './template.ts'
 import { daysOf } from './waves.ts'
@@ -49,57 +50,82 @@ export function markSent(
   store: Store,
   number: number,
   at: string,
+  voucher?: (payment: Leaving) => string,
 ): { files: ProviderFile[]; readonly payments: Payment[]; isRepeated: boolean } {
-  const found = importOf(store, number)
-  requireApproved(found)
-  const { layout } = found
+  return store.atomically(() => {
+    const found = importOf(store, number)
+    requireApproved(found)
+    if (found.sentAt === null) {
+      leaveOutPaid(store, number)
+      const doubts = recordImport(store, number, voucher)
+      store.run('UPDATE imports SET sentAt = ? WHERE number = ?', at, number)
+      assignParts(store, number, doubts)
+      for (const [id, own] of doubts) holdPayment(store, id, own)
+    } else requireJournal(store)
+    const held = heldParts(store, number)
+    return {
+      files: providerFiles(store, number, held),
+      get payments() {
+        return paymentsOf(store, number).filter(({ part }) => part !== null && !held.has(part))
+      },
+      isRepeated: found.sentAt !== null,
+    }
+  })
+}
+
+/** Held payments get files of their own, which never leave: so their answers are read, and they hold up nobody else. */
+function assignParts(store: Store, number: number, held: ReadonlyMap<string, unknown>): void {
+  const { layout } = importOf(store, number)
   const maxPayments = isBank(layout) ? layout.maxPayments : layout.file.maxRows
-  const sentAt = found.sentAt ?? at
   const days = daysOf(store, number)
-  if (found.sentAt === null) {
-    leaveOutPaid(store, number)
-    store.run('UPDATE imports SET sentAt = ? WHERE number = ?', at, number)
-    const approved = rowsBy(store, number, ({ id, state }) => (state === 'approved' ? (days.get(id) ?? '') : null))
-    let part = 0
-    for (const [day, rows] of approved)
-      for (let first = 0; first < rows.length; first += maxPayments) {
-        const some = rows.slice(first, first + maxPayments)
-        store.run(
-          `UPDATE payments SET state = 'sent', part = ? WHERE import = ? AND state = 'approved' AND row BETWEEN ? AND ?
+  let part = 0
+  for (const ids of Map.groupBy(held.keys(), id => days.get(id)).values())
+    for (const [place, id] of ids.entries()) {
+      if (place % maxPayments === 0) part++
+      store.run("UPDATE payments SET state = 'sent', part = ? WHERE id = ?", part, id)
+    }
+  const approved = rowsBy(store, number, ({ id, state }) => (state === 'approved' ? (days.get(id) ?? '') : null))
+  for (const [day, rows] of approved)
+    for (let first = 0; first < rows.length; first += maxPayments) {
+      const some = rows.slice(first, first + maxPayments)
+      store.run(
+        `UPDATE payments SET state = 'sent', part = ? WHERE import = ? AND state = 'approved' AND row BETWEEN ? AND ?
            ${day && 'AND id IN (SELECT payment FROM waves WHERE day = ?)'}`,
-          ...[++part, number, some[0] ?? 0, some.at(-1) ?? 0, ...(day ? [day] : [])],
-        )
-      }
-  }
+        ...[++part, number, some[0] ?? 0, some.at(-1) ?? 0, ...(day ? [day] : [])],
+      )
+    }
+}
+
+/** The files of an import that is marked as sent. It changes nothing, and does not say that they may leave. */
+export function providerFiles(store: Store, number: number, leftOut?: ReadonlySet<number | null>): ProviderFile[] {
+  const found = importOf(store, number)
+  const { layout } = found
+  const sentAt = found.sentAt ?? ''
+  const days = daysOf(store, number)
   const dayOf = new Map<number, string>()
   const parts = rowsBy(store, number, ({ id, part }) => {
     if (part !== null && !dayOf.has(part)) dayOf.set(part, days.get(id) ?? '')
     return part
   })
   const ending = isBank(layout) ? 'xml' : 'csv'
-  const files = [...parts].map(([part, rows]) => {
-    const day = dayOf.get(part)
-    return {
-      name: `payments-${number}${parts.size === 1 ? '' : `-${part}-of-${parts.size}`}${day ? `-on-${day}` : ''}.${ending}`,
-      // Only one file is in memory at a time.
-      get text() {
-        const own = new Set(rows)
-        const range = { from: rows[0] ?? 0, to: rows.at(-1) ?? 0 }
-        const payments = eachPayment(store, number, range).filter(({ row }) => own.has(row))
-        return isBank(layout)
-          ? transfersText({ settings: layout, purpose: found.purpose, sentAt, day, payments: [...payments] })
-          : fileText(layout, found.purpose, payments)
-      },
-      payments: rows.length,
-    }
-  })
-  return {
-    files,
-    get payments() {
-      return paymentsOf(store, number).filter(({ part }) => part !== null)
-    },
-    isRepeated: found.sentAt !== null,
-  }
+  return [...parts]
+    .filter(([part]) => !leftOut?.has(part))
+    .map(([part, rows]) => {
+      const day = dayOf.get(part)
+      return {
+        name: `payments-${number}${parts.size === 1 ? '' : `-${part}-of-${parts.size}`}${day ? `-on-${day}` : ''}.${ending}`,
+        // Only one file is in memory at a time.
+        get text() {
+          const own = new Set(rows)
+          const range = { from: rows[0] ?? 0, to: rows.at(-1) ?? 0 }
+          const payments = eachPayment(store, number, range).filter(({ row }) => own.has(row))
+          return isBank(layout)
+            ? transfersText({ settings: layout, purpose: found.purpose, sentAt, day, payments: [...payments] })
+            : fileText(layout, found.purpose, payments)
+        },
+        payments: rows.length,
+      }
+    })
 }
 
 /** @throws NexusError `not-approved`, `replaced`, `rejected` */

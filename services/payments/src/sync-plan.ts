@@ -5,7 +5,7 @@ import { fileIdOf } from './counterpart.ts'
 import { connectionUsed, keepHandover } from './handovers.ts'
 import { importOf } from './ledger.ts'
 import { connectionKind, providerKind, requireFit } from './provider-kind.ts'
-import { send } from './send.ts'
+import { providerFiles, send } from './send.ts'
 
 /** Approved imports with payments to make or to follow, which no connection has and this one could take. */
 export function unboundImports(store: Store, connection: Connection): number[] {
@@ -49,10 +49,10 @@ export function bindImport(store: Store, number: number, connection: Connection,
   return store.atomically(() => {
     requireOwn(store, number, connection)
     if (connectionUsed(store, number) !== undefined) return { isByHand: false }
-    const { files, isRepeated } = send(store, number, at)
+    const { isRepeated } = send(store, number, at)
     // Only an API knows each payment again. A server may not know a file that was uploaded in the bank's portal.
     const isByHand = isRepeated && connectionKind(connection) === 'files'
-    for (const { name, text } of files)
+    for (const { name, text } of providerFiles(store, number))
       keepHandover(store, {
         import: number,
         file: name,

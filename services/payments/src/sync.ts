@@ -15,12 +15,13 @@ import {
   ledgerNotes,
 } from './handovers.ts'
 import { sourceOf } from './heard.ts'
-import { CLOSED_FILE, isAnsweredFile, isClosedFile, ledgerHistory } from './history.ts'
+import { CLOSED_FILE, isAnsweredFile, isClosedFile, ledgerHistory, paymentIdsIn } from './history.ts'
+import { describeHeld, recordHandover, requireJournal } from './journal/payments.ts'
 import { countStates, importOf, type PaymentState } from './ledger.ts'
 import { connectionKind } from './provider-kind.ts'
 import { FILE_REJECTED, isFileRejected, type Reason, reasonsIn } from './reasons.ts'
 import { heldTexts, screenBeforeSend } from './screen-import.ts'
-import { type ProviderFile, requireApproved, send } from './send.ts'
+import { type ProviderFile, providerFiles, requireApproved } from './send.ts'
 import { decideUpload, type UploadFate } from './sftp.ts'
 import { isDone } from './status-report.ts'
 import { belongsTo, bindImport, requireOwn, unboundImports } from './sync-plan.ts'
@@ -83,7 +84,7 @@ const running = new WeakMap<Store, Set<string>>()
 /**
  * Sends approved imports through a connection, fetches the answers, and takes them into the ledger. Safe to repeat, and to stop at any moment: all that it
  * must remember is in the ledger, and it writes no file.
- * @throws NexusError `not-approved`, `wrong-connection`, `wrong-currency`, `not-screened`, `sync-running`
+ * @throws NexusError `not-approved`, `wrong-connection`, `wrong-currency`, `not-screened`, `sync-running`, `journal-missing`, `journal-unusable`
  */
 export async function syncPayments(store: Store, options: SyncOptions): Promise<Synced> {
   const name = connectionName(options.connection)
@@ -119,7 +120,7 @@ function openRun(store: Store, options: SyncOptions, transport: Transport): Run 
     current,
     now: clock,
     fileOf({ import: number, file }) {
-      const all = files.get(number) ?? send(store, number, '').files // it is sent, so this changes nothing
+      const all = files.get(number) ?? providerFiles(store, number)
       files.set(number, all)
       const found = all.find(one => one.name === file)
       if (!found) throw new Error(`import ${number} has no file ${file}`)
@@ -146,6 +147,7 @@ async function sync(run: Run): Promise<Synced> {
     requireApproved(importOf(store, number))
     requireOwn(store, number, connection)
   }
+  requireJournal(store) // a look for answers can repeat requests too
   const due =
     number === undefined ? unboundImports(store, connection).filter(one => belongsTo(store, one, connection)) : [number]
   const starting = options.fetchOnly ? [] : due
@@ -168,6 +170,7 @@ async function sync(run: Run): Promise<Synced> {
     .sort((a, b) => a - b)
     .map(one => ({ number: one, states: countStates(store, one), reasons: reasonsIn(store, one) }))
   for (const one of numbers) if (isFileRejected(store, one)) done.problems.push(`import ${one}: ${FILE_REJECTED}`)
+  done.problems.push(...[...numbers].flatMap(one => describeHeld(store, one) ?? []))
   done.others = unboundImports(store, connection).filter(one => !numbers.has(one))
   done.problems = [...new Set(done.problems)]
   return done
@@ -215,6 +218,7 @@ async function handOver(run: Run, handover: Handover): Promise<void> {
   // The day where the officer is: Sweden writes dates as ISO 8601 does.
   if ((dayOfFile(file) ?? '') > new Date(run.now()).toLocaleDateString('sv')) return void done.waiting.push(about)
   const { text } = planned
+  if (handover.state === 'waiting') recordHandover(store, handover.fileId, text)
   if (handover.state === 'begun' && connectionKind(options.connection) === 'files' && isAnsweredFile(store, text))
     return keepHandover(store, { ...handover, state: 'taken' })
   // pawaPay leaves out single payments.
@@ -230,8 +234,8 @@ async function handOver(run: Run, handover: Handover): Promise<void> {
       current.number = null
     })
   keepHandover(store, { ...handover, state: refusal === null ? 'taken' : 'waiting' })
-  if (refusal === null) done.sent.push(about)
-  else done.problems.push(`${file}: ${refusal}`)
+  if (refusal !== null) done.problems.push(`${file}: ${refusal}`)
+  else if (!paymentIdsIn(text).values().every(ledgerHistory(store).isClosed)) done.sent.push(about)
 }
 
 async function fetchAnswers(run: Run): Promise<void> {

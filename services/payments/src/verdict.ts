@@ -1,3 +1,5 @@
+import { PAID_ELSEWHERE } from './journal/tables.ts'
+
 /**
  * - imported: waits for a second person. Can still be replaced by importing the spreadsheet again.
  * - approved: will be in the provider's file.
@@ -77,6 +79,12 @@ export function verdictOf(all: readonly Said[]): 'paid' | 'unpaid' | 'contradict
 
 /** The state in the ledger. Whoever may have the money is not paid again, but one refusal is enough for people to correct an account. */
 export function stateOf(all: readonly Said[]): Exclude<PaymentState, 'imported' | 'approved'> {
+  const state = reportedState(all)
+  const doubt = all.findLastIndex(({ source }) => source.startsWith(PAID_ELSEWHERE))
+  return state === 'refused' && doubt > all.findLastIndex(({ said }) => said === 'found unpaid') ? 'unknown' : state
+}
+
+function reportedState(all: readonly Said[]): ReturnType<typeof stateOf> {
   const heard = withFileRefusals(all)
   const has = (word: Word) => heard.some(({ said }) => said === word)
   const verdict = verdictOf(heard)

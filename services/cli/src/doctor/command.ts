@@ -4,6 +4,7 @@ import { jsonOption, optional, repeated } from '../shared/fields.ts'
 import { emitFindings } from '../shared/findings.ts'
 import { networkOptions } from '../shared/network-options.ts'
 import { compareChains } from './chains.ts'
+import { examineJournal } from './journal.ts'
 import { examineNetwork } from './network/examine.ts'
 import { examineRelease } from './release.ts'
 
@@ -21,6 +22,7 @@ const doctor = action({
       'manifest=url',
       'Manifest of a chain and its JSON-RPC URL. Give it once for each chain: all are compared with the first',
     ),
+    ledger: optional('folder', 'Ledger of payments whose journal to check (default: yours, if you name nothing else)'),
     ...jsonOption,
   },
   async run(options, self) {
@@ -30,7 +32,9 @@ const doctor = action({
     const release = await examineRelease(options)
     const network = isTyped || isOnlySubject ? await examineNetwork(options) : []
     const chains = await compareChains(options.chain)
-    emitFindings(options.json === true, [...release, ...network, ...chains], {
+    const hasOtherSubject = network.length + chains.length > 0 || options.release !== undefined
+    const journal = options.ledger === undefined && hasOtherSubject ? [] : await examineJournal(options.ledger)
+    emitFindings(options.json === true, [...release, ...network, ...chains, ...journal], {
       isComplete: network.every(({ state }) => state !== 'unknown'),
     })
   },

@@ -1,14 +1,6 @@
 import type { Command } from 'commander'
 import { action, build, group } from '../shared/define.ts'
-import {
-  flag,
-  optional,
-  optionalList,
-  optionalRepeated,
-  required,
-  requiredList,
-  withDefault,
-} from '../shared/fields.ts'
+import { flag, optional, optionalList, optionalRepeated, required, withDefault } from '../shared/fields.ts'
 import { cashCommands } from './cash/command.ts'
 import { checkNames } from './check.ts'
 import { encrypt, encryptOptions } from './encrypt.ts'
@@ -31,6 +23,7 @@ import {
   uploadOptions,
 } from './fields.ts'
 import { importFile } from './import.ts'
+import { replaceLostJournal } from './journal.ts'
 import { programmeCommands } from './programme.ts'
 import { reconcileFiles } from './reconcile.ts'
 import { eraseOld, exportLedger } from './records.ts'
@@ -158,9 +151,13 @@ const commands = {
     description:
       'Compare the ledger with statements of the bank: sums to the last cent, and payments that have no answer yet. It changes nothing.',
     example: 'statement-march.xml',
-    args: { files: requiredList('files', 'Statements of an account (camt.053), in any order') },
-    options: ledgerOptions,
-    run: ({ files, ...options }) => reconcileFiles(files, options),
+    args: { files: optionalList('files', 'Statements of an account (camt.053), in any order') },
+    options: {
+      lostJournal: flag('Instead, begin a new journal in place of a lost one. All open amounts become unknown'),
+      ...ledgerOptions,
+    },
+    run: ({ files, ...options }) =>
+      options.lostJournal ? replaceLostJournal(options) : reconcileFiles(files ?? [], options),
   }),
   export: action({
     description: 'Write all that the ledger has of everybody, or of one person, into a table',

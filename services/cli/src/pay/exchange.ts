@@ -3,6 +3,7 @@ import { ExitCode, inputError } from '@nexus/kit/errors'
 import { openLink, readConnection } from '@nexus/payments/connection'
 import { moneyText } from '@nexus/payments/currency'
 import { CLOSED_FILE, ledgerHistory } from '@nexus/payments/history'
+import { requireJournal } from '@nexus/payments/journal/payments'
 import { folderNotes } from '@nexus/payments/notes'
 import { decideUpload, type UploadFate } from '@nexus/payments/sftp'
 import type { Input } from '../shared/fields.ts'
@@ -30,6 +31,7 @@ export async function exchangeFiles(
   if (upload) await decideUpload(folderNotes(folder), upload.id, upload.fate)
   const store = openFolderLedger(folder, options)
   const exchange = async () => {
+    if (store) requireJournal(store)
     const link = openLink(connection, folder, undefined, undefined, store ? ledgerHistory(store) : undefined)
     return link.exchange().finally(() => link.close())
   }

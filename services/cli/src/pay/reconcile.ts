@@ -1,4 +1,5 @@
 import { unscaleDecimal } from '@nexus/kit/decimal'
+import { inputError } from '@nexus/kit/errors'
 import { currencyDecimals, moneyText } from '@nexus/payments/currency'
 import { sizeOf } from '../shared/files.ts'
 import { emit, type Row, rows } from '../shared/output.ts'
@@ -8,6 +9,7 @@ const MAX_PROBLEMS = 20
 
 /** Compares the ledger with statements of the bank. */
 export async function reconcileFiles(files: readonly string[], options: LedgerOptions): Promise<void> {
+  if (files.length === 0) throw inputError('usage', 'name the statements of the bank: nexus pay reconcile FILES')
   for (const file of files) await sizeOf(file)
   const { reconcile } = await import('@nexus/payments/iso20022/reconcile')
   const { chunksOf } = await import('@nexus/payments/iso20022/xml')

@@ -10,6 +10,7 @@ import { readBytes, requireAbsent } from '../shared/files.ts'
 import { emit } from '../shared/output.ts'
 import { readBankFiles } from './bank.ts'
 import { noteLedger } from './folder-ledger.ts'
+import { warnOfJournal } from './journal.ts'
 import { choiceIn, type ReplyOptions, readReplyFile } from './reply.ts'
 import { screenForSending } from './screen.ts'
 import {
@@ -42,6 +43,7 @@ export async function sendImport(text: string, options: TrialOptions & { out: st
     for (const file of planned?.files ?? []) await isWritten(inFolder(file), file)
     if (options.dryRun && planned) return planned
     const sent = work(options.dryRun === true) // durable before any file exists
+    warnOfJournal(store, number)
     const mayLeave = (file: ProviderFile) => {
       const problem = sent.isRepeated
         ? attempt(store, options.dryRun === true, () => releaseFile(store, number, file))

@@ -8,6 +8,7 @@ import type { Input } from '../shared/fields.ts'
 import { emit } from '../shared/output.ts'
 import { readUpload } from './exchange.ts'
 import type { syncOptions } from './fields.ts'
+import { warnOfJournal } from './journal.ts'
 import { count, lines, numberOf, openLedgerOf, reasonLines, statesText } from './shared.ts'
 
 const MAX_PROBLEMS = 100
@@ -24,6 +25,7 @@ export async function syncImports(text: string | undefined, options: Input<typeo
     keep: out ? ({ name, bytes }: AnswerFile) => writeFileDurably(path.join(out, name), bytes, 0o600) : undefined,
   }
   const store = openLedgerOf(options)
+  warnOfJournal(store)
   const done = await syncPayments(store, request).finally(() => store.close())
   const { sent, waiting, received, imports, others, problems, isUnclear } = done
   const balance = done.balance && moneyText(done.balance.units, done.balance.currency)

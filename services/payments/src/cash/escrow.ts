@@ -3,7 +3,10 @@
 import { canonicalJson } from '@nexus/kit/canonical'
 import { csvText } from '@nexus/kit/csv'
 import { unscaleDecimal } from '@nexus/kit/decimal'
+import { inputError } from '@nexus/kit/errors'
 import type { Store } from '@nexus/runtime/sqlite'
+import { type Departure, findJournal } from '../journal/journal.ts'
+import { openDoubts, owedName } from '../journal/payments.ts'
 import { importOf, type Payment } from '../ledger.ts'
 import { personKey } from '../same-person.ts'
 import { voucherAccount } from './account.ts'
@@ -55,12 +58,24 @@ export function leaveUnpaidToEscrow(store: Store, number: number): string[] {
     )
     const served = new Set(standing.map(({ person }) => personKey(person)))
     const accounts: string[] = []
+    const journal = findJournal(store)
+    journal?.catchUp()
+    const name = owedName(importOf(store, number).purpose)
+    const departures: Departure[] = []
     for (const { id, list } of requireLists(store, number))
       for (const [index, payment] of listPayments(store, id).entries()) {
         if (served.has(personKey(payment.person))) continue
+        const departure = { id: payment.id, owed: name(payment.person), attempt: `escrow ${payment.id}` }
+        if (journal && !journal.adopt(departure) && openDoubts(store, journal, departure).length > 0)
+          throw inputError(
+            'behind-journal',
+            `another copy of this ledger may have paid the household of row ${payment.row} in another way. Import it with --retry and send it: it is then held, and two people record it as paid or unpaid`,
+          )
+        departures.push(departure)
         store.run('INSERT OR IGNORE INTO cash_left_to_escrow (payment) VALUES (?)', payment.id)
         accounts.push(voucherAccount(id, list, index + 1))
       }
+    journal?.append(departures)
     return accounts
   })
 }

@@ -51,7 +51,13 @@ export function issueLists(store: Store, request: IssueRequest): Issued[] {
   return store.atomically(() => {
     if (!paysCash(importOf(store, number).layout))
       throw inputError('not-cash', `import ${number} is for another provider: import with --provider cash`, { number })
-    const { payments, isRepeated } = markSent(store, number, at)
+    let codes: ReturnType<typeof officeCodes> | undefined
+    const { payments, isRepeated } = markSent(store, number, at, ({ id, bank }) => {
+      const cell = findCell(store, bank)
+      if (!cell) return id // refused below
+      codes ??= officeCodes(store)
+      return codes.voucher(cell.phone, id)
+    })
     const byCell = Map.groupBy(payments, ({ bank }) => bank)
     for (const name of [...(request.limits?.keys() ?? []), ...(request.local?.keys() ?? [])])
       if (!byCell.has(plainText(name)))

@@ -28,7 +28,7 @@ export const readKeyRecord = (store: Store): KeyRecord | undefined => store.get<
 /** The key file that the user chose, if any. */
 export const chosenKeyFile = (): string | undefined => process.env['NEXUS_LEDGER_KEY_FILE'] || undefined
 
-const defaultKeyFile = (): string => path.resolve(process.env['HOME'] || homedir(), '.nexus', 'ledger.key')
+export const defaultKeyFile = (): string => path.resolve(process.env['HOME'] || homedir(), '.nexus', 'ledger.key')
 
 /**
  * Finds the key of an encrypted ledger. It never makes one.

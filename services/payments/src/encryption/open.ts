@@ -13,6 +13,8 @@ export interface KeyOptions {
   keyFile?: string | undefined
   /** Default: true for a folder. For PostgreSQL only if a key file is named, because other computers need the key too. */
   encryptIfNew?: boolean
+  /** A folder, or the settings of a bucket. Default: NEXUS_LEDGER_JOURNAL, where it was last, or beside the key. */
+  journal?: string | undefined
 }
 
 /** Gives a ledger its key, and closes the store if that fails. */

@@ -23,6 +23,8 @@ import { paymentFeesMigration } from '../fees.ts'
 import { heardDetailsMigration, heardMigration } from '../heard.ts'
 import { ledgerHistory } from '../history.ts'
 import { wholeFileMigration } from '../iso20022/whole-file.ts'
+import { openBridgeJournal } from '../journal/bridge.ts'
+import { journalMigration } from '../journal/tables.ts'
 import { ledgerMigrations } from '../ledger.ts'
 import { mayStart } from '../premiums/buy.ts'
 import { salesMigration } from '../premiums/sales.ts'
@@ -58,6 +60,7 @@ export const bridgeMigrations = [
   paymentFeesMigration,
   salesMigration,
   ...outboxMigrations,
+  journalMigration,
 ]
 
 export interface Running {
@@ -80,7 +83,12 @@ export async function startBridge(config: BridgeConfig, deps: { clock?: Clock; l
   return startService({ log, clock, failures }, async ({ life, keep, serve, repeat }) => {
     const store = keep(
       'database',
-      openDatabase(config, `bridge_${account.address.toLowerCase()}`, bridgeMigrations, log),
+      openBridgeJournal(
+        openDatabase(config, `bridge_${account.address.toLowerCase()}`, bridgeMigrations, log),
+        config,
+        vault.recipientKey(`\0journal ${chainId} ${fiatOrders} ${account.address}`),
+        log,
+      ),
     )
     const chain = connectChain(config.chain, undefined, { log })
     const provider = account.address.toLowerCase() as `0x${string}` // still hex

@@ -24,6 +24,8 @@ const databaseUrl = z.string().refine(isPostgresUrl, 'a URL such as postgresql:/
 const bridgeSchema = payingServiceSchema.extend({
   chain,
   databaseUrl,
+  /** A folder or the settings of a bucket, which a restore of the database leaves alone. Default: beside the vault's key. */
+  journal: z.string().min(1).optional(),
   payments,
   vault: z.strictObject({ folder: z.string(), keyFile: z.string() }),
   /** The text that recipients read on their statements. */
@@ -72,6 +74,7 @@ export function readBridgeConfig(file: string): BridgeConfig {
     ...config,
     payments: paymentsAt(at, payments),
     vault: { folder: at(vault.folder), keyFile: at(vault.keyFile) },
+    ...(config.journal !== undefined && { journal: at(config.journal) }),
     ...(premiums && { premiums: resolvePremiums(premiums, at) }),
     ...(notices?.mail?.passwordFile
       ? { notices: { ...notices, mail: { ...notices.mail, passwordFile: at(notices.mail.passwordFile) } } }

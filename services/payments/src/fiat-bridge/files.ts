@@ -85,7 +85,7 @@ export function fileRail(store: Store, exchange: Exchange): Rail {
       return 'problem' in read ? read.problem : null
     },
     async send(transfers) {
-      assign(transfers)
+      for (const group of Map.groupBy(transfers, ({ isHeld }) => isHeld === true).values()) assign(group)
       const byId = new Map(transfers.map(transfer => [transfer.id, transfer]))
       const parts = new Set(
         transfers.map(({ id }) => store.get<Payment>('SELECT * FROM payments WHERE id = ?', id)?.part ?? 0),
@@ -104,8 +104,10 @@ export function fileRail(store: Store, exchange: Exchange): Rail {
         const text = isBank(layout)
           ? transfersText({ settings: layout, purpose, sentAt, payments })
           : fileText(layout, purpose, payments)
-        const name = `payments-${part}.${isBank(layout) ? 'xml' : 'csv'}`
-        await writeFileDurably(path.join(folder, 'in', name), new TextEncoder().encode(text), 0o600)
+        // The provider is asked about the files in `sent/`, and never gets them.
+        const isHeld = payments.some(({ id }) => byId.get(id)?.isHeld)
+        const name = `${isHeld ? `sent/held-${first.id}` : `in/payments-${part}`}.${isBank(layout) ? 'xml' : 'csv'}`
+        await writeFileDurably(path.join(folder, name), new TextEncoder().encode(text), 0o600)
       }
     },
   }

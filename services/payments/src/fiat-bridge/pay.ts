@@ -3,6 +3,7 @@ import { scaleDecimal } from '@nexus/kit/decimal'
 import type { Log } from '@nexus/runtime/log'
 import type { Store } from '@nexus/runtime/sqlite'
 import { currencyDecimals } from '../currency.ts'
+import { recordOrders } from '../journal/bridge.ts'
 import type { Screened } from '../screening.ts'
 import { type KnownOrder, type OpenedOrder, ordersIn, watchedOrders } from './book.ts'
 import { currencyCode, type Order, railName } from './order.ts'
@@ -104,13 +105,26 @@ export function isWorth(order: Order, currency: string, accepts: readonly Accept
  * INV-FIAT-6: the ledger knows of a payment before the rail does. After a stop in between, the rail gets the same bytes again; once it has
  * them, it is only asked.
  */
-async function handOver({ store, vault, rail, call, log }: PayDeps): Promise<void> {
+async function handOver({ store, vault, rail, call, isCalled, log }: PayDeps): Promise<void> {
   const now = new Date().toISOString()
   const transfers: (Transfer & { orderId: Hex })[] = []
-  for (const known of ordersIn(store, 'sent').filter(({ isHanded }) => !isHanded)) {
+  const due = ordersIn(store, 'sent').filter(({ isHanded }) => !isHanded)
+  const payable = due.filter(({ order }) => vault.get(order.payee))
+  const held = recordOrders(store, payable, known => isCalled?.('markSent', known) ?? true)
+  if (held.size > 0)
+    log.error({ orders: held.size }, 'orders are held: another copy of this database may have paid them')
+  for (const known of due) {
     const { orderId, paymentId, order, sentAt } = known
     const payee = vault.get(order.payee)
-    if (payee) transfers.push({ orderId, id: paymentId, payee, amount: order.amount, sentAt: sentAt ?? now })
+    if (payee)
+      transfers.push({
+        orderId,
+        id: paymentId,
+        payee,
+        amount: order.amount,
+        sentAt: sentAt ?? now,
+        isHeld: held.has(known),
+      })
     else {
       log.error({ order: orderId }, 'the payee is not in the vault any more')
       if (sentAt === null) call('giveBack', known) // it never reached the rail

@@ -17,6 +17,8 @@ export interface Transfer {
   amount: bigint
   /** When it was sent first. */
   sentAt: string
+  /** Another copy of the database may have sent it. It does not leave, and only its answers are read. */
+  isHeld?: boolean
 }
 
 /** A way to pay people, such as a bank. */

@@ -20,6 +20,7 @@ const bridgeFiles: FileRules = {
   ...payingServiceFiles,
   ...paymentFiles('payments'),
   databaseFile: 'ledger',
+  journal: 'external',
   'vault.folder': 'input',
   'premiums.manifest': 'fixed',
   'premiums.sms.gateway': 'fixed',
@@ -35,7 +36,9 @@ const memberFiles: FileRules = {
 async function examine(read: 'readBridgeConfig' | 'readMemberConfig', file: string, shared?: SharedChecks) {
   const { examineCommon, payingNeeds } = await import('@nexus/runtime/doctor/examine')
   const config = (await import('./config.ts'))[read](file)
-  return (await examineCommon(payingNeeds(config, { fiatOrders: config.chain.fiatOrders }), shared)).findings
+  const { findings } = await examineCommon(payingNeeds(config, { fiatOrders: config.chain.fiatOrders }), shared)
+  if (!('vault' in config)) return findings
+  return [...findings, (await import('../journal/doctor.ts')).examineBridgeJournal(config)]
 }
 
 export const payments = {

@@ -3,6 +3,7 @@ import { readBalance } from '@nexus/cover/onchain/asset'
 import { coverPoolsOf } from '@nexus/cover/onchain/pools/read'
 import { reading } from '@nexus/cover/onchain/reading'
 import { encodeFunctionData, type Hex } from 'viem'
+import { recordSales } from '../journal/bridge.ts'
 import { LACKS } from './admit.ts'
 import type { SellerDeps } from './deps.ts'
 import { ensureAllowance, findUnminedSales } from './funds.ts'
@@ -101,6 +102,7 @@ function submit({ store, sender, network, config }: SellerDeps, cover: Hex, batc
  */
 export function mayStart({ store, calls, clock }: Pick<SellerDeps, 'store' | 'calls' | 'clock'>, key: string): boolean {
   if (!key.startsWith(PURCHASE)) return true
-  const [sale] = findSales(store, "purchase = ? AND state = 'buying' LIMIT 1", key)
-  return sale !== undefined && clock.nowMs() < (sale.dueMs ?? 0) && calls.attemptsOf(key).length === 0
+  const sales = findSales(store, "purchase = ? AND state = 'buying'", key)
+  if (clock.nowMs() >= (sales[0]?.dueMs ?? 0) || calls.attemptsOf(key).length > 0) return false
+  return recordSales(store, sales, clock.nowMs()).length === 0
 }

@@ -1,7 +1,9 @@
 /** The side of the phone: asks for premiums, gives them back, and keeps checking what the provider says of both. */
+
 import { NexusError } from '@nexus/kit/errors'
 import type { Report } from '../../providers/pawapay/deposits.ts'
 import { moneyText } from '../currency.ts'
+import { recordSales } from '../journal/bridge.ts'
 import { inTurns } from '../name-check.ts'
 import type { SellerDeps } from './deps.ts'
 import { type Change, changeSale, findSales, type Sale } from './sales.ts'
@@ -21,15 +23,19 @@ export async function followMoney(deps: MoneyDeps): Promise<boolean> {
     findSales(store, `state IN (${states}) AND dueMs <= ? ORDER BY dueMs LIMIT ${MAX_PER_PASS}`, clock.nowMs())
   const groups = [due("'asked', 'refunding'"), due("'declined', 'covered', 'refunded'")]
   const changes = new Map<Sale, Change>()
-  await inTurns(groups.flat(), async sale => {
-    const follow = sale.state === 'refunding' || sale.state === 'refunded' ? followRefund : followDeposit
-    const change = await follow(deps, sale).catch(error => {
-      if (!(error instanceof NexusError)) throw error
-      log.warn({ sale: sale.id, problem: error.message }, 'the provider gives no clear answer')
-      return { dueMs: nextCheck(deps, sale), reason: noteProblem(sale, error.message) }
-    })
-    changes.set(sale, change)
-  })
+  const held = recordWaiting(deps, groups.flat().filter(isWaiting))
+  await inTurns(
+    groups.flat().filter(sale => !held.includes(sale)),
+    async sale => {
+      const follow = sale.state === 'refunding' || sale.state === 'refunded' ? followRefund : followDeposit
+      const change = await follow(deps, sale).catch(error => {
+        if (!(error instanceof NexusError)) throw error
+        log.warn({ sale: sale.id, problem: error.message }, 'the provider gives no clear answer')
+        return { dueMs: nextCheck(deps, sale), reason: noteProblem(sale, error.message) }
+      })
+      changes.set(sale, change)
+    },
+  )
   if (changes.size === 0) return false
   store.atomically(() => {
     for (const [sale, change] of changes)
@@ -40,6 +46,18 @@ export async function followMoney(deps: MoneyDeps): Promise<boolean> {
 }
 
 const isWaiting = ({ state }: Sale) => state === 'asked' || state === 'refunding'
+
+const recorded = new WeakMap<MoneyDeps['store'], Set<string>>()
+
+/** A sale is looked at many times, and needs one entry in the journal for each state. @returns those that are held */
+function recordWaiting({ store, clock }: MoneyDeps, sales: readonly Sale[]): Sale[] {
+  const known = recorded.get(store) ?? new Set()
+  const fresh = sales.filter(({ id, state }) => !known.has(`${state} ${id}`))
+  const held = recordSales(store, fresh, clock.nowMs())
+  for (const { id, state } of fresh) known.add(`${state} ${id}`)
+  recorded.set(store, known)
+  return held
+}
 
 const REFUND_NOTE = '; refund: '
 /** Why the money goes back, without the refund's last problem. */

@@ -30,11 +30,13 @@ const DIALECTS: readonly { name: string; pattern: RegExp; codes: readonly [Reply
   {
     // 201 also for failures, and XML unless the request asks for JSON
     name: "Africa's Talking",
-    pattern: /SMSMessageData.*?(?:statusCode["\s:>]+(\d+)|Message["\s:>]+(InvalidSenderId))/s,
+    pattern:
+      /SMSMessageData.*?(?:statusCode["\s:>]+(\d+)|Message["\s:>]+(InvalidSenderId)|(Recipients)(?:"\s*:\s*\[\s*\]|\s*\/>|>\s*<\/Recipients))/s,
     codes: [
       [SENT, '100', '101', '102'],
       [REFUSED, '403', '404', '406', '409'],
       [NO_CREDIT, '405'],
+      [deferred("Africa's Talking names no recipient"), 'Recipients'],
       [BAD_SENDER, '402', 'InvalidSenderId'],
     ],
   },

@@ -17,6 +17,7 @@ import type { Store } from '@nexus/runtime/sqlite'
 import type { Input } from '../../shared/fields.ts'
 import { readDocument, requireAbsent } from '../../shared/files.ts'
 import { emit } from '../../shared/output.ts'
+import { warnOfJournal } from '../journal.ts'
 import { screenForSending } from '../screen.ts'
 import { count, lines, nameOf, now, openLedgerOf, withLedgerOf, writePrivate } from '../shared.ts'
 import { loadApp } from './app.ts'
@@ -50,7 +51,11 @@ export async function issue(number: number, options: Input<typeof issueOptions>)
   const request = { number, from, expires, limits, local, url, by: nameOf(options.by), at: now() }
   const store = openLedgerOf(options)
   const all = await screenForSending(store, number, request.at, dryRun)
-    .then(() => attempt(store, dryRun, () => issueLists(store, request)))
+    .then(() => {
+      const issued = attempt(store, dryRun, () => issueLists(store, request))
+      warnOfJournal(store, number)
+      return issued
+    })
     .finally(() => store.close())
   const open = all.filter(({ closedAt }) => closedAt === null)
   const fileFor = (issued: Issued) => path.join(options.out, `${fileStem(issued)}.age`)

@@ -1,0 +1,20 @@
+import { findJournal } from '@nexus/payments/journal/journal'
+import { describeHeld, NO_JOURNAL, restartJournal } from '@nexus/payments/journal/payments'
+import type { Store } from '@nexus/runtime/sqlite'
+import { emit } from '../shared/output.ts'
+import { count, type LedgerOptions, withLedgerOf } from './shared.ts'
+
+/** Warns of a ledger without a journal, and of an import's held payments. */
+export function warnOfJournal(store: Store, number?: number): void {
+  const warning = findJournal(store) ? number !== undefined && describeHeld(store, number) : NO_JOURNAL
+  if (warning) console.error(`warning: ${warning}`)
+}
+
+export function replaceLostJournal(options: LedgerOptions): void {
+  const unknown = withLedgerOf(options, restartJournal)
+  emit(options.json === true, { unknown }, () =>
+    unknown === null
+      ? 'No journal is lost. Nothing was changed'
+      : `Began a new journal, and holds ${count(unknown, 'open amount')} as unknown. If this ledger is a backup, it lacks the later lists: look them up at the provider. See "After a restore" in docs/pay-sync.md`,
+  )
+}

@@ -1,0 +1,73 @@
+/** What the journal means for a provider's orders and a seller's sales. */
+import path from 'node:path'
+import type { Log } from '@nexus/runtime/log'
+import type { Store } from '@nexus/runtime/sqlite'
+import { type OpenedOrder, ordersIn } from '../fiat-bridge/book.ts'
+import type { BridgeConfig } from '../fiat-bridge/config.ts'
+import { changeSale, findSales, type Sale } from '../premiums/sales.ts'
+import { findJournal, recordDepartures, withJournal } from './journal.ts'
+
+type Places = Pick<BridgeConfig, 'journal' | 'databaseUrl' | 'vault'>
+
+const orderName = ({ orderId }: OpenedOrder) => `order ${orderId}`
+const saleName = ({ cover, holder }: Sale) => `sale ${cover} ${holder}`
+
+export const defaultBridgeJournal = ({ databaseUrl, vault }: Places): string | undefined =>
+  databaseUrl === undefined ? `${path.resolve(vault.keyFile)}.journal` : undefined
+
+/** @param secret follows from the vault's key and the account, so that even an empty database finds the journal */
+export function openBridgeJournal(database: Store, config: Places, secret: string, log: Log): Store {
+  const store = withJournal(database, {
+    named: config.journal,
+    besideKey: defaultBridgeJournal(config),
+    keyed: () => secret,
+    onLost(own, journal) {
+      const orders = ordersIn(own, 'open', 'sent').filter(({ isHanded }) => !isHanded)
+      const sales = findSales(own, "state IN ('new', 'asked', 'paid', 'buying', 'refunding')")
+      log.error(
+        { orders: orders.length, sales: sales.length },
+        'the journal is lost, so open orders and sales are held',
+      )
+      journal.restart([...orders.map(orderName), ...sales.map(saleName)])
+    },
+  })
+  if (config.journal === undefined && !findJournal(store))
+    log.warn({}, 'this bridge has no journal, so it could pay again after a restore: set "journal"')
+  return store
+}
+
+/**
+ * @param isOwn whether this database took the order. If not, and a journal was lost, another copy may have paid it
+ * @returns the orders that must not be paid from here
+ */
+export function recordOrders<T extends OpenedOrder>(
+  store: Store,
+  orders: readonly T[],
+  isOwn: (order: T) => boolean,
+): Set<T> {
+  const departures = orders.map(order => ({ owed: orderName(order), attempt: 'payout', order }))
+  const held = recordDepartures(store, departures).map(({ order }) => order)
+  const wasLost = findJournal(store) && store.get('SELECT place FROM journal WHERE wasLost = 1')
+  return new Set(wasLost ? [...held, ...orders.filter(order => !isOwn(order))] : held)
+}
+
+const HELD =
+  'another copy of this database may have bought the cover or refunded her: look at the deposit, and whether she holds the cover'
+
+/** Appends the request, purchase or refund that each sale's state calls for. @returns those that became unclear instead */
+export function recordSales(store: Store, sales: readonly Sale[], nowMs: number): Sale[] {
+  const journal = sales.length > 0 && findJournal(store)
+  if (!journal) return []
+  return store.atomically(() => {
+    journal.catchUp()
+    const { held = [], free = [] } = Object.groupBy(sales, sale => {
+      // The provider ignores a repeated request or refund. The pool would sell twice.
+      const repeatable = sale.state === 'refunding' ? ['asked', 'refunding'] : ['asked']
+      const harmless = repeatable.map(state => journal.digest(`${state} ${sale.id}`))
+      return journal.doubts(saleName(sale)).every(({ attempt }) => harmless.includes(attempt)) ? 'free' : 'held'
+    })
+    journal.append(free.map(sale => ({ owed: saleName(sale), attempt: `${sale.state} ${sale.id}` })))
+    for (const sale of held) changeSale(store, sale, { state: 'unclear', reason: HELD, dueMs: null }, nowMs)
+    return held
+  })
+}
