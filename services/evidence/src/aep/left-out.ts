@@ -4,7 +4,8 @@ import { isMeterMetric } from '../../../../oracles/sources/stations/v5/meters.ts
 import { parse as parseMeter } from '../../../../oracles/sources/stations/v6/parse.ts'
 import { forkOf } from '../stations/records/fork.ts'
 import { parseRecords } from '../stations/records/history.ts'
-import { SIGNED_SOURCE } from './eql.ts'
+import { findSignedDataset } from '../packs/feed-sources.ts'
+import { parseGauges } from '../../../../oracles/sources/variables/gauges.ts'
 import type { OpenedPack } from './pack.ts'
 
 /** A station without which the value of a day was computed. */
@@ -24,11 +25,12 @@ export const LEFT_OUT = {
 
 /** The stations that evidence left out. Other feeds than those of signed readings have none. */
 export function stationsLeftOut({ files, documents }: Pick<OpenedPack, 'files' | 'documents'>): LeftOutStation[] {
-  const { adapter, options } = documents['claims.json'].feed.source
-  if (adapter !== SIGNED_SOURCE) return []
-  const inputs = [...files].filter(([name]) => name.startsWith('inputs/')).map(([, bytes]) => bytes)
-  const read = isMeterMetric(options['metric']) ? parseMeter : parse
-  return inputs.flatMap(bytes => {
+  const { feed } = documents['claims.json']
+  return [...files].flatMap(([file, bytes]) => {
+    const dataset = file.startsWith('inputs/') && findSignedDataset(feed, file)
+    if (!dataset) return []
+    const { part, options } = dataset
+    const read = part !== undefined ? parseGauges : isMeterMetric(options['metric']) ? parseMeter : parse
     const stations = new Map(parseRecords(bytes).stations.map(station => [`${station.site}`, station]))
     return read(bytes, options).observations.flatMap(({ time: date, attributes }) =>
       `${attributes['leftOut'] ?? ''}`.split(',').flatMap((name): LeftOutStation[] => {

@@ -8,6 +8,7 @@ import { compareNames } from './bytes.ts'
 import { codeHashOf } from './code.ts'
 import type { CodeRecord, DocumentName } from './documents.ts'
 import { documentNames } from './documents.ts'
+import { findSignedDataset } from '../packs/feed-sources.ts'
 import { eqlOf, SIGNED_SOURCE } from './eql.ts'
 import { isLeafFile, publicPackSecret } from './leaves.ts'
 import { clashOf } from './names.ts'
@@ -82,7 +83,7 @@ export function verifyPack(pack: Uint8Array | Files, options: VerifyOptions = {}
   const versions = Object.values(documents).map(({ version }) => version)
   checks.same('format version', String(documents['claims.json'].version), list([...new Set(versions.map(String))]))
   checkFiles(checks, files, documents)
-  checkInputs(checks, files, documents['inputs.json'])
+  checkInputs(checks, files, documents)
   checkFeed(checks, documents)
   checkClaims(checks, documents['claims.json'])
   checkCode(checks, files, 'model code', documents['model.json'].model)
@@ -126,7 +127,8 @@ function checkFiles(checks: Checks, files: Files, documents: PackDocuments): voi
   )
 }
 
-function checkInputs(checks: Checks, files: Files, { version, inputs }: PackDocuments['inputs.json']): void {
+function checkInputs(checks: Checks, files: Files, documents: PackDocuments): void {
+  const { version, inputs } = documents['inputs.json']
   checks.same('inputs listed once', `${inputs.length}`, `${new Set(inputs.map(({ name }) => name)).size}`)
   const names = inputs.map(({ name }) => name)
   checks.same('inputs in order of name', [...names].sort(compareNames).join(), names.join())
@@ -136,7 +138,7 @@ function checkInputs(checks: Checks, files: Files, { version, inputs }: PackDocu
     const file = files.get(`inputs/${name}`)
     if (file === undefined) continue // said by `missing files`
     checks.same(`inputs/${name}`, `${sha256}, ${bytes} bytes`, `${sha256Hex(file)}, ${file.length} bytes`)
-    if (adapter === SIGNED_SOURCE)
+    if (adapter === SIGNED_SOURCE || findSignedDataset(documents['claims.json'].feed, name))
       checks.attempt(`signed records in inputs/${name}`, 'readings signed by the devices of their stations', () =>
         openRecords(file),
       )

@@ -6,7 +6,7 @@ import { errorFields } from '@nexus/runtime/log'
 import type { AnchorRecord } from '@nexus/runtime/registry'
 import type { Claims } from '../aep/documents.ts'
 import { writeFileDurably } from '../aep/durable.ts'
-import { SIGNED_SOURCE } from '../aep/eql.ts'
+import { listSignedDatasets } from '../packs/feed-sources.ts'
 import { readDocument } from '../aep/pack.ts'
 import { unzipPack } from '../aep/zip.ts'
 import { PLAN } from '../packs/feed-sources.ts'
@@ -57,7 +57,7 @@ export async function isStillGood(deps: WorkDeps, job: Job, record: JobRecord, r
  * that has failed since, while another one now decides.
  */
 const readingsOf = ({ feed, observations }: Claims): string =>
-  feed.source.adapter === SIGNED_SOURCE || feed.source.adapter === PLAN
+  listSignedDatasets(feed).length > 0 || feed.source.adapter === PLAN
     ? canonicalJson(observations.map(({ id, value, attributes }) => [id, value, attributes['leftOut'] ?? '']))
     : ''
 

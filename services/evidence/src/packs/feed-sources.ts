@@ -1,5 +1,6 @@
 import type { FeedSpec, SourceSpec } from '@nexus/kit/feed'
 import { partsOf } from '../../../../oracles/shared/parts.ts'
+import { FALLBACK, findInputPart } from '../../../../oracles/sources/variables/names.ts'
 
 /** The source that reads several others. */
 export const PLAN = 'plan'
@@ -37,6 +38,23 @@ export const datasetsOf = (feed: FeedSpec): { name: string; address: unknown }[]
     address: n > 0 && dataset === fallbackOf(feed) ? null : options['address'],
   }))
 
+/** A feed of variables as one feed for each part, by which that part is fetched and collected. Any other feed stays whole. */
+export function splitFeed(feed: FeedSpec): FeedSpec[] {
+  if (feed.source.adapter !== VARIABLES) return [feed]
+  return listDatasets(feed).map(({ part = '', adapter: reader, dataset, options }) => ({
+    ...feed,
+    source: { ...feed.source, dataset, options: { ...options, reader, part } },
+  }))
+}
+
+/** The datasets whose inputs are readings that devices signed. */
+export const listSignedDatasets = (feed: FeedSpec): FeedDataset[] =>
+  listDatasets(feed).filter(({ adapter }) => adapter === 'stations')
+
+/** The dataset of signed readings that an input of a pack belongs to, if any. @param name with or without `inputs/` */
+export const findSignedDataset = (feed: FeedSpec, name: string): FeedDataset | undefined =>
+  listSignedDatasets(feed).find(({ part }) => part === undefined || part === findInputPart(name.replace(/^inputs\//, '')))
+
 export interface VariableSource extends Omit<FeedDataset, 'part'> {
   fallback?: Omit<FeedDataset, 'part'> | undefined
 }
@@ -45,7 +63,7 @@ export interface VariableSource extends Omit<FeedDataset, 'part'> {
 export function variablesSource(variables: Readonly<Record<string, VariableSource>>): FeedDataset {
   const parts = Object.entries(variables).flatMap(([name, { fallback, ...own }]) => [
     [name, own] as const,
-    ...(fallback ? [[`${name}-fallback`, fallback] as const] : []),
+    ...(fallback ? [[name + FALLBACK, fallback] as const] : []),
   ])
   const options = parts.flatMap(([part, source]) =>
     Object.entries({ ...source.options, reader: source.adapter, dataset: source.dataset })

@@ -8,7 +8,8 @@ import type { Window } from '@nexus/kit/observation'
 import type { Catalogue } from './catalogue.ts'
 import type { Collection } from './collection.ts'
 import type { NamedInput } from './compute.ts'
-import { fallbackOf, PLAN } from './feed-sources.ts'
+import { obtainVariables } from './variable-inputs.ts'
+import { fallbackOf, PLAN, VARIABLES } from './feed-sources.ts'
 import { requireFeedGrid } from './grid-origin.ts'
 import { readInputFile } from './input-file.ts'
 import { MAX_INPUT_BYTES } from './limits.ts'
@@ -61,7 +62,7 @@ export interface ObtainOptions {
   access?: SourceAccess | undefined
   /** The same for the dataset that stands in for it, if the feed has one. */
   fallbackAccess?: SourceAccess | undefined
-  /** The same for the sources of a plan, by their names. */
+  /** The same for the sources of a plan and of variables, by their names. */
   sources?: { readonly [dataset: string]: SourceAccess } | undefined
   clock: { nowSeconds(): number }
   /** Needed for access of the kind `stations`. */
@@ -82,6 +83,18 @@ export async function obtainSource(options: ObtainOptions): Promise<{ inputs: re
     return obtainPlan(options, asked =>
       obtainOrGone({ ...options, ...asked, access: options.sources?.[asked.feed.source.dataset] }),
     )
+  if (feed.source.adapter === VARIABLES) {
+    const narrow = (part: FeedSpec): ObtainOptions => {
+      const { dataset } = part.source
+      const given = dataset === feed.source.dataset ? options.access : fallbackAccess
+      return { ...options, feed: part, access: options.sources?.[dataset] ?? given }
+    }
+    const inputs = await obtainVariables(options, {
+      obtain: async part => (await obtainDataset(narrow(part))).inputs,
+      empty: (part, failure) => goneInput(narrow(part), failure),
+    })
+    return { inputs }
+  }
   const fallback = fallbackOf(feed)
   if (fallback === null) return obtainDataset(options)
   const source = { ...feed.source, dataset: fallback }
@@ -94,21 +107,29 @@ export async function obtainSource(options: ObtainOptions): Promise<{ inputs: re
 
 /** As `obtainDataset`; a document that is gone has no bytes. */
 async function obtainOrGone(options: ObtainOptions): Promise<{ inputs: readonly ObtainedInput[] }> {
-  const { feed, catalogue, clock } = options
   try {
     return await obtainDataset(options)
   } catch (error) {
     const { url, status } = error instanceof NexusError ? error.details : {}
     if (!(error instanceof NexusError) || typeof url !== 'string' || !ENDED.has(Number(status))) throw error
-    const { licence } = options.access ?? accessOf(catalogue.dataset(feed.source.dataset))
-    const retrievedAt = new Date(clock.nowSeconds() * 1000).toISOString()
-    const name = `${inputStem(feed.source)}${catalogue.source(feed.source.adapter).extension}`
-    return { inputs: [{ name, bytes: new Uint8Array(), url, licence, retrievedAt, gone: error }] }
+    return { inputs: [goneInput(options, error)] }
+  }
+}
+
+function goneInput({ feed, catalogue, clock, access }: ObtainOptions, gone: NexusError): ObtainedInput {
+  const { adapter, dataset, options } = feed.source
+  return {
+    name: `${inputStem(feed.source)}${catalogue.source(adapter).extension}`,
+    bytes: new Uint8Array(),
+    url: `${gone.details['url'] ?? options['address'] ?? dataset}`,
+    licence: (access ?? catalogue.datasets().find(({ id }) => id === dataset))?.licence ?? 'unknown',
+    retrievedAt: new Date(clock.nowSeconds() * 1000).toISOString(),
+    gone,
   }
 }
 
 /** A dataset can be named in any script, and a file in a pack only in ASCII. */
-const inputStem = ({ dataset }: { dataset: string }): string => dataset.replace(/\P{ASCII}/gu, '_')
+const inputStem = ({ adapter, dataset, options }: FeedSpec['source']): string => adapter === VARIABLES ? `${options['part']}` : dataset.replace(/\P{ASCII}/gu, '_')
 
 /** Answers that say that a document is gone, not that the service has a problem. */
 const ENDED: ReadonlySet<number> = new Set([404, 410])

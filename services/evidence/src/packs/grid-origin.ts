@@ -125,7 +125,8 @@ export function gridsOfEdition(edition: string): { own: GridOrigin | null; fallb
 /** The grid of the dataset that a feed reads; its fallback's, if the feed is asked for that dataset. */
 export function gridOfFeed({ datasetVersion, source }: FeedSpec): GridOrigin | null {
   const { own, fallback } = gridsOfEdition(datasetVersion)
-  return source.options['fallback'] === source.dataset ? fallback : own
+  const isFallback = source.options['fallback'] === source.dataset || `${source.options['part']}`.endsWith('-fallback')
+  return isFallback ? fallback : own
 }
 
 export const findPlace = ({ places }: GridOrigin, name: string): GridPlace | undefined =>

@@ -1,4 +1,5 @@
 /** A mirror, a paid host or a publisher's new address stands in for the address that a feed names. Each operator chooses its own. */
+import { NexusError } from '@nexus/kit/errors'
 
 export interface Mirror {
   /** The start of the addresses in feeds. */
@@ -32,3 +33,13 @@ export const toMirror = (mirror: Mirror | null, url: string): string =>
 /** Packs name the feed's address: the path of a paid host can hold a key. */
 export const toPublisher = (mirror: Mirror | null, url: string): string =>
   mirror ? replaceStart(url, mirror.asked, mirror.published) : url
+
+/** Failures reach packs and peers too. They name only the mirror's host. */
+export function withoutMirror(mirror: Mirror | null, error: NexusError): NexusError {
+  if (mirror === null) return error
+  const { exitCode, code, message, details } = error
+  const url = typeof details['url'] === 'string' && { url: toPublisher(mirror, details['url']) }
+  const { origin, pathname } = new URL(mirror.asked)
+  const text = message.replaceAll(mirror.asked.slice(0, -1), pathname === '/' ? origin : `${origin}/…`)
+  return new NexusError(exitCode, code, text, { details: { ...details, ...url } })
+}

@@ -31,7 +31,7 @@ interface FailedInput extends PlanInput {
 }
 
 /** Failures of the service. Others, such as an address that is not listed, are the operator's to mend. */
-const OF_SERVICE: ReadonlySet<string> = new Set([
+export const OF_SERVICE: ReadonlySet<string> = new Set([
   'source-unavailable',
   'source-refused',
   'source-forgotten',
@@ -106,8 +106,9 @@ function neededWindow({ feed, window, clock }: PlanOptions, source: string, opti
     const spans = conditions.flatMap(params =>
       [window.to, last].map(to => askedSpan({ params, options, window: { from: window.from, to }, ...now })),
     )
+    const lastsSeconds = 60 * Math.max(0, ...conditions.map(({ lastsMinutes }) => Number(lastsMinutes) || 0))
     return {
-      from: Math.min(window.from, ...spans.map(({ from }) => from)),
+      from: Math.min(window.from, ...spans.map(({ from }) => from)) - lastsSeconds,
       to: Math.max(last + 1, ...spans.map(({ to }) => to)),
     }
   } catch (error) {

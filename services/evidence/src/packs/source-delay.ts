@@ -12,6 +12,8 @@ import type { Step } from './service.ts'
 const REST_OF_PERIOD: Partial<Record<Step, number>> = { week: 6, month: 30 }
 
 const DEFAULT_GAP_DAYS = 30
+/** A service that still fails so long after its data were due gives way to its fallback. */
+export const OUTAGE_DAYS = 14
 
 /** Strangers write feeds, so a number of days can be any text. */
 const readDays = (value: unknown): number => (/^\d{1,5}$/.test(`${value}`) ? Number(value) : 0)
@@ -38,16 +40,20 @@ export const sourceDelaySeconds = (catalogue: Catalogue, feed: FeedSpec): number
     ? 0
     : Math.max(0, ...listDatasets(feed).map(source => describeDelay(catalogue, feed, source).seconds))
 
+/** For so long after its window, a feed leaves a gap open. */
+export const gapSeconds = (feed: FeedSpec): number => readDays(feed.params['gapDays'] ?? (feed.model === 'expression' ? DEFAULT_GAP_DAYS : 0)) * DAY
+
 /** The sources' delay, or the time for which the feed leaves a gap open. Evidence is not late before. */
 export const expectedWaitSeconds = (catalogue: Catalogue, feed: FeedSpec): number =>
   Math.max(
     sourceDelaySeconds(catalogue, feed),
-    readDays(feed.params['gapDays'] ?? (feed.model === 'expression' ? DEFAULT_GAP_DAYS : 0)) * DAY,
+    gapSeconds(feed),
   )
 
 /** The longest that an operator may wait after a window. Operators who hold different answers of a source agree only when that hold ends. */
 export function longestWaitSeconds(catalogue: Catalogue, feed: FeedSpec): number {
   if (feed.source.adapter === PLAN) return DAY
   const isRevised = listDatasets(feed).some(source => describeDelay(catalogue, feed, source).isRevised)
-  return expectedWaitSeconds(catalogue, feed) + (isRevised ? HOLD_DAYS * DAY : 0)
+  const hasFallback = listDatasets(feed).some(({ part }) => part?.endsWith('-fallback'))
+  return expectedWaitSeconds(catalogue, feed) + Math.max(isRevised ? HOLD_DAYS : 0, hasFallback ? OUTAGE_DAYS : 0) * DAY
 }

@@ -1,5 +1,5 @@
 /** Asks a live service for the documents of a feed's window. */
-import { inputError } from '@nexus/kit/errors'
+import { inputError, NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Params, Window } from '@nexus/kit/observation'
 import type { Catalogue } from './catalogue.ts'
@@ -8,7 +8,7 @@ import { type FetchRules, rulesOf } from './fetch-rules.ts'
 import { type Answer, type Document, type DownloadOptions, download } from './http.ts'
 import { MAX_INPUT_BYTES } from './limits.ts'
 import { type Credentials, readLogin } from './login.ts'
-import { findMirror, toMirror, toPublisher } from './mirrors.ts'
+import { findMirror, toMirror, toPublisher, withoutMirror } from './mirrors.ts'
 import { choicesIn, findNamedSource, type NamedSource, namedSources, publisherUrl } from './named-sources.ts'
 import { allPages } from './paging.ts'
 import { refusalAsInputError } from './refusal.ts'
@@ -149,8 +149,10 @@ export async function askSource(
     const answer = await download(
       { url: toMirror(mirror, url), headers },
       { ...shared, ...more, ...ofCommand, bytesBefore },
-    )
-    if (answer.kind === 'refused') return answer
+    ).catch((error: unknown) => {
+      throw error instanceof NexusError ? withoutMirror(mirror, error) : error
+    })
+    if (answer.kind === 'refused') return { ...answer, error: withoutMirror(mirror, answer.error) }
     if (login || named?.service.aggregatesOnly) requireAggregates(answer)
     bytesBefore += answer.bytes.length
     return answer

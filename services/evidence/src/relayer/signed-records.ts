@@ -1,5 +1,6 @@
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Window } from '@nexus/kit/observation'
+import { findSignedDataset } from '../packs/feed-sources.ts'
 import { compareRecords } from '../stations/records/compare.ts'
 import { recordsBytes } from '../stations/records/obtain.ts'
 import { openRecords } from '../stations/records/verify.ts'
@@ -21,13 +22,18 @@ export async function withRecordsOf(
   files: ReadonlyMap<string, Uint8Array>,
   { own, compute, feed, window }: { own: OwnReading; compute: Compute; feed: FeedSpec; window: Window },
 ): Promise<ComparedReading> {
-  const [input] = own.inputs
-  const theirs = files.get(`inputs/${input?.name}`)
-  if (feed.source.adapter !== 'stations' || !input || !theirs)
-    return { own, differences: [], doubts: [], isBehind: false }
-  const [mine, other] = [openRecords(input.bytes), openRecords(theirs)]
-  const { records, differences, unnamed } = compareRecords(mine, other)
-  const inputs = [{ ...input, bytes: recordsBytes(records) }]
+  const compared = own.inputs.flatMap(({ name, bytes }) => {
+    const theirs = files.get(`inputs/${name}`)
+    if (!theirs || !findSignedDataset(feed, name)) return []
+    const [mine, other] = [openRecords(bytes), openRecords(theirs)]
+    return [{ name, isBehind: mine.block < other.block, ...compareRecords(mine, other) }]
+  })
+  if (compared.length === 0) return { own, differences: [], doubts: [], isBehind: false }
+  const inputs = own.inputs.map(input => {
+    const records = compared.find(({ name }) => name === input.name)?.records
+    return records ? { ...input, bytes: recordsBytes(records) } : input
+  })
+  const [differences, unnamed] = [compared.flatMap(one => one.differences), compared.flatMap(one => one.unnamed)]
   return {
     own: { ...own, ...(await compute(feed, window, inputs)) },
     differences: differences.map(({ check, mine, theirs }) => ({
@@ -40,6 +46,6 @@ export async function withRecordsOf(
       mine: 'left out: it signed two histories',
       theirs: 'not left out',
     })),
-    isBehind: mine.block < other.block,
+    isBehind: compared.some(({ isBehind }) => isBehind),
   }
 }

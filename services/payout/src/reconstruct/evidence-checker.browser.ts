@@ -3,7 +3,7 @@
  * names on chain. What cannot be checked here is `not-checked`. The pack's schemas and receipts are left to Node: no amount depends on them.
  */
 import { loadMethod } from '@nexus/evidence/aep/bundled-method'
-import { SIGNED_SOURCE } from '@nexus/evidence/aep/eql'
+import { listSignedDatasets } from '@nexus/evidence/packs/feed-sources'
 import { fetchPack, openPack, type Pack, readBody } from '@nexus/evidence/aep/open-pack'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { feedIdOf } from '@nexus/kit/feed'
@@ -34,7 +34,7 @@ const { root, inputs, index } = createPackSteps({
     }
   },
   async compareStations(facts) {
-    if ((await facts.feed()).spec.source.adapter !== SIGNED_SOURCE) return { expected: {}, actual: {} }
+    if (listSignedDatasets((await facts.feed()).spec).length === 0) return { expected: {}, actual: {} }
     throw notChecked("a browser does not verify the signatures of the stations' devices")
   },
 })

@@ -1,4 +1,4 @@
-import { SIGNED_SOURCE } from '@nexus/evidence/aep/eql'
+import { findSignedDataset, listSignedDatasets } from '@nexus/evidence/packs/feed-sources'
 import { metricOf } from '@nexus/evidence/stations/records/obtain'
 import { type RegisteredStation, readStation } from '@nexus/evidence/stations/records/register'
 import { openRecords } from '@nexus/evidence/stations/records/verify'
@@ -18,12 +18,14 @@ export async function stationsOf(
   facts: EvidenceFacts,
   inputs: readonly (readonly [name: string, bytes: Uint8Array])[],
 ): Promise<{ expected: { stations?: Hex }; actual: { stations?: Hex } }> {
-  const { adapter, options } = (await facts.feed()).spec.source
-  if (adapter !== SIGNED_SOURCE) return { expected: {}, actual: {} }
+  const { spec } = await facts.feed()
+  if (listSignedDatasets(spec).length === 0) return { expected: {}, actual: {} }
   const { client, firstBlock: fromBlock, ask } = facts.chain
-  const register = { client, address: String(options['register']) as Hex, fromBlock } // wrong ones have no stations
   const [said, found]: [object[], object[]] = [[], []]
-  for (const [, bytes] of inputs) {
+  for (const [name, bytes] of inputs) {
+    const options = findSignedDataset(spec, name)?.options
+    if (!options) continue
+  const register = { client, address: String(options['register']) as Hex, fromBlock } // wrong ones have no stations
     const { stations, metric, block } = openRecords(bytes)
     const { code } = METRICS[metricOf(metric)]
     for (const station of stations) {

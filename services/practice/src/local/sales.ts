@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { SIGNED_SOURCE } from '@nexus/evidence/aep/eql'
+import { listSignedDatasets } from '@nexus/evidence/packs/feed-sources'
 import { formatUtcSeconds } from '@nexus/kit/time'
 import type { Hex } from 'viem'
 import { accounts } from './accounts.ts'
@@ -35,7 +35,7 @@ export async function offerCovers(deps: NetworkDeps, covers: readonly Cover[], s
     }
   })
   // The story's gauges are put up after the pool has opened.
-  const gauges = covers.filter(({ feed }) => feed.source.adapter === SIGNED_SOURCE)
+  const gauges = covers.filter(({ feed }) => listSignedDatasets(feed).length > 0)
   const file = shell.write(`pool-${formatUtcSeconds(startsAt).slice(0, 10)}.json`, {
     version: 1,
     asset: ASSET,

@@ -7,7 +7,7 @@ import { errorFields, type Log } from '@nexus/runtime/log'
 import type { AnchorRecord, Registry } from '@nexus/runtime/registry'
 import type { Store } from '@nexus/runtime/sqlite'
 import { windowKey } from '@nexus/runtime/unpaid/events'
-import { SIGNED_SOURCE } from '../../aep/eql.ts'
+import { listSignedDatasets } from '../../packs/feed-sources.ts'
 import { readDocument } from '../../aep/pack.ts'
 import { signersOf } from '../committee.ts'
 import type { Compute, OwnReading, OwnReadings } from '../own-reading.ts'
@@ -118,7 +118,7 @@ export function createChecker(deps: CheckerDeps) {
 
   /** The owner of a station may have shown the signers readings that it keeps from us. */
   async function addSignedRecords({ aepId, from, to }: AnchorRecord, feed: FeedSpec, own: OwnReading) {
-    if (!feeds || feed.source.adapter !== SIGNED_SOURCE) return own
+    if (!feeds || listSignedDatasets(feed).length === 0) return own
     try {
       const files = await store.files(aepId)
       return files ? (await withRecordsOf(files, { own, compute: feeds.compute, feed, window: { from, to } })).own : own

@@ -6,7 +6,7 @@ import { type FeedSpec, feedSpecSchema } from '@nexus/kit/feed'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { type Hex, hexToString } from 'viem'
-import { SIGNED_SOURCE } from '../../aep/eql.ts'
+import { listSignedDatasets } from '../../packs/feed-sources.ts'
 import { type LeftOutStation, stationsLeftOut } from '../../aep/left-out.ts'
 import { openPack } from '../../aep/pack.ts'
 import { unzipPack } from '../../aep/zip.ts'
@@ -72,7 +72,7 @@ function parseSpec(bytes: Hex): FeedSpec | undefined {
 }
 
 const listSites = (spec: FeedSpec | undefined): string[] =>
-  spec?.source.adapter === SIGNED_SOURCE ? `${spec.source.options['sites']}`.split(',') : []
+  spec ? listSignedDatasets(spec).flatMap(({ options }) => `${options['sites']}`.split(',')) : []
 
 function readLeftOutStations(zip: Uint8Array, aepId: Hex): LeftOutStation[] {
   const pack = openPack(unzipPack(zip))
