@@ -40,7 +40,11 @@ export function parseGauges(bytes: Uint8Array, { lastsMinutes = null, ...options
       while ((spans[end]?.from ?? Infinity) < day.to) end++
       const { value, quality, atLeast } = readDay(spans.slice(next, end), metric, day, devices)
       const time = formatDay(day.from / SECONDS_PER_DAY)
-      const attributes = { station: station.site, ...(atLeast && { atLeast }), ...(isForked && { leftOut: station.site }) }
+      const attributes = {
+        station: station.site,
+        ...(atLeast && { atLeast }),
+        ...(isForked && { leftOut: station.site }),
+      }
       return { id: `${station.site} ${time}`, time, value, unit, quality, attributes }
     })
   })
@@ -66,7 +70,8 @@ function readDay(spans: readonly Span[], metric: string, day: Window, counted: S
   // Floods break gauges. What one had measured until then is a lower bound.
   const broken = spans.findIndex(({ units, to }) => units === null || to > day.to)
   const before = broken < 0 ? spans : spans.slice(0, broken)
-  const known = whole.units === null ? amountIn(before, metric, { from: day.from, to: before.at(-1)?.to ?? day.to }) : whole
+  const known =
+    whole.units === null ? amountIn(before, metric, { from: day.from, to: before.at(-1)?.to ?? day.to }) : whole
   const reason = whole.units === null ? whole.reason || 'silent' : ''
   if (known.units === null) return { value: null, quality: reason }
   if (known.devices.some(device => counted.has(device))) return { value: null, quality: 'a copy of another station' }

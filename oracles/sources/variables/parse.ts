@@ -5,15 +5,15 @@ import { excerpt, Refusal } from '../../shared/refusal.ts'
 import type { Coverage, Dataset, Observation, Params } from '../../types.ts'
 import { merge as mergeTables, parse as parseRain } from '../csv/v6/parse.ts'
 import { parse as parseGhcn } from '../ghcn-daily/v2/parse.ts'
+import { parse as parseLevels } from '../river-csv/v4/parse.ts'
 import { byTime } from '../series/v3/merge.ts'
 import { merge as mergeSeries, parse as parseSeries } from '../series/v5/parse.ts'
-import { parseGauges } from './gauges.ts'
-import { FALLBACK, findInputPart } from './names.ts'
-import { tolerating } from './tables.ts'
-import { parse as parseLevels } from '../river-csv/v4/parse.ts'
 import { parse as parseTemperatures } from '../temperature-csv/v4/parse.ts'
 import { parse as parseYields } from '../yield-csv/v4/parse.ts'
+import { parseGauges } from './gauges.ts'
+import { FALLBACK, findInputPart } from './names.ts'
 import { parseStorms } from './storms.ts'
+import { tolerating } from './tables.ts'
 
 interface Reader {
   parse(bytes: Uint8Array, options: Params, name: string): ReadDataset
@@ -23,9 +23,9 @@ interface Reader {
 const READERS: ReadonlyMap<string, Reader> = new Map([
   ['series', { parse: parseSeries, merge: mergeSeries }],
   ['csv', { parse: tolerating(parseRain), merge: mergeTables }],
-['temperature-csv', { parse: tolerating(parseTemperatures), merge: mergeTables }],
-['river-csv', { parse: tolerating(parseLevels), merge: mergeTables }],
-['yield-csv', { parse: tolerating(parseYields), merge: mergeTables }],
+  ['temperature-csv', { parse: tolerating(parseTemperatures), merge: mergeTables }],
+  ['river-csv', { parse: tolerating(parseLevels), merge: mergeTables }],
+  ['yield-csv', { parse: tolerating(parseYields), merge: mergeTables }],
   ['ghcn-daily', { parse: parseGhcn, merge: mergeTables }],
   ['stations', { parse: parseGauges, merge: mergeTables }],
   ['storms', { parse: parseStorms, merge: mergeTables }],
@@ -97,7 +97,9 @@ export function merge(datasets: readonly Dataset[]): VariablesDataset {
     return { variable, isFallback, coverage: NOTHING, problem: read.message }
   })
   return {
-    observations: [...parts].flatMap(([part, read]) => (read instanceof Refusal ? [] : labelFinal(part, read))).sort(byTime),
+    observations: [...parts]
+      .flatMap(([part, read]) => (read instanceof Refusal ? [] : labelFinal(part, read)))
+      .sort(byTime),
     coverage: intersect(series.filter(({ isFallback }) => !isFallback).map(({ coverage }) => coverage)),
     series,
   }
@@ -112,7 +114,9 @@ function mergePart(part: string, inputs: readonly Input[]): Dataset | Refusal {
 }
 
 function labelFinal(part: string, { observations, coverage }: Dataset): Observation[] {
-  const labels = part.endsWith(FALLBACK) ? { variable: part.slice(0, -FALLBACK.length), fallback: true } : { variable: part }
+  const labels = part.endsWith(FALLBACK)
+    ? { variable: part.slice(0, -FALLBACK.length), fallback: true }
+    : { variable: part }
   const { to } = coverage
   // Comparing texts spares most rows the parsing of their time.
   const lastMonth = to?.slice(0, 7) ?? ''

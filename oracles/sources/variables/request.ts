@@ -9,5 +9,8 @@ export { askedSpan, readsParts } from '../series/v4/request.ts'
 /** For one part of a feed, with the options of that part. */
 export function request({ options: { reader, part: _, ...options }, ...rest }: SourceRequestInput): SourceRequest {
   if (reader === 'stations') return requestStations()
-  return (`${reader}`.endsWith('csv') ? requestFile : reader === 'ghcn-daily' ? requestGhcn : requestSeries)({ ...rest, options })
+  return (`${reader}`.endsWith('csv') ? requestFile : reader === 'ghcn-daily' ? requestGhcn : requestSeries)({
+    ...rest,
+    options,
+  })
 }

@@ -23,11 +23,15 @@ const COLUMNS = {
     lon: /^lon(?:g|gitude)?(?: ?\(.*\))?$/,
     wind: /^(?:(?:wmo|usa|max|maximum|sustained)[ _])*(?:wind|vmax)(?:[ _]?speed)?(?: ?\(.*\)|[ _](?:kn|kts?|knots|mph|kmh))?$/,
   },
-  optional: { sid: /^(?:sid|storm[ _]id|id|atcf_id)$/, name: /^(?:storm(?:[ _]name)?|name|cyclone|typhoon|hurricane)$/ },
+  optional: {
+    sid: /^(?:sid|storm[ _]id|id|atcf_id)$/,
+    name: /^(?:storm(?:[ _]name)?|name|cyclone|typhoon|hurricane)$/,
+  },
   example: 'storm,time,lat,lon,wind (kn)',
 } satisfies ColumnPatterns<string, string>
 
-const OPTIONS = 'address value unit sourceUnit from to completeFrom completeUntil finalAfterDays south north west east area gate at'
+const OPTIONS =
+  'address value unit sourceUnit from to completeFrom completeUntil finalAfterDays south north west east area gate at'
 const KNOT: Unit = { name: 'kn', dimension: 'speed', n: 1_852n, d: 3_600n, offset: '0', per: null }
 /** Above any sustained wind that was measured. */
 const MAX_KNOTS = 250
@@ -41,7 +45,10 @@ export function parseStorms(bytes: Uint8Array, options: Params): ReadDataset {
   const { headers, rows } = readColumns(table, COLUMNS, column === '' ? {} : { wind: column })
   const unit = findUnit(headers.wind, rows[0]?.cells.wind ?? '', read.text('sourceUnit', read.text('unit', '')))
   // The reader of pressures checks times and places.
-  const places = rows.map(({ line, cells }) => ({ line, fields: [cells.sid || cells.name, cells.time, cells.lat, cells.lon, ''] }))
+  const places = rows.map(({ line, cells }) => ({
+    line,
+    fields: [cells.sid || cells.name, cells.time, cells.lat, cells.lon, ''],
+  }))
   const { from = null, to = null } = options
   const tracks = parseTracks(tableBytes(['storm', 'time', 'lat', 'lon', 'pressure'], places), { from, to })
   const winds = rows
@@ -68,7 +75,8 @@ export function parseStorms(bytes: Uint8Array, options: Params): ReadDataset {
 
 /** @param below the cell under the header, where IBTrACS has its units */
 function findUnit(header: string, below: string, said: string): Unit {
-  const unit = unitInName(header, 'speed') ?? unitNamed(below) ?? (/^(?:wmo|usa)_/i.test(header) ? KNOT : unitNamed(said))
+  const unit =
+    unitInName(header, 'speed') ?? unitNamed(below) ?? (/^(?:wmo|usa)_/i.test(header) ? KNOT : unitNamed(said))
   if (unit?.dimension === 'speed') return unit
   throw new Refusal('ambiguous-unit', `${excerpt(header)} states no unit of speed: add one, such as sourceUnit=kn`)
 }

@@ -19,7 +19,8 @@ export const tolerating =
       try {
         const missing = [options['missing'] ?? [], wild].flat().join()
         const { observations, coverage, understood } = parse(bytes, first ? { ...options, missing } : options)
-        if (first && !areFew(wild.length, observations.filter(({ value }) => value !== null).length + wild.length)) break
+        if (first && !areFew(wild.length, observations.filter(({ value }) => value !== null).length + wild.length))
+          break
         return {
           // The variable's calendar says how long a dekad is.
           observations: observations.map(one => (one.unit.startsWith('mm/') ? { ...one, unit: 'mm' } : one)),

@@ -1,5 +1,5 @@
-import { findLasting } from '../../../shared/guards/lasting.ts'
 import { MOST_DECIMALS, scale } from '../../../shared/decimal.ts'
+import { findLasting } from '../../../shared/guards/lasting.ts'
 import { readParams } from '../../../shared/params.ts'
 import { partsOf } from '../../../shared/parts.ts'
 import { excerpt, Refusal } from '../../../shared/refusal.ts'
@@ -20,20 +20,29 @@ export function run(dataset: Dataset, params: Params, window: Window): PlanResul
   const plain = Object.fromEntries(Object.entries(params).filter(([name]) => !name.endsWith('.lastsMinutes')))
   const series = [dataset.observations]
   for (const [name, condition] of partsOf(params)) {
-    const minutes = readParams(condition, Object.keys(condition)).integer('lastsMinutes', { min: 0, max: 1_440, fallback: 0 })
+    const minutes = readParams(condition, Object.keys(condition)).integer('lastsMinutes', {
+      min: 0,
+      max: 1_440,
+      fallback: 0,
+    })
     const source = `${condition['source']}`
     const reading = Object.hasOwn(readings, source) ? readings[source] : undefined
     if (minutes === 0 || reading === undefined) continue
     const side = findSide(condition)
     if (reading.kind !== 'gauge' || side === null)
-      throw new Refusal('no-effect', `${excerpt(name)}.lastsMinutes needs a gauge, with operation most or least, or with when`)
+      throw new Refusal(
+        'no-effect',
+        `${excerpt(name)}.lastsMinutes needs a gauge, with operation most or least, or with when`,
+      )
     // Another condition can read the same gauge in another way.
     const own = `${source} (${name})`
     readings[own] = reading
     plain[`${name}.source`] = own
     const rows = dataset.observations.filter(({ attributes }) => attributes['source'] === source)
     for (const place of Map.groupBy(rows, ({ attributes }) => attributes['place']).values())
-      series.push(keepLasting(place, minutes * 60, side).map(one => ({ ...one, attributes: { ...one.attributes, source: own } })))
+      series.push(
+        keepLasting(place, minutes * 60, side).map(one => ({ ...one, attributes: { ...one.attributes, source: own } })),
+      )
   }
   const lasting: PlanDataset = { observations: series.flat(), coverage: dataset.coverage, readings }
   const result = runSecond(lasting, plain, window)

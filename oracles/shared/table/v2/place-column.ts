@@ -47,7 +47,8 @@ export function findPlaceColumn({ names, rows: all }: Table): string | null {
     const cells = rows.map(({ fields }) => (fields[at] ?? '').trim())
     if (cells.some(cell => /^(?:-?\d*[.,]\d+)?$/.test(cell))) return []
     const count = new Set(cells).size
-    const isKey = 2 * count <= rows.length && new Set(rows.map(({ time }, n) => `${time} ${cells[n]}`)).size === rows.length
+    const isKey =
+      2 * count <= rows.length && new Set(rows.map(({ time }, n) => `${time} ${cells[n]}`)).size === rows.length
     return isKey ? [{ name: (names[at] ?? '').trim(), cells, count, isText: /\p{L}/u.test(cells[0] ?? '') }] : []
   })
   const fitting = candidates.some(({ isText }) => isText) ? candidates.filter(({ isText }) => isText) : candidates

@@ -63,6 +63,9 @@ function asParts({ observations, coverage, understood }: ReadDataset, kind: Mont
   return {
     observations: observations.map(one => ({ ...one, unit: `mm/${part(one.time).end - part(one.time).first}d` })),
     coverage: { ...coverage, to: formatDay(end) },
-    understood: understood.replace(/\d[\d,]* days?, [\d,]+ missing/, `${thousands(count)} ${kind}s, ${thousands(missing)} missing`),
+    understood: understood.replace(
+      /\d[\d,]* days?, [\d,]+ missing/,
+      `${thousands(count)} ${kind}s, ${thousands(missing)} missing`,
+    ),
   }
 }

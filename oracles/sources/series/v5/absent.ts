@@ -13,7 +13,11 @@ import { readTime } from '../v3/times.ts'
 const MAX_ADDED = 200_000
 
 /** Adds a row for each time between the first and the last one of a place. */
-function fill(observations: readonly Observation[], next: (time: string) => string, value: string | null): Observation[] {
+function fill(
+  observations: readonly Observation[],
+  next: (time: string) => string,
+  value: string | null,
+): Observation[] {
   const added: Observation[] = []
   for (const [place, rows] of Map.groupBy(observations, ({ attributes }) => `${attributes['place'] ?? ''}`))
     for (const [n, row] of rows.entries())
@@ -54,7 +58,8 @@ export function withZeros({ observations, coverage }: Dataset): Dataset {
   const { seconds, months } = readStep(step)
   function next(time: string): string {
     const [day, month] = [parseDay(time), parseMonth(time.slice(0, 7))]
-    if (months > 0 && month !== null && /^(?:-01)?$/.test(time.slice(7))) return formatMonth(month + months) + time.slice(7)
+    if (months > 0 && month !== null && /^(?:-01)?$/.test(time.slice(7)))
+      return formatMonth(month + months) + time.slice(7)
     if (day === null || seconds === 0 || seconds % SECONDS_PER_DAY !== 0) throw refusal
     return formatDay(day + seconds / SECONDS_PER_DAY)
   }

@@ -30,13 +30,18 @@ export function readCompleteness(bytes: Uint8Array, options: Params): { table: U
 }
 
 /** Unless more is stated, from the start of the first event's year to the last event. @param events in order of time */
-export function coverEvents(events: readonly Pick<Observation, 'time'>[], stated: Completeness, openDays: number): Coverage {
+export function coverEvents(
+  events: readonly Pick<Observation, 'time'>[],
+  stated: Completeness,
+  openDays: number,
+): Coverage {
   const [first, last] = [events[0], events.at(-1)]
   const ends = stated.until.map(day => (day + 1) * SECONDS_PER_DAY)
   if (last) ends.push(Math.max(spanOf(last.time).to, Math.floor(spanOf(last.time).from) + 1))
   const firstYear = first ? `${first.time.slice(0, 4)}-01-01` : null
   const end = Math.max(...ends) - openDays * SECONDS_PER_DAY
-  const format = (at: number) => (at % SECONDS_PER_DAY === 0 ? formatDay(at / SECONDS_PER_DAY) : formatInstant(at * 1000))
+  const format = (at: number) =>
+    at % SECONDS_PER_DAY === 0 ? formatDay(at / SECONDS_PER_DAY) : formatInstant(at * 1000)
   return {
     from: stated.from.length > 0 ? formatDay(Math.min(...stated.from)) : firstYear,
     to: ends.length === 0 ? null : format(end),

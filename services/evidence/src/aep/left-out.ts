@@ -2,10 +2,10 @@ import type { Hex } from '@nexus/kit/canonical'
 import { parse } from '../../../../oracles/sources/stations/v2/parse.ts'
 import { isMeterMetric } from '../../../../oracles/sources/stations/v5/meters.ts'
 import { parse as parseMeter } from '../../../../oracles/sources/stations/v6/parse.ts'
+import { parseGauges } from '../../../../oracles/sources/variables/gauges.ts'
+import { findSignedDataset } from '../packs/feed-sources.ts'
 import { forkOf } from '../stations/records/fork.ts'
 import { parseRecords } from '../stations/records/history.ts'
-import { findSignedDataset } from '../packs/feed-sources.ts'
-import { parseGauges } from '../../../../oracles/sources/variables/gauges.ts'
 import type { OpenedPack } from './pack.ts'
 
 /** A station without which the value of a day was computed. */

@@ -25,6 +25,8 @@ export const bundledModels: Readonly<Record<string, () => Promise<ModelModule>>>
     import('../../../../oracles/models/plan/index.ts'),
   '0x17bf193163cfdd72e1c05b97b1f1befcee74c48342a9990dd52f47a2cf2f03ad': () =>
     import('../../../../oracles/models/plan/v2/index.ts'),
+  '0xd4d44346b4cb36a745816956f3a4b1960eea1091022613c8fb2adfdc6c9fe4db': () =>
+    import('../../../../oracles/models/plan/v3/index.ts'),
   '0xb5bee4cd520dabfb57e1504e691856f039a5aff9d83ff9b3b80199800cd5ac6d': () =>
     import('../../../../oracles/models/quake-max-magnitude/index.ts'),
   '0x6d99476db50a45c94b437fb4787fbcfa46d2d6e1e13f043419f7c5c037cc1946': () =>
@@ -88,6 +90,8 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/csv/v4/parse.ts'),
   '0x3bb94578072d29944caca1a5619f32558f50eb934067fde615e89f8954c5ff15': () =>
     import('../../../../oracles/sources/csv/v5/parse.ts'),
+  '0x4b850a2785bb0ad99b4b52fd9be9f769d134d1b0a272da2a735b04b9c80fbc73': () =>
+    import('../../../../oracles/sources/csv/v6/parse.ts'),
   '0x156dda36ee4f465e3f2a78c12a2191b6d7078344957552944ffd73b6be0b3653': () =>
     import('../../../../oracles/sources/ghcn-daily/parse.ts'),
   '0x9da95fb6116fa6702e0a651517be14385e88eb89843acec6231c2e192c2ed288': () =>
@@ -96,12 +100,16 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/plan/parse.ts'),
   '0x4ec34b5f438e3b492f598085defcbb67ff1aee8f86ed2987ffdf1489f5bfd6eb': () =>
     import('../../../../oracles/sources/plan/v2/parse.ts'),
+  '0x98de5ed91191f04cde22d9b0a6059768c5db17bdf65547ee3be024a67b23e168': () =>
+    import('../../../../oracles/sources/plan/v3/parse.ts'),
   '0xd4a207838649f81587b1ab43984b249cc7522103c0ccad39968e31393f700aeb': () =>
     import('../../../../oracles/sources/river-csv/parse.ts'),
   '0xdb1c89c303946b5e0ec9772b1893aed9357e94de3d6dcfb7a04da6b59d13f336': () =>
     import('../../../../oracles/sources/river-csv/v2/parse.ts'),
   '0xc2f3869e1a3175158d56eaf6ccd489b0f8387e05ebf024792edcfc71f87b61bb': () =>
     import('../../../../oracles/sources/river-csv/v3/parse.ts'),
+  '0xbef0e32b54dfc6cdd25c797e7859e9def025f33b6a5ea94b552c8b10e0506944': () =>
+    import('../../../../oracles/sources/river-csv/v4/parse.ts'),
   '0xdf4aa8700ec29d630e8d6f3a1c81107148885f40dc529c172b98d72436842a07': () =>
     import('../../../../oracles/sources/series/parse.ts'),
   '0xcd9d4861d6ef806635ecb29d8f6eeb17e5fb5d3173111f7dcce6e7dd88bce52d': () =>
@@ -110,6 +118,8 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/series/v3/parse.ts'),
   '0xface1c202bd2a36292db82f400651e36ad9a0d5b5399fae1c32424589b5d8d87': () =>
     import('../../../../oracles/sources/series/v4/parse.ts'),
+  '0xd925a91697078bde2b7537e7b2f0974fbb56525b6962ef419be1f32cb9c376c2': () =>
+    import('../../../../oracles/sources/series/v5/parse.ts'),
   '0xccc7e30a01408cfd9e3a7076a832d8e0457ae1ab5e8f1c3e5db2bb0727a10fae': () =>
     import('../../../../oracles/sources/stations/parse.ts'),
   '0x720a0f9788f92459d13dcc8c30a071aaa95df34efb3b24dd4950c8f5f1100c93': () =>
@@ -132,16 +142,22 @@ export const bundledParsers: Readonly<Record<string, () => Promise<ParserModule>
     import('../../../../oracles/sources/temperature-csv/v2/parse.ts'),
   '0xff54c9cb9f46cec1292e6c1234383d8cf2bdae63354dff6979077a375012e7df': () =>
     import('../../../../oracles/sources/temperature-csv/v3/parse.ts'),
+  '0xc0e185786fe0c7f50e94d8338a58d7435e32ce896d8c8b769a360e254ec48be4': () =>
+    import('../../../../oracles/sources/temperature-csv/v4/parse.ts'),
   '0x81f8cf1dd6d6ae34d952b996e7ce28adbb6a58a65faf421a990a6f5ad24f64d5': () =>
     import('../../../../oracles/sources/usgs-geojson/parse.ts'),
   '0x08da320679adc34be3b7792581e5fb55d5abbd8d18049b60dd3c5390327a1554': () =>
     import('../../../../oracles/sources/usgs-geojson/v2/parse.ts'),
+  '0xc090223b3f584734e15fa4c01d0caeefd9d1b5cac264d537e1fa5ab4f23d881f': () =>
+    import('../../../../oracles/sources/variables/parse.ts'),
   '0xd71de8cab89bedad29befe6ea93d2549935541cbc90a9d847cb18dee91a512bd': () =>
     import('../../../../oracles/sources/yield-csv/parse.ts'),
   '0x19adcb79073c4a30f83f8a955037f499a81fbd6bffbdcb63c29b82cb5b89b005': () =>
     import('../../../../oracles/sources/yield-csv/v2/parse.ts'),
   '0x0bc0ed1e5f3833a59e0c1928cac2c78a08fbdab0850ebc83134c64d1e49ac343': () =>
     import('../../../../oracles/sources/yield-csv/v3/parse.ts'),
+  '0xa4abcffbc19a57493bb9672417014f143ba7b477eebff99ee3ed2a8d81ef10ef': () =>
+    import('../../../../oracles/sources/yield-csv/v4/parse.ts'),
 }
 
 /** @returns null if no bundled model has this hash */

@@ -53,7 +53,9 @@ export const listSignedDatasets = (feed: FeedSpec): FeedDataset[] =>
 
 /** The dataset of signed readings that an input of a pack belongs to, if any. @param name with or without `inputs/` */
 export const findSignedDataset = (feed: FeedSpec, name: string): FeedDataset | undefined =>
-  listSignedDatasets(feed).find(({ part }) => part === undefined || part === findInputPart(name.replace(/^inputs\//, '')))
+  listSignedDatasets(feed).find(
+    ({ part }) => part === undefined || part === findInputPart(name.replace(/^inputs\//, '')),
+  )
 
 export interface VariableSource extends Omit<FeedDataset, 'part'> {
   fallback?: Omit<FeedDataset, 'part'> | undefined

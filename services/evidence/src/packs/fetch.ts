@@ -8,7 +8,6 @@ import type { Window } from '@nexus/kit/observation'
 import type { Catalogue } from './catalogue.ts'
 import type { Collection } from './collection.ts'
 import type { NamedInput } from './compute.ts'
-import { obtainVariables } from './variable-inputs.ts'
 import { fallbackOf, PLAN, VARIABLES } from './feed-sources.ts'
 import { requireFeedGrid } from './grid-origin.ts'
 import { readInputFile } from './input-file.ts'
@@ -17,6 +16,7 @@ import type { DatasetEntry } from './manifest.ts'
 import { obtainPlan } from './plan-inputs.ts'
 import { documentsOverTime } from './retention.ts'
 import type { AskOptions, HttpAccess, SourceDocument } from './source-documents.ts'
+import { obtainVariables } from './variable-inputs.ts'
 
 export { fallbackOf, PLAN } from './feed-sources.ts'
 export { retryAfterMs } from './retry-after.ts'
@@ -129,7 +129,8 @@ function goneInput({ feed, catalogue, clock, access }: ObtainOptions, gone: Nexu
 }
 
 /** A dataset can be named in any script, and a file in a pack only in ASCII. */
-const inputStem = ({ adapter, dataset, options }: FeedSpec['source']): string => adapter === VARIABLES ? `${options['part']}` : dataset.replace(/\P{ASCII}/gu, '_')
+const inputStem = ({ adapter, dataset, options }: FeedSpec['source']): string =>
+  adapter === VARIABLES ? `${options['part']}` : dataset.replace(/\P{ASCII}/gu, '_')
 
 /** Answers that say that a document is gone, not that the service has a problem. */
 const ENDED: ReadonlySet<number> = new Set([404, 410])

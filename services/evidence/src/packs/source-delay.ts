@@ -41,14 +41,12 @@ export const sourceDelaySeconds = (catalogue: Catalogue, feed: FeedSpec): number
     : Math.max(0, ...listDatasets(feed).map(source => describeDelay(catalogue, feed, source).seconds))
 
 /** For so long after its window, a feed leaves a gap open. */
-export const gapSeconds = (feed: FeedSpec): number => readDays(feed.params['gapDays'] ?? (feed.model === 'expression' ? DEFAULT_GAP_DAYS : 0)) * DAY
+export const gapSeconds = (feed: FeedSpec): number =>
+  readDays(feed.params['gapDays'] ?? (feed.model === 'expression' ? DEFAULT_GAP_DAYS : 0)) * DAY
 
 /** The sources' delay, or the time for which the feed leaves a gap open. Evidence is not late before. */
 export const expectedWaitSeconds = (catalogue: Catalogue, feed: FeedSpec): number =>
-  Math.max(
-    sourceDelaySeconds(catalogue, feed),
-    gapSeconds(feed),
-  )
+  Math.max(sourceDelaySeconds(catalogue, feed), gapSeconds(feed))
 
 /** The longest that an operator may wait after a window. Operators who hold different answers of a source agree only when that hold ends. */
 export function longestWaitSeconds(catalogue: Catalogue, feed: FeedSpec): number {

@@ -3,8 +3,8 @@
  * names on chain. What cannot be checked here is `not-checked`. The pack's schemas and receipts are left to Node: no amount depends on them.
  */
 import { loadMethod } from '@nexus/evidence/aep/bundled-method'
-import { listSignedDatasets } from '@nexus/evidence/packs/feed-sources'
 import { fetchPack, openPack, type Pack, readBody } from '@nexus/evidence/aep/open-pack'
+import { listSignedDatasets } from '@nexus/evidence/packs/feed-sources'
 import { inputError, verificationError } from '@nexus/kit/errors'
 import { feedIdOf } from '@nexus/kit/feed'
 import { MAX_PUBLISHED_PROOF_BYTES, proofName } from '@nexus/kit/proof-file'

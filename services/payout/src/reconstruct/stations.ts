@@ -25,7 +25,7 @@ export async function stationsOf(
   for (const [name, bytes] of inputs) {
     const options = findSignedDataset(spec, name)?.options
     if (!options) continue
-  const register = { client, address: String(options['register']) as Hex, fromBlock } // wrong ones have no stations
+    const register = { client, address: String(options['register']) as Hex, fromBlock } // wrong ones have no stations
     const { stations, metric, block } = openRecords(bytes)
     const { code } = METRICS[metricOf(metric)]
     for (const station of stations) {

@@ -6,10 +6,10 @@ import { type FeedSpec, feedSpecSchema } from '@nexus/kit/feed'
 import type { SmallChainReader } from '@nexus/runtime/chain-reader'
 import { readEvents } from '@nexus/runtime/events'
 import { type Hex, hexToString } from 'viem'
-import { listSignedDatasets } from '../../packs/feed-sources.ts'
 import { type LeftOutStation, stationsLeftOut } from '../../aep/left-out.ts'
 import { openPack } from '../../aep/pack.ts'
 import { unzipPack } from '../../aep/zip.ts'
+import { listSignedDatasets } from '../../packs/feed-sources.ts'
 
 export interface Exclusion {
   aepId: Hex
