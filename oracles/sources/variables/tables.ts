@@ -7,7 +7,7 @@ type Parse = (bytes: Uint8Array, options: Params) => ReadDataset
 
 const OF_ONE_VALUE = ['implausible', 'negative-value', 'bad-value']
 /** The ways in which the readers of tables name such a value. */
-const NAMED = [/add missing=([^\s,;]+)/, /"([^",]+)" is no/, /^line \d+: (-?[\d.]+)/]
+const NAMED = [/(?:add|or) missing=([^\s,;]+)/, /"([^",]+)" is no/]
 
 /** A reader of tables to which a few different impossible values are missing, however often each comes. It refuses the first of many. */
 export const tolerating =

@@ -32,7 +32,7 @@ describe('nexus cover new', () => {
       operatorsPercent: 2,
       versions: {
         models: { 'rain-sum': '1.1.0' },
-        sources: { csv: '5.0.0', 'csv-or-fallback': '3.0.0', 'ghcn-daily': '2.0.0' },
+        sources: { csv: '6.0.0', 'csv-or-fallback': '3.0.0', 'ghcn-daily': '2.0.0' },
       },
       station: 'rain.csv',
       limit: '200 USD',

@@ -41,7 +41,7 @@ describe('catalogue of packs', () => {
     const adapters = new Set(catalogue.sources().map(({ adapter }) => adapter))
     expect([...adapters]).to.have.members([
       ...['usgs-geojson', 'ghcn-daily', 'csv', 'csv-or-fallback'],
-      ...['temperature-csv', 'storm-csv', 'yield-csv', 'river-csv', 'stations', 'series', 'plan'],
+      ...['temperature-csv', 'storm-csv', 'yield-csv', 'variables', 'river-csv', 'stations', 'series', 'plan'],
     ])
   })
 

@@ -1,7 +1,7 @@
 import type { Measurement } from '@nexus/cover/onchain/pools/measurement'
 import { planOpening } from '@nexus/cover/onchain/pools/open'
 import { type ParsedPool, parsePool } from '@nexus/cover/onchain/pools/pool-file'
-import { type Rehearsal, requireNoFailure, wouldHavePaidLines } from '@nexus/cover/rehearsal/result'
+import { type Rehearsal, requireNoFailure, stoppedLines, wouldHavePaidLines } from '@nexus/cover/rehearsal/result'
 import { listSoldFeeds } from '@nexus/cover/rehearsal/sold-feeds'
 import type { Finding } from '@nexus/cover/sale/findings'
 import { compareSeasons, rehearseOnNode } from '@nexus/cover/studio/rehearse'
@@ -56,7 +56,7 @@ export async function checkPool(site: Site, draft: PoolDraft): Promise<CheckedPo
     documents: pool.offers.flatMap(
       ({ publicDocument }) => (publicDocument && decodeDocument(publicDocument.bytes)) ?? [],
     ),
-    warnings: [...draft.warnings, ...wouldHavePaidLines(rehearsals)],
+    warnings: [...draft.warnings, ...wouldHavePaidLines(rehearsals), ...stoppedLines(rehearsals)],
   }
 }
 

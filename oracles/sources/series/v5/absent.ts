@@ -43,7 +43,7 @@ export function withMonthParts(dataset: Dataset, kind: MonthPart, absent: string
     return { ...one, id, time }
   })
   const from = dated[0]?.time ?? null
-  const newest = dated.findLast(({ value }) => value !== null)
+  const newest = dated.findLast(({ value, quality }) => value !== null && quality !== 'preliminary')
   return {
     observations: fill(dated, time => formatDay(part(time).end), absent),
     coverage: { ...dataset.coverage, from, to: newest ? formatDay(part(newest.time).end - openDays) : from },

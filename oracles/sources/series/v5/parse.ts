@@ -18,6 +18,7 @@ import { readPossibleValues, type TolerantValues } from './values.ts'
 export { recognises } from '../v3/parse.ts'
 
 const CALENDARS = ['dekad', 'pentad', 'events'] as const
+const ONE_INPUT = { from: null, to: null, generatedAt: null, truncated: true }
 
 interface Input extends Part {
   calendar: (typeof CALENDARS)[number] | null
@@ -53,11 +54,17 @@ function parseInput(bytes: Uint8Array, options: Params, name: string): Input {
     return read.wild.has(cell) ? { ...observation, quality: 'impossible' } : withStatus(observation, cell, status)
   })
   const zeros = absent === null || settings.place !== '' ? [] : listZeros(table, rows, settings)
+  const observations = (isEvents ? numberEvents(rows) : [...rows, ...zeros]).sort(byTime)
   const units = [...new Set(read.used.map(({ from }) => from))].filter(unit => unit !== '')
   return {
-    observations: (isEvents ? numberEvents(rows) : [...rows, ...zeros]).sort(byTime),
-    coverage: { from: null, to: null, generatedAt: null, truncated: true },
-    understood: describe(read, units, settings),
+    observations,
+    coverage: ONE_INPUT,
+    understood: describe(
+      read,
+      units,
+      settings,
+      absent === null ? countAbsentParts(observations, calendar, settings) : 0,
+    ),
     part: {
       name,
       settings,
@@ -84,7 +91,22 @@ function listZeros(bytes: Uint8Array, rows: readonly Observation[], { unit }: Se
     .map(time => ({ id: time, time, value: '0', unit: unit || '1', quality: 'absent', attributes: {} }))
 }
 
-function describe({ values, wild }: TolerantValues, units: readonly string[], settings: Settings): string {
+function countAbsentParts(
+  observations: readonly Observation[],
+  calendar: Input['calendar'],
+  { step }: Settings,
+): number {
+  const kind = calendar ?? (step === '' ? detectParts(observations) : null)
+  if (kind === null || kind === 'events') return 0
+  return withMonthParts({ observations, coverage: ONE_INPUT }, kind, null, 0).observations.length - observations.length
+}
+
+function describe(
+  { values, wild }: TolerantValues,
+  units: readonly string[],
+  settings: Settings,
+  absent: number,
+): string {
   const unit = settings.unit || (settings.factor === '1' ? (units[0] ?? '') : '')
   const others = units.filter(one => one !== unit)
   const [first] = wild
@@ -92,7 +114,7 @@ function describe({ values, wild }: TolerantValues, units: readonly string[], se
     excerpt(settings.value),
     unit === '' ? '' : ` in ${excerpt(unit)}`,
     others.length === 0 ? '' : ` (the file has ${excerpt(others.join(', '))})`,
-    `, ${thousands(values.length)} values, ${thousands(values.filter(value => value === null).length)} missing`,
+    `, ${thousands(values.length + absent)} values, ${thousands(values.filter(value => value === null).length + absent)} missing`,
     first ? ` (${thousands(wild.size)} impossible, such as "${excerpt(first.value)}" at ${excerpt(first.date)})` : '',
   ].join('')
 }

@@ -9,6 +9,7 @@ import {
   type Rehearsal,
   rehearsalLines,
   requireNoFailure,
+  stoppedLines,
   wouldHavePaidLines,
 } from '@nexus/cover/rehearsal/result'
 import { decodeDocument } from '@nexus/cover/terms/offer-document'
@@ -135,7 +136,7 @@ function toPlan(
       ? `The pool has no seller and no bond, because its manager ${manager} does not open it.`
       : `The pool sells nothing until its manager ${manager} runs: nexus pool accept ${poolId}`
   const remarks = [...warnings, ...(seller ? [] : [consent])]
-  const implausible = [...wouldHavePaidLines(rehearsals), ...implausibleOffers(parsed)]
+  const implausible = [...wouldHavePaidLines(rehearsals), ...stoppedLines(rehearsals), ...implausibleOffers(parsed)]
   const text = [
     ...implausible,
     table,

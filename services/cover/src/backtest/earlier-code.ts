@@ -1,6 +1,6 @@
 /** Back-tests with sealed code that is not the newest. */
 import type { Catalogue, CatalogueModel } from '@nexus/evidence/packs/catalogue'
-import { THIRD_RELEASE } from '@nexus/evidence/packs/versions'
+import { currentVersions, THIRD_RELEASE } from '@nexus/evidence/packs/versions'
 import { ExitCode, NexusError } from '@nexus/kit/errors'
 import type { Study } from './study.ts'
 
@@ -14,7 +14,12 @@ export async function orThirdRelease<T>(
   isFinal: (result: T) => boolean,
 ): Promise<T> {
   if (study.design.versions !== undefined) return run(study)
-  const first = run(study)
+  const first = study.isNew
+    ? run(withNewestReaders(study))
+    : run(study).catch(error => {
+        if (error instanceof NexusError && OF_FORM.includes(error.code)) return run(withNewestReaders(study))
+        throw error
+      })
   if (await first.then(isFinal, error => !(error instanceof NexusError && error.code === UNKNOWN_UNIT))) return first
   try {
     const earlier = await run({ ...study, design: { ...study.design, versions: THIRD_RELEASE } })
@@ -23,6 +28,19 @@ export async function orThirdRelease<T>(
     if (!(error instanceof NexusError) || error.exitCode !== ExitCode.input) throw error
   }
   return first
+}
+
+/** Refusals of a form of table that newer adapters may know. */
+const OF_FORM = ['out-of-order', 'duplicate-date', 'no-station', 'no-column', 'unknown-param']
+const READERS = ['csv', 'series', 'temperature-csv', 'river-csv', 'yield-csv']
+
+/** For a design that names no versions. */
+export function withNewestReaders(study: Study): Study {
+  const { catalogue, design } = study
+  const known = READERS.filter(name =>
+    catalogue.packs().some(({ sources }) => sources.some(one => one.adapter === name)),
+  )
+  return { ...study, design: { ...design, versions: design.versions ?? currentVersions(catalogue, [], known) } }
 }
 
 export const UNKNOWN_UNIT = 'unknown-unit'

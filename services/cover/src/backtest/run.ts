@@ -3,8 +3,8 @@ import { isZip } from '@nexus/kit/tables/archive'
 import { plainName } from '@nexus/kit/tables/dialect'
 import { narrowGrid, withGrid } from '../design/grid.ts'
 import { backtestHistory } from './backtest-history.ts'
-import { orThirdRelease, UNKNOWN_UNIT } from './earlier-code.ts'
-import { findSetting, hasSeveralStations, stationTables } from './history/station-tables.ts'
+import { orThirdRelease, UNKNOWN_UNIT, withNewestReaders } from './earlier-code.ts'
+import { findSetting, hasOwnPlaceName, hasSeveralStations, stationTables } from './history/station-tables.ts'
 import { type StationTable, tableBytes } from './history/stations.ts'
 import { type Losses, lossesAt } from './losses.ts'
 import type { Place, Report } from './report.ts'
@@ -109,9 +109,9 @@ export async function backtestPlaces(study: Study, onPlace: OnPlace): Promise<Pl
 }
 
 async function backtestEachPlace(given: Study, onPlace: OnPlace): Promise<Place[]> {
-  const study = withGrid(given)
+  const stations = given.design.station === null ? null : await stationTables(given)
+  const study = withGrid(stations && hasOwnPlaceName(stations, given.design) ? withNewestReaders(given) : given)
   const { design, file } = study
-  const stations = design.station === null ? null : await stationTables(study)
   if (study.parts !== undefined && stations?.size === 0)
     throw inputError(
       'input-too-large',

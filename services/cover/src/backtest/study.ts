@@ -27,6 +27,8 @@ export interface Study extends History {
   /** The station of these measurements, in a file with several. */
   station?: string
   losses: Losses | null
+  /** The design was never stored, so the newest adapters read its history. */
+  isNew?: boolean
   /** The sealed parser reads every row, also of many stations: for a sale. */
   sealedReaderOnly?: boolean
   /** Keeps what does not depend on the payout rule, for the next back-test of the same history. */

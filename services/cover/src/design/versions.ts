@@ -7,7 +7,9 @@ import { START_MODEL } from './starts.ts'
 export function designVersions(catalogue: Catalogue, design: Partial<WrittenDesign>): Versions {
   const model = design.starts === undefined ? `${design.index ?? RAIN}` : START_MODEL
   const pack = catalogue.packs().find(({ models }) => models.some(({ id }) => id === model))
-  const adapters = (pack?.sources ?? []).map(({ adapter }) => adapter).filter(adapter => adapter !== 'stations')
+  const adapters = (pack?.sources ?? [])
+    .map(({ adapter }) => adapter)
+    .filter(adapter => adapter !== 'stations' && (adapter !== 'variables' || model === 'expression'))
   if (design.format !== undefined) adapters.push(`${design.format}`)
   if (design.feed !== undefined) adapters.push('series')
   if (design.gauges !== undefined) adapters.push('stations')

@@ -7,6 +7,7 @@ import type { Catalogue } from '@nexus/evidence/packs/catalogue'
 import { type FeedDataset, listDatasets, PLAN } from '@nexus/evidence/packs/feed-sources'
 import { accessOf, type SourceAccess } from '@nexus/evidence/packs/fetch'
 import { findNamedSource } from '@nexus/evidence/packs/named-sources'
+import { sourceDelaySeconds } from '@nexus/evidence/packs/source-delay'
 import { sha256Hex } from '@nexus/kit/canonical'
 import { inputError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
@@ -83,7 +84,11 @@ export function timingOf(catalogue: Catalogue, feed: FeedSpec): Timing {
         ])
   const retentions = datasets.flatMap(({ service }) => service?.retentionDays ?? [])
   return {
-    delaySeconds: Math.max(catalogue.source(adapter, codeHash).settlesAfterSeconds, ...delays.map(days => days * DAY)),
+    delaySeconds: Math.max(
+      catalogue.source(adapter, codeHash).settlesAfterSeconds,
+      sourceDelaySeconds(catalogue, feed),
+      ...delays.map(days => days * DAY),
+    ),
     retentionSeconds: retentions.length === 0 ? null : Math.min(...retentions) * DAY,
   }
 }

@@ -9,10 +9,11 @@ import { failureIn, goneIn } from '@nexus/evidence/packs/plan-inputs'
 import type { Sources } from '@nexus/evidence/packs/sources-config'
 import { type EvaluateDeps, evaluate } from '@nexus/evidence/relayer/evaluate'
 import { type Compute, createOwnReadings, type Obtain, obtainFrom } from '@nexus/evidence/relayer/own-reading'
-import { ExitCode, NexusError } from '@nexus/kit/errors'
+import { ExitCode, inputError, NexusError } from '@nexus/kit/errors'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Dataset, IndexResult, Window } from '@nexus/kit/observation'
 import { systemClock } from '@nexus/runtime/clock'
+import type { VariablesDataset } from '../../../../oracles/sources/variables/parse.ts'
 import type { Product } from '../onchain/pools/product.ts'
 import { listDatasets } from './access.ts'
 import { backtestIndex } from './backtest-index.ts'
@@ -54,6 +55,10 @@ export async function readPeriod(stage: Stage, window: Window, now: number) {
     // The parser of a station with a fallback refuses nothing: it says why it has read nothing.
     const unread = stage.only === null || dataset.observations.length > 0 ? undefined : read[stage.only]?.understood
     if (unread?.match(/^not read|has ended/)) return { kind: 'failed', failure: failed('unreadable', unread) } as const
+    const { series = [] }: Partial<VariablesDataset> = dataset
+    const empty = series.find(({ problem }) => problem !== null)
+    if (empty && inputs.every(({ bytes }) => bytes.length > 0))
+      throw inputError('no-rows', `${empty.variable}: ${empty.problem}`)
     return { kind: 'read', inputs, dataset } as const
   } catch (caught) {
     const { code, message, details } = expected(caught)

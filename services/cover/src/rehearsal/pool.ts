@@ -30,6 +30,7 @@ import {
 } from './result.ts'
 import { rehearseLatest } from './search.ts'
 import { listSoldFeeds, type SoldFeed } from './sold-feeds.ts'
+import { separateFallback } from './variables.ts'
 
 export type { SoldFeed }
 
@@ -108,9 +109,11 @@ export async function rehearseOffers(input: OffersInput): Promise<Rehearsal[]> {
         const { feed, product, from, to, windows } = sold
         const feedId = feedIdOf(feed)
         const key = canonicalJson([feedId, from, to, windows, product.minEql, product.acceptsProvisional])
-        const outcomes = known.get(key) ?? (await rehearseFeed(run, sold))
+        const separate = separateFallback(feed)
+        const outcomes = known.get(key) ?? []
+        if (!known.has(key)) for (const one of separate) outcomes.push(...(await rehearseFeed(run, sold, one)))
         known.set(key, outcomes)
-        const names = [feed.source.dataset, fallbackOf(feed)]
+        const names = [...separate.map(({ source }) => source.dataset), fallbackOf(feed)]
         feeds.push(...outcomes.map((outcome, at) => ({ part, feedId, dataset: names[at] ?? '', ...outcome })))
       }
       rehearsals.push(summarise(feeds))
@@ -124,9 +127,9 @@ export async function rehearseOffers(input: OffersInput): Promise<Rehearsal[]> {
 type Run = OffersInput & { parse: ReturnType<typeof parseOnce>; folder: string }
 
 /** A station and its fallback are rehearsed one by one: each would hide that the other is broken. */
-async function rehearseFeed(run: Run, sold: SoldFeed): Promise<Outcome[]> {
+async function rehearseFeed(run: Run, sold: SoldFeed, feed: SoldFeed['feed']): Promise<Outcome[]> {
   const { catalogue, parse, readStations, times } = run
-  const { feed, product } = sold
+  const { product } = sold
   const datasets = listDatasets(feed)
   const found = await Promise.all(datasets.map(dataset => findAccess(run, dataset)))
   const lacking = found.filter(one => 'status' in one)
@@ -155,7 +158,7 @@ async function rehearseFeed(run: Run, sold: SoldFeed): Promise<Outcome[]> {
 async function withHistories(run: Run, stage: Stage, sold: SoldFeed, outcome: Outcome): Promise<Outcome> {
   if (outcome.status === 'failed') return outcome
   const { histories = [], sources, folder, times } = run
-  const feedId = feedIdOf(stage.feed)
+  const feedId = feedIdOf(sold.feed)
   const read = listDatasets(stage.feed).filter((_, n) => stage.only === null || n === stage.only)
   const own = histories.filter(
     ({ dataset, feedIds, data }) =>

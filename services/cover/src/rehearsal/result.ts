@@ -34,6 +34,8 @@ export interface Passed {
   data: RehearsalStatement['data']
   /** The source has less than the cover needs. If it forgets, operators must collect its data as time passes. */
   isShorter: boolean
+  /** Where the data end, in unix seconds, if that is years ago. */
+  stoppedAt?: number
   /** How many values the source shares with the priced history. All of them agree. Absent if there is no other history than the source. */
   sharedValues?: number
   /** For a plan: what each condition gave, such as `high: 7.5, does not hold`. */
@@ -117,6 +119,18 @@ export const wouldHavePaidLines = (rehearsals: readonly Rehearsal[]): string[] =
         : [],
     ),
   )
+
+/** One line for each source whose data ended years ago. */
+export function stoppedLines(rehearsals: readonly Rehearsal[]): string[] {
+  const lines = rehearsals
+    .flatMap(({ feeds }) => feeds)
+    .flatMap(feed =>
+      feed.status === 'passed' && feed.stoppedAt !== undefined
+        ? `The source ${feed.dataset} seems to have stopped: its data end on ${formatUtcSeconds(feed.stoppedAt - 1).slice(0, 10)}. Unless operators get newer data, its covers cannot pay`
+        : [],
+    )
+  return [...new Set(lines)].map(printable)
+}
 
 /** One line for each feed that failed. */
 export const failureLines = (rehearsals: readonly Rehearsal[]): string[] =>

@@ -1,6 +1,5 @@
 /** Finds the latest period of a source that gives evidence, and tells a source that is too young from one that is broken. */
-import { SIGNED_SOURCE } from '@nexus/evidence/aep/eql'
-import { PLAN } from '@nexus/evidence/packs/feed-sources'
+import { listSignedDatasets, PLAN } from '@nexus/evidence/packs/feed-sources'
 import type { Dataset, Window } from '@nexus/kit/observation'
 import { DAY } from '@nexus/kit/time'
 import { timingOf } from './access.ts'
@@ -19,6 +18,8 @@ import { type Failed, failed, notRehearsed, type Outcome, windowText } from './r
 
 /** Each costs a service a request. */
 const MAX_ASKED_SEASONS = 3
+/** Yearly statistics come up to a year late, and then stand for a year. */
+const STOPPED_SECONDS = 2 * 365 * DAY
 const NO_PAST = 'the source has no past yet'
 
 /** What the periods without evidence have shown. */
@@ -78,7 +79,20 @@ export async function rehearseLatest(
         const isShorter = to - from < readingSeconds(sold) - DAY // a season may lack a leap day
         const { value, conditions } = attempt
         const period = { windowStartsAt: from, windowEndsAt: to }
-        return { status: 'passed', ...period, value, data, isShorter, ...(conditions && { conditions }) }
+        // Of a service, only a later period that failed shows where its data end.
+        const end = seen.covered && Math.max(seen.covered.to, to)
+        const hasStopped =
+          end !== null &&
+          Math.min(...times) - end > STOPPED_SECONDS + timingOf(stage.catalogue, stage.feed).delaySeconds
+        return {
+          status: 'passed',
+          ...period,
+          value,
+          data,
+          isShorter,
+          ...(conditions && { conditions }),
+          ...(hasStopped && { stoppedAt: end }),
+        }
       }
       if (attempt.kind === 'empty') continue
       if (attempt.kind === 'empty-gauge') {
@@ -146,7 +160,7 @@ function conclude(
   if (isRefused || adapter === PLAN) return failure ?? failed('no-index', 'a source of the plan has no values')
   // Field stations have a row for each day, also before their first reading.
   if (values === null)
-    return hasRows && adapter !== SIGNED_SOURCE
+    return hasRows && listSignedDatasets(feed).length === 0
       ? failed('no-index', 'the source has rows, and none of them has a value')
       : notRehearsed(NO_PAST)
   const hasIndex = failure?.cause === 'provisional' || failure?.cause === 'eql-out-of-reach'

@@ -33,7 +33,14 @@ export async function readStudy(
   if (!isDesign(text, file)) {
     const catalogue = loadCatalogue()
     const design = designFromOptions(file, settings, options, catalogue)
-    return { ...history, host: nodeHost, catalogue, design, losses: await readLossesFile(losses, design.limit) }
+    return {
+      ...history,
+      host: nodeHost,
+      catalogue,
+      design,
+      isNew: true,
+      losses: await readLossesFile(losses, design.limit),
+    }
   }
   const given = Object.entries(options)
     .filter(([name, value]) => Object.hasOwn(coverOptions, name) && value !== undefined)

@@ -18,6 +18,14 @@ export const namedColumns = (design: Pick<Design, 'settings'>) => ({
   value: findSetting(design, 'value'),
 })
 
+/** Whether the column of places has a name that only newer adapters can do without. */
+export function hasOwnPlaceName(tables: ReadonlyMap<string, StationTable>, design: Pick<Design, 'settings'>): boolean {
+  const [first] = tables.values()
+  return (
+    Boolean(first?.column) && stationsAre(new TextDecoder().decode(first?.pieces[0]), namedColumns(design)) !== 'column'
+  )
+}
+
 /** Whether a history was refused because it has several stations. */
 export async function hasSeveralStations(error: unknown, history: Input): Promise<boolean> {
   if (!(error instanceof NexusError)) return false
@@ -47,7 +55,7 @@ export async function splitHistory(
   pieces?: Iterable<string> | AsyncIterable<string>,
   store?: BatchStore,
 ): Promise<ReadonlyMap<string, StationTable>> {
-  const named = namedColumns(design)
+  const named = { ...namedColumns(design), place: findSetting(design, 'placeColumn') }
   const sheet = findSetting(design, 'sheet')
   const splitter = stationSplitter(named, VALUES[design.index.model ?? ''], store)
   if (isZip(bytes)) splitter.add(sheetOf(bytes, sheet, text => stationsAre(text, named) !== null).text)

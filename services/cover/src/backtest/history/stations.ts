@@ -1,3 +1,4 @@
+import { refusalAsInputError } from '@nexus/evidence/packs/refusal'
 import { quoted } from '@nexus/kit/csv'
 import { inputError } from '@nexus/kit/errors'
 import { type Dialect, dialectOf, plainName } from '@nexus/kit/tables/dialect'
@@ -6,6 +7,7 @@ import { bareExports } from '../../../../../oracles/shared/intake/exports.ts'
 import type { NamedColumns } from '../../../../../oracles/shared/intake/rain-columns.ts'
 import { type Form, formOf, stationsForm } from '../../../../../oracles/shared/table/form.ts'
 import { PLACE_COLUMN } from '../../../../../oracles/shared/table/places.ts'
+import { findPlaceColumn, readTable } from '../../../../../oracles/shared/table/v2/place-column.ts'
 import type { Coordinates } from '../../terms/offer-document.ts'
 import { coordinateColumns } from './coordinates.ts'
 import { rowScanner } from './station-rows.ts'
@@ -183,8 +185,20 @@ interface Rows {
   addRows: AddRows
 }
 
-function findRows(text: string, named: NamedColumns, tables: Tables, valueName = ''): Rows | null {
-  const column = (names: readonly string[]) => formOf(names, named)?.stationAt ?? placeAt(names)
+function findRows(
+  text: string,
+  named: NamedColumns & { place?: string | null },
+  tables: Tables,
+  valueName = '',
+): Rows | null {
+  const byName = (names: readonly string[]) => formOf(names, named)?.stationAt ?? placeAt(names)
+  const place = named.place ?? (headerIn(text, names => byName(names) !== null) ? null : placeByContent(text))
+  const column = (names: readonly string[]) =>
+    place === null
+      ? byName(names)
+      : names.length > 2 && names.includes(plainName(place))
+        ? names.indexOf(plainName(place))
+        : null
   const byColumn = headerIn(text, names => column(names) !== null)
   const dialect = byColumn ?? headerIn(text, names => stationsForm(names, named) !== null)
   if (dialect === null) return null
@@ -219,6 +233,18 @@ function headerIn(text: string, isHeader: (names: readonly string[]) => boolean)
     .map(line => (line.length > HEADER_PART ? line.slice(0, HEADER_PART).replace(/[,;\t|][^,;\t|]*$/, '') : line))
     .join('\n')
   return dialectOf(short.replaceAll(' ', '\u00a0'), isHeader) ?? dialectOf(short, isHeader)
+}
+
+/** So much of a table has the first rows of its second place. */
+const SAMPLE = 4 * PIECE
+
+function placeByContent(text: string): string | null {
+  try {
+    const table = readTable(text.slice(0, text.lastIndexOf('\n', SAMPLE) + 1))
+    return table && findPlaceColumn(table)
+  } catch (error) {
+    throw refusalAsInputError(error)
+  }
 }
 
 /** In a table of something else than rain. */
