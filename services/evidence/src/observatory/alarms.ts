@@ -46,6 +46,7 @@ export function watchJobs(catalogue: Catalogue, log: Log): (chains: readonly Pas
 
   const lateIn = ({ now, jobs }: PassState) =>
     jobs
+      .filter(({ job }) => job.season === undefined)
       .filter(({ job, report }) => report.outcome.kind !== 'anchored' && now - job.window.to >= lateAfterSeconds(job))
       .sort((a, b) => b.job.window.to - a.job.window.to)
       .map(({ report: { name, to, outcome, waitingFor = [STATES[outcome.kind]] } }) => ({

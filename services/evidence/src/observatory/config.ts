@@ -101,6 +101,8 @@ export interface Job {
   chains?: readonly number[] | undefined
   /** The sold cover that it follows from; left out if it was written by hand. */
   coverId?: string
+  /** For a cumulative reading before the closing one: the cover's period and step. */
+  season?: Window & { interimSeconds: number }
 }
 
 export type ObservatoryConfig = Omit<z.infer<typeof observatorySchema>, 'sources' | 'jobs'> & {

@@ -1,9 +1,15 @@
+import { readFile } from 'node:fs/promises'
 import type { Hex } from '@nexus/kit/canonical'
 import { unscaleDecimal } from '@nexus/kit/decimal'
 import { NexusError } from '@nexus/kit/errors'
 import type { AnchorRecord } from '@nexus/runtime/registry'
+import type { Claims } from '../aep/documents.ts'
+import { readDocument } from '../aep/pack.ts'
+import { unzipPack } from '../aep/zip.ts'
+import { findGapDeadline, isInterim, paysMore } from '../packs/expression.ts'
 import type { Job } from './config.ts'
 import type { WorkDeps } from './outcome.ts'
+import { zipFile } from './seal.ts'
 
 const MIN_PAUSE_MS = 5_000
 /** Each asks a source. Those that have waited longest go first. */
@@ -18,6 +24,24 @@ export interface Correction {
 interface Check {
   nextAtMs: number
   message?: string | undefined
+}
+
+/** More data are no correction: neither later days of a season, nor a gap that is filled after the feed's time. */
+async function staysTrue(
+  { config, clock }: WorkDeps,
+  { feed, window }: Job,
+  anchor: AnchorRecord,
+  now: Claims,
+): Promise<boolean> {
+  if (isInterim(feed, window)) return !paysMore(feed, anchor.value, [BigInt(now.index.scaled)])
+  if (clock.nowMs() / 1_000 < (findGapDeadline(feed, window) ?? Infinity)) return false
+  const zip = await readFile(zipFile(config, anchor.aepId)).catch(() => undefined)
+  if (!zip) return true // the observatory that made the pack can tell
+  const values = new Map(now.observations.map(({ id, value }) => [id, value]))
+  return readDocument(unzipPack(new Uint8Array(zip)), 'claims.json').observations.every(
+    ({ id, value, attributes }) =>
+      value === null || (values.has(id) ? values.get(id) === value : attributes['fallback'] === true),
+  )
 }
 
 /** Compares anchored evidence with its source until it is final, once every `sourceRetryMs`. A wrong value would be paid, so people must know. */
@@ -48,7 +72,7 @@ export function watchCorrections(deps: WorkDeps): (jobs: readonly Job[]) => Prom
       const now = BigInt(produced.pack.claims.index.scaled)
       const [anchored, corrected] = [value, now].map(one => unscaleDecimal(one, job.feed.decimals))
       check.message =
-        now === value
+        now === value || (await staysTrue(deps, job, anchor, produced.pack.claims))
           ? undefined
           : `${job.name} will be paid on ${anchored}, and its source now gives ${corrected}. If that is right, dispute the evidence before it is final: nexus dispute open ${aepId} --reason "The source was corrected to ${corrected}"`
     }

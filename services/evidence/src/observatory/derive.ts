@@ -10,6 +10,7 @@ import { budgetRemedy, feedObjections, isListed, objectionText } from '../scope/
 import type { Scope } from '../scope/scope.ts'
 import { windowsUntil } from '../scope/windows.ts'
 import type { Job } from './config.ts'
+import { listInterimJobs } from './interim.ts'
 
 /** A sold cover that is not measured, or one window of it. */
 export interface Skipped {
@@ -32,6 +33,8 @@ export interface DeriveInput {
   quorum: number
   /** By the chain's clock. */
   now: number
+  /** The windows inside a cover's period that have evidence. */
+  listAnchored?(cover: SoldWindow): readonly Window[]
   /** Whether a window of an unlisted cover may be measured, with this limit for 24 hours. Called for the largest sum insured first. */
   admit(job: Job, maxPerDay: number): boolean
 }
@@ -58,6 +61,7 @@ export function deriveJobs(input: DeriveInput): { jobs: Job[]; skipped: Skipped[
   const jobs = new Map<string, Job>()
   const skipped: Skipped[] = []
   const overBudget: Skipped[] = []
+  const interim: { job: Job; isFree: boolean; maxPerDay: number }[] = []
 
   for (const cover of sold.filter(({ expiresAt, isStandby }) => now < expiresAt && !isStandby).sort(byImportance)) {
     const { coverId, feedId, from, to } = cover
@@ -88,6 +92,9 @@ export function deriveJobs(input: DeriveInput): { jobs: Job[]; skipped: Skipped[
     }
     const isFree = agreeing.filter(({ scope }) => isListed(scope, cover)).length >= quorum
     const maxPerDay = maxPerDayOf(agreeing, quorum)
+    if (cover.interimSeconds !== undefined)
+      for (const job of listInterimJobs(name, feed, cover, now, input.listAnchored?.(cover) ?? []))
+        interim.push({ job, isFree, maxPerDay })
     let waiting: Window | undefined
     for (const window of schedule ? windowsUntil(schedule, cover, now) : [{ from, to }]) {
       const job = { name: schedule ? `${name}, ${formatUtcSeconds(window.from)}` : name, feed, feedId, window, coverId }
@@ -97,6 +104,11 @@ export function deriveJobs(input: DeriveInput): { jobs: Job[]; skipped: Skipped[
     }
     const reason = `the operators measure ${maxPerDay} windows of unlisted covers in 24 hours, the largest sums first, so this one waits`
     if (waiting) overBudget.push({ name, cover, window: waiting, reasons: [`${reason}. ${budgetRemedy(cover)}`] })
+  }
+  // What is owed comes first. Few interim readings are anchored, so all of a season count as one window.
+  for (const { job, isFree, maxPerDay } of interim) {
+    const window = { from: job.window.from, to: job.window.from }
+    if (!jobs.has(jobKey(job)) && (isFree || admit({ ...job, window }, maxPerDay))) jobs.set(jobKey(job), job)
   }
   // A listed cover of the same window serves an unlisted one too.
   const waits = overBudget.filter(({ cover, window }) => !jobs.has(jobKey({ feedId: cover.feedId, window })))

@@ -21,7 +21,7 @@ const MAX_LIST_AGE_SECONDS = 600
 export interface FollowCoversDeps {
   clock: Pick<Clock, 'nowMs'>
   database: Store
-  registry: Pick<Registry, 'head' | 'configuration' | 'anchorsOfWindow'>
+  registry: Pick<Registry, 'head' | 'configuration' | 'anchorsOfWindow'> & Partial<Pick<Registry, 'anchorsWithin'>>
   unpaid: Pick<UnpaidWatch, 'look' | 'sold'>
   readFeed: ReadFeed
   scopes: ReturnType<typeof operatorScopes>
@@ -50,6 +50,7 @@ export async function followCovers(deps: FollowCoversDeps): Promise<ReturnType<t
     members,
     quorum,
     now: head.timestamp,
+    listAnchored: ({ feedId, from, to }) => registry.anchorsWithin?.(feedId, from, to) ?? [],
     admit: (job, max) => admit(deps, job, max),
   })
   // A cover is not called skipped for what operators have had no time to say.

@@ -8,11 +8,17 @@ import type { Claims } from '../aep/documents.ts'
 import { writeFileDurably } from '../aep/durable.ts'
 import { readDocument } from '../aep/pack.ts'
 import { unzipPack } from '../aep/zip.ts'
+
+import { EXPRESSION } from '../packs/expression.ts'
+
 import { listSignedDatasets, PLAN } from '../packs/feed-sources.ts'
+
+
 import { retryAfterMs } from '../packs/fetch.ts'
 import { isInReach, latestAmong, slotOf } from '../relayer/sequences.ts'
 import { commonSequence, type SealedPack } from './chains.ts'
 import type { Job } from './config.ts'
+import { isWorthAnchoring } from './interim.ts'
 import type { JobOutcome, WorkDeps } from './outcome.ts'
 import type { Produced } from './produce.ts'
 import { isSequenceLost } from './refusals.ts'
@@ -22,6 +28,8 @@ import type { Turn } from './turns.ts'
 
 /** Sources replace early readings within days or weeks. */
 const EARLY_RETRY_MS = 6 * 3_600_000
+/** A source is watched for a whole season, so it is asked this many times less often. */
+const INTERIM_RETRIES = 12
 
 export const zipFile = ({ storeDir }: WorkDeps['config'], aepId: Hex) => path.join(storeDir, `${aepId}.zip`)
 
@@ -53,10 +61,10 @@ export async function isStillGood(deps: WorkDeps, job: Job, record: JobRecord, r
 
 /**
  * Operators also compare the signed readings that decide an index, and which stations are left out. A plan's pack may rest on a source
- * that has failed since, while another one now decides.
+ * that has failed since, while another one now decides. A filled gap can leave a clamped index as it is.
  */
 const readingsOf = ({ feed, observations }: Claims): string =>
-  listSignedDatasets(feed).length > 0 || feed.source.adapter === PLAN
+  listSignedDatasets(feed).length > 0 || feed.source.adapter === PLAN || feed.model === EXPRESSION
     ? canonicalJson(observations.map(({ id, value, attributes }) => [id, value, attributes['leftOut'] ?? '']))
     : ''
 
@@ -86,6 +94,7 @@ async function newsOfSource(
   const [before, now] = [statementOf(claims), statementOf(newClaims)]
   if (before !== now) return `the source now says ${now}, the pack ${before}`
   if (readingsOf(claims) === readingsOf(newClaims)) return null
+  if (job.feed.model === EXPRESSION) return 'the source now has other readings than the pack'
   return job.feed.source.adapter === PLAN
     ? 'other readings than those of the pack now decide the plan'
     : 'operators know other signed readings than the pack has'
@@ -171,6 +180,10 @@ async function sealUnder(
   if (corrected?.stands && isSaidAlready(corrected.anchor, claims)) {
     state.postpone(job, 'waiting', nowMs + retryMs, ['the source may still replace early readings'])
     return { kind: 'postponed' }
+  }
+  if (!(await isWorthAnchoring(deps, job, claims))) {
+    state.postpone(job, 'no-index', nowMs + INTERIM_RETRIES * retryMs, ['no higher payout is certain so far'])
+    return { kind: 'no-index' }
   }
   const mostEql = await registry.capOf(job.feedId) // INV-REL-14
   if (claims.eql > mostEql) {

@@ -5,7 +5,7 @@ import { DAY } from '@nexus/kit/time'
 import { compare } from '../../../../oracles/models/expression/exact.ts'
 import type { ExpressionResult } from '../../../../oracles/models/expression/index.ts'
 import { findSeason } from '../../../../oracles/models/expression/needs.ts'
-import { shareAt } from '../../../../oracles/models/expression/payout.ts'
+import { clamp, shareAt } from '../../../../oracles/models/expression/payout.ts'
 import { type Rule, readRule } from '../../../../oracles/models/expression/rule.ts'
 import { Refusal } from '../../../../oracles/shared/refusal.ts'
 
@@ -13,10 +13,13 @@ export const EXPRESSION = 'expression'
 
 export const isExpressionResult = (result: IndexResult): result is ExpressionResult => 'notBefore' in result
 
+/** Released callers pass only a feed's model. */
+export type FeedModel = Pick<FeedSpec, 'model'> & Partial<Pick<FeedSpec, 'params'>>
+
 const rules = new WeakMap<FeedSpec['params'], Rule>()
 
 /** Null for another model. Strangers write feeds, so also null for one that the model refuses: measuring it says why. */
-function askRule<T>({ model, params }: FeedSpec, ask: (rule: Rule) => T): T | null {
+function askRule<T>({ model, params = {} }: FeedModel, ask: (rule: Rule) => T): T | null {
   if (model !== EXPRESSION) return null
   try {
     const rule = rules.get(params) ?? readRule(params)
@@ -29,15 +32,15 @@ function askRule<T>({ model, params }: FeedSpec, ask: (rule: Rule) => T): T | nu
 }
 
 /** The end of the season to which the feed counts this window. */
-export const findSeasonEnd = (feed: FeedSpec, window: Window): number =>
+export const findSeasonEnd = (feed: FeedModel, window: Window): number =>
   askRule(feed, rule => findSeason(rule, window).to) ?? window.to
 
 /** Whether the window's reading states only what is certain so far. */
 export const isInterim = (feed: FeedSpec, window: Window): boolean => findSeasonEnd(feed, window) > window.to
 
-/** Until when the publisher can fill the gaps of a season, in unix seconds. Null for another model. */
+/** Until when the publisher can fill the gaps of a season, in unix seconds. Null for another model, and before the season's end. */
 export const findGapDeadline = (feed: FeedSpec, window: Window): number | null =>
-  askRule(feed, ({ gapDays }) => window.to + gapDays * DAY)
+  isInterim(feed, window) ? null : askRule(feed, ({ gapDays }) => window.to + gapDays * DAY)
 
 /** Whether an index pays something, and more than each of the others. */
 export const paysMore = (feed: FeedSpec, index: bigint, others: readonly bigint[]): boolean =>
@@ -46,4 +49,14 @@ export const paysMore = (feed: FeedSpec, index: bigint, others: readonly bigint[
     return [0, ...others.map(other => shareAt(payout, other))].every(
       share => compare(shareAt(payout, index), share) > 0,
     )
+  }) ?? false
+
+/** Whether some values of the gaps would give this index. */
+export const isPossible = (feed: FeedSpec, index: bigint, { range }: ExpressionResult): boolean =>
+  askRule(feed, ({ payout }) => {
+    const bound = (text: string | null) => {
+      const units = text === null ? index : BigInt(text.replace('.', ''))
+      return payout ? clamp(payout, units) : units
+    }
+    return bound(range.low) <= index && index <= bound(range.high)
   }) ?? false

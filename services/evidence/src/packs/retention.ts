@@ -6,6 +6,7 @@ import { DAY, formatUtcSeconds } from '@nexus/kit/time'
 import type { Catalogue } from './catalogue.ts'
 import { collectedAt } from './collected-name.ts'
 import type { CollectedAnswer, Collection } from './collection.ts'
+import { findGapDeadline } from './expression.ts'
 import { PLAN } from './feed-sources.ts'
 import { MAX_INPUT_BYTES, tooLarge } from './limits.ts'
 import { findNamedSource } from './named-sources.ts'
@@ -39,10 +40,13 @@ export async function retentionOf(catalogue: Catalogue, feed: FeedSpec, access: 
   return { keptSeconds, askedSeconds, stepSeconds: Math.floor(askedSeconds / OVERLAP) }
 }
 
-/** The time of which an index needs data: values are final only once the source has gone on for `finalAfterDays`. */
-export const neededFor = ({ source }: FeedSpec, { from, to }: Window): Window => ({
+/** The time of which an index needs data: values are final only once the source has gone on for `finalAfterDays`, and gaps at the feed's time. */
+export const neededFor = (feed: FeedSpec, { from, to }: Window): Window => ({
   from,
-  to: to + (Number(source.options['finalAfterDays']) || 0) * DAY,
+  to: Math.max(
+    to + (Number(feed.source.options['finalAfterDays']) || 0) * DAY,
+    findGapDeadline(feed, { from, to }) ?? to,
+  ),
 })
 
 /** All that the source has now. */

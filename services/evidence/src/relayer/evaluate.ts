@@ -8,6 +8,7 @@ import type { Claims, InputsDocument } from '../aep/documents.ts'
 import { eqlOf } from '../aep/eql.ts'
 import { readDocument } from '../aep/pack.ts'
 import type { Catalogue } from '../packs/catalogue.ts'
+import { EXPRESSION } from '../packs/expression.ts'
 import { PLAN } from '../packs/feed-sources.ts'
 import { isProvisional } from '../packs/provisional.ts'
 import type { Compute, OwnReading, OwnReadings } from './own-reading.ts'
@@ -135,7 +136,9 @@ function sourceDifferences(
   const byId = new Map(dataset.observations.map(observation => [observation.id, observation]))
   // A rule can hold for several reasons, and operators need not reach the same sources. The value must be our own, and the
   // readings that the pack gives for it must be in our copy.
-  const ids = feed.source.adapter === PLAN ? claims.observations.map(({ id }) => id) : result.used
+  // The same holds for an expression, where our copy can have more days that change nothing.
+  const ids =
+    feed.source.adapter === PLAN || feed.model === EXPRESSION ? claims.observations.map(({ id }) => id) : result.used
   const used = ids.flatMap(id => byId.get(id) ?? [])
   const ofPack = (name: string) => claims.inputs.find(one => one.name === name) ?? claims.inputs[0]
   const eql = eqlOf({
@@ -202,6 +205,11 @@ function observationDifferences(mine: readonly Observation[], theirs: readonly O
   return differences
 }
 
+export const listInputs = (files: ReadonlyMap<string, Uint8Array>) =>
+  [...files]
+    .filter(([name]) => name.startsWith('inputs/'))
+    .map(([name, bytes]) => ({ name: name.slice('inputs/'.length), bytes }))
+
 /** A stranger will recompute the index from the pack's own bytes: they must give exactly what it claims. */
 async function packDifferences(
   compute: Compute,
@@ -210,11 +218,8 @@ async function packDifferences(
   claims: Claims,
   files: ReadonlyMap<string, Uint8Array>,
 ): Promise<Difference[]> {
-  const inputs = [...files]
-    .filter(([name]) => name.startsWith('inputs/'))
-    .map(([name, bytes]) => ({ name: name.slice('inputs/'.length), bytes }))
   try {
-    const { dataset, result } = await compute(feed, window, inputs)
+    const { dataset, result } = await compute(feed, window, listInputs(files))
     const byId = new Map(dataset.observations.map(observation => [observation.id, observation]))
     const used = result.used.flatMap(id => byId.get(id) ?? [])
     return [

@@ -11,6 +11,7 @@ import { peersAgree } from './ask-peers.ts'
 import { MAX_BATCH_PACKS, nextBatch } from './batch.ts'
 import { completePacks } from './complete.ts'
 import { decide } from './decide.ts'
+import { watchGaps } from './disputes/gaps.ts'
 import { openLedger } from './disputes/ledger.ts'
 import { createDisputeLoop } from './disputes/wiring.ts'
 import { type GatherDeps, gather } from './gather.ts'
@@ -110,13 +111,16 @@ function collectorOf(parts: Parts, coverPools: Hex): LoopOptions['step'] {
   const { catalogue } = parts.evaluation
   const retryMs = COLLECT_AGAIN_MS
   const collector = createCollector({ catalogue, sources: config.sources, collection, clock, log, retryMs })
+  const noteGaps = watchGaps({ database: parts.database, readings: parts.evaluation.readings, clock, log })
   life.add('collector', async () => collector.close())
   const [scope, readFeed] = [scopeOf(config, catalogue), publishedFeeds(chain, coverPools)]
   return async signal => {
     const head = registry.head()
     // The chain loop keeps the list of covers fresh, and `/ready` says if there is none. While the chain is down, the last one serves.
     const sold = head ? await unpaid.sold(head, 0).catch(() => []) : []
-    await collector.collect(wantedBy(scope, sold, readFeed), signal)
+    const wanted = wantedBy(scope, sold, readFeed)
+    await collector.collect(wanted, signal)
+    await noteGaps(wanted, signal)
     return undefined
   }
 }

@@ -6,7 +6,7 @@ import { registryMigration } from '@nexus/runtime/registry'
 import type { Store } from '@nexus/runtime/sqlite'
 import { unpaidMigration } from '@nexus/runtime/unpaid/events'
 import type { PackReport } from '../aep/build.ts'
-import { disputesMigration } from './disputes/ledger.ts'
+import { disputesMigration, gapsMigration } from './disputes/ledger.ts'
 import { publishedMigration } from './publish/ledger.ts'
 import { payoutIndexMigration } from './publish/payout-index.ts'
 import { recoveryHourMigration, recoveryMigration, recoverySlotMigration } from './recovery.ts'
@@ -96,6 +96,7 @@ export const migrations: readonly string[] = [
   'CREATE TABLE unlisted_packs (aep_id TEXT PRIMARY KEY, at_ms INTEGER NOT NULL) STRICT',
   bucketPacksMigration,
   disputesMigration,
+  gapsMigration,
 ]
 
 interface PackRow {

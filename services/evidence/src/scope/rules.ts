@@ -5,9 +5,10 @@ import { countWindows, hasWindow } from '@nexus/runtime/pools/windows'
 import type { SoldWindow } from '@nexus/runtime/unpaid/cover'
 import { PUBLIC_LICENCES, SIGNED_SOURCE } from '../aep/eql.ts'
 import { readPackReference } from '../marketplace/reference.ts'
+import { type FeedModel, findSeasonEnd } from '../packs/expression.ts'
 import { datasetsOf, listDatasets } from '../packs/feed-sources.ts'
 import type { Scope } from './scope.ts'
-import { contains, type FeedWindow, isScheduled, scheduleFor, statedWindows } from './windows.ts'
+import { contains, type FeedWindow, isInterimWindow, isScheduled, scheduleFor, statedWindows } from './windows.ts'
 
 /** Why an operator does not do some work, and how it can. */
 export interface Objection {
@@ -18,7 +19,10 @@ export interface Objection {
 export const objectionText = ({ reason, remedy }: Objection): string => `${reason}. ${remedy}`
 
 /** A cover, sold or about to be offered. */
-export type CoverWindow = Pick<SoldWindow, 'feedId' | 'from' | 'to' | 'paysAnyReading' | 'windows' | 'pool'>
+export type CoverWindow = Pick<
+  SoldWindow,
+  'feedId' | 'from' | 'to' | 'paysAnyReading' | 'windows' | 'interimSeconds' | 'pool'
+>
 
 /** The shortest time that a product can give for its evidence. */
 const MIN_REPORT_SECONDS = 30 * DAY
@@ -28,7 +32,7 @@ const isExposed = ({ paysAnyReading, windows }: CoverWindow): boolean => paysAny
 
 /** Whether evidence of this window can pay a cover. */
 export const paysOn = (cover: CoverWindow, window: FeedWindow): boolean =>
-  contains(cover, window) && (isExposed(cover) || hasWindow(cover, window))
+  contains(cover, window) && (isExposed(cover) || hasWindow(cover, window) || isInterimWindow(cover, window))
 
 const allow = (options: string) => `Operators run: nexus operator allow ${options}`
 /** Strangers write feeds. Their text never gets into a command that an operator may paste. */
@@ -120,7 +124,7 @@ export function levelObjection(scopes: readonly Scope[], feed: FeedSpec, minEql:
  */
 export function windowObjection(
   scope: Scope,
-  feed: Pick<FeedSpec, 'model'>,
+  feed: FeedModel,
   window: FeedWindow,
   sold: readonly CoverWindow[],
 ): Objection | undefined {
@@ -134,7 +138,9 @@ export function windowObjection(
       remedy: `${OWN_FEED}. If it is sold already, operators choose between the two, and can take the list back with nexus operator allow --remove`,
     }
   if (schedules.length > 0) return undefined
-  const buyers = sold.filter(cover => !isExposed(cover) && paysOn(cover, window))
+  // Before a season ends, only a feed that knows its end can state what is certain.
+  const isSound = (cover: CoverWindow) => !isInterimWindow(cover, window) || findSeasonEnd(feed, window) === cover.to
+  const buyers = sold.filter(cover => !isExposed(cover) && paysOn(cover, window) && isSound(cover))
   const stated = buyers.length === 0 ? sold.find(cover => cover.windows && contains(cover, window)) : undefined
   if (stated?.windows)
     return {

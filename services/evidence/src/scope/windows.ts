@@ -2,7 +2,7 @@ import type { Hex } from '@nexus/kit/canonical'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { Window } from '@nexus/kit/observation'
 import { DAY } from '@nexus/kit/time'
-import { listWindows, type Windows } from '@nexus/runtime/pools/windows'
+import { hasWindow, listWindows, type Windows } from '@nexus/runtime/pools/windows'
 import { PLAN } from '../packs/feed-sources.ts'
 import type { Schedule, Scope } from './scope.ts'
 
@@ -57,4 +57,13 @@ export function windowsUntil(schedule: Schedule, cover: Window, now: number): Wi
     if (from + windowSeconds > now) break
   }
   return windows
+}
+
+/** Whether a window is that of a cumulative reading before the closing one. */
+export function isInterimWindow(
+  { from, to, interimSeconds }: Window & { interimSeconds?: number | undefined },
+  window: Window,
+): boolean {
+  if (interimSeconds === undefined || window.to <= from || window.to >= to) return false
+  return hasWindow({ from, to, windows: { lengthSeconds: 0, stepSeconds: interimSeconds } }, window)
 }

@@ -43,7 +43,9 @@ export async function resolveSubject(network: Network, parameters: SubjectParame
     feedId: chosen.feedId,
     feed: chosen.untrusted?.feed ?? null,
     from: startsAt,
-    to: parseTime(to ?? (chosen.windows ? startsAt + chosen.windows.lengthSeconds : chosen.windowEndsAt)),
+    to: parseTime(
+      to ?? (chosen.windows?.lengthSeconds ? startsAt + chosen.windows.lengthSeconds : chosen.windowEndsAt),
+    ),
     minEql: chosen.minEql,
   }
 }

@@ -58,6 +58,8 @@ export interface SoldWindow {
   paysAnyReading: boolean
   /** Those of an any-reading product. Pools of the first version state none: every window inside the period pays there. */
   windows?: Windows | undefined
+  /** The step of cumulative readings. `windows` then has only the closing one, which alone is owed. */
+  interimSeconds?: number | undefined
   /** Its part of a basket, from 0. */
   part?: number | undefined
   /** 1 for the fallback of the product that counts now, 2 for the next one. */

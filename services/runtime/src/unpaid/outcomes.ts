@@ -48,7 +48,7 @@ function windowsOf({ id, terms, sale }: TermsCover, timelines: readonly ProductT
   return timelines.map((timeline, n) => {
     const { product, takesOverAt, expiresAt } = timeline
     const { feedId, from, to, paysAnyReading, part, fallback } = product
-    // Only the closing reading is owed. An ordinary model's value for the first days is not what is certain by then.
+    // Only the closing reading is owed.
     const windows = isCumulative(product.windows)
       ? { lengthSeconds: to - from, stepSeconds: to - from }
       : product.windows
@@ -67,6 +67,7 @@ function windowsOf({ id, terms, sale }: TermsCover, timelines: readonly ProductT
       soldAssets: sale.soldAssets,
       pool: sale.pool,
       ...(windows && { windows }),
+      ...(isCumulative(product.windows) && { interimSeconds: product.windows?.stepSeconds }),
       ...(terms.isBasket && { part }),
       ...(fallback > 0 && { fallback, isStandby }),
     }

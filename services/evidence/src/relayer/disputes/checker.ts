@@ -8,13 +8,20 @@ import type { AnchorRecord, Registry } from '@nexus/runtime/registry'
 import type { Store } from '@nexus/runtime/sqlite'
 import { windowKey } from '@nexus/runtime/unpaid/events'
 import { readDocument } from '../../aep/pack.ts'
+
+import { findGapDeadline } from '../../packs/expression.ts'
+
 import { listSignedDatasets } from '../../packs/feed-sources.ts'
+
+
 import { signersOf } from '../committee.ts'
+import { listInputs } from '../evaluate.ts'
 import type { Compute, OwnReading, OwnReadings } from '../own-reading.ts'
 import { withRecordsOf } from '../signed-records.ts'
 import { openState, type PackRecord } from '../state.ts'
 import type { AnyPackStore } from '../store.ts'
-import { compareAnchor, isLive } from './compare.ts'
+import { compareAnchor, isLive, MAX_SKEW_SECONDS } from './compare.ts'
+import { openGapLedger } from './gaps.ts'
 import { type Contradiction, openLedger } from './ledger.ts'
 
 export interface CheckerDeps {
@@ -62,6 +69,7 @@ interface Attempts {
 export function createChecker(deps: CheckerDeps) {
   const { clock, log, chain, database, store, registry, feeds } = deps
   const [ledger, state] = [openLedger(database), openState(database)]
+  const gaps = openGapLedger(database)
   const forgotten = new Set<Hex>()
   const attempts = new Map<Hex, Attempts>()
 
@@ -133,6 +141,22 @@ export function createChecker(deps: CheckerDeps) {
     return findPack(anchor)?.state === 'archived' && (anchor.provisional || (await feeds?.isRevised(feed)) === true)
   }
 
+  async function recomputePack(anchor: AnchorRecord, feed: FeedSpec) {
+    try {
+      const files = findPack(anchor) && (await store.files(anchor.aepId))
+      return files && (await feeds?.compute(feed, { from: anchor.from, to: anchor.to }, listInputs(files)))
+    } catch (error) {
+      log.warn({ aepId: anchor.aepId, ...errorFields(error) }, 'an anchored pack cannot be computed: own data count')
+      return undefined
+    }
+  }
+
+  async function explainByGaps(anchor: AnchorRecord, anchoredAt: number, feed: FeedSpec, own: OwnReading) {
+    if (anchoredAt + MAX_SKEW_SECONDS < (findGapDeadline(feed, anchor) ?? Infinity)) return 'no'
+    gaps.note(feed, anchor, own)
+    return gaps.explains(feed, anchor, own, await recomputePack(anchor, feed))
+  }
+
   async function judge(anchor: AnchorRecord, attempt: Attempts, feed: FeedSpec, own: OwnReading, now: number) {
     const { aepId, value, provisional } = anchor
     const blockNumber = BigInt(anchor.blockNumber)
@@ -141,13 +165,17 @@ export function createChecker(deps: CheckerDeps) {
     const found = compareAnchor(feed, { value, provisional, anchoredAt }, await addSignedRecords(anchor, feed, own))
     attempt.failure = found.kind === 'unknown' ? found.reason : undefined
     if (found.kind === 'agrees') return agree(aepId)
+    const isExplained = await explainByGaps(anchor, anchoredAt, feed, own)
+    if (isExplained === 'yes') return agree(aepId)
     if (found.kind === 'unknown') return
     const retrievedAt = Math.max(...own.inputs.map(input => Date.parse(input.retrievedAt) / 1_000))
     const { dataAt = Math.min(now, retrievedAt), sinceMs = clock.nowMs() } = ledger.contradiction(aepId) ?? {}
     const confirmAtMs = sinceMs + (isLive(own) ? deps.confirmMs : 0)
     let verdict: Contradiction['verdict'] = 'suspected'
-    if (found.kind === 'differs') {
-      if (dataAt > anchoredAt + SAME_EDITION_SECONDS && (await isRevisable(anchor, feed))) verdict = 'revised'
+    const isLater = dataAt > anchoredAt + SAME_EDITION_SECONDS
+    if (isLater && isExplained === 'perhaps') verdict = 'revised'
+    else if (found.kind === 'differs') {
+      if (isLater && (await isRevisable(anchor, feed))) verdict = 'revised'
       else if (clock.nowMs() >= confirmAtMs) verdict = 'false'
       else attempt.nextAtMs = Math.min(attempt.nextAtMs, confirmAtMs)
     }

@@ -2,6 +2,8 @@ import { unscaleDecimal } from '@nexus/kit/decimal'
 import type { FeedSpec } from '@nexus/kit/feed'
 import type { IndexResult } from '@nexus/kit/observation'
 import type { AnchorRecord } from '@nexus/runtime/registry'
+import { isCollected } from '../../packs/collected-name.ts'
+import { isExpressionResult, isPossible, paysMore } from '../../packs/expression.ts'
 import { PLAN } from '../../packs/feed-sources.ts'
 import { isProvisional } from '../../packs/provisional.ts'
 import type { OwnReading } from '../own-reading.ts'
@@ -17,9 +19,15 @@ export type Comparison =
 type Claim = Pick<AnchorRecord, 'value' | 'provisional'> & { anchoredAt: number }
 
 /** Between the clocks of a block and of the operators. */
-const MAX_SKEW_SECONDS = 60
+export const MAX_SKEW_SECONDS = 60
 
 export const isLive = ({ inputs }: OwnReading): boolean => inputs.some(({ obtained }) => obtained === 'own-fetch')
+
+/** When the oldest part of a reading was obtained, in unix seconds. Of answers that were collected over time, the last counts. */
+export function dataTime({ inputs }: OwnReading): number {
+  const times = inputs.map(({ retrievedAt }) => Date.parse(retrievedAt) / 1_000)
+  return Math.min(Math.max(...times), ...times.filter((_, n) => !isCollected(inputs[n]?.name ?? '')))
+}
 
 /** Compares an anchored report with this operator's own reading of its window. */
 export function compareAnchor(feed: FeedSpec, claim: Claim, own: OwnReading): Comparison {
@@ -30,6 +38,26 @@ export function compareAnchor(feed: FeedSpec, claim: Claim, own: OwnReading): Co
   // Operators need not reach the same sources of a plan, and a file may be older than the signers' data.
   const isPlan = feed.source.adapter === PLAN || 'quietUntil' in result
   const isCurrent = isLive(own) && !isPlan
+
+  if (isExpressionResult(result)) {
+    const { isClosing, isReached, notBefore, range, quality, index } = result
+    const isFresh = isLive(own) || dataTime(own) >= claim.anchoredAt
+    const doubt = (ours: string): Comparison => ({ kind: isFresh ? 'unsupported' : 'unknown', reason: contrast(ours) })
+    if (!isClosing && mine !== null && mine !== claim.value) {
+      const ours = `${index.value} as certain so far`
+      const isFirm = claim.provisional || !isProvisional(dataset, result)
+      // The signers may have had fewer days. What they called certain is still so.
+      if (!paysMore(feed, claim.value, [mine]))
+        return isFirm ? { kind: 'agrees' } : { kind: 'unknown', reason: contrast(`${index.value} as provisional`) }
+      return isReached && quality.missingDays === 0 ? { kind: 'differs', reason: contrast(ours) } : doubt(ours)
+    }
+    if (notBefore !== null) {
+      const ours = `${range.low ?? 'any low'} to ${range.high ?? 'any high'}`
+      if (!isPossible(feed, claim.value, result)) return { kind: 'differs', reason: contrast(ours) }
+      // The signers may have values that we lack. Before the feed's time, they must have them.
+      if (mine !== claim.value || claim.anchoredAt + MAX_SKEW_SECONDS < notBefore) return doubt(ours)
+    }
+  }
 
   if (waitingFor.length > 0) {
     if (mine !== claim.value && isPremature(claim, result)) return { kind: 'differs', reason: contrast('0 so far') }

@@ -11,6 +11,13 @@ export const disputesMigration = `
   CREATE TABLE managed_contracts (address TEXT PRIMARY KEY, block_number INTEGER NOT NULL) STRICT;
 `
 
+export const gapsMigration = `
+  CREATE TABLE gap_snapshots (
+    feed_id TEXT NOT NULL, from_s INTEGER NOT NULL, to_s INTEGER NOT NULL, side TEXT NOT NULL, snapshot TEXT NOT NULL,
+    PRIMARY KEY (to_s, feed_id, from_s, side)
+  ) STRICT;
+`
+
 /** What this operator's data said against an anchor. */
 export interface Contradiction {
   reason: string
