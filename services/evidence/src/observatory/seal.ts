@@ -13,7 +13,6 @@ import { EXPRESSION } from '../packs/expression.ts'
 
 import { listSignedDatasets, PLAN } from '../packs/feed-sources.ts'
 
-
 import { retryAfterMs } from '../packs/fetch.ts'
 import { isInReach, latestAmong, slotOf } from '../relayer/sequences.ts'
 import { commonSequence, type SealedPack } from './chains.ts'

@@ -13,7 +13,6 @@ import { findGapDeadline } from '../../packs/expression.ts'
 
 import { listSignedDatasets } from '../../packs/feed-sources.ts'
 
-
 import { signersOf } from '../committee.ts'
 import { listInputs } from '../evaluate.ts'
 import type { Compute, OwnReading, OwnReadings } from '../own-reading.ts'
