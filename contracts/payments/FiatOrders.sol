@@ -3,6 +3,7 @@ pragma solidity ^0.8.35;
 
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {EIP712} from "@openzeppelin/contracts/utils/cryptography/EIP712.sol";
+import {MerkleProof} from "@openzeppelin/contracts/utils/cryptography/MerkleProof.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {Multicall} from "@openzeppelin/contracts/utils/Multicall.sol";
 
@@ -11,7 +12,7 @@ import {ICommonsInflow} from "../funding/commons/ICommonsInflow.sol";
 import {AccountSignature} from "../safety/AccountSignature.sol";
 import {FiatAccounts} from "./FiatAccounts.sol";
 import {Recipient, RecipientId} from "./IFiatAccounts.sol";
-import {Answer, IFiatOrders, Order, OrderId, OrderState} from "./IFiatOrders.sol";
+import {Answer, Batch, BatchedOrder, IFiatOrders, Order, OrderId, OrderState} from "./IFiatOrders.sol";
 
 /// @title Payouts to bank accounts and phones
 contract FiatOrders is IFiatOrders, FiatAccounts, EIP712, Multicall {
@@ -29,6 +30,10 @@ contract FiatOrders is IFiatOrders, FiatAccounts, EIP712, Multicall {
         "Order(bytes32 recipientId,address asset,uint128 assets,uint128 amount,bytes3 currency,bytes32 rail,address provider,bytes32 payee,uint40 sendBy,uint40 answerBy,bytes32 replaces)"
     );
 
+    bytes32 private constant BATCH_TYPEHASH = keccak256(
+        "Batch(address initiator,address approver,address provider,address asset,uint256 maxAssets,bytes32 root)"
+    );
+
     struct Progress {
         // 1 + 1 + 1 + 5 + 4 bytes
         OrderState state;
@@ -44,6 +49,7 @@ contract FiatOrders is IFiatOrders, FiatAccounts, EIP712, Multicall {
     mapping(OrderId orderId => Progress) public progressOf;
     /// @inheritdoc IFiatOrders
     mapping(OrderId orderId => uint256) public unpaidOf;
+    mapping(bytes32 batchDigest => uint256) private _openedAssets;
 
     constructor(
         IEvidenceRegistry registry_,
@@ -59,22 +65,28 @@ contract FiatOrders is IFiatOrders, FiatAccounts, EIP712, Multicall {
         bytes calldata signature
     ) external nonReentrant returns (OrderId orderId) {
         orderId = orderIdOf(order);
-        Progress storage progress = progressOf[orderId];
-        _requireState(orderId, progress.state, OrderState.None);
+        _requireState(orderId, progressOf[orderId].state, OrderState.None);
         _requireApproved(recipient, order, OrderId.unwrap(orderId), signature);
-        _requireSound(order);
+        _open(order, orderId);
+    }
 
-        _collect(order.recipientId, order.asset);
-        uint256 owed = owedOf[order.recipientId][order.asset];
-        if (owed < order.assets) revert Fiat_TooLittleOwed(order.recipientId, owed, order.assets);
-        owedOf[order.recipientId][order.asset] = owed - order.assets;
-        progress.state = OrderState.Open;
-        emit OrderOpened(orderId, order.recipientId, order.provider, order);
-        if (order.rail != TOKEN_RAIL) return orderId;
-
-        progress.state = OrderState.Paid;
-        emit OrderPaid(orderId);
-        SafeERC20.safeTransfer(order.asset, order.provider, order.assets);
+    /// @inheritdoc IFiatOrders
+    function openBatch(
+        Batch calldata batch,
+        BatchedOrder[] calldata orders,
+        bytes calldata initiatorSignature,
+        bytes calldata approverSignature
+    ) external nonReentrant {
+        bytes32 digest = _hashTypedDataV4(keccak256(abi.encode(BATCH_TYPEHASH, batch)));
+        if (batch.initiator == batch.approver) revert Fiat_SameAccount(batch.approver);
+        if (!AccountSignature.isValid(batch.initiator, digest, initiatorSignature))
+            revert Fiat_BadSignature(batch.initiator);
+        if (!AccountSignature.isValid(batch.approver, digest, approverSignature))
+            revert Fiat_NotApproved(batch.approver);
+        uint256 assets = _openedAssets[digest];
+        for (uint256 i; i < orders.length; ++i) assets += _openBatched(batch, orders[i]);
+        if (assets > batch.maxAssets) revert Fiat_BatchExceeded(assets, batch.maxAssets);
+        _openedAssets[digest] = assets;
     }
 
     /// @inheritdoc IFiatOrders
@@ -164,6 +176,41 @@ contract FiatOrders is IFiatOrders, FiatAccounts, EIP712, Multicall {
     /// @inheritdoc IFiatOrders
     function feedOf(address provider) public view returns (FeedId) {
         return FeedId.wrap(keccak256(abi.encode("Nexus fiat answers", block.chainid, address(this), provider)));
+    }
+
+    /// @dev An order's ID hashes 66 bytes and a node of the tree 64, so no node passes for an order.
+    /// @return assets that went into escrow
+    function _openBatched(Batch calldata batch, BatchedOrder calldata item) private returns (uint256 assets) {
+        Order calldata order = item.order;
+        OrderId orderId = orderIdOf(order);
+        // or a stranger who sends one order first would fail the transaction of all others
+        if (progressOf[orderId].state != OrderState.None) return 0;
+        if (
+            order.provider != batch.provider ||
+            order.asset != batch.asset ||
+            !MerkleProof.verifyCalldata(item.proof, batch.root, OrderId.unwrap(orderId))
+        ) revert Fiat_NotInBatch(orderId);
+        bytes32 recipientId = keccak256(abi.encode(batch.initiator, batch.approver, item.id));
+        if (recipientId != RecipientId.unwrap(order.recipientId))
+            revert Fiat_WrongRecipient(RecipientId.wrap(recipientId), order.recipientId);
+        _open(order, orderId);
+        return order.assets;
+    }
+
+    function _open(Order calldata order, OrderId orderId) private {
+        _requireSound(order);
+        _collect(order.recipientId, order.asset);
+        uint256 owed = owedOf[order.recipientId][order.asset];
+        if (owed < order.assets) revert Fiat_TooLittleOwed(order.recipientId, owed, order.assets);
+
+        owedOf[order.recipientId][order.asset] = owed - order.assets;
+        Progress storage progress = progressOf[orderId];
+        progress.state = OrderState.Open;
+        emit OrderOpened(orderId, order.recipientId, order.provider, order);
+        if (order.rail != TOKEN_RAIL) return;
+        progress.state = OrderState.Paid;
+        emit OrderPaid(orderId);
+        SafeERC20.safeTransfer(order.asset, order.provider, order.assets);
     }
 
     /// @dev Every function begins with it: a provider that was silent until `answerBy` has lost its bond, whoever calls first.

@@ -32,6 +32,22 @@ struct Order {
     OrderId replaces; // a returned order, or 0
 }
 
+/// @notice Orders that both officers sign at once (EIP-712). The contract enforces each field, so a wallet shows the most that can leave.
+struct Batch {
+    address initiator;
+    address approver;
+    address provider;
+    IERC20 asset;
+    uint256 maxAssets; // of all its orders together
+    bytes32 root; // of a Merkle tree of their IDs, with sorted pairs
+}
+
+struct BatchedOrder {
+    bytes32 id; // of its Recipient
+    Order order;
+    bytes32[] proof;
+}
+
 /// @notice The payment committee's answer on an order: a leaf of an evidence pack, `orderId 32 ‖ isPaid 1`.
 struct Answer {
     AepId aepId;
@@ -71,6 +87,10 @@ interface IFiatOrders is IFiatAccounts {
     error Fiat_SameAccount(address account);
     error Fiat_WrongRecipient(RecipientId recipientId, RecipientId expected);
     error Fiat_BadSignature(address initiator);
+    error Fiat_NotApproved(address approver);
+    /// @notice The batch's tree lacks the order, or it has another provider or token.
+    error Fiat_NotInBatch(OrderId orderId);
+    error Fiat_BatchExceeded(uint256 assets, uint256 maxAssets);
     error Fiat_NoAmount();
     /// @notice `sendBy` is over, `answerBy` is not after it, or `answerBy` is later than `latest`.
     error Fiat_DeadlinesOutOfRange(uint256 sendBy, uint256 answerBy, uint256 latest);
@@ -98,6 +118,15 @@ interface IFiatOrders is IFiatAccounts {
         Order calldata order,
         bytes calldata signature
     ) external returns (OrderId orderId);
+
+    /// @notice Opens some orders of a batch that both officers signed. Anyone may call, until each order's `sendBy`. Orders that were opened
+    /// before are skipped. Contracts of earlier releases lack this function.
+    function openBatch(
+        Batch calldata batch,
+        BatchedOrder[] calldata orders,
+        bytes calldata initiatorSignature,
+        bytes calldata approverSignature
+    ) external;
 
     /// @notice The provider takes the order, and puts up the bond. From now on nobody can take the money back before it is clear whether
     /// the payee was paid. A provider should pay only once this is permanent on chain.

@@ -9,6 +9,7 @@ export const unsigned: Readonly<Record<string, readonly string[]>> = {
     'forward',
     'giveBack',
     'markSent',
+    'openBatch',
     'releaseBond',
     'repay',
     'reportPaid',
