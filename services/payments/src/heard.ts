@@ -108,6 +108,8 @@ function problemOf(store: Store, id: string, { said }: Said, before: PaymentStat
     return `${id}: refused without a code for the cause, after the bank had accepted it. This may be a copy, so nothing changes: ask the bank`
   const isDisputed = state === 'unknown' && heard.some(({ said }) => said === 'file refused')
   if (isDisputed && before !== 'refused' && said === 'file refused') return `${id}: ${BOTH}. ${DECIDE}`
+  const other = state === 'paid' && before !== 'paid' ? findPaidAttempt(store, id, before) : undefined
+  if (other) return `${id}: paid twice. The same person also got ${other}: ask for one of them back`
   if (before !== 'refused' || state === 'refused') return null
   const now = state === 'sent' || isDisputed ? 'accepted' : state
   // A payment that replaced this one and was not sent yet is left out by `send`.
@@ -120,6 +122,17 @@ function problemOf(store: Store, id: string, { said }: Said, before: PaymentStat
     : isDisputed
       ? `${id}: ${BOTH}. ${DECIDE}`
       : `${id}: ${now} after it was refused`
+}
+
+/** Another paid attempt at the same amount owed. Only a payment that was once refused has later ones. */
+function findPaidAttempt(store: Store, id: string, before: PaymentState): string | undefined {
+  const steps = ['SELECT id, state FROM payments WHERE id = (SELECT replaces FROM payments WHERE id = ?)']
+  if (before === 'refused') steps.push('SELECT id, state FROM payments WHERE replaces = ?')
+  for (const sql of steps) {
+    const next = (from: string) => store.get<{ id: string; state: PaymentState }>(sql, from)
+    for (let other = next(id); other; other = next(other.id)) if (other.state === 'paid') return other.id
+  }
+  return undefined
 }
 
 /** Payments that wait for a person, because their answers contradict each other. */

@@ -14,13 +14,13 @@ import { keepMapping, keptMappings } from './lists/mappings.ts'
 import { type ListQuestion, Question } from './lists/question.ts'
 import { usedColumns } from './lists/settle-columns.ts'
 import { readSheet } from './lists/sheets.ts'
-import { type ListChoices, type Problem, readList } from './people.ts'
+import { type ListChoices, type Problem, readList, targetColumn } from './people.ts'
 import { readTable, type Table } from './people-table.ts'
 import type { Template } from './template.ts'
 
 export interface ListRequest
   extends Omit<ListChoices, 'kept'>,
-    Pick<ImportRequest, 'template' | 'by' | 'at' | 'firstDay'> {
+    Pick<ImportRequest, 'template' | 'by' | 'at' | 'firstDay' | 'list' | 'rests'> {
   bytes: Uint8Array
   /** Its name, which is the purpose unless one is given. */
   file: string
@@ -83,7 +83,7 @@ export function importList(ledger: Store | (() => Store), request: ListRequest):
 function readAndImport(ledger: Store | (() => Store), request: ListRequest): ListImported {
   const { bytes, template, by, at, firstDay } = request
   const kept = typeof ledger === 'function' ? undefined : keptMappings(ledger)
-  const { read, table, sheet, warnings } = readList(bytes, template, { ...request, kept })
+  const { read, table, sheet, warnings, otherPhones } = readList(bytes, template, { ...request, kept })
   const store = typeof ledger === 'function' ? ledger() : ledger
   const { header } = table
   const file = path.basename(request.file)
@@ -98,6 +98,14 @@ function readAndImport(ledger: Store | (() => Store), request: ListRequest): Lis
     at,
     retry: request.retry === true,
     firstDay,
+    list: request.list,
+    rests: request.rests,
+    source: {
+      sheet,
+      cooperative: request.cooperative ?? null,
+      numbers: usedHeaders(header, template)[targetColumn(template)] ?? '',
+      otherPhones,
+    },
   })
   const done = attempt(store, request.isTrial === true, () => {
     const imported = importPeople(store, whole)

@@ -7,10 +7,13 @@ import { ibanProblem, looksLikeIban, usesIban } from './iso20022/iban.ts'
 import { latinText } from './iso20022/latin.ts'
 import { eachPayment, type ImportRow, importOf, plainText } from './ledger.ts'
 import { findListed, planPayments } from './lists/plan-payments.ts'
+import { corrects, keepSource, type ListSource } from './lists/source.ts'
+import { keepHeld } from './owed/held.ts'
 import { paymentId } from './payment-id.ts'
 import type { PeopleRead, Person, Problem } from './people.ts'
 import { personal } from './personal.ts'
 import { requireNotErased } from './records.ts'
+import { compareWithRegister, type Differences, differencesText } from './register/compare.ts'
 import { carryHits } from './sanctions/earlier-hits.ts'
 import { isBank, paysCash, paysVouchers, type Template } from './template.ts'
 import { keepWaves, planWaves, type Wave, wavesOf } from './waves.ts'
@@ -26,10 +29,15 @@ export interface ImportRequest extends PeopleRead {
   at: string
   /** Pay also those again who were refused and whose number is the same. */
   retry: boolean
+  /** Pay the rest of payments of which only a part arrived. */
+  rests?: boolean | undefined
   /** Pays one place a day, from this day on. */
   firstDay?: string | undefined
   /** Whether `by` is an AI agent. */
   isAgent?: boolean
+  source?: ListSource
+  /** The upload on the web page that it comes from. */
+  list?: number | undefined
 }
 
 /** A database in another place answers slowly, so it gets many rows in one statement. */
@@ -53,6 +61,10 @@ export interface Imported {
   replaced: number[]
   /** People of the replaced imports who are not in this one. Absent if there are none. */
   dropped?: number
+  /** Imports of other people that wait for the same purpose, and stay. Absent if there are none. */
+  beside?: number[]
+  /** Absent if no known person has changed. */
+  differences?: Differences
   problems: Problem[]
   /** Who is paid where and when, if this is done by place. */
   waves: Wave[]
@@ -75,7 +87,7 @@ export function importPeople(store: Store, request: ImportRequest): Imported {
     requireValidDebtor(template.debtor.account)
   }
   refuseOtherPurpose(store, request, purpose)
-  const waiting = store.all<ImportRow>(
+  const unapproved = store.all<ImportRow>(
     'SELECT * FROM imports WHERE purpose = ? AND approvedAt IS NULL AND isReplaced = 0',
     purpose,
   )
@@ -83,22 +95,51 @@ export function importPeople(store: Store, request: ImportRequest): Imported {
     'SELECT * FROM imports WHERE purpose = ? AND approvedAt IS NOT NULL ORDER BY number',
     purpose,
   )
-  const { planned, replaced: places, known, missing, problems } = planPayments(store, approved, request)
+  const waiting = unapproved.filter(one => request.isAgent || corrects(store, one, request))
+  const beside = unapproved.filter(one => !waiting.includes(one))
+  const plan = planPayments(store, [...approved, ...beside], request)
+  const { replaced: places, known, missing, problems } = plan
+  const { differences, held } = compareWithRegister(store, plan.planned, { purpose, list: request.list })
+  const kinds = new Map(held.map(({ row, kind }) => [row, kind]))
+  const planned = held.length === 0 ? plan.planned : plan.planned.filter(({ row }) => !kinds.has(row))
+  const keepOrigin = (number: number | null) => {
+    const strangers = plan.planned
+      .filter(({ row }) => kinds.get(row) === 'duplicate')
+      .map(one => ({ ...one, kind: 'duplicate' }))
+    const earlier = [...plan.earlier]
+    const isWhole = missing === 0 || approved.some(one => one.file === file)
+    const list = {
+      purpose,
+      file,
+      currency: template.currency,
+      number: number ?? earlier.at(-1) ?? null,
+      earlier,
+      isWhole,
+      ids: () => request.ids,
+    }
+    for (const one of waiting) store.run('DELETE FROM held_rows WHERE import = ?', one.number)
+    keepHeld(store, list, [...plan.held, ...strangers])
+    if (number !== null && request.source) keepSource(store, number, request.source)
+  }
   /** Made when it is needed: a long list must fit into memory. */
   const toPayment = (person: Person): Planned => {
     const replaces = places.get(person.row) ?? null
-    return { ...person, id: paymentId(purpose, person, replaces), replaces }
+    const completes = plan.completed.get(person.row) ?? null
+    const after = completes === null ? replaces : `${completes} rest ${countCompletions(store, completes)}`
+    return { ...person, id: paymentId(purpose, person, after), replaces, completes }
   }
   const result: Omit<Imported, 'number' | 'waves' | 'replaced'> = {
     people: planned.length,
     total: planned.reduce((sum, { amount }) => sum + amount, 0n),
     known,
     corrected: places.size,
-    missing,
-    problems: [...request.problems, ...problems].sort((a, b) => a.row - b.row),
+    missing: beside.length > 0 && plan.earlier.size === 0 ? 0 : missing,
+    problems: [...request.problems, ...problems, ...held].sort((a, b) => a.row - b.row),
   }
+  if (beside.length > 0) result.beside = beside.map(({ number }) => number)
+  if (differencesText(differences) !== null) result.differences = differences
   const waves = request.firstDay === undefined ? [] : planWaves(planned, request.firstDay, template)
-  const layout = canonicalJson(withScreening(store, template, [...approved, ...waiting]))
+  const layout = canonicalJson(withScreening(store, template, [...approved, ...unapproved]))
   const same = waiting.find(
     one =>
       waiting.length === 1 &&
@@ -106,7 +147,10 @@ export function importPeople(store: Store, request: ImportRequest): Imported {
       digestAll(eachPayment(store, one.number)) === digestAll(planned.values().map(toPayment)) &&
       canonicalJson(wavesOf(store, one.number)) === canonicalJson(waves),
   )
-  if (same) return { number: same.number, ...result, waves, replaced: [] }
+  if (same) {
+    keepOrigin(same.number)
+    return { number: same.number, ...result, waves, replaced: [] }
+  }
   if (request.isAgent) requireOwnDrafts(waiting, by)
   const dropped = countDropped(store, waiting, planned)
   if (dropped > 0) result.dropped = dropped
@@ -116,7 +160,10 @@ export function importPeople(store: Store, request: ImportRequest): Imported {
     store.run('UPDATE imports SET isReplaced = 1 WHERE number = ?', number)
   }
   const replaced = waiting.map(({ number }) => number)
-  if (planned.length === 0) return { number: null, ...result, waves, replaced }
+  if (planned.length === 0) {
+    keepOrigin(null)
+    return { number: null, ...result, waves, replaced }
+  }
   store.run(
     'INSERT INTO imports (purpose, file, template, currency, importedBy, importedAt, agent) VALUES (?, ?, ?, ?, ?, ?, ?)',
     ...[purpose, file, layout, template.currency, by, at, request.isAgent ? by : null],
@@ -133,21 +180,26 @@ export function importPeople(store: Store, request: ImportRequest): Imported {
         `${one.amount}`,
         'imported',
         one.replaces,
+        one.completes,
         ...[one.person, one.to, one.bank, ...DETAILS.map(detail => one[detail] ?? '')].map(value =>
           personal(store, value),
         ),
       ])
     const marks = `(${rows[0]?.map(() => '?').join(', ')})`
     store.run(
-      `INSERT INTO payments (id, import, row, amount, state, replaces, person, destination, bank, ${DETAILS.join(', ')})
+      `INSERT INTO payments (id, import, row, amount, state, replaces, completes, person, destination, bank, ${DETAILS.join(', ')})
        VALUES ${rows.map(() => marks).join(', ')}`,
       ...rows.flat(),
     )
   }
   if (waves.length > 0) keepWaves(store, waves, planned.map(toPayment))
   carryHits(store, number)
+  keepOrigin(number)
   return { number, ...result, waves, replaced }
 }
+
+const countCompletions = (store: Store, id: string): number =>
+  store.all("SELECT id FROM payments WHERE completes = ? AND state <> 'imported'", id).length
 
 function countDropped(store: Store, waiting: readonly ImportRow[], planned: readonly Person[]): number {
   if (waiting.length === 0) return 0
@@ -184,7 +236,7 @@ function requireValidDebtor(account: string): void {
   if (problem) throw inputError('bad-config', `invalid debtor.account in the settings of the bank account: ${problem}`)
 }
 
-type Planned = Person & { id: string; replaces: string | null }
+type Planned = Person & { id: string; replaces: string | null; completes: string | null }
 
 /** The same for the same payments in any order, without holding them. A corrected name has the same ID, and must reach the provider too. */
 function digestAll(payments: Iterable<Pick<Planned, 'id' | (typeof DETAILS)[number]>>): bigint {
@@ -194,12 +246,17 @@ function digestAll(payments: Iterable<Pick<Planned, 'id' | (typeof DETAILS)[numb
   return sum
 }
 
-/** "Février" and "fevrier " are one purpose, spelled as at first. */
-function knownPurpose(store: Store, purpose: string): string {
+/** "Crue-Février" and "crue fevrier " are one purpose, spelled as at first. */
+export function knownPurpose(store: Store, purpose: string): string {
   const all = store.all<{ purpose: string }>('SELECT purpose FROM imports GROUP BY purpose ORDER BY min(number)')
   const find = (plain: (text: string) => string) => all.find(known => plain(known.purpose) === plain(purpose))?.purpose
-  return find(plainText) ?? find(withoutAccents) ?? purpose // an earlier release can have kept both spellings
+  return find(plainText) ?? find(withoutAccents) ?? find(withoutSigns) ?? purpose // an earlier release can have kept both spellings
 }
+
+const withoutSigns = (text: string): string =>
+  withoutAccents(text)
+    .replace(/[\s_.,:;/()\p{Pd}]+/gu, ' ')
+    .trim()
 
 const withoutAccents = (text: string): string =>
   plainText(text)

@@ -23,6 +23,7 @@ import { listsMigration } from './lists/mappings.ts'
 import type { NameCheck, NameResult } from './name-check.ts'
 import { personal } from './personal.ts'
 import { ratesMigration } from './rates.ts'
+import { registerMigration } from './register/tables.ts'
 import { replyChoicesMigration } from './replies/choice.ts'
 import { rulesMigration } from './rules/migration.ts'
 import { screeningsMigration } from './sanctions/tables.ts'
@@ -60,6 +61,8 @@ export interface Payment {
   answer: string
   /** The refused payment that this one replaces. */
   replaces: string | null
+  /** The payment of which only a part arrived, and whose rest this one pays. */
+  completes?: string | null
 }
 
 export interface ImportRow {
@@ -154,6 +157,7 @@ export const migrations = [
   cashMigration,
   missingListsMigration,
   journalMigration,
+  registerMigration,
 ]
 
 const FILE = 'payments.db'

@@ -38,6 +38,8 @@ export interface TableRow {
   cells(column: Column): string[]
   /** The cell with its own digits and signs. */
   written: Cell
+  /** The form's own ID in Kobo or ODK, or empty. A form that was sent twice has it twice. */
+  submission?: string
   /** Why it is not paid, whatever its cells say. */
   held: { kind: 'not approved' | 'left out' | 'wrong amount'; problem: string } | null
 }
@@ -70,6 +72,7 @@ export function readTable({ text, header, hiddenRows }: ListSheet, template: Tem
   const corrections = Map.groupBy(choices.corrections ?? [], ({ row }) => row)
   const leftOut = new Set(choices.leftOut)
   const review = reviewReader(header)
+  const submissionPlace = header.names.findIndex(name => /^(_uuid|(meta[-/])?instanceID)$/.test(name))
   const hasParts = NAME_PARTS.some(part => places[part].length > 0)
   let fields: readonly string[] = []
   let corrected: readonly Correction[] | undefined
@@ -105,7 +108,7 @@ export function readTable({ text, header, hiddenRows }: ListSheet, template: Tem
         if (leftOut.has(row)) return
         fields = record
         corrected = corrections.get(row)
-        visit({ row, cell, cells, written, held: held(row) })
+        visit({ row, cell, cells, written, held: held(row), submission: fields[submissionPlace] ?? '' })
       })
     },
   }

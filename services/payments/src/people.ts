@@ -13,8 +13,11 @@ import { type Column, columnsOf, wordOf } from './lists/columns.ts'
 import { readCountry } from './lists/countries.ts'
 import { indexByKey } from './lists/key-index.ts'
 import { hasLostLetters, isPlaceholder, latinDigits } from './lists/letters.ts'
+import { findOtherPhones } from './lists/other-phones.ts'
 import { readSheet, type SheetChoices } from './lists/sheets.ts'
+import type { HeldRow } from './owed/held.ts'
 import { type Cell, readTable, type Table, type TableChoices, type TableRow } from './people-table.ts'
+import { scopedId } from './register/identity.ts'
 import { cashDestination, personKey, plainText, targetKey } from './same-person.ts'
 import { isBank, paysCash, paysPhones, paysVouchers, type Template, usesValue } from './template.ts'
 
@@ -24,6 +27,8 @@ export interface Person extends Contact {
   /** The ID in the spreadsheet, which stays the same when anything else is corrected. */
   person: string
   name: string
+  /** The list's name, where `name` is empty because the provider takes none. */
+  listedName?: string
   /** Phone number (E.164) or bank account. */
   to: string
   bank: string
@@ -61,11 +66,15 @@ export interface PeopleRead {
   problems: Problem[]
   /** Of all rows, also those with problems. */
   ids: ReadonlySet<string>
+  /** Rows with a problem whose amount is owed all the same. */
+  held?: HeldRow[]
 }
 
 /** The officer's answers to what a file leaves open. */
 export interface ListChoices extends SheetChoices, TableChoices {
   decimalMark?: DecimalMark | undefined
+  /** Whose IDs the list has. */
+  cooperative?: string | undefined
 }
 
 /** The people of a spreadsheet (CSV or Excel) who can be paid, and the rows that must be corrected first. @throws Refusal */
@@ -85,12 +94,16 @@ export function readList(
   bytes: Uint8Array,
   template: Template,
   choices: ListChoices,
-): { read: PeopleRead; table: Table; sheet: string | null; warnings: ListWarning[] } {
+): { read: PeopleRead; table: Table; sheet: string | null; warnings: ListWarning[]; otherPhones: string[] } {
   const sheet = readSheet(bytes, template, choices)
   const table = readTable(sheet, template, choices)
   requireHeaderAgrees(table.header, template)
   requireCodesAgree(sheet.text, table.header, template)
-  const readRow = rowReader(table, template, choices)
+  const readAmount = listAmounts(table, template, choices)
+  const readRow = rowReader(template, readAmount, choices.cooperative)
+  const held: HeldRow[] = []
+  const submissions = new Map<number, string>()
+  const isCash = paysCash(template)
   const problems: Problem[] = []
   const people: Person[] = []
   /** IDs of rows with problems. */
@@ -99,11 +112,23 @@ export function readList(
     const found = readRow(row)
     if ('problem' in found) {
       problems.push({ row: row.row, ...found })
-      others.push(row.cell('person'))
-    } else people.push(found)
+      const person = row.cell('person') && scopedId(choices.cooperative, row.cell('person'))
+      others.push(person)
+      const amount =
+        row.held || found.column === 'currency' ? '' : readAmount(row.cell('amount'), row.cell('multiplier'))
+      // A row without an ID can be the list's total.
+      if (typeof amount === 'bigint' && person !== '' && (row.cell('name') || row.cell(targetColumn(template))))
+        held.push({ row: row.row, person, amount, kind: found.kind })
+    } else {
+      people.push(found)
+      if (isCash && row.submission) submissions.set(row.row, row.submission)
+    }
   })
-  const twice = duplicates(people, targetColumn(template))
+  const { twice, copies } = duplicates(people, targetColumn(template), submissions)
+  for (const { row, person, amount } of twice.size === 0 ? [] : people)
+    if (twice.has(row) && !copies.has(row)) held.push({ row, person, amount, kind: 'duplicate' })
   const read = {
+    held,
     people: twice.size === 0 ? people : people.filter(({ row }) => !twice.has(row)),
     problems: [...problems, ...twice.values()].sort((a, b) => a.row - b.row),
     // Only who corrects an earlier list needs them.
@@ -111,7 +136,13 @@ export function readList(
       return new Set([...people.map(({ person }) => person), ...others])
     },
   }
-  return { read, table, sheet: sheet.name, warnings: sheet.warnings }
+  return {
+    read,
+    table,
+    sheet: sheet.name,
+    warnings: sheet.warnings,
+    otherPhones: findOtherPhones(sheet.text, table.header, template),
+  }
 }
 
 /** The column that says where the money goes. */
@@ -119,11 +150,10 @@ export const targetColumn = (template: Template): Column =>
   paysCash(template) ? 'place' : !isBank(template) && paysPhones(template) ? 'phone' : 'account'
 
 function rowReader(
-  table: Table,
   template: Template,
-  choices: ListChoices,
+  readAmount: ReturnType<typeof listAmounts>,
+  cooperative: string | undefined,
 ): (row: TableRow) => Person | Omit<Problem, 'row'> {
-  const readAmount = listAmounts(table, template, choices)
   const checkCell = cellChecker(template)
   const required = (['person', 'name', 'bank', 'place'] as const).filter(column => columnsOf(template).includes(column))
   const usesPhoneCompany = !isBank(template) && usesValue(template, 'network')
@@ -147,7 +177,8 @@ function rowReader(
       const problem = 'a spreadsheet shortened the ID: format the column as text, and enter the ID again'
       return { kind: 'wrong number', column: 'person', problem }
     }
-    const destination = destinationOf(cell, template)
+    const id = scopedId(cooperative, person)
+    const destination = destinationOf(cell, template, id)
     if ('problem' in destination) return { kind: 'wrong number', column: targetColumn(template), ...destination }
     const multiplier = cell('multiplier')
     const amount = readAmount(cell('amount'), multiplier)
@@ -157,7 +188,7 @@ function rowReader(
     }
     const bank = usesPhoneCompany ? cell('network') : required.includes('bank') ? cell('bank') : ''
     // One object after the other in one form takes half the memory of one that is put together from several.
-    const one: Person = { row, person, name, bank, amount, to: destination.to }
+    const one: Person = { row, person: id, name, bank, amount, to: destination.to }
     if (paysCash(template)) one.bank = plainText(cell('place'))
     if ('name' in destination) Object.assign(one, destination)
     return Object.assign(
@@ -203,8 +234,8 @@ function listAmounts({ eachRow }: Table, template: Template, { amount, decimalMa
   return readAmount
 }
 
-function destinationOf(cell: Cell, template: Template): Destination | Payee | PayeeProblem {
-  if (paysCash(template)) return { to: cashDestination(cell('place'), cell('person')) }
+function destinationOf(cell: Cell, template: Template, person: string): Destination | Payee | PayeeProblem {
+  if (paysCash(template)) return { to: cashDestination(cell('place'), person) }
   if (paysVouchers(template))
     return readVoucherAccount(cell('account'))
       ? { to: cell('account') }
@@ -218,7 +249,9 @@ function destinationOf(cell: Cell, template: Template): Destination | Payee | Pa
 }
 
 /** Nobody can tell which of the rows is right: none of them is paid. */
-function duplicates(people: readonly Person[], target: Column): Map<number, Problem> {
+function duplicates(people: readonly Person[], target: Column, submissions: ReadonlyMap<number, string>) {
+  /** All but the first row of each person. */
+  const copies = new Set<number>()
   const found = new Map<number, Problem>()
   const compare = (keyOf: (person: Person) => string, column: Column, what: string, remedy: string) => {
     const findFirst = indexByKey(people, keyOf)
@@ -228,6 +261,7 @@ function duplicates(people: readonly Person[], target: Column): Map<number, Prob
       const before = people[findFirst(keyOf(person))]?.row ?? person.row
       if (before === person.row) continue
       name(person.row, before)
+      copies.add(person.row)
       if (!found.get(before)?.problem.startsWith(what)) name(before, person.row)
     }
   }
@@ -237,6 +271,13 @@ function duplicates(people: readonly Person[], target: Column): Map<number, Prob
     'the same number',
     'remove one, or add both amounts up in one row',
   )
+  // Cash has no account that would show a person who is listed under two IDs.
+  if (target === 'place') {
+    const withName = (key: string | undefined, { name, row }: Person) =>
+      key && name ? `${key} ${plainText(name)}` : `${row}`
+    compare(one => withName(one.phone, one), 'person', 'the same name and phone', 'remove one')
+    compare(one => withName(submissions.get(one.row), one), 'person', 'the same name and form', 'remove one')
+  }
   compare(({ person }) => personKey(person), 'person', 'the same ID', 'remove one, or correct its ID')
-  return found
+  return { twice: found, copies }
 }

@@ -15,6 +15,8 @@ export const personalColumns: Record<string, readonly string[]> = {
   ],
   payment_answers: ['reason', 'receipt'],
   name_checks: ['name', 'destination', 'bank', 'found'],
+  exclusions: ['person', 'name', 'reason'],
+  held_rows: ['person'],
   rejections: ['reason'],
   screenings: ['subject', 'matches'],
   screening_decisions: ['subject', 'reason', 'matches'],

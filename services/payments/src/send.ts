@@ -8,6 +8,7 @@ import { currencyDecimals } from './currency.ts'
 import { transfersText } from './iso20022/transfers.ts'
 import { heldParts, holdPayment, type Leaving, recordImport, requireJournal } from './journal/payments.ts'
 import { eachPayment, type ImportRow, importOf, type Payment, paymentsOf } from './ledger.ts'
+import { leaveOutOverpayments } from './owed/parts.ts'
 import { type ColumnValue, isBank, paysCash, type TableTemplate } from './template.ts'
 import { daysOf } from './waves.ts'
 
@@ -57,6 +58,7 @@ export function markSent(
     requireApproved(found)
     if (found.sentAt === null) {
       leaveOutPaid(store, number)
+      leaveOutOverpayments(store, number)
       const doubts = recordImport(store, number, voucher)
       store.run('UPDATE imports SET sentAt = ? WHERE number = ?', at, number)
       assignParts(store, number, doubts)

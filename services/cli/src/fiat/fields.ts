@@ -1,6 +1,6 @@
 import { byField } from '../pay/fields.ts'
 import { listOptions } from '../pay/list-options.ts'
-import { flag, jsonOption, optional, required, withDefault } from '../shared/fields.ts'
+import { flag, jsonOption, optional, optionalRepeated, required, withDefault } from '../shared/fields.ts'
 import { lookOptions } from '../shared/look.ts'
 import { networkOptions } from '../shared/network-options.ts'
 import { signerOptions } from '../shared/signer.ts'
@@ -21,6 +21,11 @@ export const importOptions = {
   consent: required('text', 'How these people agreed that you keep their data, such as "signed forms, May"'),
   ...listOptions,
   by: byField,
+  confirm: optionalRepeated(
+    'id',
+    'An ID that is held, and that belongs to the person in this list. Its payouts then go to that person',
+    id => id,
+  ),
   initiator: optional('address', 'Account that will sign the orders of these people'),
   approver: optional('address', 'Account of another person, who will approve them'),
   accounts: optional('file', 'New table of their accounts on chain, for `nexus distribution list`'),

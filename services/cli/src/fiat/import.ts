@@ -8,6 +8,8 @@ import { recipientIdOf } from '@nexus/payments/fiat-bridge/order'
 import { readPayees } from '@nexus/payments/fiat-bridge/read-payees'
 import { createVaultKey, openVault } from '@nexus/payments/fiat-bridge/vault'
 import type { Person } from '@nexus/payments/people'
+import { differencesText } from '@nexus/payments/register/compare'
+import { enrol } from '@nexus/payments/register/enrol'
 import { readTemplate } from '@nexus/payments/template'
 import { writeProblems } from '../pay/import.ts'
 import { columnsLine, listChoices } from '../pay/list-options.ts'
@@ -39,30 +41,27 @@ export async function importPayees(file: string, options: ImportOptions): Promis
   if (options.accounts) await requireAbsent(options.accounts)
   const isDry = options.dryRun === true
   let known = 0
-  if (!isDry) {
-    if (!existsSync(keyFile)) createVaultKey(keyFile)
+  let differences: string | null = null
+  if (!isDry && !existsSync(keyFile)) createVaultKey(keyFile)
+  if (existsSync(keyFile)) {
     const vault = openVault(folder, keyFile)
     const before = vault.size()
-    for (const {
-      person,
-      name,
-      to,
-      bank,
-      town = '',
-      country = '',
-      phone,
-      language,
-      birthDate,
-      nationality,
-    } of read.people) {
-      const details = { ...(birthDate ? { birthDate } : {}), ...(nationality ? { nationality } : {}) }
-      const contact = { ...(phone ? { phone } : {}), ...(language ? { language } : {}) }
-      const entry = { person, name, to, bank, town, country, ...contact, ...details, consent, by, at: now() }
-      await vault.add(entry)
+    const done = await enrol(vault, {
+      people: read.people,
+      consent,
+      by,
+      now,
+      confirmed: options.confirm,
+      isTrial: isDry,
+    })
+    read.people = done.people
+    read.problems = [...read.problems, ...done.held].sort((a, b) => a.row - b.row)
+    differences = differencesText(done.differences)
+    if (!isDry) {
+      known = Math.max(0, read.people.length - (vault.size() - before))
+      await keepColumns()
     }
-    known = Math.max(0, read.people.length - (vault.size() - before))
-    await keepColumns()
-    if (pair && options.accounts) {
+    if (!isDry && pair && options.accounts) {
       const network = await openNetwork(options)
       const readAccount = async ({ person, amount }: Person) => {
         const recipientId = recipientIdOf({ ...pair, id: vault.recipientKey(person) })
@@ -88,6 +87,7 @@ export async function importPayees(file: string, options: ImportOptions): Promis
     lines(
       `${people(read.people.length)} in the vault${known > 0 ? `, ${known.toLocaleString('en')} of them already` : ''}`,
       columnsLine(columns, sheet),
+      differences ?? false,
       first !== undefined &&
         `${count(read.problems.length, 'problem')}: ${problemsFile ? `see ${problemsFile}` : `row ${first.row}: ${first.problem}`}`,
       isDry && 'Nothing was written',

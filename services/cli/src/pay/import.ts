@@ -9,6 +9,7 @@ import { importList, type ListRequest } from '@nexus/payments/import-list'
 import { hasLedger, ledgerKeyFile, openLedger } from '@nexus/payments/ledger'
 import { chooseTemplate } from '@nexus/payments/lists/choose-template'
 import type { Problem } from '@nexus/payments/people'
+import { differencesText } from '@nexus/payments/register/compare'
 import { hitsWarning } from '@nexus/payments/sanctions/hits'
 import { isPostgresUrl, placeText } from '@nexus/runtime/postgres'
 import type { Store } from '@nexus/runtime/sqlite'
@@ -46,6 +47,7 @@ export async function importFile(given: string, options: ImportOptions): Promise
     by,
     at: now(),
     retry: options.retry,
+    rests: options.rests,
     firstDay: options.firstDay,
     balance,
     isTrial: dryRun,
@@ -73,8 +75,10 @@ export async function importFile(given: string, options: ImportOptions): Promise
           ({ place, day, people: n }, before) => `Wave ${before + 1}: ${place}, ${people(n)}, ${weekdayOf(day)} ${day}`,
         ),
         replaced.length > 0 && `Replaces import ${replaced.join(', ')}, which nobody had approved`,
+        done.beside !== undefined && `Import ${done.beside.join(', ')} has other people, and still waits for approval`,
+        (done.differences && differencesText(done.differences)) ?? false,
         done.dropped !== undefined &&
-          `Warning: ${people(done.dropped)} of that import will NOT be paid. If they should be, put all on one sheet, or import them with a --purpose of their own`,
+          `Warning: ${people(done.dropped)} of that import will NOT be paid. If they should be, import them from a file with another name`,
         ...done.breaches.map(findingText),
         dryRun ? 'Nothing was written' : nextStep(number, done.breaches.length > 0, needsLogin),
       ),

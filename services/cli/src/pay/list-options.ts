@@ -19,6 +19,10 @@ export const listOptions = {
     'Which column has a field, such as "phone=M-Pesa line". Repeat it for others. It is kept for the next file with these headers',
     parseColumn,
   ),
+  cooperative: optional(
+    'name',
+    'Whose list this is, if each cooperative numbers its own members. Give the same name each time',
+  ),
   amount: optional('amount', 'One amount for everybody, if the list has none, such as 4500'),
   sheet: optional('name', 'Sheet of the workbook, if several could have the people'),
   decimalMark: optional('mark', 'What stands before the decimals of amounts, if that is not clear', oneOf(['.', ','])),
@@ -29,7 +33,15 @@ export const listOptions = {
   ),
 }
 
-export const listChoices = ({ column = [], amount, sheet, decimalMark, encoding }: Input<typeof listOptions>) => ({
+export const listChoices = ({
+  column = [],
+  amount,
+  sheet,
+  decimalMark,
+  encoding,
+  cooperative,
+}: Input<typeof listOptions>) => ({
+  cooperative,
   columns: Object.fromEntries(column),
   amount,
   sheet,

@@ -6,6 +6,7 @@ import { currencyDecimals, moneyText } from '@nexus/payments/currency'
 import { contradictionsIn, heardOf } from '@nexus/payments/heard'
 import { countStates, eachPayment, type ImportRow, importOf } from '@nexus/payments/ledger'
 import { sumImport } from '@nexus/payments/listing'
+import { balances, balanceText } from '@nexus/payments/owed/balances'
 import { placeText } from '@nexus/runtime/postgres'
 import type { Store } from '@nexus/runtime/sqlite'
 import { requireAbsent } from '../shared/files.ts'
@@ -81,6 +82,7 @@ async function showImport(store: Store, number: number, { out, json }: ShowOptio
       ['total', `${people(sum.people)}, ${moneyText(sum.total, currency)}`],
       ['payments', statesText(countStates(store, number))],
       ...unclear.map(id => ['look at', `${id}: its answers contradict each other`] as const),
+      ...balances(store, about.purpose).map(one => ['this purpose', balanceText(one)] as const),
       ['provider', layout.title],
       ['imported', `${about.importedAt} by ${about.importedBy}, from ${about.file}`],
       ['approved', about.approvedAt ? `${about.approvedAt} by ${about.approvedBy}` : 'not yet'],

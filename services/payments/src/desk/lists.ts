@@ -16,7 +16,7 @@ const MAX_OMITTED = 200
 /** All that officers have said about a file. */
 export type Answers = Pick<
   ListRequest,
-  'columns' | 'amount' | 'encoding' | 'decimalMark' | 'sheet' | 'firstDay' | 'retry'
+  'columns' | 'amount' | 'encoding' | 'decimalMark' | 'sheet' | 'firstDay' | 'retry' | 'rests'
 > & {
   corrections: NonNullable<ListRequest['corrections']>
   leftOut: number[]
@@ -205,7 +205,7 @@ export function submitList(store: Store, list: List, reading: Reading): number {
       changes: describeChanges(store, outcome.number, request, outcome.problems),
     })
     // Paying a refused number again is a decision for one import.
-    changeList(store, list, { retry: false }, reading.by, reading.at)
+    changeList(store, list, { retry: false, rests: undefined }, reading.by, reading.at)
     store.run('UPDATE desk_lists SET import = ?, isOpen = 0 WHERE number = ?', outcome.number, list.number)
     return outcome.number
   })

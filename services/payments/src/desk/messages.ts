@@ -7,6 +7,7 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
   [/choose the list's (country and )?currency \(--[^)]*\)/, "choose a provider with the list's $1currency"],
   [/, such as --source .*$/, ''],
   [/import the list again with --retry/, 'try again'],
+  [/import the list again with --rests/, 'upload the list again, and tick "Pay the rests"'],
   [/correct --currency/, 'use a provider with another currency'],
   [/another --purpose/, 'another purpose'],
   [/see decisions\.csv in the manual/, 'open the payment'],

@@ -21,7 +21,11 @@ export function readPayees(folder: string, bytes: Uint8Array, template: Template
   const kept = readMappings(file)
   const { read, table, sheet, warnings } = readList(bytes, template, { ...choices, kept })
   // A name is part of a payee's hash. Where the provider takes none, one more column must not make a new payee.
-  if (!columnsOf(template).includes('name')) for (const person of read.people) person.name = ''
+  if (!columnsOf(template).includes('name'))
+    for (const person of read.people) {
+      if (person.name) person.listedName = person.name
+      person.name = ''
+    }
   async function keepColumns(): Promise<void> {
     if (Object.keys(choices.columns ?? {}).length === 0) return
     kept.set(table.header.signature, table.header.mapping)

@@ -37,6 +37,12 @@ export interface VaultEntry extends Payee {
   birthDate?: string
   nationality?: string
   sanctions?: Sanctions
+  /** The list's name, where the provider takes none. It is not in the payee's hash. */
+  listedName?: string
+  /** What one token cost at this person's last purchase, such as `129.50 KES`. */
+  saleRate?: string
+  /** An officer said that the ID is this person's, although somebody else had it before. */
+  isConfirmed?: boolean
 }
 
 /** A sanctions check without names. */
@@ -70,10 +76,21 @@ export interface Vault {
   recipientKey(person: string): Hex
 }
 
+export type KeptEntry = VaultEntry & { payee: Hex }
+
+/** A vault that also finds people by their ID. It does not see those whom another process adds later. */
+export interface OpenVault extends Vault {
+  people(): string[]
+  /** A person's entries, oldest first. Payouts go to the last. */
+  entries(person: string): KeptEntry[]
+  /** Keeps an entry of another vault under the same hash. */
+  copy(entry: VaultEntry): Promise<void>
+}
+
 const NONCE_BYTES = 12
 const TAG_BYTES = 16
 /** These can change without changing the hash of a payee. */
-const DETAILS = ['phone', 'language', 'birthDate', 'nationality'] as const
+const DETAILS = ['phone', 'language', 'birthDate', 'nationality', 'listedName', 'saleRate', 'isConfirmed'] as const
 
 /** The hash in an order: it says nothing without the salt, which only the vault has. */
 export const commitmentOf = ({ salt, name, to, bank, town, country }: Payee & { salt: Hex }): Hex =>
@@ -94,7 +111,7 @@ export function createVaultKey(keyFile: string): void {
 }
 
 /** @throws NexusError `bad-vault-key`, `secret-readable`, `vault-damaged` */
-export function openVault(folder: string, keyFile: string): Vault {
+export function openVault(folder: string, keyFile: string): OpenVault {
   const key = readKey(keyFile)
   const fileOf = (payee: Hex) => path.join(folder, payee.slice(2))
 
@@ -126,24 +143,35 @@ export function openVault(folder: string, keyFile: string): Vault {
   const all = () => inOrder(payees())
   /** The payees of each person. Their entries stay on the disk: those of a long list would not fit into memory. */
   let known: Map<string, Hex[]> | undefined
+  const index = () => (known ??= Map.groupBy(payees(), payee => unseal(payee).person))
   const contentOf = ({ name, to, bank, town, country }: Payee) => JSON.stringify([name, to, bank, town, country])
 
   return {
     all,
     size: () => payees().length,
+    people: () => [...index().keys()],
+    entries: person => inOrder(index().get(person) ?? []),
+    copy(entry) {
+      const payee = commitmentOf(entry)
+      known = undefined
+      return writeFileDurably(fileOf(payee), seal(payee, entry), 0o600)
+    },
     async add(entry) {
-      known ??= Map.groupBy(payees(), payee => unseal(payee).person)
-      const byPerson = known
+      const byPerson = index()
       const own = inOrder(byPerson.get(entry.person) ?? [])
       const found = own.findLast(one => contentOf(one) === contentOf(entry))
       const nameCheck = found?.nameCheck && { nameCheck: found.nameCheck }
       const sanctions = found?.sanctions && { sanctions: found.sanctions }
       const salt = found?.salt ?? (readVoucherAccount(entry.to) ? NO_SALT : toHex(randomBytes(32)))
       const whole = { ...entry, ...nameCheck, ...sanctions, salt }
+      const last = own.at(-1)
+      if (last?.saleRate) whole.saleRate ??= last.saleRate
+      if (found?.listedName) whole.listedName ??= found.listedName
+      if (found?.isConfirmed) whole.isConfirmed = true
       const payee = commitmentOf(whole)
       // An account that counts again, after another one, becomes the newest.
-      const isSame = DETAILS.every(detail => found?.[detail] === entry[detail])
-      if (found && isSame && found === own.at(-1)) return payee
+      const isSame = DETAILS.every(detail => found?.[detail] === whole[detail])
+      if (found && isSame && found === last) return payee
       await writeFileDurably(fileOf(payee), seal(payee, whole), 0o600)
       if (!found) byPerson.set(entry.person, own.map(one => one.payee).concat(payee))
       return payee

@@ -48,7 +48,7 @@ export function readPayee(
   const member = (cells.clearing ?? '').replace(/[\s-]/g, '').toUpperCase()
   if (bic === '' && clearingSystem !== undefined && member !== '')
     return /^[A-Z0-9]{1,28}$/.test(member)
-      ? { name, to, bank: member, town: '', country: '' }
+      ? { name, to, bank: member, ...(clearingSystem.startsWith(debtor.country) ? NO_ADDRESS : listedAddress(cells)) }
       : wrong('the bank code has other characters than letters and digits', 'clearing')
   if (bic === '')
     return missing('the BIC is missing: it names the bank of this person, and only SEPA payments go without', 'bic')
@@ -68,4 +68,13 @@ export function readPayee(
       'country',
     )
   return { name, to, bank, town, country }
+}
+
+const NO_ADDRESS = { town: '', country: '' }
+
+/** The address for a bank code of another country, if the list has a whole one. */
+function listedAddress(cells: { town: string; country: string }): Pick<Payee, 'town' | 'country'> {
+  const town = latinText(cells.town)
+  const country = cells.country.toUpperCase()
+  return town && /^[A-Z]{2}$/.test(country) ? { town: town.slice(0, 35), country } : NO_ADDRESS
 }

@@ -21,6 +21,15 @@ const STATUSES: readonly (readonly [Word, string])[] = [
 const wordOf = (status: string): Word | undefined =>
   STATUSES.find(([, codes]) => codes.split(' ').includes(status))?.[0]
 
+/** Verification of payee. It says nothing of the money: the bank waits for the payer. Null needs no action. */
+const NAME_CHECKS = new Map([
+  ['RCVC', null],
+  ['RVCM', null],
+  ['RVNM', 'the name does not match the account'],
+  ['RVMC', 'the name nearly matches the account'],
+  ['RVNA', 'the bank could not check the name'],
+])
+
 export interface BankResults {
   /** Payments that got further by this file. */
   changed: number
@@ -28,7 +37,7 @@ export interface BankResults {
   known: number
   /** Entries of the account that are no payments of this ledger. */
   others: number
-  /** Problems that somebody must look at. None names a person. */
+  /** Problems that somebody must look at. Only the bank's close match names a person. */
   problems: string[]
   /** The list has only the first 100. */
   problemCount: number
@@ -83,7 +92,15 @@ export function applyBankFile(
     const more = { reason, day: answer.createdAt.slice(0, 10) }
     if (first && payment !== null) named.add(payment)
     if (!first) problem(`${what}: this ledger sent nothing with this ID`)
-    else if (!said) problem(`${what}: unknown status "${excerpt(status)}": ask the bank what it means`)
+    else if (NAME_CHECKS.has(status)) {
+      const finding =
+        NAME_CHECKS.get(status) ??
+        (status === 'RVCM' && named.size === 0 ? 'some names do not match their accounts' : null)
+      const close = status === 'RVMC' && reason ? `: the bank has "${excerpt(reasonOf(reason))}"` : ''
+      if (finding)
+        problem(`${what}: ${finding}${close}. Ask the person, then release or cancel the payment at the bank`)
+      else results.known++
+    } else if (!said) problem(`${what}: unknown status "${excerpt(status)}": ask the bank what it means`)
     else if (said === 'declined' && isDuplicate(code, reason))
       problem(`${what}: the bank refused a copy (${excerpt(reason)}). The first one counts, and nothing changes`)
     else if (money && !isAmount(money, first)) problem(differs(money, first))

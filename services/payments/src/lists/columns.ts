@@ -35,6 +35,8 @@ const NAMES = {
     fecha nacimiento, تاريخ الميلاد, تاريخ الولادة`,
   nationality: 'nationality, citizenship, nationalité, nacionalidad, الجنسية',
   status: 'status, registration status, approval status, statut, estado, الحالة',
+  eligible: 'eligible, is eligible, éligible, elegible, مؤهل',
+  excluded: 'excluded, exclude, exclu, excluido, مستبعد',
 } as const
 export type Column = keyof typeof NAMES
 export const COLUMNS = Object.keys(NAMES) as Column[] // the keys of a literal

@@ -1,12 +1,15 @@
 import type { Store } from '@nexus/runtime/sqlite'
 import { moneyText } from '../currency.ts'
 import { eachPayment, type ImportRow, type Payment } from '../ledger.ts'
+import type { HeldRow } from '../owed/held.ts'
+import { countRest, findParts, type PartPayment } from '../owed/parts.ts'
 import type { PeopleRead, Person, Problem } from '../people.ts'
-import { personKey, retypedKey, targetKey } from '../same-person.ts'
+import { isOtherName, isScoped, memberId, OWN_IDS, STRANGER } from '../register/identity.ts'
+import { personKey, plainText, retypedKey, targetKey } from '../same-person.ts'
 import { indexByKey } from './key-index.ts'
 
 type Earlier = Pick<Payment, 'id' | 'import' | 'row' | 'person' | 'destination' | 'bank' | 'amount' | 'state'>
-const COLUMNS = 'id, import, row, person, destination, bank, amount, state'
+const COLUMNS = 'id, import, row, person, destination, bank, amount, state, completes'
 
 /** The place of the first person with each ID and each number. The ledger is read past them page by page: both would not fit into memory. */
 const indexPeople = (people: readonly Person[]) => ({
@@ -21,16 +24,37 @@ export interface Plan {
   known: number
   missing: number
   problems: Problem[]
+  /** The payment whose rest a row pays. */
+  completed: Map<number, string>
+  /** Rows that are not paid, and that no payment covers. */
+  held: HeldRow[]
+  /** The imports that have people of this list. */
+  earlier: Set<number>
 }
 
-/** INV-PAY-1: who of a list gets a new payment, beside the approved imports of the same purpose. */
+/** INV-PAY-1: who of a list gets a new payment, beside the other imports of the same purpose. */
 export function planPayments(
   store: Store,
   imports: readonly ImportRow[],
-  request: PeopleRead & { template: { currency: string }; retry: boolean },
+  request: PeopleRead & { template: { currency: string }; retry: boolean; rests?: boolean | undefined },
 ): Plan {
   const { people, template, retry } = request
-  if (imports.length === 0) return { planned: people, replaced: new Map(), known: 0, missing: 0, problems: [] }
+  const plan: Plan = {
+    planned: [],
+    replaced: new Map(),
+    known: 0,
+    missing: 0,
+    problems: [],
+    completed: new Map(),
+    held: request.held ?? [],
+    earlier: new Set(),
+  }
+  if (imports.length === 0) return { ...plan, planned: people }
+  const parts = findParts(store)
+  /** By a person's place: her payment that has a rest. */
+  const rests = new Map<number, PartPayment>()
+  const strangers = new Map<number, Problem['kind']>()
+  const findTwin = cashTwinFinder(store, people)
   const { byPerson, byTarget } = indexPeople(people)
   /** By a person's place: what differs from the payment that stands, or '' if nothing does. */
   const changes = new Array<string | undefined>(people.length)
@@ -47,7 +71,18 @@ export function planPayments(
       const [key, target] = [personKey(payment.person), targetKey(payment.destination, payment.bank)]
       const [place, owner] = [byPerson(key), byTarget(target)]
       const person = people[place]
-      const isRefused = payment.state === 'refused' && !leftToEscrow.has(payment.id)
+      const part = parts.get(payment.id)
+      const isRefused = payment.state === 'refused' && !leftToEscrow.has(payment.id) && !part
+      // Rows of two lists can share an ID. A corrected name beside a corrected number is the same person only after a refusal.
+      if (person && owner !== place && isOtherPerson(store, payment, person.name, isRefused)) {
+        strangers.set(place, payment.state === 'imported' ? 'duplicate' : 'changed after approval')
+        continue
+      }
+      if (person) plan.earlier.add(number)
+      if (person && part && countRest(part) > 0n) rests.set(place, part)
+      if (payment.completes) continue
+      const twin = person || isRefused ? -1 : findTwin(payment)
+      if (twin >= 0) taken.set(twin, `row ${payment.row} of import ${number}`)
       if (!isRefused && owner >= 0 && owner !== place) taken.set(owner, `row ${payment.row} of import ${number}`)
       if (!person) unlisted.set(key, !isRefused || unlisted.get(key) === true)
       else if (leftToEscrow.has(payment.id))
@@ -56,15 +91,24 @@ export function planPayments(
         refusals.set(place, { id: payment.id, isSameNumber: targetKey(person.to, person.bank) === target })
       else changes[place] ??= describeChange(payment, currency, person, template.currency)
     }
+  plan.held = plan.held.filter(({ person }) => !unlisted.has(personKey(person)))
   if (unlisted.size > 0) for (const id of request.ids) unlisted.delete(personKey(id))
   const gone = new Set(unlisted.entries().flatMap(([key, stands]) => (stands ? [retypedKey(key)] : [])))
-  const plan: Plan = { planned: [], replaced: new Map(), known: 0, missing: unlisted.size, problems: [] }
+  plan.missing = unlisted.size
   for (const person of people) {
     const { row } = person
     const place = byPerson(personKey(person.person))
     const [change, refused] = [changes[place], refusals.get(place)]
     const other = taken.get(byTarget(targetKey(person.to, person.bank)))
-    if (change === '') plan.known++
+    const rest = rests.get(place)
+    const kind = strangers.get(place)
+    if (kind && change === undefined && !refused) {
+      plan.problems.push({ row, kind, column: 'person', problem: `${STRANGER}. ${OWN_IDS}` })
+      plan.held.push({ row, person: person.person, amount: person.amount, kind: 'duplicate' })
+    } else if (rest && request.rests && change === '' && !isWaiting(rest, imports)) {
+      plan.planned.push({ ...person, amount: countRest(rest) })
+      plan.completed.set(row, rest.id)
+    } else if (change === '') plan.known++
     else if (change !== undefined) plan.problems.push({ row, kind: 'changed after approval', problem: change })
     else if (other) {
       const problem = `the number of ${other}, which has another ID: correct the ID or the number`
@@ -80,6 +124,38 @@ export function planPayments(
     }
   }
   return plan
+}
+
+const isWaiting = ({ completions }: PartPayment, imports: readonly ImportRow[]): boolean =>
+  completions.some(one => one.state === 'imported' && imports.some(({ number }) => number === one.import))
+
+const readDetails = (store: Store, { id }: Earlier) =>
+  store.get<{ name: string; phone: string }>('SELECT name, phone FROM payments WHERE id = ?', id) ?? {
+    name: '',
+    phone: '',
+  }
+
+function isOtherPerson(store: Store, payment: Earlier, name: string, isRefused: boolean): boolean {
+  const known = readDetails(store, payment).name
+  const sharesWord = plainText(known)
+    .split(' ')
+    .some(word => plainText(name).split(' ').includes(word))
+  return isOtherName(known, name) && !(isRefused && sharesWord)
+}
+
+/** Cash has no number that would show a person under a new ID. @returns a function that finds her place by her name, with her phone or member ID */
+function cashTwinFinder(store: Store, people: readonly Person[]): (payment: Earlier) => number {
+  const isCash = (to = '') => to.startsWith('cash at ')
+  let byName: Map<string, [number, Person][]> | undefined
+  return payment => {
+    if (!isCash(payment.destination) && !isCash(people[0]?.to)) return -1
+    byName ??= Map.groupBy(people.entries(), ([, { name }]) => plainText(name))
+    const { name, phone } = readDetails(store, payment)
+    const isTwin = ([, one]: [number, Person]) =>
+      (one.phone ?? one.to) === (phone || payment.destination) ||
+      ((isScoped(one.person) || isScoped(payment.person)) && memberId(one.person) === memberId(payment.person))
+    return name === '' ? -1 : (byName.get(plainText(name))?.find(isTwin)?.[0] ?? -1)
+  }
 }
 
 /** Says what is different from the payment that the person has already. */

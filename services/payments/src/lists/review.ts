@@ -18,16 +18,36 @@ const isHeld = wordSet(
   'no elegible, مرفوض, غير موافق عليه, معلق, موقوف',
 )
 const is121Status = wordSet(
-  'new, imported, invited, registered, validated, completed, startedRegistration, selectedForValidation, noLongerEligible, inclusionEnded',
+  'new, imported, invited, registered, validated, completed, startedRegistration, selectedForValidation, noLongerEligible, inclusionEnded, duplicate',
 )
 
+const isYes = wordSet('yes, y, true, 1, x, ok, eligible, oui, vrai, sí, verdadero, ndiyo, ndio, نعم')
+const isNo = wordSet('no, n, false, 0, non, faux, falso, hapana, لا')
+/** Not a consent to photos or to another interview. */
+const isConsent = (header: string): boolean =>
+  /consent|موافقه/.test(header) &&
+  !/photo|foto|pictur|video|record|market|research/.test(header) &&
+  /^(informed )?\S+( given)?$|data|shar|pay|donnee|dato|بيانات/.test(header)
+
 /** @returns a function that says why a row's review keeps it from being paid, or null */
-export function reviewReader({ names, places }: Header): (fields: readonly string[]) => string | null {
+export function reviewReader({ names, places, mapping }: Header): (fields: readonly string[]) => string | null {
   const keys = names.map(headerKey)
   const checks: { place: number; where: string; passes: (text: string) => boolean }[] = []
   for (const [place, key] of keys.entries()) {
     if (/^(submission)?validationstatus(uid|label)?$/.test(key)) checks.push({ place, where: 'Kobo', passes: isPassed })
     if (/^(system)?reviewstate$/.test(key)) checks.push({ place, where: 'ODK', passes: isPassed })
+  }
+  const isNotNo = (text: string) => !isNo(text) && !isHeld(text)
+  // In a column that the officer chose, an unknown word holds the row too.
+  for (const place of places.eligible)
+    checks.push({ place, where: 'the list', passes: mapping.eligible ? isYes : isNotNo })
+  const isIncluded = (text: string) => (mapping.excluded ? text.trim() === '' || isNo(text) : !isYes(text))
+  for (const place of places.excluded) checks.push({ place, where: 'the list', passes: isIncluded })
+  for (const [place, name] of names.entries()) {
+    if (mapping.eligible !== '' && isConsent(plainWords(name)))
+      checks.push({ place, where: 'the list', passes: isNotNo })
+    if (keys[place] === 'duplicatestatus')
+      checks.push({ place, where: '121', passes: text => plainWords(text) !== 'duplicate' })
   }
   const is121 = keys.includes('referenceid') || keys.includes('paymentamountmultiplier')
   const passes121 = (text: string) => plainWords(text) === 'included'
@@ -48,7 +68,8 @@ export function reviewReader({ names, places }: Header): (fields: readonly strin
 /** Quotes known words only: a cell may hold anything, also a name. */
 function explain(text: string, where: string, header: string): string {
   const word = text.trim().replace('validation_status_', '').replaceAll('_', ' ')
-  const state =
-    isHeld(word) || is121Status(word) ? `is "${word}"` : `is not "${where === '121' ? 'included' : 'approved'}"`
+  const state = [isHeld, is121Status, isYes, isNo].some(isKnown => isKnown(word))
+    ? `is "${word}"`
+    : `is not "${where === '121' ? 'included' : 'approved'}"`
   return `${header} ${state} in ${where}: if this person is to be paid, change it there and import the new list`
 }

@@ -4,6 +4,7 @@ import { isBank, paysCash, paysPhones, type Template, usesValue } from '../templ
 import { type Column, columnsOf, resembles, usualHeader, wordOf } from './columns.ts'
 import { type Header, NAME_PARTS } from './header.ts'
 import { latinDigits } from './letters.ts'
+import { findOtherPhones, isForPayment } from './other-phones.ts'
 import { type FieldChoice, Question } from './question.ts'
 
 const MAX_SAMPLES = 3
@@ -19,6 +20,8 @@ export const usedColumns = (template: Template): Column[] => [
     'currency',
     'country',
     'status',
+    'eligible',
+    'excluded',
     ...(isBank(template) ? (['bic', 'clearing', 'town'] as const) : []),
     ...(!isBank(template) && usesValue(template, 'network') ? (['network'] as const) : []),
     'phone',
@@ -34,7 +37,7 @@ function takesSeveral(column: Column, template: Template): boolean {
   if (column === 'phone') return isBank(template) || !paysPhones(template)
   if (column === 'country') return !isBank(template)
   if (column === 'place') return !paysCash(template)
-  return ['currency', 'status', 'language', 'network', 'clearing'].includes(column)
+  return ['currency', 'status', 'eligible', 'excluded', 'language', 'network', 'clearing'].includes(column)
 }
 
 interface Doubt {
@@ -103,6 +106,14 @@ function findDoubt(text: string, header: Header, template: Template, amount: str
   if (double) {
     const message = `${quote(named(double), 'and')} can both be the ${wordOf(double)}`
     return which(double, message, `: choose one with ${option(double)}`)
+  }
+  const rivals =
+    names.some(isForPayment) && !named('phone').some(isForPayment)
+      ? findOtherPhones(text, header, template).filter(isForPayment)
+      : []
+  if (rivals.length > 0) {
+    const message = `${quote([...named('phone'), ...rivals], 'and')} have different phone numbers`
+    return which('phone', message, `: choose the one to pay, such as ${option('phone', rivals[0])}`)
   }
   const [amountPlace] = places.amount
   if (amountPlace === undefined) return null

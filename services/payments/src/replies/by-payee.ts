@@ -54,7 +54,7 @@ export function byPayee(
   const { number, matchBy, isDated, amounts } = reply
   const { layout, sentAt } = importOf(store, number)
   const from = firstDay(sentAt ?? '')
-  const keyIn = matchBy === 'person' ? personKey : numberReader(layout)
+  const keyIn = matchBy === 'person' ? personKey : withMasked(store, numberReader(layout))
   const keyColumn = matchBy === 'person' ? 'person' : 'destination'
   const keyOf = (payment: Payment) => personKey(payment[keyColumn])
 
@@ -119,6 +119,8 @@ export function byPayee(
     const hasAmount = amounts !== null && /[1-9]/.test(amount)
     const fits = (one: { amount: string }) => !hasAmount || amounts.isAmount(amount, one.amount)
     if (date === '' || shared.has(payee)) return 'ambiguous'
+    // Hidden digits can be those of a stranger, so they free nobody for another payment.
+    if (status !== 'paid' && matchBy === 'number' && MASKED.test(key)) return 'ambiguous'
     if (!fits(candidate)) {
       if (status !== 'refused' && !candidate.rivals?.some(fits)) nearMisses.set(candidate.id, { line, amount })
       return 'unmatched'
@@ -139,6 +141,29 @@ function numberReader(layout: Template): (text: string) => string {
   return text => {
     const found = read(latinDigits(text.normalize('NFKC')).replace(/\s+-\s+\p{L}.*$/u, ''))
     return 'to' in found ? personKey(found.to) : ''
+  }
+}
+
+const MASKED = /^\+?0*(\d{3,})\s?([*xX•]{1,4})\s?(\d{3,})(?!\d)/
+
+/** Also reads `254712***623`, if the ledger has sent money to only one such number. */
+function withMasked(store: Store, read: (text: string) => string): (text: string) => string {
+  const shapes = new Map<string, Map<string, string>>()
+  const index = (head: number, hidden: number, tail: number) => {
+    const numbers = new Map<string, string>()
+    for (const { number } of store.all<ImportRow>('SELECT number FROM imports WHERE sentAt IS NOT NULL'))
+      for (const { destination } of eachPayment(store, number, { columns: 'row, destination' })) {
+        const visible = destination.slice(-head - hidden - tail, -hidden - tail) + destination.slice(-tail)
+        numbers.set(visible, (numbers.get(visible) ?? destination) === destination ? destination : '')
+      }
+    return numbers
+  }
+  return text => {
+    const [, head, hidden = '', tail = ''] = MASKED.exec(text) ?? []
+    if (head === undefined) return read(text)
+    const shape = `${head.length} ${hidden.length} ${tail.length}`
+    if (!shapes.has(shape)) shapes.set(shape, index(head.length, hidden.length, tail.length))
+    return personKey(shapes.get(shape)?.get(head + tail) ?? '')
   }
 }
 

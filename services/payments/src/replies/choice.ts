@@ -41,7 +41,7 @@ export function keepChoice(store: Store, provider: string, choice: ReplyChoice, 
 
 const USUAL_NAMES = {
   status: /^((transaction|payment) )?(status|state|result)$|^(statut|état|estado|résultat|resultado|الحالة)$/,
-  amount: /^(amount|montant|monto|importe|المبلغ)( \(\w+\))?$/,
+  amount: /^(amount|withdrawn|paid out|montant|monto|importe|المبلغ)( \(\w+\))?$/,
   fee: /^((transaction )?(fees?|charges?)|frais|comisión|الرسوم)( \(\w+\))?$/,
   date: /^((transaction|payment|completion|value) )?(date|time|timestamp|date.time)$|^(fecha|التاريخ)$/,
   reason: /^((failure )?reason|error|motif|motivo|السبب)$/,

@@ -13,7 +13,13 @@ export type Columns = { key: string; status: string } & {
   [name in (typeof OPTIONAL_COLUMNS)[number]]?: string | undefined
 }
 /** A column that the file lacks is empty. */
-export type ReplyRow = Record<(typeof COLUMNS)[number] | 'currency' | 'phone', string> & { line: number }
+export type ReplyRow = Record<(typeof COLUMNS)[number] | 'currency' | 'phone', string> & {
+  line: number
+  /** What a statement says that the row is. */
+  details?: string
+  /** The amount of a statement's column for money that came in. */
+  paidIn?: string
+}
 /** Visits each row. It can be called again, so nobody needs to keep them. */
 export type EachRow = (visit: (row: ReplyRow) => void) => void
 
@@ -49,6 +55,9 @@ const CURRENCY = /^(((transaction|payment) )?currency( code)?|ccy|devise|monnaie
 const PHONE =
   /^((recipient|payee|beneficiary|receiver) )?(phone|mobile|msisdn) ?(number|no)?$|^(numero de )?(telephone|telefono|celular)$|^(رقم )?الهاتف$/
 
+const PAID_IN = /^(paid in|money in|credit( amount)?)$/
+const DETAILS = /^(details|description|narrative|(reason|transaction) type|type)$/
+
 function usualPlace(header: readonly string[], usual: RegExp): number {
   const [place = -1, other] = header.flatMap((name, at) => (usual.test(plainWords(name)) ? [at] : []))
   return other === undefined ? place : -1
@@ -59,10 +68,15 @@ export function replyRows(text: string, dialect: Dialect, columns: Columns, mayR
   const [, unit = ''] = /\((.+)\)$/.exec(columns.amount ?? '') ?? []
   return visit => {
     let places: number[] | undefined
+    let paidIn = -1
+    let details: number[] = []
     readRecords(text, dialect, (fields, line) => {
       if (!places) {
         places = COLUMNS.map(column => placeIn(fields, columns[column], mayRepeat))
         const phone = usualPlace(fields, PHONE)
+        paidIn = usualPlace(fields, PAID_IN)
+        if (places.includes(paidIn)) paidIn = -1
+        details = fields.flatMap((name, place) => (DETAILS.test(plainWords(name)) ? [place] : []))
         places.push(usualPlace(fields, CURRENCY), places.includes(phone) ? -1 : phone)
         return
       }
@@ -77,7 +91,20 @@ export function replyRows(text: string, dialect: Dialect, columns: Columns, mayR
         currency = '',
         phone = '',
       ] = places.map(place => tidy(fields[place]))
-      visit({ key, status, amount, fee, date, reason, receipt, currency: currency || unit, phone, line })
+      visit({
+        key,
+        status,
+        amount,
+        fee,
+        date,
+        reason,
+        receipt,
+        currency: currency || unit,
+        phone,
+        line,
+        paidIn: tidy(fields[paidIn]),
+        details: details.map(place => fields[place]).join(' '),
+      })
     })
   }
 }

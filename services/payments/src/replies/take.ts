@@ -4,9 +4,11 @@ import { moneyText } from '../currency.ts'
 import { keepFee } from '../fees.ts'
 import { hear } from '../heard.ts'
 import { importOf, type Payment } from '../ledger.ts'
+import { type Movement, takeMovements } from '../owed/parts.ts'
 import { paysCash, paysVouchers } from '../template.ts'
 import { amountReader } from './amounts.ts'
 import { doubtFinder, refusesCopy } from './doubts.ts'
+import { REVERSAL, readMovement, withIncoming } from './movements.ts'
 import { otherReceipt, takeRepeated } from './paid-twice.ts'
 import { CAUTION, type Match, type Reply, type Status, type StatusWords, type Target } from './reply.ts'
 import { hearAgain } from './reread.ts'
@@ -40,12 +42,14 @@ const MAX_PROBLEMS = 1_000
 const ROWS_AT_ONCE = 2_000
 
 /** INV-PAY-3: keeps no rows. It reads them to choose each payment's row, and again to record it. */
-export function takeReply(store: Store, reply: Reply): Taken {
+export function takeReply(store: Store, given: Reply): Taken {
+  const statusOf = statusReader(given.words)
+  const reply = { ...given, eachRow: withIncoming(given.eachRow, statusOf) }
   const { currency, eachRow, amounts, match, source, reasonOf = reason => reason } = reply
   const { layout } = importOf(store, reply.number)
   if (paysCash(layout) || paysVouchers(layout))
     throw new Refusal('paid-in-cash', "only a cell's signed report answers for cash: nexus pay cash read FILE")
-  const statusOf = statusReader(reply.words)
+
   const left: Record<'unmatched' | 'earlier' | 'ambiguous', number[]> = { unmatched: [], earlier: [], ambiguous: [] }
   const unknownWords = new Set<string>()
   const problems: string[] = []
@@ -56,11 +60,33 @@ export function takeReply(store: Store, reply: Reply): Taken {
   const parts = new Set<number | null>()
   const finder = doubtFinder(store, reply, statusOf)
   const repeated = new Map<number, string>()
+  const fees = amountReader(currency, true)
+  const movements = new Map<string, Movement[]>()
+  /** Payments with a row that is pending or unclear: their parts may not be all. */
+  const pending = new Set<string>()
+  let feeRows = 0
   eachRow(row => {
     const said = statusOf(row.status)
     const target = match(row, said)
     if (said === 'paid' && typeof target === 'string') finder.see(row, null)
     if (typeof target === 'string') return void left[target].push(row.line)
+    const moved = amounts && readMovement(row, said, target, fees)
+    if (moved === 'fee' || moved === 'unclear') {
+      feeRows++
+      if (said === 'paid') keepFee(store, target.id, fees.read(row.amount) ?? 0n, currency)
+      else
+        note(
+          `row ${row.line}: ${moved === 'fee' ? 'a fee was reversed, and not the payment' : 'the reversed amount cannot be read, so nothing changes. Ask the provider'}`,
+        )
+      return
+    }
+    if (moved !== null && [currency, ''].includes(row.currency.toUpperCase()))
+      movements.set(target.id, [
+        ...(movements.get(target.id) ?? []),
+        { units: moved, receipt: row.receipt, day: row.date },
+      ])
+    if (moved !== null && moved < 0n) return
+    if (said === 'unknown') pending.add(target.id)
     parts.add(target.part)
     if (said === 'unknown' && row.status !== '' && unknownWords.size < MAX_WORDS)
       unknownWords.add(excerpt(plainWord(row.status)))
@@ -83,7 +109,6 @@ export function takeReply(store: Store, reply: Reply): Taken {
   const paymentAt: string[] = []
   for (const [id, packed] of chosen) paymentAt[lineIn(packed)] = id
   const contradictions: number[] = []
-  const fees = amountReader(currency, true)
   eachRow(row => {
     const id = paymentAt[row.line]
     if (id === undefined) return
@@ -110,6 +135,12 @@ export function takeReply(store: Store, reply: Reply): Taken {
     else keepFee(store, id, fee, currency)
   })
 
+  for (const [id, all] of movements) {
+    const isWhole = CAUTION[(chosen.get(id) ?? 0) % CAUTION.length] !== 'unknown'
+    const counted = isWhole || pending.has(id) || doubts.has(id) ? all.filter(({ units }) => units < 0n) : all
+    const problem = counted.length === 0 ? null : takeMovements(store, id, counted, currency)
+    if (problem !== null) note(problem)
+  }
   const explained = new Set<number>()
   for (const [id, { line, amount }] of chosen.size === 0 ? [] : (reply.nearMisses ?? [])) {
     const payment = store.get<Payment>('SELECT row, amount, state FROM payments WHERE id = ?', id)
@@ -133,7 +164,14 @@ export function takeReply(store: Store, reply: Reply): Taken {
     hear(store, id, { said: 'unknown', source, reason: 'not in the results' })
     unanswered++
   }
-  return { ...left, answered: chosen.size, unanswered, contradictions, problems, unknownWords: [...unknownWords] }
+  return {
+    ...left,
+    answered: chosen.size || movements.size || feeRows,
+    unanswered,
+    contradictions,
+    problems,
+    unknownWords: [...unknownWords],
+  }
 }
 
 const ASK_FIRST = 'ask the provider what was paid before you pay again'
@@ -142,6 +180,7 @@ const COPY_REFUSED = 'refused as a duplicate, so an earlier upload may be paid'
 
 function statusReader({ paid, refused, returned = USUAL_RETURNED }: StatusWords): (text: string) => Status {
   const meanings = new Map<string, Status>([
+    [REVERSAL, 'returned'],
     ...refused.map(word => [plainWord(word), 'refused'] as const),
     ...paid.map(word => [plainWord(word), 'paid'] as const),
     ...returned.map(word => [plainWord(word), 'returned'] as const),

@@ -1,10 +1,11 @@
 import { ledgerIdentity } from '../../ledger-identity.ts'
+import { findParts } from '../../owed/parts.ts'
 import { requireEncrypted } from '../../personal.ts'
 import { isSealed, openSealed, unsealedName } from '../../sealed.ts'
 import { button } from '../forms.ts'
 import type { Page } from '../layout.ts'
 import { addList, listPurposes, readList, requireProvider, tryList } from '../lists.ts'
-import { actions, folded } from '../parts.ts'
+import { actions, folded, when } from '../parts.ts'
 import type { Routes, Visit } from '../routes.ts'
 
 const MAX_SUGGESTIONS = 20
@@ -35,6 +36,9 @@ function uploadPage({ store, forms, settings, query }: Visit): Page {
           isOptional: true,
         }),
       ),
+      when(findParts(store).size, () =>
+        forms.checkbox('rests', 'Pay the rests of payments of which only a part arrived'),
+      ),
       actions(button('Check the list', true)),
     ),
   }
@@ -60,7 +64,12 @@ export function addUpload(routes: Routes): void {
           provider,
           file: unsealedName(upload.name),
           bytes,
-          answers: { corrections: [], leftOut: [], ...(firstDay ? { firstDay } : {}) },
+          answers: {
+            corrections: [],
+            leftOut: [],
+            rests: sent.fields.has('rests') || undefined,
+            ...(firstDay ? { firstDay } : {}),
+          },
           editors: [user.name],
           changedAt: at,
         })

@@ -1,0 +1,67 @@
+import type { OpenVault, VaultEntry } from '../fiat-bridge/vault.ts'
+import type { Person, Problem } from '../people.ts'
+import { personKey } from '../same-person.ts'
+import { compareIdentity, type Differences, noDifferences } from './compare.ts'
+import { hasCollision, isScoped, knownName, memberId, OWN_IDS, STRANGER } from './identity.ts'
+
+export interface Enrolment {
+  people: readonly Person[]
+  consent: string
+  by: string
+  now(): string
+  /** IDs that belong to the person in this list, whoever had them before. */
+  confirmed?: readonly string[] | undefined
+  isTrial?: boolean | undefined
+}
+
+export interface Enrolled {
+  people: Person[]
+  held: Problem[]
+  differences: Differences
+}
+
+/**
+ * Gives people an account on chain, or corrects their number. The account follows from the ID as typed, so a row that would redirect another person's
+ * payouts is held, and nobody is merged.
+ */
+export async function enrol(vault: OpenVault, request: Enrolment): Promise<Enrolled> {
+  const confirmed = new Set(request.confirmed?.map(personKey))
+  const byMember = Map.groupBy(vault.people(), memberId)
+  const done: Enrolled = { people: [], held: [], differences: noDifferences() }
+  for (const listed of request.people) {
+    const { person, row } = listed
+    const entries = vault.entries(person)
+    const last = entries.at(-1)
+    const lastName = entries.map(knownName).findLast(Boolean) ?? ''
+    const difference = compareIdentity(last && { name: lastName, to: last.to }, listed)
+    const isConfirmed = confirmed.has(person) || confirmed.has(memberId(person))
+    const isTwin = (other: string) =>
+      (isScoped(other) || isScoped(person)) && vault.entries(other).at(-1)?.to === listed.to
+    let problem: string | undefined
+    if (difference === 'otherPerson' || hasCollision(entries))
+      problem = `${STRANGER}. ${OWN_IDS}. If the ID and its payouts are this person's, add --confirm ID`
+    else if (!last && byMember.get(memberId(person))?.some(isTwin))
+      problem =
+        'this ID and number are registered under another cooperative, or under none: use --cooperative as before. For a second account, add --confirm ID'
+    done.differences[difference]++
+    if (problem !== undefined && !isConfirmed) {
+      done.held.push({ row, kind: 'duplicate', column: 'person', problem })
+      continue
+    }
+    done.people.push(listed)
+    const entry = toEntry(listed, request)
+    if (problem !== undefined) entry.isConfirmed = true
+    if (!request.isTrial) await vault.add(entry)
+  }
+  return done
+}
+
+function toEntry(listed: Person, { consent, by, now }: Enrolment): Omit<VaultEntry, 'salt'> {
+  const { person, name, to, bank, town = '', country = '' } = listed
+  const entry: Omit<VaultEntry, 'salt'> = { person, name, to, bank, town, country, consent, by, at: now() }
+  for (const detail of ['phone', 'language', 'birthDate', 'nationality', 'listedName'] as const) {
+    const value = listed[detail]
+    if (value) entry[detail] = value
+  }
+  return entry
+}
